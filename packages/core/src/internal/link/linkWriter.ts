@@ -37,7 +37,7 @@ export class LinkWriter {
   readonly #connection: Connection
   readonly #source: WriteSource
   readonly #direct: DirectSender | undefined
-  /** Resumes the fiber. Only set while it is idle: a turn can write without it then. */
+  /** Starts or resumes the fiber. Only set while none writes: a turn can write without it then. */
   #wake: (() => void) | undefined
   /** Whether this turn writes at its end. */
   #isScheduled = false
@@ -55,6 +55,13 @@ export class LinkWriter {
     this.#connection = connection
     this.#source = source
     this.#direct = directSenderOf(connection)
+  }
+
+  /** Starts to write. `fork` is called once a fiber has to continue with `run`: at once if the connection has a wrapper. */
+  start(fork: () => void): void {
+    if (this.#direct === undefined) return fork()
+    this.#wake = fork
+    this.notify()
   }
 
   /** Schedules a write. `bytes` is the credit of the new messages. */

@@ -37,9 +37,10 @@ const makeMessage = () => {
   return { message, outcomes }
 }
 
-/** A current link, and a function that opens the next one. */
-const linkInUse = Effect.gen(function* () {
+/** A table without links, and the names in its reports of breaks and gaps. */
+const emptyTable = Effect.gen(function* () {
   const context = yield* Effect.context<never>()
+  const [breaks, gaps]: [Array<string>, Array<string>] = [[], []]
   const table = new LinkTable(
     {
       now: () => 0,
@@ -51,15 +52,26 @@ const linkInUse = Effect.gen(function* () {
     },
     nothing,
     1_000_000,
-    (effect) => Effect.runForkWith(context)(effect)
+    (effect) => Effect.runForkWith(context)(effect),
+    (member) => gaps.push(member)
   )
+  yield* Effect.forkChild(
+    Stream.runForEach(table.breaks.stream, (name) => Effect.sync(() => breaks.push(name))),
+    { startImmediately: true }
+  )
+  return { breaks, gaps, table }
+})
+
+/** A current link, and a function that opens the next one. */
+const linkInUse = Effect.gen(function* () {
+  const { breaks, gaps, table } = yield* emptyTable
   const next = (): Link => {
     const link = table.make(connection)
     table.admit(link.id, peer)
     table.makeCurrent(link.id)
     return link
   }
-  return { next, old: next(), table }
+  return { breaks, gaps, next, old: next(), table }
 })
 
 /** A current link with an unsent message, which is then retired. */
@@ -158,6 +170,40 @@ describe("a link that stood in for a stopped one", () => {
       table.retire(second.id)
       table.makeCurrent(third.id)
       assert.isTrue(third.usable)
+    })
+  )
+})
+
+describe("a link that ends during its handshake", () => {
+  const handshaking = (table: LinkTable): Link => {
+    const link = table.make(connection)
+    table.admit(link.id, peer)
+    return link
+  }
+
+  it.effect("is no break and no gap, because it has carried no message", () =>
+    Effect.gen(function* () {
+      const { breaks, gaps, table } = yield* emptyTable
+      const [givenUp, kept] = [handshaking(table), handshaking(table)]
+      table.drop(givenUp)
+      table.makeCurrent(kept.id)
+      table.onReady(kept)
+      table.drop(handshaking(table))
+      table.onReady(kept)
+      yield* TestClock.adjust("1 second")
+      assert.deepStrictEqual({ breaks, gaps }, { breaks: [], gaps: [] })
+    })
+  )
+
+  it.effect.each(["before", "after"])("is a gap if it began %s the end of a link that was read to its end", (when) =>
+    Effect.gen(function* () {
+      const { gaps, next, old, table } = yield* linkInUse
+      const early = when === "before" ? handshaking(table) : undefined
+      old.isReadToEnd = true
+      table.drop(old)
+      table.drop(early ?? handshaking(table))
+      table.onReady(next())
+      assert.deepStrictEqual(gaps, [peer.name])
     })
   )
 })
