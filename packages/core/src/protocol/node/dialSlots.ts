@@ -40,12 +40,16 @@ export const isUrgent = (state: NodeState, id: number): boolean => {
 /** Sorts the most urgent kind first. */
 export const byUrgency = (a: DialKind, b: DialKind): number => kinds.indexOf(a) - kinds.indexOf(b)
 
+/** Sorts targets first whose round has begun. Their link cancels the dials of silent addresses, which frees slots. */
+export const byRound = (a: TargetRecord, b: TargetRecord): number =>
+  Math.sign(b.round.length) - Math.sign(a.round.length)
+
 /**
- * The maximum number of dials in progress with which one of this kind may start. `paced` does not limit the requests of
- * the program.
+ * The maximum number of dials in progress with which one to this target may start. `paced` does not limit the requests of
+ * the program, nor the further addresses of a round.
  */
-export const slotsFor = (kind: DialKind, paced: number): number =>
-  kind === "requested" ? slots.requested : Math.min(slots[kind], paced)
+export const slotsFor = (target: TargetRecord, kind: DialKind, paced: number): number =>
+  kind === "requested" || target.round.length > 0 ? slots[kind] : Math.min(slots[kind], paced)
 
 /**
  * The maximum number of dials in progress that keeps at most 4 of them fresh. Otherwise, nodes that start together
