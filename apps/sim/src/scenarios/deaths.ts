@@ -139,7 +139,8 @@ export const deaths: ReadonlyArray<Scenario> = [
   silent("silent", 0, 6_600, usual),
   silent("silent-loss1", 0.01, 6_600, tabled),
   silent("silent-loss5", 0.05, 7_000, tabled),
-  silent("silent-loss20", 0.2, 10_000, tabled),
+  // The slowest of a few hundred events may take longer, so the 99th percentile needs more seeds.
+  silent("silent-loss20", 0.2, 10_000, { ...tabled, default: { 10: 20, 50: 20, 200: 1 } }),
   stopped,
   crash,
   leave
