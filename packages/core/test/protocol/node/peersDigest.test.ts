@@ -17,15 +17,16 @@ const digestOf = (all: ReadonlyArray<string>): LinkFrame => {
 /** A node with new links to these members. `frames` are those of peer exchange on the first link, in the next milliseconds. */
 const meshOf = (members: ReadonlyArray<string>, { isListed = true, digests = capabilities.digests } = {}) => {
   const node = new Bench()
-  const accept = (name: string) => node.accept(peer(name, { capabilities: capabilities.digitHosts | digests }))
-  const links = members.map(accept)
+  const accept = (name: string, life = 1) =>
+    node.accept(peer(name, { life, capabilities: capabilities.digitHosts | digests }))
+  const links = members.map((name) => accept(name))
   if (isListed) node.look(members.map((name) => ({ name })))
   const link = links[0] as number
   const frames = (millis: number) => {
     node.passHearing(millis, ...links)
     return node.sent(link).filter(({ _tag }) => _tag.includes("Peers"))
   }
-  return { node, link, frames, add: (name: string) => links.push(accept(name)) }
+  return { node, link, links, frames, add: (name: string, life?: number) => links.push(accept(name, life)) }
 }
 
 const sizesOf = (frames: ReadonlyArray<LinkFrame>) => frames.map((frame) => "peers" in frame && frame.peers.length)
@@ -44,6 +45,36 @@ describe("a long list of discovered members", () => {
     expect(sizesOf(meshOf(names, { digests: 0n }).frames(2_000))).toEqual([20])
     expect(sizesOf(meshOf(names.slice(0, 15)).frames(2_000))).toEqual([15])
     expect(sizesOf(meshOf(names, { isListed: false }).frames(2_000))).toEqual([20])
+  })
+})
+
+describe("a member that returns to a long list", () => {
+  /** A mesh whose last member has left, and returns with a new link. */
+  const healing = () => {
+    const mesh = meshOf(names)
+    const { frames, links, node } = mesh
+    frames(10_000)
+    node.frame(links.at(-1)!, { _tag: "Leave", generation: peer("p19@host").generation })
+    node.close(links.pop()!)
+    frames(16_000)
+    node.answerDials("refused")
+    mesh.add("p19@host", 2)
+    return mesh
+  }
+
+  it("gets the whole list at once, and the others get its digest although links still come up", () => {
+    const { frames, links, node } = healing()
+    expect(frames(100).map(({ _tag }) => _tag)).toEqual(["PeersDigest"])
+    expect(sizesOf(node.sent(links.at(-1)!))).toContain(20)
+  })
+
+  it("changes nothing for members that join 15 s later", () => {
+    const { add, frames, links, node } = healing()
+    frames(15_000)
+    node.look([...names, "new@host"].map((name) => ({ name })))
+    add("new@host")
+    frames(2_000)
+    expect(node.sent(links.at(-1)!).map(({ _tag }) => _tag)).toContain("PeersDigest")
   })
 })
 
