@@ -16,6 +16,8 @@ const pulses = each((by) => ({ is: "pulse", by, lag: 0 }))
 const fault = (kind: FaultKind, ...seats: ReadonlyArray<string>): Fact => ({ is: "fault", kind, seats })
 const runs = (by: string, what: string, is = true): Fact => ({ is: "runs", by, what, runs: is })
 const down = (by: string, peer: string, reason = "timeout"): Fact => ({ is: "seen", by, peer, tag: "Down", reason })
+const seen = (by: string, peer: string, tag: string): Fact => ({ is: "seen", by, peer, tag })
+const due = (by: string): Fact => ({ is: "due", by, due: 4_000 })
 const stall = (by: string, lag: number): ReadonlyArray<Step> => [lag, { is: "pulse", by, lag }]
 const killed = (by: string): Fact => ({ is: "signal", by, signal: "SIGKILL" })
 
@@ -78,6 +80,9 @@ const growth = (more: Partial<Usage>, rounds = 5): ReadonlyArray<Step> =>
     ...(round >= 10 - rounds && more)
   }))
 
+/** A partition that has ended, after which `b` still misses `a`. */
+const parted: ReadonlyArray<Step> = [fault("partition", "n1"), 6_000, down(b, a), { is: "healed" }]
+
 const accepted: Record<string, ReadonlyArray<Step>> = {
   "a second recovery": recovery(2),
   "Down of a killed process": [killed(b), down(a, b, "closed")],
@@ -85,7 +90,21 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
   "Down across a partition": [fault("partition", "n1"), 6_000, down(a, b)],
   "Down across one cut link while the witness stands still": [fault("cut", "n1", "n2"), ...stall(c, 6_000), down(a, b)],
   "a second job during a partition": [fault("partition", "n1"), 6_000, runs(b, "job")],
-  "a run again after its process was killed": [killed(a), { is: "due", by: b, due: 2_000 }],
+  "a second job across one cut link while the witness is cut off": [
+    fault("cut", "n1", "n2"),
+    fault("isolate", "n3"),
+    runs(b, "job")
+  ],
+  "a second job after a partition, until the two meet again": [...parted, 25_000, runs(b, "job")],
+  "a second job of a process that has not met the first": [
+    { is: "started", by: "n4.4", isRelease: false },
+    runs("n4.4", "job"),
+    1,
+    { is: "pulse", by: "n4.4", lag: 0 }
+  ],
+  "a run again after its process was killed": [due(a), killed(a), due(b)],
+  "a run on both sides of a partition": [fault("partition", "n1"), due(a), due(b)],
+  "a run again by its own process after a partition": [...parted, due(a), seen(b, a, "Up"), due(a)],
   "an entity beside that of a stopped process": [9_000, runs(b, "cart-1"), ...stall(a, 10_000)],
   "an entity that has moved": [runs(a, "cart-1", false), runs(b, "cart-1")],
   "a peak of memory": growth({ heap: 500e6 }, 4)
@@ -95,6 +114,10 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   "Down without a fault": [/^members: n1.1 saw Down\(timeout\) of n2.2/, [down(a, b)]],
   "Down within one side of a partition": [/^members/, [fault("partition", "n3"), down(a, b)]],
   "Down across one cut link": [/^members/, [fault("one-way", "n1", "n2"), 6_000, down(a, b)]],
+  "Down while only other links are cut": [
+    /^members/,
+    [fault("cut", "n1", "n3"), fault("one-way", "n2", "n3"), down(a, b)]
+  ],
   "Down long after a standstill": [/^members/, [...stall(b, 7_000), 30_000, down(a, b)]],
   "Down by an observer after its SIGSTOP": [/^members/, [fault("stop", "n1"), ...stall(a, 9_000), down(a, b)]],
   "Down(closed) of a live process": [/^members/, [fault("partition", "n1"), down(a, b, "closed")]],
@@ -123,6 +146,17 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   "entries that their owner never had": [/^presence/, [{ is: "present", by: a, states: { [b]: "1 2" } }]],
   "a second job without a fault": [/^job/, [runs(b, "job")]],
   "a run of the schedule twice": [/repeated/, [recovery(2), { is: "due", by: b, due: 4_000 } as const].flat()],
+  "a second job within one side of a partition": [/^job/, [fault("partition", "n3"), runs(b, "job")]],
+  "a second job while a third node is cut off": [/^job/, [fault("isolate", "n3"), runs(b, "job")]],
+  "a second job during loss": [/^job/, [fault("loss", "n1", "n2", "n3"), runs(b, "job")]],
+  "a second job beside an unreachable one": [
+    /^job/,
+    [fault("cut", "n1", "n2"), seen(b, a, "Unreachable"), runs(b, "job")]
+  ],
+  "a second job beside a suspected one": [/^job/, [seen(b, a, "Suspected"), runs(b, "job")]],
+  "a second job long after the two have met again": [/^job/, [...parted, seen(b, a, "Up"), 25_000, runs(b, "job")]],
+  "a run twice within one side of a partition": [/repeated/, [fault("partition", "n3"), due(a), due(b)]],
+  "a run twice by one process on a slow line": [/repeated/, [fault("delay", "n1"), due(a), due(a)]],
   "a skipped run of the schedule": [/skipped/, [{ is: "due", by: a, due: 6_000 }]],
   "an entity twice, even in a partition": [/^entities/, [fault("partition", "n1"), runs(b, "cart-1")]],
   "a leak of memory": [/^leaks: heap/, growth({ heap: 70e6 })],

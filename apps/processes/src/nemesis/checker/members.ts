@@ -1,6 +1,6 @@
 /** No wrong `Down` or `Left`, and no process that ends by itself. After the faults, all see all. */
-import { type Id, seatOf } from "../history.ts"
-import { aftermath, type Court, type Rule, standstill } from "./rule.ts"
+import type { Id } from "../history.ts"
+import { aftermath, canSeparate, type Court, type Rule, standstill } from "./rule.ts"
 import type { World } from "./world.ts"
 
 /** Whether something happened that makes a process look dead to another. */
@@ -10,16 +10,7 @@ const lookedDead = (world: World, observer: Id, subject: Id, at: number): boolea
   if (world.lag(subject, from, at) >= standstill) return true
   // An observer must cope with SIGSTOP. A busy machine may leave it too little time for handshakes.
   if (world.lag(observer, from, at, "without SIGSTOP") >= standstill) return true
-  const faults = world.networkFaults(from, at)
-  const hits = faults.map(({ kind, seats }) => ({
-    divides: kind === "isolate" || kind === "partition",
-    count: [observer, subject].filter((id) => seats.includes(seatOf(id))).length
-  }))
-  if (hits.some(({ count, divides }) => divides && count === 1)) return true
-  // Witnesses make up for one bad link, unless they have trouble themselves.
-  const haveTrouble =
-    faults.length > 1 || [...world.processes.keys()].some((id) => world.lag(id, from, at) >= standstill)
-  return haveTrouble && hits.some(({ count }) => count > 0)
+  return canSeparate(world, [observer, subject], from, at)
 }
 
 export const members = ({ check, checkLater, count, world }: Court): Rule => ({

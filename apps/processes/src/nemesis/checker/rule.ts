@@ -1,4 +1,4 @@
-import type { Id, Line } from "../history.ts"
+import { type Id, type Line, seatOf } from "../history.ts"
 import type { Process, World } from "./world.ts"
 
 /** The time for which a fault or a standstill may have effects, in milliseconds: `downAfter`, and a retransmission of TCP. */
@@ -6,6 +6,19 @@ export const aftermath = 15_000
 
 /** The lag from which a process counts as one that stood still, in milliseconds. */
 export const standstill = 2_000
+
+/** Whether the faults of the network in a span can make one of two processes look dead to the other. */
+export const canSeparate = (world: World, pair: readonly [Id, Id], from: number, to: number): boolean => {
+  const faults = world.networkFaults(from, to)
+  // Witnesses make up for one bad link, unless they have trouble themselves.
+  const haveTrouble =
+    faults.length > 1 || [...world.processes.keys()].some((id) => world.lag(id, from, to) >= standstill)
+  return faults.some(({ kind, seats }) => {
+    const hits = pair.filter((id) => seats.includes(seatOf(id))).length
+    if (kind === "isolate" || kind === "partition") return hits === 1
+    return haveTrouble && hits >= (kind === "cut" || kind === "one-way" ? 2 : 1)
+  })
+}
 
 /** The facts and functions that rules use. */
 export interface Court {

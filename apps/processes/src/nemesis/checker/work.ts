@@ -1,6 +1,6 @@
 /** The job, each run of the schedule and each entity have one process, except where the pages say otherwise. */
 import { carts, type Id, runInterval } from "../history.ts"
-import { aftermath, type Court, type Rule, standstill } from "./rule.ts"
+import { aftermath, canSeparate, type Court, type Rule, standstill } from "./rule.ts"
 import type { World } from "./world.ts"
 
 /** The processes that run something, with one entry for each start. */
@@ -16,19 +16,27 @@ const runnersIn = (world: World) => {
   }
 }
 
-/** Checks that two processes had a reason to both lead: a division of the network, a standstill, or that one is new or leaves. */
+/**
+ * Returns a later check of whether two processes had a reason to both lead: the network separated them, one stood still, or they have
+ * only just met. Suspicion is no reason, since a suspected or unreachable member keeps its job.
+ */
+const divisionOf = (world: World, [one, other]: readonly [Id, Id], since: number, at: number): (() => boolean) => {
+  const absences = [world.absence(one, other), world.absence(other, one)].filter(({ to }) => to >= since - aftermath)
+  // A division lasts until the two have dialled again, so its cause can be older.
+  const from = Math.min(since, ...absences.map((absence) => absence.from)) - aftermath
+  return () =>
+    from === -Infinity ||
+    canSeparate(world, [one, other], from, at) ||
+    [one, other].some((id) => world.lag(id, from, at) >= standstill)
+}
+
+/** Checks that two processes were divided, or that one ends. A process that repeats its own run must have yielded to any other. */
 const checkDivided = ({ checkLater, world }: Court, pair: [Id, Id], since: number, at: number, violation: string) => {
-  const from = since - aftermath
-  const knows = (one: Id, other: Id) => (world.processes.get(one)?.alive.get(other) ?? Infinity) < from
-  const areStrangers = pair[0] !== pair[1] && !(knows(...pair) && knows(pair[1], pair[0]))
+  const [by, before] = pair
   const leaves = pair.some((id) => world.isDead(id) || world.processes.get(id)?.signal !== undefined)
-  const stoodStill = () => pair.some((id) => world.lag(id, from, at) >= standstill)
-  const isNear = () => pair[0] === pair[1] && world.live.some(({ alive }) => (alive.get(pair[0]) ?? 0) >= from)
-  checkLater(
-    () => areStrangers || leaves || world.networkFaults(from, at).length > 0 || stoodStill() || isNear(),
-    at,
-    violation
-  )
+  const rivals = by === before ? world.live.filter(({ id, isRelease }) => id !== by && !isRelease) : [{ id: before }]
+  const divisions = rivals.map(({ id }) => divisionOf(world, [by, id], since, at))
+  checkLater(() => leaves || divisions.some((isDivided) => isDivided()), at, violation)
 }
 
 export const job = (court: Court): Rule => {

@@ -25,6 +25,8 @@ export interface Process {
   readonly alive: Map<Id, number>
   /** All members that it sees. */
   readonly members: Set<Id>
+  /** The last span in which each peer was no member. It begins at `-Infinity` before the first `Up`. */
+  readonly absences: Map<Id, Span>
 }
 
 const networkKinds: ReadonlySet<FaultKind> = new Set(["isolate", "partition", "cut", "one-way", "loss", "delay"])
@@ -50,6 +52,11 @@ export class World {
       .reduce((sum, { millis }) => sum + millis, 0)
   }
 
+  /** The last span in which a peer was no member for an observer. */
+  absence(observer: Id, peer: Id): Span {
+    return this.processes.get(observer)?.absences.get(peer) ?? { from: -Infinity, to: Infinity }
+  }
+
   faults(from: number, to: number): ReadonlyArray<Fault> {
     return this.#faults.filter((fault) => fault.to >= from && fault.from <= to)
   }
@@ -69,7 +76,8 @@ export class World {
     if (line.is === "healed") this.#heal(at)
     if (line.is === "started") {
       const { by: id, isRelease } = line
-      this.processes.set(id, { id, isRelease, pulsedAt: at, lags: [], alive: new Map(), members: new Set() })
+      const views = { alive: new Map(), members: new Set<Id>(), absences: new Map() }
+      this.processes.set(id, { id, isRelease, pulsedAt: at, lags: [], ...views })
     }
     const process = "by" in line ? this.processes.get(line.by) : undefined
     if (process === undefined) return
@@ -83,8 +91,12 @@ export class World {
     if (line.is === "seen" && line.tag !== "NameConflict") {
       if (["Up", "Recovered", "Reachable"].includes(line.tag)) process.alive.set(line.peer, at)
       else process.alive.delete(line.peer)
-      if (line.tag === "Down" || line.tag === "Left") process.members.delete(line.peer)
-      else process.members.add(line.peer)
+      if (line.tag === "Down" || line.tag === "Left") {
+        if (process.members.delete(line.peer)) process.absences.set(line.peer, { from: at, to: Infinity })
+      } else if (!process.members.has(line.peer)) {
+        process.members.add(line.peer)
+        process.absences.set(line.peer, { ...this.absence(process.id, line.peer), to: at })
+      }
     }
   }
 
