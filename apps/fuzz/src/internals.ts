@@ -5,6 +5,10 @@ export * as messageCodec from "../../../packages/core/src/internal/channel/messa
 // @boundaries-ignore internal parser
 export * as jsonc from "../../../packages/core/src/internal/configuration/jsonc.ts"
 // @boundaries-ignore internal parser
+export * as presenceReports from "../../../packages/core/src/internal/events/presenceReports.ts"
+// @boundaries-ignore internal parser
+export * as reports from "../../../packages/core/src/internal/events/reports.ts"
+// @boundaries-ignore internal parser
 export * as callFormat from "../../../packages/core/src/protocol/calls/format.ts"
 // @boundaries-ignore internal parser
 export * as callFrames from "../../../packages/core/src/protocol/calls/frames.ts"
@@ -17,6 +21,8 @@ export * as responder from "../../../packages/core/src/protocol/handshake/respon
 // @boundaries-ignore internal parser
 export * as transcript from "../../../packages/core/src/protocol/handshake/transcript.ts"
 // @boundaries-ignore internal parser
+export * as observation from "../../../packages/core/src/protocol/node/observation.ts"
+// @boundaries-ignore internal parser
 export * as presenceEntries from "../../../packages/core/src/protocol/presence/entries.ts"
 // @boundaries-ignore internal parser
 export * as presence from "../../../packages/core/src/protocol/presence/messages.ts"
@@ -25,9 +31,13 @@ export * as frameDecoder from "../../../packages/core/src/protocol/wire/frameDec
 // @boundaries-ignore internal parser
 export * as frames from "../../../packages/core/src/protocol/wire/frames.ts"
 // @boundaries-ignore internal parser
+export * as jobMetadata from "../../../packages/core/src/protocol/wire/jobMetadata.ts"
+// @boundaries-ignore internal parser
 export * as dnsMessage from "../../../packages/discovery-dns/src/internal/message.ts"
 // @boundaries-ignore internal parser
 export * as resolvConf from "../../../packages/discovery-dns/src/internal/resolvConf.ts"
+// @boundaries-ignore internal parser
+export * as dnsFraming from "../../../packages/discovery-dns/src/internal/tcpFraming.ts"
 // @boundaries-ignore internal parser
 export * as epmdCodec from "../../../packages/discovery-epmd/src/internal/codec.ts"
 // @boundaries-ignore internal parser
@@ -39,7 +49,25 @@ export * as epmdTable from "../../../packages/discovery-epmd/src/internal/table.
 // @boundaries-ignore internal parser
 export * as libcluster from "../../../packages/discovery-gossip/src/internal/libclusterFormat.ts"
 // @boundaries-ignore internal parser
+export * as postgresRows from "../../../packages/discovery-postgres/src/internal/rows.ts"
+// @boundaries-ignore internal parser
+export * as redisEntries from "../../../packages/discovery-redis/src/internal/entries.ts"
+// @boundaries-ignore internal parser
 export * as staticEntries from "../../../packages/discovery-static/src/internal/entries.ts"
+// @boundaries-ignore internal parser
+export * as callHandler from "../../../packages/node/src/internal/callHandler.ts"
+// @boundaries-ignore internal parser
+export * as rpcCodecs from "../../../packages/rpc/src/internal/codecs.ts"
+// @boundaries-ignore internal parser
+export * as rpcEnvelope from "../../../packages/rpc/src/internal/envelope.ts"
+// @boundaries-ignore internal parser
+export * as olderFormat from "../../../packages/rpc/src/internal/older/format.ts"
+// @boundaries-ignore internal parser
+export * as olderFrames from "../../../packages/rpc/src/internal/older/frames.ts"
+// @boundaries-ignore internal parser
+export * as olderMessages from "../../../packages/rpc/src/internal/older/messages.ts"
+// @boundaries-ignore internal parser
+export * as olderServer from "../../../packages/rpc/src/internal/older/server.ts"
 // @boundaries-ignore internal parser
 export * as adapterMessages from "../../../packages/socket.io-adapter/src/internal/messages.ts"
 // @boundaries-ignore internal parser

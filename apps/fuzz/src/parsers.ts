@@ -6,6 +6,9 @@ import { dns } from "./parsers/dns.ts"
 import { epmd } from "./parsers/epmd.ts"
 import { handshake } from "./parsers/handshake.ts"
 import { messages } from "./parsers/messages.ts"
+import { observers } from "./parsers/observers.ts"
+import { registries } from "./parsers/registries.ts"
+import { rpc } from "./parsers/rpc.ts"
 import { socketIo } from "./parsers/socketIo.ts"
 import { webSocket } from "./parsers/webSocket.ts"
 import { wire } from "./parsers/wire.ts"
@@ -14,9 +17,12 @@ export const parsers: ReadonlyArray<Parser> = [
   ...wire,
   ...handshake,
   ...messages,
+  ...rpc,
+  ...observers,
   ...beacons,
   ...epmd,
   ...dns,
+  ...registries,
   ...configuration,
   ...webSocket,
   ...socketIo

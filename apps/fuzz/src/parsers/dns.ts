@@ -3,9 +3,9 @@ import { type Answer, encode } from "dns-packet"
 import * as fc from "fast-check"
 import { ok } from "node:assert"
 import { isIP } from "node:net"
-import { dnsMessage, resolvConf } from "../internals.ts"
+import { dnsFraming, dnsMessage, resolvConf } from "../internals.ts"
 import { parser, refused } from "../parser.ts"
-import { few, struct, u16, u8, word } from "../values.ts"
+import { bytes, few, struct, u16, u8, word } from "../values.ts"
 
 const question = { name: "web.shop", type: "SRV" } as const
 const domain = few(word, 1).map((labels) => labels.join("."))
@@ -41,6 +41,23 @@ export const dns = [
     expected: (response) => response,
     // The types of records that dns-packet reads and gc ignores.
     words: [2, 6, 13, 15, 16, 41, 43, 46, 47, 48, 50].map((type) => String.fromCharCode(0, type))
+  }),
+  parser<Buffer>({
+    name: "dns-tcp",
+    values: fc
+      .tuple(bytes, fc.oneof(fc.nat(600), fc.constantFrom(0, 255, 256, 0xffff)))
+      .map(([part, length]) => Buffer.alloc(length, part.length === 0 ? 0 : part)),
+    encode: dnsFraming.withLength,
+    isStream: true,
+    decode: (_, chunks) => {
+      const first = new dnsFraming.FirstMessage()
+      for (const chunk of chunks.filter(({ length }) => length > 0)) {
+        const message = first.push(chunk)
+        if (message !== undefined) return message
+        ok(first.received < 2 + 0xffff, `${first.received} bytes are buffered`)
+      }
+      return refused
+    }
   }),
   parser({
     name: "resolv.conf",

@@ -5,8 +5,8 @@ import * as Exit from "effect/Exit"
 import * as Schema from "effect/Schema"
 import * as fc from "fast-check"
 import { ok } from "node:assert"
-import { callFormat, callFrames, messageCodec, presence, presenceEntries } from "../internals.ts"
-import { parser, refused } from "../parser.ts"
+import { callFormat, callFrames, callHandler, messageCodec, presence, presenceEntries } from "../internals.ts"
+import { accepted, parser, refused } from "../parser.ts"
 import { bytes, few, json, jsonWords, struct, tagged, text, u32, u8, word } from "../values.ts"
 
 const Order = Schema.Struct({
@@ -73,6 +73,9 @@ const readReply = (input: Buffer) => {
   return reply
 }
 
+/** Edits rarely change the type of a field. */
+const orAny = (valid: fc.Arbitrary<unknown>) => fc.oneof(valid, json, fc.constant({ toString: 0 }))
+
 const none = fc.constant(undefined)
 const changes = fc.dictionary(word, fc.option(json.map((value) => JSON.stringify(value))), { noNullPrototype: true })
 
@@ -120,6 +123,20 @@ export const messages = [
     ),
     encode: ([kind, number, first, body]) => write(kind, incarnation, number, first, body),
     decode: readReply
+  }),
+  parser({
+    name: "call-errors",
+    values: struct({ name: orAny(word), message: orAny(text), code: orAny(fc.oneof(word, fc.integer())) }),
+    encode: callHandler.encode,
+    decode: (input) => {
+      const fields = callHandler.decode(input)
+      if ("why" in fields) return refused
+      const error = callHandler.decodeError(fields.value) as Error & { readonly code?: unknown }
+      ok(String(error).includes(error.message), "the error cannot be printed")
+      return { name: error.name, message: error.message, code: error.code }
+    },
+    expected: (value) => (Object.values(value).every((each) => typeof each === "string") ? value : accepted),
+    words: jsonWords
   }),
   parser({
     name: "presence",

@@ -3,7 +3,7 @@ import * as protocol from "@gc/core/protocol"
 import * as Result from "effect/Result"
 import * as fc from "fast-check"
 import { ok } from "node:assert"
-import { frameDecoder, frames, staticEntries } from "../internals.ts"
+import { frameDecoder, frames, jobMetadata, staticEntries } from "../internals.ts"
 import { accepted, parser, refused } from "../parser.ts"
 import * as v from "../values.ts"
 
@@ -126,6 +126,14 @@ export const wire = [
       return parsed.ok ? parsed.value.name : refused
     },
     words: hostWords
+  }),
+  parser({
+    name: "job-entry",
+    values: struct({ since: fc.nat(10 ** 13 - 1), runs: fc.boolean() }),
+    encode: ({ runs, since }) => jobMetadata.entryOf(since, runs),
+    decode: (input) => jobMetadata.readEntry(input.toString()) ?? refused,
+    expected: (value) => value,
+    words: ["0", "999", " ", "runs", "\n", "-", "."]
   }),
   parser({
     name: "static-entry",
