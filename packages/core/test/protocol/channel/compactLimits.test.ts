@@ -15,6 +15,10 @@ describe("the compact form", () => {
     const bytes = Buffer.from(codec.encode(text)!)
     expect(bytes.subarray(-length).toString() === text).toBe(true)
   })
+
+  it("reads a string that is marked as ASCII byte by byte, whatever it contains", () => {
+    expect(new ValueReader(Uint8Array.of(2 * 2 + 1, 0xc3, 0xa9), 0).text()).toBe("\xc3\xa9")
+  })
 })
 
 describe("a compact message with too many arrays and structs", () => {

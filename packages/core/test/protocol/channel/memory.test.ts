@@ -181,6 +181,16 @@ describe("a message that outgrows its memory", () => {
     expect(takeMemory(memory.length) === memory).toBe(true)
   })
 
+  it("leaves its memory to the next messages if it is never taken", () => {
+    const memory = Buffer.allocUnsafeSlow(50_000)
+    giveMemory(memory)
+    const writer = new ValueWriter()
+    writer.begin()
+    writer.text("x".repeat(40_000))
+    writer.begin()
+    expect(takeMemory(memory.length) === memory).toBe(true)
+  })
+
   it("gets twice what it needs, so that it is copied seldom", () => {
     const { buffer, length } = written(1_000_000, 1_500_000)
     expect(buffer.byteLength).toBeGreaterThanOrEqual(2 * length)

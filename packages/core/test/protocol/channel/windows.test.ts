@@ -93,6 +93,29 @@ describe("the receiving half of a channel", () => {
     window.end()
     expect([budget.lendWindow(), budget.lendWindow()]).toEqual([true, false])
   })
+
+  it("widens its window once for each window that is read", () => {
+    const window = receiver()
+    window.accept({ count: 1, cost: initialWindow, end: 0 })
+    window.consumed(initialWindow)
+    expect([window.credit(), window.credit(), window.credit()]).toEqual([2 * initialWindow, 0, 0])
+  })
+
+  it("shares memory among unread messages, and gives it up once all are read", () => {
+    const window = receiver()
+    const memoryOfNext = () => (window.receive(new Uint8Array(1_000), 0, 100, false) as Uint8Array).buffer
+    const [, second, third] = Array.from({ length: 3 }, memoryOfNext)
+    window.consumed(3 * (100 + frameCost))
+    const [, later] = Array.from({ length: 2 }, memoryOfNext)
+    expect([third === second, later === second]).toEqual([true, false])
+  })
+
+  it("counts messages without a sign", () => {
+    const window = receiver()
+    window.accept({ count: 2 ** 31, cost: 0, end: 0 })
+    window.receive(new Uint8Array(0), 0, 0, false)
+    expect(window.received).toBe(2 ** 31 + 1)
+  })
 })
 
 describe("the sending half of a channel", () => {
@@ -144,5 +167,14 @@ describe("the sending half of a channel", () => {
     for (const each of all) window.push(each)
     expect(all.every((each) => window.next()?.completes === each)).toBe(true)
     expect(window.ready).toBe(false)
+  })
+
+  it("cuts a message in the middle of its batch that was shortened after its first piece", () => {
+    const window = new Sender()
+    const memory = new ArrayBuffer(70_000, { maxByteLength: 70_000 })
+    window.push(outgoingOf(new Uint8Array(1), new Uint8Array(memory), new Uint8Array(3)))
+    expect([window.next()?.bytes.length, window.next()?.bytes.length]).toEqual([1, 65_536])
+    memory.resize(66_000)
+    expect([window.next(), window.changed]).toEqual([undefined, ["cut"]])
   })
 })

@@ -6,7 +6,7 @@ import { decodeHelloVersions } from "../../../src/protocol/handshake/handshakeFr
 import * as Initiator from "../../../src/protocol/handshake/initiator.ts"
 import { deriveRoot } from "../../../src/protocol/handshake/keys.ts"
 import * as Responder from "../../../src/protocol/handshake/responder.ts"
-import { seal } from "../../../src/protocol/handshake/transcript.ts"
+import { isSealed, seal } from "../../../src/protocol/handshake/transcript.ts"
 import { frameType } from "../../../src/protocol/wire/frames.ts"
 import { padded } from "../../../src/protocol/wire/identity.ts"
 import { alice, bytes32, config, runPair } from "./handshakePair.ts"
@@ -71,5 +71,12 @@ describe("deriving a key from a passphrase", () => {
       crypto.scrypt = scrypt
       syncBuiltinESMExports()
     }
+  })
+})
+
+describe("a frame that is only a MAC", () => {
+  it("is not sealed, because it has no type", () => {
+    const frame = seal(keys.initiator, "gch1 auth", transcript, new Uint8Array(32))
+    expect(isSealed(keys.initiator, "gch1 auth", transcript, frame)).toBe(false)
   })
 })

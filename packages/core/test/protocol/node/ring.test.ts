@@ -157,4 +157,13 @@ describe("SUSPECT", () => {
     node.frame(neighbours[1]!.link, { _tag: "Suspect", instance: "f".repeat(32) })
     expect(node.outputs).toEqual([])
   })
+
+  it("also causes a probe of each other member that is idle", () => {
+    const { neighbours, node } = inRing(10, 10)
+    const idle = neighbours.slice(16)
+    node.passHearing(3_000, ...linksOf(neighbours.slice(0, 16)))
+    node.outputs = []
+    node.frame(neighbours[0]!.link, { _tag: "Suspect", instance: idle[0]!.instance })
+    expect(probed(node, neighbours)).toEqual(idle.map(({ name }) => name))
+  })
 })

@@ -56,4 +56,11 @@ describe("a presence", () => {
   it("sends at most 50 messages a second to a reader, and 500 to all", () => {
     expect([1, 10, 100].map(sendInterval)).toEqual([20, 20, 200])
   })
+
+  it("counts each change once, also after it has shortened its log", () => {
+    const published = new Published<string>(7, () => {})
+    for (let count = 0; count < 3_000; count++)
+      published.entries.set("a", measure("a", `${count}`, "") as Value<string>)
+    expect(published.state).toBe(3_001)
+  })
 })

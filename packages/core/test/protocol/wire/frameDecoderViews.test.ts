@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { FrameDecoder } from "../../../src/protocol/wire/frameDecoder.ts"
+import { FrameDecoder, frameLengthAt } from "../../../src/protocol/wire/frameDecoder.ts"
 
 const max = 10
 
@@ -49,5 +49,12 @@ describe("showing each frame", () => {
       return end
     })
     expect(starts).toEqual([4, 4, 9])
+  })
+})
+
+describe("the length of a frame in a chunk", () => {
+  it("is 0 at the end of the chunk", () => {
+    const chunk = Uint8Array.of(0, 0, 0, 1, 7)
+    expect([frameLengthAt(chunk, 0, 9), frameLengthAt(chunk, 5, 9)]).toEqual([1, 0])
   })
 })
