@@ -18,7 +18,7 @@ const runnersIn = (world: World) => {
 
 /**
  * Returns a later check of whether two processes had a reason to both lead: the network separated them, one stood still, or they have
- * only just met. Suspicion is no reason, since a suspected or unreachable member keeps its job.
+ * only just met. A suspected or unreachable member keeps its job.
  */
 const divisionOf = (world: World, [one, other]: readonly [Id, Id], since: number, at: number): (() => boolean) => {
   const absences = [world.absence(one, other), world.absence(other, one)].filter(({ to }) => to >= since - aftermath)

@@ -25,7 +25,7 @@ export interface Process {
   readonly alive: Map<Id, number>
   /** All members that it sees. */
   readonly members: Set<Id>
-  /** The last span in which each peer was no member. It begins at `-Infinity` before the first `Up`. */
+  /** The last span in which each peer was missing from its members. It begins at `-Infinity` before the first `Up`. */
   readonly absences: Map<Id, Span>
 }
 
@@ -52,7 +52,7 @@ export class World {
       .reduce((sum, { millis }) => sum + millis, 0)
   }
 
-  /** The last span in which a peer was no member for an observer. */
+  /** The last span in which a peer was missing from the members of an observer. */
   absence(observer: Id, peer: Id): Span {
     return this.processes.get(observer)?.absences.get(peer) ?? { from: -Infinity, to: Infinity }
   }
