@@ -33,6 +33,16 @@ describe("a plain beacon", () => {
     expect(openBeacon(plain, head, undefined)).toEqual(beacon)
     expect(openBeacon(plain, { ...head, suite: 1 }, undefined)).toBe("tag")
   })
+
+  it("may fill a packet to its last byte", () => {
+    const encode = (last: number) => {
+      const addresses = [...Array.from({ length: 5 }, () => 200), last].map((length) => `tcp://${"h".repeat(length)}:1`)
+      return encodeBeacon({ ...beacon, addresses }, { clusterTag: tag, label: "", key: undefined, counter: 1n })
+    }
+    const full = encode(1 + maxBeaconBytes - encode(1).length)
+    expect(full).toHaveLength(maxBeaconBytes)
+    expect(readBeaconHeader(full, tag, 0)).toMatchObject({ instance: beacon.instance })
+  })
 })
 
 describe("a beacon of a new sender", () => {

@@ -19,6 +19,10 @@ describe("the compact form", () => {
   it("reads a string that is marked as ASCII byte by byte, whatever it contains", () => {
     expect(new ValueReader(Uint8Array.of(2 * 2 + 1, 0xc3, 0xa9), 0).text()).toBe("\xc3\xa9")
   })
+
+  it("does not exist for a string in place of a struct", () => {
+    expect(compactCodec({ _tag: "Struct", fields: [] }).encode("a")).toBeUndefined()
+  })
 })
 
 describe("a compact message with too many arrays and structs", () => {

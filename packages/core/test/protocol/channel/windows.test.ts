@@ -1,7 +1,13 @@
 import { describe, expect, it } from "vitest"
 import { eachMessage, messageRunAt } from "../../../src/protocol/channel/messageRun.ts"
 import { ReceiveBudget, ReceiveWindow } from "../../../src/protocol/channel/receiveWindow.ts"
-import { type DataFrames, frameCost, initialWindow, maxLinkExtra } from "../../../src/protocol/channel/sendWindow.ts"
+import {
+  type DataFrames,
+  defaultMaxMessageSize,
+  frameCost,
+  initialWindow,
+  maxLinkExtra
+} from "../../../src/protocol/channel/sendWindow.ts"
 import { concat } from "../../../src/protocol/wire/bytes.ts"
 import { withPrefix } from "../../../src/protocol/wire/frames.ts"
 import { dataHead, decodeLinkFrame } from "../../../src/protocol/wire/linkFrames.ts"
@@ -176,5 +182,28 @@ describe("the sending half of a channel", () => {
     expect([window.next()?.bytes.length, window.next()?.bytes.length]).toEqual([1, 65_536])
     memory.resize(66_000)
     expect([window.next(), window.changed]).toEqual([undefined, ["cut"]])
+  })
+
+  it("begins with the first byte of the next message after a half-sent one was taken", () => {
+    const window = new Sender()
+    window.push(outgoing(70_000))
+    window.next()
+    window.takeUnsent()
+    window.push(outgoing(3))
+    expect(window.next()?.bytes.length).toBe(3)
+  })
+})
+
+describe("the budget of a link", () => {
+  it("allows messages of 16 MiB by default", () => {
+    expect(defaultMaxMessageSize).toBe(2 ** 24)
+  })
+
+  it("gives no channel a turn while unfinished messages are within its limit", () => {
+    const budget = new ReceiveBudget(1_000_000)
+    const window = receiver(budget)
+    expect(budget.mayExceedWindow(window)).toBe(true)
+    receiver(budget).accept({ count: 1, cost: 65 * initialWindow, end: 0 })
+    expect(budget.isCrowded(window)).toBe(true)
   })
 })

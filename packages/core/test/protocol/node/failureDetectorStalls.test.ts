@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { Bench, peer } from "./bench.ts"
 import { withWitnesses, witness } from "./witnessing.ts"
+import { linkUp } from "./steps.ts"
 
 describe("a stall of the node itself", () => {
   it("marks no member as down, although the timer runs before the buffered bytes are read", () => {
@@ -83,6 +84,15 @@ describe("a stall of the node itself", () => {
     node.now = node.state.wakeAt + 100
     node.feed({ _tag: "Wake", activity: [] })
     expect(node.take("DrainInput")).toEqual([])
+  })
+
+  it("is counted, and extends the wait for the first frame of a link", () => {
+    const node = new Bench()
+    const link = linkUp(node, peer("p@host"))
+    node.stall(60_000)
+    node.feed({ _tag: "InputDrained", activity: [] })
+    node.pass(500)
+    expect([node.state.counters.get("stalls"), node.state.current.get("p@host")?.id]).toEqual([1, link])
   })
 })
 

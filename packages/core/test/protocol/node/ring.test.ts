@@ -92,6 +92,12 @@ describe("silence in the ring", () => {
     node.passHearing(2_000, ...linksOf(others))
     expect(probed(node, neighbours)).toEqual([used!.name])
   })
+
+  it("of a watched member counts as one suspicion", () => {
+    const { neighbours, node } = inRing(10, 10)
+    node.passHearing(4_000, ...linksOf(neighbours.toSpliced(10, 1)))
+    expect(node.state.counters.get("suspicions")).toBe(1)
+  })
 })
 
 describe("silence while a link is replaced", () => {

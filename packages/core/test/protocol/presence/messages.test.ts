@@ -149,3 +149,11 @@ describe("the replica of a member", () => {
     expect(published.since(state).length).toBeLessThanOrEqual(maxMessageBytes)
   })
 })
+
+describe("the removed keys of a message", () => {
+  it("must be a list", () => {
+    const head = encodeMessage({ session: 7, from: 1, to: 2, changes: new Map() }).subarray(0, 16)
+    const isRead = (json: string) => decodeMessage(Buffer.concat([head, Buffer.from(json)])).ok
+    expect(['[[],["a"]]', '[[],"a"]'].map(isRead)).toEqual([true, false])
+  })
+})

@@ -7,6 +7,7 @@ import {
   isUnspecified,
   parseAddress
 } from "../../../src/protocol/wire/addresses.ts"
+import { parseHost } from "../../../src/protocol/wire/hosts.ts"
 
 const at = (protocol: string, host: string, port: number, path = ""): AddressParts => ({ protocol, host, port, path })
 
@@ -152,5 +153,22 @@ describe("hosts", () => {
   ])("%j is neither loopback nor unspecified", (host) => {
     assert.isFalse(isLoopback(host))
     assert.isFalse(isUnspecified(host))
+  })
+})
+
+describe("an IPv6 literal", () => {
+  it("may leave out a single group", () => {
+    assert.deepStrictEqual(
+      ["1:2:3::5:6:7:8", "1:2:3:4::5:6:7:8"].map((host) => parseHost(host).ok),
+      [true, false]
+    )
+  })
+
+  it("is an IPv4 address only if it begins with five groups of 0", () => {
+    const hosts = ["::ffff:127.0.0.1", "2001:db8::ffff:127.0.0.1"]
+    assert.deepStrictEqual(
+      hosts.map((host) => isLoopback(host)),
+      [true, false]
+    )
   })
 })
