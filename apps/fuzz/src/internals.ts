@@ -9,6 +9,8 @@ export * as presenceReports from "../../../packages/core/src/internal/events/pre
 // @boundaries-ignore internal parser
 export * as reports from "../../../packages/core/src/internal/events/reports.ts"
 // @boundaries-ignore internal parser
+export * as tlsModes from "../../../packages/core/src/internal/stream/tlsModes.ts"
+// @boundaries-ignore internal parser
 export * as callFormat from "../../../packages/core/src/protocol/calls/format.ts"
 // @boundaries-ignore internal parser
 export * as callFrames from "../../../packages/core/src/protocol/calls/frames.ts"

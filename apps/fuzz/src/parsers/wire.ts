@@ -3,7 +3,7 @@ import * as protocol from "@gc/core/protocol"
 import * as Result from "effect/Result"
 import * as fc from "fast-check"
 import { ok } from "node:assert"
-import { frameDecoder, frames, jobMetadata, staticEntries } from "../internals.ts"
+import { frameDecoder, frames, jobMetadata, staticEntries, tlsModes } from "../internals.ts"
 import { accepted, parser, refused } from "../parser.ts"
 import * as v from "../values.ts"
 
@@ -134,6 +134,19 @@ export const wire = [
     decode: (input) => jobMetadata.readEntry(input.toString()) ?? refused,
     expected: (value) => value,
     words: ["0", "999", " ", "runs", "\n", "-", "."]
+  }),
+  parser({
+    name: "certificate-names",
+    values: struct({ dns: few(word), ip: few(fc.constantFrom("10.0.0.1", "FE80:0:0:0:0:0:0:1")), uri: few(text) }),
+    encode: ({ dns, ip, uri }) =>
+      [
+        ...dns.map((name) => `DNS:${name}`),
+        ...ip.map((name) => `IP Address:${name}`),
+        ...uri.map((name) => `URI:${JSON.stringify(name)}`)
+      ].join(", "),
+    decode: (input) => tlsModes.certificateNames(input.toString()),
+    expected: (names) => names,
+    words: [", ", ":", '"', "\\", "\\u002c", "URI:", "email:"]
   }),
   parser({
     name: "static-entry",
