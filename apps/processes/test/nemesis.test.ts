@@ -83,6 +83,23 @@ const growth = (more: Partial<Usage>, rounds = 5): ReadonlyArray<Step> =>
 /** A partition that has ended, after which `b` still misses `a`. */
 const parted: ReadonlyArray<Step> = [fault("partition", "n1"), 6_000, down(b, a), { is: "healed" }]
 
+/** A recovery in which a release is a member, and reports unsent messages for these seats. Nobody has heard it. */
+const withSilentRelease = (...seats: ReadonlyArray<string>): ReadonlyArray<Step> => {
+  const release = "n9.9"
+  return [
+    { is: "started", by: release, isRelease: true },
+    ...each((by) => [seen(by, release, "Up"), seen(release, by, "Up")]),
+    ...recovery(2).slice(0, -1),
+    { is: "heard", by: release, over: "channel", all: ids.map((from) => [from, 2] as const) },
+    { is: "unsent", by: release, seats },
+    ...pulses,
+    { is: "pulse", by: release, lag: 0 },
+    { is: "deadline" },
+    1,
+    { is: "pulse", by: release, lag: 0 }
+  ]
+}
+
 const accepted: Record<string, ReadonlyArray<Step>> = {
   "a second recovery": recovery(2),
   "Down of a killed process": [killed(b), down(a, b, "closed")],
@@ -107,6 +124,7 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
   "a run again by its own process after a partition": [...parted, due(a), seen(b, a, "Up"), due(a)],
   "an entity beside that of a stopped process": [9_000, runs(b, "cart-1"), ...stall(a, 10_000)],
   "an entity that has moved": [runs(a, "cart-1", false), runs(b, "cart-1")],
+  "no message of a release that reports them as unsent": withSilentRelease("n1", "n2", "n3"),
   "a peak of memory": growth({ heap: 500e6 }, 4)
 }
 
@@ -167,6 +185,7 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   "no job after the faults": [/one runner of the job/, [runs(a, "job", false), ...recovery(2)]],
   "an entity that stays twice": [/one runner of cart-1/, [...stall(a, 10_000), runs(b, "cart-1"), ...recovery(2)]],
   "no messages after the faults": [/a message of n2.2 by channel/, without("heard")],
+  "no message of a release that has written them": [/at n3.3 a message of n9.9/, withSilentRelease("n1", "n2")],
   "no calls after the faults": [/an answer to a call/, without("called")],
   "no entities after the faults": [/an answer of cart-1/, without("answered")],
   "no schedule after the faults": [/a run of the schedule/, without("due")],
@@ -178,7 +197,7 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
 
 describe("the checker of nemesis", () => {
   for (const [name, steps] of Object.entries(accepted)) {
-    it(`accepts ${name}`, () => assert.deepStrictEqual(violationsOf(steps), []))
+    it(`accepts ${name}`, () => assert.strictEqual(violationsOf(steps).join("\n"), ""))
   }
 
   for (const [name, [violation, steps]] of Object.entries(rejected)) {

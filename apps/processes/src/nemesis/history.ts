@@ -60,6 +60,8 @@ export type Fact =
   | { readonly is: "seen"; readonly by: Id; readonly peer: Id; readonly tag: string; readonly reason?: string }
   | { readonly is: "sent"; readonly by: Id; readonly over: Medium; readonly n: number }
   | { readonly is: "heard"; readonly by: Id; readonly over: Medium; readonly all: ReadonlyArray<readonly [Id, number]> }
+  /** The seats for which a node of a release has queued messages that it does not write. */
+  | { readonly is: "unsent"; readonly by: Id; readonly seats: ReadonlyArray<string> }
   | { readonly is: "served"; readonly by: Id; readonly caller: Id; readonly n: number }
   | { readonly is: "called"; readonly by: Id; readonly n: number; readonly outcome: CallOutcome }
   /** A state has all entries of one process. */

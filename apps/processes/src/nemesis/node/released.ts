@@ -5,7 +5,7 @@ import * as Layer from "effect/Layer"
 import { registerHooks } from "node:module"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
-import { role } from "./self.ts"
+import { by, role, write } from "./self.ts"
 
 const parentURL = pathToFileURL(join(folderOf("cf2a487"), "index.js")).href
 
@@ -14,12 +14,22 @@ registerHooks({
     next(specifier, specifier.startsWith("@gc/") ? { ...context, parentURL } : context)
 })
 
+const Cluster = await import("@gc/core/Cluster")
 const Program = await import("@gc/core/Program")
 const Static = await import("@gc/discovery-static")
-const { NodeLive, takePart } = await import("./member.ts")
+const { NodeLive, repeat, takePart } = await import("./member.ts")
+
+/** The messages of five seconds. They take a small part of the credit of a channel. */
+const manyMessages = 15
+
+const reportUnsent = Effect.gen(function* () {
+  const links = yield* (yield* Cluster.Cluster).links
+  const stuck = links.filter(({ waiting }) => waiting.messages >= manyMessages)
+  if (stuck.length > 0) write({ is: "unsent", by, seats: stuck.map(({ name }) => name.split("@", 1)[0] as string) })
+})
 
 Program.run(
-  Effect.andThen(takePart, Effect.never).pipe(
+  Effect.all([takePart, repeat(15_000, () => reportUnsent), Effect.never]).pipe(
     Effect.scoped,
     Effect.provide(Layer.provide(NodeLive, Static.layer(role.peers)))
   )
