@@ -120,7 +120,7 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
     { is: "pulse", by: "n4.4", lag: 0 }
   ],
   "a run again after its process was killed": [due(a), killed(a), due(b)],
-  "a run on both sides of a partition": [fault("partition", "n1"), due(a), due(b)],
+  "a run on both sides of a partition": [fault("partition", "n1"), 6_000, due(a), due(b)],
   "a run again by its own process after a partition": [...parted, due(a), seen(b, a, "Up"), due(a)],
   "an entity beside that of a stopped process": [9_000, runs(b, "cart-1"), ...stall(a, 10_000)],
   "an entity that has moved": [runs(a, "cart-1", false), runs(b, "cart-1")],
@@ -131,6 +131,12 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
 const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   "Down without a fault": [/^members: n1.1 saw Down\(timeout\) of n2.2/, [down(a, b)]],
   "Down within one side of a partition": [/^members/, [fault("partition", "n3"), down(a, b)]],
+  "Down after a partition of 3 s": [/^members/, [fault("partition", "n1"), 3_000, { is: "healed" }, 3_000, down(a, b)]],
+  "Down during loss and delay": [/^members/, [fault("loss", "n1"), fault("delay", "n2"), 6_000, down(a, b)]],
+  "Down by silence that a release sees": [
+    /^members: n9.9/,
+    [{ is: "started", by: "n9.9", isRelease: true }, down("n9.9", a), 1, { is: "pulse", by: "n9.9", lag: 0 }]
+  ],
   "Down across one cut link": [/^members/, [fault("one-way", "n1", "n2"), 6_000, down(a, b)]],
   "Down while only other links are cut": [
     /^members/,
@@ -181,7 +187,10 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   "a leak of timers": [/^leaks: timers/, growth({ timers: 50 })],
   "a leak of descriptors": [/^leaks: descriptors/, growth({ descriptors: 50 })],
   "a member that stays suspect": [/n2.2 as alive/, [{ is: "seen", by: a, peer: b, tag: "Suspected" }, ...recovery(2)]],
-  "two jobs after a partition": [/one runner of the job/, [fault("partition", "n1"), runs(b, "job"), ...recovery(2)]],
+  "two jobs after a partition": [
+    /one runner of the job/,
+    [fault("partition", "n1"), 6_000, runs(b, "job"), ...recovery(2)]
+  ],
   "no job after the faults": [/one runner of the job/, [runs(a, "job", false), ...recovery(2)]],
   "an entity that stays twice": [/one runner of cart-1/, [...stall(a, 10_000), runs(b, "cart-1"), ...recovery(2)]],
   "no messages after the faults": [/a message of n2.2 by channel/, without("heard")],

@@ -21,8 +21,10 @@ export const members = ({ check, checkLater, count, world }: Court): Rule => ({
       const isAsTold = signal === "SIGKILL" || (signal === "SIGTERM" && /^(exit code 0|SIGTERM)/.test(line.how))
       check(isAsTold, at, `process: ${line.by} ended with ${line.how}, after ${signal ?? "no signal"}`)
     }
-    if (line.is !== "seen" || world.processes.get(line.by)?.isRelease === true) return
+    if (line.is !== "seen") return
     const { by, peer, reason, tag } = line
+    // A release has its own faults, but a silence that it sees may be one of this build.
+    if (world.processes.get(by)?.isRelease === true && reason !== "timeout") return
     const subject = world.processes.get(peer)
     const violation = `members: ${by} saw ${tag}${reason === undefined ? "" : `(${reason})`} of ${peer} without a cause`
     if (tag === "Left") check(subject?.signal === "SIGTERM" || world.isDead(peer), at, violation)

@@ -7,17 +7,16 @@ export const messages =
   ({ check, count, world }: Court): Rule => {
     const stateOf = perProcess(world, () => ({ sent: 0, sentWhenHealed: 0, heard: new Map<Id, number>() }))
     // cf2a487 can keep a link that it has marked as replaced, and writes no message on it. No peer can notice that.
-    const unsent = new Set<string>()
+    const unsentOf = perProcess(world, () => ({ seats: [] as ReadonlyArray<string> }))
     const takesPart = ({ isRelease }: { readonly isRelease: boolean }) => over === "channel" || !isRelease
     return {
       read: (line) => {
         if (line.is === "sent" && line.over === over) stateOf(line.by).sent = line.n
         if (line.is === "unsent" && over === "channel" && world.processes.get(line.by)?.isRelease === true) {
-          count("reports of a release that it does not write its messages")
-          for (const seat of line.seats) unsent.add(`${line.by} ${seat}`)
+          if (line.seats.length > 0) count("reports of a release that it does not write its messages")
+          unsentOf(line.by).seats = line.seats
         }
         if (line.is === "healed") {
-          unsent.clear()
           for (const state of world.live.map(({ id }) => stateOf(id))) {
             state.sentWhenHealed = state.sent
             for (const id of state.heard.keys()) if (!world.processes.has(id)) state.heard.delete(id)
@@ -40,7 +39,7 @@ export const messages =
       lacksAt: (process) =>
         world.live
           .filter((peer) => peer !== process && takesPart(peer) && takesPart(process))
-          .filter(({ id }) => !unsent.has(`${id} ${seatOf(process.id)}`))
+          .filter(({ id }) => !unsentOf(id).seats.includes(seatOf(process.id)))
           .filter(({ id }) => (stateOf(process.id).heard.get(id) ?? 0) <= stateOf(id).sentWhenHealed)
           .map(({ id }) => `a message of ${id} by ${over}`)
     }

@@ -7,16 +7,21 @@ export const aftermath = 15_000
 /** The lag from which a process counts as one that stood still, in milliseconds. */
 export const standstill = 2_000
 
-/** Whether the faults of the network in a span can make one of two processes look dead to the other. */
+/** The time without network that the detector must bear, in milliseconds. */
+const bearableOutage = 3_000
+
+/** Whether the faults of the network in a span can make one of two processes look dead to the other. Loss and delay alone cannot. */
 export const canSeparate = (world: World, pair: readonly [Id, Id], from: number, to: number): boolean => {
   const faults = world.networkFaults(from, to)
-  // Witnesses make up for one bad link, unless they have trouble themselves.
+  // Witnesses make up for one bad link, and retransmissions for a short outage, unless they have trouble themselves.
   const haveTrouble =
     faults.length > 1 || [...world.processes.keys()].some((id) => world.lag(id, from, to) >= standstill)
-  return faults.some(({ kind, seats }) => {
+  return faults.some((fault) => {
+    const { kind, seats } = fault
     const hits = pair.filter((id) => seats.includes(seatOf(id))).length
-    if (kind === "isolate" || kind === "partition") return hits === 1
-    return haveTrouble && hits >= (kind === "cut" || kind === "one-way" ? 2 : 1)
+    if (kind === "cut" || kind === "one-way") return haveTrouble && hits === 2
+    const isLong = Math.min(fault.to, to) - fault.from > bearableOutage
+    return (kind === "isolate" || kind === "partition") && hits === 1 && (isLong || haveTrouble)
   })
 }
 

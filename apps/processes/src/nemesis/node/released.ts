@@ -19,13 +19,13 @@ const Program = await import("@gc/core/Program")
 const Static = await import("@gc/discovery-static")
 const { NodeLive, repeat, takePart } = await import("./member.ts")
 
-/** The messages of five seconds. They take a small part of the credit of a channel. */
-const manyMessages = 15
+/** The messages of ten seconds: more than wait for the next link, and a small part of the credit of a channel. */
+const manyMessages = 30
 
 const reportUnsent = Effect.gen(function* () {
   const links = yield* (yield* Cluster.Cluster).links
   const stuck = links.filter(({ waiting }) => waiting.messages >= manyMessages)
-  if (stuck.length > 0) write({ is: "unsent", by, seats: stuck.map(({ name }) => name.split("@", 1)[0] as string) })
+  write({ is: "unsent", by, seats: stuck.map(({ name }) => name.split("@", 1)[0] as string) })
 })
 
 Program.run(
