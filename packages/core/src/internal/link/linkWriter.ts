@@ -100,23 +100,33 @@ export class LinkWriter {
     if (wake === undefined) return
     // `next` may resume a sender that sends at once, and calls this again.
     this.#wake = undefined
+    let isIdle = true
+    try {
+      isIdle = this.#writeBatches(isFlush)
+    } finally {
+      // Also after a defect, so that the link can still be closed.
+      if (isIdle) this.#wake = wake
+    }
+    if (!isIdle) wake()
+  }
+
+  /** Writes while there are frames and room. Returns false if a fiber has to continue. */
+  #writeBatches(isFlush: boolean): boolean {
     while (!this.#source.hasEnded()) {
       const longest = this.#direct === undefined || isFlush ? Infinity : this.#direct.room(this.#onRoomAvailable)
       this.#hasMore = false
       const batch = longest < 0 ? emptyBatch : this.#source.next(longest)
       if (batch.length === 0) {
         if (this.#hasMore) continue
-        this.#wake = wake
-        return
+        return true
       }
-      if (this.#direct?.trySend(this.#begin(batch)) === true) {
-        this.#source.onAccepted()
-        continue
+      if (this.#direct?.trySend(this.#begin(batch)) !== true) {
+        this.#refused = batch
+        break
       }
-      this.#refused = batch
-      break
+      this.#source.onAccepted()
     }
-    wake()
+    return false
   }
 
   /** Writes until the source has ended. */

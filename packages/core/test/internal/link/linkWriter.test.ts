@@ -6,7 +6,7 @@ import { setDirectSender } from "../../../src/internal/transport/fastPath.ts"
 import type { Connection, OutboundFrame } from "../../../src/Transport.ts"
 
 /** A connection with room for a number of batches, and a source of numbered frames. */
-const make = Effect.fnUntraced(function* (room: number, longest = Infinity) {
+const make = Effect.fnUntraced(function* (room: number, longest = Infinity, hasFiber = true) {
   const written: Array<Array<number>> = []
   const waiting: Array<() => void> = []
   const numbers = (batch: ReadonlyArray<OutboundFrame>) =>
@@ -60,7 +60,7 @@ const make = Effect.fnUntraced(function* (room: number, longest = Infinity) {
     queue.push(...more)
     writer.notify()
   }
-  const fiber = yield* Effect.forkChild(writer.run, { startImmediately: true })
+  const fiber = yield* Effect.forkChild(hasFiber ? writer.run : Effect.void, { startImmediately: true })
   return { direct, writer, written, say, ended, fiber, waiting, whenAsked: (act: () => void) => (onNext = act) }
 })
 
@@ -178,6 +178,41 @@ describe("the frames of a link", () => {
       yield* Effect.yieldNow
       assert.deepStrictEqual(written.at(-1), [2], "what there was is written though it has ended")
       assert.isDefined(fiber.pollUnsafe())
+    })
+  )
+})
+
+describe("a writer without a fiber", () => {
+  const started = Effect.fnUntraced(function* (room: number) {
+    const made = yield* make(room, Infinity, false)
+    const forks = { count: 0 }
+    made.writer.start(() => forks.count++)
+    return { ...made, forks }
+  })
+
+  it.effect("requests one only when the connection refuses a batch", () =>
+    Effect.gen(function* () {
+      const { forks, say, written } = yield* started(1)
+      say(1)
+      yield* turn
+      assert.deepStrictEqual([written, forks.count], [[[1]], 0])
+      for (const number of [2, 3]) {
+        say(number)
+        yield* turn
+      }
+      assert.deepStrictEqual([written, forks.count], [[[1]], 1])
+    })
+  )
+
+  it.effect("requests one at the end, also after a defect", () =>
+    Effect.gen(function* () {
+      const { ended, forks, say, whenAsked, writer } = yield* started(9)
+      whenAsked(() => assert.fail("a defect"))
+      say(1)
+      assert.throws(() => writer.flush(), "a defect")
+      ended.is = true
+      yield* turn
+      assert.strictEqual(forks.count, 1)
     })
   )
 })
