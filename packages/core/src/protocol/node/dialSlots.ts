@@ -40,16 +40,20 @@ export const isUrgent = (state: NodeState, id: number): boolean => {
 /** Sorts the most urgent kind first. */
 export const byUrgency = (a: DialKind, b: DialKind): number => kinds.indexOf(a) - kinds.indexOf(b)
 
-/** Sorts targets first whose round has begun. Their link cancels the dials of silent addresses, which frees slots. */
-export const byRound = (a: TargetRecord, b: TargetRecord): number =>
-  Math.sign(b.round.length) - Math.sign(a.round.length)
+/** Whether the next dial is that of a further address, in a first round. After a failed round, the peer is more likely gone. */
+const hasPriority = (target: TargetRecord): boolean => target.round.length > 0 && target.failures === 0
+
+/** Sorts further addresses first. Their link cancels the dials of silent addresses, which frees slots. */
+export const byRound = (a: TargetRecord, b: TargetRecord): number => Number(hasPriority(b)) - Number(hasPriority(a))
 
 /**
  * The maximum number of dials in progress with which one to this target may start. `paced` does not limit the requests of
- * the program, nor the further addresses of a round.
+ * the program, nor further addresses, as long as they leave slots for other peers.
  */
-export const slotsFor = (target: TargetRecord, kind: DialKind, paced: number): number =>
-  kind === "requested" || target.round.length > 0 ? slots[kind] : Math.min(slots[kind], paced)
+export const slotsFor = (target: TargetRecord, kind: DialKind, paced: number): number => {
+  if (kind === "requested") return slots.requested
+  return hasPriority(target) ? slots[kind] - limits.freshDials : Math.min(slots[kind], paced)
+}
 
 /**
  * The maximum number of dials in progress that keeps at most 4 of them fresh. Otherwise, nodes that start together
