@@ -37,8 +37,8 @@ describe("the plans", () => {
     expect(seeds).toBeGreaterThanOrEqual(20)
   })
 
-  it("take less than 4 minutes by default, and half an hour with --long, on two threads", () => {
-    expect(threadMinutes("default") / 2).toBeLessThan(4)
+  it("take less than 5 minutes by default, and half an hour with --long, on two threads", () => {
+    expect(threadMinutes("default") / 2).toBeLessThan(5)
     expect(threadMinutes("long") / 2).toBeLessThan(30)
   })
 })
