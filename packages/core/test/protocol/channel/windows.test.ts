@@ -206,4 +206,15 @@ describe("the budget of a link", () => {
     receiver(budget).accept({ count: 1, cost: 65 * initialWindow, end: 0 })
     expect(budget.isCrowded(window)).toBe(true)
   })
+
+  it("gives a channel no second window on a crowded link until it is read", () => {
+    const budget = new ReceiveBudget(defaultMaxMessageSize)
+    receiver(budget).accept({ count: 1, cost: 65 * initialWindow, end: 0 })
+    const window = receiver(budget)
+    const cost = initialWindow / 2
+    window.receive(new Uint8Array(cost - frameCost), 0, cost - frameCost, false)
+    expect(window.credit()).toBe(0)
+    window.consumed(cost)
+    expect(window.credit()).toBe(cost)
+  })
 })

@@ -98,6 +98,32 @@ describe("silence in the ring", () => {
     node.passHearing(4_000, ...linksOf(neighbours.toSpliced(10, 1)))
     expect(node.state.counters.get("suspicions")).toBe(1)
   })
+
+  it("of a member that another node watches causes no probe before exactly ten heartbeats", () => {
+    const { neighbours, node } = inRing(10, 10)
+    const silent = neighbours[16]!
+    const probedAfter = (ms: number) => {
+      node.passHearing(ms, ...linksOf(neighbours.filter((each) => each !== silent)))
+      node.feed({ _tag: "InputDrained", activity: [] })
+      return probed(node, neighbours)
+    }
+    node.heartbeat(silent.link)
+    expect([probedAfter(9_999), probedAfter(1)]).toEqual([[], [silent.name]])
+  })
+
+  it("of a watched member leaves it the whole time to answer an earlier probe", () => {
+    const { neighbours, node } = inRing(10, 10)
+    const silent = neighbours[10]!
+    const others = linksOf(neighbours.filter((each) => each !== silent))
+    node.heartbeat(silent.link)
+    node.passHearing(1_500, ...others)
+    node.frame(others[0]!, { _tag: "Check", nonce: 1, instance: silent.instance })
+    expect(probed(node, neighbours)).toEqual([silent.name])
+    node.passHearing(1_900, ...others)
+    expect(node.events()).toEqual([])
+    node.passHearing(200, ...others)
+    expect(node.events()).toEqual([`Suspected ${silent.name}`])
+  })
 })
 
 describe("silence while a link is replaced", () => {
