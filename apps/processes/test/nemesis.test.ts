@@ -83,7 +83,7 @@ const growth = (more: Partial<Usage>, rounds = 5): ReadonlyArray<Step> =>
 /** A partition that has ended, after which `b` still misses `a`. */
 const parted: ReadonlyArray<Step> = [fault("partition", "n1"), 6_000, down(b, a), { is: "healed" }]
 
-/** A recovery in which a release is a member, and reports unsent messages for these seats. Nobody has heard it. */
+/** A recovery in which a release is a member, and reports unsent messages for these seats. Its messages are missing. */
 const withSilentRelease = (...seats: ReadonlyArray<string>): ReadonlyArray<Step> => {
   const release = "n9.9"
   return [
