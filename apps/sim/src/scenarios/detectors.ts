@@ -148,7 +148,7 @@ const withDetector = (detector: Detector, scenario: Scenario): Scenario => ({
 export const faultsFor = (detector: Detector): ReadonlyArray<Scenario> =>
   [
     gone(detector),
-    { ...blink, plan: { ...plan, default: { ...plan.default, 50: 2, 200: 1 }, long: { ...plan.long, 200: 1 } } },
+    { ...blink, plan: { ...plan, default: { ...plan.default, 50: 2, 200: 1 } } },
     outage(2_000, true),
     outage(2_500, true),
     outage(3_000, detector === "lan"),
