@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { brotliCompressSync } from "node:zlib"
 import { root } from "../bootstrap.mjs"
 
-const limitsFile = join(root, "tools", "release", "sizes.json")
+const limitsFile = join(root, "scripts", "tools", "release", "sizes.json")
 const readLimits = () => JSON.parse(readFileSync(limitsFile, "utf8"))
 
 /** The limit for a size: 10 % more, rounded up. */
@@ -18,7 +18,7 @@ const largestParts = ({ outputs }) =>
     .slice(0, 5)
     .map(([file, { bytesInOutput }]) => `${file.replace(/^.*node_modules\//, "")} ${bytesInOutput}`)
 
-/** Returns `{ entry, bytes, limit, parts }` for each entry point. `limit` is `undefined` if tools/release/sizes.json has none. */
+/** Returns `{ entry, bytes, limit, parts }` for each entry point. `limit` is `undefined` if scripts/tools/release/sizes.json has none. */
 export const measureSizes = async ({ folder, entries, tools, external }) => {
   const { build } = createRequire(join(tools, "package.json"))("esbuild")
   const limits = readLimits()
@@ -47,7 +47,7 @@ export const sizeProblems = (sizes) => [
     .filter(({ limit }) => limit === undefined)
     .map(
       ({ entry }) =>
-        `${entry} has no limit in tools/release/sizes.json: "npm run release:check -- --write-sizes" adds it`
+        `${entry} has no limit in scripts/tools/release/sizes.json: "npm run release:check -- --write-sizes" adds it`
     ),
   ...sizes
     .filter(({ bytes, limit }) => bytes > limit)
@@ -58,7 +58,7 @@ export const sizeProblems = (sizes) => [
     ),
   ...Object.keys(readLimits())
     .filter((entry) => !sizes.some((one) => one.entry === entry))
-    .map((entry) => `tools/release/sizes.json has a limit for ${entry}, which no package exports: remove it`)
+    .map((entry) => `scripts/tools/release/sizes.json has a limit for ${entry}, which no package exports: remove it`)
 ]
 
 /** Adds the limits of new entry points, and lowers those with more room than they need. It never raises one. */

@@ -26,7 +26,7 @@ const compile = (program: string): string => {
   mkdirSync(folder, { recursive: true })
   try {
     writeFileSync(join(folder, "program.ts"), program)
-    const settings = { extends: "../../../tsconfig.base.json", compilerOptions, include: ["program.ts"] }
+    const settings = { extends: "../../../scripts/tsconfig.base.json", compilerOptions, include: ["program.ts"] }
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(settings))
     execFileSync(join(core, "../../node_modules/.bin/tsc"), ["-p", folder], { encoding: "utf8" })
     return ""
