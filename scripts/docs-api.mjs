@@ -1,6 +1,6 @@
 /** Writes the API reference of all packages to docs/api, as HTML. */
-import { readdirSync, readFileSync } from "node:fs"
-import { basename, join, posix } from "node:path"
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
 import { root, say } from "./bootstrap.mjs"
 import { ensureTools } from "./install.mjs"
 import { run } from "./release/bounded.mjs"
@@ -10,17 +10,11 @@ const target = "docs/api"
 /** Entry points that may change in any release. */
 const unstableEntries = new Set(["./protocol"])
 
-/** The sources of the entry points of a package. A pattern stands for all modules in its folder. */
+/** The sources of the entry points of a package. The index of core is left out, because it only repeats its modules. */
 const sourcesOf = ({ folder, manifest }) =>
-  entryPoints(manifest).flatMap(([entry]) => {
-    if (unstableEntries.has(entry)) return []
-    const source = manifest.exports[entry]
-    if (!source.includes("*")) return entry === "." && "./*" in manifest.exports ? [] : [join(folder, source)]
-    const directory = join(folder, posix.dirname(source))
-    return readdirSync(join(root, directory))
-      .filter((name) => name.endsWith(".ts") && manifest.exports[`./${basename(name, ".ts")}`] !== null)
-      .map((name) => join(directory, name))
-  })
+  entryPoints(manifest)
+    .filter(([entry]) => !unstableEntries.has(entry) && !(entry === "." && manifest.name === "@gc/core"))
+    .map(([entry]) => join(folder, manifest.exports[entry]))
 
 const tools = await ensureTools("docs")
 const all = packages().flatMap(sourcesOf)

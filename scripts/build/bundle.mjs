@@ -3,21 +3,15 @@
  * Loading a file costs about as much as running its code, so fewer files load faster. The compiler writes the declarations.
  */
 import { readdirSync, rmSync } from "node:fs"
-import { basename, dirname, isAbsolute, join, posix } from "node:path"
+import { dirname, isAbsolute, join, posix } from "node:path"
 import { rolldown } from "rolldown"
 import { entryPoints } from "../sources.mjs"
 import { markEager } from "./eager.mjs"
 import { engineCheck } from "./engines.mjs"
 import { markPure } from "./pure.mjs"
 
-/** The modules of the target of an entry, as paths in src without extension. A pattern stands for all modules in its folder. */
-const modulesOf = (source, target) => {
-  const path = posix.relative("dist", target.replace(/\.js$/, ""))
-  if (!path.includes("*")) return [path]
-  return readdirSync(join(source, dirname(path)))
-    .filter((name) => name.endsWith(".ts"))
-    .map((name) => posix.join(dirname(path), basename(name, ".ts")))
-}
+/** The module of the target of an entry, as a path in src without extension. */
+const moduleOf = (target) => posix.relative("dist", target.replace(/\.js$/, ""))
 
 /** Keeps the imports of other entry points in the barrel, so that bundlers can leave some of them out. */
 const keepEntries = (entries) => ({
@@ -35,7 +29,7 @@ const eager = new Set(["@gc/core", "@gc/transport-tcp"])
 /** Bundles a package. `folder` is an absolute path. */
 export const bundle = async ({ folder, manifest }) => {
   const [source, target] = ["src", "dist"].map((name) => join(folder, name))
-  const names = entryPoints(manifest).flatMap(([, file]) => modulesOf(source, file))
+  const names = entryPoints(manifest).map(([, file]) => moduleOf(file))
   const entries = new Map(names.map((name) => [join(source, `${name}.ts`), name]))
   const bundled = await rolldown({
     cwd: folder,

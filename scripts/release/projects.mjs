@@ -31,22 +31,13 @@ export const compareInstalled = (found, expected) => [
   ...expected.filter((id) => !found.includes(id)).map((id) => `${id} is not installed`)
 ]
 
-/** The entry points of an installed package, with a module for each match of a pattern. */
-export const installedEntries = (folder, name, listFiles) => {
+/** The entry points of an installed package. */
+export const installedEntries = (folder, name) => {
   const manifest = JSON.parse(readFileSync(join(folder, "node_modules", name, "package.json"), "utf8"))
   return Object.entries(manifest.exports)
     .map(([entry, target]) => [entry, target?.import?.default ?? target?.default ?? target])
     .filter(([, target]) => typeof target === "string" && target.endsWith(".js"))
-    .flatMap(([entry, target]) => {
-      if (!target.includes("*")) return [entry]
-      const directory = dirname(target)
-      return listFiles(join(folder, "node_modules", name, directory))
-        .filter((file) => file.endsWith(".js"))
-        .map((file) => entry.replace("*", file.replace(/\.js$/, "")))
-        .filter((one) => manifest.exports[one] !== null)
-    })
-    .filter((entry, index, all) => all.indexOf(entry) === index)
-    .map((entry) => `${name}${entry.slice(1)}`)
+    .map(([entry]) => `${name}${entry.slice(1)}`)
     .sort()
 }
 

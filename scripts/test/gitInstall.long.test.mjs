@@ -62,7 +62,7 @@ describe("npm install of the repository", () => {
     const libraries = names.filter((name) => name !== "@gc/cli" && name !== "@gc/testkit")
     writeTypeCheck(
       project,
-      libraries.flatMap((name) => installedEntries(project, name, (folder) => readdirSync(folder)))
+      libraries.flatMap((name) => installedEntries(project, name))
     )
     await compile(project, join(root, "node_modules/typescript/bin/tsc"), env)
     expect((await threeNodes(project, env)).members).toHaveLength(3)

@@ -4,7 +4,7 @@ import { ValueReader } from "./valueReader.ts"
 import { ValueWriter } from "./valueWriter.ts"
 
 /** The first byte of a compact message. JSON never begins with it. */
-export const compactMark = 1
+const compactMark = 1
 
 /** The length of a compact message before its value, in bytes: the mark and the number of the layout. */
 const headLength = 5

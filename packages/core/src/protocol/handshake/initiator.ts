@@ -54,7 +54,7 @@ export interface Deciding {
 export type InitiatorState = AwaitingChallenge | AwaitingWelcome
 
 /** Send the frame, and wait for the next one. */
-export interface Send {
+interface Send {
   readonly _tag: "Send"
   readonly state: InitiatorState
   readonly frame: Frame
@@ -64,14 +64,14 @@ export interface Send {
  * The peer is authenticated and accepts this node. Check it with `checkPeer` and against the members, then call {@link
  * ready}.
  */
-export interface Welcomed {
+interface Welcomed {
   readonly _tag: "Welcomed"
   readonly state: Deciding
   readonly peer: Identity
 }
 
 /** An unauthenticated refusal. Its only effect is a delay of the next dial of this address, by 30 s at most. */
-export interface Rejected {
+interface Rejected {
   readonly _tag: "Rejected"
   readonly code: RejectCode
   readonly retryAfterMs: number

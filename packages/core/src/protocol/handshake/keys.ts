@@ -22,7 +22,7 @@ export type Cookie =
   | { readonly _tag: "Passphrase"; readonly text: string }
 
 /** The minimum length of a passphrase, in characters. */
-export const minPassphraseLength = 16
+const minPassphraseLength = 16
 
 /** The length of every key, nonce, hash and channel binding, in bytes. */
 export const keyLength = 32

@@ -37,7 +37,7 @@ export interface AwaitingHello {
 }
 
 /** CHALLENGE is sent, AUTH is due. */
-export interface AwaitingAuth {
+interface AwaitingAuth {
   readonly _tag: "AwaitingAuth"
   readonly entry: KeyringEntry
   readonly th2: Uint8Array
@@ -68,14 +68,14 @@ export interface Closed {
 export type ResponderState = AwaitingHello | AwaitingAuth | Deciding | AwaitingReady | Closed
 
 /** Send the frame, and wait for the next one. */
-export interface Send {
+interface Send {
   readonly _tag: "Send"
   readonly state: AwaitingAuth
   readonly frame: Frame
 }
 
 /** The peer has the cookie. Check it with `checkPeer` and against the members, then call {@link welcome}. */
-export interface Authenticated {
+interface Authenticated {
   readonly _tag: "Authenticated"
   readonly state: Deciding
   readonly peer: Identity
@@ -84,7 +84,7 @@ export interface Authenticated {
 }
 
 /** Both sides accept each other: the connection is a link from now on. */
-export interface Ready {
+interface Ready {
   readonly _tag: "Ready"
   readonly peer: Identity
   /** 32 hexadecimal digits, the same on both sides. */

@@ -8,7 +8,7 @@ const firstOptionalType = 128
  * A field of a record: its type and its encoding. A third value marks a field that may be absent, and is its value
  * then.
  */
-export type RecordField<A> =
+type RecordField<A> =
   | readonly [type: number, field: Field<A>]
   | readonly [type: number, field: Field<A>, absent: A | undefined]
 
