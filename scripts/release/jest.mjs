@@ -6,7 +6,7 @@ import { run } from "./bounded.mjs"
 
 /** Runs it in a CommonJS project that has @gc/node installed. */
 export const runGuideInJest = async ({ env, project, tools }) => {
-  const guide = readFileSync(join(root, "docs", "guides", "node-programs.md"), "utf8")
+  const guide = readFileSync(join(root, "docs", "guides", "frameworks.md"), "utf8")
   const [, code] = /^## Tests with Jest[^]*?```js\n([^]*?)```/m.exec(guide)
   const required = code.replace(/^import (.*) from (.*)$/gm, "const $1 = require($2)")
   writeFileSync(join(project, "guide.test.js"), required)

@@ -17,7 +17,7 @@ const rowsOf = (packages) =>
   ].map(([, name, rest]) => ({ name, formerly: /formerly: \[\s*["`](\w+)/.exec(rest)?.[1] }))
 const metricsOf = (packages) => rowsOf(packages).map(({ name }) => name)
 
-const page = read("docs/observability.md")
+const page = read("docs/deploy/observability.md")
 const core = metricsOf("core")
 
 describe("the metrics", () => {
@@ -48,10 +48,12 @@ describe("the metrics", () => {
   })
 
   it("and refusals in the alerts and the dashboard exist", () => {
-    const dashboard = JSON.parse(read("docs/observability/dashboard.json"))
+    const dashboard = JSON.parse(read("docs/deploy/observability/dashboard.json"))
     const queries = dashboard.panels.flatMap(({ targets }) => targets.map(({ expr }) => expr))
     expect(queries.length).toBeGreaterThan(8)
-    const alerts = [...read("docs/observability/alerts.yml").matchAll(/expr: (.*?)\n {8}\w/gs)].map(([, expr]) => expr)
+    const alerts = [...read("docs/deploy/observability/alerts.yml").matchAll(/expr: (.*?)\n {8}\w/gs)].map(
+      ([, expr]) => expr
+    )
     expect(alerts).toHaveLength(3)
     for (const query of [...queries, ...alerts]) {
       const names = [...namesIn(query.replaceAll("gc_ws_", "gc_tcp_"))]
@@ -59,7 +61,7 @@ describe("the metrics", () => {
       expect(core).toEqual(expect.arrayContaining(names))
     }
     const refusals = new Set(
-      read("docs/protocol.md")
+      read("docs/internals/protocol.md")
         .match(/^\| (?:\d|0x1\d\d) +\| (\w+)/gm)
         ?.map((row) => row.split(/\W+/).at(-1))
     )

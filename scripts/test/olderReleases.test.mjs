@@ -6,14 +6,14 @@ import { root } from "../bootstrap.mjs"
 
 const read = (file) => readFileSync(join(root, file), "utf8")
 
-const [, section] = read("docs/architecture.md").split("## Older releases\n")
+const [, section] = read("docs/internals/architecture.md").split("## Older releases\n")
 
 const namesIn = (text) => [...text.matchAll(/`(\w+)`/g)].map(([, name]) => name)
 
 /** The code stands in parentheses. */
 const code = [...section.matchAll(/\((`[^)]+`)\)/g)].flatMap(([, names]) => namesIn(names))
 
-describe("the list of code for older releases in docs/architecture.md", () => {
+describe("the list of code for older releases in docs/internals/architecture.md", () => {
   it("has every capability by which newer nodes differ from older ones", () => {
     const { observer: _, ...others } = capabilities
     expect(namesIn(section)).toEqual(expect.arrayContaining(Object.keys(others)))

@@ -34,7 +34,7 @@ describe("the reference of the configuration", () => {
     const ofEveryEntry = /^(?:transport|discovery|resolver)\.\w+\.(package|security)$/
     const keys = rows.map(({ key }) => key.replace(ofEveryEntry, "$1")).filter((key) => !isEntry.test(key))
     expect(keys.length).toBeGreaterThan(80)
-    expect(new Set(keysIn(read("docs/configuration-reference.md")))).toEqual(new Set(keys))
+    expect(new Set(keysIn(read("docs/reference/configuration.md")))).toEqual(new Set(keys))
   })
 })
 

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest"
 import { shown } from "../test/support/programs.ts"
 import { root } from "../test/support/snippets.ts"
 
-const documents = join(root, "docs/observability")
+const documents = join(root, "docs/deploy/observability")
 
 /** A folder next to src, where imports find the packages. */
 const place = fileURLToPath(new URL("../.prometheus", import.meta.url))

@@ -26,7 +26,7 @@ let folder = ""
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), "gc-promtool-"))
-  cpSync(join(root, "docs/observability"), folder, { recursive: true })
+  cpSync(join(root, "docs/deploy/observability"), folder, { recursive: true })
 })
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

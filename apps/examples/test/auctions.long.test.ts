@@ -45,7 +45,7 @@ describe("the auction house", () => {
 
   it("is quoted by its guide", () => {
     const bare = (path: string) => readFileSync(join(root, path), "utf8").replaceAll(/^ +/gm, "")
-    const excerpts = [...bare("docs/guides/a-web-service.md").matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
+    const excerpts = [...bare("docs/guides/entities.md").matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
     assert.isAtLeast(excerpts.length, 4)
     for (const [, file = "", code = ""] of excerpts) assert.include(bare(file), code, file)
   })

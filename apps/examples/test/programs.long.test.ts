@@ -18,7 +18,7 @@ const pathOf = (program: Documented) =>
 
 /** The configuration file of the guide. */
 const [, configuration = ""] =
-  /`gc\.json`.*?^```json\n(.*?)^```$/ms.exec(readFileSync(join(root, "docs/guides/getting-started.md"), "utf8")) ?? []
+  /`gc\.json`.*?^```json\n(.*?)^```$/ms.exec(readFileSync(join(root, "docs/getting-started.md"), "utf8")) ?? []
 
 /** A home directory with the configuration and a cookie file. */
 const makeHome = Effect.fnUntraced(function* (mode = 0o600) {

@@ -8,7 +8,7 @@ const bare = (code: string) => code.replaceAll(/\s+/g, " ").trim()
 
 /** The quotations in the guide, with their files. */
 const excerpts = Array.from(
-  read("docs/guides/write-a-discovery-package.md").matchAll(/^```ts (\S+)\n(.*?)^```$/gms),
+  read("docs/guides/write-a-discovery.md").matchAll(/^```ts (\S+)\n(.*?)^```$/gms),
   ([, file = "", code = ""]) => ({ file, code })
 )
 

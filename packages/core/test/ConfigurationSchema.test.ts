@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs"
 import { readJsonc } from "../src/internal/configuration/jsonc.ts"
 import { minimal, plugins } from "./support/configurations.ts"
 
-const document = readFileSync(new URL("../../../docs/configuration.md", import.meta.url), "utf8")
+const document = readFileSync(new URL("../../../docs/reference/configuration.md", import.meta.url), "utf8")
 const schema = Configuration.jsonSchema(plugins)
 const validate = new Ajv({ allErrors: true, strict: true, allowUnionTypes: true }).compile(schema)
 
@@ -122,7 +122,7 @@ describe("the reference of the configuration file", () => {
     assert.lengthOf(new Set(rows.map(({ environment }) => environment)), rows.length)
   })
 
-  it("covers the sample in docs/configuration.md", () => {
+  it("covers the sample in docs/reference/configuration.md", () => {
     const [, sample = ""] = /^```jsonc\n(.*?)^```$/ms.exec(document) ?? []
     const read = readJsonc(sample)
     assert(read._tag === "Value")

@@ -1,5 +1,5 @@
 /**
- * An auction house on any number of servers (docs/guides/a-web-service.md).
+ * An auction house on any number of servers (docs/guides/entities.md).
  *
  *     GC_CLUSTER=auctions GC_DISCOVERY_EPMD='{}' GC_TRANSPORT_TCP_HOST=127.0.0.1 GC_TRANSPORT_TCP_PORT=0 PORT=3001 node main.ts
  */

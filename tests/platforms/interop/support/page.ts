@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from "node:fs"
 
-const docs = new URL("../../../../docs/", import.meta.url)
-const page = readFileSync(new URL("where-you-run-it.md", docs), "utf8")
+const docs = new URL("../../../../docs/deploy/", import.meta.url)
+const page = readFileSync(new URL("platforms.md", docs), "utf8")
 
 /**
- * Returns a file for readers to copy: one of `docs/platforms`, or the code after the line of the page that has its
+ * Returns a file for readers to copy: one of `docs/deploy/platforms`, or the code after the line of the page that has its
  * name.
  */
 export const fileOf = (name: string): string => {

@@ -1,4 +1,4 @@
-# Alerts for Prometheus; docs/observability.md explains them.
+# Alerts for Prometheus; docs/deploy/observability.md explains them.
 groups:
   - name: gc
     rules:
