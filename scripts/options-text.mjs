@@ -1,12 +1,22 @@
-/** Formats descriptions of options (packages/core/src/Field.ts) as tables and as members of interfaces. */
+/** Formats descriptions of options (packages/core/src/Field.ts) as rows of tables and as members of interfaces. */
+import { join } from "node:path"
+import { pathToFileURL } from "node:url"
+import { root } from "./bootstrap.mjs"
+import { code } from "./reference/regions.mjs"
 
 const width = 120
+
+/** The fields of an export. The path `options.detector` is the object `detector` in the export `options`. */
+export const fieldsIn = async (file, path) => {
+  const [name, ...parts] = path.split(".")
+  const { [name]: found } = await import(pathToFileURL(join(root, file)).href)
+  if (found === undefined) throw new Error(`${file} exports no ${name}`)
+  return parts.reduce((fields, part) => fields[part].kind.struct.fields, found.fields)
+}
 
 const isOptional = ({ about }) => "default" in about || "otherwise" in about
 
 const words = (kind) => kind.words.map((word) => JSON.stringify(word))
-
-const code = (text) => `\`${text}\``
 
 const sizes = ["bytes", "KiB", "MiB"]
 
@@ -38,39 +48,16 @@ const flatten = (fields, prefix = "") =>
     ...(field.kind._tag === "Struct" ? flatten(field.kind.struct.fields, `${prefix}${name}.`) : [])
   ])
 
-/** Text as a cell of a table. */
-export const cell = (text) => text.replaceAll("|", "\\|").replaceAll("<", "\\<")
-
 const aDuration = 'a duration such as "5 seconds", or a number of milliseconds'
 
-/**
- * A Markdown table with a row for each option, for programs or, with `inFile`, for configuration files. oxfmt ignores it, since it would
- * pad the columns.
- */
-export const table = (fields, inFile = false) =>
-  [
-    "<!-- oxfmt-ignore -->",
-    `| ${inFile ? "key" : "option"} | expected | default | meaning |`,
-    "| - | - | - | - |",
-    ...flatten(fields).map(({ field, key }) => {
-      const { about, expected } = field
-      const own = (inFile ? undefined : about.inPrograms) ?? (expected === aDuration ? "a duration" : expected)
-      const texts = [own, isOptional(field) ? defaultOf(field) : "required", about.description]
-      return `| ${code(key)} | ${texts.map(cell).join(" | ")} |`
-    })
-  ].join("\n")
-
-/** A row for each option with its default and the first sentence about it, for a page that links to the reference. */
-export const briefTable = (fields) =>
-  [
-    "<!-- oxfmt-ignore -->",
-    "| option | default | meaning |",
-    "| - | - | - |",
-    ...Object.entries(fields).map(([key, field]) => {
-      const [sentence] = /^.*?\.(?= |$)/.exec(field.about.description)
-      return `| ${[code(key), isOptional(field) ? defaultOf(field) : "required", sentence].map(cell).join(" | ")} |`
-    })
-  ].join("\n")
+/** The texts of a table, in Markdown, with a row for each option. */
+export const rowsOf = (fields) =>
+  flatten(fields).map(({ field, key }) => ({
+    key: code(key),
+    expected: field.expected === aDuration ? "a duration" : field.expected,
+    fallback: isOptional(field) ? defaultOf(field) : "required",
+    description: field.about.description
+  }))
 
 const typeOf = ({ about, kind }) => {
   if (about.type !== undefined) return about.type

@@ -7,40 +7,33 @@ import { isOneBuild, packages, readManifest } from "../sources.mjs"
 
 const read = (file) => readFileSync(join(root, file), "utf8")
 
-/** The plugins of all packages, with their folders. */
+/** The plugins of all packages. */
 const plugins = (
   await Promise.all(
     packages()
       .filter(({ folder }) => /\/(?:discovery|transport)-/.test(folder))
       .map(async ({ folder }) => {
         const { plugin, resolverPlugin } = await import(join(root, folder, "src/index.ts"))
-        return [plugin, resolverPlugin].flatMap((each) => (each === undefined ? [] : { folder, plugin: each }))
+        return [plugin, resolverPlugin].filter((each) => each !== undefined)
       })
   )
 ).flat()
 
-/** The keys in the tables of a page. The heading above a table is the entry that contains them. */
+/** The keys in the tables of a page. The marker above a table names the entry that contains them. */
 const keysIn = (page) =>
-  page.split(/^## /m).flatMap((section) => {
-    const [, entry] = /^`(\w+\.\w+)`/.exec(section) ?? []
+  [...page.matchAll(/^<!-- keys: (?:(\w+\.\w+)|\w+) -->$(.*?)^<!-- \/keys -->$/gms)].flatMap(([, entry, section]) => {
     return [...section.matchAll(/^\| `([^`]+)` /gm)].map(([, key]) => (entry === undefined ? key : `${entry}.${key}`))
   })
 
 describe("the reference of the configuration", () => {
   it("has all keys", () => {
-    const of = (kind) => plugins.map(({ plugin }) => plugin).filter((plugin) => plugin.kind === kind)
+    const of = (kind) => plugins.filter((plugin) => plugin.kind === kind)
     const rows = reference({ discovery: of("discovery"), transport: of("transport"), resolver: of("resolver") })
     const isEntry = /^(?:transport|discovery|resolver)\.\w+$/
     const ofEveryEntry = /^(?:transport|discovery|resolver)\.\w+\.(package|security)$/
     const keys = rows.map(({ key }) => key.replace(ofEveryEntry, "$1")).filter((key) => !isEntry.test(key))
     expect(keys.length).toBeGreaterThan(80)
     expect(new Set(keysIn(read("docs/reference/configuration.md")))).toEqual(new Set(keys))
-  })
-})
-
-describe.each(plugins)("the README of $folder", ({ folder, plugin }) => {
-  it("has a table of the options", () => {
-    expect(read(join(folder, "README.md"))).toContain(`<!-- options: ${plugin.kind}.${plugin.key} -->`)
   })
 })
 
