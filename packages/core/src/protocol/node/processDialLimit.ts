@@ -1,7 +1,7 @@
 import { limits } from "./limits.ts"
 
 /** A dial that waits for a place, holds one, or has outlasted it. */
-export interface PlacedDial {
+export interface LimitedDial {
   /** The node that dials. */
   readonly node: object
   /** The address or the name that it dials. */
@@ -20,7 +20,7 @@ const turnsPerDial = 10
  * The places for dials that the nodes of a process share (GC/1 section 4.5). Each node paces its own dials, but many nodes on one thread
  * would begin more handshakes than they can finish in time.
  */
-export class DialPlaces<Dial extends PlacedDial> {
+export class ProcessDialLimit<Dial extends LimitedDial> {
   readonly #waiting = new Set<Dial>()
   /** The dials that hold a place, with their start. The oldest is first. */
   readonly #holding = new Map<Dial, number>()
