@@ -21,7 +21,7 @@ export const overCap = (state: NodeState): string | undefined => {
   if (state.bindings.size > limits.bindings) return "bindings"
   if (state.avoided.size > limits.avoided) return "avoided"
   if (state.checks.size > limits.members) return "checks"
-  if (state.inquests.size > limits.inquests) return "inquests"
+  if (state.knockProbes.size > limits.knockProbes) return "knockProbes"
   if (state.conflicts.size > limits.conflicts) return "conflicts"
   if (state.logged.size > limits.logKeys) return "logged"
   if (state.liveCount > state.options.maxMembers) return "live members"
