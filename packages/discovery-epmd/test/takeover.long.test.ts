@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { runningTime } from "@gc/harness/standstill"
+import { runningTime } from "@gc/harness/pause"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import { freePort, namesAt, startNode } from "./processes.ts"

@@ -32,7 +32,7 @@ describe("Neighbours", () => {
     all.onPeer(peer("b"), 0)
     for (let now = 4_000; now <= 28_000; now += 4_000) all.onBeacon(now)
     assert.strictEqual(all.expire(29_000), "none")
-    all.onStall(600_000)
+    all.onPause(600_000)
     assert.strictEqual(all.expire(629_000), "none")
     all.onBeacon(629_500)
     assert.strictEqual(all.expire(629_900), "none")

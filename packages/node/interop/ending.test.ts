@@ -2,7 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Child, node } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
 import { postgres } from "@gc/harness/postgres"
-import { runningTime } from "@gc/harness/standstill"
+import { runningTime } from "@gc/harness/pause"
 import * as Effect from "effect/Effect"
 
 /** Starts a server with its own listener for SIGTERM, sends it the signal, and returns its end. */

@@ -28,27 +28,23 @@ it("a leader does no work after SIGCONT if another node has taken over", async (
   assert.notInclude(changes, false)
 })
 
-it(
-  "a leader shares its job with `Oldest` of cf2a487, which answers after a standstill",
-  { timeout: 180_000 },
-  async () => {
-    await unpackReleased("cf2a487")
-    const a = await joinTest(settings("a"))
-    const leader = a.leader("report", { settle: 0 })
-    const program = new URL("programs/released.mjs", import.meta.url)
-    const child = new Child(node(program, "cf2a487", settings("a").cookie as string, ...a.self.addresses))
-    onTestFinished(() => void child.kill())
-    const takesPart = () => a.members.some(({ metadata, self }) => !self && "oldest.report" in metadata)
-    await vi.waitUntil(takesPart, { timeout: 120_000 })
-    // A jump of the wall clock counts as the sleep of a machine.
-    const now = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000)
-    const { isSelf } = leader
-    now.mockRestore()
-    assert.isFalse(isSelf)
-    await leader.check()
-    await leader.end()
-    const next = a.leader("report", { settle: "1 minute" })
-    await child.said("runs the job")
-    assert.isFalse(await next.check())
-  }
-)
+it("a leader shares its job with `Oldest` of cf2a487, which answers after a pause", { timeout: 180_000 }, async () => {
+  await unpackReleased("cf2a487")
+  const a = await joinTest(settings("a"))
+  const leader = a.leader("report", { settle: 0 })
+  const program = new URL("programs/released.mjs", import.meta.url)
+  const child = new Child(node(program, "cf2a487", settings("a").cookie as string, ...a.self.addresses))
+  onTestFinished(() => void child.kill())
+  const takesPart = () => a.members.some(({ metadata, self }) => !self && "oldest.report" in metadata)
+  await vi.waitUntil(takesPart, { timeout: 120_000 })
+  // A jump of the wall clock counts as the sleep of a machine.
+  const now = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000)
+  const { isSelf } = leader
+  now.mockRestore()
+  assert.isFalse(isSelf)
+  await leader.check()
+  await leader.end()
+  const next = a.leader("report", { settle: "1 minute" })
+  await child.said("runs the job")
+  assert.isFalse(await next.check())
+})

@@ -7,7 +7,7 @@ const until = (check: () => unknown) => vi.waitUntil(check, { timeout: 20_000, i
 
 describe("leader", () => {
   it("is one node, then the next one after end and after leave, with an event for each change", async () => {
-    // With the default detector, a machine that stalls for 3 s makes `isSelf` false.
+    // With the default detector, a machine that pauses for 3 s makes `isSelf` false.
     const a = await joinTest({ ...settings("a"), detector: "erlang" })
     const b = await joinTest({ ...settings("b", [a]), detector: "erlang" })
     await Promise.all([a, b].map((node) => node.awaitMembers(2)))
@@ -29,7 +29,7 @@ describe("leader", () => {
     assert.throws(() => b.leader("report"), /has left the cluster/)
   })
 
-  it("reports a standstill to a program that reads isSelf in it, and that the node leads again", async () => {
+  it("reports a pause to a program that reads isSelf in it, and that the node leads again", async () => {
     const a = await joinTest({ ...settings("a"), detector: "test" })
     const leader = a.leader("report", { settle: 50 })
     await once(leader, "change")
@@ -54,7 +54,7 @@ describe("leader", () => {
     assert.isTrue(await leads)
   })
 
-  it("does not wait after a standstill on a node without a configuration", async () => {
+  it("does not wait after a pause on a node without a configuration", async () => {
     const alone = await join(undefined, { environment: false, signals: false, log: () => {} })
     onTestFinished(() => alone.leave())
     const leader = alone.leader("report", { settle: 0 })

@@ -1,4 +1,4 @@
-import { runningTime } from "@gc/harness/standstill"
+import { runningTime } from "@gc/harness/pause"
 import type { Configuration, DiscoveryContext, DiscoverySource } from "@gc/node"
 import { once } from "node:events"
 import { setTimeout } from "node:timers/promises"

@@ -348,20 +348,20 @@ describe("a leader whose process stands still", () => {
       yield* Effect.forkScoped(inside(world, node, Leader.run("report", job)))
       yield* TestClock.adjust("1 second")
     }
-    const standStill = Effect.fnUntraced(function* (from: number, to: number) {
+    const pause = Effect.fnUntraced(function* (from: number, to: number) {
       yield* advanceTo(from)
       yield* world.network.pause("a")
       yield* advanceTo(to)
       yield* world.network.resume("a")
     })
-    return { world, nodes, log, standStill }
+    return { world, nodes, log, pause }
   })
   const withoutTimes = (log: ReadonlyArray<string>) => log.map((line) => line.replace(/^\d+ /, ""))
 
   it.effect("does not repeat the report of its successor, which keeps the job", () =>
     Effect.gen(function* () {
-      const { log, standStill } = yield* reporting()
-      yield* standStill(40, 70)
+      const { log, pause } = yield* reporting()
+      yield* pause(40, 70)
       yield* advanceTo(130)
       assert.deepStrictEqual(withoutTimes(log), ["a starts", "b starts", "b reports", "a stops", "b reports"])
     })
@@ -369,8 +369,8 @@ describe("a leader whose process stands still", () => {
 
   it.effect.each([3, 1])("goes on with a report that became due if nobody has taken over, among %i", (count) =>
     Effect.gen(function* () {
-      const { log, standStill } = yield* reporting(count)
-      yield* standStill(57.5, 61.5)
+      const { log, pause } = yield* reporting(count)
+      yield* pause(57.5, 61.5)
       yield* advanceTo(130)
       // A node without members looks for some during `settle`.
       assert.deepStrictEqual(log, ["3 a starts", `${count === 1 ? 64 : 61} a reports`, "120 a reports"])
@@ -379,11 +379,11 @@ describe("a leader whose process stands still", () => {
 
   it.effect("goes on if its members have died meanwhile", () =>
     Effect.gen(function* () {
-      const { log, nodes, standStill, world } = yield* reporting(2)
+      const { log, nodes, pause, world } = yield* reporting(2)
       yield* advanceTo(57)
       yield* world.network.pause("a")
       yield* world.kill(nodes[1] as TestNode)
-      yield* standStill(57, 62)
+      yield* pause(57, 62)
       yield* advanceTo(90)
       assert.deepStrictEqual(withoutTimes(log), ["a starts", "a reports"])
     })

@@ -84,7 +84,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("that stalls is down for the others, declares none of them down, and is up as soon as it resumes", () =>
+  it.effect("that pauses is down for the others, declares none of them down, and is up as soon as it resumes", () =>
     Effect.gen(function* () {
       const { a, b, c, network } = yield* mesh()
       yield* network.pause("c")

@@ -62,7 +62,7 @@ describe("the metrics of a node", () => {
     }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
   )
 
-  it.effect("count the seconds for which a node stalled", () =>
+  it.effect("count the seconds for which a node paused", () =>
     Effect.gen(function* () {
       const { network, started } = yield* nodes(["a", "b"])
       const [a] = started as [TestNode, TestNode]

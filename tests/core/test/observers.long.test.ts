@@ -209,7 +209,7 @@ describe("an observer", () => {
 })
 
 describe("a node", () => {
-  it.effect("drops stalled and dead observers, and counts the others", () =>
+  it.effect("drops paused and dead observers, and counts the others", () =>
     Effect.gen(function* () {
       const { a, network, world } = yield* mesh()
       const stopped = yield* watch(yield* observerOn(world, "s"), "a")

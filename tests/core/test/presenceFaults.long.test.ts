@@ -27,7 +27,7 @@ const participate = Effect.fnUntraced(function* (node: TestNode) {
 describe("all members and subscribers of a presence agree", { timeout: 120_000 }, () => {
   const seeds = Array.from({ length: 20 }, (_, index) => index + 1)
 
-  it.effect.each(seeds)("after cuts, partitions, stalls, restarts and reopened presences (seed %i)", (seed) =>
+  it.effect.each(seeds)("after cuts, partitions, pauses, restarts and reopened presences (seed %i)", (seed) =>
     Effect.gen(function* () {
       const world = yield* makeWorld({ seed, latency: 1 + seed, jitter: seed % 5 })
       const { network } = world

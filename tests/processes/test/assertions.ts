@@ -1,5 +1,5 @@
 import { assert } from "@effect/vitest"
-import { standstill } from "@gc/harness/standstill"
+import { pausedTime } from "@gc/harness/pause"
 import { historyOf, type Pair } from "../src/harness/histories.ts"
 import { quantile } from "../src/report/rows.ts"
 
@@ -11,14 +11,14 @@ export const assertHistories = (observed: ReadonlyArray<Pair>, expected: RegExp)
 }
 
 /**
- * Asserts that there are `expected` times, none above the bound. Stalls of the machine count twice: a node adds them to its deadlines, and
+ * Asserts that there are `expected` times, none above the bound. Pauses of the machine count twice: a node adds them to its deadlines, and
  * may wait as long again before a verdict.
  */
 export const assertWithin = (millis: ReadonlyArray<number>, expected: number, bound: number): void => {
   assert.strictEqual(millis.length, expected)
-  const stalled = Math.round(standstill())
+  const paused = Math.round(pausedTime())
   const all = millis.map(Math.round).join(", ")
-  assert.isAtMost(Math.max(...millis), bound + 2 * stalled, `of ${all} ms; the machine stalled for ${stalled} ms`)
+  assert.isAtMost(Math.max(...millis), bound + 2 * paused, `of ${all} ms; the machine paused for ${paused} ms`)
 }
 
 /**

@@ -17,7 +17,7 @@ import { loopbackFleet } from "../src/scenarios/scenario.ts"
 
 describe("a job on one of three processes", () => {
   it.live(
-    "runs on one node from the start, and moves when that node is killed, leaves or stalls",
+    "runs on one node from the start, and moves when that node is killed, leaves or pauses",
     () =>
       Effect.gen(function* () {
         const fleet = yield* loopbackFleet(nodeCount)

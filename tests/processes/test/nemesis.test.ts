@@ -18,7 +18,7 @@ const runs = (by: string, what: string, is = true): Fact => ({ is: "runs", by, w
 const down = (by: string, peer: string, reason = "timeout"): Fact => ({ is: "seen", by, peer, tag: "Down", reason })
 const seen = (by: string, peer: string, tag: string): Fact => ({ is: "seen", by, peer, tag })
 const due = (by: string): Fact => ({ is: "due", by, due: 4_000 })
-const stall = (by: string, lag: number): ReadonlyArray<Step> => [lag, { is: "pulse", by, lag }]
+const pause = (by: string, lag: number): ReadonlyArray<Step> => [lag, { is: "pulse", by, lag }]
 const killed = (by: string): Fact => ({ is: "signal", by, signal: "SIGKILL" })
 
 /** The recovery after round `n`, in which everything works. */
@@ -103,9 +103,9 @@ const withSilentRelease = (...seats: ReadonlyArray<string>): ReadonlyArray<Step>
 const accepted: Record<string, ReadonlyArray<Step>> = {
   "a second recovery": recovery(2),
   "Down of a killed process": [killed(b), down(a, b, "closed")],
-  "Down of a process that reports its standstill later": [6_000, down(a, b), ...stall(b, 7_000)],
+  "Down of a process that reports its pause later": [6_000, down(a, b), ...pause(b, 7_000)],
   "Down across a partition": [fault("partition", "n1"), 6_000, down(a, b)],
-  "Down across one cut link while the witness stands still": [fault("cut", "n1", "n2"), ...stall(c, 6_000), down(a, b)],
+  "Down across one cut link while the witness stands still": [fault("cut", "n1", "n2"), ...pause(c, 6_000), down(a, b)],
   "a second job during a partition": [fault("partition", "n1"), 6_000, runs(b, "job")],
   "a second job across one cut link while the witness is cut off": [
     fault("cut", "n1", "n2"),
@@ -122,7 +122,7 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
   "a run again after its process was killed": [due(a), killed(a), due(b)],
   "a run on both sides of a partition": [fault("partition", "n1"), 6_000, due(a), due(b)],
   "a run again by its own process after a partition": [...parted, due(a), seen(b, a, "Up"), due(a)],
-  "an entity beside that of a stopped process": [9_000, runs(b, "cart-1"), ...stall(a, 10_000)],
+  "an entity beside that of a stopped process": [9_000, runs(b, "cart-1"), ...pause(a, 10_000)],
   "an entity that has moved": [runs(a, "cart-1", false), runs(b, "cart-1")],
   "no message of a release that reports them as unsent": withSilentRelease("n1", "n2", "n3"),
   "a peak of memory": growth({ heap: 500e6 }, 4)
@@ -142,8 +142,8 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
     /^members/,
     [fault("cut", "n1", "n3"), fault("one-way", "n2", "n3"), down(a, b)]
   ],
-  "Down long after a standstill": [/^members/, [...stall(b, 7_000), 30_000, down(a, b)]],
-  "Down by an observer after its SIGSTOP": [/^members/, [fault("stop", "n1"), ...stall(a, 9_000), down(a, b)]],
+  "Down long after a pause": [/^members/, [...pause(b, 7_000), 30_000, down(a, b)]],
+  "Down by an observer after its SIGSTOP": [/^members/, [fault("stop", "n1"), ...pause(a, 9_000), down(a, b)]],
   "Down(closed) of a live process": [/^members/, [fault("partition", "n1"), down(a, b, "closed")]],
   "Down in place of Left": [/was leaving/, [{ is: "signal", by: b, signal: "SIGTERM" }, down(a, b, "closed")]],
   "Left of a process that stays": [/saw Left/, [{ is: "seen", by: a, peer: b, tag: "Left" }]],
@@ -192,7 +192,7 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
     [fault("partition", "n1"), 6_000, runs(b, "job"), ...recovery(2)]
   ],
   "no job after the faults": [/one runner of the job/, [runs(a, "job", false), ...recovery(2)]],
-  "an entity that stays twice": [/one runner of cart-1/, [...stall(a, 10_000), runs(b, "cart-1"), ...recovery(2)]],
+  "an entity that stays twice": [/one runner of cart-1/, [...pause(a, 10_000), runs(b, "cart-1"), ...recovery(2)]],
   "no messages after the faults": [/a message of n2.2 by channel/, without("heard")],
   "no message of a release that has written them": [/at n3.3 a message of n9.9/, withSilentRelease("n1", "n2")],
   "no calls after the faults": [/an answer to a call/, without("called")],

@@ -80,8 +80,8 @@ describe.concurrent("when packets are lost", () => {
     "the detector quick declares a machine that is gone down by its knocks, and no stopped process with room in its backlog",
     inNamespaces(
       Effect.gen(function* () {
-        const { gone, silences, stalls, undisturbed } = yield* playQuick(nodes, () => {})
-        assert.strictEqual(stalls.byKnocks, 0)
+        const { gone, silences, pauses, undisturbed } = yield* playQuick(nodes, () => {})
+        assert.strictEqual(pauses.byKnocks, 0)
         assert.isAbove(silences.byKnocks, 0)
         assertMostWithin(silences.delaysOf(gone), silences.observers, 6_600)
         for (const pair of undisturbed) assert.notMatch(historyOf(pair), /Down|Left/)

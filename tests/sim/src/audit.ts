@@ -9,7 +9,7 @@ const maxHandshakes = maxUnauthenticated + limits.dials
 /** Addresses of a target come from discovery, from the peer or its neighbours, and from `connect`. */
 const maxAddresses = 3 * limits.addresses
 
-/** The maximum age of a retired link in milliseconds: a process that has stalled closes it late. */
+/** The maximum age of a retired link in milliseconds: a process that has paused closes it late. */
 const lingers = 3 * limits.retire
 
 /** The name of a table that exceeds its cap, if there is one. */

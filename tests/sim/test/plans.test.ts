@@ -6,7 +6,7 @@ import { scenarioOf, scenarios } from "../src/scenarios/index.ts"
 
 /** The table of GC/1 section 8, without the rolling restart, which it requires with N = 30. */
 const tabled =
-  "kill silent silent-loss1 silent-loss5 silent-loss20 stopped still loss5 proxy stall one-way half crash leave start cost".split(
+  "kill silent silent-loss1 silent-loss5 silent-loss20 stopped still loss5 proxy pause one-way half crash leave start cost".split(
     " "
   )
 
@@ -27,7 +27,7 @@ describe("the plans", () => {
 
   it("run the rolling restart with 30 nodes", () => expect(scenarioOf("restart").plan.default[30]).toBeGreaterThan(0))
 
-  it.each(["start", "kill", "proxy", "cost", "silent", "stall", "one-way", "leave"])(
+  it.each(["start", "kill", "proxy", "cost", "silent", "pause", "one-way", "leave"])(
     "run %s with 500 nodes with --long",
     (name) => expect(scenarioOf(name).plan.long[500]).toBeGreaterThan(0)
   )

@@ -5,7 +5,7 @@ import { runScenario } from "../src/run.ts"
 import { scenarioOf, scenarios } from "../src/scenarios/index.ts"
 
 describe("the scenario", () => {
-  it.each(["chaos", "half", "stall", "silent-loss20", "crash-loop"])(
+  it.each(["chaos", "half", "pause", "silent-loss20", "crash-loop"])(
     "%s has the same event log for the same seed, and another one for another seed",
     (name) => {
       const hashes = [7, 7, 8].map((seed) => runScenario(protocol, scenarioOf(name), 10, seed).hash)

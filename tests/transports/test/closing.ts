@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { runningTime } from "@gc/harness/standstill"
+import { runningTime } from "@gc/harness/pause"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"

@@ -109,7 +109,7 @@ export const knocking = (kit: Kit): void => {
       })
     }
 
-    it.live("that has ended while the listener was stalled displaces no pending connection", () =>
+    it.live("that has ended while the listener was paused displaces no pending connection", () =>
       Effect.gen(function* () {
         const transport = kit.make({ host: "127.0.0.1", port: 0, maxPending: 1 })
         const { address } = yield* start(kit, "a", { transport })

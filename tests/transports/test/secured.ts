@@ -7,7 +7,7 @@ import * as Option from "effect/Option"
 import * as Scope from "effect/Scope"
 import type * as tls from "node:tls"
 import type { StreamOptions } from "@gc/core/StreamOptions"
-import { runningTime } from "@gc/harness/standstill"
+import { runningTime } from "@gc/harness/pause"
 import {
   until,
   addressOf,

@@ -76,7 +76,7 @@ export class Neighbours {
   }
 
   /** Excludes the time for which this process was suspended. Packets that arrived meanwhile are not read yet. */
-  onStall(millis: number): void {
+  onPause(millis: number): void {
     this.#receivedAt += millis
     for (const neighbour of this.#all.values()) neighbour.receivedAt += millis
   }

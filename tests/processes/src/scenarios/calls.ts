@@ -158,7 +158,7 @@ export const calls: Scenario = {
       interrupted.push(...(yield* killCaller(fleet)))
       yield* replace(fleet, caller)
     }
-    // Last, because a node declares no member down for a while after its own stall.
+    // Last, because a node declares no member down for a while after its own pause.
     progress("stopping a server")
     const frozen = yield* freezeServer(fleet)
     const unanswered = failed(frozen.calls).map(({ to }) => to - frozen.frozenAt)

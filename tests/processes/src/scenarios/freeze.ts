@@ -8,7 +8,7 @@ import { loopbackFleet, type Scenario } from "./scenario.ts"
 /** The minimum time that each node is stopped. It continues when all others have seen `Down`. */
 const holds = [0, 30_000]
 
-/** The time in which a false Down would appear: the allowed silence, and the time without verdicts after a stall. */
+/** The time in which a false Down would appear: the allowed silence, and the time without verdicts after a pause. */
 const watchMillis = 10_000
 
 /** Stops nodes until all others have declared them down, and continues them. */

@@ -43,7 +43,7 @@ export const playQuick = Effect.fnUntraced(function* (nodes: number, progress: (
   progress("stop two nodes")
   const stoppedAt = yield* fleet.freeze(stopped)
   yield* fleet.freeze(firewalled)
-  const stalls = yield* untilDown([stopped, firewalled], stoppedAt)
+  const pauses = yield* untilDown([stopped, firewalled], stoppedAt)
   yield* fleet.thaw(stopped)
   yield* fleet.thaw(firewalled)
   const spared = fleet.live.slice(2)
@@ -61,7 +61,7 @@ export const playQuick = Effect.fnUntraced(function* (nodes: number, progress: (
   const thawedAt = yield* fleet.thaw(stopped)
   const bystanders = fleet.live.slice(2)
   yield* fleet.expect("Up after the full backlog", () => allSaw(pairs(bystanders, [stopped]), "Up", thawedAt))
-  return { stalls, silences, firewalled, stopped, gone, undisturbed: pairs(bystanders, bystanders) }
+  return { pauses, silences, firewalled, stopped, gone, undisturbed: pairs(bystanders, bystanders) }
 })
 
 /** The faults that the detector `quick` has to tell apart. */
@@ -70,12 +70,12 @@ export const quick: Scenario = {
   about: "the detector quick: SIGSTOP, also behind a firewall and with a full backlog, and a machine that is gone",
   namespaces: true,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
-    const { firewalled, gone, silences, stalls, stopped, undisturbed } = yield* playQuick(nodes, progress)
+    const { firewalled, gone, silences, pauses, stopped, undisturbed } = yield* playQuick(nodes, progress)
     return [
       times("machine gone, until Down", silences.delaysOf(gone), silences.observers, { p99: 4_500 }),
-      times("SIGSTOP, until Down", stalls.delaysOf(stopped), stalls.observers, { p99: 6_600 }),
-      times("SIGSTOP behind a firewall, until Down", stalls.delaysOf(firewalled), stalls.observers, { p99: 6_600 }),
-      amount("these two: Down by unanswered knocks", stalls.byKnocks, "", 0),
+      times("SIGSTOP, until Down", pauses.delaysOf(stopped), pauses.observers, { p99: 6_600 }),
+      times("SIGSTOP behind a firewall, until Down", pauses.delaysOf(firewalled), pauses.observers, { p99: 6_600 }),
+      amount("these two: Down by unanswered knocks", pauses.byKnocks, "", 0),
       times("SIGSTOP with a full backlog, until Down", silences.delaysOf(stopped), silences.observers, { p99: 6_600 }),
       unexpected("other nodes: unexpected events", undisturbed, /^Up$/)
     ]

@@ -72,22 +72,22 @@ const outage = (ms: number, isTolerated: boolean): Scenario => ({
     })
 })
 
-const stall = (run: Run, { node }: Host, ms: number): void => {
+const pause = (run: Run, { node }: Host, ms: number): void => {
   if (node === undefined || node.paused) return
   node.pause()
   run.world.after(ms, () => node.resume())
 }
 
-interface Stalls {
-  /** The length of a stall in milliseconds, from a random number below 1. */
+interface Pauses {
+  /** The length of a pause in milliseconds, from a random number below 1. */
   readonly length: (random: number) => number
   readonly interval: number
-  /** The share of the nodes that stall together. Default: one node. */
+  /** The share of the nodes that pause together. Default: one node. */
   readonly share?: number
   readonly loss?: number
 }
 
-const stalls = (name: string, title: string, { interval, length, loss = 0, share = 0 }: Stalls): Scenario => ({
+const pauses = (name: string, title: string, { interval, length, loss = 0, share = 0 }: Pauses): Scenario => ({
   name,
   title,
   measurements: noDown,
@@ -97,7 +97,7 @@ const stalls = (name: string, title: string, { interval, length, loss = 0, share
     run.form()
     run.now(() => (world.network.loss = loss))
     while (world.now - run.since < 1_200_000 / run.size) {
-      for (const host of run.pick(Math.max(1, share * run.size))) stall(run, host, length(world.random.next()))
+      for (const host of run.pick(Math.max(1, share * run.size))) pause(run, host, length(world.random.next()))
       world.runFor(interval * (0.5 + world.random.next()))
     }
     world.runFor(7_000)
@@ -107,13 +107,13 @@ const stalls = (name: string, title: string, { interval, length, loss = 0, share
 
 const firewalled: Scenario = {
   name: "firewalled",
-  title: "a firewall drops all connections to a node, which dials the others and stalls for 4.5 s",
+  title: "a firewall drops all connections to a node, which dials the others and pauses for 4.5 s",
   measurements: noDown,
   plan,
   run: (run) => {
     const [host] = run.pick(1) as [Host]
     run.world.network.dropSyn(host.index)
-    repeat(run, 3, () => stall(run, host, 4_500))
+    repeat(run, 3, () => pause(run, host, 4_500))
   }
 }
 
@@ -153,16 +153,16 @@ export const faultsFor = (detector: Detector): ReadonlyArray<Scenario> =>
     outage(2_500, true),
     outage(3_000, detector === "lan"),
     outage(4_000, false),
-    stalls("stalls", "event loops stall for 3 to 5 s, one at a time", {
+    pauses("pauses", "event loops pause for 3 to 5 s, one at a time", {
       length: (random) => 3_000 + 2_000 * random,
       interval: 11_000
     }),
-    stalls("stalls-loss20", "event loops stall for 2 s, under 20 % loss", {
+    pauses("pauses-loss20", "event loops pause for 2 s, under 20 % loss", {
       length: () => 2_000,
       interval: 3_000,
       loss: 0.2
     }),
-    stalls("busy", "most nodes wait up to 1.5 s for a processor", {
+    pauses("busy", "most nodes wait up to 1.5 s for a processor", {
       length: (random) => 1_500 * random,
       interval: 700,
       share: 0.7

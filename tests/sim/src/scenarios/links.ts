@@ -30,13 +30,13 @@ const proxy: Scenario = {
 }
 
 /** Nodes without a ring are judged by their silence alone, all others after a probe. */
-const stall = (name: string, isOlderRelease: boolean): Scenario => ({
+const pause = (name: string, isOlderRelease: boolean): Scenario => ({
   name,
-  title: `a node stalls for 30 s${isOlderRelease ? ", without a ring" : ""}: the others publish one Down and one Up, the node itself nothing`,
+  title: `a node pauses for 30 s${isOlderRelease ? ", without a ring" : ""}: the others publish one Down and one Up, the node itself nothing`,
   measurements: () => [
     { name: "Up after", max: 2_000 },
-    { name: "Down by the stalled", total: 0 },
-    { name: "Suspected by the stalled", total: 0 },
+    { name: "Down by the paused node", total: 0 },
+    { name: "Suspected by the paused node", total: 0 },
     { name: "Down of others", total: 0 }
   ],
   plan: isOlderRelease ? sparse : usual,
@@ -49,15 +49,15 @@ const stall = (name: string, isOlderRelease: boolean): Scenario => ({
     run.now(() => node.pause())
     run.world.runFor(30_000)
     const downs = run.count("Down", ({ subject }) => subject === index)
-    run.expect(downs === run.size - 1, `${downs} Down of the stalled node instead of ${run.size - 1}`)
+    run.expect(downs === run.size - 1, `${downs} Down of the paused node instead of ${run.size - 1}`)
     run.countFalse("Down of others", "Down", new Set([index]))
     run.now(() => node.resume())
     run.world.runFor(10_000)
     const ups = run.measureEvents("Up after", "Up", new Set([index]))
-    run.expect(ups === run.size - 1, `${ups} Up of the stalled node instead of ${run.size - 1}`)
+    run.expect(ups === run.size - 1, `${ups} Up of the paused node instead of ${run.size - 1}`)
     for (const tag of ["Down", "Suspected"] as const) {
       run.measure(
-        `${tag} by the stalled`,
+        `${tag} by the paused node`,
         run.count(tag, ({ reporter }) => reporter === index)
       )
     }
@@ -276,8 +276,8 @@ const twin = (name: string, clockOffset: number): Scenario => ({
 
 export const links: ReadonlyArray<Scenario> = [
   proxy,
-  stall("stall", false),
-  stall("stall-released", true),
+  pause("pause", false),
+  pause("pause-released", true),
   blocked,
   oneWay("one-way", true),
   oneWay("one-way-open", false),

@@ -40,7 +40,7 @@ const shakeHands = (
 
 /**
  * Whether the path to a node drops large packets and passes small ones, as a tunnel does whose ICMP messages are filtered. A small handshake
- * has to pass between two large ones that do not, so that a stall of the peer is not taken for it.
+ * has to pass between two large ones that do not, so that a pause of the peer is not taken for it.
  */
 export const losesLargePackets = Effect.fnUntraced(function* (context: DialContext, address: Address) {
   for (const isLarge of [true, false, true]) {

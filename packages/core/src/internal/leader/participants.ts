@@ -33,8 +33,8 @@ export const reserveKey = (name: unknown, self: LocalNode): Effect.Effect<string
   return Effect.acquireRelease(reserve, () => Effect.sync(() => keys.delete(key)))
 }
 
-/** The `since` of a participant after a standstill of some milliseconds: it yields to all that did not stand still, or more briefly. */
-export const sinceAfter = (standstill: number): number => Math.min(9e12 + standstill, 1e13 - 1)
+/** The `since` of a participant after a pause of some milliseconds: it yields to all that did not stand still, or more briefly. */
+export const sinceAfter = (pause: number): number => Math.min(9e12 + pause, 1e13 - 1)
 
 /** Returns the participants of the job with this key. */
 export const participantsIn = (members: ReadonlyArray<Member>, key: string): ReadonlyArray<Participant> =>

@@ -36,7 +36,7 @@ export const knockBy =
       cancel()
       onResult(result)
     }
-    // After a stall, timers run before the answers that have arrived are read.
+    // After a pause, timers run before the answers that have arrived are read.
     const timer = setTimeout(() => setImmediate(end, "unanswered"), timeout).unref()
     socket.once("connect", () => end("accepted"))
     socket.on("error", (error) => end(knockResult(error)))

@@ -69,13 +69,13 @@ export const pacedSlots = (state: NodeState, now: number): number => {
 }
 
 /**
- * Whether a dial has failed late because this node has stalled for a quarter of its time. With little CPU time, a node
+ * Whether a dial has failed late because this node has paused for a quarter of its time. With little CPU time, a node
  * that keeps starting handshakes at the same pace completes none. A peer that does not answer is no reason to slow
  * down.
  */
-export const isLocalStall = (state: NodeState, dial: DialRecord, now: number): boolean => {
+export const isLocalPause = (state: NodeState, dial: DialRecord, now: number): boolean => {
   const took = now - dial.since
-  return took >= limits.freshFor && state.stalledFor - dial.stalledFor >= took / 4
+  return took >= limits.freshFor && state.pausedFor - dial.pausedFor >= took / 4
 }
 
 /** Records the duration of a successful dial. A longer one counts at once, a shorter one by a quarter. */

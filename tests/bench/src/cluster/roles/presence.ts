@@ -45,7 +45,7 @@ const orders = {
           cluster: "bench",
           node: `${name}@127.0.0.1`,
           cookie: `hex:${"67".repeat(32)}`,
-          // A process with many members stalls while they all receive.
+          // A process with many members pauses while they all receive.
           detector: { heartbeat: "15 seconds", suspectAfter: "4 minutes", downAfter: "5 minutes" },
           transport: { tcp: { host: "127.0.0.1", port: 0 } },
           discovery: { static: { nodes: seeds } }

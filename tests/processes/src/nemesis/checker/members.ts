@@ -1,15 +1,15 @@
 /** No wrong `Down` or `Left`, and no process that ends by itself. After the faults, all see all. */
 import type { Id } from "../history.ts"
-import { aftermath, canSeparate, type Court, type Rule, standstill } from "./rule.ts"
+import { aftermath, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
 import type { World } from "./world.ts"
 
 /** Whether something happened that makes a process look dead to another. */
 const lookedDead = (world: World, observer: Id, subject: Id, at: number): boolean => {
-  // An observer postpones its verdict by its own standstills.
+  // An observer postpones its verdict by its own pauses.
   const from = at - aftermath - world.lag(observer, at - 4 * aftermath, at)
-  if (world.lag(subject, from, at) >= standstill) return true
+  if (world.lag(subject, from, at) >= longPause) return true
   // An observer must cope with SIGSTOP. A busy machine may leave it too little time for handshakes.
-  if (world.lag(observer, from, at, "without SIGSTOP") >= standstill) return true
+  if (world.lag(observer, from, at, "without SIGSTOP") >= longPause) return true
   return canSeparate(world, [observer, subject], from, at)
 }
 
@@ -34,7 +34,7 @@ export const members = ({ check, checkLater, count, world }: Court): Rule => ({
     if (subject?.signal === "SIGTERM") {
       // A goodbye is sent once, so any trouble of the network or of the observer can lose it.
       const from = at - aftermath
-      const isLost = () => world.networkFaults(from, at).length > 0 || world.lag(by, from, at) >= standstill
+      const isLost = () => world.networkFaults(from, at).length > 0 || world.lag(by, from, at) >= longPause
       checkLater(() => isLost() || lookedDead(world, by, peer, at), at, `${violation}: it was leaving`)
     } else if (world.isDead(peer)) check(true, at, violation)
     else checkLater(() => reason === "timeout" && lookedDead(world, by, peer, at), at, violation)

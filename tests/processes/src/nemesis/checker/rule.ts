@@ -1,11 +1,11 @@
 import { type Id, type Line, seatOf } from "../history.ts"
 import type { Process, World } from "./world.ts"
 
-/** The time for which a fault or a standstill may have effects, in milliseconds: `downAfter`, and a retransmission of TCP. */
+/** The time for which a fault or a pause may have effects, in milliseconds: `downAfter`, and a retransmission of TCP. */
 export const aftermath = 15_000
 
 /** The lag from which a process counts as one that stood still, in milliseconds. */
-export const standstill = 2_000
+export const longPause = 2_000
 
 /** The time without network that the detector must bear, in milliseconds. */
 const bearableOutage = 3_000
@@ -15,7 +15,7 @@ export const canSeparate = (world: World, pair: readonly [Id, Id], from: number,
   const faults = world.networkFaults(from, to)
   // Witnesses make up for one bad link, and retransmissions for a short outage, unless they have trouble themselves.
   const haveTrouble =
-    faults.length > 1 || [...world.processes.keys()].some((id) => world.lag(id, from, to) >= standstill)
+    faults.length > 1 || [...world.processes.keys()].some((id) => world.lag(id, from, to) >= longPause)
   return faults.some((fault) => {
     const { kind, seats } = fault
     const hits = pair.filter((id) => seats.includes(seatOf(id))).length
@@ -31,7 +31,7 @@ export interface Court {
   readonly count: (what: string, amount?: number) => void
   /** Counts a check, and a violation unless it holds. */
   readonly check: (holds: boolean, at: number, violation: string) => void
-  /** Does a check once all processes have reported their standstills up to `at`. */
+  /** Does a check once all processes have reported their pauses up to `at`. */
   readonly checkLater: (holds: () => boolean, at: number, violation: string) => void
 }
 

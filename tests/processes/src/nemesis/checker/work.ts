@@ -1,6 +1,6 @@
 /** The job, each run of the schedule and each entity have one process, except where the pages say otherwise. */
 import { carts, type Id, runInterval } from "../history.ts"
-import { aftermath, canSeparate, type Court, type Rule, standstill } from "./rule.ts"
+import { aftermath, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
 import type { World } from "./world.ts"
 
 /** The processes that run something, with one entry for each start. */
@@ -27,7 +27,7 @@ const divisionOf = (world: World, [one, other]: readonly [Id, Id], since: number
   return () =>
     from === -Infinity ||
     canSeparate(world, [one, other], from, at) ||
-    [one, other].some((id) => world.lag(id, from, at) >= standstill)
+    [one, other].some((id) => world.lag(id, from, at) >= longPause)
 }
 
 /** Checks that two processes were divided, or that one ends. A process that repeats its own run must have yielded to any other. */
@@ -100,7 +100,7 @@ export const entities = ({ checkLater, count, world }: Court): Rule => {
         for (const other of runners.of(what)) {
           count("starts of entities beside another")
           // Only a process that stood still may run an entity whose shard another one has.
-          const stoodStill = () => [by, other].some((id) => world.lag(id, at - aftermath, at) >= standstill)
+          const stoodStill = () => [by, other].some((id) => world.lag(id, at - aftermath, at) >= longPause)
           checkLater(() => other !== by && stoodStill(), at, `entities: ${by} started ${what} while ${other} ran it`)
         }
       }

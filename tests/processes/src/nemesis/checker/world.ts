@@ -1,7 +1,7 @@
-/** The real events of a run: the processes, their standstills and the faults. The rules judge by them. */
+/** The real events of a run: the processes, their pauses and the faults. The rules judge by them. */
 import { type FaultKind, type Id, type Line, pulseInterval, seatOf } from "../history.ts"
 
-/** The time after which faults, standstills and ended processes are forgotten, in milliseconds. */
+/** The time after which faults, pauses and ended processes are forgotten, in milliseconds. */
 const memory = 900_000
 
 interface Span {
@@ -65,7 +65,7 @@ export class World {
     return this.faults(from, to).filter(({ kind }) => networkKinds.has(kind))
   }
 
-  /** Whether all processes have reported their standstills up to a time. */
+  /** Whether all processes have reported their pauses up to a time. */
   isKnownUntil(at: number): boolean {
     return this.live.every(({ pulsedAt }) => pulsedAt > at)
   }
@@ -84,7 +84,7 @@ export class World {
     if (line.is === "signal") process.signal = line.signal
     if (line.is === "pulse") this.#pulse(process, at, line.lag)
     if (line.is === "ended") {
-      // A killed process cannot report its last standstill.
+      // A killed process cannot report its last pause.
       this.#pulse(process, at, at - process.pulsedAt - pulseInterval)
       process.endedAt = at
     }

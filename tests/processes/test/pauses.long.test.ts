@@ -1,5 +1,5 @@
 /**
- * Processes on loopback that stall and continue. The clusters run at once, with five nodes each. `npm run processes` does the same with
+ * Processes on loopback that pause and continue. The clusters run at once, with five nodes each. `npm run processes` does the same with
  * ten nodes.
  */
 import { describe, it } from "@effect/vitest"
@@ -16,7 +16,7 @@ const watchMillis = 7_000
 
 const formed = Effect.tap(loopbackFleet(nodes), (fleet) => fleet.form)
 
-describe.concurrent("a cluster with stalled nodes", () => {
+describe.concurrent("a cluster with paused nodes", () => {
   it.live(
     "sees a node again whose event loop was blocked for 5 s; that node suspects no other",
     () =>

@@ -6,16 +6,16 @@ import type { NodeHandle } from "../nodeHandle.ts"
  * Notices that this process has stood still for so long that others may take it for dead: under SIGSTOP, with a blocked event loop, or
  * on a sleeping machine. It then asks each member for a sign of life. A member's metadata arrives before its answer.
  */
-export class Standstill {
+export class Pause {
   readonly #clock: Clock.Clock
   readonly #handle: NodeHandle
   #monotonic: bigint
   #wall: number
-  /** The end of the standstill by the clock of the engine, until `end`. */
+  /** The end of the pause by the clock of the engine, until `end`. */
   #wokeAt: number | undefined
   /** The longest time between two calls of `isOpen` in a process that runs, in milliseconds. */
   readonly interval: number
-  /** The length of the standstill in milliseconds. */
+  /** The length of the pause in milliseconds. */
   length = 0
 
   constructor(handle: NodeHandle) {
@@ -27,7 +27,7 @@ export class Standstill {
     this.interval = handle.suspectAfter / 3
   }
 
-  /** Reads the clocks, and returns whether a standstill has happened since `end`. Only the wall clock shows a machine's sleep. */
+  /** Reads the clocks, and returns whether a pause has happened since `end`. Only the wall clock shows a machine's sleep. */
   isOpen(): boolean {
     const monotonic = this.#clock.monotonicTimeNanosUnsafe()
     const wall = this.#clock.currentTimeMillisUnsafe()
@@ -41,7 +41,7 @@ export class Standstill {
     return this.#wokeAt !== undefined
   }
 
-  /** Asks the members, and returns whether all have answered since the standstill. Without any, it looks for some for `settle` ms. */
+  /** Asks the members, and returns whether all have answered since the pause. Without any, it looks for some for `settle` ms. */
   ask(members: ReadonlyArray<Member>, settle: number): boolean {
     const handle = this.#handle
     const wokeAt = this.#wokeAt ?? 0
