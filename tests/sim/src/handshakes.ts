@@ -10,7 +10,7 @@ type Verdict = Extract<Output, { readonly _tag: "Verdict" }>
 const maxPerHost = 8
 
 /** An accepted connection before READY. */
-class UnprovenEnd implements Unproven {
+class UnauthenticatedEnd implements Unproven {
   readonly host: string
   readonly end: End
   progress = 0
@@ -30,8 +30,8 @@ class UnprovenEnd implements Unproven {
 /** Runs the handshakes of one node on both sides: their messages and their duration, without the cryptography. */
 export class Handshakes {
   readonly #node: SimNode
-  readonly #unproven = new UnprovenConnections<UnprovenEnd>({ maxPerHost })
-  readonly #waiting = new WeakMap<End, UnprovenEnd>()
+  readonly #unauthenticated = new UnprovenConnections<UnauthenticatedEnd>({ maxPerHost })
+  readonly #waiting = new WeakMap<End, UnauthenticatedEnd>()
   #verdict: Verdict | undefined
   #busyUntil = 0
   /** The work that waits for the thread. The first entry is running. */
@@ -46,12 +46,12 @@ export class Handshakes {
   /** Called when the kernel has accepted a connection. */
   accept(end: End): void {
     const node = this.#node
-    for (const each of this.#unproven) if (each.isOver) this.#unproven.delete(each)
-    const waiting = new UnprovenEnd(end, node.surroundings.queue.now)
+    for (const each of this.#unauthenticated) if (each.isOver) this.#unauthenticated.delete(each)
+    const waiting = new UnauthenticatedEnd(end, node.surroundings.queue.now)
     node.ends.set(end.link, end)
     end.stage = "hello"
-    if (this.#unproven.isCrowded(waiting.host)) return node.drop(end)
-    const leaving = this.#unproven.add(waiting)
+    if (this.#unauthenticated.isCrowded(waiting.host)) return node.drop(end)
+    const leaving = this.#unauthenticated.add(waiting)
     if (leaving !== undefined) {
       this.evicted++
       node.drop(leaving.end)

@@ -39,12 +39,12 @@ class Handshaking implements Unproven {
 /** Accepts connections, each in its own fiber. The limits for unauthenticated connections apply to all listeners together. */
 export const makeAcceptor = (engine: Engine): ((listener: Listener) => Effect.Effect<never, TransportError>) => {
   const { fork, maxPendingPerHost } = engine.parts
-  const unproven = new UnprovenConnections<Handshaking>({ maxPerHost: maxPendingPerHost })
+  const unauthenticated = new UnprovenConnections<Handshaking>({ maxPerHost: maxPendingPerHost })
   // One timer for all handshakes: a timeout around each would take two more fibers.
   const onDue = (): void => {
-    for (const entry of unproven) {
+    for (const entry of unauthenticated) {
       if (entry.timeoutAt > engine.now()) return timer.set(entry.timeoutAt)
-      unproven.delete(entry)
+      unauthenticated.delete(entry)
       timeOut(engine, entry)
     }
   }
@@ -57,24 +57,24 @@ export const makeAcceptor = (engine: Engine): ((listener: Listener) => Effect.Ef
           Effect.onError(() => Scope.close(scope, Exit.void))
         )
         const host = Option.getOrUndefined(connection.remoteHost)
-        if (unproven.isCrowded(host)) {
+        if (unauthenticated.isCrowded(host)) {
           engine.metrics.add("connections_refused")
           fork(Scope.close(scope, Exit.void))
           return
         }
         // Update the last activity of each, because the one that has been silent the longest is closed.
-        if (unproven.isFull) for (const { link } of unproven) link.observe(engine.now())
+        if (unauthenticated.isFull) for (const { link } of unauthenticated) link.observe(engine.now())
         const entry = new Handshaking(host, engine.links.make(connection))
-        const evicted = unproven.add(entry)
+        const evicted = unauthenticated.add(entry)
         if (evicted !== undefined) evict(engine, evicted)
-        const [oldest = entry] = unproven
+        const [oldest = entry] = unauthenticated
         timer.set(oldest.timeoutAt)
-        const served = serve(engine, entry, () => unproven.delete(entry))
+        const served = serve(engine, entry, () => unauthenticated.delete(entry))
         entry.fiber = fork(
           Effect.ensuring(
             served,
             Effect.suspend(() => {
-              unproven.delete(entry)
+              unauthenticated.delete(entry)
               return Scope.close(scope, Exit.void)
             })
           )
