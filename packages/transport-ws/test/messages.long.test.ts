@@ -8,7 +8,7 @@ import * as Scope from "effect/Scope"
 import * as http from "node:http"
 import type * as net from "node:net"
 import { type WebSocket, WebSocketServer } from "ws"
-import { message } from "./kit.ts"
+import { message } from "./transportUnderTest.ts"
 import {
   addressOf,
   assertSameFrames,

@@ -6,10 +6,10 @@ import { FrameDecoder } from "@gc/core/FrameDecoder"
 import type { Connection } from "@gc/core/Transport"
 import { until, reasonOf, numbered, assertSameFrames, onWire, random } from "./support.ts"
 import { pair, rawPair } from "./peers.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import { local } from "./security.ts"
 
-export const backpressure = (kit: Kit): void => {
+export const backpressure = (subject: TransportUnderTest): void => {
   /** Sends until `send` waits. Returns the number of accepted frames, and the waiting sender. */
   const fillUp = Effect.fnUntraced(function* (connection: Connection, frame: Uint8Array) {
     let taken = 0
@@ -37,7 +37,7 @@ export const backpressure = (kit: Kit): void => {
   describe("a peer that does not read", () => {
     it.live("makes send wait until it reads again", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         const { sender, taken } = yield* fillUp(server, new Uint8Array(65_536))
         const before = taken()
         assert.isBelow(before * 65_536, 32 * 2 ** 20)
@@ -49,7 +49,7 @@ export const backpressure = (kit: Kit): void => {
 
     it.live("gets no frame of interrupted sends, and all others in order", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit, { ...local, highWaterMark: 1024 })
+        const { raw, server } = yield* rawPair(subject, { ...local, highWaterMark: 1024 })
         const { sender } = yield* fillUp(server, new Uint8Array(60_000).fill(255))
         const next = random(5)
         const fibers: Array<Fiber.Fiber<void, unknown>> = []
@@ -81,7 +81,7 @@ export const backpressure = (kit: Kit): void => {
   describe("a receiver that does not receive", () => {
     it.live("buffers a bounded number of bytes, and gets the rest later", () =>
       Effect.gen(function* () {
-        const { client, server } = yield* pair(kit)
+        const { client, server } = yield* pair(subject)
         server.limitFrames(65_536)
         const { sender, taken } = yield* fillUp(client, new Uint8Array(65_536))
         assert.isAtMost(server.bytesReceived(), 262_144 + 2 * 65_536)
@@ -96,7 +96,7 @@ export const backpressure = (kit: Kit): void => {
   describe("receive", () => {
     it.live("loses no frame if it is interrupted at any moment", () =>
       Effect.gen(function* () {
-        const { client, server } = yield* pair(kit)
+        const { client, server } = yield* pair(subject)
         const frames = Array.from({ length: 3000 }, (_, number) => numbered(number, 1 + (number % 90)))
         const next = random(11)
         yield* Effect.forkChild(
@@ -121,7 +121,7 @@ export const backpressure = (kit: Kit): void => {
 
     it.live("fails while another one is waiting, which continues", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         const first = yield* Effect.forkChild(server.receive, { startImmediately: true })
         assert.strictEqual((yield* reasonOf(server.receive))._tag, "ConcurrentReceive")
         const frame = numbered(1, 10)

@@ -7,9 +7,9 @@ import * as Scope from "effect/Scope"
 import { until, addressOf, receiveFrames, reasonOf, numbered, assertSameFrames, openSockets } from "./support.ts"
 import { plain, local } from "./security.ts"
 import { pair, rawClient, rawPair, rawServer } from "./peers.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
-export const closing = (kit: Kit): void => {
+export const closing = (subject: TransportUnderTest): void => {
   /** Closes a scope. Returns the milliseconds that it took. */
   const closing = (scope: Scope.Closeable): Effect.Effect<number> =>
     Effect.suspend(() => {
@@ -18,16 +18,16 @@ export const closing = (kit: Kit): void => {
     })
 
   /** Opens a connection in a scope of its own. */
-  const dialed = Effect.fnUntraced(function* (address: Parameters<ReturnType<typeof kit.make>["dial"]>[0]) {
+  const dialed = Effect.fnUntraced(function* (address: Parameters<ReturnType<typeof subject.make>["dial"]>[0]) {
     const scope = yield* Scope.make()
-    const connection = yield* Scope.provide(kit.make(local).dial(address, plain), scope)
+    const connection = yield* Scope.provide(subject.make(local).dial(address, plain), scope)
     return { scope, connection }
   })
 
   describe("closing a connection", () => {
     it.live("passes the sent frames to the peer, and then Closed", () =>
       Effect.gen(function* () {
-        const listener = yield* kit.make(local).listen(plain)
+        const listener = yield* subject.make(local).listen(plain)
         const { scope, connection } = yield* dialed(addressOf(listener))
         const server = yield* listener.accept
         yield* connection.send([numbered(1, 10), numbered(2, 20)])
@@ -41,7 +41,7 @@ export const closing = (kit: Kit): void => {
 
     it.live("sends all accepted frames first", () =>
       Effect.gen(function* () {
-        const listener = yield* kit.make(local).listen(plain)
+        const listener = yield* subject.make(local).listen(plain)
         const { scope, connection } = yield* dialed(addressOf(listener))
         const server = yield* listener.accept
         server.limitFrames(65_536)
@@ -55,7 +55,7 @@ export const closing = (kit: Kit): void => {
 
     it.live("takes milliseconds while the peer keeps sending", () =>
       Effect.gen(function* () {
-        const listener = yield* kit.make(local).listen(plain)
+        const listener = yield* subject.make(local).listen(plain)
         const { scope, connection } = yield* dialed(addressOf(listener))
         const server = yield* listener.accept
         const sender = yield* Effect.forkChild(reasonOf(Effect.forever(server.send([new Uint8Array(30_000)]))))
@@ -67,7 +67,7 @@ export const closing = (kit: Kit): void => {
 
     it.live("takes a second if the peer never reads", () =>
       Effect.gen(function* () {
-        const { scope, connection } = yield* dialed(yield* rawServer(kit, ({ socket }) => socket.pause()))
+        const { scope, connection } = yield* dialed(yield* rawServer(subject, ({ socket }) => socket.pause()))
         yield* Effect.forkChild(Effect.ignore(Effect.forever(connection.send([new Uint8Array(60_000)]))), {
           startImmediately: true
         })
@@ -79,7 +79,7 @@ export const closing = (kit: Kit): void => {
 
     it.live("fails waiting and later calls with Closed", () =>
       Effect.gen(function* () {
-        const address = yield* rawServer(kit, ({ socket }) => socket.pause())
+        const address = yield* rawServer(subject, ({ socket }) => socket.pause())
         const { scope, connection } = yield* dialed(address)
         const receiving = yield* Effect.forkChild(reasonOf(connection.receive), { startImmediately: true })
         const sending = yield* Effect.forkChild(reasonOf(Effect.forever(connection.send([new Uint8Array(60_000)]))), {
@@ -95,7 +95,7 @@ export const closing = (kit: Kit): void => {
 
     it.live("by a reset of the peer fails receive with Reset, and send with Closed", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         const receiving = yield* Effect.forkChild(reasonOf(server.receive), { startImmediately: true })
         raw.socket.resetAndDestroy()
         const reason = yield* Fiber.join(receiving)
@@ -107,7 +107,7 @@ export const closing = (kit: Kit): void => {
 
     it.live("by a reset of the peer fails a waiting send", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         const sending = yield* Effect.forkChild(reasonOf(Effect.forever(server.send([new Uint8Array(60_000)]))), {
           startImmediately: true
         })
@@ -121,12 +121,12 @@ export const closing = (kit: Kit): void => {
     it.live("closes connections that were not accepted at once", () =>
       Effect.gen(function* () {
         const scope = yield* Scope.make()
-        const listener = yield* Scope.provide(kit.make(local).listen(plain), scope)
-        const raws = yield* Effect.all([1, 2, 3].map(() => rawClient(kit, addressOf(listener))))
+        const listener = yield* Scope.provide(subject.make(local).listen(plain), scope)
+        const raws = yield* Effect.all([1, 2, 3].map(() => rawClient(subject, addressOf(listener))))
         for (const raw of raws) raw.stream.resume().write(new Uint8Array(100_000))
         assert.isBelow(yield* closing(scope), 900)
         yield* until(() => raws.every((raw) => raw.socket.closed))
-        const refused = yield* reasonOf(kit.make(local).dial(addressOf(listener), plain))
+        const refused = yield* reasonOf(subject.make(local).dial(addressOf(listener), plain))
         assert.strictEqual(refused._tag, "Refused")
       })
     )
@@ -134,8 +134,8 @@ export const closing = (kit: Kit): void => {
     it.live("keeps accepted connections open", () =>
       Effect.gen(function* () {
         const scope = yield* Scope.make()
-        const listener = yield* Scope.provide(kit.make(local).listen(plain), scope)
-        const client = yield* kit.make(local).dial(addressOf(listener), plain)
+        const listener = yield* Scope.provide(subject.make(local).listen(plain), scope)
+        const client = yield* subject.make(local).dial(addressOf(listener), plain)
         const server = yield* listener.accept
         assert.isBelow(yield* closing(scope), 900)
         yield* client.send([numbered(1, 9)])
@@ -146,8 +146,8 @@ export const closing = (kit: Kit): void => {
     it.live("takes about a second with a stalled connection in the same scope", () =>
       Effect.gen(function* () {
         const scope = yield* Scope.make()
-        const listener = yield* Scope.provide(kit.make(local).listen(plain), scope)
-        yield* rawClient(kit, addressOf(listener))
+        const listener = yield* Scope.provide(subject.make(local).listen(plain), scope)
+        yield* rawClient(subject, addressOf(listener))
         const server = yield* Scope.provide(listener.accept, scope)
         yield* Effect.forkChild(Effect.ignore(Effect.forever(server.send([new Uint8Array(60_000)]))), {
           startImmediately: true
@@ -160,7 +160,7 @@ export const closing = (kit: Kit): void => {
     it.live("fails a waiting accept with Closed", () =>
       Effect.gen(function* () {
         const scope = yield* Scope.make()
-        const listener = yield* Scope.provide(kit.make(local).listen(plain), scope)
+        const listener = yield* Scope.provide(subject.make(local).listen(plain), scope)
         const waiting = yield* Effect.forkChild(reasonOf(listener.accept), { startImmediately: true })
         yield* closing(scope)
         assert.strictEqual((yield* Fiber.join(waiting))._tag, "Closed")
@@ -170,7 +170,7 @@ export const closing = (kit: Kit): void => {
     it.live("together with its connections leaves no socket open", () =>
       Effect.gen(function* () {
         const before = openSockets()
-        yield* Effect.scoped(Effect.andThen(pair(kit), ({ client }) => client.send([numbered(1, 10)])))
+        yield* Effect.scoped(Effect.andThen(pair(subject), ({ client }) => client.send([numbered(1, 10)])))
         yield* until(() => openSockets() <= before)
       })
     )

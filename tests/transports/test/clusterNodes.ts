@@ -10,7 +10,7 @@ import * as Exit from "effect/Exit"
 import * as References from "effect/References"
 import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import { until } from "./support.ts"
 
 export const cookie = `hex:${"0123456789abcdef".repeat(4)}`
@@ -29,8 +29,8 @@ export type Settings = Partial<Cluster.Options> & {
 }
 
 /** Starts a node on loopback with these peers. */
-export const start = Effect.fnUntraced(function* (kit: Kit, name: string, settings: Settings = {}) {
-  const { peers = [], transport = kit.make({ host: "127.0.0.1", port: 0 }), ...options } = settings
+export const start = Effect.fnUntraced(function* (subject: TransportUnderTest, name: string, settings: Settings = {}) {
+  const { peers = [], transport = subject.make({ host: "127.0.0.1", port: 0 }), ...options } = settings
   const scope = yield* Scope.fork(yield* Effect.scope)
   const source = Discovery.poll({ name: "list", lookup: () => Effect.succeed(peers.map(Peer.fromAddress)) })
   const cluster = yield* Cluster.make({
@@ -67,9 +67,9 @@ export const sees = (node: Node, ...names: ReadonlyArray<string>) =>
 /**
  * Starts two nodes, and waits until each is a member for the other. `isUndisturbed` fails if there were further events.
  */
-export const healthy = Effect.fnUntraced(function* (kit: Kit, security: SecurityMode = "plain") {
-  const a = yield* start(kit, "a", { security })
-  const b = yield* start(kit, "b", { security, peers: [a.address] })
+export const healthy = Effect.fnUntraced(function* (subject: TransportUnderTest, security: SecurityMode = "plain") {
+  const a = yield* start(subject, "a", { security })
+  const b = yield* start(subject, "b", { security, peers: [a.address] })
   yield* sees(a, "a", "b")
   yield* sees(b, "a", "b")
   const isUndisturbed = Effect.sync(() => {

@@ -10,9 +10,9 @@ import * as Scope from "effect/Scope"
 import * as net from "node:net"
 import { until } from "./support.ts"
 import { start, sees, healthy } from "./clusterNodes.ts"
-import { addressAt, type Kit } from "./kit.ts"
+import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 
-export const clusterStreams = (kit: Kit): void => {
+export const clusterStreams = (subject: TransportUnderTest): void => {
   /** Starts a TCP proxy in front of a node. `pass` passes on the bytes of each direction. */
   const proxy = (to: Address.Address, pass: (from: net.Socket, into: net.Socket) => void) =>
     Effect.acquireRelease(
@@ -37,7 +37,7 @@ export const clusterStreams = (kit: Kit): void => {
             server.close()
             for (const socket of sockets) socket.destroy()
           }
-          resume(Effect.succeed({ address: addressAt(kit, port), close }))
+          resume(Effect.succeed({ address: addressAt(subject, port), close }))
         })
       }),
       ({ close }) => Effect.sync(close)
@@ -51,13 +51,13 @@ export const clusterStreams = (kit: Kit): void => {
   describe("the connections of a cluster", () => {
     it.live("may deliver one byte at a time", () =>
       Effect.gen(function* () {
-        const target = yield* start(kit, "b", { security: "plain" })
+        const target = yield* start(subject, "b", { security: "plain" })
         const slow = yield* proxy(target.address, (from, into) =>
           from.on("data", (chunk: Uint8Array) => {
             for (const byte of chunk) into.write(Uint8Array.of(byte))
           })
         )
-        const a = yield* start(kit, "a", { security: "plain", peers: [slow.address], detector: "lan" })
+        const a = yield* start(subject, "a", { security: "plain", peers: [slow.address], detector: "lan" })
         yield* sees(a, "a", "b")
         const [from, to] = [yield* a.cluster.openChannel("x"), yield* target.cluster.openChannel("x")]
         yield* from.send(b, new Uint8Array(2_000).fill(7))
@@ -68,7 +68,7 @@ export const clusterStreams = (kit: Kit): void => {
 
     it.live("close in bounded time if a peer never reads, and waiting senders fail", () =>
       Effect.gen(function* () {
-        const target = yield* start(kit, "b", { security: "plain" })
+        const target = yield* start(subject, "b", { security: "plain" })
         let stopped = false
         const stuck = yield* proxy(target.address, (from, into) =>
           from.on("data", (chunk: Uint8Array) => {
@@ -76,7 +76,7 @@ export const clusterStreams = (kit: Kit): void => {
             else into.write(chunk)
           })
         )
-        const a = yield* start(kit, "a", { security: "plain", peers: [stuck.address], detector: "erlang" })
+        const a = yield* start(subject, "a", { security: "plain", peers: [stuck.address], detector: "erlang" })
         yield* sees(a, "a", "b")
         yield* target.cluster.openChannel("x")
         const channel = yield* a.cluster.openChannel("x")
@@ -101,7 +101,7 @@ export const clusterStreams = (kit: Kit): void => {
     for (const security of ["plain", "psk"] as const) {
       it.live(`deliver LEAVE behind all messages in flight in ${security} mode`, () =>
         Effect.gen(function* () {
-          const { a, b: other } = yield* healthy(kit, security)
+          const { a, b: other } = yield* healthy(subject, security)
           const { name } = a.cluster.self
           let received = 0
           for (const node of [a, other]) {
@@ -130,11 +130,11 @@ export const clusterStreams = (kit: Kit): void => {
           const timers = handles(/Timeout/)
           const scope = yield* Scope.make()
           yield* Effect.gen(function* () {
-            const { a } = yield* healthy(kit, security)
-            const c = yield* start(kit, "c", { security, peers: [a.address, addressAt(kit, 1)] })
+            const { a } = yield* healthy(subject, security)
+            const c = yield* start(subject, "c", { security, peers: [a.address, addressAt(subject, 1)] })
             yield* sees(c, "a", "b", "c")
-            yield* Effect.flip(c.cluster.connect(Peer.fromAddress(addressAt(kit, 1))))
-            const stranger = yield* start(kit, "x", { security, peers: [a.address], cluster: "another" })
+            yield* Effect.flip(c.cluster.connect(Peer.fromAddress(addressAt(subject, 1))))
+            const stranger = yield* start(subject, "x", { security, peers: [a.address], cluster: "another" })
             yield* Effect.flip(stranger.cluster.connect(Peer.fromAddress(a.address)))
           }).pipe(Scope.provide(scope))
           yield* Scope.close(scope, Exit.void)

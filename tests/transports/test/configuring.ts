@@ -1,4 +1,4 @@
-/** Reads configuration files for the trials. */
+/** Reads configuration files for the shared tests. */
 import * as Configuration from "@gc/core/Configuration"
 import type { ConfigurationError } from "@gc/core/Plugin"
 import * as Transport from "@gc/core/Transport"
@@ -9,7 +9,7 @@ import * as Option from "effect/Option"
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import { fixture } from "./security.ts"
 
 /** The entry `tls` of `nodeFiles`. */
@@ -17,7 +17,7 @@ export const files = { certFile: "node.pem", keyFile: "node.key", caFile: "ca.pe
 
 /** Reads a configuration file with this entry for the transport, next to other files. */
 export const configured = Effect.fnUntraced(function* (
-  kit: Kit,
+  subject: TransportUnderTest,
   entry: object,
   beside: Readonly<Record<string, string | Uint8Array>> = {}
 ) {
@@ -27,8 +27,8 @@ export const configured = Effect.fnUntraced(function* (
   )
   for (const [name, text] of Object.entries(beside)) writeFileSync(join(folder, name), text, { mode: 0o600 })
   if ("open.key" in beside) chmodSync(join(folder, "open.key"), 0o644)
-  writeFileSync(join(folder, "gc.json"), JSON.stringify({ cluster: "test", transport: { [kit.name]: entry } }))
-  return Option.getOrThrow(yield* Configuration.read(join(folder, "gc.json"), { transport: [kit.plugin] }))
+  writeFileSync(join(folder, "gc.json"), JSON.stringify({ cluster: "test", transport: { [subject.name]: entry } }))
+  return Option.getOrThrow(yield* Configuration.read(join(folder, "gc.json"), { transport: [subject.plugin] }))
 })
 
 export const transportOf = ({ transports: [only] }: Configuration.Configuration) =>

@@ -4,14 +4,14 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join as pathOf } from "node:path"
 import { join, at, cookie } from "./joining.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import * as G from "./security/gch1.ts"
 import { acceptAs, party } from "./security/handshakes.ts"
 import { cluster, startVictim } from "./security/victim.ts"
 import { plainServer, secureServer, servingKey, type Wire } from "./security/wire.ts"
 import { quietly, until, withOwnMetrics } from "./support.ts"
 
-export const cookies = (kit: Kit): void => {
+export const cookies = (subject: TransportUnderTest): void => {
   describe("rotating a cookie", () => {
     it.live("keeps all nodes connected at each step: add the new cookie, swap both, remove the old one", () =>
       Effect.gen(function* () {
@@ -20,13 +20,13 @@ export const cookies = (kit: Kit): void => {
         const steps = [[old], [old, fresh], [fresh, old], [fresh]]
         for (let index = 0; index + 1 < steps.length; index++) {
           const [before, after] = [steps[index]!, steps[index + 1]!]
-          const a = yield* join(kit, { node: "a@127.0.0.1", cookie: before })
-          const b = yield* join(kit, { node: "b@127.0.0.1", cookie: after })
+          const a = yield* join(subject, { node: "a@127.0.0.1", cookie: before })
+          const b = yield* join(subject, { node: "b@127.0.0.1", cookie: after })
           assert.strictEqual((yield* a.connect(at(b.self))).name, "b@127.0.0.1")
-          const c = yield* join(kit, { node: "c@127.0.0.1", cookie: after })
+          const c = yield* join(subject, { node: "c@127.0.0.1", cookie: after })
           assert.strictEqual((yield* c.connect(at(a.self))).name, "a@127.0.0.1")
         }
-        const [first, last] = [yield* join(kit, { cookie: steps[0]! }), yield* join(kit, { cookie: steps[3]! })]
+        const [first, last] = [yield* join(subject, { cookie: steps[0]! }), yield* join(subject, { cookie: steps[3]! })]
         assert.strictEqual((yield* Effect.flip(last.connect(at(first.self)))).reason, "auth_failed")
       })
     )
@@ -39,9 +39,9 @@ export const cookies = (kit: Kit): void => {
     it.live("equals the cookie without it, or in quotes, whichever node dials", () =>
       Effect.gen(function* () {
         for (const security of ["psk", "plain"] as const) {
-          const a = yield* join(kit, { node: "a@127.0.0.1", cookie: padded, security })
-          const b = yield* join(kit, { node: "b@127.0.0.1", cookie: clean, security })
-          const c = yield* join(kit, { node: "c@127.0.0.1", cookie: `"${clean}"\r\n`, security })
+          const a = yield* join(subject, { node: "a@127.0.0.1", cookie: padded, security })
+          const b = yield* join(subject, { node: "b@127.0.0.1", cookie: clean, security })
+          const c = yield* join(subject, { node: "c@127.0.0.1", cookie: `"${clean}"\r\n`, security })
           assert.strictEqual((yield* a.connect(at(b.self))).name, "b@127.0.0.1")
           assert.strictEqual((yield* b.connect(at(c.self))).name, "c@127.0.0.1")
           assert.strictEqual((yield* c.connect(at(a.self))).name, "a@127.0.0.1")
@@ -67,14 +67,14 @@ export const cookies = (kit: Kit): void => {
                 }
               )
             const port = yield* security === "psk"
-              ? secureServer(kit, servingKey(older.psk), accept)
-              : plainServer(kit, accept)
-            const node = yield* startVictim(kit, { cookie: padded, security })
+              ? secureServer(subject, servingKey(older.psk), accept)
+              : plainServer(subject, accept)
+            const node = yield* startVictim(subject, { cookie: padded, security })
             yield* Effect.ignore(node.connect(port, security))
             const ready = 5
             yield* until(() => believed.includes(ready))
             believed.length = 0
-            const other = yield* startVictim(kit, { cookie: clean, security })
+            const other = yield* startVictim(subject, { cookie: clean, security })
             assert.strictEqual((yield* Effect.flip(other.connect(port, security))).reason, "auth_failed")
             assert.notInclude(believed, ready)
           })
@@ -84,8 +84,8 @@ export const cookies = (kit: Kit): void => {
     it.live("is tried with its blank after a peer has refused it, without further effect", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const port = yield* secureServer(kit, servingKey(Buffer.alloc(32, 8)), (wire) => void wire.rest())
-          const node = yield* startVictim(kit, { cookie: padded })
+          const port = yield* secureServer(subject, servingKey(Buffer.alloc(32, 8)), (wire) => void wire.rest())
+          const node = yield* startVictim(subject, { cookie: padded })
           yield* node.unchangedBy(Effect.flip(node.connect(port, "psk")), 2)
         })
       ).pipe(quietly)
@@ -106,14 +106,14 @@ export const cookies = (kit: Kit): void => {
           writeFileSync(path, `${cookie}\n`)
           for (const mode of [0o644, 0o640, 0o604, 0o620]) {
             chmodSync(path, mode)
-            const error = yield* Effect.flip(join(kit, { cookie: undefined, cookieFile: path }))
+            const error = yield* Effect.flip(join(subject, { cookie: undefined, cookieFile: path }))
             assert.strictEqual(error.reason._tag, "CookieExposed")
             assert.include(error.message, `chmod 600 ${path}`)
             assert.notInclude(error.message, "5a5a")
           }
           chmodSync(path, 0o600)
-          const a = yield* join(kit, { node: "a@127.0.0.1", cookie: undefined, cookieFile: path })
-          const b = yield* join(kit, { node: "b@127.0.0.1" })
+          const a = yield* join(subject, { node: "a@127.0.0.1", cookie: undefined, cookieFile: path })
+          const b = yield* join(subject, { node: "b@127.0.0.1" })
           assert.strictEqual((yield* a.connect(at(b.self))).name, "b@127.0.0.1")
         })
       )
@@ -122,14 +122,14 @@ export const cookies = (kit: Kit): void => {
     it.live("fails with a typed error that does not quote it if it is missing or invalid", () =>
       inFolder((path) =>
         Effect.gen(function* () {
-          const absent = yield* Effect.flip(join(kit, { cookie: undefined, cookieFile: path }))
+          const absent = yield* Effect.flip(join(subject, { cookie: undefined, cookieFile: path }))
           assert.strictEqual(absent.reason._tag, "CookieUnreadable")
           writeFileSync(path, "hex:abcdef", { mode: 0o600 })
-          const short = yield* Effect.flip(join(kit, { cookie: undefined, cookieFile: path }))
+          const short = yield* Effect.flip(join(subject, { cookie: undefined, cookieFile: path }))
           assert.strictEqual(short.reason._tag, "OptionInvalid")
           assert.notInclude(short.message, "abcdef")
           writeFileSync(path, Buffer.from("zwölf große Vögel", "latin1"))
-          const legacy = yield* Effect.flip(join(kit, { cookie: undefined, cookieFile: path }))
+          const legacy = yield* Effect.flip(join(subject, { cookie: undefined, cookieFile: path }))
           assert.strictEqual(legacy.reason._tag, "CookieUnreadable")
           assert.include(legacy.message, `iconv -f WINDOWS-1252 -t UTF-8 ${path}`)
         })

@@ -6,10 +6,10 @@ import * as Effect from "effect/Effect"
 import * as net from "node:net"
 import { material } from "./security.ts"
 import { join, at } from "./joining.ts"
-import { addressAt, type Kit } from "./kit.ts"
+import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 import { refusingPort } from "./peers.ts"
 
-export const diagnoses = (kit: Kit): void => {
+export const diagnoses = (subject: TransportUnderTest): void => {
   /** Returns the last step and its result. All steps before it must have succeeded. */
   const verdict = ({ steps }: Cluster.Diagnosis): string => {
     const last = steps.at(-1)!
@@ -35,8 +35,8 @@ export const diagnoses = (kit: Kit): void => {
   describe("diagnose", () => {
     it.live("succeeds for a healthy peer, without connecting to it", () =>
       Effect.gen(function* () {
-        const a = yield* join(kit, { node: "a@127.0.0.1" })
-        const b = yield* join(kit, { node: "b@127.0.0.1" })
+        const a = yield* join(subject, { node: "a@127.0.0.1" })
+        const b = yield* join(subject, { node: "b@127.0.0.1" })
         const diagnosis = yield* a.diagnose(at(b.self))
         assert.isTrue(diagnosis.ok)
         assert.deepStrictEqual(
@@ -50,8 +50,8 @@ export const diagnoses = (kit: Kit): void => {
 
     it.live("reports that a member is already connected, and keeps its link", () =>
       Effect.gen(function* () {
-        const a = yield* join(kit, { node: "a@127.0.0.1" })
-        const b = yield* join(kit, { node: "b@127.0.0.1" })
+        const a = yield* join(subject, { node: "a@127.0.0.1" })
+        const b = yield* join(subject, { node: "b@127.0.0.1" })
         yield* a.connect(at(b.self))
         const diagnosis = yield* a.diagnose(at(b.self))
         assert.strictEqual(verdict(diagnosis), "admit ok")
@@ -63,16 +63,16 @@ export const diagnoses = (kit: Kit): void => {
     it.live("ends with the step that fails", () =>
       Effect.gen(function* () {
         const plain = { security: "plain", node: "a@127.0.0.1" } as const
-        const a = yield* join(kit, plain)
-        const otherCookie = yield* join(kit, { ...plain, cookie: `hex:${"11".repeat(32)}` })
-        const otherCluster = yield* join(kit, { ...plain, cluster: "invoices" })
-        const otherName = yield* join(kit, { ...plain, node: "c@127.0.0.1" })
-        const secured = yield* join(kit, { node: "d@127.0.0.1" })
+        const a = yield* join(subject, plain)
+        const otherCookie = yield* join(subject, { ...plain, cookie: `hex:${"11".repeat(32)}` })
+        const otherCluster = yield* join(subject, { ...plain, cluster: "invoices" })
+        const otherName = yield* join(subject, { ...plain, node: "c@127.0.0.1" })
+        const secured = yield* join(subject, { node: "d@127.0.0.1" })
         const closed = yield* refusingPort
         const foreign = yield* listening((socket) => void socket.end("HTTP/1.1 400 Bad Request\r\n\r\n"))
-        const here = (port: number) => Peer.fromAddress(addressAt(kit, port))
+        const here = (port: number) => Peer.fromAddress(addressAt(subject, port))
         /** The step that finds another service: with a request, its response shows it. */
-        const began = kit.asks ? "secure" : "hello"
+        const began = subject.asks ? "secure" : "hello"
         const portOfSecured = secured.self.addresses[0]!.port
 
         assert.strictEqual(verdict(yield* a.diagnose(at(otherCookie.self))), "authenticate broken")
@@ -83,7 +83,7 @@ export const diagnoses = (kit: Kit): void => {
         assert.strictEqual(verdict(yield* a.diagnose(at(a.self))), "admit broken")
         const expected = { ...at(otherName.self), name: NodeName.make("b@127.0.0.1") }
         assert.strictEqual(verdict(yield* a.diagnose(expected)), "admit broken")
-        const psk = yield* join(kit, { node: "e@127.0.0.1", cookie: `hex:${"22".repeat(32)}` })
+        const psk = yield* join(subject, { node: "e@127.0.0.1", cookie: `hex:${"22".repeat(32)}` })
         assert.strictEqual(verdict(yield* psk.diagnose(at(secured.self))), "secure broken")
       })
     )
@@ -93,10 +93,10 @@ export const diagnoses = (kit: Kit): void => {
     it.live("in mtls mode requires the name of the node in its certificate", () =>
       Effect.gen(function* () {
         const mtls = { security: "mtls" } as const
-        const a = yield* join(kit, { ...mtls, node: "a@127.0.0.1" }, { tls: material("node-a") })
-        const b = yield* join(kit, { ...mtls, node: "b@b.test" }, { tls: material("node-b") })
+        const a = yield* join(subject, { ...mtls, node: "a@127.0.0.1" }, { tls: material("node-a") })
+        const b = yield* join(subject, { ...mtls, node: "b@b.test" }, { tls: material("node-b") })
         yield* a.connect(at(b.self))
-        const other = yield* join(kit, { ...mtls, node: "c@10.99.0.1" }, { tls: material("node-b") })
+        const other = yield* join(subject, { ...mtls, node: "c@10.99.0.1" }, { tls: material("node-b") })
         const error = yield* Effect.flip(other.connect(at(a.self)))
         assert.strictEqual(error.reason, "not_admitted")
         const reverse = yield* Effect.flip(a.connect(at(other.self)))
@@ -108,9 +108,9 @@ export const diagnoses = (kit: Kit): void => {
 
     it.live("follows the option admit, whichever node dials", () =>
       Effect.gen(function* () {
-        const picky = yield* join(kit, { node: "a@127.0.0.1", admit: ({ appVersion }) => appVersion === "2" })
-        const old = yield* join(kit, { node: "b@127.0.0.1", appVersion: "1" })
-        const fresh = yield* join(kit, { node: "c@127.0.0.1", appVersion: "2" })
+        const picky = yield* join(subject, { node: "a@127.0.0.1", admit: ({ appVersion }) => appVersion === "2" })
+        const old = yield* join(subject, { node: "b@127.0.0.1", appVersion: "1" })
+        const fresh = yield* join(subject, { node: "c@127.0.0.1", appVersion: "2" })
         assert.strictEqual((yield* Effect.flip(old.connect(at(picky.self)))).reason, "not_admitted")
         assert.strictEqual((yield* Effect.flip(picky.connect(at(old.self)))).reason, "not_admitted")
         assert.strictEqual((yield* fresh.connect(at(picky.self))).name, "a@127.0.0.1")

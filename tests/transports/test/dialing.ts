@@ -10,17 +10,17 @@ import { runningTime } from "@gc/harness/pause"
 import { until, reasonOf, openSockets } from "./support.ts"
 import { plain, local } from "./security.ts"
 import { bareServer, pair, blackhole } from "./peers.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
-export const dialing = (kit: Kit): void => {
-  const transport = kit.make(local)
+export const dialing = (subject: TransportUnderTest): void => {
+  const transport = subject.make(local)
 
   describe("dial", () => {
     it.live("reports the address of the peer at both ends", () =>
       Effect.gen(function* () {
-        const { client, server, address } = yield* pair(kit)
+        const { client, server, address } = yield* pair(subject)
         assert.strictEqual(client.remote, Address.format({ ...address, path: "" }))
-        assert.match(server.remote, new RegExp(`^${kit.plain}://127\\.0\\.0\\.1:\\d+$`))
+        assert.match(server.remote, new RegExp(`^${subject.plain}://127\\.0\\.0\\.1:\\d+$`))
         assert.deepStrictEqual(
           [client.remoteHost, server.remoteHost],
           [Option.some("127.0.0.1"), Option.some("127.0.0.1")]
@@ -31,7 +31,7 @@ export const dialing = (kit: Kit): void => {
 
     it.live("fails with Refused if nothing listens", () =>
       Effect.gen(function* () {
-        const address = yield* Effect.scoped(bareServer(kit, () => {}))
+        const address = yield* Effect.scoped(bareServer(subject, () => {}))
         assert.strictEqual((yield* reasonOf(transport.dial(address, plain)))._tag, "Refused")
         const byName = { ...address, host: "localhost" }
         assert.strictEqual((yield* reasonOf(transport.dial(byName, plain)))._tag, "Refused")
@@ -40,10 +40,10 @@ export const dialing = (kit: Kit): void => {
 
     it.live("fails with ConnectTimeout after connectTimeout, and leaves no socket open", () =>
       Effect.gen(function* () {
-        const address = yield* blackhole(kit)
+        const address = yield* blackhole(subject)
         const before = openSockets()
         const start = runningTime()
-        const reason = yield* reasonOf(kit.make({ ...local, connectTimeout: "150 millis" }).dial(address, plain))
+        const reason = yield* reasonOf(subject.make({ ...local, connectTimeout: "150 millis" }).dial(address, plain))
         assert(reason._tag === "ConnectTimeout")
         assert.deepStrictEqual([reason.millis, reason.taken], [150, false])
         assert.isBelow(runningTime() - start, 1000)
@@ -53,7 +53,7 @@ export const dialing = (kit: Kit): void => {
 
     it.live("leaves no socket open if it is interrupted, though its scope stays open", () =>
       Effect.gen(function* () {
-        const address = yield* blackhole(kit)
+        const address = yield* blackhole(subject)
         const scope = yield* Scope.make()
         const before = openSockets()
         const dialing = yield* Effect.forkChild(Scope.provide(transport.dial(address, plain), scope), {
@@ -70,10 +70,10 @@ export const dialing = (kit: Kit): void => {
       Effect.gen(function* () {
         let accepted = 0
         let closed = 0
-        const address = yield* bareServer(kit, (socket) => {
+        const address = yield* bareServer(subject, (socket) => {
           accepted++
           socket.on("close", () => closed++)
-          kit.server(socket, (stream) => stream.resume().on("end", () => stream.end()))
+          subject.server(socket, (stream) => stream.resume().on("end", () => stream.end()))
         })
         const before = openSockets()
         const scope = yield* Scope.make()
@@ -94,7 +94,7 @@ export const dialing = (kit: Kit): void => {
     it.live("refuses plain mode beyond loopback without allowPlaintext", () =>
       Effect.gen(function* () {
         for (const host of ["192.0.2.1", "example.com", "2001:db8::1"]) {
-          const reason = yield* reasonOf(transport.dial(Address.make(kit.plain, host, 4370), plain))
+          const reason = yield* reasonOf(transport.dial(Address.make(subject.plain, host, 4370), plain))
           assert.strictEqual(reason._tag, "PlaintextRefused")
         }
       })
@@ -102,10 +102,10 @@ export const dialing = (kit: Kit): void => {
 
     it.live("fails in plain mode for addresses with TLS, and for other protocols", () =>
       Effect.gen(function* () {
-        for (const protocol of ["tcp", "tls", "ws", "wss"].filter((each) => !kit.dialedPlain.includes(each))) {
+        for (const protocol of ["tcp", "tls", "ws", "wss"].filter((each) => !subject.dialedPlain.includes(each))) {
           const reason = yield* reasonOf(transport.dial(Address.make(protocol, "127.0.0.1", 4370), plain))
           assert(reason._tag === "ProtocolUnsupported")
-          assert.deepStrictEqual(reason.supported, kit.dialedPlain)
+          assert.deepStrictEqual(reason.supported, subject.dialedPlain)
         }
       })
     )

@@ -8,15 +8,15 @@ import * as Stream from "effect/Stream"
 import { createHash } from "node:crypto"
 import { until, onWire, quietly } from "./support.ts"
 import { join, at } from "./joining.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import { starved, flood, farAway } from "./flooding.ts"
 
-export const floods = (kit: Kit): void => {
+export const floods = (subject: TransportUnderTest): void => {
   const tag = createHash("sha256").update("gch1-cluster\0orders").digest().subarray(0, 8)
 
   /** The first bytes of a node, which an attacker can copy: a complete HELLO, or most of a ClientHello. */
   const openings = {
-    plain: kit.opening(
+    plain: subject.opening(
       onWire(Buffer.concat([Buffer.from("\x01GCH1\x01\x01\x00\x01\x01"), tag, Buffer.from("\x02k0"), Buffer.alloc(32)]))
     ),
     psk: Buffer.concat([Buffer.from("160301020001", "hex"), Buffer.alloc(300)])
@@ -35,7 +35,7 @@ export const floods = (kit: Kit): void => {
    * and the number of the latter.
    */
   const joinOnce = Effect.fnUntraced(function* (a: Cluster.Service, peer: Peer.Peer, security: SecurityMode) {
-    const newcomer = yield* join(kit, { security, detector: "lan" })
+    const newcomer = yield* join(subject, { security, detector: "lan" })
     const arrived = a.events.pipe(
       Stream.takeUntil(({ _tag, member }) => _tag === "Up" && member.name === newcomer.self.name),
       Stream.runDrain
@@ -68,11 +68,11 @@ export const floods = (kit: Kit): void => {
           () =>
             quietly(
               Effect.gen(function* () {
-                const a = yield* join(kit, { node: "a@127.0.0.1", security, detector: "lan" })
+                const a = yield* join(subject, { node: "a@127.0.0.1", security, detector: "lan" })
                 const { port } = a.self.addresses[0]!
                 const opening = begins ? openings[security] : openings[security].subarray(0, 1)
                 const connections = yield* flood({ port, sockets: 500, from, opening })
-                const town = Peer.fromAddress(yield* farAway(kit, port, 25))
+                const town = Peer.fromAddress(yield* farAway(subject, port, 25))
                 yield* until(() => connections() >= 1_000)
                 for (const peer of [at(a.self), town, town, town])
                   assert.isAtMost(yield* joinThere(a, peer, security), 1_000)

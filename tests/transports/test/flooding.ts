@@ -4,7 +4,7 @@ import type * as Scope from "effect/Scope"
 import { existsSync, readFileSync } from "node:fs"
 import * as net from "node:net"
 import { Worker } from "node:worker_threads"
-import { addressAt, type Kit } from "./kit.ts"
+import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 
 /** A flood of connections to a port. Each socket reconnects as soon as it is dropped. */
 export interface Flood {
@@ -61,7 +61,11 @@ export const starved = (): number => {
 }
 
 /** Starts a TCP proxy that delays each direction by `millis`. Connections arrive from 127.0.0.1. */
-export const farAway = (kit: Kit, port: number, millis: number): Effect.Effect<Address.Address, never, Scope.Scope> =>
+export const farAway = (
+  subject: TransportUnderTest,
+  port: number,
+  millis: number
+): Effect.Effect<Address.Address, never, Scope.Scope> =>
   Effect.map(
     Effect.acquireRelease(
       Effect.callback<{ readonly server: net.Server; readonly sockets: Set<net.Socket> }>((resume) => {
@@ -86,5 +90,5 @@ export const farAway = (kit: Kit, port: number, millis: number): Effect.Effect<A
           for (const socket of sockets) socket.destroy()
         })
     ),
-    ({ server }) => addressAt(kit, (server.address() as net.AddressInfo).port)
+    ({ server }) => addressAt(subject, (server.address() as net.AddressInfo).port)
   )

@@ -16,9 +16,9 @@ import {
 } from "./support.ts"
 import { plain, local } from "./security.ts"
 import { pair, rawClient, rawPair } from "./peers.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
-export const frames = (kit: Kit): void => {
+export const frames = (subject: TransportUnderTest): void => {
   const maxFrame = 65_540
 
   const lengths = [1, 2, 63, 64, 65, 1000, 4092, 4096, 8191, 8192, 8193, 16_384, 65_535, 65_536, 65_537, maxFrame]
@@ -68,7 +68,7 @@ export const frames = (kit: Kit): void => {
   describe("frames", () => {
     it.live("of all lengths arrive unchanged, in both directions at once", () =>
       Effect.gen(function* () {
-        const { client, server } = yield* pair(kit)
+        const { client, server } = yield* pair(subject)
         yield* Effect.all(
           [1, 2, 3].map((seed) => Effect.andThen(exchange(client, server, seed), exchange(server, client, seed + 100))),
           { discard: true }
@@ -79,7 +79,7 @@ export const frames = (kit: Kit): void => {
 
     it.live("of each length arrive when they are sent alone", () =>
       Effect.gen(function* () {
-        const { client, server } = yield* pair(kit)
+        const { client, server } = yield* pair(subject)
         server.limitFrames(maxFrame)
         for (const [number, length] of lengths.entries()) {
           const frame = numbered(number, length)
@@ -91,7 +91,7 @@ export const frames = (kit: Kit): void => {
 
     it.live("of concurrent senders arrive in their batches", () =>
       Effect.gen(function* () {
-        const { client, server } = yield* pair(kit, { ...local, highWaterMark: 4096 })
+        const { client, server } = yield* pair(subject, { ...local, highWaterMark: 4096 })
         const batch = (sender: number) =>
           [1, 2, 3, 4, 5].map((step) =>
             numbered(sender * 8 + step, 700)
@@ -112,7 +112,7 @@ export const frames = (kit: Kit): void => {
 
     it.live("are complete even if they arrive byte by byte", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         const frames = [numbered(1, 1), numbered(2, 5), numbered(3, 40)]
         const received = yield* Effect.forkChild(receiveFrames(server, frames.length))
         raw.socket.setNoDelay(true)
@@ -128,7 +128,7 @@ export const frames = (kit: Kit): void => {
 
     it.live("count as received with each byte, before they are complete", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         raw.stream.write(declared(10))
         yield* until(() => server.bytesReceived() === 4)
         raw.stream.write(Buffer.alloc(3))
@@ -140,7 +140,7 @@ export const frames = (kit: Kit): void => {
   describe("a frame of length", () => {
     it.live("0 fails each receive with FrameMalformed", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         raw.stream.write(Buffer.concat([declared(0), onWire(numbered(1, 3))]))
         assert.strictEqual((yield* reasonOf(server.receive))._tag, "FrameMalformed")
         assert.strictEqual((yield* reasonOf(server.receive))._tag, "FrameMalformed")
@@ -149,7 +149,7 @@ export const frames = (kit: Kit): void => {
 
     it.live("1 and at the limit is received, also right before one that is too long", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         const good = [numbered(1, 1), numbered(2, 4096)]
         raw.stream.write(Buffer.concat([...good.map(onWire), declared(4097)]))
         assertSameFrames(yield* receiveFrames(server, 2), good)
@@ -161,7 +161,7 @@ export const frames = (kit: Kit): void => {
 
     it.live("above the limit is refused at its length prefix, and received once the limit is raised", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         const frame = numbered(9, 5000)
         raw.stream.write(onWire(frame).subarray(0, 4))
         assert.strictEqual((yield* reasonOf(server.receive))._tag, "FrameTooLarge")
@@ -174,7 +174,7 @@ export const frames = (kit: Kit): void => {
     for (const length of [4097, 16_777_217, 2 ** 31, 2 ** 32 - 1]) {
       it.live(`${length} takes no memory, however much of it arrives`, () =>
         Effect.gen(function* () {
-          const { raw, server } = yield* rawPair(kit)
+          const { raw, server } = yield* rawPair(subject)
           raw.stream.write(declared(length))
           const reason = yield* reasonOf(server.receive)
           assert(reason._tag === "FrameTooLarge" && reason.declared === length)
@@ -190,7 +190,7 @@ export const frames = (kit: Kit): void => {
 
     it.live("above the limit does not stop sending", () =>
       Effect.gen(function* () {
-        const { raw, server } = yield* rawPair(kit)
+        const { raw, server } = yield* rawPair(subject)
         raw.stream.write("GET / HTTP/1.1\r\n\r\n")
         assert.strictEqual((yield* reasonOf(server.receive))._tag, "FrameTooLarge")
         const chunks: Array<Buffer> = []
@@ -202,10 +202,10 @@ export const frames = (kit: Kit): void => {
 
     it.live("and content at random is received or fails with a typed error", () =>
       Effect.gen(function* () {
-        const listener = yield* kit.make(local).listen(plain)
+        const listener = yield* subject.make(local).listen(plain)
         for (let seed = 1; seed <= 20; seed++) {
           const next = random(seed)
-          const raw = yield* rawClient(kit, addressOf(listener))
+          const raw = yield* rawClient(subject, addressOf(listener))
           const server = yield* listener.accept
           raw.stream.end(Buffer.from(Array.from({ length: 3000 }, () => (next() < 0.6 ? 0 : Math.floor(next() * 256)))))
           const reason = yield* reasonOf(Effect.forever(server.receive))

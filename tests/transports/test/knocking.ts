@@ -7,7 +7,7 @@ import * as References from "effect/References"
 import { execFileSync } from "node:child_process"
 import * as net from "node:net"
 import { type Node, sees, start } from "./clusterNodes.ts"
-import { addressAt, type Kit } from "./kit.ts"
+import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 import { counted, openSockets, turns, until, untilCounted, withOwnMetrics } from "./support.ts"
 
 type Service = Transport.Transport["Service"]
@@ -15,8 +15,8 @@ type Service = Transport.Transport["Service"]
 const knockAt = ({ dial }: Service, address: Address.Address): Effect.Effect<Transport.KnockResult> =>
   Effect.callback((resume) => void dial.knock?.(address, 30_000, (result) => resume(Effect.succeed(result))))
 
-export const knocking = (kit: Kit): void => {
-  const make = (): Service => kit.make({ host: "127.0.0.1", port: 0 })
+export const knocking = (subject: TransportUnderTest): void => {
+  const make = (): Service => subject.make({ host: "127.0.0.1", port: 0 })
 
   /** Starts a TCP proxy in front of a node. `cut` ends its connections, and `close` its listener, too. */
   const proxy = (to: Address.Address) =>
@@ -35,7 +35,9 @@ export const knocking = (kit: Kit): void => {
           cut()
         }
         server.listen(0, "127.0.0.1", () =>
-          resume(Effect.succeed({ address: addressAt(kit, (server.address() as net.AddressInfo).port), cut, close }))
+          resume(
+            Effect.succeed({ address: addressAt(subject, (server.address() as net.AddressInfo).port), cut, close })
+          )
         )
       }),
       ({ close }) => Effect.sync(close)
@@ -44,7 +46,7 @@ export const knocking = (kit: Kit): void => {
   /** Connects `a` to `b` through a proxy. `b` never dials, and `steps` records the knocks and dials of `a` from now on. */
   const throughProxy = Effect.fnUntraced(function* (keepsKnock: boolean) {
     const settings = { security: "plain", detector: "erlang" } as const
-    const b = yield* start(kit, "b", { ...settings, transport: { ...make(), dial: () => Effect.never } })
+    const b = yield* start(subject, "b", { ...settings, transport: { ...make(), dial: () => Effect.never } })
     const between = yield* proxy(b.address)
     const inner = make()
     const steps: Array<string> = []
@@ -58,7 +60,7 @@ export const knocking = (kit: Kit): void => {
         onResult(result)
       })
     const transport = { ...inner, dial: keepsKnock ? Object.assign(dial, { knock }) : dial }
-    const a = yield* start(kit, "a", { ...settings, peers: [between.address], transport })
+    const a = yield* start(subject, "a", { ...settings, peers: [between.address], transport })
     yield* sees(a, "a", "b")
     yield* sees(b, "a", "b")
     steps.length = 0
@@ -70,7 +72,7 @@ export const knocking = (kit: Kit): void => {
   describe("a knock", () => {
     it.live("is accepted by a listener, refused by a closed port, and fails for a host name", () =>
       Effect.gen(function* () {
-        const { address, stop } = yield* start(kit, "a")
+        const { address, stop } = yield* start(subject, "a")
         const merged = Transport.merge({ ...make(), protocols: ["other"], dial: () => Effect.never }, make())
         assert.strictEqual(yield* knockAt(merged, address), "accepted")
         assert.strictEqual(yield* knockAt(merged, Address.make("other", address.host, address.port)), "failed")
@@ -82,7 +84,7 @@ export const knocking = (kit: Kit): void => {
 
     it.live("that is cancelled has no result, and leaves no socket", () =>
       Effect.gen(function* () {
-        const { address } = yield* start(kit, "a")
+        const { address } = yield* start(subject, "a")
         const before = openSockets()
         const results: Array<string> = []
         make().dial.knock!(address, 1, (result) => results.push(result))()
@@ -96,7 +98,7 @@ export const knocking = (kit: Kit): void => {
       it.live(`causes no warning in ${security} mode`, () => {
         const warnings: Array<unknown> = []
         return Effect.gen(function* () {
-          const { address } = yield* start(kit, "a", { security })
+          const { address } = yield* start(subject, "a", { security })
           const before = openSockets()
           for (let index = 0; index < 20; index++) yield* knockAt(make(), address)
           yield* until(() => openSockets() <= before)
@@ -111,8 +113,8 @@ export const knocking = (kit: Kit): void => {
 
     it.live("that has ended while the listener was paused displaces no pending connection", () =>
       Effect.gen(function* () {
-        const transport = kit.make({ host: "127.0.0.1", port: 0, maxPending: 1 })
-        const { address } = yield* start(kit, "a", { transport })
+        const transport = subject.make({ host: "127.0.0.1", port: 0, maxPending: 1 })
+        const { address } = yield* start(subject, "a", { transport })
         const pending = yield* Effect.acquireRelease(
           Effect.sync(() => net.connect(address).on("error", () => {})),
           (socket) => Effect.sync(() => socket.destroy())
@@ -120,7 +122,7 @@ export const knocking = (kit: Kit): void => {
         yield* until(() => !pending.connecting)
         const script = `const s = require("net").connect(${address.port}, "127.0.0.1", () => s.resetAndDestroy())`
         execFileSync(process.execPath, ["-e", script])
-        const dropped = `gc_${kit.name}_dropped_connections_total`
+        const dropped = `gc_${subject.name}_dropped_connections_total`
         yield* untilCounted(dropped, 1, { reason: "handshake" })
         assert.strictEqual(yield* counted(dropped, { reason: "evicted" }), 0)
       }).pipe(withOwnMetrics)

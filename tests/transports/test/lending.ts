@@ -8,7 +8,7 @@ import * as Stream from "effect/Stream"
 import { randomBytes } from "node:crypto"
 import { isDeepStrictEqual } from "node:util"
 import { healthy } from "./clusterNodes.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
 const sizes = [0, 3, 64, 65, 500, 1_024, 2_100, 4_096, 16_384, 40_000, 65_536, 70_000, 200_000]
 const count = 600
@@ -49,14 +49,14 @@ const letters: ReadonlyArray<Letter> = Array.from({ length: count }, (_, id) => 
 
 type Batch = ReadonlyArray<Channel.Message<Uint8Array>>
 
-export const lending = (kit: Kit): void => {
-  describe.concurrent(`messages that are consumed in place over ${kit.name}`, () => {
+export const lending = (subject: TransportUnderTest): void => {
+  describe.concurrent(`messages that are consumed in place over ${subject.name}`, () => {
     for (const security of ["plain", "psk"] as const) {
       it.live(
         `keep their bytes until the effect of the consumer has ended, in ${security} mode with many in flight`,
         () =>
           Effect.gen(function* () {
-            const { a, b, isUndisturbed } = yield* healthy(kit, security)
+            const { a, b, isUndisturbed } = yield* healthy(subject, security)
             const exchange = Effect.fnUntraced(function* (name: string, seed: number) {
               const from = seed === 0 ? b : a
               const to = yield* b.cluster.openChannel(name)
@@ -104,7 +104,7 @@ export const lending = (kit: Kit): void => {
 
     it.live("become values of typed channels that stay intact while readers come and go", () =>
       Effect.gen(function* () {
-        const { a, b, isUndisturbed } = yield* healthy(kit, "plain")
+        const { a, b, isUndisturbed } = yield* healthy(subject, "plain")
         const on = <A, E, R>({ cluster }: typeof a, effect: Effect.Effect<A, E, R | Cluster.Cluster>) =>
           Effect.provideService(effect, Cluster.Cluster, cluster)
         const exchange = Effect.fnUntraced(function* (name: string, schema: Schema.Codec<Letter, unknown>) {
@@ -134,7 +134,7 @@ export const lending = (kit: Kit): void => {
 
     it.live("can be sent on, to others and to this node, which takes longer than the effect of the consumer", () =>
       Effect.gen(function* () {
-        const { a, b, isUndisturbed } = yield* healthy(kit, "plain")
+        const { a, b, isUndisturbed } = yield* healthy(subject, "plain")
         const there = yield* b.cluster.openChannel("there")
         const [back, again] = [yield* b.cluster.openSender("back"), yield* b.cluster.openSender("again")]
         const own = yield* b.cluster.openChannel("again")

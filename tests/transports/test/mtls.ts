@@ -8,13 +8,13 @@ import type { TlsMaterial } from "@gc/core/StreamTls"
 import { until, addressOf, reasonOf, counted, quietly, withOwnMetrics } from "./support.ts"
 import { material, psk, mtls, local, fixture, node } from "./security.ts"
 import { pair, bareKey, bareDial, foreignServer } from "./peers.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
-export const certificates = (kit: Kit): void => {
+export const certificates = (subject: TransportUnderTest): void => {
   describe("certificates", () => {
     it.live("authenticate both ends, with their names, a channel binding and an exported key", () =>
       Effect.gen(function* () {
-        const { client, server } = yield* pair(kit, node("node-a"), mtls, node("node-b"))
+        const { client, server } = yield* pair(subject, node("node-a"), mtls, node("node-b"))
         assert(client.proof._tag === "Mtls" && server.proof._tag === "Mtls")
         assert.deepStrictEqual(client.proof.names, {
           dns: ["a.test", "localhost"],
@@ -41,7 +41,7 @@ export const certificates = (kit: Kit): void => {
           ca: [bytes(fixture("other-ca.pem")), fixture("ca.pem")]
         }
         for (const name of ["node-b", "foreign"]) {
-          const { server } = yield* pair(kit, { ...local, tls }, mtls, node(name))
+          const { server } = yield* pair(subject, { ...local, tls }, mtls, node(name))
           assert.strictEqual(server.proof._tag, "Mtls")
         }
       })
@@ -56,7 +56,7 @@ export const certificates = (kit: Kit): void => {
             key: Redacted.make(`\ufeff${fixture("node-a.key")}`),
             ca
           }
-          const { server } = yield* pair(kit, { ...local, tls }, mtls, node("node-b"))
+          const { server } = yield* pair(subject, { ...local, tls }, mtls, node("node-b"))
           assert.strictEqual(server.proof._tag, "Mtls")
         }
       })
@@ -65,7 +65,7 @@ export const certificates = (kit: Kit): void => {
     it.live("fail listen if one of the authorities is not a certificate", () =>
       Effect.gen(function* () {
         const tls = { ...material("node-a"), ca: [fixture("ca.pem"), fixture("node-a.key")] }
-        const reason = yield* reasonOf(kit.make({ ...local, tls }).listen(mtls))
+        const reason = yield* reasonOf(subject.make({ ...local, tls }).listen(mtls))
         assert.include(reason.message, "ca contains a string without certificates in PEM form")
       })
     )
@@ -76,8 +76,8 @@ export const certificates = (kit: Kit): void => {
           ["foreign", "ca", /UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER/, "certificate_untrusted"],
           ["expired", "ca", /CERT_HAS_EXPIRED/, "certificate_expired"]
         ] as const) {
-          const listener = yield* kit.make(node(name, ca)).listen(mtls)
-          const reason = yield* reasonOf(kit.make(node("node-a")).dial(addressOf(listener), mtls))
+          const listener = yield* subject.make(node(name, ca)).listen(mtls)
+          const reason = yield* reasonOf(subject.make(node("node-a")).dial(addressOf(listener), mtls))
           assert(reason._tag === "SecurityFailed")
           assert.match(reason.detail, expected)
           assert.strictEqual(reason.problem, problem)
@@ -88,7 +88,7 @@ export const certificates = (kit: Kit): void => {
     it.live("of another authority, expired or missing are refused by the listener, and counted", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const listener = yield* kit.make(node("node-a")).listen(mtls)
+          const listener = yield* subject.make(node("node-a")).listen(mtls)
           const accepting = yield* Effect.forkChild(listener.accept, { startImmediately: true })
           const peers: ReadonlyArray<tls.ConnectionOptions> = [
             { key: fixture("foreign.key"), cert: fixture("foreign.pem") },
@@ -102,10 +102,10 @@ export const certificates = (kit: Kit): void => {
               rejectUnauthorized: false,
               ...peer
             }
-            const socket = yield* Effect.promise(() => bareDial(kit, addressOf(listener).port, options))
+            const socket = yield* Effect.promise(() => bareDial(subject, addressOf(listener).port, options))
             if (socket instanceof tls.TLSSocket) yield* until(() => socket.resume().closed)
           }
-          while ((yield* counted(`gc_${kit.name}_dropped`, { reason: "unproven" })) < peers.length)
+          while ((yield* counted(`gc_${subject.name}_dropped`, { reason: "unproven" })) < peers.length)
             yield* Effect.sleep("1 millis")
           assert.isUndefined(accepting.pollUnsafe())
         })
@@ -114,12 +114,12 @@ export const certificates = (kit: Kit): void => {
 
     it.live("are not accepted in place of a pre-shared key, nor the other way round", () =>
       Effect.gen(function* () {
-        const byKey = yield* kit.make(local).listen(psk)
-        const unanswered = yield* reasonOf(kit.make(node("node-a")).dial(addressOf(byKey), mtls))
+        const byKey = yield* subject.make(local).listen(psk)
+        const unanswered = yield* reasonOf(subject.make(node("node-a")).dial(addressOf(byKey), mtls))
         assert(unanswered._tag === "SecurityFailed")
         assert.strictEqual(unanswered.problem, "nothing_in_common")
-        const byCertificate = yield* kit.make(node("node-a")).listen(mtls)
-        const reason = yield* reasonOf(kit.make(local).dial(addressOf(byCertificate), psk))
+        const byCertificate = yield* subject.make(node("node-a")).listen(mtls)
+        const reason = yield* reasonOf(subject.make(local).dial(addressOf(byCertificate), psk))
         assert(reason._tag === "SecurityFailed")
         assert.match(reason.detail, /shows a certificate/)
         assert.strictEqual(reason.problem, "certificate_shown")
@@ -130,8 +130,8 @@ export const certificates = (kit: Kit): void => {
       Effect.gen(function* () {
         const certificate = { key: fixture("node-b.key"), cert: fixture("node-b.pem") }
         for (const spoken of [{}, { ALPNProtocols: ["h2"] }]) {
-          const address = yield* foreignServer(kit, { ...certificate, ...spoken })
-          const reason = yield* reasonOf(kit.make(node("node-a")).dial(address, mtls))
+          const address = yield* foreignServer(subject, { ...certificate, ...spoken })
+          const reason = yield* reasonOf(subject.make(node("node-a")).dial(address, mtls))
           assert(reason._tag === "SecurityFailed")
           assert.strictEqual(reason.problem, "other_protocol")
         }
@@ -140,7 +140,7 @@ export const certificates = (kit: Kit): void => {
 
     it.live("that are missing, malformed or do not match their key fail listen and dial, without showing the key", () =>
       Effect.gen(function* () {
-        const listener = yield* kit.make(node("node-a")).listen(mtls)
+        const listener = yield* subject.make(node("node-a")).listen(mtls)
         const wrong: ReadonlyArray<readonly [StreamOptions, RegExp]> = [
           [local, /needs options\.tls/],
           [{ ...local, tls: { ...material("node-a"), cert: "no certificate" } }, /options\.tls is not usable/],
@@ -148,7 +148,7 @@ export const certificates = (kit: Kit): void => {
           [{ ...local, tls: { ...material("node-a"), key: Redacted.make("no key") } }, /not usable/]
         ]
         for (const [options, expected] of wrong) {
-          const transport = kit.make(options)
+          const transport = subject.make(options)
           const listening = yield* reasonOf(transport.listen(mtls))
           const dialing = yield* reasonOf(transport.dial(addressOf(listener), mtls))
           for (const reason of [listening, dialing]) {

@@ -14,9 +14,9 @@ import { until } from "./support.ts"
 import { material } from "./security.ts"
 import { join, at } from "./joining.ts"
 import { observer, watch } from "./observing.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
-export const observers = (kit: Kit): void => {
+export const observers = (subject: TransportUnderTest): void => {
   interface Mode {
     readonly name: string
     readonly node: Partial<Cluster.Options>
@@ -44,12 +44,12 @@ export const observers = (kit: Kit): void => {
     for (const { name, node, options, own } of modes) {
       it.live(`in mode ${name} gets the members, their changes, and the end when the node leaves`, () =>
         Effect.gen(function* () {
-          const a = yield* join(kit, { ...node, node: "a@127.0.0.1" }, own("node-a"))
-          const b = yield* join(kit, { ...node, node: "b@b.test" }, own("node-b"))
+          const a = yield* join(subject, { ...node, node: "a@127.0.0.1" }, own("node-a"))
+          const b = yield* join(subject, { ...node, node: "b@b.test" }, own("node-b"))
           yield* a.connect(at(b.self))
           // The certificate of the observer is valid, but for another host than that of its name.
           const watching = yield* watch(
-            yield* observer(kit, { ...options, name: "w@10.99.0.1" }, own("node-b")),
+            yield* observer(subject, { ...options, name: "w@10.99.0.1" }, own("node-b")),
             at(a.self)
           )
           yield* until(() => watching.events.length === 3)
@@ -66,17 +66,17 @@ export const observers = (kit: Kit): void => {
 
     it.live("without the cookie or a certificate of the cluster gets nothing", () =>
       Effect.gen(function* () {
-        const psk = yield* join(kit, { node: "a@127.0.0.1" })
-        const plain = yield* join(kit, { node: "b@127.0.0.1", security: "plain" })
-        const mtls = yield* join(kit, { node: "c@127.0.0.1", security: "mtls" }, withCertificate("node-a"))
+        const psk = yield* join(subject, { node: "a@127.0.0.1" })
+        const plain = yield* join(subject, { node: "b@127.0.0.1", security: "plain" })
+        const mtls = yield* join(subject, { node: "c@127.0.0.1", security: "mtls" }, withCertificate("node-a"))
         const other = `hex:${"11".repeat(32)}`
         const strangers: ReadonlyArray<readonly [Observer.Observer, Cluster.Service, string]> = [
-          [yield* observer(kit, { cookie: other }), psk, "auth_failed"],
-          [yield* observer(kit, { cluster: "invoices" }), psk, "auth_failed"],
-          [yield* observer(kit, { cookie: other, security: "plain" }), plain, "auth_failed"],
-          [yield* observer(kit, { cluster: "invoices", security: "plain" }), plain, "cluster_mismatch"],
-          [yield* observer(kit, { security: "mtls" }, { tls: material("foreign") }), mtls, "failed"],
-          [yield* observer(kit, { security: "mtls" }, { tls: material("expired") }), mtls, "failed"]
+          [yield* observer(subject, { cookie: other }), psk, "auth_failed"],
+          [yield* observer(subject, { cluster: "invoices" }), psk, "auth_failed"],
+          [yield* observer(subject, { cookie: other, security: "plain" }), plain, "auth_failed"],
+          [yield* observer(subject, { cluster: "invoices", security: "plain" }), plain, "cluster_mismatch"],
+          [yield* observer(subject, { security: "mtls" }, { tls: material("foreign") }), mtls, "failed"],
+          [yield* observer(subject, { security: "mtls" }, { tls: material("expired") }), mtls, "failed"]
         ]
         for (const [stranger, node, reason] of strangers) {
           const watching = yield* watch(stranger, at(node.self))
@@ -88,9 +88,9 @@ export const observers = (kit: Kit): void => {
 
     it.live("refuses a node whose certificate has another name in mtls mode", () =>
       Effect.gen(function* () {
-        const liar = yield* join(kit, { node: "a@10.99.0.1", security: "mtls" }, withCertificate("node-a"))
+        const liar = yield* join(subject, { node: "a@10.99.0.1", security: "mtls" }, withCertificate("node-a"))
         const watching = yield* watch(
-          yield* observer(kit, { security: "mtls" }, withCertificate("node-b")),
+          yield* observer(subject, { security: "mtls" }, withCertificate("node-b")),
           at(liar.self)
         )
         assert.strictEqual(yield* watching.end, "not_admitted")
@@ -99,8 +99,8 @@ export const observers = (kit: Kit): void => {
 
     it.live("observes only the node that it names, and fails if the node is gone or has no address", () =>
       Effect.gen(function* () {
-        const a = yield* join(kit, { node: "a@127.0.0.1" })
-        const watcher = yield* observer(kit)
+        const a = yield* join(subject, { node: "a@127.0.0.1" })
+        const watcher = yield* observer(subject)
         const wrong = yield* watch(watcher, { ...at(a.self), name: NodeName.make("b@127.0.0.1") })
         assert.strictEqual(yield* wrong.end, "name_mismatch")
         const right = yield* watch(watcher, { ...at(a.self), name: a.self.name })
@@ -115,7 +115,7 @@ export const observers = (kit: Kit): void => {
 
     it.live("has no address, is not announced, and derives the keys of the cluster for discovery", () =>
       Effect.gen(function* () {
-        const { context, self } = yield* observer(kit)
+        const { context, self } = yield* observer(subject)
         assert.match(self.name, /^observer-[0-9a-f]{8}@/)
         assert.deepStrictEqual(self.addresses, [])
         assert.strictEqual(context.self, self)
@@ -130,9 +130,9 @@ export const observers = (kit: Kit): void => {
 
     it.live("stops when its scope closes", () =>
       Effect.gen(function* () {
-        const a = yield* join(kit, { node: "a@127.0.0.1" })
+        const a = yield* join(subject, { node: "a@127.0.0.1" })
         const scope = yield* Scope.fork(yield* Effect.scope)
-        const watching = yield* watch(yield* Scope.provide(observer(kit), scope), at(a.self))
+        const watching = yield* watch(yield* Scope.provide(observer(subject), scope), at(a.self))
         yield* until(() => watching.events.length === 2)
         yield* Scope.close(scope, Exit.void)
         assert.strictEqual(yield* watching.end, "ended")
@@ -150,12 +150,12 @@ export const observers = (kit: Kit): void => {
           [{ nmae: "x@y" }, /"nmae" is unknown.*name/]
         ]
         for (const [options, message] of wrong) {
-          assert.match((yield* Effect.flip(observer(kit, options as Partial<Observer.Options>))).message, message)
+          assert.match((yield* Effect.flip(observer(subject, options as Partial<Observer.Options>))).message, message)
         }
         const home = mkdtempSync(`${tmpdir()}/gc-observer-`)
         const before = process.env["HOME"]
         process.env["HOME"] = home
-        const error = yield* Effect.flip(observer(kit, { cookie: undefined }))
+        const error = yield* Effect.flip(observer(subject, { cookie: undefined }))
         process.env["HOME"] = before
         assert.match(error.message, /the cookie file cannot be read \(.*\.gc\.cookie/)
         assert.isFalse(existsSync(`${home}/.gc.cookie`))

@@ -12,9 +12,9 @@ import { material } from "./security.ts"
 import { blackhole, refusingPort } from "./peers.ts"
 import { join, at } from "./joining.ts"
 import { observer, watch } from "./observing.ts"
-import { addressAt, type Kit } from "./kit.ts"
+import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 
-export const observerDiagnoses = (kit: Kit): void => {
+export const observerDiagnoses = (subject: TransportUnderTest): void => {
   const other = `hex:${"11".repeat(32)}`
 
   const mtls = { security: "mtls" } as const
@@ -159,7 +159,7 @@ export const observerDiagnoses = (kit: Kit): void => {
       what: "an expired certificate of the observer",
       node: [mtls, tls("node-a")],
       from: [mtls, tls("expired")],
-      step: kit.asks ? "secure" : "hello",
+      step: subject.asks ? "secure" : "hello",
       reason: "certificate_refused",
       detail: /certificate/,
       row: "own_certificate_refused"
@@ -193,7 +193,7 @@ export const observerDiagnoses = (kit: Kit): void => {
     return first!
   }
 
-  const here = (port: number): Peer.Peer => Peer.fromAddress(addressAt(kit, port))
+  const here = (port: number): Peer.Peer => Peer.fromAddress(addressAt(subject, port))
 
   /** Starts a server that is not a node. Returns its port. */
   const stranger = (answer: (socket: net.Socket) => void) =>
@@ -220,8 +220,8 @@ export const observerDiagnoses = (kit: Kit): void => {
     for (const { detail, from, known, node, reason, row, step, what } of cases) {
       it.live(`names ${what}`, () =>
         Effect.gen(function* () {
-          const there = yield* join(kit, { node: "n@127.0.0.1", ...node[0] }, node[1])
-          const diagnosis = yield* (yield* observer(kit, ...from)).diagnose(at(there.self))
+          const there = yield* join(subject, { node: "n@127.0.0.1", ...node[0] }, node[1])
+          const diagnosis = yield* (yield* observer(subject, ...from)).diagnose(at(there.self))
           const failed = failing(diagnosis)
           assert.deepStrictEqual([failed.step, failed.reason], [step, reason])
           assert.match(failed.detail, detail)
@@ -237,8 +237,8 @@ export const observerDiagnoses = (kit: Kit): void => {
       const logs: Array<string> = []
       const logger = Logger.make(({ message }) => void logs.push(String(message)))
       return Effect.gen(function* () {
-        const there = yield* join(kit, { node: "n@127.0.0.1", cookie: other })
-        const diagnosis = yield* (yield* observer(kit)).diagnose(at(there.self))
+        const there = yield* join(subject, { node: "n@127.0.0.1", cookie: other })
+        const diagnosis = yield* (yield* observer(subject)).diagnose(at(there.self))
         assert.strictEqual(failing(diagnosis).reason, "wrong_cookie")
       }).pipe(
         // A closed listener has logged all its warnings.
@@ -257,12 +257,12 @@ export const observerDiagnoses = (kit: Kit): void => {
         const closed = yield* refusingPort
         const mute = yield* stranger(() => {})
         const web = yield* stranger((socket) => void socket.end("HTTP/1.1 400 Bad Request\r\n\r\n"))
-        const [psk, open] = [yield* observer(kit), yield* observer(kit, plain)]
+        const [psk, open] = [yield* observer(subject), yield* observer(subject, plain)]
         for (const watcher of [psk, open]) {
           const refused = failing(yield* watcher.diagnose(here(closed)))
           assert.deepStrictEqual([refused.step, refused.reason], ["connect", "refused"])
           const another = failing(yield* watcher.diagnose(here(web)))
-          const [reason, detail] = !kit.asks
+          const [reason, detail] = !subject.asks
             ? ["no_gc_node", /it begins with "HTTP"/]
             : watcher === open
               ? ["upgrade_refused", /HTTP 400/]
@@ -270,7 +270,7 @@ export const observerDiagnoses = (kit: Kit): void => {
           assert.strictEqual(another.reason, reason)
           assert.match(another.detail, detail as RegExp)
         }
-        const impatient = yield* observer(kit, {}, { connectTimeout: "1 second" })
+        const impatient = yield* observer(subject, {}, { connectTimeout: "1 second" })
         const silent = failing(yield* impatient.diagnose(here(mute)))
         assert.deepStrictEqual([silent.step, silent.reason], ["secure", "hangs"])
         assert.strictEqual(silent.remedy, Reason.explain("hangs").remedy)
@@ -279,9 +279,9 @@ export const observerDiagnoses = (kit: Kit): void => {
 
     it.live("names a port behind a firewall that drops packets", () =>
       Effect.gen(function* () {
-        const dropped = Peer.fromAddress(yield* blackhole(kit))
+        const dropped = Peer.fromAddress(yield* blackhole(subject))
         for (const options of [{}, plain]) {
-          const watcher = yield* observer(kit, options, { connectTimeout: "300 millis" })
+          const watcher = yield* observer(subject, options, { connectTimeout: "300 millis" })
           const failed = failing(yield* watcher.diagnose(dropped))
           assert.deepStrictEqual([failed.step, failed.reason], ["connect", "no_answer"])
           assert.match(failed.detail, /within 300 ms/)
@@ -293,13 +293,13 @@ export const observerDiagnoses = (kit: Kit): void => {
     it.live("identifies the node, and changes nothing there, even with the name of a member", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const a = yield* join(kit, { node: "a@127.0.0.1", appVersion: "2.1" })
-          const b = yield* join(kit, { node: "b@127.0.0.1" })
+          const a = yield* join(subject, { node: "a@127.0.0.1", appVersion: "2.1" })
+          const b = yield* join(subject, { node: "b@127.0.0.1" })
           yield* a.connect(at(b.self))
-          const watching = yield* watch(yield* observer(kit), at(a.self))
+          const watching = yield* watch(yield* observer(subject), at(a.self))
           yield* until(() => watching.events.length === 3)
           for (const name of ["a@127.0.0.1", "b@127.0.0.1", "c@127.0.0.1"]) {
-            const diagnosis = yield* (yield* observer(kit, { name })).diagnose(at(a.self))
+            const diagnosis = yield* (yield* observer(subject, { name })).diagnose(at(a.self))
             assert.isTrue(diagnosis.ok, JSON.stringify(diagnosis))
             assert.deepStrictEqual(
               diagnosis.steps.map(({ step }) => step),
@@ -318,8 +318,8 @@ export const observerDiagnoses = (kit: Kit): void => {
 
     it.live("names the node that answers in place of the expected one", () =>
       Effect.gen(function* () {
-        const a = yield* join(kit, { node: "a@127.0.0.1" })
-        const diagnosis = yield* (yield* observer(kit)).diagnose({ ...at(a.self), name: "b@127.0.0.1" as never })
+        const a = yield* join(subject, { node: "a@127.0.0.1" })
+        const diagnosis = yield* (yield* observer(subject)).diagnose({ ...at(a.self), name: "b@127.0.0.1" as never })
         assert.strictEqual(failing(diagnosis).detail, Reason.explain("another_node", "a@127.0.0.1").detail)
         assert.strictEqual(failing(diagnosis).reason, "another_node")
         assert.strictEqual(diagnosis.node?.name, "a@127.0.0.1")

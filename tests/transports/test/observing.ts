@@ -7,12 +7,16 @@ import * as Fiber from "effect/Fiber"
 import * as Result from "effect/Result"
 import * as Stream from "effect/Stream"
 import { cookie } from "./joining.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
 /** Starts an observer of the cluster in `joining.ts`. */
-export const observer = (kit: Kit, options: Partial<Observer.Options> = {}, own: StreamOptions = {}) =>
+export const observer = (
+  subject: TransportUnderTest,
+  options: Partial<Observer.Options> = {},
+  own: StreamOptions = {}
+) =>
   Observer.make({ cluster: "orders", cookie, ...options }).pipe(
-    Effect.provideService(Transport.Transport, kit.make({ host: "127.0.0.1", port: 0, ...own }))
+    Effect.provideService(Transport.Transport, subject.make({ host: "127.0.0.1", port: 0, ...own }))
   )
 
 /** Observes a cluster in the background. Returns the events so far, and the reason for the end. */

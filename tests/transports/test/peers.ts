@@ -9,19 +9,19 @@ import * as net from "node:net"
 import type { Duplex } from "node:stream"
 import * as tls from "node:tls"
 import { Worker } from "node:worker_threads"
-import { addressAt, type Kit } from "./kit.ts"
+import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 import { local, plain } from "./security.ts"
 import { addressOf, turns } from "./support.ts"
 
 /** Opens a listener, and a connection to it. Returns both ends, which close with the scope. */
 export const pair = Effect.fnUntraced(function* (
-  kit: Kit,
+  subject: TransportUnderTest,
   options: StreamOptions = local,
   security: Transport.LinkSecurity = plain,
   dialer: StreamOptions = options
 ) {
-  const listener = yield* kit.make(options).listen(security)
-  const client = yield* kit.make(dialer).dial(addressOf(listener), security)
+  const listener = yield* subject.make(options).listen(security)
+  const client = yield* subject.make(dialer).dial(addressOf(listener), security)
   const server = yield* listener.accept
   return { listener, client, server, address: addressOf(listener) }
 })
@@ -44,19 +44,22 @@ export interface Raw {
 }
 
 /** Connects a raw peer to a listener without TLS. It does not read until the test resumes it. */
-export const rawClient = (kit: Kit, address: Address.Address): Effect.Effect<Raw, never, Scope.Scope> =>
+export const rawClient = (
+  subject: TransportUnderTest,
+  address: Address.Address
+): Effect.Effect<Raw, never, Scope.Scope> =>
   Effect.flatMap(bareSocket(address.port), (socket) =>
     Effect.promise(async () => {
-      const stream = await kit.client(socket)
+      const stream = await subject.client(socket)
       stream.on("error", () => {})
       return { stream, socket }
     })
   )
 
 /** Opens a listener, and a raw peer to it. The peer closes first when the test ends. */
-export const rawPair = Effect.fnUntraced(function* (kit: Kit, options: StreamOptions = local) {
-  const listener = yield* kit.make(options).listen(plain)
-  const raw = yield* rawClient(kit, addressOf(listener))
+export const rawPair = Effect.fnUntraced(function* (subject: TransportUnderTest, options: StreamOptions = local) {
+  const listener = yield* subject.make(options).listen(plain)
+  const raw = yield* rawClient(subject, addressOf(listener))
   const server = yield* listener.accept
   yield* Effect.addFinalizer(() => Effect.sync(() => raw.socket.destroy()))
   return { raw, server, listener }
@@ -84,22 +87,25 @@ export const serving = (server: net.Server): Effect.Effect<number, never, Scope.
 
 /** Starts a server of bare sockets, and returns its address. */
 export const bareServer = (
-  kit: Kit,
+  subject: TransportUnderTest,
   onConnection: (socket: net.Socket) => void
 ): Effect.Effect<Address.Address, never, Scope.Scope> =>
-  Effect.map(serving(net.createServer({ allowHalfOpen: true }, onConnection)), (port) => addressAt(kit, port))
+  Effect.map(serving(net.createServer({ allowHalfOpen: true }, onConnection)), (port) => addressAt(subject, port))
 
 /** Starts a server that accepts all connections and passes on their byte streams. */
-export const rawServer = (kit: Kit, onStream: (raw: Raw) => void): Effect.Effect<Address.Address, never, Scope.Scope> =>
-  bareServer(kit, (socket) =>
-    kit.server(socket, (stream) => {
+export const rawServer = (
+  subject: TransportUnderTest,
+  onStream: (raw: Raw) => void
+): Effect.Effect<Address.Address, never, Scope.Scope> =>
+  bareServer(subject, (socket) =>
+    subject.server(socket, (stream) => {
       stream.on("error", () => {})
       onStream({ stream, socket })
     })
   )
 
 /** The TLS options of a bare peer, without a key or certificate. */
-export const bareTls = ({ alpn }: Kit): tls.ConnectionOptions => ({
+export const bareTls = ({ alpn }: TransportUnderTest): tls.ConnectionOptions => ({
   host: "127.0.0.1",
   minVersion: "TLSv1.3",
   ciphers: "TLS_AES_128_GCM_SHA256",
@@ -113,9 +119,13 @@ export const bareKey = (byte: number, identity = "gc1:me"): tls.ConnectionOption
 })
 
 /** Connects a bare TLS peer. Returns the socket, or the error if the handshake fails. */
-export const bareDial = (kit: Kit, port: number, options: tls.ConnectionOptions): Promise<tls.TLSSocket | Error> =>
+export const bareDial = (
+  subject: TransportUnderTest,
+  port: number,
+  options: tls.ConnectionOptions
+): Promise<tls.TLSSocket | Error> =>
   new Promise((resolve) => {
-    const socket = tls.connect({ ...bareTls(kit), port, ...options })
+    const socket = tls.connect({ ...bareTls(subject), port, ...options })
     socket.on("error", (error) => {
       socket.destroy()
       resolve(error)
@@ -126,14 +136,14 @@ export const bareDial = (kit: Kit, port: number, options: tls.ConnectionOptions)
 
 /** Connects a raw peer over TLS, whose handshake must succeed. */
 export const rawTls = (
-  kit: Kit,
+  subject: TransportUnderTest,
   port: number,
   options: tls.ConnectionOptions
 ): Effect.Effect<Raw & { readonly socket: tls.TLSSocket }> =>
   Effect.promise(async () => {
-    const socket = await bareDial(kit, port, options)
+    const socket = await bareDial(subject, port, options)
     if (socket instanceof Error) throw socket
-    const stream = await kit.client(socket)
+    const stream = await subject.client(socket)
     stream.on("error", () => {})
     return { stream, socket }
   })
@@ -142,7 +152,7 @@ export const rawTls = (
  * Returns an address on loopback that does not answer connection attempts. A thread with a blocked event loop listens
  * there, and its accept queue is full.
  */
-export const blackhole = (kit: Kit): Effect.Effect<Address.Address, never, Scope.Scope> =>
+export const blackhole = (subject: TransportUnderTest): Effect.Effect<Address.Address, never, Scope.Scope> =>
   Effect.gen(function* () {
     const worker = yield* Effect.acquireRelease(
       Effect.sync(
@@ -171,11 +181,11 @@ export const blackhole = (kit: Kit): Effect.Effect<Address.Address, never, Scope
       yield* turns
     }
     assert.isFalse(connected, "the accept queue is not full")
-    return addressAt(kit, port)
+    return addressAt(subject, port)
   })
 
 /** Starts a TLS server that is not a gc node. Returns its address, with the protocol of nodes that use TLS. */
-export const foreignServer = (kit: Kit, options: tls.TlsOptions) =>
+export const foreignServer = (subject: TransportUnderTest, options: tls.TlsOptions) =>
   Effect.map(
     Effect.acquireRelease(
       Effect.callback<tls.Server>((resume) => {
@@ -187,7 +197,7 @@ export const foreignServer = (kit: Kit, options: tls.TlsOptions) =>
       }),
       (server) => Effect.sync(() => server.close())
     ),
-    (server) => addressAt(kit, (server.address() as { readonly port: number }).port, "psk")
+    (server) => addressAt(subject, (server.address() as { readonly port: number }).port, "psk")
   )
 
 /**

@@ -11,10 +11,10 @@ import type { StreamOptions } from "@gc/core/StreamOptions"
 import { until, addressOf, reasonOf, counted, quietly, withOwnMetrics } from "./support.ts"
 import { plain, pskOf, psk, local, fixture } from "./security.ts"
 import { rawTls, pair, bareKey, bareDial, foreignServer } from "./peers.ts"
-import { addressAt, type Kit } from "./kit.ts"
+import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 
-export const preSharedKeys = (kit: Kit): void => {
-  const transport = kit.make(local)
+export const preSharedKeys = (subject: TransportUnderTest): void => {
+  const transport = subject.make(local)
 
   /** A listener that must not accept a connection. */
   const guarded = Effect.gen(function* () {
@@ -24,7 +24,7 @@ export const preSharedKeys = (kit: Kit): void => {
   })
 
   /** Starts a TLS server that is not a gc node, but selects its application protocol. */
-  const impostor = (options: tls.TlsOptions) => foreignServer(kit, { ALPNProtocols: [kit.alpn], ...options })
+  const impostor = (options: tls.TlsOptions) => foreignServer(subject, { ALPNProtocols: [subject.alpn], ...options })
 
   const certificate = { key: fixture("node-a.key"), cert: fixture("node-a.pem") }
 
@@ -33,7 +33,7 @@ export const preSharedKeys = (kit: Kit): void => {
       Effect.gen(function* () {
         const seen = new Set<string>()
         for (let round = 0; round < 3; round++) {
-          const { client, server } = yield* pair(kit, local, psk)
+          const { client, server } = yield* pair(subject, local, psk)
           assert(client.proof._tag === "Psk" && server.proof._tag === "Psk")
           assert.deepStrictEqual([client.proof.identity, server.proof.identity], ["gc1:me", "gc1:me"])
           assert.strictEqual(client.proof.channelBinding.length, 32)
@@ -60,9 +60,9 @@ export const preSharedKeys = (kit: Kit): void => {
     it.live("is used for addresses without TLS, too", () =>
       Effect.gen(function* () {
         const { port } = addressOf(yield* transport.listen(psk))
-        const client = yield* transport.dial(addressAt(kit, port), psk)
+        const client = yield* transport.dial(addressAt(subject, port), psk)
         assert.strictEqual(client.proof._tag, "Psk")
-        assert.match(client.remote, new RegExp(`^${kit.secure}:`))
+        assert.match(client.remote, new RegExp(`^${subject.secure}:`))
       })
     )
 
@@ -85,7 +85,7 @@ export const preSharedKeys = (kit: Kit): void => {
             assert.strictEqual(reason.problem, problem)
             assert.notInclude(JSON.stringify(reason), "8,8,8")
           }
-          while ((yield* counted(`gc_${kit.name}_dropped`, { reason: "handshake" })) < 2)
+          while ((yield* counted(`gc_${subject.name}_dropped`, { reason: "handshake" })) < 2)
             yield* Effect.sleep("1 millis")
           assert.isFalse(accepted())
         }).pipe(Effect.provide(Logger.layer([logger])), Effect.provideService(References.MinimumLogLevel, "Warn"))
@@ -104,14 +104,14 @@ export const preSharedKeys = (kit: Kit): void => {
             { ...bareKey(7), ciphers: "TLS_AES_256_GCM_SHA384" }
           ]
           for (const peer of peers) {
-            assert.instanceOf(yield* Effect.promise(() => bareDial(kit, address.port, peer)), Error)
+            assert.instanceOf(yield* Effect.promise(() => bareDial(subject, address.port, peer)), Error)
           }
           const nameless = yield* Effect.promise(() =>
-            bareDial(kit, address.port, { ...bareKey(7), ALPNProtocols: [] })
+            bareDial(subject, address.port, { ...bareKey(7), ALPNProtocols: [] })
           )
           if (nameless instanceof tls.TLSSocket) yield* until(() => nameless.resume().closed)
-          while ((yield* counted(`gc_${kit.name}_dropped`)) < 6) yield* Effect.sleep("1 millis")
-          assert.strictEqual(yield* counted(`gc_${kit.name}_dropped`, { reason: "unproven" }), 1)
+          while ((yield* counted(`gc_${subject.name}_dropped`)) < 6) yield* Effect.sleep("1 millis")
+          assert.strictEqual(yield* counted(`gc_${subject.name}_dropped`, { reason: "unproven" }), 1)
           assert.isFalse(accepted())
         })
       )
@@ -120,7 +120,7 @@ export const preSharedKeys = (kit: Kit): void => {
     it.live("cannot be replaced by a saved TLS session", () =>
       Effect.gen(function* () {
         const listener = yield* transport.listen(psk)
-        const { socket: first } = yield* rawTls(kit, addressOf(listener).port, bareKey(7))
+        const { socket: first } = yield* rawTls(subject, addressOf(listener).port, bareKey(7))
         const server = yield* listener.accept
         const received = Effect.callback<Buffer | undefined>((resume) => {
           first.once("data", () => resume(Effect.succeed(first.getSession())))
@@ -130,7 +130,7 @@ export const preSharedKeys = (kit: Kit): void => {
         assert(session !== undefined)
         first.destroy()
         for (const peer of [{ session }, { session, ...bareKey(8) }]) {
-          assert.instanceOf(yield* Effect.promise(() => bareDial(kit, addressOf(listener).port, peer)), Error)
+          assert.instanceOf(yield* Effect.promise(() => bareDial(subject, addressOf(listener).port, peer)), Error)
         }
       }).pipe(quietly)
     )
@@ -157,7 +157,7 @@ export const preSharedKeys = (kit: Kit): void => {
       Effect.gen(function* () {
         const none: Transport.LinkSecurity = { ...psk, psks: [] }
         assert.strictEqual((yield* reasonOf(transport.listen(none)))._tag, "SecurityFailed")
-        const dialing = transport.dial(addressAt(kit, 1, "psk"), none)
+        const dialing = transport.dial(addressAt(subject, 1, "psk"), none)
         assert.strictEqual((yield* reasonOf(dialing))._tag, "SecurityFailed")
       })
     )
@@ -165,9 +165,9 @@ export const preSharedKeys = (kit: Kit): void => {
     it.live("is used if the transport asks for it, whatever the mode of the cluster", () =>
       Effect.gen(function* () {
         const options: StreamOptions = { port: 0, security: "psk" }
-        const listener = yield* kit.make(options).listen({ ...plain, psks: psk.psks })
+        const listener = yield* subject.make(options).listen({ ...plain, psks: psk.psks })
         const [{ port }] = listener.addresses as [Address.Address]
-        const dialing = kit.make(options).dial(addressAt(kit, port, "psk"), {
+        const dialing = subject.make(options).dial(addressAt(subject, port, "psk"), {
           ...plain,
           psks: psk.psks
         })

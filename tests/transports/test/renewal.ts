@@ -11,7 +11,7 @@ import * as TestClock from "effect/testing/TestClock"
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { configured, files, nodeFiles, transportOf } from "./configuring.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import { pair } from "./peers.ts"
 import { fixture, local, material, mtls, node, psk } from "./security.ts"
 import { addressOf, reasonOf } from "./support.ts"
@@ -29,8 +29,11 @@ const renewed = TestClock.adjust("6 seconds")
 
 const chained = `${fixture("chained.pem")}${fixture("middle.pem")}`
 
-export const renewal = (kit: Kit): void => {
-  const trustsAll = kit.make({ ...local, tls: { ...material("node-a"), ca: ["ca.pem", "other-ca.pem"].map(fixture) } })
+export const renewal = (subject: TransportUnderTest): void => {
+  const trustsAll = subject.make({
+    ...local,
+    tls: { ...material("node-a"), ca: ["ca.pem", "other-ca.pem"].map(fixture) }
+  })
 
   /** Returns the DNS names of the certificate at an address. */
   const namesAt = (address: Address.Address, dialer: Transport["Service"] = trustsAll) =>
@@ -38,7 +41,7 @@ export const renewal = (kit: Kit): void => {
 
   /** Starts a listener with the files of `node-a`, after `prepare` has changed their folder. */
   const started = Effect.fnUntraced(function* (prepare: (folder: string) => void = () => {}) {
-    const read = yield* configured(kit, { ...local, security: "mtls", tls: files }, nodeFiles("node-a"))
+    const read = yield* configured(subject, { ...local, security: "mtls", tls: files }, nodeFiles("node-a"))
     const folder = dirname(read.source)
     prepare(folder)
     const transport = yield* transportOf(read)
@@ -69,7 +72,7 @@ export const renewal = (kit: Kit): void => {
           assert.deepStrictEqual(proof._tag === "Mtls" && proof.names.dns, ["b.test"])
           yield* open.send([Uint8Array.of(7)])
           assert.deepStrictEqual([...(yield* accepted.receive)[0]], [7])
-          assert.deepStrictEqual(lines, [`transport.${kit.name}.tls: new connections use the changed files`])
+          assert.deepStrictEqual(lines, [`transport.${subject.name}.tls: new connections use the changed files`])
         })
       )
     )
@@ -90,7 +93,7 @@ export const renewal = (kit: Kit): void => {
               symlinkSync(join("..data", name), join(at, name))
             }
           })
-          const foreign = kit.make(node("foreign", "other-ca"))
+          const foreign = subject.make(node("foreign", "other-ca"))
           const theirs = addressOf(yield* foreign.listen(mtls))
           assert.strictEqual((yield* reasonOf(transport.dial(theirs, mtls)))._tag, "SecurityFailed")
           swap(folder, "..2", nodeFiles("foreign", "other-ca"))
@@ -132,7 +135,7 @@ export const renewal = (kit: Kit): void => {
       withLog(
         Effect.fnUntraced(function* (lines) {
           const own = material("node-a")
-          const transport = kit.make({ ...local, tls: own })
+          const transport = subject.make({ ...local, tls: own })
           const address = addressOf(yield* transport.listen(mtls))
           Object.assign(own, material("node-b"))
           yield* renewed
@@ -161,7 +164,7 @@ export const renewal = (kit: Kit): void => {
     ])("because it %s is logged once when the node listens", ([, own, says]) =>
       withLog(
         Effect.fnUntraced(function* (lines) {
-          const transport = kit.make({ ...local, tls: own })
+          const transport = subject.make({ ...local, tls: own })
           const listener = yield* transport.listen(mtls)
           yield* TestClock.adjust("2 minutes")
           assert.lengthOf(lines, 1)
@@ -178,7 +181,7 @@ export const renewal = (kit: Kit): void => {
           for (const name of ["a@a.test", "a@c.test"]) {
             yield* Cluster.make({ cluster: "test", node: name, security: "mtls" }).pipe(
               Effect.provideService(Discovery.Discovery, Discovery.empty),
-              Effect.provideService(Transport, kit.make(node("node-a")))
+              Effect.provideService(Transport, subject.make(node("node-a")))
             )
           }
           const warnings = lines.filter((line) => line.includes("peers will refuse"))
@@ -192,7 +195,7 @@ export const renewal = (kit: Kit): void => {
       withLog(
         Effect.fnUntraced(function* (lines) {
           yield* TestClock.setTime(Date.parse("2124-12-31T23:59:30Z"))
-          yield* kit.make(node("node-a")).listen(mtls)
+          yield* subject.make(node("node-a")).listen(mtls)
           assert.deepStrictEqual(lines, [])
           yield* TestClock.adjust("2 minutes")
           assert.lengthOf(lines, 1)
@@ -208,7 +211,7 @@ export const renewal = (kit: Kit): void => {
           { ...root, ca: ["middle.pem", "root.pem"].map(fixture) }
         ]) {
           assert.deepStrictEqual(certificateProblems(own, Date.now()), [])
-          assert.strictEqual((yield* pair(kit, { ...local, tls: own }, mtls)).server.proof._tag, "Mtls")
+          assert.strictEqual((yield* pair(subject, { ...local, tls: own }, mtls)).server.proof._tag, "Mtls")
         }
       })
     )
@@ -221,7 +224,7 @@ export const renewal = (kit: Kit): void => {
         const { DEFAULT_MAX_VERSION } = defaults
         yield* Effect.addFinalizer(() => Effect.sync(() => Object.assign(defaults, { DEFAULT_MAX_VERSION })))
         Object.assign(defaults, { DEFAULT_MAX_VERSION: "TLSv1.2" })
-        const { server } = yield* pair(kit, node("node-a"), { ...security, psks: [...security.psks] })
+        const { server } = yield* pair(subject, node("node-a"), { ...security, psks: [...security.psks] })
         assert.notStrictEqual(server.proof._tag, "Plain")
       })
     )

@@ -15,11 +15,11 @@ import { join as pathOf } from "node:path"
 import type { StreamOptions } from "@gc/core/StreamOptions"
 import { until } from "./support.ts"
 import { material } from "./security.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import { found, secretsOf, texts } from "./secretForms.ts"
 import { bareSocket } from "./peers.ts"
 
-export const secrecy = (kit: Kit): void => {
+export const secrecy = (subject: TransportUnderTest): void => {
   const old = `hex:${"0123456789abcdef".repeat(4)}`
   const fresh = `hex:${"fedcba9876543210".repeat(4)}`
   const phrase = "correct horse battery staple é"
@@ -81,7 +81,7 @@ export const secrecy = (kit: Kit): void => {
   const joined = (options: object, own: StreamOptions = {}) =>
     Cluster.make({ cluster: "orders", detector: "test", ...options }).pipe(
       Effect.provideService(Discovery.Discovery, Discovery.empty),
-      Effect.provideService(Transport, kit.make({ host: "127.0.0.1", port: 0, ...own }))
+      Effect.provideService(Transport, subject.make({ host: "127.0.0.1", port: 0, ...own }))
     )
 
   const at = (cluster: Cluster.Service) => Peer.fromAddress(cluster.self.addresses[0]!)

@@ -22,9 +22,9 @@ import {
 } from "./support.ts"
 import { plain, psk, mtls, local, fixture, node } from "./security.ts"
 import { bareServer, rawTls, pair, bareSocket, bareKey } from "./peers.ts"
-import { addressAt, type Kit } from "./kit.ts"
+import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 
-export const securedStreams = (kit: Kit): void => {
+export const securedStreams = (subject: TransportUnderTest): void => {
   const lengths = [1, 64, 4096, 8192, 8193, 16_384, 16_385, 65_536, 65_540]
 
   const certified = { key: fixture("node-b.key"), cert: fixture("node-b.pem"), ca: fixture("ca.pem") }
@@ -35,14 +35,14 @@ export const securedStreams = (kit: Kit): void => {
   ]
 
   for (const [security, options, bareOptions] of modes) {
-    const transport = kit.make(options)
+    const transport = subject.make(options)
 
     describe(`a connection in ${security.mode} mode`, () => {
       it.live("carries frames of all lengths in order, in both directions at once", () =>
         Effect.gen(function* () {
-          const { client, server, address } = yield* pair(kit, options, security)
-          assert.strictEqual(address.protocol, kit.secure)
-          assert.match(server.remote, new RegExp(`^${kit.secure}://127\\.0\\.0\\.1:\\d+$`))
+          const { client, server, address } = yield* pair(subject, options, security)
+          assert.strictEqual(address.protocol, subject.secure)
+          assert.match(server.remote, new RegExp(`^${subject.secure}://127\\.0\\.0\\.1:\\d+$`))
           assert.deepStrictEqual(server.remoteHost, Option.some("127.0.0.1"))
           const frames = Array.from({ length: 300 }, (_, number) => numbered(number, lengths[number % lengths.length]!))
           yield* Effect.all(
@@ -92,7 +92,7 @@ export const securedStreams = (kit: Kit): void => {
         Effect.gen(function* () {
           const scope = yield* Scope.make()
           const listener = yield* transport.listen(security)
-          const { socket: peer } = yield* rawTls(kit, addressOf(listener).port, bareOptions)
+          const { socket: peer } = yield* rawTls(subject, addressOf(listener).port, bareOptions)
           const server = yield* Scope.provide(listener.accept, scope)
           let taken = 0
           const sending = yield* Effect.forkChild(
@@ -118,10 +118,10 @@ export const securedStreams = (kit: Kit): void => {
 
       it.live("fails to a peer that is silent or without TLS, and leaves no socket open", () =>
         Effect.gen(function* () {
-          const silent = yield* bareServer(kit, (socket) => socket.resume().on("end", () => socket.destroy()))
-          const talking = yield* bareServer(kit, (socket) => socket.end("220 mail.example ESMTP\r\n"))
+          const silent = yield* bareServer(subject, (socket) => socket.resume().on("end", () => socket.destroy()))
+          const talking = yield* bareServer(subject, (socket) => socket.end("220 mail.example ESMTP\r\n"))
           const before = openSockets()
-          const impatient = kit.make({ ...options, connectTimeout: "1 second" })
+          const impatient = subject.make({ ...options, connectTimeout: "1 second" })
           const reason = yield* reasonOf(impatient.dial(silent, security))
           assert(reason._tag === "ConnectTimeout" && reason.taken === true)
           assert.strictEqual((yield* reasonOf(transport.dial(talking, security)))._tag, "SecurityFailed")
@@ -139,10 +139,10 @@ export const securedStreams = (kit: Kit): void => {
         quietly(
           Effect.gen(function* () {
             const secure = addressOf(yield* transport.listen(security))
-            const open = yield* kit.make(local).listen(plain)
+            const open = yield* subject.make(local).listen(plain)
             const byPlain = yield* reasonOf(
               Effect.gen(function* () {
-                const connection = yield* kit.make(local).dial(addressAt(kit, secure.port), plain)
+                const connection = yield* subject.make(local).dial(addressAt(subject, secure.port), plain)
                 yield* connection.send([numbered(1, 50)])
                 yield* connection.receive
               })
@@ -153,7 +153,7 @@ export const securedStreams = (kit: Kit): void => {
             )
             const byTls = yield* reasonOf(transport.dial(addressOf(open), security))
             assert.include(["SecurityFailed", "Reset"], byTls._tag)
-            if (kit.asks) assert.isUndefined(accepted.pollUnsafe(), "no request has arrived")
+            if (subject.asks) assert.isUndefined(accepted.pollUnsafe(), "no request has arrived")
             else assert.strictEqual((yield* Fiber.join(accepted))._tag, "FrameTooLarge")
           })
         )
@@ -162,7 +162,7 @@ export const securedStreams = (kit: Kit): void => {
       it.live("is dropped and counted if its handshake fails or does not finish in time", () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const listener = yield* kit.make({ ...options, connectTimeout: "200 millis" }).listen(security)
+            const listener = yield* subject.make({ ...options, connectTimeout: "200 millis" }).listen(security)
             const connect = Effect.tap(bareSocket(addressOf(listener).port), (raw) => Effect.sync(() => raw.resume()))
             const raws = [yield* connect, yield* connect, yield* connect, yield* connect]
             raws[1]!.write("GET / HTTP/1.1\r\n\r\n")
@@ -178,7 +178,7 @@ export const securedStreams = (kit: Kit): void => {
             )
             yield* until(() => raws.every((raw) => raw.closed))
             yield* Fiber.interrupt(trickling)
-            while ((yield* counted(`gc_${kit.name}_dropped`, { reason: "handshake" })) < 4)
+            while ((yield* counted(`gc_${subject.name}_dropped`, { reason: "handshake" })) < 4)
               yield* Effect.sleep("1 millis")
             // On a busy machine a handshake may take longer than this listener allows.
             const dialing = Effect.scoped(
@@ -193,13 +193,13 @@ export const securedStreams = (kit: Kit): void => {
       it.live("succeeds while silent peers occupy all pending places", () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const listener = yield* kit.make({ ...options, maxPending: 4 }).listen(security)
+            const listener = yield* subject.make({ ...options, maxPending: 4 }).listen(security)
             for (let number = 0; number < 12; number++) yield* bareSocket(addressOf(listener).port)
             const client = yield* transport.dial(addressOf(listener), security)
             const server = yield* listener.accept
             yield* client.send([numbered(1, 9)])
             assertSameFrames(yield* server.receive, [numbered(1, 9)])
-            assert.strictEqual(yield* counted(`gc_${kit.name}_dropped`, { reason: "evicted" }), 9)
+            assert.strictEqual(yield* counted(`gc_${subject.name}_dropped`, { reason: "evicted" }), 9)
           })
         )
       )
@@ -210,7 +210,7 @@ export const securedStreams = (kit: Kit): void => {
           const scope = yield* Scope.make()
           const listener = yield* Scope.provide(transport.listen(security), scope)
           const raw = yield* bareSocket(addressOf(listener).port)
-          const { socket: peer } = yield* rawTls(kit, addressOf(listener).port, bareOptions)
+          const { socket: peer } = yield* rawTls(subject, addressOf(listener).port, bareOptions)
           raw.resume()
           peer.resume()
           const start = runningTime()

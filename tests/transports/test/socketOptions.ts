@@ -4,7 +4,7 @@ import { once } from "node:events"
 import * as net from "node:net"
 import { mtls, node, plain, psk } from "./security.ts"
 import { pair } from "./peers.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
 type Methods = Record<"setKeepAlive" | "setNoDelay", (...given: ReadonlyArray<unknown>) => unknown>
 
@@ -37,12 +37,12 @@ const settings = Effect.gen(function* () {
   return sockets
 })
 
-export const socketOptions = (kit: Kit): void => {
+export const socketOptions = (subject: TransportUnderTest): void => {
   describe("both sockets of a connection", () => {
     it.live.each(["plain", "psk", "mtls"] as const)("have TCP_NODELAY and keep-alive in %s mode", (mode) =>
       Effect.gen(function* () {
         const sockets = yield* settings
-        yield* pair(kit, { ...node("node-a"), keepAlive: "7 seconds" }, { plain, psk, mtls }[mode])
+        yield* pair(subject, { ...node("node-a"), keepAlive: "7 seconds" }, { plain, psk, mtls }[mode])
         const expected = { setKeepAlive: [true, 7], setNoDelay: [true] }
         assert.deepStrictEqual([...sockets.values()], [expected, expected])
       })

@@ -3,21 +3,21 @@ import * as Effect from "effect/Effect"
 import * as Logger from "effect/Logger"
 import { createPrivateKey } from "node:crypto"
 import { configured, files, nodeFiles, problems, transportOf } from "./configuring.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import { renewal } from "./renewal.ts"
 import { fixture, psk } from "./security.ts"
 import { addressOf } from "./support.ts"
 
-export const tlsFiles = (kit: Kit): void => {
-  renewal(kit)
+export const tlsFiles = (subject: TransportUnderTest): void => {
+  renewal(subject)
 
   describe("the certificate files of tls", () => {
     it.live("authenticate both ends", () =>
       Effect.gen(function* () {
         const entry = { host: "127.0.0.1", port: 0, security: "mtls", tls: files }
         const [one, other] = [
-          yield* Effect.flatMap(configured(kit, entry, nodeFiles("node-a")), transportOf),
-          yield* Effect.flatMap(configured(kit, entry, nodeFiles("node-b")), transportOf)
+          yield* Effect.flatMap(configured(subject, entry, nodeFiles("node-a")), transportOf),
+          yield* Effect.flatMap(configured(subject, entry, nodeFiles("node-b")), transportOf)
         ]
         const listener = yield* one.listen(psk)
         const { proof } = yield* other.dial(addressOf(listener), psk)
@@ -29,7 +29,7 @@ export const tlsFiles = (kit: Kit): void => {
     it.live("can have a byte order mark, be in UTF-16, or be joined without a newline", () =>
       Effect.gen(function* () {
         const entry = { host: "127.0.0.1", port: 0, security: "mtls", tls: files }
-        const good = yield* Effect.flatMap(configured(kit, entry, nodeFiles("node-a")), transportOf)
+        const good = yield* Effect.flatMap(configured(subject, entry, nodeFiles("node-a")), transportOf)
         const listener = yield* good.listen(psk)
         const pem = nodeFiles("node-b")
         const joined = `${fixture("other-ca.pem").trimEnd()}${pem["ca.pem"]}`
@@ -38,7 +38,7 @@ export const tlsFiles = (kit: Kit): void => {
           Object.fromEntries(Object.entries(pem).map(([name, text]) => [name, `\ufeff${text}`])),
           Object.fromEntries(Object.entries(pem).map(([name, text]) => [name, Buffer.from(`\ufeff${text}`, "utf16le")]))
         ]) {
-          const other = yield* Effect.flatMap(configured(kit, entry, { ...pem, ...beside }), transportOf)
+          const other = yield* Effect.flatMap(configured(subject, entry, { ...pem, ...beside }), transportOf)
           assert.strictEqual((yield* other.dial(addressOf(listener), psk)).proof._tag, "Mtls")
         }
       })
@@ -61,20 +61,20 @@ export const tlsFiles = (kit: Kit): void => {
       ]
     ])("that are %s fail the configuration, which names them", ([, entry, says]) =>
       Effect.gen(function* () {
-        const said = yield* problems(configured(kit, entry, { "open.key": "hunter2" }))
+        const said = yield* problems(configured(subject, entry, { "open.key": "hunter2" }))
         const bare = said.map((text) => text.replace(/"\/.*\/(.*)"/, '"*/$1"'))
         assert.lengthOf(bare, says.length)
-        for (const [index, text] of says.entries()) assert.include(bare[index], `transport.${kit.name}.${text}`)
+        for (const [index, text] of says.entries()) assert.include(bare[index], `transport.${subject.name}.${text}`)
       })
     )
 
     it.effect("that are not used cause a warning", () =>
       Effect.gen(function* () {
-        const { warnings } = yield* configured(kit, { port: 0, tls: files }, nodeFiles("node-a"))
+        const { warnings } = yield* configured(subject, { port: 0, tls: files }, nodeFiles("node-a"))
         assert.deepStrictEqual(warnings, [
-          `transport.${kit.name}.tls is not used, because security is "psk": remove it, or set security to "mtls"`
+          `transport.${subject.name}.tls is not used, because security is "psk": remove it, or set security to "mtls"`
         ])
-        const used = yield* configured(kit, { port: 0, tls: files, security: "mtls" }, nodeFiles("node-a"))
+        const used = yield* configured(subject, { port: 0, tls: files, security: "mtls" }, nodeFiles("node-a"))
         assert.deepStrictEqual(used.warnings, [])
       })
     )
@@ -112,11 +112,11 @@ export const tlsFiles = (kit: Kit): void => {
       ]
     ])("%s fail the start of the transport", ([, beside, says, tls]) =>
       Effect.gen(function* () {
-        const read = configured(kit, { security: "mtls", tls: { ...files, ...tls } }, { ...pem, ...beside })
+        const read = configured(subject, { security: "mtls", tls: { ...files, ...tls } }, { ...pem, ...beside })
         const said = yield* problems(Effect.flatMap(read, transportOf))
         assert.lengthOf(said, 1)
         assert.match(said[0] ?? "", says)
-        assert.isTrue(said[0]?.startsWith(`transport.${kit.name}.tls.`))
+        assert.isTrue(said[0]?.startsWith(`transport.${subject.name}.tls.`))
         assert.notInclude(said[0], "hunter2")
       })
     )
@@ -124,11 +124,11 @@ export const tlsFiles = (kit: Kit): void => {
     it.effect("that are all invalid are reported together", () =>
       Effect.gen(function* () {
         const beside = { "node.pem": "hunter2", "node.key": "hunter2", "ca.pem": "hunter2" }
-        const read = configured(kit, { tls: files }, beside)
+        const read = configured(subject, { tls: files }, beside)
         const said = yield* problems(Effect.flatMap(read, transportOf))
         assert.deepStrictEqual(
           said.map((text) => text.split(" ")[0]),
-          ["certFile", "caFile", "keyFile"].map((name) => `transport.${kit.name}.tls.${name}`)
+          ["certFile", "caFile", "keyFile"].map((name) => `transport.${subject.name}.tls.${name}`)
         )
       })
     )
@@ -137,7 +137,11 @@ export const tlsFiles = (kit: Kit): void => {
       Effect.gen(function* () {
         const lines: Array<string> = []
         const logs = Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])
-        const read = configured(kit, { host: "127.0.0.1", port: 0, security: "mtls", tls: files }, nodeFiles("expired"))
+        const read = configured(
+          subject,
+          { host: "127.0.0.1", port: 0, security: "mtls", tls: files },
+          nodeFiles("expired")
+        )
         yield* Effect.flatMap(read, transportOf).pipe(
           Effect.flatMap((transport) => transport.listen(psk)),
           Effect.provide(logs)
@@ -146,7 +150,7 @@ export const tlsFiles = (kit: Kit): void => {
         assert.match(
           lines[0] ?? "",
           new RegExp(
-            `^transport\\.${kit.name}\\.tls\\.certFile \\(.*node\\.pem\\): .* has expired \\("CN=expired", on 2024-01-02T`
+            `^transport\\.${subject.name}\\.tls\\.certFile \\(.*node\\.pem\\): .* has expired \\("CN=expired", on 2024-01-02T`
           )
         )
       })

@@ -8,7 +8,7 @@ import * as References from "effect/References"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import { healthy } from "./clusterNodes.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 import { turns } from "./support.ts"
 
 const lengths = [4, 64, 65, 3_000, 8_192, 8_193, 20_000, 65_536]
@@ -37,15 +37,15 @@ const warnings = () => {
   return { lines, keep }
 }
 
-export const transferring = (kit: Kit): void => {
-  describe.concurrent(`a program that transfers the memory of messages sent over ${kit.name}`, () => {
+export const transferring = (subject: TransportUnderTest): void => {
+  describe.concurrent(`a program that transfers the memory of messages sent over ${subject.name}`, () => {
     for (const security of ["plain", "psk"] as const) {
       for (const together of [1, 7]) {
         const how = together === 1 ? "one by one" : "many at once"
         it.live(`${how} in ${security} mode damages no other message`, () => {
           const { keep, lines } = warnings()
-          const trial = Effect.gen(function* () {
-            const { a, b } = yield* healthy(kit, security)
+          const check = Effect.gen(function* () {
+            const { a, b } = yield* healthy(subject, security)
             const to = b.cluster.self.name
             const incoming = yield* b.cluster.openChannel("bytes")
             const outgoing = yield* a.cluster.openSender("bytes")
@@ -86,15 +86,15 @@ export const transferring = (kit: Kit): void => {
             )
             if (missing.length > 0) assert.include(lines.join(), "its memory was transferred")
           })
-          return keep(trial)
+          return keep(check)
         })
       }
     }
 
     it.live("in the middle of one gets an error, and continues over another link", () => {
       const { keep, lines } = warnings()
-      const trial = Effect.gen(function* () {
-        const { a, b } = yield* healthy(kit, "psk")
+      const check = Effect.gen(function* () {
+        const { a, b } = yield* healthy(subject, "psk")
         const to = b.cluster.self.name
         const outgoing = yield* a.cluster.openSender("bytes")
         const long = messageOf(1, 16_000_000)
@@ -111,12 +111,12 @@ export const transferring = (kit: Kit): void => {
         assert.include(String(yield* Fiber.join(waiting)), "send a copy (slice)")
         assert.include(lines.join(), "a message was only sent in part")
       })
-      return keep(trial)
+      return keep(check)
     })
 
     it.live("gets an error if it sends the transferred bytes again", () =>
       Effect.gen(function* () {
-        const { a, b } = yield* healthy(kit)
+        const { a, b } = yield* healthy(subject)
         const outgoing = yield* a.cluster.openSender("bytes")
         const incoming = yield* b.cluster.openChannel("bytes")
         const to = b.cluster.self.name
@@ -136,7 +136,7 @@ export const transferring = (kit: Kit): void => {
 
     it.live("still sends typed messages, and messages to itself, intact", () =>
       Effect.gen(function* () {
-        const { a, b } = yield* healthy(kit)
+        const { a, b } = yield* healthy(subject)
         const open = Channel.make("typed", Schema.Struct({ bytes: Schema.Uint8ArrayFromBase64 }))
         const incoming = yield* Effect.provideService(open, Cluster.Cluster, b.cluster)
         const outgoing = yield* Effect.provideService(open, Cluster.Cluster, a.cluster)

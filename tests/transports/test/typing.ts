@@ -7,7 +7,7 @@ import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import { healthy, type Node, sees, start } from "./clusterNodes.ts"
-import type { Kit } from "./kit.ts"
+import type { TransportUnderTest } from "./transportUnderTest.ts"
 
 const Note = Schema.Struct({ id: Schema.Number, text: Schema.String })
 
@@ -52,12 +52,12 @@ const exchange = Effect.fnUntraced(function* (name: string, seed: number, from: 
   yield* Effect.all([sending, look], { concurrency: 2, discard: true })
 })
 
-export const typing = (kit: Kit): void => {
-  describe.concurrent(`typed messages over ${kit.name}`, () => {
+export const typing = (subject: TransportUnderTest): void => {
+  describe.concurrent(`typed messages over ${subject.name}`, () => {
     for (const security of ["plain", "psk"] as const) {
       it.live(`arrive intact and in order, in ${security} mode with many in flight`, () =>
         Effect.gen(function* () {
-          const { a, b, isUndisturbed } = yield* healthy(kit, security)
+          const { a, b, isUndisturbed } = yield* healthy(subject, security)
           const all = ["self", "one", "two", "three"].map((name, seed) => exchange(name, seed, seed === 0 ? b : a, b))
           yield* Effect.all(all, { concurrency: "unbounded", discard: true })
           yield* isUndisturbed
@@ -67,13 +67,13 @@ export const typing = (kit: Kit): void => {
 
     it.live("never change for a wrapper around the connection that keeps the sent frames", () =>
       Effect.gen(function* () {
-        const b = yield* start(kit, "b")
-        const inner = kit.make({ host: "127.0.0.1", port: 0 })
+        const b = yield* start(subject, "b")
+        const inner = subject.make({ host: "127.0.0.1", port: 0 })
         const kept: Array<readonly [piece: Uint8Array, copy: Uint8Array]> = []
         const keep = (frame: OutboundFrame): void => {
           for (const piece of piecesOf(frame).flat()) kept.push([piece, new Uint8Array(piece)])
         }
-        const a = yield* start(kit, "a", {
+        const a = yield* start(subject, "a", {
           peers: [b.address],
           transport: {
             ...inner,

@@ -8,9 +8,9 @@ import { dialAs, acceptAs, party, reach, secrets, flipped, type Message, type Ta
 import { startVictim, type Victim } from "./victim.ts"
 import { plainServer, secureServer, servingKey, type Wire } from "./wire.ts"
 import { apart, withOwnMetrics } from "../support.ts"
-import type { Kit } from "../kit.ts"
+import type { TransportUnderTest } from "../transportUnderTest.ts"
 
-export const bitFlips = (kit: Kit): void => {
+export const bitFlips = (subject: TransportUnderTest): void => {
   const timeout = 60_000
 
   const modes = [
@@ -35,7 +35,7 @@ export const bitFlips = (kit: Kit): void => {
   const dialing = (victim: Victim, { mode, security }: (typeof modes)[number], message: Message, bit?: number) =>
     Effect.promise(async () => {
       let bytes = 0
-      const wire = await reach(kit, victim.port, security)
+      const wire = await reach(subject, victim.port, security)
       const believed = await dialAs(wire, party(wire, mode), (sent, frame) => {
         if (sent !== message) return frame
         bytes = frame.length
@@ -55,9 +55,11 @@ export const bitFlips = (kit: Kit): void => {
             withOwnMetrics(
               Effect.gen(function* () {
                 const { believed, bytes } = yield* apart(
-                  Effect.flatMap(startVictim(kit, { security: each.security }), (node) => dialing(node, each, message))
+                  Effect.flatMap(startVictim(subject, { security: each.security }), (node) =>
+                    dialing(node, each, message)
+                  )
                 )
-                const victim = yield* startVictim(kit, { security: each.security })
+                const victim = yield* startVictim(subject, { security: each.security })
                 assert.isTrue(believed, "the unchanged message is accepted")
                 const bits = bitsOf(bytes, each.security)
                 const results = yield* victim.unchangedBy(
@@ -98,10 +100,10 @@ export const bitFlips = (kit: Kit): void => {
                   })
                 }
                 const port = yield* each.security === "plain"
-                  ? plainServer(kit, act)
-                  : secureServer(kit, servingKey(secrets.psk), act)
+                  ? plainServer(subject, act)
+                  : secureServer(subject, servingKey(secrets.psk), act)
                 yield* apart(
-                  Effect.flatMap(startVictim(kit, { security: each.security }), (node) =>
+                  Effect.flatMap(startVictim(subject, { security: each.security }), (node) =>
                     Effect.exit(node.connect(port, each.security))
                   )
                 )
@@ -110,7 +112,7 @@ export const bitFlips = (kit: Kit): void => {
                   5,
                   "the unchanged message is answered with READY"
                 )
-                const victim = yield* startVictim(kit, { security: each.security })
+                const victim = yield* startVictim(subject, { security: each.security })
                 const bits = bitsOf(bytes, each.security)
                 yield* victim.unchangedBy(
                   Effect.forEach(bits, (next) =>

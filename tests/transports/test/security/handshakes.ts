@@ -2,7 +2,7 @@
  * Complete handshakes of an attacker, which may change its own messages.
  */
 import * as G from "./gch1.ts"
-import type { Kit } from "../kit.ts"
+import type { TransportUnderTest } from "../transportUnderTest.ts"
 import { bindingOf, plainTo, secureTo, type Wire, withKey } from "./wire.ts"
 import { cluster, cookie } from "./victim.ts"
 
@@ -78,9 +78,9 @@ export const acceptAs = async (wire: Wire, us: G.Party, tamper: Tamper = asIs): 
 }
 
 /** Connects to a node on loopback in this mode, with the key of the cookie. */
-export const reach = async (kit: Kit, port: number, mode: "plain" | "psk"): Promise<Wire> => {
-  if (mode === "plain") return plainTo(kit, port)
-  const wire = await secureTo(kit, port, withKey(G.pskIdentityOf(cluster), secrets.psk))
+export const reach = async (subject: TransportUnderTest, port: number, mode: "plain" | "psk"): Promise<Wire> => {
+  if (mode === "plain") return plainTo(subject, port)
+  const wire = await secureTo(subject, port, withKey(G.pskIdentityOf(cluster), secrets.psk))
   if (wire instanceof Error) throw wire
   return wire
 }

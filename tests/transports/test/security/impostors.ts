@@ -13,9 +13,9 @@ import { withOwnMetrics } from "../support.ts"
 import { fixture } from "../security.ts"
 import { bareKey } from "../peers.ts"
 import { serving } from "../peers.ts"
-import type { Kit } from "../kit.ts"
+import type { TransportUnderTest } from "../transportUnderTest.ts"
 
-export const impostors = (kit: Kit): void => {
+export const impostors = (subject: TransportUnderTest): void => {
   const identity = G.pskIdentityOf(cluster)
 
   const certificate = (name: string) => ({ key: fixture(`${name}.key`), cert: fixture(`${name}.pem`) })
@@ -38,10 +38,10 @@ export const impostors = (kit: Kit): void => {
       it.live(`with ${what} is refused before GCH/1, and nothing changes`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const victim = yield* startVictim(kit)
+            const victim = yield* startVictim(subject)
             yield* victim.unchangedBy(
               Effect.promise(async () => {
-                const reached = await secureTo(kit, victim.port, options)
+                const reached = await secureTo(subject, victim.port, options)
                 if (reached instanceof Error) return
                 // In TLS 1.3 the handshake of a client can succeed though the server refuses it.
                 const received = await dialAs(reached, party(reached, 1))
@@ -57,12 +57,12 @@ export const impostors = (kit: Kit): void => {
     it.live("that speaks GCH/1 without TLS is refused, although it has the cookie", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit)
+          const victim = yield* startVictim(subject)
           yield* victim.unchangedBy(
             Effect.promise(async () => {
               for (const mode of [0, 1] as const) {
-                const wire = await plainTo(kit, victim.port).catch(() => undefined)
-                if (kit.asks) assert.isUndefined(wire, "its request is not answered")
+                const wire = await plainTo(subject, victim.port).catch(() => undefined)
+                if (subject.asks) assert.isUndefined(wire, "its request is not answered")
                 if (wire === undefined) continue
                 assert.isEmpty(await dialAs(wire, party(wire, 0, { mode })))
                 await wire.rest()
@@ -76,8 +76,8 @@ export const impostors = (kit: Kit): void => {
     it.live("is admitted once it has the key, so the key is the reason for the refusals above", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit)
-          const wire = yield* Effect.promise(() => reach(kit, victim.port, "psk"))
+          const victim = yield* startVictim(subject)
+          const wire = yield* Effect.promise(() => reach(subject, victim.port, "psk"))
           assert.lengthOf(yield* Effect.promise(() => dialAs(wire, party(wire, 1))), 1)
           assert.deepStrictEqual(
             victim.events.map(({ member }) => member.name),
@@ -106,10 +106,10 @@ export const impostors = (kit: Kit): void => {
         withOwnMetrics(
           Effect.gen(function* () {
             const received: Array<Buffer> = []
-            const port = yield* secureServer(kit, options, (wire) => {
+            const port = yield* secureServer(subject, options, (wire) => {
               void wire.rest().then((frames) => received.push(...frames))
             })
-            const victim = yield* startVictim(kit)
+            const victim = yield* startVictim(subject)
             yield* victim.unchangedBy(Effect.flip(victim.connect(port, "psk")), 1)
             assert.isEmpty(received)
           })
@@ -127,7 +127,7 @@ export const impostors = (kit: Kit): void => {
             socket.write(G.challengeOf({ mode: 0 }))
           })
           const port = yield* serving(server)
-          const victim = yield* startVictim(kit)
+          const victim = yield* startVictim(subject)
           yield* victim.unchangedBy(Effect.flip(victim.connect(port)), 1)
           assert.notInclude(Buffer.concat(bytes).toString("latin1"), "GCH1")
           assert.isAbove(bytes.length, 0)

@@ -8,15 +8,15 @@ import { dialAs, acceptAs, party } from "./handshakes.ts"
 import { startVictim, cluster, type Victim } from "./victim.ts"
 import { plainTo, plainServer } from "./wire.ts"
 import { until, withOwnMetrics } from "../support.ts"
-import type { Kit } from "../kit.ts"
+import type { TransportUnderTest } from "../transportUnderTest.ts"
 
-export const insiders = (kit: Kit): void => {
+export const insiders = (subject: TransportUnderTest): void => {
   const who = { cluster, name: "mallory@127.0.0.1" }
 
   /** Dials a node with this identity. Returns whether it was admitted. */
   const dial = (victim: Victim, identity: Uint8Array, meta?: Buffer) =>
     Effect.promise(async () => {
-      const wire = await plainTo(kit, victim.port)
+      const wire = await plainTo(subject, victim.port)
       const received = await dialAs(wire, party(wire, 0, { identity }), undefined, meta)
       wire.socket.destroy()
       await wire.closed
@@ -53,9 +53,9 @@ export const insiders = (kit: Kit): void => {
       it.live(`with ${what} is refused, whichever side dials, and nothing changes`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const victim = yield* startVictim(kit, { security: "plain" })
+            const victim = yield* startVictim(subject, { security: "plain" })
             const received: Array<number | undefined> = []
-            const port = yield* plainServer(kit, (wire) => {
+            const port = yield* plainServer(subject, (wire) => {
               void acceptAs(wire, party(wire, 0, { identity })).then((frames) => {
                 received.push(...frames.map(G.typeOf))
                 wire.socket.destroy()
@@ -78,7 +78,7 @@ export const insiders = (kit: Kit): void => {
     it.live("with an unknown field below 128, a missing or a repeated one is refused, and nothing changes", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit, { security: "plain" })
+          const victim = yield* startVictim(subject, { security: "plain" })
           const unknown = Array.from({ length: 128 }, (_, type) => type).filter((type) => type === 0 || type > 11)
           const wrong = [
             ...unknown.map((type) => G.identity(who, { [type]: Buffer.alloc(0) })),
@@ -99,7 +99,7 @@ export const insiders = (kit: Kit): void => {
     it.live("with unknown fields from 128 on is accepted, and the fields are ignored", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit, { security: "plain" })
+          const victim = yield* startVictim(subject, { security: "plain" })
           const more = Object.fromEntries(Array.from({ length: 128 }, (_, index) => [128 + index, text(3)]))
           assert.isTrue(yield* dial(victim, G.identity(who, more)))
           yield* until(() => victim.events.some(({ member }) => member.name === who.name))
@@ -124,7 +124,7 @@ export const insiders = (kit: Kit): void => {
           const entries = ["__proto__", "constructor", "prototype", "toString", "hasOwnProperty"]
             .toSorted()
             .map((key): [string, string] => [key, `polluted ${key}`])
-          const victim = yield* startVictim(kit, { security: "plain" })
+          const victim = yield* startVictim(subject, { security: "plain" })
           assert.isTrue(yield* dial(victim, G.identity(who), G.metaOf(entries)))
           yield* until(() => victim.events.some(({ member }) => member.name === who.name))
           const up = victim.events.find(({ member }) => member.name === who.name)!
@@ -142,8 +142,8 @@ export const insiders = (kit: Kit): void => {
       withOwnMetrics(
         Effect.gen(function* () {
           const metadata = JSON.parse('{"__proto__":"mine","zone":"z1"}') as Record<string, string>
-          const a = yield* startVictim(kit, { security: "plain", node: "a@127.0.0.1", metadata })
-          const b = yield* startVictim(kit, { security: "plain", node: "b@127.0.0.1" })
+          const a = yield* startVictim(subject, { security: "plain", node: "a@127.0.0.1", metadata })
+          const b = yield* startVictim(subject, { security: "plain", node: "b@127.0.0.1" })
           const member = yield* b.connect(a.port)
           assert.deepStrictEqual(Object.entries(member.metadata), [
             ["__proto__", "mine"],
@@ -156,7 +156,7 @@ export const insiders = (kit: Kit): void => {
     it.live("that is invalid ends the link before the member is up", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit, { security: "plain" })
+          const victim = yield* startVictim(subject, { security: "plain" })
           const wrong: ReadonlyArray<Buffer> = [
             G.metaOf([["a b", "x"]]),
             G.metaOf([["", "x"]]),

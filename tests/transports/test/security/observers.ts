@@ -9,9 +9,9 @@ import { dialAs, acceptAs, party, reach } from "./handshakes.ts"
 import { startVictim, cluster, type Victim } from "./victim.ts"
 import { plainTo, plainServer } from "./wire.ts"
 import { until, withOwnMetrics } from "../support.ts"
-import type { Kit } from "../kit.ts"
+import type { TransportUnderTest } from "../transportUnderTest.ts"
 
-export const meddlingObservers = (kit: Kit): void => {
+export const meddlingObservers = (subject: TransportUnderTest): void => {
   /** Returns an identity with the capability bit of observers. */
   const watching = (name = "mallory@127.0.0.1") => G.identity({ cluster, name }, { 7: G.int(8, 1) })
 
@@ -45,7 +45,7 @@ export const meddlingObservers = (kit: Kit): void => {
   /** Observes a node, and sends these frames. Returns the types of the received frames until the node closes. */
   const say = (victim: Victim, mode: "plain" | "psk", ...frames: ReadonlyArray<Buffer>) =>
     Effect.promise(async () => {
-      const wire = await reach(kit, victim.port, mode)
+      const wire = await reach(subject, victim.port, mode)
       const us = party(wire, mode === "plain" ? 0 : 1, { identity: watching() })
       // The node ends its snapshot before it reads these frames.
       const [first] = await dialAs(wire, us, undefined, Buffer.alloc(0))
@@ -74,7 +74,7 @@ export const meddlingObservers = (kit: Kit): void => {
       it.live(`that sends ${what} loses its link, and its further frames are ignored`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const victim = yield* startVictim(kit, { security: "plain", detector: "test" })
+            const victim = yield* startVictim(subject, { security: "plain", detector: "test" })
             const received = yield* say(victim, "plain", frame, heartbeat(1), heartbeat(1))
             assert.deepStrictEqual(received, [up, synced, protocol])
             assert.lengthOf(yield* victim.service.members, 1)
@@ -89,7 +89,7 @@ export const meddlingObservers = (kit: Kit): void => {
       withOwnMetrics(
         Effect.gen(function* () {
           for (const mode of ["plain", "psk"] as const) {
-            const victim = yield* startVictim(kit, { security: mode, node: `${mode}@127.0.0.1` })
+            const victim = yield* startVictim(subject, { security: mode, node: `${mode}@127.0.0.1` })
             const received = yield* say(victim, mode, heartbeat(1), heartbeat(0), G.frame(0x17, Buffer.of(2)))
             assert.deepStrictEqual(received, [up, synced, "1200"])
           }
@@ -100,9 +100,9 @@ export const meddlingObservers = (kit: Kit): void => {
     it.live("that requests acknowledgements without reading them loses its link", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit, { security: "plain" })
+          const victim = yield* startVictim(subject, { security: "plain" })
           yield* Effect.promise(async () => {
-            const wire = await plainTo(kit, victim.port)
+            const wire = await plainTo(subject, victim.port)
             await dialAs(wire, party(wire, 0, { identity: watching() }), undefined, Buffer.alloc(0))
             wire.socket.pause()
             const many = Buffer.concat(Array.from({ length: 10_000 }, () => heartbeat(1)))
@@ -120,9 +120,9 @@ export const meddlingObservers = (kit: Kit): void => {
     it.live("that sends EVENT loses its link", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit, { security: "plain", detector: "test" })
+          const victim = yield* startVictim(subject, { security: "plain", detector: "test" })
           const received = yield* Effect.promise(async () => {
-            const wire = await plainTo(kit, victim.port)
+            const wire = await plainTo(subject, victim.port)
             await dialAs(wire, party(wire, 0))
             wire.send(G.frame(0x1a, Buffer.of(0)))
             return (await wire.rest()).map((frame) => frame.subarray(4, 6).toString("hex"))
@@ -137,9 +137,9 @@ export const meddlingObservers = (kit: Kit): void => {
     it.live("is never a peer that accepts a dial as an observer, and nothing changes", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit, { security: "plain" })
+          const victim = yield* startVictim(subject, { security: "plain" })
           const received: Array<string> = []
-          const port = yield* plainServer(kit, (wire) => {
+          const port = yield* plainServer(subject, (wire) => {
             void acceptAs(wire, party(wire, 0, { identity: watching() })).then((frames) => {
               received.push(...frames.map((frame) => frame.subarray(4, 7).toString("hex")))
               wire.socket.destroy()

@@ -10,9 +10,9 @@ import { acceptAs, dialAs, flipped, party, reach, secrets, type Tamper } from ".
 import { cluster, startVictim } from "./victim.ts"
 import { plainServer, secureServer, servingKey, type Wire } from "./wire.ts"
 import { until, untilCounted, withOwnMetrics } from "../support.ts"
-import { addressAt, type Kit } from "../kit.ts"
+import { addressAt, type TransportUnderTest } from "../transportUnderTest.ts"
 
-export const places = (kit: Kit): void => {
+export const places = (subject: TransportUnderTest): void => {
   const name = "friend@127.0.0.1"
   const instance = Buffer.alloc(16, 7)
 
@@ -28,10 +28,10 @@ export const places = (kit: Kit): void => {
         withOwnMetrics(
           Effect.gen(function* () {
             const serve = (act: (wire: Wire) => void) =>
-              security === "plain" ? plainServer(kit, act) : secureServer(kit, servingKey(secrets.psk), act)
+              security === "plain" ? plainServer(subject, act) : secureServer(subject, servingKey(secrets.psk), act)
             const own = (wire: Wire, identity: Buffer) => party(wire, mode as 0 | 1, { identity })
             const at = (port: number, changes: Readonly<Record<number, Uint8Array>> = {}) => {
-              const address = Buffer.from(Address.format(addressAt(kit, port, security)))
+              const address = Buffer.from(Address.format(addressAt(subject, port, security)))
               return G.identity(
                 { cluster, name, instance },
                 { 8: Buffer.concat([G.int(1, address.length), address]), ...changes }
@@ -46,8 +46,8 @@ export const places = (kit: Kit): void => {
               void acceptAs(wire, own(wire, at(elsewhere)), forged("WELCOME")).then(() => wire.socket.destroy())
             })
             // The simulated member sends nothing during the test.
-            const victim = yield* startVictim(kit, { security, detector: "erlang" })
-            const friend = yield* Effect.promise(() => reach(kit, victim.port, security))
+            const victim = yield* startVictim(subject, { security, detector: "erlang" })
+            const friend = yield* Effect.promise(() => reach(subject, victim.port, security))
             yield* Effect.promise(() => dialAs(friend, own(friend, at(home))))
             yield* until(() => victim.events.some(({ member }) => member.name === name))
             yield* untilCounted("gc_events_total", 1, { node: victim.name, event: "events_Up" })
@@ -61,7 +61,7 @@ export const places = (kit: Kit): void => {
               Effect.gen(function* () {
                 for (const [identity, tamper] of claims) {
                   const received = yield* Effect.promise(async () => {
-                    const wire = await reach(kit, victim.port, security)
+                    const wire = await reach(subject, victim.port, security)
                     const frames = await dialAs(wire, own(wire, identity), tamper)
                     wire.socket.destroy()
                     await wire.closed
@@ -79,7 +79,7 @@ export const places = (kit: Kit): void => {
             yield* until(() => back > 0)
             assert.deepStrictEqual(
               new Set(victim.dialed.slice(before)),
-              new Set([Address.format(addressAt(kit, home, security))])
+              new Set([Address.format(addressAt(subject, home, security))])
             )
           })
         )

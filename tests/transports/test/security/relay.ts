@@ -13,9 +13,9 @@ import { startVictim, cluster, cookie } from "./victim.ts"
 import { bindingOf, plainTo, secureTo, withKey, plainServer, secureServer, servingKey, type Wire } from "./wire.ts"
 import { withOwnMetrics } from "../support.ts"
 import { material, fixture } from "../security.ts"
-import type { Kit } from "../kit.ts"
+import type { TransportUnderTest } from "../transportUnderTest.ts"
 
-export const relays = (kit: Kit): void => {
+export const relays = (subject: TransportUnderTest): void => {
   /** Passes frames on in both directions until both ends are done. `change` may alter them. */
   const join = (near: Wire, far: Wire, change: (frame: Buffer, up: boolean) => Buffer = (frame) => frame) => {
     const one = async (from: Wire, into: Wire, up: boolean) => {
@@ -52,7 +52,7 @@ export const relays = (kit: Kit): void => {
       options: { security: "psk" },
       own: [{}, {}],
       server: servingKey(secrets.psk),
-      to: (port) => secureTo(kit, port, withKey(G.pskIdentityOf(cluster), secrets.psk))
+      to: (port) => secureTo(subject, port, withKey(G.pskIdentityOf(cluster), secrets.psk))
     },
     ...[cookie, undefined].map((each) => ({
       what: each === undefined ? "mtls without a cookie" : "mtls with a cookie",
@@ -60,7 +60,7 @@ export const relays = (kit: Kit): void => {
       own: [trusting("node-a"), trusting("node-b")] as const,
       server: { ...authority, requestCert: true, rejectUnauthorized: false },
       to: (port: number) =>
-        secureTo(kit, port, {
+        secureTo(subject, port, {
           ...authority,
           rejectUnauthorized: false,
           ciphers: "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384"
@@ -73,10 +73,10 @@ export const relays = (kit: Kit): void => {
       it.live(`with the credentials of a node is refused at both ends: ${what}`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const a = yield* startVictim(kit, { ...options, node: "a@127.0.0.1" }, own[0])
-            const b = yield* startVictim(kit, { ...options, node: "b@b.test" }, own[1])
+            const a = yield* startVictim(subject, { ...options, node: "a@127.0.0.1" }, own[0])
+            const b = yield* startVictim(subject, { ...options, node: "b@b.test" }, own[1])
             const bindings: Array<string> = []
-            const port = yield* secureServer(kit, server, (near) => {
+            const port = yield* secureServer(subject, server, (near) => {
               void to(a.port).then(async (reached) => {
                 const far = opened(reached)
                 bindings.push(...[near, far].map((wire) => bindingOf(wire).toString("hex")))
@@ -105,18 +105,18 @@ export const relays = (kit: Kit): void => {
     it.live("is refused by both ends between a psk node and a plain one", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const open = yield* startVictim(kit, { security: "plain", node: "open@127.0.0.1" })
-          const secure = yield* startVictim(kit, { security: "psk", node: "secure@127.0.0.1" })
+          const open = yield* startVictim(subject, { security: "plain", node: "open@127.0.0.1" })
+          const secure = yield* startVictim(subject, { security: "psk", node: "secure@127.0.0.1" })
           const lie = (frame: Buffer, up: boolean, toListener: number, toDialer: number) =>
             withMode(up ? toListener : toDialer)(
               G.typeOf(frame) === 1 ? "HELLO" : G.typeOf(frame) === 2 ? "CHALLENGE" : "READY",
               frame
             )
-          const toOpen = yield* secureServer(kit, servingKey(secrets.psk), (near) => {
-            void plainTo(kit, open.port).then((far) => join(near, far, (frame, up) => lie(frame, up, 0, 1)))
+          const toOpen = yield* secureServer(subject, servingKey(secrets.psk), (near) => {
+            void plainTo(subject, open.port).then((far) => join(near, far, (frame, up) => lie(frame, up, 0, 1)))
           })
-          const toSecure = yield* plainServer(kit, (near) => {
-            void reach(kit, secure.port, "psk").then((far) => join(near, far, (frame, up) => lie(frame, up, 1, 0)))
+          const toSecure = yield* plainServer(subject, (near) => {
+            void reach(subject, secure.port, "psk").then((far) => join(near, far, (frame, up) => lie(frame, up, 1, 0)))
           })
           const reasons = yield* open.unchangedBy(
             secure.unchangedBy(
@@ -140,7 +140,7 @@ export const relays = (kit: Kit): void => {
       it.live(`is refused in HELLO and in CHALLENGE, even if all else is valid, by a node in ${security} mode`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const victim = yield* startVictim(kit, { security })
+            const victim = yield* startVictim(subject, { security })
             let claimed = 0
             const act = (wire: Wire) => {
               void acceptAs(wire, party(wire, mode), withMode(claimed)).then(([frame]) => {
@@ -148,7 +148,9 @@ export const relays = (kit: Kit): void => {
                 wire.socket.destroy()
               })
             }
-            const port = yield* mode === 0 ? plainServer(kit, act) : secureServer(kit, servingKey(secrets.psk), act)
+            const port = yield* mode === 0
+              ? plainServer(subject, act)
+              : secureServer(subject, servingKey(secrets.psk), act)
             const others = [0, 1, 2, 3, 255].filter((each) => each !== mode)
             yield* victim.unchangedBy(
               Effect.forEach(others, (other) =>
@@ -157,7 +159,7 @@ export const relays = (kit: Kit): void => {
                   yield* Effect.flip(victim.connect(port, security))
                   yield* Effect.promise(async () => {
                     for (const said of [{ mode: other as 0 }, { mode: other as 0, binding: Buffer.alloc(32) }]) {
-                      const wire = await reach(kit, victim.port, security)
+                      const wire = await reach(subject, victim.port, security)
                       const received = await dialAs(wire, party(wire, mode, said))
                       assert.isEmpty(received)
                       wire.socket.destroy()
@@ -182,7 +184,7 @@ export const relays = (kit: Kit): void => {
       it.live(`with the same cookie is refused by its tag, its keys and its name, in ${security} mode`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const victim = yield* startVictim(kit, { security })
+            const victim = yield* startVictim(subject, { security })
             const billing = G.secretsOf(cookie, "billing")
             const identity = G.identity({ cluster: "billing", name: "mallory@127.0.0.1" })
             const parties: ReadonlyArray<Partial<G.Party>> = [
@@ -195,7 +197,7 @@ export const relays = (kit: Kit): void => {
             yield* victim.unchangedBy(
               Effect.promise(async () => {
                 for (const changes of parties) {
-                  const wire = await reach(kit, victim.port, security)
+                  const wire = await reach(subject, victim.port, security)
                   const received = await dialAs(wire, party(wire, mode, changes))
                   assert.isEmpty(received)
                   wire.socket.destroy()
@@ -203,7 +205,7 @@ export const relays = (kit: Kit): void => {
                 }
               })
             )
-            const wire = yield* Effect.promise(() => reach(kit, victim.port, security))
+            const wire = yield* Effect.promise(() => reach(subject, victim.port, security))
             assert.lengthOf(
               yield* Effect.promise(() => dialAs(wire, party(wire, mode))),
               1,

@@ -10,9 +10,9 @@ import { startVictim, cluster, type Victim } from "./victim.ts"
 import { bindingOf, plainTo, plainServer, secureServer, servingKey, type Wire } from "./wire.ts"
 import { untilCounted, withOwnMetrics, apart } from "../support.ts"
 import { serving } from "../peers.ts"
-import type { Kit } from "../kit.ts"
+import type { TransportUnderTest } from "../transportUnderTest.ts"
 
-export const replays = (kit: Kit): void => {
+export const replays = (subject: TransportUnderTest): void => {
   const modes = ["plain", "psk"] as const
 
   /** Starts a TCP proxy that records the bytes of both directions. */
@@ -57,7 +57,7 @@ export const replays = (kit: Kit): void => {
     const tape = yield* recorder(victim.port)
     yield* Effect.scoped(
       Effect.gen(function* () {
-        const member = yield* startVictim(kit, { security, node: "member@127.0.0.1", peerExchange: false })
+        const member = yield* startVictim(subject, { security, node: "member@127.0.0.1", peerExchange: false })
         yield* member.connect(tape.port, security)
         yield* victim.service.awaitMembers(2)
       })
@@ -77,17 +77,17 @@ export const replays = (kit: Kit): void => {
         () =>
           withOwnMetrics(
             Effect.gen(function* () {
-              const victim = yield* startVictim(kit, { security })
+              const victim = yield* startVictim(subject, { security })
               const { up } = yield* recorded(victim, security)
               yield* victim.unchangedBy(
                 Effect.promise(async () => {
                   for (const cut of [up.length, Math.floor(up.length / 2)]) {
-                    const types = typesIn(kit.unwrapped(await say(victim.port, up.subarray(0, cut))))
+                    const types = typesIn(subject.unwrapped(await say(victim.port, up.subarray(0, cut))))
                     assert.isFalse(types.some((type) => [4, 0x10].includes(type)))
                   }
                   if (security !== "plain") return
-                  const wire = await plainTo(kit, victim.port)
-                  wire.send(kit.unwrapped(up))
+                  const wire = await plainTo(subject, victim.port)
+                  wire.send(subject.unwrapped(up))
                   wire.end()
                   const received = await wire.rest()
                   assert.deepStrictEqual(received.slice(0, 1).map(G.typeOf), [2], "its HELLO is accepted")
@@ -102,7 +102,7 @@ export const replays = (kit: Kit): void => {
         withOwnMetrics(
           Effect.gen(function* () {
             const { down } = yield* apart(
-              Effect.flatMap(startVictim(kit, { security }), (node) => recorded(node, security))
+              Effect.flatMap(startVictim(subject, { security }), (node) => recorded(node, security))
             )
             const onSocket = yield* serving(
               net.createServer(
@@ -113,11 +113,11 @@ export const replays = (kit: Kit): void => {
                     .write(down)
               )
             )
-            const inStream = yield* plainServer(kit, (wire) => {
-              wire.send(kit.unwrapped(down))
+            const inStream = yield* plainServer(subject, (wire) => {
+              wire.send(subject.unwrapped(down))
               void wire.rest()
             })
-            const victim = yield* startVictim(kit, { security, node: "other@127.0.0.1" })
+            const victim = yield* startVictim(subject, { security, node: "other@127.0.0.1" })
             for (const port of [onSocket, inStream]) {
               yield* victim.unchangedBy(Effect.flip(victim.connect(port, security)), 1)
             }
@@ -134,7 +134,7 @@ export const replays = (kit: Kit): void => {
           Effect.gen(function* () {
             const play = (node: Victim, tamper: Tamper, meta?: Buffer) =>
               Effect.promise(async () => {
-                const wire = await reach(kit, node.port, security)
+                const wire = await reach(subject, node.port, security)
                 const received = await dialAs(wire, party(wire, mode as 0 | 1), tamper, meta)
                 wire.socket.destroy()
                 await wire.closed
@@ -145,9 +145,9 @@ export const replays = (kit: Kit): void => {
               old.set(message, Buffer.from(frame))
               return frame
             }
-            const first = yield* apart(Effect.flatMap(startVictim(kit, { security }), (node) => play(node, noted)))
+            const first = yield* apart(Effect.flatMap(startVictim(subject, { security }), (node) => play(node, noted)))
             assert.deepStrictEqual(first, [0x10], "the recorded handshake succeeded")
-            const victim = yield* startVictim(kit, { security })
+            const victim = yield* startVictim(subject, { security })
             const again = (...messages: ReadonlyArray<Message>) =>
               play(victim, (message, frame) => (messages.includes(message) ? old.get(message)! : frame))
             yield* victim.unchangedBy(
@@ -174,7 +174,7 @@ export const replays = (kit: Kit): void => {
       it.live(`are refused when they are sent back, as a listener and as a dialer, in ${security} mode`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
-            const victim = yield* startVictim(kit, { security })
+            const victim = yield* startVictim(subject, { security })
             const echo = (wire: Wire, retype: (type: number) => number) => {
               const next = async (): Promise<void> => {
                 const frame = await wire.next()
@@ -187,14 +187,16 @@ export const replays = (kit: Kit): void => {
             }
             let retype = (type: number) => type
             const act = (wire: Wire) => echo(wire, (type) => retype(type))
-            const port = yield* mode === 0 ? plainServer(kit, act) : secureServer(kit, servingKey(secrets.psk), act)
+            const port = yield* mode === 0
+              ? plainServer(subject, act)
+              : secureServer(subject, servingKey(secrets.psk), act)
             yield* victim.unchangedBy(
               Effect.gen(function* () {
                 yield* Effect.flip(victim.connect(port, security))
                 retype = (type) => type + 1
                 yield* Effect.flip(victim.connect(port, security))
                 yield* Effect.promise(async () => {
-                  const wire = await reach(kit, victim.port, security)
+                  const wire = await reach(subject, victim.port, security)
                   const us = party(wire, mode as 0 | 1)
                   wire.send(G.helloOf(us))
                   const challenge = (await wire.next())!
@@ -214,14 +216,14 @@ export const replays = (kit: Kit): void => {
         () =>
           withOwnMetrics(
             Effect.gen(function* () {
-              const victim = yield* startVictim(kit, { security })
+              const victim = yield* startVictim(subject, { security })
               let answered: number | undefined
               // The node dials the attacker, which sends the node's AUTH to the node's own listener, and back as
               // WELCOME.
               const act = (wire: Wire) => {
                 const turned = async () => {
                   const hello = (await wire.next())!
-                  const target = await reach(kit, victim.port, security)
+                  const target = await reach(subject, victim.port, security)
                   target.send(hello)
                   const challenge = (await target.next())!
                   wire.send(challenge)
@@ -239,7 +241,9 @@ export const replays = (kit: Kit): void => {
                 }
                 void turned().then(() => wire.socket.destroy())
               }
-              const port = yield* mode === 0 ? plainServer(kit, act) : secureServer(kit, servingKey(secrets.psk), act)
+              const port = yield* mode === 0
+                ? plainServer(subject, act)
+                : secureServer(subject, servingKey(secrets.psk), act)
               yield* victim.unchangedBy(Effect.flip(victim.connect(port, security)), 1)
               // Without TLS there is no channel binding, so the node answers with a MAC that it dialed itself. In TLS
               // the bindings differ.
@@ -252,7 +256,7 @@ export const replays = (kit: Kit): void => {
     it.live("fail with self_connect if a proxy connects the node to itself, in psk mode", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit)
+          const victim = yield* startVictim(subject)
           const tape = yield* recorder(victim.port)
           const error = yield* victim.unchangedBy(Effect.flip(victim.connect(tape.port, "psk")), 1)
           assert.strictEqual(error.reason, "self_connect")
@@ -267,9 +271,9 @@ export const replays = (kit: Kit): void => {
     it.live("is accepted, so the changes are the reason for the refusals above", () =>
       withOwnMetrics(
         Effect.gen(function* () {
-          const victim = yield* startVictim(kit, { security: "plain" })
+          const victim = yield* startVictim(subject, { security: "plain" })
           const ready: Array<number | undefined> = []
-          const port = yield* plainServer(kit, (wire) => {
+          const port = yield* plainServer(subject, (wire) => {
             void acceptAs(wire, party(wire, 0)).then(([frame]) => {
               ready.push(G.typeOf(frame))
               wire.socket.destroy()

@@ -12,7 +12,7 @@ import * as Transport from "@gc/core/Transport"
 import * as Effect from "effect/Effect"
 import * as Metric from "effect/Metric"
 import * as Stream from "effect/Stream"
-import { addressAt, type Kit } from "../kit.ts"
+import { addressAt, type TransportUnderTest } from "../transportUnderTest.ts"
 import { until } from "../support.ts"
 
 /** Metrics that a node updates each second, even if nothing happens. */
@@ -37,12 +37,12 @@ const coming = 2
 
 /** Starts a node without discovery, and records its dials. Each test needs its own metric registry. */
 export const startVictim = Effect.fnUntraced(function* (
-  kit: Kit,
+  subject: TransportUnderTest,
   options: Partial<Cluster.Options> = {},
   own: StreamOptions = {}
 ) {
   const dialed: Array<string> = []
-  const transport = kit.make({ host: "127.0.0.1", port: 0, ...own })
+  const transport = subject.make({ host: "127.0.0.1", port: 0, ...own })
   const service = yield* Cluster.make({ cluster, cookie, node: "victim@127.0.0.1", ...options }).pipe(
     Effect.provideService(Discovery.Discovery, Discovery.empty),
     Effect.provideService(Transport.Transport, {
@@ -98,7 +98,7 @@ export const startVictim = Effect.fnUntraced(function* (
     })
 
   const connect = (port: number, security: Transport.SecurityMode = "plain") =>
-    service.connect(Peer.fromAddress(addressAt(kit, port, security)))
+    service.connect(Peer.fromAddress(addressAt(subject, port, security)))
 
   return { service, name, port: service.self.addresses[0]!.port, events, dialed, unchangedBy, connect }
 })

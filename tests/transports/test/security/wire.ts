@@ -6,7 +6,7 @@ import type * as Scope from "effect/Scope"
 import * as net from "node:net"
 import type { Duplex } from "node:stream"
 import * as tls from "node:tls"
-import type { Kit } from "../kit.ts"
+import type { TransportUnderTest } from "../transportUnderTest.ts"
 import { bareDial, serving } from "../peers.ts"
 
 /** A connection that receives complete frames as they are on the wire. */
@@ -80,19 +80,23 @@ export const bindingOf = ({ socket }: Wire): Buffer =>
     : Buffer.alloc(32)
 
 /** Connects to a port on loopback without TLS. Fails if the connection is refused. */
-export const plainTo = (kit: Kit, port: number): Promise<Wire> =>
+export const plainTo = (subject: TransportUnderTest, port: number): Promise<Wire> =>
   new Promise((resolve, reject) => {
     const socket = net.connect({ host: "127.0.0.1", port, noDelay: true }, () => {
-      kit.client(socket).then((stream) => resolve(new Wire(stream, socket)), reject)
+      subject.client(socket).then((stream) => resolve(new Wire(stream, socket)), reject)
     })
     socket.on("error", () => {})
   })
 
 /** Connects over TLS with these options. Returns an error if the peer refuses. */
-export const secureTo = async (kit: Kit, port: number, options: tls.ConnectionOptions): Promise<Wire | Error> => {
-  const socket = await bareDial(kit, port, options)
+export const secureTo = async (
+  subject: TransportUnderTest,
+  port: number,
+  options: tls.ConnectionOptions
+): Promise<Wire | Error> => {
+  const socket = await bareDial(subject, port, options)
   if (socket instanceof Error) return socket
-  return kit.client(socket.setNoDelay(true)).then(
+  return subject.client(socket.setNoDelay(true)).then(
     (stream) => new Wire(stream, socket),
     (error: Error) => error
   )
@@ -104,24 +108,27 @@ export const withKey = (identity: string, psk: Buffer): tls.ConnectionOptions =>
 })
 
 /** Starts a server without TLS, and returns its port. */
-export const plainServer = (kit: Kit, act: (wire: Wire) => void): Effect.Effect<number, never, Scope.Scope> =>
+export const plainServer = (
+  subject: TransportUnderTest,
+  act: (wire: Wire) => void
+): Effect.Effect<number, never, Scope.Scope> =>
   serving(
     net.createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
-      kit.server(socket, (stream) => act(new Wire(stream, socket)))
+      subject.server(socket, (stream) => act(new Wire(stream, socket)))
     )
   )
 
 /** Starts a TLS 1.3 server, and returns its port. `act` gets the connections whose handshake has succeeded. */
 export const secureServer = (
-  kit: Kit,
+  subject: TransportUnderTest,
   options: tls.TlsOptions,
   act: (wire: Wire) => void
 ): Effect.Effect<number, never, Scope.Scope> => {
-  const server = tls.createServer({ minVersion: "TLSv1.3", ALPNProtocols: [kit.alpn], ...options })
+  const server = tls.createServer({ minVersion: "TLSv1.3", ALPNProtocols: [subject.alpn], ...options })
   server.on("tlsClientError", (_error, socket) => socket.destroy())
   server.on("secureConnection", (socket) => {
     socket.on("error", () => {})
-    kit.server(socket, (stream) => act(new Wire(stream, socket)))
+    subject.server(socket, (stream) => act(new Wire(stream, socket)))
   })
   return serving(server)
 }

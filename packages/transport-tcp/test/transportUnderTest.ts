@@ -1,8 +1,8 @@
-import type { Kit } from "@gc/transport-tests/kit"
+import type { TransportUnderTest } from "@gc/transport-tests/transportUnderTest"
 import * as Tcp from "@gc/transport-tcp"
 
-/** TCP for the trials. The byte stream is the socket itself. */
-export const tcp: Kit = {
+/** TCP for the shared tests. The byte stream is the socket itself. */
+export const tcp: TransportUnderTest = {
   name: "tcp",
   plain: "tcp",
   secure: "tls",

@@ -8,10 +8,10 @@ import type * as net from "node:net"
 import type { Duplex } from "node:stream"
 
 /**
- * The parts of a transport over sockets that the trials use: its constructors, and access to its byte streams without
+ * The parts of a transport over sockets that the shared tests use: its constructors, and access to its byte streams without
  * the transport.
  */
-export interface Kit {
+export interface TransportUnderTest {
   readonly name: string
   /** The protocol of its addresses in plain mode. */
   readonly plain: string
@@ -43,5 +43,8 @@ export interface Kit {
 }
 
 /** Returns the address of a port on loopback. */
-export const addressAt = ({ path, plain, secure }: Kit, port: number, security = "plain"): Address.Address =>
-  Address.make(security === "plain" ? plain : secure, "127.0.0.1", port, path)
+export const addressAt = (
+  { path, plain, secure }: TransportUnderTest,
+  port: number,
+  security = "plain"
+): Address.Address => Address.make(security === "plain" ? plain : secure, "127.0.0.1", port, path)
