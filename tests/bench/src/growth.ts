@@ -34,7 +34,7 @@ const own = ["effect/Effect", "effect/Layer", "effect/ManagedRuntime", "effect/S
 /** Broadcasts from the first node, and returns the milliseconds until all others have received them. `before` counts earlier ones. */
 const timeBroadcasts = async (group: ProcessGroup, messages: number, before: number): Promise<number | undefined> => {
   const [sender, ...others] = group.processes as [Process, ...Array<Process>]
-  const received = group.receive(others, ({ seats }) => (before + messages) * seats.length, broadcastTimeout)
+  const received = group.receive(others, ({ slots }) => (before + messages) * slots.length, broadcastTimeout)
   const start = await sender.ask({ order: "broadcast", messages, bytes: messageBytes }, broadcastTimeout)
   const end = await received
   return start === undefined || end === undefined ? undefined : end - start.at

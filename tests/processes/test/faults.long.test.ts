@@ -1,7 +1,7 @@
 /** Faults of processes on loopback. The events must match exactly, and their times the outer bounds of GC/1 section 8. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
-import { loopbackFleet, seatOf } from "../src/scenarios/scenario.ts"
+import { loopbackFleet, slotOf } from "../src/scenarios/scenario.ts"
 import { allSaw, delays, pairs, historyOf } from "../src/harness/histories.ts"
 import type { NodeProcess } from "../src/harness/nodeProcess.ts"
 import { assertHistories, assertWithin } from "./assertions.ts"
@@ -15,13 +15,13 @@ describe("a cluster of processes", () => {
     Effect.gen(function* () {
       const fleet = yield* formed
       const [victim, ...survivors] = fleet.live as [NodeProcess, ...Array<NodeProcess>]
-      const seat = seatOf(fleet, victim)
-      const [successor] = (yield* fleet.prepare([seat])) as [NodeProcess]
+      const slot = slotOf(fleet, victim)
+      const [successor] = (yield* fleet.prepare([slot])) as [NodeProcess]
       const observed = pairs(survivors, [victim])
 
       const at = yield* fleet.kill(victim)
       yield* fleet.expect("Down at every survivor", () => allSaw(observed, "Down", at))
-      fleet.join(successor, seat)
+      fleet.join(successor, slot)
       yield* fleet.mesh
       yield* fleet.flush
 

@@ -13,7 +13,7 @@ describe("the harness", () => {
     Effect.gen(function* () {
       const scope = yield* Scope.make()
       const fleet = yield* Scope.provide(loopbackFleet(3), scope)
-      const [frozen, idle] = yield* fleet.prepare(fleet.seats)
+      const [frozen, idle] = yield* fleet.prepare(fleet.slots)
       yield* fleet.freeze(frozen!)
       yield* Scope.close(scope, Exit.void)
       assert.isTrue(frozen?.outcome !== undefined)
@@ -28,7 +28,7 @@ describe("the harness", () => {
       if (reason !== undefined) return context.skip(reason)
       const scope = yield* Scope.make()
       const network: Network = yield* Scope.provide(makeNetwork(2), scope)
-      const [one, other] = network.seats as [(typeof network.seats)[0], (typeof network.seats)[0]]
+      const [one, other] = network.slots as [(typeof network.slots)[0], (typeof network.slots)[0]]
       const reaches = canReach(one.prefix, other.host)
       assert.isTrue(yield* reaches)
       yield* network.oneWay(other, one)

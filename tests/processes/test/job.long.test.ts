@@ -44,7 +44,7 @@ describe("a job on one of three processes", () => {
         const network = yield* makeNetwork(nodeCount)
         assert.strictEqual((yield* Effect.scoped(startApart(network, 1))).alone, nodeCount)
         assert.strictEqual((yield* Effect.scoped(startApart(network, 2))).alone, 0)
-        const fleet = yield* makeFleet(network.seats)
+        const fleet = yield* makeFleet(network.slots)
         yield* startWith(fleet, 2)
         const { none, two } = yield* partHolder(fleet, network, 0)
         assert.strictEqual(none, 0)

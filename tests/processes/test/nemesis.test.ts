@@ -13,7 +13,7 @@ type Step = Fact | number
 
 const each = (facts: (by: string) => Step | ReadonlyArray<Step>) => ids.flatMap(facts)
 const pulses = each((by) => ({ is: "pulse", by, lag: 0 }))
-const fault = (kind: FaultKind, ...seats: ReadonlyArray<string>): Fact => ({ is: "fault", kind, seats })
+const fault = (kind: FaultKind, ...slots: ReadonlyArray<string>): Fact => ({ is: "fault", kind, seats: slots })
 const runs = (by: string, what: string, is = true): Fact => ({ is: "runs", by, what, runs: is })
 const down = (by: string, peer: string, reason = "timeout"): Fact => ({ is: "seen", by, peer, tag: "Down", reason })
 const seen = (by: string, peer: string, tag: string): Fact => ({ is: "seen", by, peer, tag })
@@ -83,15 +83,15 @@ const growth = (more: Partial<Usage>, rounds = 5): ReadonlyArray<Step> =>
 /** A partition that has ended, after which `b` still misses `a`. */
 const parted: ReadonlyArray<Step> = [fault("partition", "n1"), 6_000, down(b, a), { is: "healed" }]
 
-/** A recovery in which a release is a member, and reports unsent messages for these seats. Its messages are missing. */
-const withSilentRelease = (...seats: ReadonlyArray<string>): ReadonlyArray<Step> => {
+/** A recovery in which a release is a member, and reports unsent messages for these slots. Its messages are missing. */
+const withSilentRelease = (...slots: ReadonlyArray<string>): ReadonlyArray<Step> => {
   const release = "n9.9"
   return [
     { is: "started", by: release, isRelease: true },
     ...each((by) => [seen(by, release, "Up"), seen(release, by, "Up")]),
     ...recovery(2).slice(0, -1),
     { is: "heard", by: release, over: "channel", all: ids.map((from) => [from, 2] as const) },
-    { is: "unsent", by: release, seats },
+    { is: "unsent", by: release, seats: slots },
     ...pulses,
     { is: "pulse", by: release, lag: 0 },
     { is: "deadline" },

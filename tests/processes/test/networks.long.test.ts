@@ -8,11 +8,11 @@ import type * as Scope from "effect/Scope"
 import { now } from "../src/clock.ts"
 import { unavailable } from "../src/harness/namespaces.ts"
 import type { NodeProcess } from "../src/harness/nodeProcess.ts"
-import type { HarnessError } from "../src/harness/seats.ts"
+import type { HarnessError } from "../src/harness/slots.ts"
 import { allSaw, delays, pairs, sees, historyOf } from "../src/harness/histories.ts"
 import { bothWays, formed, reconnectTimes } from "../src/scenarios/network.ts"
 import { playQuick } from "../src/scenarios/quick.ts"
-import { seatOf } from "../src/scenarios/scenario.ts"
+import { slotOf } from "../src/scenarios/scenario.ts"
 import { assertHistories, assertMostWithin } from "./assertions.ts"
 
 const nodes = 5
@@ -36,10 +36,10 @@ describe.concurrent("when packets are lost", () => {
         const observed = pairs(others, [victim])
         const apart = bothWays(observed)
         const cut = now()
-        yield* network.cut(seatOf(fleet, victim))
+        yield* network.cut(slotOf(fleet, victim))
         yield* fleet.expect("Down on both sides", () => allSaw(apart, "Down", cut), 30_000)
         const healed = now()
-        yield* network.heal(seatOf(fleet, victim))
+        yield* network.heal(slotOf(fleet, victim))
         const backs = yield* reconnectTimes(fleet, healed, apart)
         assertHistories(apart, /^Up Suspected Down:timeout Up$/)
         assertHistories(pairs(others, others), /^Up$/)
@@ -58,11 +58,11 @@ describe.concurrent("when packets are lost", () => {
         const [from, to] = fleet.live as [NodeProcess, NodeProcess, ...Array<NodeProcess>]
         const both = bothWays([{ observer: from, subject: to }])
         const cut = now()
-        yield* network.oneWay(seatOf(fleet, from), seatOf(fleet, to))
+        yield* network.oneWay(slotOf(fleet, from), slotOf(fleet, to))
         yield* fleet.expect("Unreachable at both", () => allSaw(both, "Unreachable", cut), 30_000)
         yield* Effect.sleep(watchMillis)
         const healed = now()
-        yield* network.heal(seatOf(fleet, to))
+        yield* network.heal(slotOf(fleet, to))
         const backs = yield* reconnectTimes(fleet, healed, both)
         assertHistories(both, /^Up Suspected Unreachable Reachable$/)
         const rest = pairs(fleet.live, fleet.live).filter(
@@ -106,7 +106,7 @@ describe.concurrent("when packets are lost", () => {
           const [victim, ...survivors] = fleet.live as [NodeProcess, ...Array<NodeProcess>]
           const observed = pairs(survivors, [victim])
           const cut = now()
-          yield* network.cut(seatOf(fleet, victim))
+          yield* network.cut(slotOf(fleet, victim))
           yield* fleet.kill(victim)
           yield* fleet.expect("Down at every survivor", () => allSaw(observed, "Down", cut), 30_000)
           yield* fleet.flush

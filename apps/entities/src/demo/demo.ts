@@ -3,7 +3,7 @@ import { isInstalled } from "@gc/harness/postgres"
 import { runTask } from "@gc/harness/runTask"
 import * as Effect from "effect/Effect"
 import { now } from "gc-processes/clock"
-import { HarnessError, type Seat } from "gc-processes/harness/seats"
+import { HarnessError, type Slot } from "gc-processes/harness/slots"
 import type { Options } from "../arguments.ts"
 import { prepareSite } from "../faults/site.ts"
 import type { Fleet } from "../harness/fleet.ts"
@@ -102,9 +102,9 @@ const story = Effect.fnUntraced(function* (fleet: Fleet, step: Enter) {
   })
   yield* step("kill", about, takeover)
 
-  const seat = fleet.seats[1] as Seat
-  const restart = Effect.flatMap(fleet.prepare([seat]), ([next]) =>
-    settledSince(fleet.join(next as RunnerProcess, seat))
+  const slot = fleet.slots[1] as Slot
+  const restart = Effect.flatMap(fleet.prepare([slot]), ([next]) =>
+    settledSince(fleet.join(next as RunnerProcess, slot))
   )
   yield* step("return", { node: about.node }, restart)
 

@@ -37,7 +37,7 @@ const runnersOf = (fleet: Fleet | undefined): Pick<Scene, "runners" | "waiting">
   const { live } = fleet
   const byNumber = (carts: ReadonlyArray<string>) =>
     carts.toSorted((one, other) => one.length - other.length || (one < other ? -1 : 1))
-  const runners = fleet.seats.map(({ name }) => {
+  const runners = fleet.slots.map(({ name }) => {
     const runner = live.find((each) => each.name === name)
     return { name: name.split("@", 1)[0] ?? name, carts: runner && byNumber(fleet.cartsOf(runner)) }
   })

@@ -1,7 +1,7 @@
 /** Faults of a runner, the network or the database, and their effects on the callers of carts. */
 import * as Effect from "effect/Effect"
 import { now } from "gc-processes/clock"
-import { HarnessError, type Seat } from "gc-processes/harness/seats"
+import { HarnessError, type Slot } from "gc-processes/harness/slots"
 import type { Fleet } from "../harness/fleet.ts"
 import type { RunnerProcess } from "../harness/runnerProcess.ts"
 import { isFromResume, type Overlap } from "../journal/overlaps.ts"
@@ -63,9 +63,9 @@ export const runFault = Effect.fnUntraced(function* (site: Site, { inject, heal 
 /** The runner that gets the faults: the last one. The first one is the measured caller. */
 const victimOf = ({ fleet }: Site): RunnerProcess => fleet.live.at(-1) as RunnerProcess
 
-const seatOf = (site: Site): Seat => {
+const slotOf = (site: Site): Slot => {
   const { name } = victimOf(site)
-  return site.fleet.seats.find((seat) => seat.name === name) as Seat
+  return site.fleet.slots.find((slot) => slot.name === name) as Slot
 }
 
 /** Does something to the victim, and waits until other runners answer for its carts. */
@@ -100,11 +100,11 @@ const join: Fault = {
   inject: ({ fleet }) =>
     Effect.gen(function* () {
       const names = new Set(fleet.live.map(({ name }) => name))
-      const seats = fleet.seats.filter(({ name }) => !names.has(name))
-      const prepared = yield* fleet.prepare(seats)
+      const slots = fleet.slots.filter(({ name }) => !names.has(name))
+      const prepared = yield* fleet.prepare(slots)
       // Excludes the time to load the processes.
       yield* fleet.calls
-      for (const [index, seat] of seats.entries()) fleet.join(prepared[index] as RunnerProcess, seat)
+      for (const [index, slot] of slots.entries()) fleet.join(prepared[index] as RunnerProcess, slot)
       return undefined
     })
 }
@@ -121,11 +121,11 @@ const cut: Fault = {
     Effect.gen(function* () {
       const { cut: cutOff } = yield* networkOf(site)
       const at = now()
-      yield* cutOff(seatOf(site))
+      yield* cutOff(slotOf(site))
       return at
     })
   ),
-  heal: (site) => Effect.flatMap(networkOf(site), ({ heal }) => heal(seatOf(site)))
+  heal: (site) => Effect.flatMap(networkOf(site), ({ heal }) => heal(slotOf(site)))
 }
 
 const outage: Fault = {

@@ -4,7 +4,7 @@ import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { join } from "node:path"
 import { makeNetwork, type Network } from "gc-processes/harness/namespaces"
-import { loopbackSeats } from "gc-processes/harness/seats"
+import { loopbackSlots } from "gc-processes/harness/slots"
 import { type Fleet, makeFleet } from "../harness/fleet.ts"
 import type { Shop, System } from "../messages.ts"
 
@@ -36,7 +36,7 @@ export const prepareSite = Effect.fnUntraced(function* ({
 }: Plan) {
   const network = namespaces ? yield* makeNetwork(runners) : undefined
   const server = database === "postgres" ? yield* postgres() : undefined
-  const fleet = yield* makeFleet(network?.seats ?? (yield* loopbackSeats(runners)), {
+  const fleet = yield* makeFleet(network?.slots ?? (yield* loopbackSlots(runners)), {
     ...defaults,
     ...shop,
     system,

@@ -7,7 +7,7 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { now } from "gc-processes/clock"
 import { peerOf } from "gc-processes/harness/fleet"
-import { HarnessError, type Seat } from "gc-processes/harness/seats"
+import { HarnessError, type Slot } from "gc-processes/harness/slots"
 import { readJournal } from "../journal/journal.ts"
 import { type Fate, type Overlap, overlapsIn } from "../journal/overlaps.ts"
 import type { Calls, Shop } from "../messages.ts"
@@ -28,7 +28,7 @@ interface Stop {
 }
 
 export class Fleet {
-  readonly seats: ReadonlyArray<Seat>
+  readonly slots: ReadonlyArray<Slot>
   readonly shop: Shop
   /** All processes that became runners, in the order in which they joined. */
   readonly joined: Array<RunnerProcess> = []
@@ -40,15 +40,15 @@ export class Fleet {
   readonly #ends = new Map<string, number>()
   readonly #stops = new Map<string, Array<Stop>>()
 
-  constructor(seats: ReadonlyArray<Seat>, shop: Shop, journal: string) {
-    this.seats = seats
+  constructor(slots: ReadonlyArray<Slot>, shop: Shop, journal: string) {
+    this.slots = slots
     this.shop = shop
     this.#journal = journal
   }
 
-  /** The current runners, in the order of the seats. */
+  /** The current runners, in the order of the slots. */
   get live(): ReadonlyArray<RunnerProcess> {
-    return this.seats.flatMap(({ name }) => this.joined.findLast((each) => each.name === name && !each.isEnding) ?? [])
+    return this.slots.flatMap(({ name }) => this.joined.findLast((each) => each.name === name && !each.isEnding) ?? [])
   }
 
   /** The runner whose calls are measured. It gets no faults. */
@@ -62,25 +62,25 @@ export class Fleet {
   }
 
   /** Starts processes and waits until they have loaded their modules, so that no measurement includes that. */
-  prepare(seats: ReadonlyArray<Seat>): Effect.Effect<ReadonlyArray<RunnerProcess>, HarnessError> {
+  prepare(slots: ReadonlyArray<Slot>): Effect.Effect<ReadonlyArray<RunnerProcess>, HarnessError> {
     return Effect.gen({ self: this }, function* () {
-      const spawned = seats.map((seat) => this.#spawn(seat))
+      const spawned = slots.map((slot) => this.#spawn(slot))
       yield* this.expect("processes to load", () => spawned.every(({ ready }) => ready))
       return spawned
     })
   }
 
-  /** Makes a prepared process the runner of a seat, and returns the time. */
-  join(member: RunnerProcess, seat: Seat): number {
+  /** Makes a prepared process the runner of a slot, and returns the time. */
+  join(member: RunnerProcess, slot: Slot): number {
     const isFirst = this.joined.length === 0
     this.joined.push(member)
     const at = now()
     member.join({
       ...this.shop,
-      name: seat.name,
-      host: seat.host,
-      port: seat.port,
-      peers: this.seats.filter((each) => each !== seat).map(peerOf),
+      name: slot.name,
+      host: slot.host,
+      port: slot.port,
+      peers: this.slots.filter((each) => each !== slot).map(peerOf),
       cookie: this.#cookie,
       journal: this.#journal,
       every: this.shop.callEvery[isFirst ? 0 : 1]
@@ -88,10 +88,10 @@ export class Fleet {
     return at
   }
 
-  /** Starts the runners of all seats, and waits until the shop has settled. */
+  /** Starts the runners of all slots, and waits until the shop has settled. */
   readonly open: Effect.Effect<void, HarnessError> = Effect.gen({ self: this }, function* () {
-    for (const [index, member] of (yield* this.prepare(this.seats)).entries())
-      this.join(member, this.seats[index] as Seat)
+    for (const [index, member] of (yield* this.prepare(this.slots)).entries())
+      this.join(member, this.slots[index] as Slot)
     yield* this.settled
   })
 
@@ -211,8 +211,8 @@ export class Fleet {
     return running.flatMap(({ name }, index) => (left[index] === true ? [] : name))
   })
 
-  #spawn(seat: Seat): RunnerProcess {
-    const spawned: RunnerProcess = new RunnerProcess(seat.prefix, {
+  #spawn(slot: Slot): RunnerProcess {
+    const spawned: RunnerProcess = new RunnerProcess(slot.prefix, {
       onChange: () => this.#conditions.recheck(),
       onFailure: (problem) => {
         this.problems.push(problem)
@@ -235,11 +235,11 @@ export class Fleet {
 }
 
 /** Makes a fleet that ends when the scope closes. */
-export const makeFleet = Effect.fnUntraced(function* (seats: ReadonlyArray<Seat>, shop: Shop) {
+export const makeFleet = Effect.fnUntraced(function* (slots: ReadonlyArray<Slot>, shop: Shop) {
   const journal = join(yield* folder, "journal")
   writeFileSync(journal, "")
   return yield* Effect.acquireRelease(
-    Effect.sync(() => new Fleet(seats, shop, journal)),
+    Effect.sync(() => new Fleet(slots, shop, journal)),
     ({ close }) => close
   )
 })

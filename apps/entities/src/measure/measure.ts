@@ -2,7 +2,7 @@
 import { runTask } from "@gc/harness/runTask"
 import * as Effect from "effect/Effect"
 import { unavailable } from "gc-processes/harness/namespaces"
-import type { HarnessError } from "gc-processes/harness/seats"
+import type { HarnessError } from "gc-processes/harness/slots"
 import { type FaultName, faults, runFault, type Felt } from "../faults/faults.ts"
 import { openSite } from "../faults/site.ts"
 import { type Act, acts, type Contestant, contestants } from "./contestants.ts"

@@ -13,7 +13,7 @@ import { ping } from "@libp2p/ping"
 import { tcp } from "@libp2p/tcp"
 import { multiaddr } from "@multiformats/multiaddr"
 import { createLibp2p } from "libp2p"
-import { serve, type Seat, type Start } from "../../src/cluster/roles/role.ts"
+import { serve, type Slot, type Start } from "../../src/cluster/roles/role.ts"
 
 const host = "/ip4/127.0.0.1"
 
@@ -22,10 +22,10 @@ const redialInterval = 1_000
 
 const privateKey = await generateKeyPair("Ed25519")
 
-const address = ({ identity, port }: Seat): string => `${host}/tcp/${port}/p2p/${identity}`
+const address = ({ identity, port }: Slot): string => `${host}/tcp/${port}/p2p/${identity}`
 
-const start: Start = async (self, seats, observer) => {
-  const others = seats.filter(({ name }) => name !== self.name)
+const start: Start = async (self, slots, observer) => {
+  const others = slots.filter(({ name }) => name !== self.name)
   const names = new Map(others.map(({ identity, name }) => [identity, name]))
   const node = await createLibp2p({
     privateKey,
@@ -51,9 +51,9 @@ const start: Start = async (self, seats, observer) => {
       isFirst = false
       return
     }
-    for (const seat of others) {
-      if (node.getConnections(peerIdFromString(seat.identity ?? "")).length > 0) continue
-      node.dial(multiaddr(address(seat))).catch(() => {})
+    for (const slot of others) {
+      if (node.getConnections(peerIdFromString(slot.identity ?? "")).length > 0) continue
+      node.dial(multiaddr(address(slot))).catch(() => {})
     }
   }, redialInterval)
   return {

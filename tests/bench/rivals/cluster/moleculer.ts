@@ -7,7 +7,7 @@ import { serve, type Start } from "../../src/cluster/roles/role.ts"
 
 const host = "127.0.0.1"
 
-const start: Start = async (self, seats, observer) => {
+const start: Start = async (self, slots, observer) => {
   const broker = new moleculer.ServiceBroker({
     nodeID: self.name,
     namespace: "bench",
@@ -17,7 +17,7 @@ const start: Start = async (self, seats, observer) => {
       options: {
         udpDiscovery: false,
         port: self.port,
-        urls: seats.map(({ name, port }) => `tcp://${host}:${port}/${name}`).join(",")
+        urls: slots.map(({ name, port }) => `tcp://${host}:${port}/${name}`).join(",")
       }
     }
   })

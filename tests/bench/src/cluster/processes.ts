@@ -6,7 +6,7 @@ import { homeOf } from "../builds.ts"
 import { now } from "../clock.ts"
 import { compiled } from "./compiled.ts"
 import type { Contestant } from "./contestants.ts"
-import type { Answers, Order, Report, Seat, Usage } from "./roles/role.ts"
+import type { Answers, Order, Report, Slot, Usage } from "./roles/role.ts"
 
 /** The timeout until all processes have loaded, in milliseconds. It is enough for 50 processes on two busy CPUs. */
 const loadTimeout = 120_000
@@ -24,14 +24,14 @@ export interface GroupOptions {
 }
 
 export class Process extends Worker<Order, Answers, Report> {
-  readonly seats: ReadonlyArray<Seat>
+  readonly slots: ReadonlyArray<Slot>
   hasLoaded = false
 
-  constructor({ contestant, published }: GroupOptions, seats: ReadonlyArray<Seat>, fail: (error: Error) => void) {
+  constructor({ contestant, published }: GroupOptions, slots: ReadonlyArray<Slot>, fail: (error: Error) => void) {
     const program = published ? compiled(contestant.program, homeOf(contestant)) : contestant.program
     const onReport = (report: Report): void => {
       if (report.report === "failed") return fail(new Error(`${this.name} failed: ${report.message}`))
-      for (const seat of this.seats) Object.assign(seat, report.identity !== undefined && { identity: report.identity })
+      for (const slot of this.slots) Object.assign(slot, report.identity !== undefined && { identity: report.identity })
       this.hasLoaded = true
     }
     super(
@@ -39,7 +39,7 @@ export class Process extends Worker<Order, Answers, Report> {
       { onFailure: fail, onReport },
       { env: { HOME: process.env["HOME"], NODE_COMPILE_CACHE: undefined }, name: `process of ${contestant.name}` }
     )
-    this.seats = seats
+    this.slots = slots
   }
 }
 
@@ -56,8 +56,8 @@ export class ProcessGroup {
   }
 
   /** All nodes, in order. */
-  get seats(): ReadonlyArray<Seat> {
-    return this.processes.flatMap(({ seats }) => seats)
+  get slots(): ReadonlyArray<Slot> {
+    return this.processes.flatMap(({ slots }) => slots)
   }
 
   /** Starts processes, passes them to `use`, and ends them. */
@@ -71,8 +71,8 @@ export class ProcessGroup {
     const spawnedAt = now()
     let number = 0
     const processes = options.nodes.map((nodes) => {
-      const seats = Array.from({ length: nodes }, () => ({ name: `n${number + 1}`, port: ports[number++] as number }))
-      return new Process(options, seats, problem.reject)
+      const slots = Array.from({ length: nodes }, () => ({ name: `n${number + 1}`, port: ports[number++] as number }))
+      return new Process(options, slots, problem.reject)
     })
     const group = new ProcessGroup(processes, spawnedAt, problem.promise)
     try {
@@ -89,7 +89,7 @@ export class ProcessGroup {
   /** Tells processes to start their nodes, and returns the time. */
   start(processes: ReadonlyArray<Process> = this.processes): number {
     const at = now()
-    for (const each of processes) each.tell({ order: "start", nodes: each.seats, seats: this.seats })
+    for (const each of processes) each.tell({ order: "start", nodes: each.slots, slots: this.slots })
     return at
   }
 
@@ -102,7 +102,7 @@ export class ProcessGroup {
     { up = [], gone = [] }: { readonly up?: ReadonlyArray<Process>; readonly gone?: ReadonlyArray<Process> },
     timeout: number
   ): Promise<number | undefined> {
-    const names = (some: ReadonlyArray<Process>) => some.flatMap(({ seats }) => seats.map(({ name }) => name))
+    const names = (some: ReadonlyArray<Process>) => some.flatMap(({ slots }) => slots.map(({ name }) => name))
     const order = { order: "watch", up: names(up), gone: names(gone) } as const
     return this.#latest(processes.map((each) => each.ask(order, timeout)))
   }

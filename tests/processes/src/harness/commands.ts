@@ -1,7 +1,7 @@
 /** Runs programs of the system, such as `ip`. */
 import * as Effect from "effect/Effect"
 import { execFile } from "node:child_process"
-import { HarnessError } from "./seats.ts"
+import { HarnessError } from "./slots.ts"
 
 /** Runs a program with `input` as its stdin, and returns its stdout. An interruption kills it. */
 export const run = (command: string, args: ReadonlyArray<string>, input = ""): Effect.Effect<string, HarnessError> =>

@@ -9,7 +9,7 @@ import { now } from "../clock.ts"
 import type { Answers, CallOrder, Configuration, Order, Source } from "../messages.ts"
 import { type Pair, pairs, sees } from "./histories.ts"
 import { NodeProcess, type Program } from "./nodeProcess.ts"
-import { HarnessError, type Seat } from "./seats.ts"
+import { HarnessError, type Slot } from "./slots.ts"
 
 /** The time that each process has to leave at the end, in milliseconds. */
 const leaveTimeout = 6_000
@@ -18,7 +18,7 @@ const leaveTimeout = 6_000
 const defaultTimeout = 180_000
 
 export class Fleet {
-  readonly seats: ReadonlyArray<Seat>
+  readonly slots: ReadonlyArray<Slot>
   /** All processes that became nodes, in the order in which they joined. */
   readonly joined: Array<NodeProcess> = []
   /** Failures of processes that no scenario expects. */
@@ -32,19 +32,19 @@ export class Fleet {
   readonly #running = new Set<NodeProcess>()
   readonly #conditions = new Conditions()
 
-  constructor(seats: ReadonlyArray<Seat>, source?: Source) {
-    this.seats = seats
+  constructor(slots: ReadonlyArray<Slot>, source?: Source) {
+    this.slots = slots
     this.#source = source
   }
 
-  /** The current nodes, in the order of the seats. */
+  /** The current nodes, in the order of the slots. */
   get live(): ReadonlyArray<NodeProcess> {
-    return this.seats.flatMap(({ name }) => this.joined.findLast((each) => each.name === name && !each.isEnding) ?? [])
+    return this.slots.flatMap(({ name }) => this.joined.findLast((each) => each.name === name && !each.isEnding) ?? [])
   }
 
   /** Starts a process, which then waits for its configuration. */
-  spawn(seat: Seat, program: Program = "node"): NodeProcess {
-    const spawned: NodeProcess = new NodeProcess(program, seat.prefix, {
+  spawn(slot: Slot, program: Program = "node"): NodeProcess {
+    const spawned: NodeProcess = new NodeProcess(program, slot.prefix, {
       onChange: () => this.#conditions.recheck(),
       onFailure: (problem) => {
         this.problems.push(problem)
@@ -58,26 +58,26 @@ export class Fleet {
 
   /** Starts processes and waits until they have loaded their modules, so that no measurement includes that. */
   readonly prepare = (
-    seats: ReadonlyArray<Seat>,
+    slots: ReadonlyArray<Slot>,
     program?: Program
   ): Effect.Effect<ReadonlyArray<NodeProcess>, HarnessError> =>
     Effect.gen({ self: this }, function* () {
-      const spawned = seats.map((seat) => this.spawn(seat, program))
+      const spawned = slots.map((slot) => this.spawn(slot, program))
       yield* this.expect("processes to load", () => spawned.every(({ ready }) => ready))
       return spawned
     })
 
   /**
-   * Makes a prepared process the node of a seat. With a `source`, of the fleet or given here, the node uses that alone. Otherwise it has
+   * Makes a prepared process the node of a slot. With a `source`, of the fleet or given here, the node uses that alone. Otherwise it has
    * a static list of all others, and peer exchange.
    */
-  join(member: NodeProcess, seat: Seat, source = this.#source): void {
+  join(member: NodeProcess, slot: Slot, source = this.#source): void {
     this.joined.push(member)
     member.join({
       cluster: "processes",
       cookie: this.#cookie,
-      nodes: [{ name: seat.name, port: seat.port, ...(seat.everywhere !== true && { host: seat.host }) }],
-      source: source ?? { by: "static", peers: this.seats.filter((each) => each !== seat).map(peerOf) },
+      nodes: [{ name: slot.name, port: slot.port, ...(slot.everywhere !== true && { host: slot.host }) }],
+      source: source ?? { by: "static", peers: this.slots.filter((each) => each !== slot).map(peerOf) },
       peerExchange: source === undefined,
       events: true,
       ...(this.detector !== undefined && { detector: this.detector }),
@@ -86,7 +86,7 @@ export class Fleet {
   }
 
   /** Runs several nodes in a prepared process. They report no events, and know only `peers`. */
-  joinCrowd(member: NodeProcess, nodes: ReadonlyArray<Seat>, peers: ReadonlyArray<string>): void {
+  joinCrowd(member: NodeProcess, nodes: ReadonlyArray<Slot>, peers: ReadonlyArray<string>): void {
     member.join({
       cluster: "processes",
       cookie: this.#cookie,
@@ -97,17 +97,17 @@ export class Fleet {
     })
   }
 
-  /** Starts the nodes of these seats at the same moment, and returns it. */
-  readonly startAt = (seats: ReadonlyArray<Seat>, program?: Program): Effect.Effect<number, HarnessError> =>
+  /** Starts the nodes of these slots at the same moment, and returns it. */
+  readonly startAt = (slots: ReadonlyArray<Slot>, program?: Program): Effect.Effect<number, HarnessError> =>
     Effect.gen({ self: this }, function* () {
-      const spawned = yield* this.prepare(seats, program)
+      const spawned = yield* this.prepare(slots, program)
       const at = now()
-      for (const [index, member] of spawned.entries()) this.join(member, seats[index] as Seat)
+      for (const [index, member] of spawned.entries()) this.join(member, slots[index] as Slot)
       return at
     })
 
-  /** Starts the nodes of all seats at the same moment, and returns it. */
-  readonly start: Effect.Effect<number, HarnessError> = Effect.suspend(() => this.startAt(this.seats))
+  /** Starts the nodes of all slots at the same moment, and returns it. */
+  readonly start: Effect.Effect<number, HarnessError> = Effect.suspend(() => this.startAt(this.slots))
 
   /** Waits until all live nodes see each other as alive. */
   readonly mesh: Effect.Effect<void, HarnessError> = Effect.suspend(() =>
@@ -236,12 +236,12 @@ export class Fleet {
   }
 }
 
-/** A seat as an entry of a static list. */
-export const peerOf = ({ host, name, port }: Seat): string => `${name.split("@", 1)[0]}@${host}:${port}`
+/** A slot as an entry of a static list. */
+export const peerOf = ({ host, name, port }: Slot): string => `${name.split("@", 1)[0]}@${host}:${port}`
 
 /** Makes a fleet that ends when the scope closes. */
-export const makeFleet = (seats: ReadonlyArray<Seat>, source?: Source): Effect.Effect<Fleet, never, Scope.Scope> =>
+export const makeFleet = (slots: ReadonlyArray<Slot>, source?: Source): Effect.Effect<Fleet, never, Scope.Scope> =>
   Effect.acquireRelease(
-    Effect.sync(() => new Fleet(seats, source)),
+    Effect.sync(() => new Fleet(slots, source)),
     ({ end }) => end
   )

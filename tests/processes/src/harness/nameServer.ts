@@ -7,7 +7,7 @@ import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
 import { spawnSync } from "node:child_process"
 import { createSocket, type Socket } from "node:dgram"
-import { HarnessError, type Seat } from "./seats.ts"
+import { HarnessError, type Slot } from "./slots.ts"
 
 const domain = "_gc._tcp.nodes.test"
 
@@ -19,23 +19,23 @@ export interface NameServer {
   readonly program: string
   readonly source: { readonly by: "dns"; readonly domain: string; readonly server: string }
   /** Starts the server with the records of these nodes. It runs until `kill`, or until the scope closes. */
-  readonly serve: (seats: ReadonlyArray<Seat>) => Effect.Effect<void, HarnessError>
+  readonly serve: (slots: ReadonlyArray<Slot>) => Effect.Effect<void, HarnessError>
   readonly kill: Effect.Effect<void>
 }
 
-type Serve = (port: number, seats: ReadonlyArray<Seat>) => Effect.Effect<void, HarnessError, Scope.Scope>
+type Serve = (port: number, slots: ReadonlyArray<Slot>) => Effect.Effect<void, HarnessError, Scope.Scope>
 
 const targetOf = (index: number): string => `n${index + 1}.nodes.test`
 
-const answerTo = (bytes: Buffer, seats: ReadonlyArray<Seat>): Buffer => {
+const answerTo = (bytes: Buffer, slots: ReadonlyArray<Slot>): Buffer => {
   const { id = 0, questions = [] } = decode(bytes)
-  const services = seats.map(({ port }, index): SrvAnswer => ({
+  const services = slots.map(({ port }, index): SrvAnswer => ({
     type: "SRV",
     name: domain,
     ttl: 0,
     data: { target: targetOf(index), port }
   }))
-  const addresses = seats.map(({ host }, index): StringAnswer => ({
+  const addresses = slots.map(({ host }, index): StringAnswer => ({
     type: "A",
     name: targetOf(index),
     ttl: 0,
@@ -48,7 +48,7 @@ const answerTo = (bytes: Buffer, seats: ReadonlyArray<Seat>): Buffer => {
   return encode({ type: "response", id, questions, answers, additionals: question?.type === "SRV" ? addresses : [] })
 }
 
-const scripted: Serve = (port, seats) =>
+const scripted: Serve = (port, slots) =>
   Effect.asVoid(
     Effect.acquireRelease(
       Effect.callback<Socket, HarnessError>((resume) => {
@@ -56,14 +56,14 @@ const scripted: Serve = (port, seats) =>
         const onError = (error: Error) =>
           resume(Effect.fail(new HarnessError({ what: `the DNS server failed: ${error.message}` })))
         socket.once("error", onError)
-        socket.on("message", (bytes, from) => socket.send(answerTo(bytes, seats), from.port, from.address))
+        socket.on("message", (bytes, from) => socket.send(answerTo(bytes, slots), from.port, from.address))
         socket.bind(port, "127.0.0.1", () => resume(Effect.succeed(socket)))
       }),
       (socket) => Effect.sync(() => socket.close())
     )
   )
 
-const dnsmasq: Serve = Effect.fnUntraced(function* (port, seats) {
+const dnsmasq: Serve = Effect.fnUntraced(function* (port, slots) {
   const args = [
     "--keep-in-foreground",
     "--conf-file=/dev/null",
@@ -75,8 +75,8 @@ const dnsmasq: Serve = Effect.fnUntraced(function* (port, seats) {
     "--bind-interfaces",
     `--port=${port}`,
     ...(process.getuid?.() === 0 ? ["--user=root"] : []),
-    ...seats.map((seat, index) => `--srv-host=${domain},${targetOf(index)},${seat.port}`),
-    ...seats.map(({ host }, index) => `--host-record=${targetOf(index)},${host}`)
+    ...slots.map((slot, index) => `--srv-host=${domain},${targetOf(index)},${slot.port}`),
+    ...slots.map(({ host }, index) => `--host-record=${targetOf(index)},${host}`)
   ]
   yield* start([program, ...args])
   yield* untilAnswered(port).pipe(
@@ -117,9 +117,9 @@ export const makeNameServer = Effect.fnUntraced(function* (
   return {
     program: real ?? "the built-in server",
     source: { by: "dns", domain, server: `127.0.0.1:${port}` },
-    serve: Effect.fnUntraced(function* (seats) {
+    serve: Effect.fnUntraced(function* (slots) {
       running = yield* Scope.fork(outer)
-      yield* Scope.provide((real === undefined ? scripted : dnsmasq)(port, seats), running)
+      yield* Scope.provide((real === undefined ? scripted : dnsmasq)(port, slots), running)
     }),
     kill: Effect.suspend(() => (running === undefined ? Effect.void : Scope.close(running, Exit.void)))
   }

@@ -7,7 +7,7 @@ import type * as Scope from "effect/Scope"
 import { spawnSync } from "node:child_process"
 import { existsSync } from "node:fs"
 import { run } from "./commands.ts"
-import type { HarnessError, Seat } from "./seats.ts"
+import type { HarnessError, Slot } from "./slots.ts"
 
 /** The subnet of the nodes. It may also exist outside of the namespaces. */
 const subnet = "10.213.0"
@@ -80,34 +80,34 @@ export const makeCell: Effect.Effect<Cell, HarnessError, Scope.Scope> = Effect.g
   }
 })
 
-/** Seats with a namespace each, on one bridge, and faults for the packets between them. */
+/** Slots with a namespace each, on one bridge, and faults for the packets between them. */
 export interface Network {
-  readonly seats: ReadonlyArray<Seat>
-  /** Drops all packets to and from a seat. */
-  readonly cut: (seat: Seat) => Effect.Effect<void, HarnessError>
-  /** Drops all packets from one seat to another, but none in the other direction. */
-  readonly oneWay: (from: Seat, to: Seat) => Effect.Effect<void, HarnessError>
-  /** Drops all packets between two groups of seats. */
-  readonly part: (left: ReadonlyArray<Seat>, right: ReadonlyArray<Seat>) => Effect.Effect<void, HarnessError>
-  /** Drops new connections to a seat. Those that it opens itself pass. */
-  readonly firewall: (seat: Seat) => Effect.Effect<void, HarnessError>
-  /** Connects to the stopped node of a seat for a second, so that its kernel accepts no more connections. */
-  readonly fillBacklog: (seat: Seat) => Effect.Effect<void, HarnessError>
-  /** Resets all connections of a seat. */
-  readonly sever: (seat: Seat) => Effect.Effect<void, HarnessError>
+  readonly slots: ReadonlyArray<Slot>
+  /** Drops all packets to and from a slot. */
+  readonly cut: (slot: Slot) => Effect.Effect<void, HarnessError>
+  /** Drops all packets from one slot to another, but none in the other direction. */
+  readonly oneWay: (from: Slot, to: Slot) => Effect.Effect<void, HarnessError>
+  /** Drops all packets between two groups of slots. */
+  readonly part: (left: ReadonlyArray<Slot>, right: ReadonlyArray<Slot>) => Effect.Effect<void, HarnessError>
+  /** Drops new connections to a slot. Those that it opens itself pass. */
+  readonly firewall: (slot: Slot) => Effect.Effect<void, HarnessError>
+  /** Connects to the stopped node of a slot for a second, so that its kernel accepts no more connections. */
+  readonly fillBacklog: (slot: Slot) => Effect.Effect<void, HarnessError>
+  /** Resets all connections of a slot. */
+  readonly sever: (slot: Slot) => Effect.Effect<void, HarnessError>
   /** Drops a share of all packets, from 0 to 1. */
   readonly lose: (share: number) => Effect.Effect<void, HarnessError>
-  /** Drops the packets of others to a UDP port of a seat. */
-  readonly deafen: (seat: Seat, port: number) => Effect.Effect<void, HarnessError>
-  /** Adds an address to a seat. */
-  readonly add: (seat: Seat, host: string) => Effect.Effect<void, HarnessError>
-  /** Replaces all addresses of a seat by one. */
-  readonly renumber: (seat: Seat, host: string) => Effect.Effect<void, HarnessError>
-  /** Stops dropping the packets to and from a seat. */
-  readonly heal: (seat: Seat) => Effect.Effect<void, HarnessError>
+  /** Drops the packets of others to a UDP port of a slot. */
+  readonly deafen: (slot: Slot, port: number) => Effect.Effect<void, HarnessError>
+  /** Adds an address to a slot. */
+  readonly add: (slot: Slot, host: string) => Effect.Effect<void, HarnessError>
+  /** Replaces all addresses of a slot by one. */
+  readonly renumber: (slot: Slot, host: string) => Effect.Effect<void, HarnessError>
+  /** Stops dropping the packets to and from a slot. */
+  readonly heal: (slot: Slot) => Effect.Effect<void, HarnessError>
 }
 
-/** Creates a network with `count` seats. */
+/** Creates a network with `count` slots. */
 export const makeNetwork = Effect.fnUntraced(function* (
   count: number
 ): Effect.fn.Return<Network, HarnessError, Scope.Scope> {
@@ -127,49 +127,49 @@ export const makeNetwork = Effect.fnUntraced(function* (
   for (const [index, room] of rooms.entries()) {
     yield* batch(["-n", room], [`addr add ${host(index)}/24 dev eth0`, "link set eth0 up", "link set lo up"])
   }
-  const seats = rooms.map((room, index): Seat => ({
+  const slots = rooms.map((room, index): Slot => ({
     name: `n${index + 1}@${host(index)}`,
     host: host(index),
     port,
     prefix: inside(room)
   }))
-  const at = ({ prefix: [command = "", ...args] }: Seat, program: ReadonlyArray<string>, input?: string) =>
+  const at = ({ prefix: [command = "", ...args] }: Slot, program: ReadonlyArray<string>, input?: string) =>
     Effect.asVoid(run(command, [...args, ...program], input))
-  const rules = (seat: Seat, lines: ReadonlyArray<string>) =>
-    at(seat, ["iptables-restore", "--noflush"], ["*filter", ...lines, "COMMIT", ""].join("\n"))
-  const dropFrom = (seat: Seat, others: ReadonlyArray<Seat>) =>
+  const rules = (slot: Slot, lines: ReadonlyArray<string>) =>
+    at(slot, ["iptables-restore", "--noflush"], ["*filter", ...lines, "COMMIT", ""].join("\n"))
+  const dropFrom = (slot: Slot, others: ReadonlyArray<Slot>) =>
     rules(
-      seat,
+      slot,
       others.map((other) => `-A INPUT -i eth0 -s ${other.host} -j DROP`)
     )
   return {
-    seats,
-    cut: (seat) => rules(seat, ["-A INPUT -i eth0 -j DROP", "-A OUTPUT -o eth0 -j DROP"]),
+    slots,
+    cut: (slot) => rules(slot, ["-A INPUT -i eth0 -j DROP", "-A OUTPUT -o eth0 -j DROP"]),
     oneWay: (from, to) => dropFrom(to, [from]),
     part: (left, right) =>
       Effect.andThen(
-        Effect.forEach(left, (seat) => dropFrom(seat, right), { discard: true }),
-        Effect.forEach(right, (seat) => dropFrom(seat, left), { discard: true })
+        Effect.forEach(left, (slot) => dropFrom(slot, right), { discard: true }),
+        Effect.forEach(right, (slot) => dropFrom(slot, left), { discard: true })
       ),
-    firewall: (seat) => rules(seat, ["-A INPUT -i eth0 -p tcp --syn -j DROP"]),
-    fillBacklog: (seat) =>
-      at(seat, [
+    firewall: (slot) => rules(slot, ["-A INPUT -i eth0 -p tcp --syn -j DROP"]),
+    fillBacklog: (slot) =>
+      at(slot, [
         "sh",
         "-c",
-        `timeout 1 bash -c 'while : <>/dev/tcp/${seat.host}/${seat.port}; do :; done'; test $? = 124`
+        `timeout 1 bash -c 'while : <>/dev/tcp/${slot.host}/${slot.port}; do :; done'; test $? = 124`
       ]),
-    sever: (seat) => at(seat, ["ss", "--kill", "--tcp", "state", "established"]),
+    sever: (slot) => at(slot, ["ss", "--kill", "--tcp", "state", "established"]),
     lose: (share) =>
       Effect.forEach(
-        seats,
-        (seat) => rules(seat, [`-A INPUT -i eth0 -m statistic --mode random --probability ${share} -j DROP`]),
+        slots,
+        (slot) => rules(slot, [`-A INPUT -i eth0 -m statistic --mode random --probability ${share} -j DROP`]),
         { discard: true }
       ),
-    deafen: (seat, udpPort) => rules(seat, [`-A INPUT -i eth0 -p udp --dport ${udpPort} ! -s ${seat.host} -j DROP`]),
-    add: (seat, newHost) => at(seat, [ip, "addr", "add", `${newHost}/24`, "dev", "eth0"]),
-    renumber: (seat, newHost) =>
-      at(seat, [ip, "-batch", "-"], `addr flush dev eth0\naddr add ${newHost}/24 dev eth0\n`),
-    heal: (seat) => rules(seat, ["-F INPUT", "-F OUTPUT"])
+    deafen: (slot, udpPort) => rules(slot, [`-A INPUT -i eth0 -p udp --dport ${udpPort} ! -s ${slot.host} -j DROP`]),
+    add: (slot, newHost) => at(slot, [ip, "addr", "add", `${newHost}/24`, "dev", "eth0"]),
+    renumber: (slot, newHost) =>
+      at(slot, [ip, "-batch", "-"], `addr flush dev eth0\naddr add ${newHost}/24 dev eth0\n`),
+    heal: (slot) => rules(slot, ["-F INPUT", "-F OUTPUT"])
   }
 })
 

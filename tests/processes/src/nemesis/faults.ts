@@ -1,16 +1,16 @@
 /** How each kind of fault begins and ends. */
 import * as Effect from "effect/Effect"
 import { run } from "../harness/commands.ts"
-import type { HarnessError, Seat } from "../harness/seats.ts"
+import type { HarnessError, Slot } from "../harness/slots.ts"
 import type { Write } from "./history.ts"
 import type { Fault } from "./plan.ts"
-import { releaseSeat, type Site } from "./site.ts"
+import { releaseSlot, type Site } from "./site.ts"
 
 type Step = Effect.Effect<unknown, HarnessError>
 
 interface Steps {
-  /** The indexes of the seats that it hits. Of a partition, those of one side. */
-  readonly seats: ReadonlyArray<number>
+  /** The indexes of the slots that it hits. Of a partition, those of one side. */
+  readonly slots: ReadonlyArray<number>
   readonly how?: string
   readonly begin: Step
   readonly end: Step
@@ -21,13 +21,13 @@ const hour = 3_600_000
 const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
   const { database, disk, hosts, network } = site
   const [victim = 0, other = 0] = order
-  const seat = (index: number) => network.seats[index] as Seat
+  const slot = (index: number) => network.slots[index] as Slot
   const pick = <A>(...variants: ReadonlyArray<A>) => variants[variant % variants.length] as A
-  const heal = Effect.forEach(network.seats, network.heal)
+  const heal = Effect.forEach(network.slots, network.heal)
   const ending = (index: number, signal: "SIGKILL" | "SIGTERM"): Steps => {
     let ended: Step = Effect.void
     const begin = Effect.sync(() => (ended = site.end(index, signal)))
-    return { seats: [index], how: signal, begin, end: Effect.suspend(() => ended) }
+    return { slots: [index], how: signal, begin, end: Effect.suspend(() => ended) }
   }
   switch (kind) {
     case "kill":
@@ -36,61 +36,61 @@ const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
       return ending(victim, "SIGTERM")
     case "stop": {
       const signal = (name: NodeJS.Signals) => Effect.sync(() => site.live.get(victim)?.signal(name))
-      return { seats: [victim], begin: signal("SIGSTOP"), end: signal("SIGCONT") }
+      return { slots: [victim], begin: signal("SIGSTOP"), end: signal("SIGCONT") }
     }
     case "isolate":
-      return { seats: [victim], begin: network.cut(seat(victim)), end: heal }
+      return { slots: [victim], begin: network.cut(slot(victim)), end: heal }
     case "partition": {
       const side = order.slice(0, pick(2, 3, 4))
-      const rest = [...order.slice(side.length), releaseSeat]
-      return { seats: side, begin: network.part(side.map(seat), rest.map(seat)), end: heal }
+      const rest = [...order.slice(side.length), releaseSlot]
+      return { slots: side, begin: network.part(side.map(slot), rest.map(slot)), end: heal }
     }
     case "cut":
-      return { seats: [victim, other], begin: network.part([seat(victim)], [seat(other)]), end: heal }
+      return { slots: [victim, other], begin: network.part([slot(victim)], [slot(other)]), end: heal }
     case "one-way":
-      return { seats: [victim, other], begin: network.oneWay(seat(victim), seat(other)), end: heal }
+      return { slots: [victim, other], begin: network.oneWay(slot(victim), slot(other)), end: heal }
     case "loss": {
       const share = pick(0.02, 0.05, 0.1)
-      return { seats: [...order, releaseSeat], how: `${share * 100} %`, begin: network.lose(share), end: heal }
+      return { slots: [...order, releaseSlot], how: `${share * 100} %`, begin: network.lose(share), end: heal }
     }
     case "delay": {
       // Packets wait in the queue of a slow line. Not every kernel has netem.
-      const [command = "", ...args] = seat(victim).prefix
+      const [command = "", ...args] = slot(victim).prefix
       const tc = (words: string) => run(command, [...args, "tc", "qdisc", ...words.split(" ")])
       const begin = tc("add dev eth0 root tbf rate 64kbit burst 1600 latency 500ms")
-      return { seats: [victim], begin, end: tc("del dev eth0 root") }
+      return { slots: [victim], begin, end: tc("del dev eth0 root") }
     }
     case "clock": {
       const jump = pick(-12 * hour, -hour, -20_000, 20_000, hour, 12 * hour)
       const set = (offset: number) => Effect.sync(() => site.tell(victim, { order: "clock", offset }))
-      return { seats: [victim], how: `${jump / 1_000} s`, begin: set(jump), end: set(0) }
+      return { slots: [victim], how: `${jump / 1_000} s`, begin: set(jump), end: set(0) }
     }
     case "disk":
-      return { seats: [], begin: disk.fill, end: disk.free }
+      return { slots: [], begin: disk.fill, end: disk.free }
     case "database":
       return pick<Steps>(
-        { seats: [], how: "killed", begin: database.kill, end: database.start },
-        { seats: [], how: "stopped", begin: database.freeze, end: database.thaw }
+        { slots: [], how: "killed", begin: database.kill, end: database.start },
+        { slots: [], how: "stopped", begin: database.freeze, end: database.thaw }
       )
     case "dns": {
       const [how, listed] = pick<readonly [string, ReadonlyArray<string>]>(
         ["no such domain", []],
-        ["one node", [seat(victim).host]],
+        ["one node", [slot(victim).host]],
         ["addresses without nodes", hosts.map((host) => `${host}1`)]
       )
-      return { seats: [], how, begin: site.list(listed), end: site.list(hosts) }
+      return { slots: [], how, begin: site.list(listed), end: site.list(hosts) }
     }
     case "release":
-      return site.live.has(releaseSeat)
-        ? ending(releaseSeat, pick("SIGKILL", "SIGTERM"))
-        : { seats: [releaseSeat], how: "comes", begin: Effect.sync(() => site.launch(releaseSeat)), end: Effect.void }
+      return site.live.has(releaseSlot)
+        ? ending(releaseSlot, pick("SIGKILL", "SIGTERM"))
+        : { slots: [releaseSlot], how: "comes", begin: Effect.sync(() => site.launch(releaseSlot)), end: Effect.void }
   }
 }
 
 /** Records a fault and begins it. Returns the step that ends it. */
 export const inject = (site: Site, fault: Fault, write: Write): Effect.Effect<Step, HarnessError> =>
   Effect.suspend(() => {
-    const { begin, end, how, seats } = stepsOf(site, fault)
-    write({ is: "fault", kind: fault.kind, seats: seats.map((index) => `n${index + 1}`), ...(how && { how }) })
+    const { begin, end, how, slots } = stepsOf(site, fault)
+    write({ is: "fault", kind: fault.kind, seats: slots.map((index) => `n${index + 1}`), ...(how && { how }) })
     return Effect.as(begin, end)
   })

@@ -31,10 +31,10 @@ export const runInterval = 2_000
 /** The time between two pulses of a process, in milliseconds. */
 export const pulseInterval = 1_000
 
-/** A process: its seat and a number, such as `n3.2`. */
+/** A process: its slot and a number, such as `n3.2`. */
 export type Id = string
 
-export const seatOf = (id: Id): string => id.split(".", 1)[0] as string
+export const slotOf = (id: Id): string => id.split(".", 1)[0] as string
 
 export interface Usage {
   readonly heap: number
@@ -60,7 +60,7 @@ export type Fact =
   | { readonly is: "seen"; readonly by: Id; readonly peer: Id; readonly tag: string; readonly reason?: string }
   | { readonly is: "sent"; readonly by: Id; readonly over: Medium; readonly n: number }
   | { readonly is: "heard"; readonly by: Id; readonly over: Medium; readonly all: ReadonlyArray<readonly [Id, number]> }
-  /** The seats for which a node of a release has queued messages that it does not write. */
+  /** The slots for which a node of a release has queued messages that it does not write. */
   | { readonly is: "unsent"; readonly by: Id; readonly seats: ReadonlyArray<string> }
   | { readonly is: "served"; readonly by: Id; readonly caller: Id; readonly n: number }
   | { readonly is: "called"; readonly by: Id; readonly n: number; readonly outcome: CallOutcome }

@@ -5,12 +5,12 @@ import { type FaultKind, faultKinds } from "./history.ts"
 
 export const nodes = 8
 
-/** The first seats are never killed, so that a leak has the whole run to show. */
+/** The first slots are never killed, so that a leak has the whole run to show. */
 const elders = 2
 
 export interface Fault {
   readonly kind: FaultKind
-  /** The indexes of all seats, the victim first. The faults of a round have different victims. */
+  /** The indexes of all slots, the victim first. The faults of a round have different victims. */
   readonly order: ReadonlyArray<number>
   /** Chooses among the variants of the kind. */
   readonly variant: number
@@ -37,12 +37,12 @@ export const makePlan = (seed: number): Effect.Effect<Round> => {
     const kinds = deck.splice(0, yield* Random.nextIntBetween(1, 3))
     const faults: Array<Fault> = []
     for (const kind of kinds) {
-      const seats = yield* Random.shuffle(indexes)
+      const slots = yield* Random.shuffle(indexes)
       const first = kind === "kill" || kind === "term" ? elders : 0
-      const victim = seats.find((seat) => seat >= first && faults.every(({ order }) => order[0] !== seat)) as number
+      const victim = slots.find((slot) => slot >= first && faults.every(({ order }) => order[0] !== slot)) as number
       faults.push({
         kind,
-        order: [victim, ...seats.filter((seat) => seat !== victim)],
+        order: [victim, ...slots.filter((slot) => slot !== victim)],
         variant: yield* Random.nextIntBetween(0, 59),
         pause: yield* Random.nextIntBetween(0, 2_000)
       })

@@ -9,7 +9,7 @@ import { mkdirSync, renameSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { makeNetwork } from "../harness/namespaces.ts"
-import { HarnessError, type Seat } from "../harness/seats.ts"
+import { HarnessError, type Slot } from "../harness/slots.ts"
 import { startClient } from "./client.ts"
 import { makeDisk } from "./disk.ts"
 import { runInterval, type Write } from "./history.ts"
@@ -18,14 +18,14 @@ import { nodes } from "./plan.ts"
 
 const domain = "nodes.test"
 
-/** The index of the seat of the released node. */
-export const releaseSeat = nodes
+/** The index of the slot of the released node. */
+export const releaseSlot = nodes
 
 /** The time that a process has to end after SIGTERM, in milliseconds. Without its database it takes 30 seconds. */
 const endTimeout = 180_000
 
 /** Starts dnsmasq, and returns a function that replaces its records. */
-const serveNames = Effect.fnUntraced(function* ({ host, prefix }: Seat, hosts: ReadonlyArray<string>) {
+const serveNames = Effect.fnUntraced(function* ({ host, prefix }: Slot, hosts: ReadonlyArray<string>) {
   const file = join(yield* folder, "hosts")
   const list = (listed: ReadonlyArray<string>) => {
     writeFileSync(`${file}.new`, listed.map((each) => `${each} ${domain}\n`).join(""))
@@ -63,28 +63,28 @@ const serveTables = Effect.fnUntraced(function* (tables: string) {
 export const makeSite = Effect.fnUntraced(function* (logs: string, history: string, write: Write) {
   yield* Effect.promise(() => unpackReleased("cf2a487"))
   const network = yield* makeNetwork(nodes + 2)
-  const seats = network.seats.slice(0, nodes)
-  const nameSeat = network.seats.at(-1) as Seat
-  const hosts = seats.map(({ host }) => host)
+  const slots = network.slots.slice(0, nodes)
+  const nameSlot = network.slots.at(-1) as Slot
+  const hosts = slots.map(({ host }) => host)
   const disk = yield* makeDisk(logs)
   const database = yield* serveTables(join(disk.path, "tables"))
-  const list = yield* serveNames(nameSeat, hosts)
+  const list = yield* serveNames(nameSlot, hosts)
   const sockets = yield* folder
   const shared = {
     history,
     cookie: randomBytes(24).toString("hex"),
-    peers: seats.map(({ host, port }) => `${host}:${port}`),
-    dns: { domain, server: nameSeat.host },
+    peers: slots.map(({ host, port }) => `${host}:${port}`),
+    dns: { domain, server: nameSlot.host },
     database: { url: database.url, socket: database.socket }
   }
-  /** The processes that have not ended, by the index of their seat. */
+  /** The processes that have not ended, by the index of their slot. */
   const live = new Map<number, Child>()
   let started = 0
 
   const launch = (index: number): void => {
-    const { host, name, port, prefix } = network.seats[index] as Seat
+    const { host, name, port, prefix } = network.slots[index] as Slot
     const id = `n${index + 1}.${++started}`
-    const isRelease = index === releaseSeat
+    const isRelease = index === releaseSlot
     const role: Role = { ...shared, id, name, host, port, web: join(sockets, id) }
     const program = fileURLToPath(new URL(isRelease ? "node/released.ts" : "node/node.ts", import.meta.url))
     const logged = ["sh", "-c", 'exec "$@" >>"$0"', join(disk.path, `n${index + 1}.log`)]
@@ -123,8 +123,8 @@ export const makeSite = Effect.fnUntraced(function* (logs: string, history: stri
     launch,
     end,
     endAll,
-    /** Starts a process on each empty seat. */
-    fill: Effect.sync(() => seats.forEach((_, index) => live.has(index) || launch(index))),
+    /** Starts a process on each empty slot. */
+    fill: Effect.sync(() => slots.forEach((_, index) => live.has(index) || launch(index))),
     tell: (index: number, order: Order) => live.get(index)?.type(JSON.stringify(order))
   }
 })

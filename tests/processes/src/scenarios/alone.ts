@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type { Fleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import type { HarnessError } from "../harness/seats.ts"
+import type { HarnessError } from "../harness/slots.ts"
 import { type Pair, pairs, sees } from "../harness/histories.ts"
 import { type Row, times, unexpected } from "../report/rows.ts"
 import { bothWays } from "./network.ts"
@@ -20,10 +20,10 @@ export const meshTime = ({ live }: Fleet): number => {
 
 /** Starts the nodes one by one, each half a second after the mesh of those before it. */
 const oneByOne = Effect.fnUntraced(function* (fleet: Fleet) {
-  const loaded = yield* fleet.prepare(fleet.seats)
-  for (const [index, seat] of fleet.seats.entries()) {
+  const loaded = yield* fleet.prepare(fleet.slots)
+  for (const [index, slot] of fleet.slots.entries()) {
     if (index > 0) yield* Effect.sleep(500)
-    fleet.join(loaded[index] as NodeProcess, seat)
+    fleet.join(loaded[index] as NodeProcess, slot)
     yield* fleet.mesh
   }
 })
@@ -69,7 +69,7 @@ export const merged = (rows: ReadonlyArray<Row>): ReadonlyArray<Row> =>
     notes: rows.flatMap(({ notes }) => notes)
   }))
 
-/** The node of the last seat, and its pairs with all others, in both directions. */
+/** The node of the last slot, and its pairs with all others, in both directions. */
 export const newcomer = (fleet: Fleet): { readonly fourth: NodeProcess; readonly ways: ReadonlyArray<Pair> } => {
   const fourth = fleet.live.at(-1) as NodeProcess
   return { fourth, ways: bothWays(pairs(fleet.live.slice(0, -1), [fourth])) }

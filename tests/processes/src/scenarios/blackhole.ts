@@ -3,7 +3,7 @@ import { now } from "../clock.ts"
 import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { times, unexpected } from "../report/rows.ts"
 import { bothWays, formed, reconnectTimes } from "./network.ts"
-import { type Scenario, seatOf } from "./scenario.ts"
+import { type Scenario, slotOf } from "./scenario.ts"
 
 /** Drops all packets of a node for a while, then those of another. */
 export const blackhole: Scenario = {
@@ -19,13 +19,13 @@ export const blackhole: Scenario = {
       const observed = pairs(fleet.live, [victim])
       progress(`cut ${victim.name}`)
       const cut = now()
-      yield* network.cut(seatOf(fleet, victim))
+      yield* network.cut(slotOf(fleet, victim))
       yield* fleet.waitUntil(() => allSaw(bothWays(observed), "Down", cut), 30_000)
       downs.push(...delays(observed, "Down", cut))
       allPairs.push(...observed)
       progress(`heal ${victim.name}`)
       const healed = now()
-      yield* network.heal(seatOf(fleet, victim))
+      yield* network.heal(slotOf(fleet, victim))
       backs.push(...(yield* reconnectTimes(fleet, healed, bothWays(observed))))
     }
     const spared = fleet.live.filter((member) => !victims.includes(member))

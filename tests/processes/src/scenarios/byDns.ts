@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import { now } from "../clock.ts"
 import { type Fleet, makeFleet } from "../harness/fleet.ts"
 import { makeNameServer, type NameServer } from "../harness/nameServer.ts"
-import { loopbackSeats } from "../harness/seats.ts"
+import { loopbackSlots } from "../harness/slots.ts"
 import { pairs } from "../harness/histories.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
 import { joinTimes, meshes, newcomer, groupSize } from "./alone.ts"
@@ -22,28 +22,28 @@ const backBound = 7_000
 /** Starts a DNS server with the records of all nodes, and makes their fleet. */
 export const listedFleet = Effect.fnUntraced(function* (kind: "real" | "scripted") {
   const server = yield* makeNameServer(kind)
-  const seats = yield* loopbackSeats(groupSize)
-  yield* server.serve(seats)
-  return yield* makeFleet(seats, server.source)
+  const slots = yield* loopbackSlots(groupSize)
+  yield* server.serve(slots)
+  return yield* makeFleet(slots, server.source)
 })
 
 const outage = Effect.fnUntraced(function* (server: NameServer, progress: (text: string) => void) {
-  const seats = yield* loopbackSeats(groupSize + 1)
-  const first = seats.slice(0, groupSize)
+  const slots = yield* loopbackSlots(groupSize + 1)
+  const first = slots.slice(0, groupSize)
   yield* server.serve(first)
-  const fleet: Fleet = yield* makeFleet(seats, server.source)
+  const fleet: Fleet = yield* makeFleet(slots, server.source)
   yield* fleet.startAt(first)
   yield* fleet.mesh
   const { live } = fleet
   progress(`${server.program} killed`)
   yield* server.kill
-  yield* fleet.startAt(seats.slice(groupSize))
+  yield* fleet.startAt(slots.slice(groupSize))
   yield* Effect.sleep(outageMillis)
   yield* fleet.flush
   const { fourth, ways } = newcomer(fleet)
   const early = fourth.histories.size
   progress(`${server.program} back`)
-  yield* server.serve(seats)
+  yield* server.serve(slots)
   const joined = yield* joinTimes(fleet, ways, now())
   return [
     unexpected(

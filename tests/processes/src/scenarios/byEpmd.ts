@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect"
 import { now } from "../clock.ts"
 import { type Fleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import { HarnessError, loopbackSeats } from "../harness/seats.ts"
+import { HarnessError, loopbackSlots } from "../harness/slots.ts"
 import { allSaw, type Pair, pairs, short } from "../harness/histories.ts"
 import { type Row, times, unexpected } from "../report/rows.ts"
 import { joinTimes, merged, meshes, newcomer, groupSize } from "./alone.ts"
@@ -24,7 +24,7 @@ const backBound = 12_000
 /** Makes a fleet without an epmd at its port, so that the first node serves as one. */
 const makeEpmdFleet = Effect.fnUntraced(function* (nodes: number) {
   const port = yield* Effect.promise(freePort)
-  const fleet: Fleet = yield* makeFleet(yield* loopbackSeats(nodes), { by: "epmd", port })
+  const fleet: Fleet = yield* makeFleet(yield* loopbackSlots(nodes), { by: "epmd", port })
   return { fleet, port }
 })
 
@@ -48,11 +48,11 @@ export const registered = (port: number, nodes: ReadonlyArray<NodeProcess>): Eff
 /** Starts three nodes. The first one starts alone, and serves as the epmd. */
 export const served = Effect.fnUntraced(function* (nodes: number) {
   const { fleet, port } = yield* makeEpmdFleet(nodes)
-  yield* fleet.startAt(fleet.seats.slice(0, 1))
+  yield* fleet.startAt(fleet.slots.slice(0, 1))
   const holder = fleet.live[0] as NodeProcess
   yield* fleet.expect("a node to listen", () => holder.listeningAt !== undefined)
   yield* registered(port, [holder])
-  yield* fleet.startAt(fleet.seats.slice(1, groupSize))
+  yield* fleet.startAt(fleet.slots.slice(1, groupSize))
   yield* fleet.mesh
   yield* registered(port, fleet.live)
   return { fleet, holder, port }
@@ -61,10 +61,10 @@ export const served = Effect.fnUntraced(function* (nodes: number) {
 const takeover = Effect.gen(function* () {
   const { fleet, holder, port } = yield* served(groupSize + 1)
   const survivors = fleet.live.slice(1)
-  const [fourth] = (yield* fleet.prepare(fleet.seats.slice(groupSize))) as [NodeProcess]
+  const [fourth] = (yield* fleet.prepare(fleet.slots.slice(groupSize))) as [NodeProcess]
   const ended = pairs(survivors, [holder])
   const killed = yield* fleet.kill(holder)
-  fleet.join(fourth, fleet.seats[groupSize]!)
+  fleet.join(fourth, fleet.slots[groupSize]!)
   yield* registered(port, fleet.live)
   const again = now() - killed
   const { ways } = newcomer(fleet)

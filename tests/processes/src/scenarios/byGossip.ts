@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import { now } from "../clock.ts"
 import { type Fleet, makeFleet } from "../harness/fleet.ts"
 import { makeNetwork } from "../harness/namespaces.ts"
-import { loopbackSeats } from "../harness/seats.ts"
+import { loopbackSlots } from "../harness/slots.ts"
 import { pairs } from "../harness/histories.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
 import { joinTimes, meshes, newcomer, groupSize } from "./alone.ts"
@@ -28,13 +28,13 @@ export const loopbackGroup = "127.0.0.1"
 /** Makes a fleet in a multicast group on loopback. */
 export const groupFleet = Effect.gen(function* () {
   const source = { by: "gossip", port: yield* Effect.promise(freePort), multicastIf: loopbackGroup } as const
-  const fleet: Fleet = yield* makeFleet(yield* loopbackSeats(groupSize), source)
+  const fleet: Fleet = yield* makeFleet(yield* loopbackSlots(groupSize), source)
   return { fleet, source }
 })
 
 const bridged = Effect.fnUntraced(function* (nodes: number) {
   const network = yield* makeNetwork(nodes)
-  const fleet: Fleet = yield* makeFleet(network.seats, { by: "gossip", port, multicastIf: "eth0" })
+  const fleet: Fleet = yield* makeFleet(network.slots, { by: "gossip", port, multicastIf: "eth0" })
   return { network, fleet }
 })
 
@@ -53,18 +53,18 @@ export const byGossip: Scenario = {
 
 const blocked = Effect.fnUntraced(function* (progress: (text: string) => void) {
   const { fleet, network } = yield* bridged(groupSize + 1)
-  yield* fleet.startAt(fleet.seats.slice(0, groupSize))
+  yield* fleet.startAt(fleet.slots.slice(0, groupSize))
   yield* fleet.mesh
   const { live } = fleet
   progress(`multicast blocked for ${blockedMillis / 1_000} s`)
-  yield* Effect.forEach(fleet.seats, (seat) => network.deafen(seat, port), { discard: true })
-  yield* fleet.startAt(fleet.seats.slice(groupSize))
+  yield* Effect.forEach(fleet.slots, (slot) => network.deafen(slot, port), { discard: true })
+  yield* fleet.startAt(fleet.slots.slice(groupSize))
   yield* Effect.sleep(blockedMillis)
   yield* fleet.flush
   const { fourth, ways } = newcomer(fleet)
   const early = fourth.histories.size
   progress("multicast allowed again")
-  yield* Effect.forEach(fleet.seats, network.heal, { discard: true })
+  yield* Effect.forEach(fleet.slots, network.heal, { discard: true })
   const joined = yield* joinTimes(fleet, ways, now())
   return [
     unexpected(

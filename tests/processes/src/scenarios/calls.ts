@@ -6,7 +6,7 @@ import type { NodeProcess } from "../harness/nodeProcess.ts"
 import type { CallOutcome } from "../messages.ts"
 import { amount, times } from "../report/rows.ts"
 import { formed } from "./network.ts"
-import { loopbackFleet, type Scenario, seatOf } from "./scenario.ts"
+import { loopbackFleet, type Scenario, slotOf } from "./scenario.ts"
 
 /** One node calls, and three serve. */
 export const nodeCount = 4
@@ -90,9 +90,9 @@ const rounds = 5
 
 /** Restarts the node of a process that has ended. */
 const replace = Effect.fnUntraced(function* (fleet: Fleet, gone: NodeProcess) {
-  const seat = seatOf(fleet, gone)
-  const [successor] = (yield* fleet.prepare([seat])) as [NodeProcess]
-  fleet.join(successor, seat)
+  const slot = slotOf(fleet, gone)
+  const [successor] = (yield* fleet.prepare([slot])) as [NodeProcess]
+  fleet.join(successor, slot)
   yield* fleet.mesh
 })
 
@@ -203,7 +203,7 @@ export const callsCut: Scenario = {
     yield* fleet.calls([caller], { order: "call", callers, isRepeatable: false, millis: shortCall })
     for (let cut = 0; cut < cuts; cut++) {
       yield* busy(fleet, servers)
-      yield* network.sever(seatOf(fleet, caller))
+      yield* network.sever(slotOf(fleet, caller))
     }
     const all = yield* endCalls(fleet, caller)
     const lost = failed(all)

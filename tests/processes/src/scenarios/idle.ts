@@ -3,7 +3,7 @@ import { type Fleet, makeFleet, peerOf } from "../harness/fleet.ts"
 import { type Cell, makeCell, unavailable } from "../harness/namespaces.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { mean, meanRate } from "../harness/rates.ts"
-import { loopbackSeats } from "../harness/seats.ts"
+import { loopbackSlots } from "../harness/slots.ts"
 import { amount, type Row } from "../report/rows.ts"
 import type { Scenario, RunContext } from "./scenario.ts"
 
@@ -33,7 +33,7 @@ const cell: Effect.Effect<
 /** The memory of a process with Effect alone. Like the nodes, it loads code that an earlier process has compiled. */
 const bareMemory = Effect.fnUntraced(function* (fleet: Fleet) {
   const load = Effect.gen(function* () {
-    const bare = fleet.spawn(fleet.seats[0] as (typeof fleet.seats)[number], "bare")
+    const bare = fleet.spawn(fleet.slots[0] as (typeof fleet.slots)[number], "bare")
     yield* fleet.expect("a process without gc", () => bare.ready)
     return bare
   })
@@ -85,7 +85,7 @@ const measure = Effect.fnUntraced(function* (
 
 const mesh = Effect.fnUntraced(function* (nodes: number, { progress }: RunContext) {
   const place = yield* cell
-  const fleet = yield* makeFleet(yield* loopbackSeats(nodes, place?.prefix))
+  const fleet = yield* makeFleet(yield* loopbackSlots(nodes, place?.prefix))
   progress(`forming a mesh of ${nodes} nodes`)
   const bareRss = yield* bareMemory(fleet)
   yield* fleet.form
@@ -104,12 +104,12 @@ const mesh = Effect.fnUntraced(function* (nodes: number, { progress }: RunContex
  */
 const star = Effect.fnUntraced(function* (nodes: number, { progress }: RunContext) {
   const place = yield* cell
-  const seats = yield* loopbackSeats(nodes, place?.prefix)
-  const fleet = yield* makeFleet(seats)
+  const slots = yield* loopbackSlots(nodes, place?.prefix)
+  const fleet = yield* makeFleet(slots)
   progress(`one node with ${nodes - 1} peers`)
   const bareRss = yield* bareMemory(fleet)
-  const [hub, ...rest] = seats as [(typeof seats)[number], ...typeof seats]
-  const [center, ...crowds] = (yield* fleet.prepare(seats.slice(0, 1 + crowdProcesses))) as [
+  const [hub, ...rest] = slots as [(typeof slots)[number], ...typeof slots]
+  const [center, ...crowds] = (yield* fleet.prepare(slots.slice(0, 1 + crowdProcesses))) as [
     NodeProcess,
     ...Array<NodeProcess>
   ]

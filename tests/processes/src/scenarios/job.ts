@@ -5,7 +5,7 @@ import { makeNetwork, type Network } from "../harness/namespaces.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { timeWith } from "../harness/spans.ts"
 import { amount, type Row, times } from "../report/rows.ts"
-import { type Scenario, seatOf } from "./scenario.ts"
+import { type Scenario, slotOf } from "./scenario.ts"
 
 /** The number of nodes that take part in the job. */
 export const nodeCount = 3
@@ -56,13 +56,13 @@ export const startWith = Effect.fnUntraced(function* (fleet: Fleet, minMembers: 
 /** Ends the process that runs the job, and restarts its node when another one runs it. */
 export const endHolder = Effect.fnUntraced(function* (fleet: Fleet, how: "kill" | "terminate") {
   const [holder] = yield* untilRunning(fleet, 1)
-  const seat = seatOf(fleet, holder)
-  const [successor] = (yield* fleet.prepare([seat])) as [NodeProcess]
+  const slot = slotOf(fleet, holder)
+  const [successor] = (yield* fleet.prepare([slot])) as [NodeProcess]
   const at = yield* fleet[how](holder)
   yield* fleet.expect("a process to end", () => holder.outcome !== undefined)
   yield* untilRunning(fleet, 1)
   const shares = yield* sharesSince(fleet, at)
-  fleet.join(successor, seat)
+  fleet.join(successor, slot)
   yield* fleet.mesh
   return shares
 })
@@ -82,30 +82,30 @@ export const freezeHolder = Effect.fnUntraced(function* (fleet: Fleet) {
 /** Cuts off the node that runs the job for `millis`. Returns when a second one started it, and the shares after the node is healed. */
 export const partHolder = Effect.fnUntraced(function* (fleet: Fleet, network: Network, millis: number) {
   const [holder] = yield* untilRunning(fleet, 1)
-  const seat = seatOf(fleet, holder)
+  const slot = slotOf(fleet, holder)
   const cut = now()
-  yield* network.cut(seat)
+  yield* network.cut(slot)
   const both = yield* untilRunning(fleet, 2)
   const second = Math.max(...both.map(({ spans }) => spans.at(-1)?.from ?? 0)) - cut
   yield* Effect.sleep(Math.max(0, cut + millis - now()))
   const healed = now()
-  yield* network.heal(seat)
+  yield* network.heal(slot)
   yield* untilRunning(fleet, 1)
   return { second, ...(yield* sharesSince(fleet, healed)) }
 })
 
 /** Starts nodes that cannot reach each other at first. Returns how many of them ran the job then, and the shares after that. */
 export const startApart = Effect.fnUntraced(function* (network: Network, minMembers: number) {
-  const { seats } = network
-  const fleet = yield* makeFleet(seats)
+  const { slots } = network
+  const fleet = yield* makeFleet(slots)
   fleet.job = { minMembers }
-  yield* Effect.forEach(seats, network.cut, { discard: true })
+  yield* Effect.forEach(slots, network.cut, { discard: true })
   yield* fleet.start
   yield* Effect.sleep(apartMillis)
   yield* fleet.flush
   const alone = runners(fleet).length
   const healed = now()
-  yield* Effect.forEach(seats, network.heal, { discard: true })
+  yield* Effect.forEach(slots, network.heal, { discard: true })
   yield* fleet.mesh
   yield* untilRunning(fleet, 1)
   return { alone, ...(yield* sharesSince(fleet, healed)) }
@@ -133,7 +133,7 @@ export const job: Scenario = {
     for (const minMembers of [1, 2]) {
       const option = `minMembers ${minMembers}`
       progress(`start, ${option}`)
-      const fresh = Effect.flatMap(makeFleet(network.seats), (fleet) => startWith(fleet, minMembers))
+      const fresh = Effect.flatMap(makeFleet(network.slots), (fleet) => startWith(fleet, minMembers))
       const together = yield* repeat(rounds, Effect.scoped(fresh))
       const { alone, two } = yield* Effect.scoped(startApart(network, minMembers))
       rows.push(
@@ -147,7 +147,7 @@ export const job: Scenario = {
         amount(`the same, from the first contact: two nodes run it`, two, "ms", reconnectBound)
       )
     }
-    const fleet: Fleet = yield* makeFleet(network.seats)
+    const fleet: Fleet = yield* makeFleet(network.slots)
     yield* startWith(fleet, 2)
     progress("SIGKILL")
     rows.push(...rowsOf("SIGKILL", yield* repeat(rounds, endHolder(fleet, "kill")), { none: 1_000, two: 0 }))

@@ -1,5 +1,5 @@
 import * as Effect from "effect/Effect"
-import { loopbackFleet, type Scenario, seatOf } from "./scenario.ts"
+import { loopbackFleet, type Scenario, slotOf } from "./scenario.ts"
 import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { times, unexpected } from "../report/rows.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
@@ -19,15 +19,15 @@ export const kill: Scenario = {
     for (let round = 0; round < rounds; round++) {
       progress(`round ${round + 1} of ${rounds}`)
       const victim = fleet.live[(round * 3 + 1) % nodes] as NodeProcess
-      const seat = seatOf(fleet, victim)
-      const [successor] = yield* fleet.prepare([seat])
+      const slot = slotOf(fleet, victim)
+      const [successor] = yield* fleet.prepare([slot])
       victims.push(victim)
       const at = yield* fleet.kill(victim)
       const observed = pairs(fleet.live, [victim])
       yield* fleet.waitUntil(() => allSaw(observed, "Down", at), 15_000)
       samples.push(...delays(observed, "Down", at))
       allPairs.push(...observed)
-      fleet.join(successor as NodeProcess, seat)
+      fleet.join(successor as NodeProcess, slot)
       yield* fleet.mesh
     }
     yield* fleet.flush

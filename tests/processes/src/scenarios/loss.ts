@@ -4,7 +4,7 @@ import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, delays, pairs } from "../harness/histories.ts"
 import { occurrences, times } from "../report/rows.ts"
 import { formed } from "./network.ts"
-import { type Scenario, seatOf, type RunContext } from "./scenario.ts"
+import { type Scenario, slotOf, type RunContext } from "./scenario.ts"
 
 /** The time with packet loss before a node is killed. */
 const lossyMillis = 60_000
@@ -30,7 +30,7 @@ const runLoss = (share: number, downBound: number) =>
     progress("SIGKILL without a packet")
     const ofSilenced = pairs(survivors, [silenced])
     const cut = now()
-    yield* network.cut(seatOf(fleet, silenced))
+    yield* network.cut(slotOf(fleet, silenced))
     yield* fleet.kill(silenced)
     yield* fleet.waitUntil(() => allSaw(ofSilenced, "Down", cut), 40_000)
     yield* fleet.flush

@@ -10,7 +10,7 @@ import { type Pair, sees } from "../harness/histories.ts"
 /** Creates a network, and forms a cluster in it. */
 export const formed = Effect.fnUntraced(function* (nodes: number) {
   const network = yield* makeNetwork(nodes)
-  const fleet = yield* makeFleet(network.seats)
+  const fleet = yield* makeFleet(network.slots)
   yield* fleet.form
   return { network, fleet }
 })
@@ -25,11 +25,11 @@ export const reconnectTimes = Effect.fnUntraced(function* (fleet: Fleet, healed:
 })
 
 /**
- * Waits until a node has a new link to the hosts of all other seats, and returns the time of the last one, or `undefined` after a minute.
+ * Waits until a node has a new link to the hosts of all other slots, and returns the time of the last one, or `undefined` after a minute.
  * It checks each host, since a node may briefly have two links to one peer.
  */
 export const relinked = Effect.fnUntraced(function* (fleet: Fleet, member: NodeProcess, since: number) {
-  const hosts = fleet.seats.filter(({ name }) => name !== member.name).map(({ host }) => host)
+  const hosts = fleet.slots.filter(({ name }) => name !== member.name).map(({ host }) => host)
   const linkedAt = () => hosts.map((host) => member.usage?.linkedAt[host] ?? 0)
   const isBack = () => Math.min(...linkedAt()) >= since
   yield* fleet.readUsage([member]).pipe(Effect.repeat({ until: isBack, schedule: Schedule.spaced(50), times: 1_200 }))

@@ -4,7 +4,7 @@ import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { occurrences, times, unexpected } from "../report/rows.ts"
 import { bothWays, formed, reconnectTimes } from "./network.ts"
-import { type Scenario, seatOf } from "./scenario.ts"
+import { type Scenario, slotOf } from "./scenario.ts"
 
 /** The time in which a false Down would appear after both nodes have noticed the loss. */
 const watchMillis = 15_000
@@ -27,13 +27,13 @@ export const oneWay: Scenario = {
       const both = bothWays([{ observer: from, subject: to }])
       progress(`drop packets from ${from.name} to ${to.name}`)
       const cut = now()
-      yield* network.oneWay(seatOf(fleet, from), seatOf(fleet, to))
+      yield* network.oneWay(slotOf(fleet, from), slotOf(fleet, to))
       yield* fleet.waitUntil(() => allSaw(both, "Unreachable", cut), 30_000)
       unreachable.push(...delays(both, "Unreachable", cut))
       yield* Effect.sleep(watchMillis)
       apart.push(...both)
       const healed = now()
-      yield* network.heal(seatOf(fleet, to))
+      yield* network.heal(slotOf(fleet, to))
       backs.push(...(yield* reconnectTimes(fleet, healed, both)))
     }
     const others = pairs(live, live).filter(

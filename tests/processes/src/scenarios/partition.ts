@@ -3,7 +3,7 @@ import { now } from "../clock.ts"
 import { allSaw, delays, pairs } from "../harness/histories.ts"
 import { times, unexpected } from "../report/rows.ts"
 import { bothWays, formed, reconnectTimes } from "./network.ts"
-import { type Scenario, seatOf } from "./scenario.ts"
+import { type Scenario, slotOf } from "./scenario.ts"
 
 const apartMillis = 60_000
 
@@ -16,17 +16,17 @@ export const partition: Scenario = {
     const { fleet, network } = yield* formed(nodes)
     const { live } = fleet
     const [left, right] = [live.slice(0, nodes / 2), live.slice(nodes / 2)]
-    const seats = (half: typeof live) => half.map((member) => seatOf(fleet, member))
+    const slots = (half: typeof live) => half.map((member) => slotOf(fleet, member))
     const across = bothWays(pairs(left, right))
     progress(`separated for ${apartMillis / 1_000} s`)
     const cut = now()
-    yield* network.part(seats(left), seats(right))
+    yield* network.part(slots(left), slots(right))
     yield* fleet.waitUntil(() => allSaw(across, "Down", cut), 30_000)
     const downs = delays(across, "Down", cut)
     yield* Effect.sleep(Math.max(0, cut + apartMillis - now()))
     progress("healed")
     const healed = now()
-    yield* Effect.forEach(fleet.seats, network.heal, { discard: true })
+    yield* Effect.forEach(fleet.slots, network.heal, { discard: true })
     const backs = yield* reconnectTimes(fleet, healed, across)
     return [
       times("cut, until Down of the other half", downs, across.length, { p99: 6_600 }),

@@ -4,9 +4,9 @@ import { makeFleet } from "../harness/fleet.ts"
 import { allSaw, delays, pairs } from "../harness/histories.ts"
 import { makeNetwork } from "../harness/namespaces.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import type { Seat } from "../harness/seats.ts"
+import type { Slot } from "../harness/slots.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
-import { type Scenario, seatOf } from "./scenario.ts"
+import { type Scenario, slotOf } from "./scenario.ts"
 
 /** The time in which a node tests the addresses of the members that have dialed it. */
 const settleMillis = 2_500
@@ -20,9 +20,9 @@ const metricsMillis = 500
  */
 export const playQuick = Effect.fnUntraced(function* (nodes: number, progress: (text: string) => void) {
   const network = yield* makeNetwork(Math.max(5, nodes))
-  const fleet = yield* makeFleet(network.seats)
+  const fleet = yield* makeFleet(network.slots)
   fleet.detector = "quick"
-  yield* network.firewall(network.seats[0] as Seat)
+  yield* network.firewall(network.slots[0] as Slot)
   yield* fleet.form
   const [firewalled, stopped, gone] = fleet.live as [NodeProcess, NodeProcess, NodeProcess]
 
@@ -52,11 +52,11 @@ export const playQuick = Effect.fnUntraced(function* (nodes: number, progress: (
 
   yield* Effect.sleep(settleMillis)
   progress("cut one node, and stop another with a full backlog")
-  yield* network.cut(seatOf(fleet, gone))
+  yield* network.cut(slotOf(fleet, gone))
   const cutAt = now()
   yield* fleet.kill(gone)
   yield* fleet.freeze(stopped)
-  yield* network.fillBacklog(seatOf(fleet, stopped))
+  yield* network.fillBacklog(slotOf(fleet, stopped))
   const silences = yield* untilDown([gone, stopped], cutAt)
   const thawedAt = yield* fleet.thaw(stopped)
   const bystanders = fleet.live.slice(2)

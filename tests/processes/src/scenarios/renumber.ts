@@ -4,15 +4,15 @@ import { now } from "../clock.ts"
 import { makeFleet } from "../harness/fleet.ts"
 import { makeNetwork } from "../harness/namespaces.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import type { Seat } from "../harness/seats.ts"
+import type { Slot } from "../harness/slots.ts"
 import { type Pair, pairs } from "../harness/histories.ts"
 import { times, unexpected } from "../report/rows.ts"
 import { relinked } from "./network.ts"
-import { type Scenario, seatOf } from "./scenario.ts"
+import { type Scenario, slotOf } from "./scenario.ts"
 import { startReleased } from "./upgrade.ts"
 
 /** An unused address in the same network. */
-const unused = ({ host }: Seat, step: number): string =>
+const unused = ({ host }: Slot, step: number): string =>
   host.replace(/\d+$/, (last) => String(Number(last) + 50 * step))
 
 /** The nodes whose address can change: one of this commit (`upgraded`), or one of a release. */
@@ -29,22 +29,22 @@ export const renumberOne = Effect.fnUntraced(function* (
   progress: (text: string) => void
 ) {
   const network = yield* makeNetwork(nodes)
-  const fleet = yield* makeFleet(network.seats.map((each): Seat => ({ ...each, everywhere: true })))
+  const fleet = yield* makeFleet(network.slots.map((each): Slot => ({ ...each, everywhere: true })))
   const half = Math.floor(nodes / 2)
-  yield* startReleased(fleet, fleet.seats.slice(0, half))
-  yield* fleet.startAt(fleet.seats.slice(half))
+  yield* startReleased(fleet, fleet.slots.slice(0, half))
+  yield* fleet.startAt(fleet.slots.slice(half))
   yield* fleet.mesh
   const { live } = fleet
   const moved = live[which === "upgraded" ? half : releaseNames.indexOf(which)] as NodeProcess
-  const seat = seatOf(fleet, moved)
+  const slot = slotOf(fleet, moved)
   if (which === "upgraded") {
     progress(`a second address for ${moved.name}`)
-    yield* network.add(seat, unused(seat, 1))
-    for (const pair of pairs(live.slice(half), [moved])) yield* fleet.expectHosts(pair, [seat.host, unused(seat, 1)])
+    yield* network.add(slot, unused(slot, 1))
+    for (const pair of pairs(live.slice(half), [moved])) yield* fleet.expectHosts(pair, [slot.host, unused(slot, 1)])
   }
   progress(`another address for ${moved.name}`)
   const at = now()
-  yield* network.renumber(seat, unused(seat, 2))
+  yield* network.renumber(slot, unused(slot, 2))
   const linkedAt = yield* relinked(fleet, moved, at)
   const took = linkedAt === undefined ? [] : [linkedAt - at]
   yield* fleet.mesh

@@ -3,7 +3,7 @@ import type { Fleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, type Pair, pairs, sawAt } from "../harness/histories.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
-import { loopbackFleet, type Scenario, seatOf } from "./scenario.ts"
+import { loopbackFleet, type Scenario, slotOf } from "./scenario.ts"
 
 /** The results of a rolling restart. */
 interface Pass {
@@ -14,22 +14,22 @@ interface Pass {
   disorder: number
 }
 
-/** Restarts the nodes of these seats at their addresses, each after the full mesh of the last restart. */
+/** Restarts the nodes of these slots at their addresses, each after the full mesh of the last restart. */
 export const restartAll = Effect.fnUntraced(function* (
   fleet: Fleet,
   end: "Down" | "Left",
   progress: (text: string) => void,
-  seats = fleet.seats
+  slots = fleet.slots
 ) {
   const pass: Pass = { old: [], next: [], ups: [], disorder: 0 }
-  for (const [index, seat] of seats.entries()) {
-    progress(`restart ${index + 1} of ${seats.length}`)
-    const [successor] = (yield* fleet.prepare([seat])) as [NodeProcess]
-    const old = fleet.live.find((member) => seatOf(fleet, member) === seat) as NodeProcess
+  for (const [index, slot] of slots.entries()) {
+    progress(`restart ${index + 1} of ${slots.length}`)
+    const [successor] = (yield* fleet.prepare([slot])) as [NodeProcess]
+    const old = fleet.live.find((member) => slotOf(fleet, member) === slot) as NodeProcess
     yield* end === "Down" ? fleet.kill(old) : fleet.terminate(old)
     yield* fleet.expect("a process to end", () => old.outcome !== undefined)
     const others = fleet.live
-    fleet.join(successor, seat)
+    fleet.join(successor, slot)
     yield* fleet.expect("a node to listen", () => successor.listeningAt !== undefined)
     const [before, after] = [pairs(others, [old]), pairs(others, [successor])]
     yield* fleet.waitUntil(() => allSaw(before, end, 0) && allSaw(after, "Up", 0), 30_000)

@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { type Fleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import { type HarnessError, loopbackSeats, type Seat } from "../harness/seats.ts"
+import { type HarnessError, loopbackSlots, type Slot } from "../harness/slots.ts"
 import type { Row } from "../report/rows.ts"
 
 export interface RunContext {
@@ -25,7 +25,7 @@ export interface Scenario {
 }
 
 /** Makes a fleet on loopback. */
-export const loopbackFleet = (nodes: number) => Effect.flatMap(loopbackSeats(nodes), makeFleet)
+export const loopbackFleet = (nodes: number) => Effect.flatMap(loopbackSlots(nodes), makeFleet)
 
-export const seatOf = (fleet: Fleet, member: NodeProcess): Seat =>
-  fleet.seats.find(({ name }) => name === member.name) as Seat
+export const slotOf = (fleet: Fleet, member: NodeProcess): Slot =>
+  fleet.slots.find(({ name }) => name === member.name) as Slot

@@ -4,7 +4,7 @@ import { occurrences, times, unexpected } from "../report/rows.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { pairs } from "../harness/histories.ts"
 import { formed, relinked } from "./network.ts"
-import { type Scenario, seatOf } from "./scenario.ts"
+import { type Scenario, slotOf } from "./scenario.ts"
 
 const rounds = 3
 
@@ -21,7 +21,7 @@ export const sever: Scenario = {
       const victim = live[1 + round] as NodeProcess
       progress(`round ${round + 1} of ${rounds}`)
       const cut = now()
-      yield* network.sever(seatOf(fleet, victim))
+      yield* network.sever(slotOf(fleet, victim))
       const linkedAt = yield* relinked(fleet, victim, cut)
       if (linkedAt !== undefined) samples.push(linkedAt - cut)
       yield* fleet.mesh

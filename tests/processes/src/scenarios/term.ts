@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { times, unexpected } from "../report/rows.ts"
-import { loopbackFleet, type Scenario, seatOf } from "./scenario.ts"
+import { loopbackFleet, type Scenario, slotOf } from "./scenario.ts"
 
 const rounds = 5
 
@@ -19,8 +19,8 @@ export const term: Scenario = {
     for (let round = 0; round < rounds; round++) {
       progress(`round ${round + 1} of ${rounds}`)
       const leaver = fleet.live[(round * 3 + 1) % nodes] as NodeProcess
-      const seat = seatOf(fleet, leaver)
-      const [successor] = yield* fleet.prepare([seat])
+      const slot = slotOf(fleet, leaver)
+      const [successor] = yield* fleet.prepare([slot])
       leavers.push(leaver)
       const at = yield* fleet.terminate(leaver)
       const observed = pairs(fleet.live, [leaver])
@@ -28,7 +28,7 @@ export const term: Scenario = {
       samples.push(...delays(observed, "Left", at))
       allPairs.push(...observed)
       yield* fleet.expect("a process to end", () => leaver.outcome !== undefined)
-      fleet.join(successor as NodeProcess, seat)
+      fleet.join(successor as NodeProcess, slot)
       yield* fleet.mesh
     }
     yield* fleet.flush

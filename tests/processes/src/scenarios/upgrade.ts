@@ -2,7 +2,7 @@ import { releaseNames, unpackReleased } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { type Fleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import { HarnessError, loopbackSeats, type Seat } from "../harness/seats.ts"
+import { HarnessError, loopbackSlots, type Slot } from "../harness/slots.ts"
 import { pairs, sees } from "../harness/histories.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
 import { bothWays } from "./network.ts"
@@ -18,12 +18,12 @@ const digits = "482915730264"
 /** The time in which neighbours learn of a new member, and a second. */
 const settleMillis = 6_000
 
-/** Starts released nodes at these seats, of each release in turn. */
-export const startReleased = (fleet: Fleet, seats: ReadonlyArray<Seat>) =>
+/** Starts released nodes at these slots, of each release in turn. */
+export const startReleased = (fleet: Fleet, slots: ReadonlyArray<Slot>) =>
   Effect.forEach(
     releaseNames,
     (release, first) => {
-      const own = seats.filter((_, index) => index % releaseNames.length === first)
+      const own = slots.filter((_, index) => index % releaseNames.length === first)
       const unpacked = Effect.tryPromise({
         try: () => unpackReleased(release),
         catch: (error) => new HarnessError({ what: (error as Error).message })
@@ -42,13 +42,13 @@ const linksOf = (fleet: Fleet, members: ReadonlyArray<NodeProcess>) =>
  * whose name the first release cannot read.
  */
 export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: (text: string) => void) {
-  const [last, ...seats] = (yield* loopbackSeats(nodes + 1)) as [Seat, ...Array<Seat>]
+  const [last, ...slots] = (yield* loopbackSlots(nodes + 1)) as [Slot, ...Array<Slot>]
   const numbered = { ...last, name: `n0@${digits}` }
-  const fleet = yield* makeFleet(seats)
-  yield* startReleased(fleet, seats)
+  const fleet = yield* makeFleet(slots)
+  yield* startReleased(fleet, slots)
   yield* fleet.mesh
   const half = Math.ceil(nodes / 2)
-  const first = yield* restartAll(fleet, "Left", progress, seats.slice(0, half))
+  const first = yield* restartAll(fleet, "Left", progress, slots.slice(0, half))
 
   const [upgraded, released] = [fleet.live.slice(0, half), fleet.live.slice(half)]
   const links = yield* linksOf(fleet, released)
@@ -70,7 +70,7 @@ export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: 
   yield* fleet.openChannels(100)
   yield* fleet.broadcast("more", upgraded)
 
-  const second = yield* restartAll(fleet, "Left", progress, seats.slice(half))
+  const second = yield* restartAll(fleet, "Left", progress, slots.slice(half))
   yield* fleet.expect(`${numbered.name} at all`, () => isKnown(fleet.live))
   yield* fleet.flush
   return {

@@ -19,10 +19,10 @@ const host = "127.0.0.1"
  */
 const cookie = `hex:${"67".repeat(32)}`
 
-/** The name of the seat of a node. */
-const seatName = (node: string): string => node.slice(0, node.indexOf("@"))
+/** The name of the slot of a node. */
+const slotName = (node: string): string => node.slice(0, node.indexOf("@"))
 
-/** The seat whose node has the option `trimMemory`. Older builds refuse its key. */
+/** The slot whose node has the option `trimMemory`. Older builds refuse its key. */
 const trimmed = process.argv[2]
 
 const events = (): Events => {
@@ -36,11 +36,11 @@ const events = (): Events => {
   return counts
 }
 
-const start: Start = async (self, seats, observer) => {
+const start: Start = async (self, slots, observer) => {
   const trim = self.name === trimmed && { trimMemory: true }
   const runtime = ManagedRuntime.make(
     Cluster.layer({ cluster: "bench", node: `${self.name}@${host}`, cookie, ...trim }).pipe(
-      Layer.provide(Static.layer(seats.map(({ name, port }) => `${name}@${host}:${port}`))),
+      Layer.provide(Static.layer(slots.map(({ name, port }) => `${name}@${host}:${port}`))),
       Layer.provide(Tcp.layer({ host, port: self.port })),
       // The other contestants do not log either.
       Layer.provide(Logger.layer([]))
@@ -52,8 +52,8 @@ const start: Start = async (self, seats, observer) => {
     const open = yield* Channel.bytes("bench")
     const watch = Stream.runForEach(cluster.events, ({ _tag, member }) =>
       Effect.sync(() => {
-        if (_tag === "Up") observer.up(seatName(member.name))
-        if (_tag === "Down" || _tag === "Left") observer.gone(seatName(member.name))
+        if (_tag === "Up") observer.up(slotName(member.name))
+        if (_tag === "Down" || _tag === "Left") observer.gone(slotName(member.name))
       })
     )
     const receive = Effect.forever(Effect.map(open.receive, (messages) => observer.received(messages.length)))

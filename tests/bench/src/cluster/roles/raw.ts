@@ -4,7 +4,7 @@
  */
 import { createHmac, randomBytes, timingSafeEqual } from "node:crypto"
 import { connect, createServer, type Socket } from "node:net"
-import { type Seat, serve, type Observer, type Start } from "./role.ts"
+import { type Slot, serve, type Observer, type Start } from "./role.ts"
 
 const host = "127.0.0.1"
 const secret = "the shared secret of the benchmark"
@@ -69,16 +69,16 @@ class Reader {
 }
 
 class Mesh {
-  readonly #self: Seat
-  readonly #seats: ReadonlyArray<Seat>
+  readonly #self: Slot
+  readonly #slots: ReadonlyArray<Slot>
   readonly #observer: Observer
   readonly #sockets = new Set<Socket>()
   readonly #server = createServer((socket) => this.#accept(socket))
   #isClosing = false
 
-  constructor(self: Seat, seats: ReadonlyArray<Seat>, observer: Observer) {
+  constructor(self: Slot, slots: ReadonlyArray<Slot>, observer: Observer) {
     this.#self = self
-    this.#seats = seats
+    this.#slots = slots
     this.#observer = observer
   }
 
@@ -86,9 +86,9 @@ class Mesh {
     await new Promise<void>((resolve, reject) => {
       this.#server.once("error", reject).listen(this.#self.port, host, resolve)
     })
-    for (const seat of this.#seats) {
-      if (seat.name === this.#self.name) break
-      this.#dial(seat)
+    for (const slot of this.#slots) {
+      if (slot.name === this.#self.name) break
+      this.#dial(slot)
     }
   }
 
@@ -110,15 +110,15 @@ class Mesh {
     for (const socket of this.#sockets) socket.end()
   }
 
-  #dial(seat: Seat): void {
-    const socket = connect(seat.port, host)
+  #dial(slot: Slot): void {
+    const socket = connect(slot.port, host)
     const redial = (): void => {
-      if (!this.#isClosing) setTimeout(() => this.#dial(seat), redialDelay)
+      if (!this.#isClosing) setTimeout(() => this.#dial(slot), redialDelay)
     }
     socket.once("error", redial)
     socket.once("connect", () => {
       socket.off("error", redial).on("error", () => {})
-      this.#authenticate(socket, seat.name).catch(() => socket.destroy())
+      this.#authenticate(socket, slot.name).catch(() => socket.destroy())
     })
   }
 
@@ -126,7 +126,7 @@ class Mesh {
     const reader = new Reader(socket.setNoDelay(true))
     const mine = randomBytes(nonceBytes)
     const index = Buffer.alloc(indexBytes)
-    index.writeUInt16BE(this.#seats.findIndex(({ name }) => name === this.#self.name))
+    index.writeUInt16BE(this.#slots.findIndex(({ name }) => name === this.#self.name))
     socket.write(Buffer.concat([index, mine]))
     const answer = await reader.read(nonceBytes + proofBytes)
     const nonces = [mine, answer.subarray(0, nonceBytes)]
@@ -142,9 +142,9 @@ class Mesh {
       const nonces = [hello.subarray(indexBytes), randomBytes(nonceBytes)]
       socket.write(Buffer.concat([nonces[1] as Buffer, proof("listens", nonces)]))
       if (!timingSafeEqual(await reader.read(proofBytes), proof("dials", nonces))) throw new Error("wrong proof")
-      const seat = this.#seats[hello.readUInt16BE()]
-      if (seat === undefined) throw new Error("no such seat")
-      this.#up(socket, reader, seat.name)
+      const slot = this.#slots[hello.readUInt16BE()]
+      if (slot === undefined) throw new Error("no such slot")
+      this.#up(socket, reader, slot.name)
     }
     socket.on("error", () => {})
     authenticate().catch(() => socket.destroy())
@@ -161,8 +161,8 @@ class Mesh {
   }
 }
 
-const start: Start = async (self, seats, observer) => {
-  const mesh = new Mesh(self, seats, observer)
+const start: Start = async (self, slots, observer) => {
+  const mesh = new Mesh(self, slots, observer)
   await mesh.start()
   return { leave: async () => mesh.leave(), broadcast: (messages, bytes) => mesh.broadcast(messages, bytes) }
 }

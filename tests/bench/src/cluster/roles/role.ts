@@ -5,7 +5,7 @@
 import { now } from "../../clock.ts"
 
 /** A node with its port. `identity` is the id by which others dial it, if its process reports one. */
-export interface Seat {
+export interface Slot {
   readonly name: string
   readonly port: number
   readonly identity?: string
@@ -16,7 +16,7 @@ export interface Seat {
  * received so many messages since the start.
  */
 export type Order =
-  | { readonly order: "start"; readonly nodes: ReadonlyArray<Seat>; readonly seats: ReadonlyArray<Seat> }
+  | { readonly order: "start"; readonly nodes: ReadonlyArray<Slot>; readonly slots: ReadonlyArray<Slot> }
   | { readonly order: "watch"; readonly up: ReadonlyArray<string>; readonly gone: ReadonlyArray<string> }
   | { readonly order: "usage" }
   | { readonly order: "events" }
@@ -69,7 +69,7 @@ export interface Running {
 }
 
 /** Starts one node. */
-export type Start = (self: Seat, seats: ReadonlyArray<Seat>, observer: Observer) => Promise<Running>
+export type Start = (self: Slot, slots: ReadonlyArray<Slot>, observer: Observer) => Promise<Running>
 
 /** The peers that a node has seen: whether they are up, and since when. */
 type Seen = Map<string, { readonly up: boolean; readonly at: number }>
@@ -104,7 +104,7 @@ class Handler {
   async handle(order: Received): Promise<void> {
     switch (order.order) {
       case "start":
-        await Promise.all(order.nodes.map((seat) => this.#startNode(seat, order.seats)))
+        await Promise.all(order.nodes.map((slot) => this.#startNode(slot, order.slots)))
         return
       case "watch":
         this.#answerWhen(this.#holdsSince(order.up, order.gone), order.id)
@@ -133,7 +133,7 @@ class Handler {
     }
   }
 
-  async #startNode(self: Seat, seats: ReadonlyArray<Seat>): Promise<void> {
+  async #startNode(self: Slot, slots: ReadonlyArray<Slot>): Promise<void> {
     const seen: Seen = new Map()
     this.#seen.push({ name: self.name, seen })
     const onChange = (up: boolean) => (peer: string) => {
@@ -146,7 +146,7 @@ class Handler {
       this.#receivedAt = now()
       this.#check()
     }
-    const running = await this.#start(self, seats, { up: onChange(true), gone: onChange(false), received })
+    const running = await this.#start(self, slots, { up: onChange(true), gone: onChange(false), received })
     this.#nodes.push({ name: self.name, seen, running })
   }
 

@@ -1,5 +1,5 @@
 /** Messages arrive at most once, in the order of their sender. After the faults, they arrive. */
-import { type Id, type Medium, seatOf } from "../history.ts"
+import { type Id, type Medium, slotOf } from "../history.ts"
 import { type Court, perProcess, type Rule } from "./rule.ts"
 
 export const messages =
@@ -7,14 +7,14 @@ export const messages =
   ({ check, count, world }: Court): Rule => {
     const stateOf = perProcess(world, () => ({ sent: 0, sentWhenHealed: 0, heard: new Map<Id, number>() }))
     // cf2a487 can keep a link that it has marked as replaced, and writes no message on it. No peer can notice that.
-    const unsentOf = perProcess(world, () => ({ seats: [] as ReadonlyArray<string> }))
+    const unsentOf = perProcess(world, () => ({ slots: [] as ReadonlyArray<string> }))
     const takesPart = ({ isRelease }: { readonly isRelease: boolean }) => over === "channel" || !isRelease
     return {
       read: (line) => {
         if (line.is === "sent" && line.over === over) stateOf(line.by).sent = line.n
         if (line.is === "unsent" && over === "channel" && world.processes.get(line.by)?.isRelease === true) {
           if (line.seats.length > 0) count("reports of a release that it does not write its messages")
-          unsentOf(line.by).seats = line.seats
+          unsentOf(line.by).slots = line.seats
         }
         if (line.is === "healed") {
           for (const state of world.live.map(({ id }) => stateOf(id))) {
@@ -39,7 +39,7 @@ export const messages =
       lacksAt: (process) =>
         world.live
           .filter((peer) => peer !== process && takesPart(peer) && takesPart(process))
-          .filter(({ id }) => !unsentOf(id).seats.includes(seatOf(process.id)))
+          .filter(({ id }) => !unsentOf(id).slots.includes(slotOf(process.id)))
           .filter(({ id }) => (stateOf(process.id).heard.get(id) ?? 0) <= stateOf(id).sentWhenHealed)
           .map(({ id }) => `a message of ${id} by ${over}`)
     }

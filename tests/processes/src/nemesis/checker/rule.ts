@@ -1,4 +1,4 @@
-import { type Id, type Line, seatOf } from "../history.ts"
+import { type Id, type Line, slotOf } from "../history.ts"
 import type { Process, World } from "./world.ts"
 
 /** The time for which a fault or a pause may have effects, in milliseconds: `downAfter`, and a retransmission of TCP. */
@@ -18,7 +18,7 @@ export const canSeparate = (world: World, pair: readonly [Id, Id], from: number,
     faults.length > 1 || [...world.processes.keys()].some((id) => world.lag(id, from, to) >= longPause)
   return faults.some((fault) => {
     const { kind, seats } = fault
-    const hits = pair.filter((id) => seats.includes(seatOf(id))).length
+    const hits = pair.filter((id) => seats.includes(slotOf(id))).length
     if (kind === "cut" || kind === "one-way") return haveTrouble && hits === 2
     const isLong = Math.min(fault.to, to) - fault.from > bearableOutage
     return (kind === "isolate" || kind === "partition") && hits === 1 && (isLong || haveTrouble)

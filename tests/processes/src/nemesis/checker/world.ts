@@ -1,5 +1,5 @@
 /** The real events of a run: the processes, their pauses and the faults. The rules judge by them. */
-import { type FaultKind, type Id, type Line, pulseInterval, seatOf } from "../history.ts"
+import { type FaultKind, type Id, type Line, pulseInterval, slotOf } from "../history.ts"
 
 /** The time after which faults, pauses and ended processes are forgotten, in milliseconds. */
 const memory = 900_000
@@ -105,7 +105,7 @@ export class World {
     process.pulsedAt = to
     if (millis <= 0) return
     const isBySignal = this.faults(from, to).some(
-      ({ kind, seats }) => kind === "stop" && seats[0] === seatOf(process.id)
+      ({ kind, seats }) => kind === "stop" && seats[0] === slotOf(process.id)
     )
     process.lags.push({ from, to, millis, isBySignal: isBySignal && millis >= pulseInterval })
   }

@@ -9,7 +9,7 @@ export interface Role {
   readonly port: number
   readonly cookie: string
   readonly history: string
-  /** The addresses of all seats, for a node of a release. */
+  /** The addresses of all slots, for a node of a release. */
   readonly peers: ReadonlyArray<string>
   readonly dns: { readonly domain: string; readonly server: string }
   readonly database: { readonly url: string; readonly socket: string }

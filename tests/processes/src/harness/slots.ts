@@ -1,10 +1,10 @@
-/** Seats: the addresses of nodes, and the network namespaces that their processes run in. */
+/** Slots: the addresses of nodes, and the network namespaces that their processes run in. */
 import { freePorts } from "@gc/harness/ports"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 
-/** A place for one node at a time. A restarted node returns to its seat. */
-export interface Seat {
+/** A place for one node at a time. A restarted node returns to its slot. */
+export interface Slot {
   readonly name: string
   readonly host: string
   readonly port: number
@@ -23,8 +23,8 @@ export class HarnessError extends Schema.TaggedError<HarnessError>("gc-processes
   }
 }
 
-/** Makes seats on loopback, with fixed ports. */
-export const loopbackSeats = (count: number, prefix: ReadonlyArray<string> = []): Effect.Effect<ReadonlyArray<Seat>> =>
+/** Makes slots on loopback, with fixed ports. */
+export const loopbackSlots = (count: number, prefix: ReadonlyArray<string> = []): Effect.Effect<ReadonlyArray<Slot>> =>
   Effect.map(
     Effect.promise(() => freePorts(count)),
     (ports) => ports.map((port, index) => ({ name: `n${index + 1}@127.0.0.1`, host: "127.0.0.1", port, prefix }))
