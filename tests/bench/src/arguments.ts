@@ -1,9 +1,9 @@
 /** The command line of the program. */
 import { resolve } from "node:path"
 import { chosen, commandLine, WrongOption, integer } from "@gc/harness/commandLine"
-import { contestants as callers } from "./calls/contestants.ts"
-import { contestants as clusters } from "./cluster/contestants.ts"
-import { contestants } from "./links/contestants.ts"
+import { subjects as callers } from "./calls/subjects.ts"
+import { subjects as clusters } from "./cluster/subjects.ts"
+import { subjects } from "./links/subjects.ts"
 import { defaultRounds } from "./rounds.ts"
 import { sections } from "./sections.ts"
 
@@ -12,7 +12,7 @@ export interface Options {
   readonly quick: boolean
   readonly form: "text" | "json" | "markdown"
   readonly rounds: number
-  readonly contestants?: ReadonlyArray<string>
+  readonly subjects?: ReadonlyArray<string>
   readonly against?: string
   readonly nodes?: ReadonlyArray<number>
   readonly sizes?: ReadonlyArray<number>
@@ -40,7 +40,7 @@ sections:
 ${sections.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
 contestants of links and memory:
-${contestants.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
+${subjects.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
 contestants of calls:
   ${callers.map(({ name }) => name).join(", ")}
@@ -54,8 +54,8 @@ Ctrl-C ends all processes.
 
 const names = (some: ReadonlyArray<{ readonly name: string }>) => some.map(({ name }) => name)
 
-/** Each contestant once: some take part in several sections. */
-const allContestants = [...new Map([...contestants, ...callers, ...clusters].map((one) => [one.name, one])).values()]
+/** Each subject once: some take part in several sections. */
+const allSubjects = [...new Map([...subjects, ...callers, ...clusters].map((one) => [one.name, one])).values()]
 
 const integers = (flag: string, values: ReadonlyArray<string>, min: number, max: number) =>
   values.flatMap((value) => value.split(",")).map((value) => integer(flag, value, min, max))
@@ -96,7 +96,7 @@ export const readArguments = commandLine(
     quick,
     rounds: integer("rounds", rounds ?? (quick ? "1" : `${defaultRounds}`), 1, 50),
     form: formOf(json, markdown),
-    ...(named !== undefined && { contestants: names(chosen("contestant", named, allContestants)) }),
+    ...(named !== undefined && { subjects: names(chosen("contestant", named, allSubjects)) }),
     ...(against !== undefined && { against: resolve(against) }),
     ...(nodes !== undefined && { nodes: integers("nodes", nodes, 2, 200) }),
     ...(sizes !== undefined && { sizes: integers("sizes", sizes, 8, 1_048_576) }),

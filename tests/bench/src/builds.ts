@@ -10,7 +10,7 @@ export const rivals = fileURLToPath(new URL("../rivals/", import.meta.url))
 /** The folder with the other build. Its other imports come from the folder of the rivals. */
 export const other = join(rivals, "node_modules", ".gc-old")
 
-/** A contestant, with the build of gc that it runs. */
+/** A subject, with the build of gc that it runs. */
 export interface Built {
   readonly name: string
   /** Whether it runs the build of `--against`. */
@@ -21,24 +21,24 @@ export interface Built {
   readonly variant?: string
 }
 
-/** The folder whose node_modules contains the build of a contestant. */
+/** The folder whose node_modules contains the build of a subject. */
 export const homeOf = ({ old, release }: Pick<Built, "old" | "release">): string =>
   release === undefined ? (old ? other : rivals) : folderOf(release)
 
-/** The name of a contestant that runs the other build. */
+/** The name of a subject that runs the other build. */
 export const oldName = (name: string): string => `old ${name}`
 
 /**
- * The contestants to measure: those named by `--contestants`, or all. With `--against`, each contestant of gc is followed by the same one
+ * The subjects to measure: those named by `--contestants`, or all. With `--against`, each subject of gc is followed by the same one
  * with the other build, and others take part only if they are named.
  */
 export const chosenOf = <One extends Built>(
   all: ReadonlyArray<One>,
-  { against, contestants }: Pick<RunContext, "against" | "contestants">,
+  { against, subjects }: Pick<RunContext, "against" | "subjects">,
   isGc: (one: One) => boolean
 ): ReadonlyArray<One> =>
   all
-    .filter((one) => contestants?.includes(one.name) ?? (against === undefined || isGc(one)))
+    .filter((one) => subjects?.includes(one.name) ?? (against === undefined || isGc(one)))
     .flatMap((one) =>
       against !== undefined && isGc(one)
         ? [one, { ...one, name: oldName(one.name), variant: one.name, old: true as const }]

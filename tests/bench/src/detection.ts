@@ -1,6 +1,6 @@
 /** Forms clusters of ten processes, kills, stops and adds nodes, and measures when all others see it. */
 import { now } from "./clock.ts"
-import { chosen, type Contestant, gc, isGc, libp2p, moleculer, raw } from "./cluster/contestants.ts"
+import { chosen, type Subject, gc, isGc, libp2p, moleculer, raw } from "./cluster/subjects.ts"
 import { ProcessGroup, type Process } from "./cluster/processes.ts"
 import { aloneNodes, measureIdle } from "./cluster/idle.ts"
 import { limitRemark, Samples } from "./samples.ts"
@@ -30,8 +30,8 @@ const crash: Fault = { what: killed, inject: (victim) => victim.signal("SIGKILL"
 const leave: Fault = { what: left, inject: (victim) => victim.dismiss() }
 const freeze: Fault = { what: stopped, inject: (victim) => victim.signal("SIGSTOP") }
 
-/** Measures idle nodes of the other contestants. `growth` measures those of gc. */
-const measureIdleNodes = async (group: ProcessGroup, { name }: Contestant, samples: Samples): Promise<void> => {
+/** Measures idle nodes of the other subjects. `growth` measures those of gc. */
+const measureIdleNodes = async (group: ProcessGroup, { name }: Subject, samples: Samples): Promise<void> => {
   for (const used of await measureIdle(group, group.processes.slice(0, aloneNodes), {
     settleMillis: 1_500,
     windowMillis: 4_000
@@ -44,16 +44,16 @@ const measureIdleNodes = async (group: ProcessGroup, { name }: Contestant, sampl
 /** Forms a cluster and injects faults. After each fault except the last one, a node joins. */
 const runFaults = (
   { progress, published, signal }: RunContext,
-  contestant: Contestant,
+  subject: Subject,
   {
     faults,
     isIdleMeasured,
     samples
   }: { readonly faults: ReadonlyArray<Fault>; readonly isIdleMeasured: boolean; readonly samples: Samples }
 ): Promise<void> => {
-  const { name } = contestant
+  const { name } = subject
   const nodes = Array.from({ length: size - 1 + faults.length }, () => 1)
-  return ProcessGroup.use({ contestant, nodes, published, signal }, async (group) => {
+  return ProcessGroup.use({ contestant: subject, nodes, published, signal }, async (group) => {
     const later = group.processes.slice(size)
     let present = group.processes.slice(0, size)
     const startedAt = group.start(present)
@@ -66,7 +66,7 @@ const runFaults = (
       formationTimeout
     )
     if (formed === undefined) return progress(`detection: ${name} did not form a cluster, and skips this round`)
-    if (isIdleMeasured) await measureIdleNodes(group, contestant, samples)
+    if (isIdleMeasured) await measureIdleNodes(group, subject, samples)
     for (const [index, { inject, what }] of faults.entries()) {
       const [victim, ...others] = present as [Process, ...Array<Process>]
       const at = now()
@@ -84,7 +84,7 @@ const runFaults = (
 }
 
 const ratiosOf = (samples: Samples): ReadonlyArray<Ratio> => {
-  const of = ({ name }: Contestant, what: string) => samples.of(name, what, "ms")
+  const of = ({ name }: Subject, what: string) => samples.of(name, what, "ms")
   const compare = (what: string, target?: Target): ReadonlyArray<Ratio> =>
     [moleculer, libp2p].flatMap((rival) => {
       const pair = [of(rival, what), of(gc, what)] as const
@@ -111,13 +111,13 @@ export const detection: RunSection = async (context) => {
   const { progress, quick } = context
   const samples = new Samples("detection")
   const all = chosen(context).filter(({ rival }) => !quick || !rival)
-  for (const [round, contestant] of schedule(all, ({ rival }) => roundsOf(context, rival ? 1 : 3))) {
-    progress(`detection: ${contestant.name}, round ${round}`)
+  for (const [round, subject] of schedule(all, ({ rival }) => roundsOf(context, rival ? 1 : 3))) {
+    progress(`detection: ${subject.name}, round ${round}`)
     // A bare mesh has no heartbeats, and cannot detect a stopped process. Detection is slow and varies little: one round is enough.
-    const isStopped = !quick && contestant !== raw && (round === 1 || context.against !== undefined)
+    const isStopped = !quick && subject !== raw && (round === 1 || context.against !== undefined)
     const faults = isStopped ? [crash, leave, freeze] : [crash, leave]
-    const isIdleMeasured = !quick && round === 1 && !isGc(contestant)
-    await runFaults(context, contestant, { faults, isIdleMeasured, samples })
+    const isIdleMeasured = !quick && round === 1 && !isGc(subject)
+    await runFaults(context, subject, { faults, isIdleMeasured, samples })
   }
   return { name: "detection", measurements: samples.measurements, ratios: ratiosOf(samples) }
 }

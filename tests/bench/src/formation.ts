@@ -1,5 +1,5 @@
 /** Starts processes together, and measures when each sees all others. */
-import { chosen, type Contestant, gc, isGc, libp2p, moleculer } from "./cluster/contestants.ts"
+import { chosen, type Subject, gc, isGc, libp2p, moleculer } from "./cluster/subjects.ts"
 import { ProcessGroup } from "./cluster/processes.ts"
 import { limitRemark, Samples } from "./samples.ts"
 import { ratioOf } from "./report/statistics.ts"
@@ -11,7 +11,7 @@ import { formationLabel, linksLabel, units } from "./labels.ts"
 const limitOf = (size: number): number => (size <= 10 ? 20_000 : 30_000)
 
 /** The number of rounds, of the default three. */
-const roundsFor = (size: number, { rival }: Contestant): number => {
+const roundsFor = (size: number, { rival }: Subject): number => {
   if (rival) return 1
   return size <= 10 ? 3 : 2
 }
@@ -38,15 +38,15 @@ export const formationRatios = (samples: Samples, size: number): ReadonlyArray<R
 const measureLinkEnds = async (context: RunContext, samples: Samples): Promise<void> => {
   const { progress, published, quick, signal } = context
   const size = quick ? 5 : 40
-  for (const [round, contestant] of schedule(chosen(context).filter(isGc), () => roundsOf(context, 2))) {
-    progress(`formation: ${linksLabel(size)}, ${contestant.name}, round ${round}`)
-    await ProcessGroup.use({ contestant, nodes: [size], published, signal }, async (group) => {
+  for (const [round, subject] of schedule(chosen(context).filter(isGc), () => roundsOf(context, 2))) {
+    progress(`formation: ${linksLabel(size)}, ${subject.name}, round ${round}`)
+    await ProcessGroup.use({ contestant: subject, nodes: [size], published, signal }, async (group) => {
       const before = await group.cpuSeconds()
       group.start()
       const seen = await group.sees(group.processes, { up: group.processes }, limitOf(size))
       const millis = (1_000 * ((await group.cpuSeconds()) - before)) / (size * (size - 1))
       const note = seen === undefined ? `not formed within ${limitOf(size) / 1_000} s` : undefined
-      samples.add(contestant.name, linksLabel(size), units.linkEnd, millis, note)
+      samples.add(subject.name, linksLabel(size), units.linkEnd, millis, note)
     })
   }
 }
@@ -61,11 +61,11 @@ export const formation: RunSection = async (context) => {
     const what = formationLabel(size)
     // More than ten processes of a rival take longer than all measurements of gc. They run only if --nodes names them.
     const all = chosen(context).filter(({ rival }) => !rival || size <= 10 || nodes !== undefined)
-    for (const [round, contestant] of schedule(all, (one) => roundsOf(context, roundsFor(size, one)))) {
-      const { name } = contestant
+    for (const [round, subject] of schedule(all, (one) => roundsOf(context, roundsFor(size, one)))) {
+      const { name } = subject
       progress(`formation: ${size} × ${name}, round ${round}`)
       await ProcessGroup.use(
-        { contestant, nodes: Array.from({ length: size }, () => 1), published, signal },
+        { contestant: subject, nodes: Array.from({ length: size }, () => 1), published, signal },
         async (group) => {
           const before = await group.cpuSeconds()
           const startedAt = group.start()

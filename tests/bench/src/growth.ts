@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url"
 import { rivals } from "./builds.ts"
 import { now } from "./clock.ts"
-import { bare, chosen, type Contestant, isGc } from "./cluster/contestants.ts"
+import { bare, chosen, type Subject, isGc } from "./cluster/subjects.ts"
 import { ProcessGroup, type Process } from "./cluster/processes.ts"
 import { effectModules } from "./cluster/modules.ts"
 import { aloneNodes, gcTiming, measureIdle, nodesPerProcess } from "./cluster/idle.ts"
@@ -130,24 +130,24 @@ export const growth: RunSection = async (context) => {
   const rounds = roundsOf(context, 1)
 
   /** Measures clusters of these sizes. The first one settles while the others are measured. */
-  const measure = async (contestant: Contestant, round: number, batch: ReadonlyArray<number>): Promise<void> => {
+  const measure = async (subject: Subject, round: number, batch: ReadonlyArray<number>): Promise<void> => {
     const [size, ...others] = batch
     if (size === undefined) return
-    progress(`growth: ${size} nodes of ${contestant.name}, round ${round} of ${rounds}`)
-    const add: Add = (unit, sample, note) => samples.add(contestant.name, nodesLabel(size), unit, sample, note)
+    progress(`growth: ${size} nodes of ${subject.name}, round ${round} of ${rounds}`)
+    const add: Add = (unit, sample, note) => samples.add(subject.name, nodesLabel(size), unit, sample, note)
     // The last of the measured nodes has the option. A quick run ends before it takes effect.
-    const isTrimmed = !quick && contestant.old !== true
+    const isTrimmed = !quick && subject.old !== true
     const args = isTrimmed ? [`n${aloneNodes}`] : []
-    const options = { contestant: { ...contestant, args }, nodes: nodesPerProcess(size), published, signal }
+    const options = { contestant: { ...subject, args }, nodes: nodesPerProcess(size), published, signal }
     await ProcessGroup.use(options, async (group) => {
       const formed = await measureFormation(group, add)
-      await measure(contestant, round, others)
+      await measure(subject, round, others)
       if (formed !== undefined) await measureAfterwards(group, formed, effectMemory, { isTrimmed, quick }, add)
     })
   }
 
   for (const batch of batchesOf(context)) {
-    for (const [round, contestant] of schedule(all, () => rounds)) await measure(contestant, round, batch)
+    for (const [round, subject] of schedule(all, () => rounds)) await measure(subject, round, batch)
   }
   return { name: "growth", measurements: samples.measurements, ratios: [] }
 }

@@ -1,4 +1,4 @@
-/** The number of rounds, and the order of the contestants in each. */
+/** The number of rounds, and the order of the subjects in each. */
 import type { RunContext } from "./section.ts"
 
 export const defaultRounds = 3
@@ -12,11 +12,11 @@ export const roundsOf = ({ against, quick, rounds }: RunContext, ofDefault: numb
   return against === undefined || ofDefault === 0 ? Math.ceil((rounds * ofDefault) / defaultRounds) : rounds
 }
 
-/** The contestants in the order of a round. It is reversed in every second one, so that none always comes first. */
+/** The subjects in the order of a round. It is reversed in every second one, so that none always comes first. */
 export const orderOf = <One>(all: ReadonlyArray<One>, round: number): ReadonlyArray<One> =>
   round % 2 === 0 ? all.toReversed() : all
 
-/** All rounds with their contestants. Each contestant takes part in `roundsFor` rounds. */
+/** All rounds with their subjects. Each subject takes part in `roundsFor` rounds. */
 export const schedule = <One>(
   all: ReadonlyArray<One>,
   roundsFor: (one: One) => number

@@ -19,10 +19,10 @@ export class Samples {
     this.#section = section
   }
 
-  add(contestant: string, what: string, unit: string, sample: number, note?: string): void {
-    let series = this.#find(contestant, what, unit)
+  add(subject: string, what: string, unit: string, sample: number, note?: string): void {
+    let series = this.#find(subject, what, unit)
     if (series === undefined) {
-      series = { section: this.#section, what, contestant, unit, samples: [], notes: new Set() }
+      series = { section: this.#section, what, contestant: subject, unit, samples: [], notes: new Set() }
       this.#series.push(series)
     }
     series.samples.push(sample)
@@ -30,13 +30,13 @@ export class Samples {
   }
 
   /** Adds a time. `undefined` stands for a timeout, and adds the limit with a note. */
-  addTime(contestant: string, what: string, unit: string, millis: number | undefined, limit: number): void {
+  addTime(subject: string, what: string, unit: string, millis: number | undefined, limit: number): void {
     const note = millis === undefined ? `not within ${limit / 1_000} s: the limit stands for it` : undefined
-    this.add(contestant, what, unit, millis ?? limit, note)
+    this.add(subject, what, unit, millis ?? limit, note)
   }
 
-  of(contestant: string, what: string, unit: string): Measurement | undefined {
-    const found = this.#find(contestant, what, unit)
+  of(subject: string, what: string, unit: string): Measurement | undefined {
+    const found = this.#find(subject, what, unit)
     return found && toMeasurement(found)
   }
 
@@ -44,8 +44,8 @@ export class Samples {
     return this.#series.map(toMeasurement)
   }
 
-  #find(contestant: string, what: string, unit: string): Series | undefined {
-    return this.#series.find((one) => one.contestant === contestant && one.what === what && one.unit === unit)
+  #find(subject: string, what: string, unit: string): Series | undefined {
+    return this.#series.find((one) => one.contestant === subject && one.what === what && one.unit === unit)
   }
 }
 

@@ -1,6 +1,6 @@
 /** The sections of the benchmark: their context, measurements and ratios. */
 
-/** The samples of one contestant. */
+/** The samples of one subject. */
 export interface Measurement {
   readonly section: string
   readonly what: string
@@ -20,11 +20,11 @@ export interface Target {
 export const atLeast = (bound: number): Target => ({ op: ">=", bound })
 export const atMost = (bound: number): Target => ({ op: "<=", bound })
 
-/** A ratio of two contestants, or the value of one. */
+/** A ratio of two subjects, or the value of one. */
 export interface Ratio {
   readonly what: string
   readonly of: string
-  /** The other contestant, or an empty string if `value` is no ratio. */
+  /** The other subject, or an empty string if `value` is no ratio. */
   readonly to: string
   /** The median of the ratios of all rounds. */
   readonly value: number
@@ -33,7 +33,7 @@ export interface Ratio {
   readonly target?: Target
   /** A weaker bound. A full run that misses it fails. */
   readonly required?: Target
-  /** The differences between the two contestants that matter for the comparison. */
+  /** The differences between the two subjects that matter for the comparison. */
   readonly likeForLike: string
 }
 
@@ -46,8 +46,8 @@ export interface Section {
 export interface RunContext {
   /** Whether processes run gc as published (its dist, in rivals/node_modules). Tests run its sources, without the rivals. */
   readonly published: boolean
-  /** The contestants to measure. Default: all. */
-  readonly contestants?: ReadonlyArray<string>
+  /** The subjects to measure. Default: all. */
+  readonly subjects?: ReadonlyArray<string>
   /** The folder of another checkout, whose build of gc alternates with this one. */
   readonly against?: string
   /** The sizes of clusters to measure. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest"
 import { resolve } from "node:path"
 import { readArguments } from "../src/arguments.ts"
-import { chosen as clusters } from "../src/cluster/contestants.ts"
-import { chosen as links } from "../src/links/contestants.ts"
+import { chosen as clusters } from "../src/cluster/subjects.ts"
+import { chosen as links } from "../src/links/subjects.ts"
 import { roundsOf } from "../src/rounds.ts"
 import type { RunContext } from "../src/section.ts"
 import { sections } from "../src/sections.ts"
@@ -55,7 +55,7 @@ describe("--against", () => {
     expect(names(links(context)).filter((name) => !name.includes("gc-"))).toStrictEqual([])
   })
 
-  it("includes the contestants that are named", () => {
+  it("includes the subjects that are named", () => {
     const context = contextOf("--against", "old", "--contestants", "slab,gc-psk-send")
     expect(names(links(context))).toStrictEqual(["slab", "gc-psk-send", "old gc-psk-send"])
   })

@@ -10,7 +10,7 @@ import { nodesLabel, units } from "../src/labels.ts"
 /** The sources of gc, without the rivals. */
 const context: RunContext = {
   published: false,
-  contestants: ["raw-mesh", "gc"],
+  subjects: ["raw-mesh", "gc"],
   quick: true,
   rounds: 1,
   progress: () => {},
@@ -19,7 +19,7 @@ const context: RunContext = {
 
 /** The labels of all measurements. */
 const labelsOf = ({ measurements }: Section) =>
-  measurements.map(({ contestant, unit, what }) => `${what}: ${contestant}, ${unit}`)
+  measurements.map(({ contestant: subject, unit, what }) => `${what}: ${subject}, ${unit}`)
 
 const invalid = ({ measurements }: Section) =>
   measurements.filter(({ note, samples }) => note !== undefined || samples.some((sample) => !(sample > 0)))
@@ -51,8 +51,8 @@ describe("the sections about clusters", () => {
   it("measure how fast others see a node join, leave and die", { timeout: 180_000 }, async () => {
     const section = await detection(context)
     expect(invalid(section)).toStrictEqual([])
-    for (const contestant of ["raw-mesh", "gc"]) {
-      const own = section.measurements.filter((one) => one.contestant === contestant)
+    for (const subject of ["raw-mesh", "gc"]) {
+      const own = section.measurements.filter((one) => one.contestant === subject)
       expect(own.map(({ samples, what }) => [what.split(",", 1)[0], samples.length])).toStrictEqual([
         ["10 processes", 1],
         ["SIGKILL of one of 10", 1],
@@ -68,7 +68,7 @@ describe("the sections about clusters", () => {
       section.measurements.find((one) => one.what === what && one.unit === units.memory)?.samples[0]
     expect(memory("no node")).toBeGreaterThan(20)
     expect(memory(nodesLabel(10))).toBeGreaterThan(20)
-    const own = section.measurements.filter(({ contestant }) => contestant === "gc")
+    const own = section.measurements.filter(({ contestant: subject }) => subject === "gc")
     const { beyondEffect, broadcasts, cpu, failedDials, formation, memory: resident, suspected, work } = units
     const all = [formation, work, failedDials, suspected, cpu, resident, beyondEffect, broadcasts]
     expect(own.map(({ unit }) => unit)).toStrictEqual(all)

@@ -52,7 +52,7 @@ describe("effectModules", () => {
 })
 
 describe("samples", () => {
-  it("are grouped by contestant, label and unit, with a note where a limit stands for a timeout", () => {
+  it("are grouped by subject, label and unit, with a note where a limit stands for a timeout", () => {
     const samples = new Samples("formation")
     samples.addTime("gc", "3 processes", "ms", 12, 1_000)
     samples.addTime("gc", "3 processes", "ms", undefined, 1_000)
@@ -65,7 +65,7 @@ describe("samples", () => {
       { ...common, contestant: "gc", unit: "MiB", samples: [7] },
       { ...common, contestant: "raw-mesh", unit: "ms", samples: [4] }
     ])
-    const of = (contestant: string) => samples.of(contestant, "3 processes", "ms")
+    const of = (subject: string) => samples.of(subject, "3 processes", "ms")
     expect([limitRemark(of("gc"), of("raw-mesh")), limitRemark(of("raw-mesh"))]).toStrictEqual([
       "; a limit stands for what took longer",
       ""

@@ -18,7 +18,7 @@ const gc = [
   "gc-ws-send"
 ]
 
-/** A context that keeps the lines of progress. They name each contestant that is skipped. */
+/** A context that keeps the lines of progress. They name each subject that is skipped. */
 const context = (): RunContext & { readonly lines: Array<string> } => {
   const lines: Array<string> = []
   const signal = new AbortController().signal
@@ -26,14 +26,14 @@ const context = (): RunContext & { readonly lines: Array<string> } => {
 }
 
 describe("links", () => {
-  it("measures all contestants without a failure", { timeout: 120_000 }, async () => {
+  it("measures all subjects without a failure", { timeout: 120_000 }, async () => {
     const tested = context()
     const section = await links(tested)
     const { measurements } = section
     expect(tested.lines.filter((line) => /skips|failed/.test(line))).toStrictEqual([])
     for (const what of ["one way, 64 B", "one way, 16 KiB"]) {
       const paces = measurements.filter((one) => one.what === what && one.unit === "messages/s")
-      expect(paces.map(({ contestant }) => contestant)).toStrictEqual([...raw, ...gc])
+      expect(paces.map(({ contestant: subject }) => subject)).toStrictEqual([...raw, ...gc])
     }
     expect(measurements.flatMap(({ samples }) => samples).filter((sample) => !(sample > 0))).toStrictEqual([])
     const required = goalResults([section]).filter((ratio) => ratio.required !== undefined)
@@ -45,16 +45,16 @@ describe("links", () => {
 
   it("shows that a stopped reader stops the sender", { timeout: 60_000 }, async () => {
     const tested = context()
-    const { measurements } = await memory({ ...tested, contestants: ["slab", "gc-tcp-batch"] })
+    const { measurements } = await memory({ ...tested, subjects: ["slab", "gc-tcp-batch"] })
     const accepted = measurements.filter(({ unit }) => unit === "MiB taken by send")
-    expect(accepted.map(({ contestant }) => contestant)).toStrictEqual(["slab", "gc-tcp-batch"])
+    expect(accepted.map(({ contestant: subject }) => subject)).toStrictEqual(["slab", "gc-tcp-batch"])
     // The sender has 256 MiB to send.
     expect(accepted.flatMap(({ samples }) => samples).filter((sample) => sample > 64)).toStrictEqual([])
   })
 
   it("ends its processes when the run is aborted", { timeout: 60_000 }, async () => {
     const abort = new AbortController()
-    const tested = { ...context(), signal: abort.signal, contestants: ["slab"] }
+    const tested = { ...context(), signal: abort.signal, subjects: ["slab"] }
     const run = links({
       ...tested,
       rounds: 50,

@@ -5,7 +5,7 @@ import { unavailable } from "gc-processes/harness/namespaces"
 import type { HarnessError } from "gc-processes/harness/slots"
 import { type FaultName, faults, runFault, type Felt } from "../faults/faults.ts"
 import { openSite } from "../faults/site.ts"
-import { type Act, acts, type Contestant, contestants } from "./contestants.ts"
+import { type Act, acts, type Subject, subjects } from "./subjects.ts"
 import { missed, type Result, table } from "./table.ts"
 
 export interface Options {
@@ -15,7 +15,7 @@ export interface Options {
 
 const print = (text: string): void => void process.stderr.write(`${text}\n`)
 
-const measure = Effect.fnUntraced(function* ({ plan, rounds, title }: Contestant, namespaces: boolean) {
+const measure = Effect.fnUntraced(function* ({ plan, rounds, title }: Subject, namespaces: boolean) {
   const felt: Partial<Record<FaultName, Array<Felt>>> = {}
   const add = (name: FaultName, one: Felt): void => {
     print(`${title}: ${faults[name].about}`)
@@ -36,7 +36,7 @@ const compare = Effect.fnUntraced(function* ({ json, rounds }: Options): Effect.
   const reason = yield* unavailable
   if (reason !== undefined) print(`skips the fault "cut": ${reason}`)
   const results: Array<Result> = []
-  for (const each of contestants(rounds)) results.push(yield* measure(each, reason === undefined))
+  for (const each of subjects(rounds)) results.push(yield* measure(each, reason === undefined))
   const problems = missed(results)
   process.stdout.write(json ? `${JSON.stringify({ results, missed: problems })}\n` : `${table(results)}\n`)
   for (const problem of problems) print(`missed: ${problem}`)

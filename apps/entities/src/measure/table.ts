@@ -1,7 +1,7 @@
 /** Formats the measurements as a Markdown table. */
 import type { FaultName, Felt } from "../faults/faults.ts"
 
-/** The effects of all faults on the callers of one contestant. */
+/** The effects of all faults on the callers of one subject. */
 export interface Result {
   readonly title: string
   /** Whether it has to meet the targets. */

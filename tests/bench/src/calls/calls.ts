@@ -1,6 +1,6 @@
 /** Calls: one at a time, a hundred at a time, and one that returns a stream. */
 import { setTimeout } from "node:timers/promises"
-import { chosen, type Contestant } from "../links/contestants.ts"
+import { chosen, type Subject } from "../links/subjects.ts"
 import { LinkPair } from "../links/pair.ts"
 import { cpuOf, type Sampler } from "../links/sampler.ts"
 import { runSteps, type Step } from "../links/steps.ts"
@@ -14,7 +14,7 @@ import {
   type RunSection,
   type Target
 } from "../section.ts"
-import { contestants } from "./contestants.ts"
+import { subjects } from "./subjects.ts"
 
 const labels = {
   one: { what: "a call of 64 B, p50", unit: "µs" },
@@ -27,81 +27,81 @@ const labels = {
 /** The count of calls after which V8 has optimised their code, and the maximum time for them in milliseconds. */
 const warmUp = { calls: 60_000, millis: 6_000 }
 
-/** The contestants whose first calls are measured, each time in new processes. */
+/** The subjects whose first calls are measured, each time in new processes. */
 const cold = new Set(["gc-rpc", "gc-node", "released-rpc", "moleculer"])
 
 /** Makes calls, 100 at a time. Returns the CPU time of both processes for one, in microseconds. */
-const cpuOfCalls = async (pair: LinkPair, { name, variant = name }: Contestant, count: number): Promise<number> => {
+const cpuOfCalls = async (pair: LinkPair, { name, variant = name }: Subject, count: number): Promise<number> => {
   await pair.listener({ order: "expect", variant, mode: "echo", size: 64, count })
   await pair.dialer({ order: "request", variant, size: 64, count, concurrency: 100 })
   return (await cpuOf(pair)) / count
 }
 
-const warmUpStep = (of: ReadonlyArray<Contestant>): Step => {
+const warmUpStep = (of: ReadonlyArray<Subject>): Step => {
   const warm = new Set<LinkPair>()
   return {
     what: "warm-up",
     of,
-    measure: async (pair, contestant) => {
+    measure: async (pair, subject) => {
       if (warm.has(pair)) return
       warm.add(pair)
       const until = performance.now() + warmUp.millis
       for (let made = 0; made < warmUp.calls && performance.now() < until; made += 5_000) {
-        await cpuOfCalls(pair, contestant, 5_000)
+        await cpuOfCalls(pair, subject, 5_000)
       }
     }
   }
 }
 
-const firstCallsStep = (context: RunContext, of: ReadonlyArray<Contestant>): Step => ({
+const firstCallsStep = (context: RunContext, of: ReadonlyArray<Subject>): Step => ({
   what: labels.first.what,
   of: of.filter(({ pair }) => cold.has(pair)),
-  measure: async (_warm, contestant, samples) => {
-    const pair = await LinkPair.start(context, contestant)
+  measure: async (_warm, subject, samples) => {
+    const pair = await LinkPair.start(context, subject)
     try {
       // The compiler finishes its work for the start meanwhile.
       await setTimeout(300)
-      samples.add(contestant.name, labels.first.what, labels.first.unit, await cpuOfCalls(pair, contestant, 500))
+      samples.add(subject.name, labels.first.what, labels.first.unit, await cpuOfCalls(pair, subject, 500))
     } finally {
       await pair.end()
     }
   }
 })
 
-const stepsOf = (context: RunContext, of: ReadonlyArray<Contestant>, sampler: Sampler): ReadonlyArray<Step> => [
+const stepsOf = (context: RunContext, of: ReadonlyArray<Subject>, sampler: Sampler): ReadonlyArray<Step> => [
   ...(context.quick ? [] : [warmUpStep(of), firstCallsStep(context, of)]),
   {
     what: "one call at a time",
     of,
-    measure: async (pair, contestant, samples) => {
-      const { p50, p99 } = await sampler.roundTrips(pair, contestant)
-      samples.add(contestant.name, labels.one.what, labels.one.unit, p50)
-      samples.add(contestant.name, "a call of 64 B, p99", labels.one.unit, p99)
+    measure: async (pair, subject, samples) => {
+      const { p50, p99 } = await sampler.roundTrips(pair, subject)
+      samples.add(subject.name, labels.one.what, labels.one.unit, p50)
+      samples.add(subject.name, "a call of 64 B, p99", labels.one.unit, p99)
     }
   },
   {
     what: labels.many.what,
     of,
-    measure: async (pair, contestant, samples) =>
-      samples.add(contestant.name, labels.many.what, labels.many.unit, await sampler.requests(pair, contestant))
+    measure: async (pair, subject, samples) =>
+      samples.add(subject.name, labels.many.what, labels.many.unit, await sampler.requests(pair, subject))
   },
   {
     what: labels.cpu.what,
     of,
-    measure: async (pair, contestant, samples) =>
+    measure: async (pair, subject, samples) =>
       samples.add(
-        contestant.name,
+        subject.name,
         labels.cpu.what,
         labels.cpu.unit,
-        await cpuOfCalls(pair, contestant, context.quick ? 200 : 5_000)
+        await cpuOfCalls(pair, subject, context.quick ? 200 : 5_000)
       )
   },
   {
     what: labels.stream.what,
     // A call of `@gc/node` has one answer.
     of: of.filter(({ pair }) => !pair.startsWith("gc-node")),
-    measure: async (pair, contestant, samples) =>
-      samples.add(contestant.name, labels.stream.what, labels.stream.unit, await sampler.elements(pair, contestant))
+    measure: async (pair, subject, samples) =>
+      samples.add(subject.name, labels.stream.what, labels.stream.unit, await sampler.elements(pair, subject))
   }
 ]
 
@@ -115,7 +115,7 @@ const libp2p = "not alike: libp2p encrypts (noise), and the benchmark builds its
 const callRatios = (measurements: ReadonlyArray<Measurement>): ReadonlyArray<Ratio> => {
   const ratio = (label: keyof typeof labels, to: string, likeForLike: string, target?: Target, of = "gc-rpc") => {
     const { what } = labels[label]
-    const find = (contestant: string) => measurements.find((one) => one.what === what && one.contestant === contestant)
+    const find = (subject: string) => measurements.find((one) => one.what === what && one.contestant === subject)
     return ratioOf(find(of), find(to), { what, likeForLike, ...(target !== undefined && { target }) })
   }
   return [
@@ -138,7 +138,7 @@ const callRatios = (measurements: ReadonlyArray<Measurement>): ReadonlyArray<Rat
 }
 
 export const calls: RunSection = async (context) => {
-  const of = chosen(context, contestants)
+  const of = chosen(context, subjects)
   const measurements = await runSteps("calls", context, (sampler) => stepsOf(context, of, sampler))
   return { name: "calls", measurements, ratios: callRatios(measurements) }
 }

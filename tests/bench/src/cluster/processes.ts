@@ -5,7 +5,7 @@ import { Worker } from "@gc/harness/Worker"
 import { homeOf } from "../builds.ts"
 import { now } from "../clock.ts"
 import { compiled } from "./compiled.ts"
-import type { Contestant } from "./contestants.ts"
+import type { Subject } from "./subjects.ts"
 import type { Answers, Order, Report, Slot, Usage } from "./roles/role.ts"
 
 /** The timeout until all processes have loaded, in milliseconds. It is enough for 50 processes on two busy CPUs. */
@@ -15,7 +15,7 @@ const loadTimeout = 120_000
 const answerTimeout = 20_000
 
 export interface GroupOptions {
-  readonly contestant: Contestant
+  readonly contestant: Subject
   /** The number of nodes in each process. */
   readonly nodes: ReadonlyArray<number>
   /** Whether processes run gc as published, from rivals/node_modules, instead of its sources. */
@@ -27,17 +27,21 @@ export class Process extends Worker<Order, Answers, Report> {
   readonly slots: ReadonlyArray<Slot>
   hasLoaded = false
 
-  constructor({ contestant, published }: GroupOptions, slots: ReadonlyArray<Slot>, fail: (error: Error) => void) {
-    const program = published ? compiled(contestant.program, homeOf(contestant)) : contestant.program
+  constructor(
+    { contestant: subject, published }: GroupOptions,
+    slots: ReadonlyArray<Slot>,
+    fail: (error: Error) => void
+  ) {
+    const program = published ? compiled(subject.program, homeOf(subject)) : subject.program
     const onReport = (report: Report): void => {
       if (report.report === "failed") return fail(new Error(`${this.name} failed: ${report.message}`))
       for (const slot of this.slots) Object.assign(slot, report.identity !== undefined && { identity: report.identity })
       this.hasLoaded = true
     }
     super(
-      node(program, ...(contestant.args ?? [])),
+      node(program, ...(subject.args ?? [])),
       { onFailure: fail, onReport },
-      { env: { HOME: process.env["HOME"], NODE_COMPILE_CACHE: undefined }, name: `process of ${contestant.name}` }
+      { env: { HOME: process.env["HOME"], NODE_COMPILE_CACHE: undefined }, name: `process of ${subject.name}` }
     )
     this.slots = slots
   }

@@ -1,6 +1,6 @@
 /** Links: messages one way, round trips, and a hundred requests at a time. */
 import type { RunContext, RunSection } from "../section.ts"
-import { chosen } from "./contestants.ts"
+import { chosen } from "./subjects.ts"
 import { linkRatios } from "./ratios.ts"
 import type { Sampler } from "./sampler.ts"
 import { runSteps, type Step } from "./steps.ts"
@@ -18,11 +18,11 @@ const stepsOf = (context: RunContext, sampler: Sampler): ReadonlyArray<Step> => 
     return {
       what,
       of: all,
-      measure: async (pair, contestant, samples) => {
-        const sample = await sampler.oneWay(pair, contestant, size)
-        samples.add(contestant.name, what, "messages/s", sample.messagesPerSecond)
-        samples.add(contestant.name, what, "MB/s", sample.megabytesPerSecond)
-        samples.add(contestant.name, what, "CPU s/M", sample.cpuSecondsPerMillion)
+      measure: async (pair, subject, samples) => {
+        const sample = await sampler.oneWay(pair, subject, size)
+        samples.add(subject.name, what, "messages/s", sample.messagesPerSecond)
+        samples.add(subject.name, what, "MB/s", sample.megabytesPerSecond)
+        samples.add(subject.name, what, "CPU s/M", sample.cpuSecondsPerMillion)
       }
     }
   })
@@ -32,17 +32,17 @@ const stepsOf = (context: RunContext, sampler: Sampler): ReadonlyArray<Step> => 
     {
       what: "round trips of 64 B",
       of: calling,
-      measure: async (pair, contestant, samples) => {
-        const { p50, p99 } = await sampler.roundTrips(pair, contestant)
-        samples.add(contestant.name, "ping-pong 64 B, p50", "µs", p50)
-        samples.add(contestant.name, "ping-pong 64 B, p99", "µs", p99)
+      measure: async (pair, subject, samples) => {
+        const { p50, p99 } = await sampler.roundTrips(pair, subject)
+        samples.add(subject.name, "ping-pong 64 B, p50", "µs", p50)
+        samples.add(subject.name, "ping-pong 64 B, p99", "µs", p99)
       }
     },
     {
       what: "100 requests at a time",
       of: calling,
-      measure: async (pair, contestant, samples) =>
-        samples.add(contestant.name, "100 requests at a time", "requests/s", await sampler.requests(pair, contestant))
+      measure: async (pair, subject, samples) =>
+        samples.add(subject.name, "100 requests at a time", "requests/s", await sampler.requests(pair, subject))
     }
   ]
 }

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { roundsOf, schedule } from "../rounds.ts"
 import type { RunContext, RunSection } from "../section.ts"
 import { Samples } from "../samples.ts"
-import { chosen, type Contestant } from "./contestants.ts"
+import { chosen, type Subject } from "./subjects.ts"
 import { LinkPair } from "./pair.ts"
 
 const size = 16_384
@@ -16,8 +16,7 @@ const measured = ["slab", "slab-tls", "ws-send", "gc-tcp-batch", "gc-psk-batch",
 
 const inQuick = new Set(["slab", "gc-tcp-batch", "moleculer"])
 
-const isMeasured = ({ name, rival, variant = name }: Contestant): boolean =>
-  rival === true || measured.includes(variant)
+const isMeasured = ({ name, rival, variant = name }: Subject): boolean => rival === true || measured.includes(variant)
 
 const notes: Record<string, string> = {
   moleculer: "events have no backpressure: each one waits in its handler",
@@ -29,9 +28,9 @@ const rssOf = async (pair: LinkPair) => {
   return { listener: listener.rssBytes, dialer: dialer.rssBytes, sent: dialer.sent, problem: dialer.problem }
 }
 
-const sample = async (context: RunContext, contestant: Contestant, samples: Samples): Promise<void> => {
-  const { name, variant = name } = contestant
-  const pair = await LinkPair.start(context, contestant)
+const sample = async (context: RunContext, subject: Subject, samples: Samples): Promise<void> => {
+  const { name, variant = name } = subject
+  const pair = await LinkPair.start(context, subject)
   try {
     await pair.listener({ order: "expect", variant, mode: "count", size, count: 64 })
     await Promise.all([pair.dialer({ order: "flood", variant, size, count: 64 }), pair.listener({ order: "arrival" })])
@@ -63,17 +62,17 @@ export const memory: RunSection = async (context) => {
   const samples = new Samples("memory")
   const all = chosen(context)
     .filter(isMeasured)
-    .filter(({ name, variant = name }) => !context.quick || context.contestants !== undefined || inQuick.has(variant))
+    .filter(({ name, variant = name }) => !context.quick || context.subjects !== undefined || inQuick.has(variant))
   // Memory varies little between rounds.
-  for (const [round, contestant] of schedule(all, () => roundsOf(context, 1))) {
+  for (const [round, subject] of schedule(all, () => roundsOf(context, 1))) {
     context.signal.throwIfAborted()
-    context.progress(`memory: round ${round}, ${contestant.name}`)
+    context.progress(`memory: round ${round}, ${subject.name}`)
     try {
-      await sample(context, contestant, samples)
+      await sample(context, subject, samples)
     } catch (error) {
       context.signal.throwIfAborted()
       const reason = error instanceof Error ? error.message : String(error)
-      context.progress(`memory: skips ${contestant.name}: ${reason}`)
+      context.progress(`memory: skips ${subject.name}: ${reason}`)
     }
   }
   return { name: "memory", measurements: samples.measurements, ratios: [] }

@@ -5,15 +5,15 @@ import { Worker } from "@gc/harness/Worker"
 import { randomBytes } from "node:crypto"
 import { homeOf } from "../builds.ts"
 import type { RunContext } from "../section.ts"
-import type { Contestant } from "./contestants.ts"
+import type { Subject } from "./subjects.ts"
 import type { Answers, Order } from "./orders.ts"
 
 const program = new URL("../roles/link.ts", import.meta.url)
 
-/** The module to load before a program, so that it imports the build of its contestant. */
-const hooksOf = (contestant: Contestant): string => {
+/** The module to load before a program, so that it imports the build of its subject. */
+const hooksOf = (subject: Subject): string => {
   const hooks = new URL("hooks.ts", import.meta.url)
-  hooks.searchParams.set("home", homeOf(contestant))
+  hooks.searchParams.set("home", homeOf(subject))
   return hooks.href
 }
 
@@ -22,11 +22,11 @@ const answerTimeout = 60_000
 
 type End = Worker<Order, Answers>
 
-const start = ({ cpuProf, published }: RunContext, contestant: Contestant, end: string): End => {
-  const { old, pair } = contestant
+const start = ({ cpuProf, published }: RunContext, subject: Subject, end: string): End => {
+  const { old, pair } = subject
   const name = `${old ? "old-" : ""}${pair}-${end}`
   const [command = "", ...args] = node(program, pair)
-  const hooks = published ? ["--import", hooksOf(contestant)] : []
+  const hooks = published ? ["--import", hooksOf(subject)] : []
   const profile = [`--cpu-prof-dir=${cpuProf}`, `--cpu-prof-name=${name}-${Date.now()}.cpuprofile`, "--cpu-prof"]
   const env = { HOME: process.env["HOME"], NODE_COMPILE_CACHE: undefined }
   return new Worker([command, ...hooks, ...(cpuProf === undefined ? [] : profile), ...args], {}, { env, name })
@@ -48,10 +48,10 @@ export class LinkPair {
   }
 
   /** Starts a listening process, and one that connects to it. */
-  static async start(context: RunContext, contestant: Contestant): Promise<LinkPair> {
-    if (contestant.release !== undefined) await unpackReleased(contestant.release)
+  static async start(context: RunContext, subject: Subject): Promise<LinkPair> {
+    if (subject.release !== undefined) await unpackReleased(subject.release)
     const secret = randomBytes(32).toString("hex")
-    const pair = new LinkPair(start(context, contestant, "listener"), start(context, contestant, "dialer"))
+    const pair = new LinkPair(start(context, subject, "listener"), start(context, subject, "dialer"))
     try {
       const { address } = await pair.listener({ order: "listen", secret })
       await pair.dialer({ order: "connect", meeting: { address, secret } })

@@ -13,8 +13,8 @@ const sizes = ["64 B", "1 KiB", "16 KiB", "256 KiB"] as const
 /** The ratios, those with targets first. */
 export const linkRatios = (measurements: ReadonlyArray<Measurement>): ReadonlyArray<Ratio> => {
   const compare = (what: string, unit: string, of: string, to: string, likeForLike: string, target?: Target) => {
-    const find = (contestant: string) =>
-      measurements.find((one) => one.what === what && one.contestant === contestant && one.unit === unit)
+    const find = (subject: string) =>
+      measurements.find((one) => one.what === what && one.contestant === subject && one.unit === unit)
     return ratioOf(find(of), find(to), { what, likeForLike, ...(target !== undefined && { target }) })
   }
   const oneWay = (size: string, of: string, to: string, likeForLike: string, target?: Target) =>

@@ -1,6 +1,6 @@
-/** Takes samples of contestants. The amount of work follows the measured rate, so that all samples take about the same time. */
+/** Takes samples of subjects. The amount of work follows the measured rate, so that all samples take about the same time. */
 import { percentile } from "../report/statistics.ts"
-import type { Contestant } from "./contestants.ts"
+import type { Subject } from "./subjects.ts"
 import type { LinkPair } from "./pair.ts"
 
 /** The durations of a sample and of the warm-up before it, in milliseconds. */
@@ -34,7 +34,7 @@ type DoWork = (count: number) => Promise<Work>
 
 const maxCount = 50_000_000
 
-/** Warms up, adjusts the rate of a contestant, and takes a sample. */
+/** Warms up, adjusts the rate of a subject, and takes a sample. */
 const measure = async (work: DoWork, durations: Durations, rates: Map<string, number>, key: string): Promise<Work> => {
   const known = rates.get(key)
   let rate = known ?? 0
@@ -66,7 +66,7 @@ export class Sampler {
   }
 
   /** Measures from the first `send` until the receiver has looked at the last message. */
-  async oneWay(pair: LinkPair, { name, variant = name }: Contestant, size: number): Promise<OneWay> {
+  async oneWay(pair: LinkPair, { name, variant = name }: Subject, size: number): Promise<OneWay> {
     const work: DoWork = async (count) => {
       await pair.listener({ order: "expect", variant, mode: "count", size, count })
       const [{ startedAt }, { at }] = await Promise.all([
@@ -85,7 +85,7 @@ export class Sampler {
   }
 
   /** Measures round trips of 64 bytes, one at a time. */
-  async roundTrips(pair: LinkPair, { name, variant = name }: Contestant): Promise<RoundTrips> {
+  async roundTrips(pair: LinkPair, { name, variant = name }: Subject): Promise<RoundTrips> {
     let micros: ReadonlyArray<number> = []
     const work: DoWork = async (count) => {
       await pair.listener({ order: "expect", variant, mode: "echo", size: 64, count })
@@ -97,7 +97,7 @@ export class Sampler {
   }
 
   /** Measures requests of 64 bytes per second, a hundred at a time. */
-  async requests(pair: LinkPair, { name, variant = name }: Contestant): Promise<number> {
+  async requests(pair: LinkPair, { name, variant = name }: Subject): Promise<number> {
     const work: DoWork = async (count) => {
       await pair.listener({ order: "expect", variant, mode: "echo", size: 64, count })
       const { endedAt, startedAt } = await pair.dialer({
@@ -114,7 +114,7 @@ export class Sampler {
   }
 
   /** Measures elements of 64 bytes per second in one stream. */
-  async elements(pair: LinkPair, { name, variant = name }: Contestant): Promise<number> {
+  async elements(pair: LinkPair, { name, variant = name }: Subject): Promise<number> {
     const work: DoWork = async (count) => {
       await pair.listener({ order: "expect", variant, mode: "echo", size: 64, count })
       const { endedAt, startedAt } = await pair.dialer({ order: "stream", variant, size: 64, count })

@@ -1,17 +1,17 @@
-/** Runs the steps of a section. In each round, all contestants take a step one after the other, and then the next step. */
+/** Runs the steps of a section. In each round, all subjects take a step one after the other, and then the next step. */
 import { oldName } from "../builds.ts"
 import { orderOf, roundsOf } from "../rounds.ts"
 import type { Measurement, RunContext } from "../section.ts"
 import { Samples } from "../samples.ts"
-import type { Contestant } from "./contestants.ts"
+import type { Subject } from "./subjects.ts"
 import { LinkPair } from "./pair.ts"
 import { type Durations, Sampler } from "./sampler.ts"
 
 const full: Durations = { sample: 250, warmUp: 60, first: 400 }
 const quick: Durations = { sample: 80, warmUp: 20, first: 80 }
 
-/** The name of the processes that a contestant runs in. Those with the same program and build share them. */
-const pairName = ({ old, pair }: Contestant): string => (old ? oldName(pair) : pair)
+/** The name of the processes that a subject runs in. Those with the same program and build share them. */
+const pairName = ({ old, pair }: Subject): string => (old ? oldName(pair) : pair)
 
 /** The pairs of processes of a run. Each starts when it is first used, and does not start again after a failure. */
 class Pairs {
@@ -24,20 +24,20 @@ class Pairs {
     this.#context = context
   }
 
-  /** The pair of a contestant, or `undefined` if it has failed. */
-  of(contestant: Contestant): Promise<LinkPair | undefined> {
-    const pair = pairName(contestant)
+  /** The pair of a subject, or `undefined` if it has failed. */
+  of(subject: Subject): Promise<LinkPair | undefined> {
+    const pair = pairName(subject)
     const known = this.#started.get(pair)
     if (known !== undefined) return known
     this.#context.progress(`${this.#section}: starting ${pair}`)
-    const started = LinkPair.start(this.#context, contestant).catch((error: unknown) => this.#onFailure(pair, error))
+    const started = LinkPair.start(this.#context, subject).catch((error: unknown) => this.#onFailure(pair, error))
     this.#started.set(pair, started)
     return started
   }
 
   /** Kills a pair that has failed. */
-  async drop(contestant: Contestant, error: unknown): Promise<void> {
-    const pair = pairName(contestant)
+  async drop(subject: Subject, error: unknown): Promise<void> {
+    const pair = pairName(subject)
     const failed = await this.#started.get(pair)
     this.#started.set(pair, Promise.resolve(this.#onFailure(pair, error)))
     failed?.kill()
@@ -55,8 +55,8 @@ class Pairs {
 
 export interface Step {
   readonly what: string
-  readonly of: ReadonlyArray<Contestant>
-  readonly measure: (pair: LinkPair, contestant: Contestant, samples: Samples) => Promise<void>
+  readonly of: ReadonlyArray<Subject>
+  readonly measure: (pair: LinkPair, subject: Subject, samples: Samples) => Promise<void>
 }
 
 const runStep = async (
@@ -66,16 +66,16 @@ const runStep = async (
   pairs: Pairs,
   samples: Samples
 ): Promise<void> => {
-  for (const contestant of of) {
+  for (const subject of of) {
     context.signal.throwIfAborted()
-    const pair = await pairs.of(contestant)
+    const pair = await pairs.of(subject)
     if (pair === undefined) continue
     try {
-      await measure(pair, contestant, samples)
+      await measure(pair, subject, samples)
     } catch (error) {
       context.signal.throwIfAborted()
-      context.progress(`${section}: ${contestant.name} failed at ${what}`)
-      await pairs.drop(contestant, error)
+      context.progress(`${section}: ${subject.name} failed at ${what}`)
+      await pairs.drop(subject, error)
     }
   }
 }

@@ -8,14 +8,13 @@ import { format, spreadText, type Table } from "./tables.ts"
 export const changeTable = (sections: ReadonlyArray<Section>): Table => {
   const all = sections.flatMap(({ measurements }) => measurements)
   const rows = all.flatMap((now) => {
-    const { contestant, section, unit, what } = now
+    const { contestant: subject, section, unit, what } = now
     const before = all.find(
-      (one) =>
-        one.contestant === oldName(contestant) && one.section === section && one.unit === unit && one.what === what
+      (one) => one.contestant === oldName(subject) && one.section === section && one.unit === unit && one.what === what
     )
     return ratioOf(now, before, { what, likeForLike: "" }).map(({ spread, value }) => [
       what,
-      contestant,
+      subject,
       unit,
       format(median(before?.samples ?? [])),
       format(median(now.samples)),

@@ -66,7 +66,7 @@ export const ratioTable = (ratios: ReadonlyArray<Ratio>): Table => ({
   ])
 })
 
-/** The tables of a section, one for each `what`: a row for each contestant, and a column for each unit. */
+/** The tables of a section, one for each `what`: a row for each subject, and a column for each unit. */
 export const measurementTables = (
   measurements: ReadonlyArray<Measurement>
 ): ReadonlyArray<{ readonly what: string; readonly table: Table }> => {
@@ -75,11 +75,11 @@ export const measurementTables = (
     const found = measurements.filter((one) => one.what === what)
     const units = [...new Set(found.map(({ unit }) => unit))]
     const noted = found.some(({ note }) => note !== undefined)
-    const rows = [...new Set(found.map(({ contestant }) => contestant))].map((contestant) => {
-      const own = found.filter((one) => one.contestant === contestant)
+    const rows = [...new Set(found.map(({ contestant: subject }) => subject))].map((subject) => {
+      const own = found.filter((one) => one.contestant === subject)
       const cells = units.map((unit) => cell(own.find((one) => one.unit === unit)?.samples))
       const notes = [...new Set(own.flatMap(({ note }) => (note === undefined ? [] : [note])))].join("; ")
-      return [contestant, ...cells, ...(noted ? [notes] : [])]
+      return [subject, ...cells, ...(noted ? [notes] : [])]
     })
     return { what, table: { columns: ["", ...units, ...(noted ? ["note"] : [])], rows } }
   })

@@ -1,4 +1,4 @@
-/** Length-prefixed frames over a stream of bytes, for the raw contestants. */
+/** Length-prefixed frames over a stream of bytes, for the raw subjects. */
 import { callConcurrently, type Client, type Sink, messagesOf, numbered, numberOf, timeCalls } from "./sink.ts"
 
 /** Called with the bytes that contain a message, and its range in them. */

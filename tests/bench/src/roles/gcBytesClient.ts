@@ -46,7 +46,7 @@ export const makeBytesClient = (peer: NodeName) =>
         sent(index + 1)
       }
     })
-    // Like a call of the raw contestants, it has one object to wait on, and no generator.
+    // Like a call of the raw subjects, it has one object to wait on, and no generator.
     const call = (size: number) => {
       const id = next++ >>> 0
       const reply = Deferred.makeUnsafe<void>()

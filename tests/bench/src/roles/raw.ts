@@ -66,7 +66,7 @@ const connected = (socket: Socket, event: string): Promise<Socket> =>
     socket.once(event, () => resolve(socket))
   })
 
-/** The default of gc's transports. All contestants are slower with Node's default of 64 KiB. */
+/** The default of gc's transports. All subjects are slower with Node's default of 64 KiB. */
 const wide = { highWaterMark: 262_144 }
 
 export const plain: Pair = {

@@ -1,8 +1,8 @@
-/** The common part of all contestants: the interface of their clients, the receiving end, and test messages. */
+/** The common part of all subjects: the interface of their clients, the receiving end, and test messages. */
 import { now } from "../clock.ts"
 import type { Mode } from "../links/orders.ts"
 
-/** The dialing end of a contestant. */
+/** The dialing end of a subject. */
 export interface Client {
   /** Sends messages of one size as fast as the peer reads them. Calls `sent` with the number of messages that were sent so far. */
   readonly flood: (size: number, count: number, sent: (count: number) => void) => Promise<void>
@@ -10,14 +10,14 @@ export interface Client {
   readonly ping: (size: number, count: number) => Promise<Array<number>>
   /** Sends requests, `concurrency` at a time, and waits for all replies. */
   readonly request: (size: number, count: number, concurrency: number) => Promise<void>
-  /** Makes one call that returns a stream of `count` elements. Absent if the contestant has no streams. */
+  /** Makes one call that returns a stream of `count` elements. Absent if the subject has no streams. */
   readonly stream?: (size: number, count: number) => Promise<void>
 }
 
 /** The number of elements of a stream that are sent together. */
 export const elementsAtOnce = 64
 
-/** The program of a pair of processes. It has one or several contestants, its variants. */
+/** The program of a pair of processes. It has one or several subjects, its variants. */
 export interface Pair {
   readonly listen: (sink: Sink, secret: string) => Promise<string>
   readonly connect: (address: string, secret: string) => Promise<(variant: string) => Client>

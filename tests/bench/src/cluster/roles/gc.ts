@@ -42,7 +42,7 @@ const start: Start = async (self, slots, observer) => {
     Cluster.layer({ cluster: "bench", node: `${self.name}@${host}`, cookie, ...trim }).pipe(
       Layer.provide(Static.layer(slots.map(({ name, port }) => `${name}@${host}:${port}`))),
       Layer.provide(Tcp.layer({ host, port: self.port })),
-      // The other contestants do not log either.
+      // The other subjects do not log either.
       Layer.provide(Logger.layer([]))
     )
   )

@@ -1,5 +1,5 @@
 /**
- * The common part of the processes of all contestants: it handles orders, and records when each node sees the others. Each `at` is a time
+ * The common part of the processes of all subjects: it handles orders, and records when each node sees the others. Each `at` is a time
  * of `clock.ts`.
  */
 import { now } from "../../clock.ts"

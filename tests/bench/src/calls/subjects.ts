@@ -1,8 +1,8 @@
-/** The contestants of `calls`. */
-import type { Contestant } from "../links/contestants.ts"
+/** The subjects of `calls`. */
+import type { Subject } from "../links/subjects.ts"
 
-/** The contestants, in the order of the report. */
-export const contestants: ReadonlyArray<Contestant> = [
+/** The subjects, in the order of the report. */
+export const subjects: ReadonlyArray<Subject> = [
   { name: "effect-rpc", pair: "effect-rpc", about: "effect/rpc over a socket of node:net", calls: true },
   { name: "gc-rpc", pair: "gc-rpc", about: "@gc/rpc over plain TCP, the same group and serialization", calls: true },
   { name: "gc-rpc-psk", pair: "gc-rpc-psk", about: "the same with the default security, TLS", calls: true },

@@ -2,14 +2,14 @@
 import type { FaultName } from "../faults/faults.ts"
 import type { Plan } from "../faults/site.ts"
 
-export interface Contestant {
+export interface Subject {
   readonly title: string
   readonly plan: Plan
   readonly rounds: number
 }
 
 /** The systems. Effect's own runners need half a minute to detect a kill, so they get one round. */
-export const contestants = (rounds: number): ReadonlyArray<Contestant> => [
+export const subjects = (rounds: number): ReadonlyArray<Subject> => [
   { title: "Effect's own runners, Postgres", plan: { system: "stock", database: "postgres" }, rounds: 1 },
   { title: "gc, Postgres", plan: { system: "gc", database: "postgres" }, rounds },
   { title: "gc, SQLite", plan: { system: "gc", database: "sqlite" }, rounds }

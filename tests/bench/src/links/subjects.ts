@@ -1,10 +1,10 @@
-/** The contestants of `links` and `memory`. */
+/** The subjects of `links` and `memory`. */
 import { type Built, chosenOf } from "../builds.ts"
 import type { RunContext } from "../section.ts"
 
 /** A way to send messages between the two processes of a pair. */
-export interface Contestant extends Built {
-  /** The program of the two processes. Contestants with the same program share them. */
+export interface Subject extends Built {
+  /** The program of the two processes. Subjects with the same program share them. */
   readonly pair: string
   readonly about: string
   /** Whether round trips and requests are measured, too. */
@@ -13,8 +13,8 @@ export interface Contestant extends Built {
   readonly rival?: true
 }
 
-/** The contestants, in the order of the report. */
-export const contestants: ReadonlyArray<Contestant> = [
+/** The subjects, in the order of the report. */
+export const subjects: ReadonlyArray<Subject> = [
   { name: "write", pair: "raw", about: "node:net, one write per message", calls: true },
   { name: "cork", pair: "raw", about: "node:net, corked for each batch", calls: true },
   {
@@ -51,6 +51,6 @@ export const contestants: ReadonlyArray<Contestant> = [
   { name: "effect-rpc", pair: "effect-rpc", about: "effect/rpc over a socket of node:net", calls: true, rival: true }
 ]
 
-/** The contestants to measure. */
-export const chosen = (context: RunContext, all = contestants): ReadonlyArray<Contestant> =>
+/** The subjects to measure. */
+export const chosen = (context: RunContext, all = subjects): ReadonlyArray<Subject> =>
   chosenOf(all, context, ({ pair }) => pair.startsWith("gc-")).filter(({ rival }) => context.published || !rival)
