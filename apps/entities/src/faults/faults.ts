@@ -22,7 +22,7 @@ export interface Fault {
 }
 
 /** The effects of a fault on callers, with times in milliseconds. `--measure --json` prints them. */
-export interface Felt {
+export interface Impact {
   /** The result of `inject`. */
   readonly recovered?: number
   /** The time of the slowest call, from the fault until the carts have settled. */
@@ -36,7 +36,7 @@ export interface Felt {
 }
 
 /** The carts that have run twice since `from`. */
-const doublesSince = (from: number, { fates, overlaps }: Fleet): Pick<Felt, "overlaps" | "waking"> => {
+const doublesSince = (from: number, { fates, overlaps }: Fleet): Pick<Impact, "overlaps" | "waking"> => {
   const all = overlaps.filter(({ to }) => to > from)
   const resumed = all.filter((overlap) => isFromResume(overlap, fates))
   return {
@@ -56,8 +56,8 @@ export const runFault = Effect.fnUntraced(function* (site: Site, { inject, heal 
     yield* fleet.settled
   }
   const { failures, slowest } = yield* fleet.calls
-  const felt = { slowest, failures, ...doublesSince(from, fleet) }
-  return (recovered === undefined ? felt : { recovered, ...felt }) satisfies Felt as Felt
+  const impact = { slowest, failures, ...doublesSince(from, fleet) }
+  return (recovered === undefined ? impact : { recovered, ...impact }) satisfies Impact as Impact
 })
 
 /** The runner that gets the faults: the last one. The first one is the measured caller. */

@@ -3,7 +3,7 @@ import { runTask } from "@gc/harness/runTask"
 import * as Effect from "effect/Effect"
 import { unavailable } from "gc-processes/harness/namespaces"
 import type { HarnessError } from "gc-processes/harness/slots"
-import { type FaultName, faults, runFault, type Felt } from "../faults/faults.ts"
+import { type FaultName, faults, runFault, type Impact } from "../faults/faults.ts"
 import { openSite } from "../faults/site.ts"
 import { type Act, acts, type Subject, subjects } from "./subjects.ts"
 import { missed, type Result, table } from "./table.ts"
@@ -16,10 +16,10 @@ export interface Options {
 const print = (text: string): void => void process.stderr.write(`${text}\n`)
 
 const measure = Effect.fnUntraced(function* ({ plan, rounds, title }: Subject, namespaces: boolean) {
-  const felt: Partial<Record<FaultName, Array<Felt>>> = {}
-  const add = (name: FaultName, one: Felt): void => {
+  const impacts: Partial<Record<FaultName, Array<Impact>>> = {}
+  const add = (name: FaultName, one: Impact): void => {
     print(`${title}: ${faults[name].about}`)
-    felt[name] = [...(felt[name] ?? []), one]
+    impacts[name] = [...(impacts[name] ?? []), one]
   }
   const runAct = Effect.fnUntraced(function* ({ last, lockExpiration, repeated }: Act) {
     const site = yield* openSite({ ...plan, namespaces, shop: { lockExpiration } })
@@ -29,7 +29,7 @@ const measure = Effect.fnUntraced(function* ({ plan, rounds, title }: Subject, n
     if (last !== undefined && namespaces) add(last, yield* runFault(site, faults[last], true))
   }, Effect.scoped)
   for (const act of acts) yield* runAct(act)
-  return { title, isOurs: plan.system === "gc", felt } satisfies Result
+  return { title, isOurs: plan.system === "gc", felt: impacts } satisfies Result
 })
 
 const compare = Effect.fnUntraced(function* ({ json, rounds }: Options): Effect.fn.Return<boolean, HarnessError> {

@@ -1,12 +1,12 @@
 /** Formats the measurements as a Markdown table. */
-import type { FaultName, Felt } from "../faults/faults.ts"
+import type { FaultName, Impact } from "../faults/faults.ts"
 
 /** The effects of all faults on the callers of one subject. */
 export interface Result {
   readonly title: string
   /** Whether it has to meet the targets. */
   readonly isOurs: boolean
-  readonly felt: Readonly<Partial<Record<FaultName, ReadonlyArray<Felt>>>>
+  readonly felt: Readonly<Partial<Record<FaultName, ReadonlyArray<Impact>>>>
 }
 
 interface Row {
@@ -28,8 +28,8 @@ const rows: ReadonlyArray<Row> = [
 
 const seconds = (millis: number): string => (millis / 1_000).toFixed(millis < 9_950 ? 2 : 1)
 
-const samplesOf = ({ felt }: Result, { fault, value }: Row): ReadonlyArray<number> =>
-  (felt[fault] ?? []).flatMap((each) => each[value] ?? [])
+const samplesOf = ({ felt: impacts }: Result, { fault, value }: Row): ReadonlyArray<number> =>
+  (impacts[fault] ?? []).flatMap((each) => each[value] ?? [])
 
 /** The range of the samples. */
 const rangeOf = (samples: ReadonlyArray<number>): string => {
@@ -38,7 +38,7 @@ const rangeOf = (samples: ReadonlyArray<number>): string => {
   return min === max ? `${max} s` : `${min}–${max} s`
 }
 
-const all = ({ felt }: Result): ReadonlyArray<Felt> => Object.values(felt).flat()
+const all = ({ felt: impacts }: Result): ReadonlyArray<Impact> => Object.values(impacts).flat()
 
 /** The number of times that a cart ran twice, in all faults. */
 const twice = (result: Result): number => all(result).reduce((sum, { overlaps }) => sum + overlaps.length, 0)
