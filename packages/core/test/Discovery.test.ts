@@ -11,7 +11,7 @@ import * as Discovery from "../src/Discovery.ts"
 import * as Field from "../src/Field.ts"
 import * as NodeName from "../src/NodeName.ts"
 import type * as Peer from "../src/Peer.ts"
-import { collect, context, found, lookFailed, record, scripted, type Step } from "./support/looks.ts"
+import { collect, context, found, lookupFailed, record, scripted, type Step } from "./support/lookups.ts"
 
 const forever: Step = [0, "waits"]
 
@@ -22,14 +22,14 @@ describe("make", () => {
       const source = Discovery.make({
         name: "mine",
         looks: () =>
-          Stream.make<[Discovery.Look, Discovery.Look]>(
+          Stream.make<[Discovery.Lookup, Discovery.Lookup]>(
             { _tag: "Peers", source: "somebody else", peers: [peer] },
-            Discovery.unknown(lookFailed("deeper"))
+            Discovery.unknown(lookupFailed("deeper"))
           )
       })
       assert.deepStrictEqual(yield* collect(source), [
         { _tag: "Peers", source: "mine", peers: [{ name: NodeName.make("b@rosa"), source: "mine" }] },
-        { _tag: "Unknown", source: "mine", error: lookFailed("deeper") }
+        { _tag: "Unknown", source: "mine", error: lookupFailed("deeper") }
       ])
     })
   )
@@ -141,10 +141,10 @@ describe("mapPeers", () => {
       const merged = Discovery.merge(scripted("a", [[0, ["c@rosa"]]]), scripted("b", [[0, ["tcp://d:2"]]]))
       const mapped = pipe(merged, Discovery.mapPeers(nameless))
       assert.strictEqual(mapped.name, "a+b")
-      const { lines, looks } = yield* record(mapped)
+      const { lines, lookups } = yield* record(mapped)
       assert.deepStrictEqual(lines, ["0 a: tcp://proxy:1", "0 b: tcp://d:2", "0 end"])
       assert.deepStrictEqual(
-        looks.flatMap((look) => (look._tag === "Peers" ? look.peers.map((peer) => peer.source) : [])),
+        lookups.flatMap((lookup) => (lookup._tag === "Peers" ? lookup.peers.map((peer) => peer.source) : [])),
         ["a", "b"]
       )
     })

@@ -5,7 +5,7 @@ import * as Schema from "effect/Schema"
 import * as Discovery from "../src/Discovery.ts"
 import * as NodeName from "../src/NodeName.ts"
 import type * as Peer from "../src/Peer.ts"
-import { collect, scripted, setsOf, type Step, unionOf } from "./support/looks.ts"
+import { collect, scripted, setsOf, type Step, unionOf } from "./support/lookups.ts"
 
 const set = Schema.Array(Schema.Literals(["b@rosa", "c@rosa", "d@rosa", "tcp://e:1"])).check(Schema.isMaxLength(4))
 
@@ -14,13 +14,13 @@ const source = Arbitrary.map(
   Arbitrary.schema(
     Schema.Struct({
       name: Schema.Literals(["x", "y", "x#2"]),
-      looks: Schema.Array(Schema.Union([set, Schema.Literal("failed")])).check(Schema.isMaxLength(4))
+      lookups: Schema.Array(Schema.Union([set, Schema.Literal("failed")])).check(Schema.isMaxLength(4))
     })
   ),
-  ({ looks, name }) =>
+  ({ lookups, name }) =>
     scripted(
       name,
-      looks.map((says): Step => [0, says])
+      lookups.map((says): Step => [0, says])
     )
 )
 
@@ -108,9 +108,9 @@ describe("the combinators of discoveries", () => {
     [source],
     ([a]) =>
       Effect.gen(function* () {
-        const looks = yield* collect(a)
-        assert.deepStrictEqual(yield* collect(Discovery.mapPeers(a, (peer) => peer)), looks)
-        assert.deepStrictEqual(yield* collect(Discovery.filter(a, () => true)), looks)
+        const lookups = yield* collect(a)
+        assert.deepStrictEqual(yield* collect(Discovery.mapPeers(a, (peer) => peer)), lookups)
+        assert.deepStrictEqual(yield* collect(Discovery.filter(a, () => true)), lookups)
         const once = yield* collect(Discovery.filter(a, isNamed))
         assert.deepStrictEqual(yield* collect(Discovery.filter(Discovery.filter(a, isNamed), isNamed)), once)
       }),

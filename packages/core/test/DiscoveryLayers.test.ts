@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Layer from "effect/Layer"
 import * as Discovery from "../src/Discovery.ts"
-import { scripted } from "./support/looks.ts"
+import { scripted } from "./support/lookups.ts"
 
 describe("layerMerge", () => {
   const of = (name: string) => Layer.succeed(Discovery.Discovery, scripted(name, [[0, [`${name}@rosa`]]]))

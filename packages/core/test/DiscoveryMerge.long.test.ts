@@ -6,7 +6,7 @@ import * as Random from "effect/Random"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import * as Discovery from "../src/Discovery.ts"
-import { collect, context, found, record, scripted, type Step, unionOf } from "./support/looks.ts"
+import { collect, context, found, record, scripted, type Step, unionOf } from "./support/lookups.ts"
 
 const forever: Step = [0, "waits"]
 
@@ -23,8 +23,12 @@ describe("merge", () => {
 
   it.effect("adds the name of its source to every peer", () =>
     Effect.gen(function* () {
-      const looks = yield* collect(Discovery.merge(scripted("a", [[0, ["c@rosa"]]]), scripted("b", [[0, ["c@rosa"]]])))
-      const vouched = looks.flatMap((look) => (look._tag === "Peers" ? look.peers.map((peer) => peer.source) : []))
+      const lookups = yield* collect(
+        Discovery.merge(scripted("a", [[0, ["c@rosa"]]]), scripted("b", [[0, ["c@rosa"]]]))
+      )
+      const vouched = lookups.flatMap((lookup) =>
+        lookup._tag === "Peers" ? lookup.peers.map((peer) => peer.source) : []
+      )
       assert.deepStrictEqual(vouched, ["a", "b"])
     })
   )
@@ -33,11 +37,11 @@ describe("merge", () => {
     Effect.gen(function* () {
       const a = scripted("a", [[0, ["c@rosa"]], [10, []], forever])
       const b = scripted("b", [[0, ["c@rosa"]], [20, []], forever])
-      const { looks } = yield* record(Discovery.merge(a, b))
+      const { lookups } = yield* record(Discovery.merge(a, b))
       yield* TestClock.adjust(10)
-      assert.deepStrictEqual([...unionOf(looks)], ["c@rosa"])
+      assert.deepStrictEqual([...unionOf(lookups)], ["c@rosa"])
       yield* TestClock.adjust(10)
-      assert.deepStrictEqual([...unionOf(looks)], [])
+      assert.deepStrictEqual([...unionOf(lookups)], [])
     })
   )
 
@@ -45,10 +49,10 @@ describe("merge", () => {
     Effect.gen(function* () {
       const a = scripted("a", [[0, ["b@rosa"]], [10, "failed"], forever])
       const b = scripted("b", [[20, ["c@rosa"]], forever])
-      const { lines, looks } = yield* record(Discovery.merge(a, b))
+      const { lines, lookups } = yield* record(Discovery.merge(a, b))
       yield* TestClock.adjust(20)
       assert.deepStrictEqual(lines, ["0 a: b@rosa", "10 a: ! discovery a: no answer", "20 b: c@rosa"])
-      assert.deepStrictEqual([...unionOf(looks)], ["b@rosa", "c@rosa"])
+      assert.deepStrictEqual([...unionOf(lookups)], ["b@rosa", "c@rosa"])
     })
   )
 

@@ -5,7 +5,7 @@ import { pipe } from "effect/Function"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import * as Discovery from "../src/Discovery.ts"
-import { collect, found, record, scripted, type Step } from "./support/looks.ts"
+import { collect, found, record, scripted, type Step } from "./support/lookups.ts"
 
 const forever: Step = [0, "waits"]
 
@@ -135,8 +135,8 @@ describe("orElse", () => {
 
   it.effect("counts an empty set of the first source as a success", () =>
     Effect.gen(function* () {
-      const looks = yield* collect(Discovery.orElse(Discovery.empty, neverRun))
-      assert.deepStrictEqual(looks, [{ _tag: "Peers", source: "empty|b", peers: [] }])
+      const lookups = yield* collect(Discovery.orElse(Discovery.empty, neverRun))
+      assert.deepStrictEqual(lookups, [{ _tag: "Peers", source: "empty|b", peers: [] }])
     })
   )
 
@@ -156,16 +156,16 @@ describe("orElse", () => {
   it.effect("runs the finalizers of both sources when its reader stops", () =>
     Effect.gen(function* () {
       const log: Array<string> = []
-      const announcing = (name: string, look: Discovery.Look) =>
+      const announcing = (name: string, lookup: Discovery.Lookup) =>
         Discovery.make({
           name,
           looks: () =>
-            Stream.concat(Stream.succeed(look), Stream.never).pipe(
+            Stream.concat(Stream.succeed(lookup), Stream.never).pipe(
               Stream.ensuring(Effect.sync(() => log.push(`${name} withdraws`)))
             )
         })
       const failing = Discovery.unknown(
-        new Discovery.DiscoveryError({ source: "a", reason: new Discovery.LookFailed({ detail: "no" }) })
+        new Discovery.DiscoveryError({ source: "a", reason: new Discovery.LookupFailed({ detail: "no" }) })
       )
       const { fiber } = yield* record(Discovery.orElse(announcing("a", failing), announcing("b", found("c@rosa"))))
       yield* Fiber.interrupt(fiber)
@@ -186,4 +186,4 @@ describe("orElse", () => {
   )
 })
 
-const failure = new Discovery.DiscoveryError({ source: "a", reason: new Discovery.LookFailed({ detail: "no" }) })
+const failure = new Discovery.DiscoveryError({ source: "a", reason: new Discovery.LookupFailed({ detail: "no" }) })

@@ -7,7 +7,7 @@ import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import * as Discovery from "../src/Discovery.ts"
 import * as Peer from "../src/Peer.ts"
-import { context, peer, record } from "./support/looks.ts"
+import { context, peer, record } from "./support/lookups.ts"
 
 type Lookup = Effect.Effect<ReadonlyArray<Peer.Peer>, unknown>
 
@@ -41,8 +41,8 @@ describe("poll", () => {
   ] as const)("names the cause of a rejected promise: %s", ([rejection, expected]) =>
     Effect.gen(function* () {
       const source = polling(Effect.tryPromise(() => Promise.reject(rejection)))
-      const [look] = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
-      assert.strictEqual(look?._tag === "Unknown" && look.error.message, `discovery poll: ${expected}`)
+      const [lookup] = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
+      assert.strictEqual(lookup?._tag === "Unknown" && lookup.error.message, `discovery poll: ${expected}`)
     })
   )
 
@@ -160,11 +160,11 @@ describe("poll", () => {
   it.effect("keeps the error as the cause", () =>
     Effect.gen(function* () {
       const refused = new Error("refused")
-      const { looks } = yield* record(polling(Effect.fail(refused)))
-      const [look] = looks
-      assert.isTrue(look?._tag === "Unknown" && look.error.reason._tag === "LookFailed")
-      if (look?._tag === "Unknown" && look.error.reason._tag === "LookFailed") {
-        assert.strictEqual(look.error.reason.cause, refused)
+      const { lookups } = yield* record(polling(Effect.fail(refused)))
+      const [lookup] = lookups
+      assert.isTrue(lookup?._tag === "Unknown" && lookup.error.reason._tag === "LookFailed")
+      if (lookup?._tag === "Unknown" && lookup.error.reason._tag === "LookFailed") {
+        assert.strictEqual(lookup.error.reason.cause, refused)
       }
     })
   )
@@ -173,9 +173,11 @@ describe("poll", () => {
     Effect.gen(function* () {
       const reason = new Discovery.EntryInvalid({ entry: "?", expected: "a name" })
       const whole = new Discovery.DiscoveryError({ source: "inner", reason })
-      const { looks } = yield* record(polling(inTurn(Effect.fail(whole), Effect.fail(reason))))
+      const { lookups } = yield* record(polling(inTurn(Effect.fail(whole), Effect.fail(reason))))
       yield* TestClock.adjust("5 seconds")
-      const errors = looks.map((look) => (look._tag === "Unknown" ? [look.error.source, look.error.reason] : []))
+      const errors = lookups.map((lookup) =>
+        lookup._tag === "Unknown" ? [lookup.error.source, lookup.error.reason] : []
+      )
       assert.deepStrictEqual(errors, [
         ["inner", reason],
         ["poll", reason]
@@ -185,13 +187,13 @@ describe("poll", () => {
 
   it.effect("has the code of a failed lookup, if it is known", () =>
     Effect.gen(function* () {
-      const mine = new Discovery.LookFailed({ detail: "the shelf is gone", code: "no_shelf" })
+      const mine = new Discovery.LookupFailed({ detail: "the shelf is gone", code: "no_shelf" })
       const invalid = new Discovery.EntryInvalid({ entry: "?", expected: "a name" })
       const source = polling(inTurn(Effect.fail(mine), Effect.fail(invalid), Effect.never, Effect.fail("SERVFAIL")))
-      const { looks } = yield* record(source)
+      const { lookups } = yield* record(source)
       yield* TestClock.adjust("1 minute")
       assert.deepStrictEqual(
-        looks.slice(0, 4).map((look) => (look._tag === "Unknown" ? look.error.code : "?")),
+        lookups.slice(0, 4).map((lookup) => (lookup._tag === "Unknown" ? lookup.error.code : "?")),
         ["no_shelf", "entry_invalid", "no_answer", undefined]
       )
     })

@@ -32,7 +32,7 @@ const report = (lab: Lab, what: string, outcome: string, since: number) =>
 
 /** The lookups of a source that runs. */
 interface Watch {
-  readonly all: ReadonlyArray<Discovery.Look>
+  readonly all: ReadonlyArray<Discovery.Lookup>
   /** Waits until a later lookup has this outcome. */
   readonly until: (expected: Seen) => Effect.Effect<void>
 }
@@ -49,17 +49,17 @@ const watch = (
       lookupTimeout: "3 seconds",
       ...options
     })
-    const all: Array<Discovery.Look> = []
+    const all: Array<Discovery.Lookup> = []
     yield* Effect.forkScoped(
       Effect.ignoreCause(
-        Stream.runForEach(source.looks(context), (look) => Effect.sync(() => void all.push(look))),
+        Stream.runForEach(source.looks(context), (lookup) => Effect.sync(() => void all.push(lookup))),
         { log: "Error" }
       )
     )
     const until = (expected: Seen) => {
       const from = all.length
       const isSeen: Effect.Effect<void> = Effect.suspend(() =>
-        all.slice(from).some((look) => JSON.stringify(seen(look)) === JSON.stringify(expected))
+        all.slice(from).some((lookup) => JSON.stringify(seen(lookup)) === JSON.stringify(expected))
           ? Effect.void
           : Effect.andThen(Effect.sleep("2 millis"), isSeen)
       )
@@ -71,8 +71,8 @@ const watch = (
     return { all, until }
   })
 
-const distinct = (all: ReadonlyArray<Discovery.Look>): ReadonlyArray<string> => [
-  ...new Set(all.map((look) => JSON.stringify(seen(look))))
+const distinct = (all: ReadonlyArray<Discovery.Lookup>): ReadonlyArray<string> => [
+  ...new Set(all.map((lookup) => JSON.stringify(seen(lookup))))
 ]
 
 describe.each(labs)("$name", ({ open }) => {
@@ -117,7 +117,7 @@ describe.each(labs)("$name", ({ open }) => {
       report(lab, "NXDOMAIN, then two pods", "the empty set, then both", addedAt)
       yield* lab.change(zone([]))
       yield* lookups.until([])
-      assert.isFalse(lookups.all.some((look) => look._tag === "Unknown"))
+      assert.isFalse(lookups.all.some((lookup) => lookup._tag === "Unknown"))
     })
   )
 
@@ -130,7 +130,7 @@ describe.each(labs)("$name", ({ open }) => {
       yield* lab.stop
       yield* lookups.until("failure")
       report(lab, "the server stops", "a failure: unreachable (ECONNREFUSED)", stoppedAt)
-      const error = lookups.all.flatMap((look) => (look._tag === "Unknown" ? [look.error.message] : []))
+      const error = lookups.all.flatMap((lookup) => (lookup._tag === "Unknown" ? [lookup.error.message] : []))
       assert.include(error.at(-1), `${lab.address} is unreachable (ECONNREFUSED)`)
       const restartedAt = performance.now()
       yield* lab.restart
@@ -157,7 +157,7 @@ describe.each(labs)("$name", ({ open }) => {
         const secondAt = performance.now()
         yield* lookups.until(peers(before))
         report(lab, "the same, next lookup (after 50 ms)", "the set", secondAt)
-        assert.isFalse(lookups.all.some((look) => look._tag === "Unknown"))
+        assert.isFalse(lookups.all.some((lookup) => lookup._tag === "Unknown"))
       })
   )
 

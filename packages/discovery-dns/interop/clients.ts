@@ -13,7 +13,7 @@ import { Resolver } from "node:dns/promises"
 export type Seen = ReadonlyArray<string> | "failure"
 
 /** The options of one lookup. */
-export interface Look extends Omit<Dns.Options, "domain" | "type" | "servers"> {
+export interface Lookup extends Omit<Dns.Options, "domain" | "type" | "servers"> {
   readonly domain: string
   readonly type?: Dns.Type
 }
@@ -25,15 +25,16 @@ export const context: Discovery.DiscoveryContext = {
 }
 
 /** The first lookup of this package. */
-export const firstLook = (servers: ReadonlyArray<string>, look: Look): Effect.Effect<Discovery.Look, unknown> =>
+export const firstLookup = (servers: ReadonlyArray<string>, lookup: Lookup): Effect.Effect<Discovery.Lookup, unknown> =>
   Effect.gen(function* () {
-    const source = yield* Dns.make({ ...look, servers })
+    const source = yield* Dns.make({ ...lookup, servers })
     const [first] = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
     return first!
   })
 
 /** Returns the outcome of a lookup, without the reason of a failure. */
-export const seen = (look: Discovery.Look): Seen => (look._tag === "Peers" ? look.peers.map(Peer.format) : "failure")
+export const seen = (lookup: Discovery.Lookup): Seen =>
+  lookup._tag === "Peers" ? lookup.peers.map(Peer.format) : "failure"
 
 const peers = (hosts: ReadonlyArray<string>, port = 4370): ReadonlyArray<string> =>
   hosts.map((host) => `tcp://${host.includes(":") ? `[${host}]` : host}:${port}`)
@@ -46,7 +47,7 @@ const orNone = <A>(asked: Promise<ReadonlyArray<A>>): Promise<ReadonlyArray<A>> 
   })
 
 /** The same lookup with `node:dns`, including the queries that it needs for a whole set. */
-export const withNode = (server: string, { domain, hostType, type }: Look): Effect.Effect<Seen> =>
+export const withNode = (server: string, { domain, hostType, type }: Lookup): Effect.Effect<Seen> =>
   Effect.promise(async () => {
     const resolver = new Resolver({ timeout: 1000, tries: 2 })
     resolver.setServers([server])

@@ -1,4 +1,4 @@
-import type { Look, Seen } from "./clients.ts"
+import type { Lookup, Seen } from "./clients.ts"
 import { origin, type Zone } from "./lab.ts"
 
 const v4 = (count: number) => Array.from({ length: count }, (_, index) => `10.1.${index >> 8}.${index & 255}`)
@@ -41,7 +41,7 @@ export const zone: Zone = {
 /** A lookup and its expected outcome. */
 export interface Row {
   readonly what: string
-  readonly look: Look
+  readonly lookup: Lookup
   readonly expected: Seen
   /** The expected number of queries, if it matters. */
   readonly queries?: number
@@ -62,75 +62,75 @@ const addressesOfService = ["tcp://10.2.0.1:4371", "tcp://10.2.0.2:4372", "tcp:/
 
 /** The rows for both servers, except where `only` names one. */
 export const rows: ReadonlyArray<Row> = [
-  { what: "1 address, A and AAAA", look: { domain: name("one") }, expected: at(v4(1)), queries: 2 },
-  { what: "3 addresses, A", look: { domain: name("three"), type: "A" }, expected: at(v4(3)), queries: 1 },
-  { what: "50 addresses, A", look: { domain: name("fifty"), type: "A" }, expected: at(v4(50)), differs: ["naive"] },
-  { what: "300 addresses, A", look: { domain: name("many"), type: "A" }, expected: at(v4(300)), differs: ["naive"] },
+  { what: "1 address, A and AAAA", lookup: { domain: name("one") }, expected: at(v4(1)), queries: 2 },
+  { what: "3 addresses, A", lookup: { domain: name("three"), type: "A" }, expected: at(v4(3)), queries: 1 },
+  { what: "50 addresses, A", lookup: { domain: name("fifty"), type: "A" }, expected: at(v4(50)), differs: ["naive"] },
+  { what: "300 addresses, A", lookup: { domain: name("many"), type: "A" }, expected: at(v4(300)), differs: ["naive"] },
   {
     what: "300 addresses, AAAA",
-    look: { domain: name("six300"), type: "AAAA" },
+    lookup: { domain: name("six300"), type: "AAAA" },
     expected: at(v6(300)),
     differs: ["naive"]
   },
   {
     what: "300 addresses, no TCP",
-    look: { domain: name("many"), type: "A" },
+    lookup: { domain: name("many"), type: "A" },
     expected: "failure",
     withoutTcp: true,
     differs: ["naive"]
   },
-  { what: "3 addresses, AAAA", look: { domain: name("six"), type: "AAAA" }, expected: at(v6(3)), queries: 1 },
-  { what: "only AAAA records, type A (NODATA)", look: { domain: name("six"), type: "A" }, expected: [] },
-  { what: "2 A and 2 AAAA", look: { domain: name("dual") }, expected: at([...v4(2), ...v6(2)]), queries: 2 },
-  { what: "an alias (CNAME)", look: { domain: name("alias"), type: "A" }, expected: at(v4(3)) },
-  { what: "a chain of 4 aliases", look: { domain: name("n4-0"), type: "A" }, expected: at(v4(3)) },
+  { what: "3 addresses, AAAA", lookup: { domain: name("six"), type: "AAAA" }, expected: at(v6(3)), queries: 1 },
+  { what: "only AAAA records, type A (NODATA)", lookup: { domain: name("six"), type: "A" }, expected: [] },
+  { what: "2 A and 2 AAAA", lookup: { domain: name("dual") }, expected: at([...v4(2), ...v6(2)]), queries: 2 },
+  { what: "an alias (CNAME)", lookup: { domain: name("alias"), type: "A" }, expected: at(v4(3)) },
+  { what: "a chain of 4 aliases", lookup: { domain: name("n4-0"), type: "A" }, expected: at(v4(3)) },
   {
     what: "SRV, host names",
-    look: service,
+    lookup: service,
     expected: pods.map(([target, port]) => `tcp://${name(target)}:${port}`),
     queries: 1
   },
   {
     what: "SRV, addresses from the additional section",
-    look: { ...service, hostType: "ip" },
+    lookup: { ...service, hostType: "ip" },
     expected: addressesOfService,
     queries: 1,
     differs: ["queries"]
   },
   {
     what: "SRV, 300 targets and their addresses",
-    look: { domain: name("_gc._tcp.big"), type: "SRV", hostType: "ip" },
+    lookup: { domain: name("_gc._tcp.big"), type: "SRV", hostType: "ip" },
     expected: at(v4(300))
   },
   {
     what: "SRV to . (no service)",
-    look: { domain: name("_gc._tcp.off"), type: "SRV" },
+    lookup: { domain: name("_gc._tcp.off"), type: "SRV" },
     expected: [],
     differs: ["node"]
   },
-  { what: "no such name (NXDOMAIN)", look: { domain: name("none") }, expected: [] },
+  { what: "no such name (NXDOMAIN)", lookup: { domain: name("none") }, expected: [] },
   {
     what: "a short name in a search domain, ndots 5",
-    look: { domain: "three", type: "A", search: ["none.test", origin], ndots: 5 },
+    lookup: { domain: "three", type: "A", search: ["none.test", origin], ndots: 5 },
     expected: at(v4(3)),
     differs: ["node"]
   },
-  { what: "a zone without data (SERVFAIL)", look: { domain: "web.broken.test" }, expected: "failure", only: "named" },
+  { what: "a zone without data (SERVFAIL)", lookup: { domain: "web.broken.test" }, expected: "failure", only: "named" },
   {
     what: "a delegated subdomain (a referral)",
-    look: { domain: name("web.part"), type: "A" },
+    lookup: { domain: name("web.part"), type: "A" },
     expected: "failure",
     only: "named",
     differs: ["node", "naive"]
   },
-  { what: "a foreign name (REFUSED)", look: { domain: "web.foreign.test" }, expected: "failure" }
+  { what: "a foreign name (REFUSED)", lookup: { domain: "web.foreign.test" }, expected: "failure" }
 ]
 
 /** The rows for a server that omits the additional section. */
 export const minimalRows: ReadonlyArray<Row> = [
   {
     what: "SRV, no additional section: targets are looked up",
-    look: { ...service, hostType: "ip" },
+    lookup: { ...service, hostType: "ip" },
     expected: addressesOfService,
     queries: 7
   }
@@ -141,6 +141,6 @@ export const namedAliases = { ...chain(20), "loop-a": "loop-b", "loop-b": "loop-
 
 /** The rows for these aliases. */
 export const endlessRows: ReadonlyArray<Row> = [
-  { what: "an alias loop", look: { domain: name("loop-a"), type: "A" }, expected: "failure" },
-  { what: "a chain of 20 aliases", look: { domain: name("n20-0"), type: "A" }, expected: "failure" }
+  { what: "an alias loop", lookup: { domain: name("loop-a"), type: "A" }, expected: "failure" },
+  { what: "a chain of 20 aliases", lookup: { domain: name("n20-0"), type: "A" }, expected: "failure" }
 ]

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import { afterAll } from "vitest"
-import { firstLook, type Look, naive, type Seen, seen, withNode } from "./clients.ts"
+import { firstLookup, type Lookup, naive, type Seen, seen, withNode } from "./clients.ts"
 import { type Lab, labs } from "./lab.ts"
 import { withoutTcp } from "./relay.ts"
 import { table } from "./report.ts"
@@ -21,30 +21,31 @@ const plural = (number: number, one: string, several: string): string => `${numb
 
 const count = (found: Seen): string => (found === "failure" ? found : plural(found.length, "peer", "peers"))
 
-const options = ({ domain, ...rest }: Look): string =>
+const options = ({ domain, ...rest }: Lookup): string =>
   [domain, ...Object.entries(rest).map(([key, value]) => `${key} ${JSON.stringify(value)}`)].join(", ")
 
 /** Checks the lookup of a row with this package, and that the clients in `differs` have another outcome. */
 const check = Effect.fnUntraced(function* (lab: Lab, row: Row) {
-  const { differs = [], look } = row
+  const { differs = [], lookup } = row
   programs.set(`${lab.version}`, lab.command)
   const server = row.withoutTcp === true ? yield* withoutTcp(lab.address) : lab.address
   const startedAt = performance.now()
-  const found = yield* firstLook([server], look)
+  const found = yield* firstLookup([server], lookup)
   const millis = performance.now() - startedAt
   assert.deepStrictEqual(seen(found), row.expected, row.what)
 
-  const [, queries] = yield* lab.counting(firstLook([server], look))
+  const [, queries] = yield* lab.counting(firstLookup([server], lookup))
   if (row.queries !== undefined) assert.strictEqual(queries, row.queries, `${row.what}: queries`)
-  const [byNode, nodeQueries] = yield* lab.counting(withNode(server, look))
-  const byNaive = look.type === "A" || look.type === "AAAA" ? yield* naive(server, look.domain, look.type) : undefined
+  const [byNode, nodeQueries] = yield* lab.counting(withNode(server, lookup))
+  const byNaive =
+    lookup.type === "A" || lookup.type === "AAAA" ? yield* naive(server, lookup.domain, lookup.type) : undefined
   if (differs.includes("node")) assert.notDeepEqual(byNode, row.expected, `${row.what}: node:dns has the same outcome`)
   if (differs.includes("naive")) assert.notDeepEqual(byNaive, row.expected, `${row.what}: one datagram is enough`)
   if (differs.includes("queries")) assert.isAbove(nodeQueries, queries)
   lines.push([
     lab.name,
     row.what,
-    `\`${options(look)}\``,
+    `\`${options(lookup)}\``,
     count(seen(found)),
     String(queries),
     millis.toFixed(1),
@@ -67,9 +68,9 @@ describe.each(labs)("$name", ({ name, open }) => {
     Effect.gen(function* () {
       const lab = yield* open(zone)
       const server = yield* withoutTcp(lab.address)
-      const look = yield* firstLook([server], { domain: "many.shop.test", type: "A" })
-      assert.strictEqual(look._tag, "Unknown")
-      if (look._tag === "Unknown") assert.include(look.error.message, "allow TCP connections to that server")
+      const lookup = yield* firstLookup([server], { domain: "many.shop.test", type: "A" })
+      assert.strictEqual(lookup._tag, "Unknown")
+      if (lookup._tag === "Unknown") assert.include(lookup.error.message, "allow TCP connections to that server")
     })
   )
 })

@@ -4,7 +4,7 @@ import * as Dns from "@gc/discovery-dns"
 import type { Answer } from "dns-packet"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
-import { context, firstLook, findPeers, pods, serving } from "./lookups.ts"
+import { context, firstLookup, findPeers, pods, serving } from "./lookups.ts"
 import { a, answer, failing, type Handler, dnsServer, ptr, silent, zone } from "./dnsServer.ts"
 
 describe("A and AAAA records", () => {
@@ -22,9 +22,9 @@ describe("A and AAAA records", () => {
   it.live("give the same peers in whatever order the server returns them", () =>
     Effect.gen(function* () {
       const server = yield* serving(pods)
-      const first = yield* firstLook({ domain: "web.shop", servers: [server.address] })
+      const first = yield* firstLookup({ domain: "web.shop", servers: [server.address] })
       server.handle = zone(pods.toReversed())
-      assert.deepStrictEqual(yield* firstLook({ domain: "web.shop", servers: [server.address] }), first)
+      assert.deepStrictEqual(yield* firstLookup({ domain: "web.shop", servers: [server.address] }), first)
     })
   )
 
@@ -122,13 +122,13 @@ describe("a lookup", () => {
       const server = yield* dnsServer((query) =>
         (fails(query) ? failing(2) : zone([...pods, a("b.shop", "10.0.0.9")]))(query)
       )
-      const look = yield* firstLook({ domain: ["web.shop", "b.shop"], servers: [server.address] })
-      assert.strictEqual(look._tag, "Unknown")
-      if (look._tag === "Unknown") {
-        assert.include(look.error.message, says)
-        assert.strictEqual(look.error.code, "servfail")
+      const lookup = yield* firstLookup({ domain: ["web.shop", "b.shop"], servers: [server.address] })
+      assert.strictEqual(lookup._tag, "Unknown")
+      if (lookup._tag === "Unknown") {
+        assert.include(lookup.error.message, says)
+        assert.strictEqual(lookup.error.code, "servfail")
       }
-      const reason = look._tag === "Unknown" ? look.error.reason : undefined
+      const reason = lookup._tag === "Unknown" ? lookup.error.reason : undefined
       assert.isTrue(reason?._tag === "LookFailed" && reason.cause !== undefined)
     })
   )
@@ -183,10 +183,10 @@ describe("new pods", () => {
       const source = yield* Dns.make({ domain: "web.shop", servers: [server.address], refreshInterval: "20 millis" })
       const sizes: Array<number> = []
       yield* Stream.runForEach(
-        Stream.takeUntil(source.looks(context), (look) => look._tag === "Peers" && look.peers.length > 0),
-        (look) =>
+        Stream.takeUntil(source.looks(context), (lookup) => lookup._tag === "Peers" && lookup.peers.length > 0),
+        (lookup) =>
           Effect.sync(() => {
-            sizes.push(look._tag === "Peers" ? look.peers.length : -1)
+            sizes.push(lookup._tag === "Peers" ? lookup.peers.length : -1)
             server.handle = zone(pods)
           })
       )

@@ -14,17 +14,17 @@ export const context: Discovery.DiscoveryContext = {
   keys: () => []
 }
 
-export const firstLook = (options: Dns.Options) =>
+export const firstLookup = (options: Dns.Options) =>
   Effect.gen(function* () {
     const source = yield* Dns.make({ lookupTimeout: "3 seconds", ...options })
-    const [look] = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
-    return look!
+    const [lookup] = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
+    return lookup!
   })
 
 /** Returns the peers that the first lookup finds, as text, or fails with its error. */
 export const findPeers = (options: Dns.Options) =>
-  Effect.flatMap(firstLook(options), (look) =>
-    look._tag === "Peers" ? Effect.succeed(look.peers.map(Peer.format)) : Effect.fail(look.error)
+  Effect.flatMap(firstLookup(options), (lookup) =>
+    lookup._tag === "Peers" ? Effect.succeed(lookup.peers.map(Peer.format)) : Effect.fail(lookup.error)
   )
 
 export const serving = (records: ReadonlyArray<Answer>) => dnsServer(zone(records))

@@ -57,8 +57,8 @@ describe("options", () => {
       const env = { GC_DNS: "web.shop", GC_DNS_SERVERS: address }
       const provider = ConfigProvider.layer(ConfigProvider.fromEnv({ env }))
       const source = yield* Effect.provide(Discovery.Discovery, Layer.provide(layer, provider))
-      const [look] = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
-      assert.lengthOf(look?._tag === "Peers" ? look.peers : [], 3)
+      const [lookup] = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
+      assert.lengthOf(lookup?._tag === "Peers" ? lookup.peers : [], 3)
     })
   )
 

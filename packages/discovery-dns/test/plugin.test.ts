@@ -15,9 +15,9 @@ const plugins = { discovery: [Dns.plugin] }
 const findPeers = (configuration: Configuration.Configuration) =>
   Effect.gen(function* () {
     const source = yield* Discovery.Discovery
-    const looks = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
-    return looks.flatMap((look) =>
-      look._tag === "Peers" ? look.peers.map(Peer.format) : [`unknown: ${look.error.message}`]
+    const lookups = yield* Stream.runCollect(Stream.take(source.looks(context), 1))
+    return lookups.flatMap((lookup) =>
+      lookup._tag === "Peers" ? lookup.peers.map(Peer.format) : [`unknown: ${lookup.error.message}`]
     )
   }).pipe(Effect.provide(TestConfiguration.discovery(configuration)))
 

@@ -33,7 +33,7 @@ for (const world of worlds) {
       Effect.gen(function* () {
         const port = yield* freePort
         yield* world.start(port)
-        const looks = yield* runNode("a", port, 5_001)
+        const lookups = yield* runNode("a", port, 5_001)
         yield* runNode("b", port, 5_002)
         yield* until("both are registered", () => Effect.map(namesAt(port), (names) => names === "a b"))
         assert.strictEqual(
@@ -42,7 +42,7 @@ for (const world of worlds) {
         )
         assert.strictEqual(yield* evaluate(port, 'erl_epmd:port_please("a", {127,0,0,1})'), "{port,5001,6}")
         assert.strictEqual(yield* evaluate(port, 'erl_epmd:port_please("c", {127,0,0,1})'), "noport")
-        yield* until("a finds b", () => looks.at(-1) === "b@127.0.0.1 at tcp://127.0.0.1:5002")
+        yield* until("a finds b", () => lookups.at(-1) === "b@127.0.0.1 at tcp://127.0.0.1:5002")
       })
     )
 
@@ -50,15 +50,15 @@ for (const world of worlds) {
       Effect.gen(function* () {
         const port = yield* freePort
         yield* world.start(port)
-        const looks = yield* runNode("a", port, 5_001)
+        const lookups = yield* runNode("a", port, 5_001)
         yield* until("a is registered", () => Effect.map(namesAt(port), (names) => names === "a"))
         yield* erl(port, ["-sname", "x@localhost"])
         yield* until("x is registered", () => Effect.map(namesAt(port), (names) => names === "a x"))
         const [x] = (yield* Client.names(host, { port })).filter(({ name }) => name === "x")
         assert.isAbove(x?.port ?? 0, 0)
-        const before = looks.length
-        yield* until("six more lookups", () => looks.length >= before + 6)
-        assert.deepStrictEqual([...new Set(looks)], [""])
+        const before = lookups.length
+        yield* until("six more lookups", () => lookups.length >= before + 6)
+        assert.deepStrictEqual([...new Set(lookups)], [""])
       })
     )
 
@@ -122,7 +122,7 @@ describe("a node that starts without an epmd", () => {
   it.live("registers again when Erlang's epmd is restarted", () =>
     Effect.gen(function* () {
       const port = yield* freePort
-      const looks = yield* Effect.flatMap(Epmd.make({ port, daemon: false }), (source) =>
+      const lookups = yield* Effect.flatMap(Epmd.make({ port, daemon: false }), (source) =>
         run(source, contextOf("a@127.0.0.1", ["tcp://127.0.0.1:5001"]))
       )
       yield* Effect.scoped(
@@ -131,7 +131,7 @@ describe("a node that starts without an epmd", () => {
           yield* until("a is registered", () => Effect.map(namesAt(port), (names) => names === "a"))
         })
       )
-      yield* until("lookups fail", () => looks.at(-1)?.startsWith("failed") === true)
+      yield* until("lookups fail", () => lookups.at(-1)?.startsWith("failed") === true)
       yield* startEpmd(port)
       yield* until("a is registered again", () => Effect.map(namesAt(port), (names) => names === "a"))
     })

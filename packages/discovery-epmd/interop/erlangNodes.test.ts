@@ -100,7 +100,7 @@ describe.skipIf(unavailable !== undefined)("on a machine without an epmd", () =>
     Effect.gen(function* () {
       const { name } = yield* rosa
       const a = yield* startNode(name, process.env["PATH"], "a", "5001")
-      yield* a.said("look ")
+      yield* a.said("lookup ")
       yield* untilListening(name, "127.0.0.1 node")
       const b = yield* startNode(name, process.env["PATH"], `b@${second}`, `tcp://${second}:5002`)
       yield* untilListening(name, `${second} node`, "127.0.0.1 node")
@@ -130,8 +130,8 @@ describe.skipIf(unavailable !== undefined)("on a machine without an epmd", () =>
       const a = yield* startNode(name, path, "a@rosa", "5001", "5 seconds", ...names)
       const b = yield* startNode(name, path, "b@rosa", "5002", "5 seconds", ...names)
       // Both listen only on loopback, although the host name resolves to another address.
-      yield* a.said("look b@rosa at tcp://127.0.0.1:5002\n")
-      yield* b.said("look a@rosa at tcp://127.0.0.1:5001\n")
+      yield* a.said("lookup b@rosa at tcp://127.0.0.1:5002\n")
+      yield* b.said("lookup a@rosa at tcp://127.0.0.1:5001\n")
     })
   )
 })

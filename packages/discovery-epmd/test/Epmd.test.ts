@@ -20,7 +20,7 @@ describe("nodes on one host", () => {
       yield* until("a finds b", () => a.at(-1) === "b@rosa at tls://10.0.0.7:5002")
       yield* until("b finds a", () => b.at(-1) === "a@rosa at tcp://127.0.0.1:5001")
       assert.deepStrictEqual(yield* namesAt(port), "a b")
-      assert.isTrue([...a, ...b].every((look) => !look.startsWith("failed")))
+      assert.isTrue([...a, ...b].every((lookup) => !lookup.startsWith("failed")))
     })
   )
 
@@ -39,7 +39,7 @@ describe("nodes on one host", () => {
       yield* until("both are registered again", () => Effect.map(namesAt(port), (names) => names === "b c"))
       const later = b.length
       yield* until("more lookups", () => b.length > later + 3)
-      for (const look of b.slice(before)) assert.include(look, "c@rosa")
+      for (const lookup of b.slice(before)) assert.include(lookup, "c@rosa")
     })
   )
 })

@@ -21,9 +21,9 @@ describe("a node with `announce: false`", () => {
       const epmd = yield* fakeEpmd
       epmd.listed = [entryOf("b", 5_002, `gc1 ${tagOf("test")} b@rosa tcp://127.0.0.1:5002`)]
       const source = yield* Epmd.make({ port: epmd.port, hosts: ["127.0.0.1", "localhost"] })
-      const looks = yield* run(source, listening)
-      yield* until("ten lookups", () => looks.length >= 10)
-      assert.deepStrictEqual([...new Set(looks)], ["b@rosa at tcp://127.0.0.1:5002"])
+      const lookups = yield* run(source, listening)
+      yield* until("ten lookups", () => lookups.length >= 10)
+      assert.deepStrictEqual([...new Set(lookups)], ["b@rosa at tcp://127.0.0.1:5002"])
       assert.strictEqual(epmd.requests.Alive2, 0)
       yield* run(source, { ...context, announce: true })
       yield* until("a node that announces itself is registered", () => epmd.requests.Alive2 === 1)
@@ -33,9 +33,9 @@ describe("a node with `announce: false`", () => {
   it.live("does not serve as epmd if none is running, and its lookups fail", () =>
     Effect.gen(function* () {
       const port = yield* freePort
-      const looks = yield* run(yield* Epmd.make({ port }), listening)
-      yield* until("five lookups", () => looks.length >= 5)
-      assert.isTrue(looks.every((look) => look.includes(`epmd at 127.0.0.1:${port}: nothing listens there`)))
+      const lookups = yield* run(yield* Epmd.make({ port }), listening)
+      yield* until("five lookups", () => lookups.length >= 5)
+      assert.isTrue(lookups.every((lookup) => lookup.includes(`epmd at 127.0.0.1:${port}: nothing listens there`)))
       const error = yield* Effect.flip(Client.names("127.0.0.1", { port }))
       assert.strictEqual(codeOf(error), "Unreachable ECONNREFUSED")
     })
@@ -44,8 +44,8 @@ describe("a node with `announce: false`", () => {
   it.live("has different codes for an epmd that is not running and for another program", () =>
     Effect.gen(function* () {
       const codeAt = Effect.fnUntraced(function* (port: number) {
-        const look = yield* Stream.runHead((yield* Epmd.make({ port })).looks(listening))
-        return Option.isSome(look) && look.value._tag === "Unknown" ? look.value.error.code : undefined
+        const lookup = yield* Stream.runHead((yield* Epmd.make({ port })).looks(listening))
+        return Option.isSome(lookup) && lookup.value._tag === "Unknown" ? lookup.value.error.code : undefined
       })
       const epmd = yield* fakeEpmd
       epmd.respond = () => Buffer.from("?")
@@ -58,10 +58,10 @@ describe("a node with `announce: false`", () => {
     Effect.gen(function* () {
       const epmd = yield* fakeEpmd
       const source = yield* Epmd.make({ port: epmd.port })
-      const looks = yield* run(source, listening, Duration.infinity)
-      yield* until("a lookup", () => looks.length === 1)
+      const lookups = yield* run(source, listening, Duration.infinity)
+      yield* until("a lookup", () => lookups.length === 1)
       yield* Effect.sleep("100 millis")
-      assert.deepStrictEqual(looks, [""])
+      assert.deepStrictEqual(lookups, [""])
       assert.strictEqual(epmd.requests.Alive2, 0)
     })
   )

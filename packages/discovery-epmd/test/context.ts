@@ -1,5 +1,5 @@
 import * as Address from "@gc/core/Address"
-import type { DiscoveryContext, Look, Source } from "@gc/core/Discovery"
+import type { DiscoveryContext, Lookup, Source } from "@gc/core/Discovery"
 import { RefreshInterval } from "@gc/core/Discovery"
 import type { Client } from "@gc/discovery-epmd"
 import * as NodeName from "@gc/core/NodeName"
@@ -32,12 +32,14 @@ export const run = Effect.fnUntraced(function* (
   context: DiscoveryContext,
   interval: Duration.Duration = Duration.millis(50)
 ) {
-  const looks: Array<string> = []
-  const textOf = (look: Look): string =>
-    look._tag === "Unknown" ? `failed: ${look.error.message}` : look.peers.map(Peer.format).toSorted().join(", ")
-  const collecting = Stream.runForEach(source.looks(context), (look) => Effect.sync(() => looks.push(textOf(look))))
+  const lookups: Array<string> = []
+  const textOf = (lookup: Lookup): string =>
+    lookup._tag === "Unknown" ? `failed: ${lookup.error.message}` : lookup.peers.map(Peer.format).toSorted().join(", ")
+  const collecting = Stream.runForEach(source.looks(context), (lookup) =>
+    Effect.sync(() => lookups.push(textOf(lookup)))
+  )
   yield* collecting.pipe(Effect.provideService(RefreshInterval, interval), Effect.forkScoped)
-  return looks
+  return lookups
 })
 
 /** Returns the reason of an error, with its code. */

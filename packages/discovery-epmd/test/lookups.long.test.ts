@@ -28,9 +28,9 @@ const firstLookup = Effect.fnUntraced(function* (listed: FakeEpmd["listed"], opt
   const epmd = yield* fakeEpmd
   epmd.listed = listed
   const source = yield* Epmd.make({ ...options, port: epmd.port, register: false })
-  const looks = yield* run(source, context, Duration.infinity)
-  yield* until("a lookup", () => looks.length > 0)
-  return { peers: looks[0], requests: epmd.requests }
+  const lookups = yield* run(source, context, Duration.infinity)
+  yield* until("a lookup", () => lookups.length > 0)
+  return { peers: lookups[0], requests: epmd.requests }
 })
 
 /** Collects the messages of the log. */
@@ -89,11 +89,11 @@ describe("a lookup", () => {
     Effect.gen(function* () {
       const epmd = yield* fakeEpmd
       epmd.listed = [gc("b", 5_002), entryOf("erlang", 5_003)]
-      const looks = yield* run(yield* Epmd.make({ port: epmd.port, register: false }), context, Duration.millis(10))
-      yield* until("six lookups", () => looks.length >= 6)
+      const lookups = yield* run(yield* Epmd.make({ port: epmd.port, register: false }), context, Duration.millis(10))
+      yield* until("six lookups", () => lookups.length >= 6)
       assert.strictEqual(epmd.requests.PortPlease2, 2)
       epmd.listed = [gc("b", 5_004), entryOf("erlang", 5_003)]
-      yield* until("b has moved", () => looks.at(-1) === "b@rosa at tcp://127.0.0.1:5004")
+      yield* until("b has moved", () => lookups.at(-1) === "b@rosa at tcp://127.0.0.1:5004")
       assert.strictEqual(epmd.requests.PortPlease2, 3)
     })
   )
@@ -107,8 +107,8 @@ describe("a lookup", () => {
         epmd.respond = undefined
         return encodePort(undefined)
       }
-      const looks = yield* run(yield* Epmd.make({ port: epmd.port, register: false }), context)
-      yield* until("b is found", () => looks.at(-1) === "b@rosa at tcp://127.0.0.1:5002")
+      const lookups = yield* run(yield* Epmd.make({ port: epmd.port, register: false }), context)
+      yield* until("b is found", () => lookups.at(-1) === "b@rosa at tcp://127.0.0.1:5002")
       assert.strictEqual(epmd.requests.PortPlease2, 2)
     })
   )
@@ -119,12 +119,12 @@ describe("a lookup", () => {
       epmd.listed = [gc("b", 5_002)]
       const names = yield* fakeNames("rosa")
       const source = yield* Epmd.make({ port: epmd.port, hosts: ["rosa"], register: false })
-      const looks = yield* run(source, context)
-      yield* until("two lookups", () => looks.length >= 2)
-      assert.isTrue(looks.every((look) => look.includes("unknown host")))
+      const lookups = yield* run(source, context)
+      yield* until("two lookups", () => lookups.length >= 2)
+      assert.isTrue(lookups.every((lookup) => lookup.includes("unknown host")))
       // An address of this machine that its epmd does not listen on.
       names.address = "127.0.0.2"
-      yield* until("b is found", () => looks.at(-1) === "b@rosa at tcp://127.0.0.1:5002")
+      yield* until("b is found", () => lookups.at(-1) === "b@rosa at tcp://127.0.0.1:5002")
     })
   )
 
@@ -136,8 +136,8 @@ describe("a lookup", () => {
       names.address = "127.0.0.2"
       names.failures = 1
       const source = yield* Epmd.make({ port, hosts: ["rosa"], register: false })
-      const looks = yield* run(source, context)
-      yield* until("b is found", () => looks.at(-1) === "b@rosa at tcp://127.0.0.1:5002")
+      const lookups = yield* run(source, context)
+      yield* until("b is found", () => lookups.at(-1) === "b@rosa at tcp://127.0.0.1:5002")
       assert.strictEqual(names.failures, 0)
     })
   )
@@ -148,9 +148,11 @@ describe("a lookup", () => {
       epmd.listed = [gc("b", 5_002), gc("c", 5_003)]
       epmd.respond = (request) =>
         request._tag === "Names" ? Buffer.from("\0\0\0\0name b at port 5002\nname c at port 5003\n") : Buffer.of(119)
-      const looks = yield* run(yield* Epmd.make({ port: epmd.port, register: false }), context)
-      yield* until("two lookups", () => looks.length >= 2)
-      assert.isTrue(looks.every((look) => look.startsWith(`failed: discovery epmd:127.0.0.1: epmd at 127.0.0.1:`)))
+      const lookups = yield* run(yield* Epmd.make({ port: epmd.port, register: false }), context)
+      yield* until("two lookups", () => lookups.length >= 2)
+      assert.isTrue(
+        lookups.every((lookup) => lookup.startsWith(`failed: discovery epmd:127.0.0.1: epmd at 127.0.0.1:`))
+      )
     })
   )
 
@@ -163,9 +165,9 @@ describe("a lookup", () => {
         source.sources?.map(({ name }) => name),
         ["epmd:127.0.0.2", "epmd:127.0.0.1"]
       )
-      const looks = yield* run(source, context)
-      yield* until("lookups at both", () => looks.length >= 6 && new Set(looks).size === 2)
-      const [down, up] = [...new Set(looks)].toSorted((left) => (left.startsWith("failed") ? -1 : 1))
+      const lookups = yield* run(source, context)
+      yield* until("lookups at both", () => lookups.length >= 6 && new Set(lookups).size === 2)
+      const [down, up] = [...new Set(lookups)].toSorted((left) => (left.startsWith("failed") ? -1 : 1))
       assert.match(down ?? "", /^failed: discovery epmd:127\.0\.0\.2: epmd at 127\.0\.0\.2:\d+: nothing listens there/)
       assert.strictEqual(up, "b@rosa at tcp://127.0.0.1:5002")
     })
@@ -176,15 +178,15 @@ describe("a lookup", () => {
       const own = yield* fakeEpmd
       const source = yield* Epmd.make({ port: own.port, hosts: ["localhost", "127.0.0.2"], timeout: "2 seconds" })
       own.respond = () => undefined
-      const looks = yield* run(source, context)
+      const lookups = yield* run(source, context)
       yield* until("the attempt to register", () => own.requests.Alive2 > 0)
       yield* Effect.sleep("100 millis")
       assert.strictEqual(own.requests.Alive2, 1)
-      assert.deepStrictEqual([looks.length, own.requests.Names], [0, 0])
+      assert.deepStrictEqual([lookups.length, own.requests.Names], [0, 0])
       own.respond = undefined
       yield* until(
         "lookups at both",
-        () => looks.some((look) => look === "") && looks.some((look) => look.startsWith("failed"))
+        () => lookups.some((lookup) => lookup === "") && lookups.some((lookup) => lookup.startsWith("failed"))
       )
     })
   )
@@ -192,13 +194,13 @@ describe("a lookup", () => {
   it.live("with `daemon: false` fails until an epmd is running", () =>
     Effect.gen(function* () {
       const port = yield* freePort
-      const looks = yield* run(yield* Epmd.make({ port, daemon: false }), context)
-      yield* until("two lookups", () => looks.length >= 2)
-      assert.isTrue(looks.every((look) => look.startsWith("failed")))
+      const lookups = yield* run(yield* Epmd.make({ port, daemon: false }), context)
+      yield* until("two lookups", () => lookups.length >= 2)
+      assert.isTrue(lookups.every((lookup) => lookup.startsWith("failed")))
       assert.strictEqual(yield* namesAt(port), "none")
       yield* Daemon.serve({ host, port })
       yield* until("it is registered", () => Effect.map(namesAt(port), (names) => names === "a"))
-      yield* until("a successful lookup", () => looks.at(-1) === "")
+      yield* until("a successful lookup", () => lookups.at(-1) === "")
     })
   )
 })
@@ -264,8 +266,8 @@ describe("the registration of a node", () => {
   it.live("stays after the only lookup with an infinite interval", () =>
     Effect.gen(function* () {
       const { port } = yield* Daemon.serve({ host, port: 0 })
-      const looks = yield* run(yield* Epmd.make({ port }), context, Duration.infinity)
-      yield* until("the lookup", () => looks.length === 1)
+      const lookups = yield* run(yield* Epmd.make({ port }), context, Duration.infinity)
+      yield* until("the lookup", () => lookups.length === 1)
       yield* Effect.sleep("100 millis")
       assert.strictEqual(yield* namesAt(port), "a")
     })

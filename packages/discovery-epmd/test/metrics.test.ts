@@ -27,14 +27,14 @@ describe("the metrics", () => {
     Effect.gen(function* () {
       const port = yield* freePort
       const scope = yield* Scope.make()
-      const looks = yield* Scope.provide(
+      const lookups = yield* Scope.provide(
         Effect.flatMap(Epmd.make({ port }), (source) => run(source, contextOf("a@rosa", ["tcp://127.0.0.1:5001"]))),
         scope
       )
       yield* until("it is registered", () => Effect.map(namesAt(port), (names) => names === "a"))
       yield* Client.register({ name: "erlang", port: 2 }, "127.0.0.1", { port })
-      const before = looks.length
-      yield* until("two lookups", () => looks.length >= before + 2)
+      const before = lookups.length
+      yield* until("two lookups", () => lookups.length >= before + 2)
       const now = yield* values
       assert.strictEqual(now["gc_epmd_registration_events_total registered"], 1)
       assert.strictEqual(now["gc_epmd_node_registered"], 1)

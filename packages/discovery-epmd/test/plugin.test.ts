@@ -64,8 +64,8 @@ describe("discovery.epmd in a configuration file", () => {
         { port, register: false },
         { port, daemon: false }
       ]) {
-        const looks = yield* run(yield* Effect.flatMap(epmd(entry), sourceOf), context)
-        yield* until("two lookups", () => looks.length > 1)
+        const lookups = yield* run(yield* Effect.flatMap(epmd(entry), sourceOf), context)
+        yield* until("two lookups", () => lookups.length > 1)
       }
       assert.strictEqual(yield* namesAt(port), "none")
     })

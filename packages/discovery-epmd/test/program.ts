@@ -15,15 +15,15 @@ const program = Effect.scoped(
   Effect.gen(function* () {
     const source = yield* Epmd.make({ timeout: timeout as Duration.Input, ...(nodes.length > 0 && { nodes }) })
     const self = name.includes("@") ? name : `${name}@127.0.0.1`
-    const looks = yield* run(
+    const lookups = yield* run(
       source,
       contextOf(self, port.includes("://") ? port.split(",") : [`tcp://127.0.0.1:${port}`])
     )
     let printed = 0
     return yield* Effect.forever(
       Effect.gen(function* () {
-        for (; printed < looks.length; printed++) {
-          if (looks[printed] !== looks[printed - 1]) process.stdout.write(`look ${looks[printed]}\n`)
+        for (; printed < lookups.length; printed++) {
+          if (lookups[printed] !== lookups[printed - 1]) process.stdout.write(`lookup ${lookups[printed]}\n`)
         }
         yield* Effect.sleep("10 millis")
       })

@@ -36,7 +36,7 @@ describe("ten processes without an epmd", () => {
       }
       for (const { lines, name } of remaining) {
         // While nodes registered with the new daemon, none of them was missing.
-        const sets = lines.filter((line) => line.startsWith("look ") && !line.startsWith("look failed"))
+        const sets = lines.filter((line) => line.startsWith("lookup ") && !line.startsWith("lookup failed"))
         const full = sets.findIndex((line) => line.split(", ").length === letters.length - 1)
         for (const line of sets.slice(full)) {
           const missing = remaining.filter((node) => node.name !== name && !line.includes(`${node.name}@`))
@@ -60,16 +60,16 @@ describe("a suspended process that serves as epmd", () => {
       yield* until("a is registered", () => Effect.map(namesAt(port), (names) => names === "a"))
       const b = yield* startNode("b", port, 5_002, "300 millis")
       b.type("go")
-      const found = "look a@127.0.0.1 at tcp://127.0.0.1:5001"
+      const found = "lookup a@127.0.0.1 at tcp://127.0.0.1:5001"
       const last = () => b.lines.at(-1) ?? ""
       yield* until("b finds a", () => last() === found)
       const before = b.lines.length
       a.signal("SIGSTOP")
-      yield* until("lookups fail", () => last().startsWith("look failed"))
+      yield* until("lookups fail", () => last().startsWith("lookup failed"))
       a.signal("SIGCONT")
       yield* until("b finds a again", () => last() === found)
       for (const line of b.lines.slice(before)) {
-        assert.isTrue(line === found || line.startsWith("look failed"), line)
+        assert.isTrue(line === found || line.startsWith("lookup failed"), line)
       }
     })
   )

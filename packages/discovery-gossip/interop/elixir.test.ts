@@ -64,7 +64,7 @@ describe("an Elixir node in the same group", () => {
         ...(secret !== undefined && { secret: Redacted.make(secret) })
       })
       const running = yield* run(source, contextOf("a", { keys: [] }))
-      const texts = () => running.looks.map(textOf)
+      const texts = () => running.lookups.map(textOf)
       yield* until(
         "a lookup with elixir@127.0.0.1",
         () => texts().at(-1) === "elixir@127.0.0.1",

@@ -5,7 +5,7 @@ import * as Effect from "effect/Effect"
 import * as TestClock from "effect/testing/TestClock"
 import { beaconOf, contextOf, freeGroup, tap } from "./support/network.ts"
 import { runOnFakeNetwork } from "./support/fakeNetwork.ts"
-import { codeOf, run, textOf, untilLook } from "./support/running.ts"
+import { codeOf, run, textOf, untilLookup } from "./support/running.ts"
 
 const b = "b@127.0.0.1 at tcp://127.0.0.1:4370"
 const c = "c@127.0.0.1 at tcp://127.0.0.1:4370"
@@ -29,13 +29,13 @@ describe("a node with `announce: false`", () => {
     "fails its lookup once if no beacon arrives within the longest interval, and finds the first node that sends one",
     () =>
       Effect.gen(function* () {
-        const { looks, receive, texts } = yield* listen()
+        const { lookups, receive, texts } = yield* listen()
         yield* TestClock.adjust("5 seconds")
         assert.deepStrictEqual(texts(), [])
         yield* TestClock.adjust("1 second")
         assert.lengthOf(texts(), 1)
         assert.include(texts()[0], "unknown: discovery gossip: received no beacons for 5 s, and this node only listens")
-        assert.deepStrictEqual(looks.map(codeOf), ["nobody_heard"])
+        assert.deepStrictEqual(lookups.map(codeOf), ["nobody_heard"])
         assert.include(
           texts()[0],
           "no node announces itself there, or the network drops multicast to 230.1.1.251 port 45892"
@@ -50,11 +50,11 @@ describe("a node with `announce: false`", () => {
 
   it.effect("reports which other beacons were received instead", () =>
     Effect.gen(function* () {
-      const { looks, receive, texts } = yield* listen()
+      const { lookups, receive, texts } = yield* listen()
       receive("stranger")
       yield* TestClock.adjust("6 seconds")
       assert.include(texts()[0], "received no beacons of this cluster for 5 s, but beacons made with another cookie")
-      assert.deepStrictEqual(looks.map(codeOf), ["wrong_cookie"])
+      assert.deepStrictEqual(lookups.map(codeOf), ["wrong_cookie"])
     })
   )
 
@@ -85,7 +85,7 @@ describe("a node with `announce: false`", () => {
       const source = yield* Gossip.make({ ...group, interval: "20 millis" })
       const listener = yield* run(source, { ...contextOf("o"), announce: false })
       const node = yield* run(source, contextOf("a", { port: 7 }))
-      yield* untilLook(listener, "a@127.0.0.1 at tcp://127.0.0.1:7")
+      yield* untilLookup(listener, "a@127.0.0.1 at tcp://127.0.0.1:7")
       const count = () => tapped.packets.length
       yield* until("20 beacons", () => count() > 20)
       yield* node.stop
@@ -93,11 +93,11 @@ describe("a node with `announce: false`", () => {
       const before = count()
       // Every node that announces itself answers a new one at once.
       tapped.send(beaconOf("b", { addresses: ["tcp://h:1"] }))
-      yield* until("b", () => textOf(listener.looks.at(-1)).includes("b@127.0.0.1 at tcp://h:1"))
+      yield* until("b", () => textOf(listener.lookups.at(-1)).includes("b@127.0.0.1 at tcp://h:1"))
       yield* Effect.sleep("200 millis")
       assert.strictEqual(count(), before + 1, "only the beacon of b")
       assert.deepStrictEqual(
-        node.looks.filter((look) => textOf(look).includes("o@")),
+        node.lookups.filter((lookup) => textOf(lookup).includes("o@")),
         []
       )
     })
@@ -109,7 +109,7 @@ describe("a node with `announce: false`", () => {
       const tapped = yield* tap(group)
       const running = yield* run(yield* Gossip.make(group), { ...contextOf("o"), announce: false })
       tapped.send(beaconOf("b", { addresses: ["tcp://h:1"] }))
-      yield* until("b", () => running.looks.length > 0)
+      yield* until("b", () => running.lookups.length > 0)
       const sockets = process.getActiveResourcesInfo().filter((kind) => kind === "UDPWrap")
       assert.lengthOf(sockets, 2, "the tap and the receiver")
     })

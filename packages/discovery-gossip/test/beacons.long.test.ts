@@ -4,7 +4,7 @@ import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Logger from "effect/Logger"
 import { beaconOf, contextOf, freeGroup, type Group, key, type Tap, tap } from "./support/network.ts"
-import { counts, run, type Running, textOf, untilLook } from "./support/running.ts"
+import { counts, run, type Running, textOf, untilLookup } from "./support/running.ts"
 
 /** With this interval, a node sends only its first beacon and answers during a test. */
 const slow = { interval: "1 minute" } as const
@@ -20,9 +20,9 @@ const start = Effect.fnUntraced(function* (name: string, options: Gossip.Options
 
 /** Waits until all packets so far are processed, by sending the beacon of another peer and waiting for it. */
 const untilProcessed = Effect.fnUntraced(function* (wire: Tap, running: Running) {
-  const name = `last${running.looks.length}`
+  const name = `last${running.lookups.length}`
   wire.send(beaconOf(name))
-  yield* until(name, () => textOf(running.looks.at(-1)).includes(name))
+  yield* until(name, () => textOf(running.lookups.at(-1)).includes(name))
 })
 
 const junkOf = (node: string) => counts("gc_gossip_junk", "reason", `${node}@127.0.0.1`)
@@ -32,11 +32,11 @@ describe("peers", () => {
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       wire.send(beaconOf("b", { addresses: ["tcp://10.0.0.2:1", "ws://10.0.0.2:2/gc"] }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://10.0.0.2:1, b@127.0.0.1 at ws://10.0.0.2:2/gc")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://10.0.0.2:1, b@127.0.0.1 at ws://10.0.0.2:2/gc")
       wire.send(beaconOf("c", { addresses: [] }))
       wire.send(beaconOf("d", { addresses: ["tcp://10.0.0.4:1"] }))
-      yield* until("d", () => textOf(running.looks.at(-1)).includes("d@"))
-      assert.notInclude(textOf(running.looks.at(-1)), "c@127.0.0.1", "a node without an address cannot be dialed")
+      yield* until("d", () => textOf(running.lookups.at(-1)).includes("d@"))
+      assert.notInclude(textOf(running.lookups.at(-1)), "c@127.0.0.1", "a node without an address cannot be dialed")
     })
   )
 
@@ -44,13 +44,13 @@ describe("peers", () => {
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       for (let round = 0; round < 20; round++) wire.send(beaconOf("b", { addresses: ["tcp://h:1"] }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://h:1")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://h:1")
       for (let round = 0; round < 20; round++) wire.send(beaconOf("b", { addresses: ["tcp://h:1"] }))
       yield* untilProcessed(wire, running)
-      assert.lengthOf(running.looks, 2)
+      assert.lengthOf(running.lookups, 2)
       wire.send(beaconOf("b", { addresses: ["tcp://h:2"] }))
-      yield* until("the new address", () => textOf(running.looks.at(-1)).includes("b@127.0.0.1 at tcp://h:2"))
-      assert.lengthOf(running.looks, 3)
+      yield* until("the new address", () => textOf(running.lookups.at(-1)).includes("b@127.0.0.1 at tcp://h:2"))
+      assert.lengthOf(running.lookups, 3)
     })
   )
 
@@ -58,12 +58,12 @@ describe("peers", () => {
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       wire.send(beaconOf("b", { addresses: ["tcp://old:1"], generation: 1_000 }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://old:1")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://old:1")
       wire.send(beaconOf("b", { addresses: ["tcp://new:1"], generation: 2_000, instance: "ab".repeat(16) }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://new:1")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://new:1")
       wire.send(beaconOf("b", { addresses: ["tcp://old:1"], generation: 1_000 }))
       yield* untilProcessed(wire, running)
-      assert.notInclude(textOf(running.looks.at(-1)), "old")
+      assert.notInclude(textOf(running.lookups.at(-1)), "old")
     })
   )
 
@@ -72,11 +72,11 @@ describe("peers", () => {
       const { running, wire } = yield* start("a")
       const heldBack = beaconOf("b", { addresses: ["tcp://old:1"] })
       wire.send(beaconOf("b", { addresses: ["tcp://new:1"] }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://new:1")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://new:1")
       wire.send(heldBack)
       yield* untilProcessed(wire, running)
-      assert.notInclude(running.looks.map(textOf).join(), "old")
-      assert.include(textOf(running.looks.at(-1)), "b@127.0.0.1 at tcp://new:1")
+      assert.notInclude(running.lookups.map(textOf).join(), "old")
+      assert.include(textOf(running.lookups.at(-1)), "b@127.0.0.1 at tcp://new:1")
     })
   )
 
@@ -84,9 +84,9 @@ describe("peers", () => {
     Effect.gen(function* () {
       const { running, wire } = yield* start("a", { interval: "50 millis", lifetime: "400 millis" })
       wire.send(beaconOf("b", { addresses: ["tcp://h:1"] }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://h:1")
-      yield* untilLook(running, "")
-      assert.isTrue(running.looks.every(({ _tag }) => _tag === "Peers"))
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://h:1")
+      yield* untilLookup(running, "")
+      assert.isTrue(running.lookups.every(({ _tag }) => _tag === "Peers"))
     })
   )
 
@@ -101,7 +101,7 @@ describe("peers", () => {
       }
       for (const [index, node] of nodes.entries()) {
         const others = names.map((name, at) => `${name}@127.0.0.1 at tcp://127.0.0.1:${4001 + at}`)
-        yield* untilLook(node, others.filter((_, at) => at !== index).join(", "))
+        yield* untilLookup(node, others.filter((_, at) => at !== index).join(", "))
       }
     })
   )
@@ -114,7 +114,7 @@ describe("a new node", () => {
       const before = wire.packets.length
       const beacons = Array.from({ length: 30 }, (_, index) => beaconOf(`n${index}`))
       for (const bytes of beacons) wire.send(bytes)
-      yield* until("all of them", () => textOf(running.looks.at(-1)).split(", ").length === 30)
+      yield* until("all of them", () => textOf(running.lookups.at(-1)).split(", ").length === 30)
       yield* until("an answer", () => wire.packets.length > before + beacons.length)
       yield* Effect.sleep("150 millis")
       const answers = wire.packets.length - before - beacons.length
@@ -160,7 +160,7 @@ describe("a packet that is ignored and counted:", () => {
       yield* until("the packet", () => wire.packets.length === count + packets.length)
       yield* untilProcessed(wire, running)
       yield* running.stop
-      assert.strictEqual(textOf(running.looks.at(-1)).split(", ").length, 1, "only the last peer is added")
+      assert.strictEqual(textOf(running.lookups.at(-1)).split(", ").length, 1, "only the last peer is added")
       assert.strictEqual(((yield* junkOf("a")).get(reason) ?? 0) - before, packets.length)
     })
   )
@@ -170,7 +170,7 @@ describe("a packet that is ignored and counted:", () => {
       const { running, wire } = yield* start("a")
       const before = (yield* junkOf("a")).get("replay") ?? 0
       wire.send(replayed)
-      yield* until("r", () => textOf(running.looks.at(-1)).includes("r@"))
+      yield* until("r", () => textOf(running.lookups.at(-1)).includes("r@"))
       yield* until("the first beacon, that of r, and the answer", () => wire.packets.length === 3)
       const packets = wire.packets.length
       for (let round = 0; round < 5; round++) wire.send(replayed)
@@ -178,7 +178,7 @@ describe("a packet that is ignored and counted:", () => {
       yield* untilProcessed(wire, running)
       yield* running.stop
       assert.strictEqual(((yield* junkOf("a")).get("replay") ?? 0) - before, 5)
-      assert.lengthOf(running.looks, 2)
+      assert.lengthOf(running.lookups, 2)
     })
   )
 
@@ -186,7 +186,7 @@ describe("a packet that is ignored and counted:", () => {
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       wire.send(beaconOf("b", { addresses: ["tcp://h:1"] }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://h:1")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://h:1")
       const elsewhere = { addresses: ["tcp://elsewhere:1"] }
       const flipped = beaconOf("b", elsewhere)
       flipped[flipped.length - 1]! ^= 1
@@ -195,8 +195,8 @@ describe("a packet that is ignored and counted:", () => {
       wire.send(beaconOf("b", elsewhere, { key: undefined }))
       wire.send(beaconOf("b", { ...elsewhere, sentAt: Date.now() - 40_000 }))
       yield* untilProcessed(wire, running)
-      assert.notInclude(running.looks.map(textOf).join(), "elsewhere")
-      assert.include(textOf(running.looks.at(-1)), "b@127.0.0.1 at tcp://h:1")
+      assert.notInclude(running.lookups.map(textOf).join(), "elsewhere")
+      assert.include(textOf(running.lookups.at(-1)), "b@127.0.0.1 at tcp://h:1")
     })
   )
 
@@ -204,13 +204,13 @@ describe("a packet that is ignored and counted:", () => {
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       wire.send(beaconOf("b", { addresses: ["tcp://h:1"] }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://h:1")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://h:1")
       const before = (yield* junkOf("a")).get("over_limit") ?? 0
       for (let index = 0; index < 150; index++) {
         wire.send(beaconOf("x", { instance: index.toString(16).padStart(32, "0") }, { key: key(2) }))
       }
       wire.send(beaconOf("b", { addresses: ["tcp://h:2"] }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://h:2")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://h:2")
       yield* running.stop
       assert.isAtLeast(((yield* junkOf("a")).get("over_limit") ?? 0) - before, 1)
     })
@@ -242,10 +242,10 @@ describe("cookies", () => {
           ]
         })
       )
-      yield* untilLook(old, "b@127.0.0.1 at tcp://127.0.0.1:2")
-      yield* untilLook(next, "a@127.0.0.1 at tcp://127.0.0.1:1")
+      yield* untilLookup(old, "b@127.0.0.1 at tcp://127.0.0.1:2")
+      yield* untilLookup(next, "a@127.0.0.1 at tcp://127.0.0.1:1")
       const last = yield* run(source, contextOf("c", { port: 3, keys: [["k1", 2]] }))
-      yield* untilLook(last, "b@127.0.0.1 at tcp://127.0.0.1:2")
+      yield* untilLookup(last, "b@127.0.0.1 at tcp://127.0.0.1:2")
     })
   )
 
@@ -265,7 +265,7 @@ describe("cookies", () => {
       const { running, wire } = yield* start("a", { ...slow, insecure: true }, contextOf("a", { keys: [] }))
       const before = wire.packets.length
       for (let index = 0; index < 80; index++) wire.send(beaconOf(`n${index}`, {}, { key: undefined }))
-      yield* until("64 of them", () => textOf(running.looks.at(-1)).split(", ").length === 64)
+      yield* until("64 of them", () => textOf(running.lookups.at(-1)).split(", ").length === 64)
       yield* until("all beacons", () => wire.packets.length >= before + 80)
       yield* Effect.sleep("150 millis")
       assert.lengthOf(wire.packets, before + 80, "no peer is answered")
@@ -279,9 +279,9 @@ describe("cookies", () => {
       const { group, running, wire } = yield* start("a", { ...slow, insecure: true }, contextOf("a", { keys: [] }))
       const source = yield* Gossip.make({ ...group, insecure: true, interval: "100 millis" })
       yield* run(source, contextOf("b", { port: 2, keys: [] }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://127.0.0.1:2")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://127.0.0.1:2")
       wire.send(beaconOf("b", { addresses: ["tcp://evil:1"], generation: 1_750_000_000_000 }, { key: undefined }))
-      yield* untilLook(running, "b@127.0.0.1 at tcp://127.0.0.1:2, b@127.0.0.1 at tcp://evil:1")
+      yield* untilLookup(running, "b@127.0.0.1 at tcp://127.0.0.1:2, b@127.0.0.1 at tcp://evil:1")
     })
   )
 })

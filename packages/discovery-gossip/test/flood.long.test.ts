@@ -34,7 +34,7 @@ describe("20,000 packets a second from another process,", () => {
         wire.send(beaconOf("b", { addresses: [address] }, { counter: counter++ }))
       yield* until("the first beacon", () => wire.packets.length > 0)
       sendAddress("tcp://h:1")
-      yield* until("b", () => running.looks.length === 1)
+      yield* until("b", () => running.lookups.length === 1)
       yield* flood(group, head)
       yield* until("the flood", () => wire.packets.length > 20_000)
       for (let round = 2; round < 6; round++) {
@@ -42,11 +42,11 @@ describe("20,000 packets a second from another process,", () => {
         // A full receive buffer may drop a beacon, so it is repeated like that of a real node.
         yield* until(text, () => {
           sendAddress(`tcp://h:${round}`)
-          return textOf(running.looks.at(-1)) === text
+          return textOf(running.lookups.at(-1)) === text
         })
       }
       yield* running.stop
-      assert.isTrue(running.looks.every((look) => look._tag === "Peers" && look.peers.length === 1))
+      assert.isTrue(running.lookups.every((lookup) => lookup._tag === "Peers" && lookup.peers.length === 1))
       const junk = yield* counts("gc_gossip_junk", "reason", "a@127.0.0.1")
       const total = reasons.reduce((sum, reason) => sum + (junk.get(reason) ?? 0), 0)
       assert.isAbove(total, 10_000)

@@ -6,7 +6,7 @@ import * as Redacted from "effect/Redacted"
 import { readFileSync } from "node:fs"
 import { decodeHeartbeat, decrypt, encodeHeartbeat, encrypt } from "../src/internal/libclusterFormat.ts"
 import { contextOf, freeGroup, tap } from "./support/network.ts"
-import { counts, run, textOf, untilLook } from "./support/running.ts"
+import { counts, run, textOf, untilLookup } from "./support/running.ts"
 
 interface Captured {
   readonly libcluster: string
@@ -118,9 +118,9 @@ describe("the format `libcluster`", () => {
         secret === undefined ? encrypt(encodeHeartbeat("x@h"), "s", new Uint8Array(16)) : encodeHeartbeat("x@h")
       )
       wire.send(heartbeatOf("elixir@10.0.0.9"))
-      yield* untilLook(running, "elixir@10.0.0.9")
+      yield* untilLookup(running, "elixir@10.0.0.9")
       for (let index = 0; index < 100; index++) wire.send(heartbeatOf(`n${index}@h`))
-      yield* until("64 of them", () => textOf(running.looks.at(-1)).split(", ").length === 64)
+      yield* until("64 of them", () => textOf(running.lookups.at(-1)).split(", ").length === 64)
       yield* until("all packets", () => wire.packets.length >= 1 + 7 + 100)
       yield* Effect.sleep("100 millis")
       yield* running.stop

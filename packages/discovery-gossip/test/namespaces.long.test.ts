@@ -19,17 +19,17 @@ const pair = Effect.acquireRelease(
 const listen = Effect.fnUntraced(function* (namespace: string, options: object, name: string, port: number) {
   const { child } = yield* start([...inside(namespace), ...node(program, JSON.stringify(options), name, String(port))])
   return {
-    get looks(): ReadonlyArray<string> {
+    get lookups(): ReadonlyArray<string> {
       return child.lines.filter((line) => !line.startsWith("["))
     }
   }
 })
 
-const untilLast = (node: { readonly looks: ReadonlyArray<string> }, text: string) =>
+const untilLast = (node: { readonly lookups: ReadonlyArray<string> }, text: string) =>
   until(
     text,
-    () => node.looks.at(-1) === text,
-    () => node.looks
+    () => node.lookups.at(-1) === text,
+    () => node.lookups
   )
 
 /** Connects both namespaces, without a default route. */
@@ -58,8 +58,8 @@ describe.skipIf(reason !== undefined)("two nodes in separate network namespaces"
       const names = yield* pair
       const one = yield* listen(names[0], { ...quick, ...options }, "a", 1)
       const other = yield* listen(names[1], { ...quick, ...options }, "b", 2)
-      yield* until("a failed lookup", () => one.looks.length > 0 && other.looks.length > 0)
-      assert.match(one.looks[0] ?? "", /^unknown: discovery gossip: /)
+      yield* until("a failed lookup", () => one.lookups.length > 0 && other.lookups.length > 0)
+      assert.match(one.lookups[0] ?? "", /^unknown: discovery gossip: /)
       for (const [index, name] of names.entries()) {
         ip("-n", name, "addr", "add", `10.77.0.${index + 1}/24`, "dev", "gc0")
         ip("-n", name, "link", "set", "gc0", "up")
@@ -68,7 +68,7 @@ describe.skipIf(reason !== undefined)("two nodes in separate network namespaces"
       yield* untilLast(one, b)
       yield* untilLast(other, a)
       assert.lengthOf(
-        one.looks.filter((look) => look.startsWith("unknown")),
+        one.lookups.filter((lookup) => lookup.startsWith("unknown")),
         1,
         "the missing network is reported once"
       )
@@ -91,8 +91,8 @@ describe.skipIf(reason !== undefined)("two nodes in separate network namespaces"
       const names = yield* pair
       ip("-n", names[0], "link", "set", "lo", "up")
       const one = yield* listen(names[0], quick, "a", 1)
-      yield* until("a failed lookup", () => one.looks.length > 0)
-      assert.include(one.looks[0], "there is only loopback")
+      yield* until("a failed lookup", () => one.lookups.length > 0)
+      assert.include(one.lookups[0], "there is only loopback")
       yield* listen(names[0], quick, "b", 2)
       yield* untilLast(one, b)
       bringUp(names)
@@ -141,12 +141,12 @@ describe.skipIf(reason !== undefined)("two nodes in separate network namespaces"
       yield* untilLast(one, b)
       yield* untilLast(other, a)
       ip("-n", names[0], "link", "del", "gc0")
-      yield* until("a failed lookup", () => (one.looks.at(-1) ?? "").startsWith("unknown"))
+      yield* until("a failed lookup", () => (one.lookups.at(-1) ?? "").startsWith("unknown"))
       ip("link", "add", "gc0", "netns", names[0], "type", "veth", "peer", "name", "gc0", "netns", names[1])
       bringUp(names)
       yield* untilLast(one, b)
       yield* untilLast(other, a)
-      assert.isFalse(one.looks.includes(""), "no peer was removed")
+      assert.isFalse(one.lookups.includes(""), "no peer was removed")
     })
   )
 })

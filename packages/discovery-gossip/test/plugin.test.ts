@@ -7,7 +7,7 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import { contextOf, freeGroup } from "./support/network.ts"
-import { run, untilLook } from "./support/running.ts"
+import { run, untilLookup } from "./support/running.ts"
 
 const plugins = { discovery: [Gossip.plugin] }
 
@@ -36,8 +36,8 @@ describe("discovery.gossip in a configuration file", () => {
       const gossip = { ...group, ifAddr: "0.0.0.0", multicastTtl: 0, interval: "100 millis", lifetime: "5 seconds" }
       const source = yield* Effect.flatMap(TestConfiguration.fromFile(plugins, { discovery: { gossip } }), sourceOf)
       const nodes = [yield* run(source, contextOf("a", { port: 1 })), yield* run(source, contextOf("b", { port: 2 }))]
-      yield* untilLook(nodes[0]!, "b@127.0.0.1 at tcp://127.0.0.1:2")
-      yield* untilLook(nodes[1]!, "a@127.0.0.1 at tcp://127.0.0.1:1")
+      yield* untilLookup(nodes[0]!, "b@127.0.0.1 at tcp://127.0.0.1:2")
+      yield* untilLookup(nodes[1]!, "a@127.0.0.1 at tcp://127.0.0.1:1")
     })
   )
 
@@ -48,7 +48,7 @@ describe("discovery.gossip in a configuration file", () => {
       const source = yield* Effect.flatMap(TestConfiguration.fromFile(plugins, { discovery: { gossip } }), sourceOf)
       const a = yield* run(source, contextOf("a"))
       yield* run(source, contextOf("b"))
-      yield* untilLook(a, "b@127.0.0.1")
+      yield* untilLookup(a, "b@127.0.0.1")
     })
   )
 

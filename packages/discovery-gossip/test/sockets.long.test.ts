@@ -6,7 +6,7 @@ import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import { createSocket, type Socket } from "node:dgram"
 import { beaconOf, contextOf, freeGroup, tap } from "./support/network.ts"
-import { run, type Running, textOf, untilLook } from "./support/running.ts"
+import { run, type Running, textOf, untilLookup } from "./support/running.ts"
 
 const loopback = "127.0.0.1"
 const textAt = (name: string, port: number) => `${name}@127.0.0.1 at tcp://127.0.0.1:${port}`
@@ -24,15 +24,15 @@ describe("the port", () => {
       const other = yield* bindPort(group.port)
       const source = yield* Gossip.make(group)
       const running = yield* run(source, contextOf("a", { port: 1 }))
-      yield* until("a failed lookup", () => running.looks.length > 0)
+      yield* until("a failed lookup", () => running.lookups.length > 0)
       assert.include(
-        textOf(running.looks[0]),
+        textOf(running.lookups[0]),
         `unknown: discovery gossip: cannot bind UDP port ${group.port} of 0.0.0.0: EADDRINUSE; retrying`
       )
       other.close()
       const peer = yield* run(source, contextOf("b", { port: 2 }))
-      yield* untilLook(running, textAt("b", 2))
-      yield* untilLook(peer, textAt("a", 1))
+      yield* untilLookup(running, textAt("b", 2))
+      yield* untilLookup(peer, textAt("a", 1))
     })
   )
 
@@ -46,7 +46,7 @@ describe("the port", () => {
       }
       const all = [textAt("a", 1), textAt("b", 2), textAt("c", 3)]
       for (const [index, node] of nodes.entries()) {
-        yield* untilLook(node, all.filter((_, at) => at !== index).join(", "))
+        yield* untilLookup(node, all.filter((_, at) => at !== index).join(", "))
       }
     })
   )
@@ -79,7 +79,7 @@ describe("the port", () => {
       const socket = yield* Effect.acquireRelease(bindPort(0), (each) => Effect.sync(() => each.close()))
       yield* until("b", () => {
         socket.send(beaconOf("b", { addresses: ["tcp://h:1"] }), group.port, loopback)
-        return textOf(running.looks.at(-1)) === "b@127.0.0.1 at tcp://h:1"
+        return textOf(running.lookups.at(-1)) === "b@127.0.0.1 at tcp://h:1"
       })
     })
   )
@@ -90,7 +90,7 @@ describe("the port", () => {
       const source = yield* Gossip.make(group)
       const first = yield* run(source, contextOf("a"))
       const second = yield* run(source, contextOf("b"))
-      yield* until("b", () => first.looks.length > 0)
+      yield* until("b", () => first.lookups.length > 0)
       yield* first.stop
       yield* second.stop
       const exclusive = yield* bindPort(group.port)

@@ -110,7 +110,7 @@ describe("lookups", () => {
 describe("a network that does not work", () => {
   it.effect("gives one failed lookup with the remedy, and no peer is removed", () =>
     Effect.gen(function* () {
-      const { looks, network, receive, texts } = yield* runOnFakeNetwork()
+      const { lookups, network, receive, texts } = yield* runOnFakeNetwork()
       receive("b")
       yield* TestClock.adjust("1 second")
       network.returnsBeacons = false
@@ -121,7 +121,7 @@ describe("a network that does not work", () => {
         texts()[1] ?? "",
         /received no beacons for 30 s, not even those of this node.*multicast to 230\.1\.1\.251 port 45892.*broadcastOnly: true/
       )
-      assert.deepStrictEqual(looks.map(codeOf), [undefined, "no_multicast"])
+      assert.deepStrictEqual(lookups.map(codeOf), [undefined, "no_multicast"])
       network.returnsBeacons = true
       yield* TestClock.adjust("6 seconds")
       assert.strictEqual(texts()[2], b, "the known peers are reported again")
@@ -160,13 +160,13 @@ describe("a network that does not work", () => {
 
   it.effect("because the interface is missing is reported once, and retried with growing delays", () =>
     Effect.gen(function* () {
-      const { looks, network, receive, texts, scannedAt, sentAt } = yield* runOnFakeNetwork({ multicastIf: "eth7" })
+      const { lookups, network, receive, texts, scannedAt, sentAt } = yield* runOnFakeNetwork({ multicastIf: "eth7" })
       network.scan = { joined: 0, problems: ["no interface eth7"] }
       yield* TestClock.adjust("1 minute")
       assert.deepStrictEqual(texts(), [
         "unknown: discovery gossip: no network for 230.1.1.251 (no interface eth7); retrying"
       ])
-      assert.deepStrictEqual(looks.map(codeOf), ["no_multicast"])
+      assert.deepStrictEqual(lookups.map(codeOf), ["no_multicast"])
       const gaps = scannedAt.slice(2).map((at, index) => at - scannedAt[index + 1]!)
       assert.isAtMost(Math.max(...gaps), 3_601)
       const sent = sentAt.length
@@ -181,14 +181,14 @@ describe("a network that does not work", () => {
 
   it.effect("because the port is taken or the socket failed is retried", () =>
     Effect.gen(function* () {
-      const { breakSocket, looks, network, openedAt, receive, texts } = yield* runOnFakeNetwork()
+      const { breakSocket, lookups, network, openedAt, receive, texts } = yield* runOnFakeNetwork()
       receive("b")
       yield* TestClock.adjust("20 millis")
       network.canBind = false
       breakSocket()
       yield* TestClock.adjust("1 minute")
       assert.deepStrictEqual(texts(), [b, "unknown: discovery gossip: the receiving socket failed (EBADF); retrying"])
-      assert.deepStrictEqual(looks.map(codeOf), [undefined, "cannot_listen"])
+      assert.deepStrictEqual(lookups.map(codeOf), [undefined, "cannot_listen"])
       assert.isTrue(openedAt.length > 15 && openedAt.length < 40, `${openedAt.length} tries`)
       network.canBind = true
       yield* TestClock.adjust("10 seconds")

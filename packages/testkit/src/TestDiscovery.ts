@@ -43,12 +43,12 @@ export interface TestDiscovery {
   readonly awaitRunning: (count: number) => Effect.Effect<void>
 }
 
-type Looks = Queue.Queue<Discovery.Look, Discovery.DiscoveryError | Cause.Done>
+type Lookups = Queue.Queue<Discovery.Lookup, Discovery.DiscoveryError | Cause.Done>
 
 interface Run {
   readonly self: LocalNode
   readonly announced: boolean
-  readonly looks: Looks
+  readonly lookups: Lookups
 }
 
 /**
@@ -62,16 +62,16 @@ export const make = Effect.fnUntraced(function* (
 ): Effect.fn.Return<TestDiscovery> {
   const name = options.name ?? "test"
   const runs = yield* SubscriptionRef.make<ReadonlyArray<Run>>([])
-  let last: Discovery.Look | undefined = options.peers === undefined ? undefined : Discovery.peers(options.peers)
+  let last: Discovery.Lookup | undefined = options.peers === undefined ? undefined : Discovery.peers(options.peers)
   let ended = false
 
-  const each = (act: (looks: Looks) => void) =>
-    Effect.map(SubscriptionRef.get(runs), (all) => all.forEach((run) => act(run.looks)))
+  const each = (act: (lookups: Lookups) => void) =>
+    Effect.map(SubscriptionRef.get(runs), (all) => all.forEach((run) => act(run.lookups)))
 
-  const look = (next: Discovery.Look) =>
+  const lookup = (next: Discovery.Lookup) =>
     Effect.suspend(() => {
       last = next
-      return each((looks) => Queue.offerUnsafe(looks, next))
+      return each((lookups) => Queue.offerUnsafe(lookups, next))
     })
 
   const failedWith = (reason: Discovery.DiscoveryReason) => new Discovery.DiscoveryError({ source: name, reason })
@@ -84,15 +84,15 @@ export const make = Effect.fnUntraced(function* (
           const run: Run = {
             self,
             announced: announce !== false,
-            looks: yield* Queue.unbounded<Discovery.Look, Discovery.DiscoveryError | Cause.Done>()
+            lookups: yield* Queue.unbounded<Discovery.Lookup, Discovery.DiscoveryError | Cause.Done>()
           }
-          if (last !== undefined) Queue.offerUnsafe(run.looks, last)
-          if (ended) Queue.endUnsafe(run.looks)
+          if (last !== undefined) Queue.offerUnsafe(run.lookups, last)
+          if (ended) Queue.endUnsafe(run.lookups)
           yield* Effect.acquireRelease(
             SubscriptionRef.update(runs, (all) => [...all, run]),
             () => SubscriptionRef.update(runs, (all) => all.filter((other) => other !== run))
           )
-          return Stream.fromQueue(run.looks)
+          return Stream.fromQueue(run.lookups)
         })
       )
   })
@@ -100,18 +100,18 @@ export const make = Effect.fnUntraced(function* (
   return {
     source,
     layer: Layer.succeed(Discovery.Discovery, source),
-    set: (peers) => look(Discovery.peers(peers)),
+    set: (peers) => lookup(Discovery.peers(peers)),
     fail: (error) =>
-      look(
-        Discovery.unknown(typeof error === "string" ? failedWith(new Discovery.LookFailed({ detail: error })) : error)
+      lookup(
+        Discovery.unknown(typeof error === "string" ? failedWith(new Discovery.LookupFailed({ detail: error })) : error)
       ),
     break: (error) => {
       const broken = typeof error === "string" ? failedWith(new Discovery.SourceBroken({ detail: error })) : error
-      return each((looks) => Queue.failCauseUnsafe(looks, Cause.fail(broken)))
+      return each((lookups) => Queue.failCauseUnsafe(lookups, Cause.fail(broken)))
     },
     end: Effect.suspend(() => {
       ended = true
-      return each((looks) => Queue.endUnsafe(looks))
+      return each((lookups) => Queue.endUnsafe(lookups))
     }),
     running: Effect.map(SubscriptionRef.get(runs), (all) => all.map((run) => run.self)),
     announced: Effect.map(SubscriptionRef.get(runs), (all) =>

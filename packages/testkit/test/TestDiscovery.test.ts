@@ -17,18 +17,20 @@ const context: DiscoveryContext = {
   keys: () => []
 }
 
-/** Runs the source for a node, and collects its looks as strings. */
+/** Runs the source for a node, and collects its lookups as strings. */
 const listen = (discovery: TestDiscovery.TestDiscovery) =>
   discovery.source.looks(context).pipe(
-    Stream.map((look) =>
-      look._tag === "Peers" ? look.peers.map(Peer.format).join() : `${look.error.source}: ${look.error.reason._tag}`
+    Stream.map((lookup) =>
+      lookup._tag === "Peers"
+        ? lookup.peers.map(Peer.format).join()
+        : `${lookup.error.source}: ${lookup.error.reason._tag}`
     ),
     Stream.runCollect,
     Effect.forkChild
   )
 
 describe("TestDiscovery", () => {
-  it.effect("emits the looks of the test to every node that runs it", () =>
+  it.effect("emits the lookups of the test to every node that runs it", () =>
     Effect.gen(function* () {
       const discovery = yield* TestDiscovery.make()
       const nodes = [yield* listen(discovery), yield* listen(discovery)]
@@ -50,7 +52,7 @@ describe("TestDiscovery", () => {
     })
   )
 
-  it.effect("fails running streams, and emits its last look to later ones", () =>
+  it.effect("fails running streams, and emits its last lookup to later ones", () =>
     Effect.gen(function* () {
       const discovery = yield* TestDiscovery.make({ name: "registry", peers: [a] })
       const broken = yield* listen(discovery)

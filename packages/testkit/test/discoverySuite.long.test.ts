@@ -10,7 +10,7 @@ import * as Stream from "effect/Stream"
 import { within } from "../src/suites/internal/check.ts"
 import { discoverySections } from "../src/suites/internal/discovery/sections.ts"
 import { makeSubject } from "../src/suites/internal/discovery/subject.ts"
-import { brokenSources, changeLooks } from "./support/brokenSources.ts"
+import { brokenSources, changeLookups } from "./support/brokenSources.ts"
 import { closeForgotten } from "./support/forgotten.ts"
 import { type BrokenSource, type Change, registryWorld } from "./support/registry.ts"
 
@@ -65,7 +65,7 @@ describe("discoverySuite", { concurrent: true }, () => {
   it.live("notices a source that does not end after its final set", () =>
     Effect.gen(function* () {
       const name = "ends after the final set"
-      const final = yield* outcome(name, changeLooks(Stream.take(1)))
+      const final = yield* outcome(name, changeLookups(Stream.take(1)))
       assert.isTrue(Exit.isSuccess(final), String(final))
       assert.isTrue(Exit.isFailure(yield* outcome(name)))
     })
@@ -74,7 +74,7 @@ describe("discoverySuite", { concurrent: true }, () => {
   it.live("notices a source that polls with an infinite interval", () =>
     Effect.gen(function* () {
       const name = "looks once with an infinite interval, and ends unless it announces"
-      const restless = changeLooks((looks) => Stream.repeat(Stream.take(looks, 1), Schedule.spaced("50 millis")))
+      const restless = changeLookups((lookups) => Stream.repeat(Stream.take(lookups, 1), Schedule.spaced("50 millis")))
       assert.isTrue(Exit.isFailure(yield* outcome(name, restless)))
     })
   )

@@ -51,7 +51,7 @@ describe("a program without a configuration", () => {
         assert.deepStrictEqual(machine.lines, [
           `Warn no cluster is started, this node is alone: ${machine.folder}/${reason}`
         ])
-        assert.deepStrictEqual([machine.modes, machine.happened, machine.looks()], [[], [], 0])
+        assert.deepStrictEqual([machine.modes, machine.happened, machine.lookups()], [[], [], 0])
         assert.deepStrictEqual(readdirSync(machine.folder), content === undefined ? [] : ["gc.json"])
         assert.strictEqual(cluster.self.name, "nonode@nohost")
         assert.deepStrictEqual(cluster.self.addresses, [])

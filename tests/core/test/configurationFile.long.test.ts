@@ -142,7 +142,7 @@ describe("a program that starts from a configuration file", () => {
         const dials = () => machine.happened.filter((each) => each.startsWith("dialing memory://b:")).length
         const a = yield* machine.start(fileOf("a", ["b"], { [key]: "infinity" }))
         yield* TestClock.adjust("2 minutes")
-        assert.deepStrictEqual([machine.looks(), dials()], [1, 1], key)
+        assert.deepStrictEqual([machine.lookups(), dials()], [1, 1], key)
         const b = yield* machine.start(fileOf("b", [], quiet))
         yield* TestClock.adjust("2 minutes")
         assert.isTrue((yield* see([a], "a")) && (yield* see([b], "b")), "neither dials")

@@ -137,28 +137,28 @@ describe("the log of a node has", () => {
   it.effect("each cause of a failed source, at most once a minute, and its recovery", () =>
     Effect.gen(function* () {
       const { start } = yield* makeNodes
-      let look = (): Effect.Effect<ReadonlyArray<Peer.Peer>, Discovery.LookFailed> => Effect.succeed([])
-      const failing = (detail: string) => () => Effect.fail(new Discovery.LookFailed({ detail }))
-      const a = yield* start("a", Discovery.poll({ name: "list", interval: "5 seconds", lookup: () => look() }))
+      let lookup = (): Effect.Effect<ReadonlyArray<Peer.Peer>, Discovery.LookupFailed> => Effect.succeed([])
+      const failing = (detail: string) => () => Effect.fail(new Discovery.LookupFailed({ detail }))
+      const a = yield* start("a", Discovery.poll({ name: "list", interval: "5 seconds", lookup: () => lookup() }))
       const logged = Effect.fnUntraced(function* (minutes: number) {
         yield* TestClock.adjust(`${minutes} minutes`)
         return a.news().map(({ level, text }) => `${level} ${text}`)
       })
       assert.deepStrictEqual(yield* logged(1), [])
-      look = failing("no route")
+      lookup = failing("no route")
       assert.deepStrictEqual(yield* logged(10), [
         "Warn discovery list: no route; gc keeps the last peers of this source"
       ])
-      look = failing("no such name")
+      lookup = failing("no such name")
       assert.deepStrictEqual(yield* logged(10), [
         "Warn discovery list: no such name; gc keeps the last peers of this source"
       ])
-      look = () => Effect.succeed([])
+      lookup = () => Effect.succeed([])
       assert.deepStrictEqual(yield* logged(1), ["Info discovery works again"])
-      let looks = 0
-      look = () => (looks++ % 2 === 0 ? failing(`answer ${looks} is wrong`)() : Effect.succeed([]))
+      let lookups = 0
+      lookup = () => (lookups++ % 2 === 0 ? failing(`answer ${lookups} is wrong`)() : Effect.succeed([]))
       assert.isAtMost((yield* logged(10)).length, 20)
-      assert.isAbove(looks, 100)
+      assert.isAbove(lookups, 100)
     })
   )
 })

@@ -52,13 +52,13 @@ describe("redialing", () => {
 
   it.effect("does not happen with an infinite refresh interval, which looks once", () =>
     Effect.gen(function* () {
-      let looks = 0
+      let lookups = 0
       const world = yield* makeWorld()
       const source = Discovery.poll({
         name: "counted",
         lookup: () =>
           Effect.sync(() => {
-            looks++
+            lookups++
             return peersOf(["b"])
           })
       })
@@ -66,13 +66,13 @@ describe("redialing", () => {
       const a = yield* world.start("a", { peers: source, refreshInterval: Infinity })
       yield* until("a link", allSee([a, b], ["a", "b"]))
       yield* TestClock.adjust("3 minutes")
-      assert.strictEqual(looks, 1)
+      assert.strictEqual(lookups, 1)
       yield* world.kill(b)
       yield* TestClock.adjust("10 seconds")
       const before = world.dials("b")
       yield* TestClock.adjust("3 minutes")
       assert.strictEqual(world.dials("b"), before)
-      assert.strictEqual(looks, 1)
+      assert.strictEqual(lookups, 1)
     })
   )
 
@@ -96,7 +96,7 @@ describe("discovery", () => {
     Effect.gen(function* () {
       const discovery = yield* TestDiscovery.make({ peers: peersOf(names) })
       const { a, b, c } = yield* mesh({ peers: discovery.source, onRemoved: "disconnect" })
-      for (let look = 0; look < 20; look++) {
+      for (let lookup = 0; lookup < 20; lookup++) {
         yield* discovery.fail("the registry is down")
         yield* TestClock.adjust("5 seconds")
       }
@@ -111,22 +111,22 @@ describe("discovery", () => {
   const unlisted = Effect.fnUntraced(function* (settings: Settings) {
     const discovery = yield* TestDiscovery.make({ peers: peersOf(names) })
     const started = yield* mesh({ ...settings, peers: discovery.source, peerExchange: false })
-    const looks = (times: number) =>
+    const lookups = (times: number) =>
       Effect.forEach(Array.from({ length: times }), () =>
         Effect.andThen(discovery.set(peersOf(["a", "b"])), TestClock.adjust("5 seconds"))
       )
-    return { ...started, discovery, looks }
+    return { ...started, discovery, lookups }
   })
 
   it.effect("keeps a member that it no longer lists, but does not redial it", () =>
     Effect.gen(function* () {
-      const { a, b, c, looks, world } = yield* unlisted({})
-      yield* looks(20)
+      const { a, b, c, lookups, world } = yield* unlisted({})
+      yield* lookups(20)
       assert.isTrue(yield* allSee([a, b, c], names))
       yield* world.kill(c)
       yield* TestClock.adjust("20 seconds")
       const before = world.dials()
-      yield* looks(60)
+      yield* lookups(60)
       assert.strictEqual(world.dials(), before)
       assert.isTrue(yield* allSee([a, b], ["a", "b"]))
     })
@@ -134,10 +134,10 @@ describe("discovery", () => {
 
   it.effect('disconnects it after three lookups with onRemoved: "disconnect"', () =>
     Effect.gen(function* () {
-      const { a, b, c, looks } = yield* unlisted({ onRemoved: "disconnect" })
-      yield* looks(2)
+      const { a, b, c, lookups } = yield* unlisted({ onRemoved: "disconnect" })
+      yield* lookups(2)
       assert.isTrue(yield* allSee([a, b, c], names))
-      yield* looks(2)
+      yield* lookups(2)
       assert.isTrue(yield* allSee([a, b], ["a", "b"]))
       for (const node of [a, b]) {
         assert.deepStrictEqual(eventsAbout(node, "c").slice(0, 2), ["Up", "Down disconnected"])
@@ -151,13 +151,13 @@ describe("discovery", () => {
 
   it.effect("disconnects it after disconnectAfter, unless it is listed again", () =>
     Effect.gen(function* () {
-      const { a, b, c, discovery, looks } = yield* unlisted({ onRemoved: { disconnectAfter: "30 seconds" } })
-      yield* looks(5)
+      const { a, b, c, discovery, lookups } = yield* unlisted({ onRemoved: { disconnectAfter: "30 seconds" } })
+      yield* lookups(5)
       assert.isTrue(yield* allSee([a, b, c], names))
       yield* discovery.set(peersOf(names))
       yield* TestClock.adjust("1 minute")
       assert.isTrue(yield* allSee([a, b, c], names))
-      yield* looks(12)
+      yield* lookups(12)
       assert.isTrue(yield* allSee([a, b], ["a", "b"]))
     })
   )

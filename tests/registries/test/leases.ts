@@ -31,7 +31,7 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
         const { listed, sourceAt, url } = yield* open
         const source = yield* sourceAt(url)
         const observer = yield* run(source, contextOf("c", { announce: false }))
-        yield* until("a lookup", () => observer.looks.length > 0)
+        yield* until("a lookup", () => observer.lookups.length > 0)
         assert.strictEqual(yield* listed, 0)
         const a = yield* run(source, contextOf("a"))
         yield* untilFinds(observer, "a")
@@ -45,11 +45,11 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
         const { sourceAt, url } = yield* open
         const source = yield* sourceAt(url, { lease: "4 seconds" })
         const a = yield* run(source, contextOf("a"), Duration.infinity)
-        yield* until("a lookup", () => a.looks.length > 0)
+        yield* until("a lookup", () => a.lookups.length > 0)
         yield* Effect.sleep("5 seconds")
         const c = yield* run(source, contextOf("c", { announce: false }), Duration.infinity)
         yield* until("the end of the source", c.ended)
-        assert.deepStrictEqual([a.looks, a.ended(), c.looks], [[""], false, ["a"]])
+        assert.deepStrictEqual([a.lookups, a.ended(), c.lookups], [[""], false, ["a"]])
       })
     )
 
@@ -82,9 +82,9 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
           const b = yield* startProcess(registry, "b", { flags })
           yield* untilFinds(a, "b")
           yield* b.said("finds a\n")
-          const from = a.looks.length
+          const from = a.lookups.length
           yield* Effect.sleep("4 seconds")
-          assert.deepStrictEqual([...new Set(a.looks.slice(from))], ["b"])
+          assert.deepStrictEqual([...new Set(a.lookups.slice(from))], ["b"])
           yield* Effect.promise(() => b.child.kill())
           yield* untilFinds(a, "")
         }
@@ -97,9 +97,9 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
         const source = yield* sourceAt(url)
         const clusters = ["%", "*", "orders", "order_", "order?", "[a-z]*", "o'r", 'o"', "o:r", "o", "$1", "Ö\\"]
         const nodes = yield* Effect.forEach(clusters, (cluster) => run(source, contextOf("a", { cluster })))
-        for (const { looks } of nodes) {
-          yield* until("five lookups", () => looks.length >= 5)
-          assert.deepStrictEqual([...new Set(looks)], [""])
+        for (const { lookups } of nodes) {
+          yield* until("five lookups", () => lookups.length >= 5)
+          assert.deepStrictEqual([...new Set(lookups)], [""])
         }
         assert.strictEqual(yield* listed, clusters.length)
       })

@@ -30,7 +30,7 @@ export const contextOf = (
 })
 
 /**
- * Runs a source until the scope closes or it is stopped. `looks` has the names of the peers of each lookup, or its
+ * Runs a source until the scope closes or it is stopped. `lookups` has the names of the peers of each lookup, or its
  * error.
  */
 export const run = Effect.fnUntraced(function* (
@@ -38,19 +38,19 @@ export const run = Effect.fnUntraced(function* (
   context: Discovery.DiscoveryContext,
   interval: Duration.Input = "100 millis"
 ) {
-  const looks: Array<string> = []
+  const lookups: Array<string> = []
   const peers: Array<string> = []
-  const collect = Stream.runForEach(source.looks(context), (look) =>
+  const collect = Stream.runForEach(source.looks(context), (lookup) =>
     Effect.sync(() => {
-      if (look._tag === "Unknown") return void looks.push(look.error.message)
-      peers.splice(0, peers.length, ...look.peers.map(Peer.format))
-      looks.push(namesOf(look.peers))
+      if (lookup._tag === "Unknown") return void lookups.push(lookup.error.message)
+      peers.splice(0, peers.length, ...lookup.peers.map(Peer.format))
+      lookups.push(namesOf(lookup.peers))
     })
   )
   const fiber = yield* Effect.forkScoped(
     Effect.provideService(collect, Discovery.RefreshInterval, Duration.fromInputUnsafe(interval))
   )
-  return { looks, peers, ended: () => fiber.pollUnsafe() !== undefined, stop: Fiber.interrupt(fiber) }
+  return { lookups, peers, ended: () => fiber.pollUnsafe() !== undefined, stop: Fiber.interrupt(fiber) }
 })
 
 export type Running = Effect.Success<ReturnType<typeof run>>
@@ -62,11 +62,11 @@ const namesOf = (peers: ReadonlyArray<Peer.Peer>): string =>
     .join(" ")
 
 /** Waits for a new lookup with exactly these peers. */
-export const untilFinds = ({ looks }: Running, names: string) => {
-  const from = looks.length
+export const untilFinds = ({ lookups }: Running, names: string) => {
+  const from = lookups.length
   return until(
     `a lookup that finds "${names}"`,
-    () => looks.slice(from).includes(names),
-    () => looks.slice(from)
+    () => lookups.slice(from).includes(names),
+    () => lookups.slice(from)
   )
 }

@@ -25,17 +25,17 @@ const untilAllFind = (nodes: ReadonlyArray<Running>) =>
   Effect.forEach(nodes, (node, index) => untilFinds(node, expectedPeers[index] ?? ""), { concurrency: 3 })
 
 /** Whether a lookup has failed. */
-export const isFailure = (look: string): boolean => look.startsWith("discovery ")
+export const isFailure = (lookup: string): boolean => lookup.startsWith("discovery ")
 
 /** Runs an effect, and asserts that no node loses a peer during it and for one lease afterwards. */
 export const expectNoneLost = <A, E, R>(nodes: ReadonlyArray<Running>, outage: Effect.Effect<A, E, R>) =>
   Effect.gen(function* () {
-    const from = nodes.map(({ looks }) => looks.length)
+    const from = nodes.map(({ lookups }) => lookups.length)
     const result = yield* outage
     yield* untilAllFind(nodes)
     yield* Effect.sleep("5 seconds")
-    for (const [index, { looks }] of nodes.entries()) {
-      const seen = new Set(looks.slice(from[index]).filter((look) => !isFailure(look)))
+    for (const [index, { lookups }] of nodes.entries()) {
+      const seen = new Set(lookups.slice(from[index]).filter((lookup) => !isFailure(lookup)))
       assert.deepStrictEqual([...seen], [expectedPeers[index]])
     }
     return result
@@ -43,9 +43,9 @@ export const expectNoneLost = <A, E, R>(nodes: ReadonlyArray<Running>, outage: E
 
 /** Waits until a new lookup of each node has failed. */
 export const untilAllFail = (nodes: ReadonlyArray<Running>) =>
-  Effect.forEach(nodes, ({ looks }) => {
-    const from = looks.length
-    return until("a failed lookup", () => looks.slice(from).some(isFailure))
+  Effect.forEach(nodes, ({ lookups }) => {
+    const from = lookups.length
+    return until("a failed lookup", () => lookups.slice(from).some(isFailure))
   })
 
 /** Tests that nodes keep their peers while the server is unavailable, silent, or has lost its data. */

@@ -8,10 +8,10 @@ const [module = "", url = "", name = ""] = process.argv.slice(2)
 const { sourceAt } = (await import(pathToFileURL(module).href)) as { readonly sourceAt: SourceAt }
 
 const program = Effect.gen(function* () {
-  const { looks } = yield* run(yield* sourceAt(url, { lease: "3 seconds" }), contextOf(name))
+  const { lookups } = yield* run(yield* sourceAt(url, { lease: "3 seconds" }), contextOf(name))
   let last = ""
   while (true) {
-    const now = looks.at(-1) ?? ""
+    const now = lookups.at(-1) ?? ""
     if (now !== last) process.stdout.write(`finds ${now}\n`)
     last = now
     yield* Effect.sleep("20 millis")

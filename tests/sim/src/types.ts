@@ -51,7 +51,7 @@ export type DiscoveryMode = "whole" | "empty" | "failing" | "half" | "chain" | "
 /** Discovery, as the node on a host sees it. */
 export interface Directory {
   mode: DiscoveryMode
-  look(host: number): ReadonlyArray<SeenPeer>
+  lookup(host: number): ReadonlyArray<SeenPeer>
   /** The addresses of the listed host names. */
   resolve(): ReadonlyArray<{ readonly address: string; readonly addresses: ReadonlyArray<string> }>
 }

@@ -1,4 +1,4 @@
-import type { LookFailed } from "@gc/core/Discovery"
+import type { LookupFailed } from "@gc/core/Discovery"
 import * as Effect from "effect/Effect"
 import type { Answer } from "../Resolver.ts"
 import { type Endpoints, lowestTtl, type Resolve, resolveAll } from "./endpoints.ts"
@@ -17,7 +17,7 @@ export const srvEndpoints = Effect.fnUntraced(function* (
   { additional, records, ttl }: Answer<"SRV">,
   hostType: "ip" | "hostname",
   resolve: Resolve
-): Effect.fn.Return<Endpoints, LookFailed> {
+): Effect.fn.Return<Endpoints, LookupFailed> {
   const services = records.filter(({ target }) => target !== "")
   if (hostType === "hostname") {
     return { endpoints: services.map(({ port, target }) => ({ host: target, port })), ttl }

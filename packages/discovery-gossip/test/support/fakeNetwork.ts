@@ -1,4 +1,4 @@
-import type { Look } from "@gc/core/Discovery"
+import type { Lookup } from "@gc/core/Discovery"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
@@ -16,7 +16,7 @@ import { textOf } from "./running.ts"
  */
 export const runOnFakeNetwork = Effect.fnUntraced(function* (options: Options = {}, announce = true) {
   const settings = yield* readOptions(options)
-  const looks: Array<Look> = []
+  const lookups: Array<Lookup> = []
   const sentAt: Array<number> = []
   const openedAt: Array<number> = []
   const scannedAt: Array<number> = []
@@ -68,15 +68,15 @@ export const runOnFakeNetwork = Effect.fnUntraced(function* (options: Options = 
     }
   }
   yield* Effect.forkScoped(
-    Stream.runForEach(runGossip({ ...settings, announce }, contextOf("a").self, format, makeSockets), (look) =>
-      Effect.sync(() => void looks.push(look))
+    Stream.runForEach(runGossip({ ...settings, announce }, contextOf("a").self, format, makeSockets), (lookup) =>
+      Effect.sync(() => void lookups.push(lookup))
     )
   )
   yield* TestClock.adjust("5 millis")
   return {
     network,
-    looks,
-    texts: () => looks.map(textOf),
+    lookups,
+    texts: () => lookups.map(textOf),
     sentAt,
     openedAt,
     scannedAt,

@@ -11,8 +11,8 @@ import { textOf } from "./running.ts"
 const [options = "{}", name = "a", port = "4370"] = process.argv.slice(2)
 const program = Effect.gen(function* () {
   const source = yield* Gossip.make(JSON.parse(options))
-  yield* Stream.runForEach(source.looks(contextOf(name, { port: Number(port) })), (look) =>
-    Effect.sync(() => void process.stdout.write(`${textOf(look)}\n`))
+  yield* Stream.runForEach(source.looks(contextOf(name, { port: Number(port) })), (lookup) =>
+    Effect.sync(() => void process.stdout.write(`${textOf(lookup)}\n`))
   )
 })
 process.stdin.on("end", () => process.exit()).resume()

@@ -1,4 +1,4 @@
-import type { DiscoveryContext, DiscoveryError, Look, Source } from "@gc/core/Discovery"
+import type { DiscoveryContext, DiscoveryError, Lookup, Source } from "@gc/core/Discovery"
 import * as Peer from "@gc/core/Peer"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
@@ -8,36 +8,39 @@ import * as Metric from "effect/Metric"
 import * as Stream from "effect/Stream"
 
 export interface Running {
-  readonly looks: ReadonlyArray<Look>
+  readonly lookups: ReadonlyArray<Lookup>
   readonly exit: () => Exit.Exit<void, DiscoveryError> | undefined
   readonly stop: Effect.Effect<void>
 }
 
 /** Runs a source until the scope closes. */
 export const run = Effect.fnUntraced(function* (source: Source, context: DiscoveryContext) {
-  const looks: Array<Look> = []
-  const fiber = yield* Stream.runForEach(source.looks(context), (look) =>
-    Effect.sync(() => void looks.push(look))
+  const lookups: Array<Lookup> = []
+  const fiber = yield* Stream.runForEach(source.looks(context), (lookup) =>
+    Effect.sync(() => void lookups.push(lookup))
   ).pipe(Effect.forkScoped({ startImmediately: true }))
-  const running: Running = { looks, exit: () => fiber.pollUnsafe(), stop: Fiber.interrupt(fiber) }
+  const running: Running = { lookups, exit: () => fiber.pollUnsafe(), stop: Fiber.interrupt(fiber) }
   return running
 })
 
 /** Formats a lookup: its peers, or `unknown: …`. */
-export const textOf = (look: Look | undefined): string => {
-  if (look === undefined) return "none yet"
-  return look._tag === "Unknown" ? `unknown: ${look.error.message}` : look.peers.map(Peer.format).toSorted().join(", ")
+export const textOf = (lookup: Lookup | undefined): string => {
+  if (lookup === undefined) return "none yet"
+  return lookup._tag === "Unknown"
+    ? `unknown: ${lookup.error.message}`
+    : lookup.peers.map(Peer.format).toSorted().join(", ")
 }
 
 /** Returns the code of a failed lookup. */
-export const codeOf = (look: Look): string | undefined => (look._tag === "Unknown" ? look.error.code : undefined)
+export const codeOf = (lookup: Lookup): string | undefined =>
+  lookup._tag === "Unknown" ? lookup.error.code : undefined
 
 /** Waits until the last lookup has this text. */
-export const untilLook = (running: Running, text: string) =>
+export const untilLookup = (running: Running, text: string) =>
   until(
     text,
-    () => textOf(running.looks.at(-1)) === text,
-    () => running.looks.map(textOf)
+    () => textOf(running.lookups.at(-1)) === text,
+    () => running.lookups.map(textOf)
   )
 
 /** Returns the counts of a metric by the value of an attribute, or `""` without one. */

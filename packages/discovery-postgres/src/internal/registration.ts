@@ -61,10 +61,10 @@ export const keepRegistered = Effect.fnUntraced(function* (
   const read = (writeFailure?: string) =>
     Effect.mapError(abandonable(statements.read), (error) =>
       writeFailure !== undefined && isMissing(error)
-        ? new Discovery.LookFailed({ detail: `cannot create or update ${table}: ${writeFailure}`, cause: error })
+        ? new Discovery.LookupFailed({ detail: `cannot create or update ${table}: ${writeFailure}`, cause: error })
         : failureOf(table, error)
     )
-  const rows: Effect.Effect<ReadonlyArray<Row>, Discovery.LookFailed> = Effect.suspend(() => {
+  const rows: Effect.Effect<ReadonlyArray<Row>, Discovery.LookupFailed> = Effect.suspend(() => {
     const addresses = addressesOf(self)
     if (addresses === "") return Effect.tap(read(), () => report("it has no address that other nodes can dial"))
     return migrateIfMissing(addresses).pipe(

@@ -83,12 +83,12 @@ export const brokenAnnouncing: ReadonlyArray<BrokenSource> = [
     caughtBy: ["finds a node at its new address"]
   },
   {
-    name: "withdraws when a look fails",
+    name: "withdraws when a lookup fails",
     change: (source, registry) => ({
       ...source,
       looks: (context) =>
-        Stream.tap(source.looks(context), (look) =>
-          Effect.sync(() => (look._tag === "Unknown" ? registry.announced.clear() : undefined))
+        Stream.tap(source.looks(context), (lookup) =>
+          Effect.sync(() => (lookup._tag === "Unknown" ? registry.announced.clear() : undefined))
         )
     }),
     caughtBy: ["keeps a node announced after a failed look"]

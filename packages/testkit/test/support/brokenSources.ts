@@ -9,20 +9,20 @@ import { brokenAnnouncing } from "./brokenAnnouncing.ts"
 import { forgetSocket, forgetTimer } from "./forgotten.ts"
 import type { BrokenSource, Change } from "./registry.ts"
 
-/** Changes the looks of a source. */
-export const changeLooks =
-  (change: (looks: Stream.Stream<Discovery.Look, Discovery.DiscoveryError>) => typeof looks): Change =>
+/** Changes the lookups of a source. */
+export const changeLookups =
+  (change: (lookups: Stream.Stream<Discovery.Lookup, Discovery.DiscoveryError>) => typeof lookups): Change =>
   (source) => ({ ...source, looks: (context) => change(source.looks(context)) })
 
 const sets = (change: (found: ReadonlyArray<Peer.Peer>) => ReadonlyArray<Peer.Peer>) =>
-  changeLooks(Stream.map((look) => (look._tag === "Peers" ? { ...look, peers: change(look.peers) } : look)))
+  changeLookups(Stream.map((lookup) => (lookup._tag === "Peers" ? { ...lookup, peers: change(lookup.peers) } : lookup)))
 
 const each =
-  (change: (look: Discovery.Look) => ReadonlyArray<Discovery.Look>) =>
-  <E>(looks: Stream.Stream<Discovery.Look, E>): Stream.Stream<Discovery.Look, E> =>
-    Stream.flatMap(looks, (look) => Stream.fromIterable(change(look)))
+  (change: (lookup: Discovery.Lookup) => ReadonlyArray<Discovery.Lookup>) =>
+  <E>(lookups: Stream.Stream<Discovery.Lookup, E>): Stream.Stream<Discovery.Lookup, E> =>
+    Stream.flatMap(lookups, (lookup) => Stream.fromIterable(change(lookup)))
 
-const empty: Discovery.Look = { _tag: "Peers", source: "registry", peers: [] }
+const empty: Discovery.Lookup = { _tag: "Peers", source: "registry", peers: [] }
 
 /** Sources with one fault each. Every check of the suite must notice at least one of them. */
 export const brokenSources: ReadonlyArray<BrokenSource> = [
@@ -43,11 +43,11 @@ export const brokenSources: ReadonlyArray<BrokenSource> = [
   },
   {
     name: "emits peers one by one",
-    change: changeLooks(
-      each((look) =>
-        look._tag === "Peers"
-          ? look.peers.map((_, index) => ({ ...look, peers: look.peers.slice(0, index + 1) }))
-          : [look]
+    change: changeLookups(
+      each((lookup) =>
+        lookup._tag === "Peers"
+          ? lookup.peers.map((_, index) => ({ ...lookup, peers: lookup.peers.slice(0, index + 1) }))
+          : [lookup]
       )
     ),
     caughtBy: [
@@ -93,35 +93,35 @@ export const brokenSources: ReadonlyArray<BrokenSource> = [
   },
   {
     name: "cannot be interrupted",
-    change: changeLooks((looks) => Stream.onExit(looks, () => Effect.never)),
+    change: changeLookups((lookups) => Stream.onExit(lookups, () => Effect.never)),
     caughtBy: ["stops at once when it is interrupted, and can run again"]
   },
   {
-    name: "ends after the first look",
-    change: changeLooks(Stream.take(1)),
+    name: "ends after the first lookup",
+    change: changeLookups(Stream.take(1)),
     caughtBy: ["does not end", "looks again after the interval"]
   },
   {
     name: "emits only new peers",
-    change: changeLooks((looks) => {
+    change: changeLookups((lookups) => {
       let before: ReadonlyArray<string> = []
-      return Stream.map(looks, (look) => {
-        if (look._tag === "Unknown") return look
-        const fresh = look.peers.filter((peer) => !before.includes(Peer.format(peer)))
-        before = look.peers.map(Peer.format)
-        return { ...look, peers: fresh }
+      return Stream.map(lookups, (lookup) => {
+        if (lookup._tag === "Unknown") return lookup
+        const fresh = lookup.peers.filter((peer) => !before.includes(Peer.format(peer)))
+        before = lookup.peers.map(Peer.format)
+        return { ...lookup, peers: fresh }
       })
     }),
     caughtBy: ["emits the complete new set after a change, and no other set"]
   },
   {
     name: "keeps peers that are gone",
-    change: changeLooks((looks) => {
+    change: changeLookups((lookups) => {
       const known = new Map<string, Peer.Peer>()
-      return Stream.map(looks, (look) => {
-        if (look._tag === "Unknown") return look
-        for (const peer of look.peers) known.set(Peer.format(peer), peer)
-        return { ...look, peers: [...known.values()] }
+      return Stream.map(lookups, (lookup) => {
+        if (lookup._tag === "Unknown") return lookup
+        for (const peer of lookup.peers) known.set(Peer.format(peer), peer)
+        return { ...lookup, peers: [...known.values()] }
       })
     }),
     caughtBy: [
@@ -131,52 +131,52 @@ export const brokenSources: ReadonlyArray<BrokenSource> = [
   },
   {
     name: "omits empty sets",
-    change: changeLooks(each((look) => (look._tag === "Unknown" || look.peers.length > 0 ? [look] : []))),
+    change: changeLookups(each((lookup) => (lookup._tag === "Unknown" || lookup.peers.length > 0 ? [lookup] : []))),
     caughtBy: ["emits an empty set if there are no peers"]
   },
   {
-    name: "omits looks with duplicates",
-    change: changeLooks(
-      each((look) =>
-        look._tag === "Unknown" || new Set(look.peers.map(Peer.format)).size === look.peers.length ? [look] : []
+    name: "omits lookups with duplicates",
+    change: changeLookups(
+      each((lookup) =>
+        lookup._tag === "Unknown" || new Set(lookup.peers.map(Peer.format)).size === lookup.peers.length ? [lookup] : []
       )
     ),
     caughtBy: ["accepts a peer that is listed twice"]
   },
   {
     name: "emits an empty set for a failure",
-    change: changeLooks(each((look) => (look._tag === "Unknown" ? [empty, look] : [look]))),
+    change: changeLookups(each((lookup) => (lookup._tag === "Unknown" ? [empty, lookup] : [lookup]))),
     caughtBy: [
       "emits a failed look, never an empty set instead, and continues",
       "emits a failed first look, and finds its peers later"
     ]
   },
   {
-    name: "fails with a failed look",
-    change: changeLooks(
-      Stream.mapEffect((look) => (look._tag === "Unknown" ? Effect.fail(look.error) : Effect.succeed(look)))
+    name: "fails with a failed lookup",
+    change: changeLookups(
+      Stream.mapEffect((lookup) => (lookup._tag === "Unknown" ? Effect.fail(lookup.error) : Effect.succeed(lookup)))
     ),
     caughtBy: ["emits a failed look, never an empty set instead, and continues"]
   },
   {
-    name: "omits failed looks",
-    change: changeLooks(each((look) => (look._tag === "Peers" ? [look] : []))),
+    name: "omits failed lookups",
+    change: changeLookups(each((lookup) => (lookup._tag === "Peers" ? [lookup] : []))),
     caughtBy: ["emits a failed look, never an empty set instead, and continues"]
   },
   {
     name: "blames another source",
-    change: changeLooks(
-      Stream.map((look) =>
-        look._tag === "Peers"
-          ? look
-          : { ...look, error: new Discovery.DiscoveryError({ source: "dns", reason: look.error.reason }) }
+    change: changeLookups(
+      Stream.map((lookup) =>
+        lookup._tag === "Peers"
+          ? lookup
+          : { ...lookup, error: new Discovery.DiscoveryError({ source: "dns", reason: lookup.error.reason }) }
       )
     ),
     caughtBy: ["names the source in the error of a failed look"]
   },
   {
     name: "forgets a socket",
-    change: changeLooks((looks) => Stream.unwrap(Effect.as(forgetSocket, looks))),
+    change: changeLookups((lookups) => Stream.unwrap(Effect.as(forgetSocket, lookups))),
     caughtBy: [
       "can be interrupted at any moment, and leaves nothing open",
       "can be interrupted while it waits for a reply, and leaves nothing open"
@@ -184,27 +184,27 @@ export const brokenSources: ReadonlyArray<BrokenSource> = [
   },
   {
     name: "forgets a timer",
-    change: changeLooks((looks) => Stream.unwrap(Effect.as(forgetTimer, looks))),
+    change: changeLookups((lookups) => Stream.unwrap(Effect.as(forgetTimer, lookups))),
     caughtBy: ["can be interrupted at any moment, and leaves nothing open"]
   },
   {
     name: "emits the old set after a failure",
-    change: changeLooks((looks) => {
-      let known: Discovery.Look = empty
-      return each((look) => (look._tag === "Unknown" ? [look, known] : [(known = look)]))(looks)
+    change: changeLookups((lookups) => {
+      let known: Discovery.Lookup = empty
+      return each((lookup) => (lookup._tag === "Unknown" ? [lookup, known] : [(known = lookup)]))(lookups)
     }),
     caughtBy: ["emits a failed look, never an empty set instead, and continues"]
   },
   {
-    name: "emits the last look of an earlier run",
+    name: "emits the last lookup of an earlier run",
     change: (source) => {
-      let last: Discovery.Look | undefined
+      let last: Discovery.Lookup | undefined
       return {
         ...source,
         looks: (context) =>
           Stream.suspend(() => {
-            const looks = Stream.tap(source.looks(context), (look) => Effect.sync(() => (last = look)))
-            return last === undefined ? looks : Stream.concat(Stream.succeed(last), looks)
+            const lookups = Stream.tap(source.looks(context), (lookup) => Effect.sync(() => (last = lookup)))
+            return last === undefined ? lookups : Stream.concat(Stream.succeed(last), lookups)
           })
       }
     },
@@ -212,19 +212,19 @@ export const brokenSources: ReadonlyArray<BrokenSource> = [
   },
   {
     name: "emits only the first change",
-    change: changeLooks(Stream.take(2)),
+    change: changeLookups(Stream.take(2)),
     caughtBy: ["ends with the last of many changes"]
   },
   {
     name: "fails if it starts without a network",
-    change: changeLooks((looks) =>
-      looks.pipe(
+    change: changeLookups((lookups) =>
+      lookups.pipe(
         Stream.mapAccum(
           () => false,
-          (known, look) => [known || look._tag === "Peers", [{ look, known }]] as const
+          (known, lookup) => [known || lookup._tag === "Peers", [{ lookup, known }]] as const
         ),
-        Stream.mapEffect(({ known, look }) =>
-          look._tag === "Unknown" && !known ? Effect.fail(look.error) : Effect.succeed(look)
+        Stream.mapEffect(({ known, lookup }) =>
+          lookup._tag === "Unknown" && !known ? Effect.fail(lookup.error) : Effect.succeed(lookup)
         )
       )
     ),
@@ -235,30 +235,30 @@ export const brokenSources: ReadonlyArray<BrokenSource> = [
   },
   {
     name: "emits an empty set for a timeout",
-    change: changeLooks(
-      Stream.map((look) => (look._tag === "Unknown" && look.error.reason._tag === "LookTimeout" ? empty : look))
+    change: changeLookups(
+      Stream.map((lookup) => (lookup._tag === "Unknown" && lookup.error.reason._tag === "LookTimeout" ? empty : lookup))
     ),
     caughtBy: ["emits a failed look, not an empty set, after a timeout"]
   },
   {
     name: "has no timeout",
-    change: changeLooks(
-      Stream.mapEffect((look) =>
-        look._tag === "Unknown" && look.error.reason._tag === "LookTimeout" ? Effect.never : Effect.succeed(look)
+    change: changeLookups(
+      Stream.mapEffect((lookup) =>
+        lookup._tag === "Unknown" && lookup.error.reason._tag === "LookTimeout" ? Effect.never : Effect.succeed(lookup)
       )
     ),
     caughtBy: ["emits a failed look, not an empty set, after a timeout"]
   },
   {
     name: "ignores the interval",
-    change: changeLooks(each((look) => [look, look])),
+    change: changeLookups(each((lookup) => [lookup, lookup])),
     caughtBy: ["does not look again earlier", "looks once with an infinite interval, and ends unless it announces"]
   },
   {
     name: "ends with an infinite interval",
-    change: changeLooks((looks) =>
+    change: changeLookups((lookups) =>
       Stream.unwrap(
-        Effect.map(Discovery.RefreshInterval, (every) => (Duration.isFinite(every) ? looks : Stream.take(looks, 1)))
+        Effect.map(Discovery.RefreshInterval, (every) => (Duration.isFinite(every) ? lookups : Stream.take(lookups, 1)))
       )
     ),
     caughtBy: [

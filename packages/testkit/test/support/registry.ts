@@ -58,11 +58,11 @@ export const registryWorld = (initial: ReadonlyArray<Peer>, change: Change = (so
     const source = Discovery.make({
       name: "registry",
       looks: (context) => {
-        const looks = polled.looks(context)
-        // With an infinite interval, the looks end, but the node stays announced.
+        const lookups = polled.looks(context)
+        // With an infinite interval, the lookups end, but the node stays announced.
         return context.announce === false
-          ? looks
-          : Stream.unwrap(Effect.as(announce(context.self), Stream.concat(looks, Stream.never)))
+          ? lookups
+          : Stream.unwrap(Effect.as(announce(context.self), Stream.concat(lookups, Stream.never)))
       }
     })
     return {

@@ -30,7 +30,7 @@ export const makeMachine = Effect.fnUntraced(function* () {
   const happened: Array<string> = []
   const modes: Array<string> = []
   const lines: Array<string> = []
-  let looks = 0
+  let lookups = 0
   const network = yield* SimulatedNetwork.make({
     latency: "1 millis",
     onEvent: ({ event, to }) => happened.push(`${event} ${to}`)
@@ -77,7 +77,7 @@ export const makeMachine = Effect.fnUntraced(function* () {
               name: "phonebook",
               lookup: () =>
                 Effect.sync(() => {
-                  looks++
+                  lookups++
                   return hosts.map((host) =>
                     host.includes("@") ? Peer.fromName(NodeName.make(host)) : Peer.fromAddress(addressOf(host))
                   )
@@ -112,7 +112,7 @@ export const makeMachine = Effect.fnUntraced(function* () {
     happened,
     modes,
     lines,
-    looks: () => looks,
+    lookups: () => lookups,
     write,
     boot,
     start: (content: unknown, given: Plugin.Plugins = plugins) =>

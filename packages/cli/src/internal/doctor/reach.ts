@@ -32,11 +32,11 @@ const messageOfCause = (cause: Cause.Cause<unknown>): string => messageOf(Cause.
 
 /** The peers from the first lookup of each source, and from every lookup of sources that listen. It announces no node. */
 const found = ({ configuration, context }: Entrance, complain: (text: string) => void): Stream.Stream<Peer.Peer> => {
-  const looks = (key: string, source: Source) =>
+  const lookups = (key: string, source: Source) =>
     (listens(key) ? source.looks(context) : Stream.take(source.looks(context), 1)).pipe(
-      Stream.flatMap((look) => {
-        if (look._tag === "Peers") return Stream.fromIterable(look.peers)
-        complain(look.error.message)
+      Stream.flatMap((lookup) => {
+        if (lookup._tag === "Peers") return Stream.fromIterable(lookup.peers)
+        complain(lookup.error.message)
         return Stream.empty
       })
     )
@@ -45,7 +45,7 @@ const found = ({ configuration, context }: Entrance, complain: (text: string) =>
       Stream.unwrap(
         Effect.map(Layer.build(layer), (built) =>
           Stream.mergeAll(
-            partsOf(Context.get(built, Discovery)).map((part) => looks(key, part)),
+            partsOf(Context.get(built, Discovery)).map((part) => lookups(key, part)),
             { concurrency: "unbounded" }
           )
         )

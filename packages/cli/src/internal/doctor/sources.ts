@@ -4,7 +4,7 @@ import {
   type DiscoveryCode,
   type DiscoveryContext,
   DiscoveryError,
-  type Look,
+  type Lookup,
   type Source
 } from "@gc/core/Discovery"
 import type { Peer } from "@gc/core/Peer"
@@ -56,19 +56,19 @@ const noAnswer = (error: unknown): Answer => {
   return { error: message, detail: reason.message, ...(code !== undefined && { code }) }
 }
 
-const last = (looks: ReadonlyArray<Look>): Answer => {
-  const look = looks.at(-1)
-  if (look === undefined) return { peers: [] }
-  return look._tag === "Peers" ? { peers: look.peers } : noAnswer(look.error)
+const last = (lookups: ReadonlyArray<Lookup>): Answer => {
+  const lookup = lookups.at(-1)
+  if (lookup === undefined) return { peers: [] }
+  return lookup._tag === "Peers" ? { peers: lookup.peers } : noAnswer(lookup.error)
 }
 
 /** The last lookup within a duration. */
 const within = (source: Source, context: DiscoveryContext, length: Duration.Duration) =>
   Effect.suspend(() => {
-    let looks: ReadonlyArray<Look> = []
-    return Stream.runForEach(source.looks(context), (look) => Effect.sync(() => void (looks = [look]))).pipe(
+    let lookups: ReadonlyArray<Lookup> = []
+    return Stream.runForEach(source.looks(context), (lookup) => Effect.sync(() => void (lookups = [lookup]))).pipe(
       Effect.timeoutOption(length),
-      Effect.map(() => last(looks))
+      Effect.map(() => last(lookups))
     )
   })
 
@@ -82,9 +82,9 @@ const first = (source: Source, context: DiscoveryContext) =>
     })
   )
 
-const lookBy = (key: string, source: Source, context: DiscoveryContext, length: Duration.Duration) => {
-  const look = listens(key) ? within(source, context, length) : first(source, context)
-  return Effect.exit(Effect.scoped(look)).pipe(
+const lookUpBy = (key: string, source: Source, context: DiscoveryContext, length: Duration.Duration) => {
+  const lookup = listens(key) ? within(source, context, length) : first(source, context)
+  return Effect.exit(Effect.scoped(lookup)).pipe(
     Effect.map((exit): Seen => {
       const of = { key, source: source.name, listens: listens(key) }
       return { ...of, ...(Exit.isSuccess(exit) ? exit.value : noAnswer(Cause.squash(exit.cause))) }
@@ -120,7 +120,7 @@ export const lookUpAll = <E, R>(options: {
           return yield* Effect.forEach(
             partsOf(source),
             (part) =>
-              Effect.tap(lookBy(key, part, options.context, options.listenFor ?? defaultListening), options.onSeen),
+              Effect.tap(lookUpBy(key, part, options.context, options.listenFor ?? defaultListening), options.onSeen),
             { concurrency: "unbounded" }
           )
         })

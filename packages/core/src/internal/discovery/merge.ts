@@ -1,5 +1,5 @@
 import * as Stream from "effect/Stream"
-import type { Look, Source } from "../../Discovery.ts"
+import type { Lookup, Source } from "../../Discovery.ts"
 import type { Peer } from "../../Peer.ts"
 import { leaf, renamed } from "./source.ts"
 import { supervise } from "./supervise.ts"
@@ -7,7 +7,7 @@ import { supervise } from "./supervise.ts"
 /** A discovery without sources. `merge` removes it. */
 export const empty: Source = {
   name: "empty",
-  looks: () => Stream.succeed<Look>({ _tag: "Peers", source: "empty", peers: [] }),
+  looks: () => Stream.succeed<Lookup>({ _tag: "Peers", source: "empty", peers: [] }),
   sources: []
 }
 
@@ -45,7 +45,9 @@ const mapSources = (self: Source, f: (source: Source) => Source): Source =>
 export const mapSets = (self: Source, f: (peers: ReadonlyArray<Peer>) => ReadonlyArray<Peer>): Source =>
   mapSources(self, (source) =>
     leaf(source.name, (context) =>
-      Stream.map(source.looks(context), (look) => (look._tag === "Peers" ? { ...look, peers: f(look.peers) } : look))
+      Stream.map(source.looks(context), (lookup) =>
+        lookup._tag === "Peers" ? { ...lookup, peers: f(lookup.peers) } : lookup
+      )
     )
   )
 
@@ -55,10 +57,10 @@ export const withLastGood = (self: Source): Source =>
     leaf(source.name, (context) =>
       Stream.mapAccum(
         supervise(source, context),
-        (): Look | undefined => undefined,
-        (last, look) => {
-          const good = look._tag === "Peers" ? look : last
-          return [good, [good ?? look]] as const
+        (): Lookup | undefined => undefined,
+        (last, lookup) => {
+          const good = lookup._tag === "Peers" ? lookup : last
+          return [good, [good ?? lookup]] as const
         }
       )
     )

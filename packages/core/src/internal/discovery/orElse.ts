@@ -3,7 +3,7 @@ import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
 import * as Queue from "effect/Queue"
 import * as Stream from "effect/Stream"
-import type { DiscoveryContext, Look, Source } from "../../Discovery.ts"
+import type { DiscoveryContext, Lookup, Source } from "../../Discovery.ts"
 import { format, type Peer } from "../../Peer.ts"
 import { leaf } from "./source.ts"
 import { supervise } from "./supervise.ts"
@@ -16,43 +16,43 @@ const union = (sets: Sets): ReadonlyArray<Peer> => {
   return [...new Map(peers.map((peer) => [format(peer), peer])).values()]
 }
 
-const addLook = (sets: Sets, look: Look): readonly [Sets, ReadonlyArray<Look>] => {
-  if (look._tag === "Unknown") {
-    sets.set(look.source, { good: sets.get(look.source)?.good ?? [], failing: true })
-    return [sets, [...sets.values()].every((set) => set.failing) ? [look] : []]
+const addLookup = (sets: Sets, lookup: Lookup): readonly [Sets, ReadonlyArray<Lookup>] => {
+  if (lookup._tag === "Unknown") {
+    sets.set(lookup.source, { good: sets.get(lookup.source)?.good ?? [], failing: true })
+    return [sets, [...sets.values()].every((set) => set.failing) ? [lookup] : []]
   }
-  sets.set(look.source, { good: look.peers, failing: false })
-  return [sets, [{ ...look, peers: union(sets) }]]
+  sets.set(lookup.source, { good: lookup.peers, failing: false })
+  return [sets, [{ ...lookup, peers: union(sets) }]]
 }
 
 /** Merges the lookups of several sources into those of one: the union of their last good sets, or `Unknown` while all fail. */
-const asOneSource = (self: Source, context: DiscoveryContext): Stream.Stream<Look> => {
+const asOneSource = (self: Source, context: DiscoveryContext): Stream.Stream<Lookup> => {
   const sources = self.sources === undefined || self.sources.length === 0 ? [self] : self.sources
   return Stream.mergeAll(
     sources.map((source) => supervise(source, context)),
     { concurrency: "unbounded" }
-  ).pipe(Stream.mapAccum((): Sets => new Map(), addLook))
+  ).pipe(Stream.mapAccum((): Sets => new Map(), addLookup))
 }
 
 /** Returns the lookups of `self`, and those of `that` while `self` fails. */
 export const orElse = (self: Source, that: Source): Source =>
   leaf(`${self.name}|${that.name}`, (context) =>
-    Stream.callback<Look>(
+    Stream.callback<Lookup>(
       Effect.fnUntraced(function* (queue) {
         const failed = yield* Latch.make()
-        let first: Look | undefined
-        let second: Look | undefined
+        let first: Lookup | undefined
+        let second: Lookup | undefined
 
-        const fallback = yield* Stream.runForEach(asOneSource(that, context), (look) => {
-          second = look
-          return first?._tag === "Peers" ? Effect.void : Queue.offer(queue, look)
+        const fallback = yield* Stream.runForEach(asOneSource(that, context), (lookup) => {
+          second = lookup
+          return first?._tag === "Peers" ? Effect.void : Queue.offer(queue, lookup)
         }).pipe(failed.whenOpen, Effect.forkScoped)
 
-        yield* Stream.runForEach(asOneSource(self, context), (look) => {
+        yield* Stream.runForEach(asOneSource(self, context), (lookup) => {
           const hasFallback = first?._tag === "Unknown" && second !== undefined
-          first = look
-          if (look._tag === "Peers") return Queue.offer(queue, look)
-          return hasFallback ? Effect.void : Effect.andThen(failed.open, Queue.offer(queue, second ?? look))
+          first = lookup
+          if (lookup._tag === "Peers") return Queue.offer(queue, lookup)
+          return hasFallback ? Effect.void : Effect.andThen(failed.open, Queue.offer(queue, second ?? lookup))
         })
 
         if (first?._tag !== "Peers") {

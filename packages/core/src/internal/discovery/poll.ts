@@ -2,15 +2,15 @@ import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"
 import * as Stream from "effect/Stream"
-import type { DiscoveryContext, Look } from "../../Discovery.ts"
-import { LookFailed, LookTimeout } from "../../DiscoveryError.ts"
+import type { DiscoveryContext, Lookup } from "../../Discovery.ts"
+import { LookupFailed, LookupTimeout } from "../../DiscoveryError.ts"
 import type { LocalNode } from "../../LocalNode.ts"
 import type { Peer } from "../../Peer.ts"
 import { backoff } from "../backoff.ts"
 import { asDiscoveryError } from "./source.ts"
 
 /** Repeats a lookup at the interval of the source or of the cluster. With an infinite interval, it stops after the first success. */
-export const pollLooks = <E>(
+export const pollLookups = <E>(
   options: {
     readonly name: string
     readonly lookup: (self: LocalNode, context: DiscoveryContext) => Effect.Effect<ReadonlyArray<Peer>, E>
@@ -19,32 +19,32 @@ export const pollLooks = <E>(
   },
   context: DiscoveryContext,
   refreshInterval: Effect.Effect<Duration.Duration>
-): Stream.Stream<Look> => {
+): Stream.Stream<Lookup> => {
   const source = options.name
   const timeout = Duration.fromInputUnsafe(options.timeout ?? Duration.seconds(5))
-  const look: Effect.Effect<Look> = Effect.suspend(() => options.lookup(context.self, context)).pipe(
+  const lookup: Effect.Effect<Lookup> = Effect.suspend(() => options.lookup(context.self, context)).pipe(
     Effect.timeoutOrElse({
       duration: timeout,
-      orElse: () => Effect.fail(new LookTimeout({ millis: Duration.toMillis(timeout) }))
+      orElse: () => Effect.fail(new LookupTimeout({ millis: Duration.toMillis(timeout) }))
     }),
-    Effect.map((peers): Look => ({ _tag: "Peers", source, peers })),
+    Effect.map((peers): Lookup => ({ _tag: "Peers", source, peers })),
     Effect.catchCause((cause) =>
-      Effect.succeed<Look>({ _tag: "Unknown", source, error: asDiscoveryError(source, cause, lookFailed) })
+      Effect.succeed<Lookup>({ _tag: "Unknown", source, error: asDiscoveryError(source, cause, lookupFailed) })
     )
   )
   return Stream.unwrap(
     Effect.map(refreshInterval, (defaultInterval) => {
       const interval = options.interval === undefined ? defaultInterval : Duration.fromInputUnsafe(options.interval)
       return Duration.isFinite(interval)
-        ? Stream.fromEffectSchedule(look, Schedule.jittered(Schedule.spaced(interval)))
-        : Stream.fromEffectSchedule(look, untilSuccess)
+        ? Stream.fromEffectSchedule(lookup, Schedule.jittered(Schedule.spaced(interval)))
+        : Stream.fromEffectSchedule(lookup, untilSuccess)
     })
   )
 }
 
-const lookFailed = (detail: string, cause: unknown): LookFailed => new LookFailed({ detail, cause })
+const lookupFailed = (detail: string, cause: unknown): LookupFailed => new LookupFailed({ detail, cause })
 
 const untilSuccess = backoff.pipe(
-  Schedule.setInputType<Look>(),
+  Schedule.setInputType<Lookup>(),
   Schedule.while(({ input }) => input._tag === "Unknown")
 )

@@ -1,23 +1,23 @@
 import * as Cause from "effect/Cause"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
-import type { DiscoveryContext, Look, Source } from "../../Discovery.ts"
+import type { DiscoveryContext, Lookup, Source } from "../../Discovery.ts"
 import { DiscoveryError, DiscoveryReason, SourceBroken } from "../../DiscoveryError.ts"
 import { messageWithCause } from "./messageWithCause.ts"
 
-type Looks = (context: DiscoveryContext) => Stream.Stream<Look, DiscoveryError>
+type Lookups = (context: DiscoveryContext) => Stream.Stream<Lookup, DiscoveryError>
 
-const withSource = (name: string, look: Look): Look =>
-  look._tag === "Peers"
-    ? { _tag: "Peers", source: name, peers: look.peers.map((peer) => ({ ...peer, source: name })) }
-    : { _tag: "Unknown", source: name, error: look.error }
+const withSource = (name: string, lookup: Lookup): Lookup =>
+  lookup._tag === "Peers"
+    ? { _tag: "Peers", source: name, peers: lookup.peers.map((peer) => ({ ...peer, source: name })) }
+    : { _tag: "Unknown", source: name, error: lookup.error }
 
 /** Creates a single source. Adds its name to lookups, peers and errors. */
-export const leaf = (name: string, looks: Looks): Source => ({
+export const leaf = (name: string, lookups: Lookups): Source => ({
   name,
   looks: (context) =>
-    Stream.suspend(() => looks(context)).pipe(
-      Stream.map((look) => withSource(name, look)),
+    Stream.suspend(() => lookups(context)).pipe(
+      Stream.map((lookup) => withSource(name, lookup)),
       Stream.catchCause((cause) => Stream.fail(asDiscoveryError(name, cause, sourceBroken)))
     )
 })
@@ -28,7 +28,7 @@ export const renamed = (source: Source, name: string): Source => {
     error.source === source.name ? new DiscoveryError({ source: name, reason: error.reason }) : error
   return leaf(name, (context) =>
     source.looks(context).pipe(
-      Stream.map((look) => (look._tag === "Unknown" ? { ...look, error: rename(look.error) } : look)),
+      Stream.map((lookup) => (lookup._tag === "Unknown" ? { ...lookup, error: rename(lookup.error) } : lookup)),
       Stream.mapError(rename)
     )
   )

@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"
 import * as Stream from "effect/Stream"
-import type { DiscoveryContext, Look, Source } from "../../Discovery.ts"
+import type { DiscoveryContext, Lookup, Source } from "../../Discovery.ts"
 import { backoff } from "../backoff.ts"
 import { leaf } from "./source.ts"
 
@@ -9,7 +9,7 @@ import { leaf } from "./source.ts"
  * Restarts a source when it fails, which counts as a failed lookup. The delays grow until a lookup succeeds; `Stream.retry` would reset
  * them after each lookup.
  */
-export const supervise = (source: Source, context: DiscoveryContext): Stream.Stream<Look> =>
+export const supervise = (source: Source, context: DiscoveryContext): Stream.Stream<Lookup> =>
   Stream.unwrap(
     Effect.map(Schedule.toStepWithSleep(backoff), (initialDelays) => {
       let delays = initialDelays
@@ -19,9 +19,9 @@ export const supervise = (source: Source, context: DiscoveryContext): Stream.Str
       const run = leaf(source.name, source.looks)
         .looks(context)
         .pipe(
-          Stream.tap((look) =>
+          Stream.tap((lookup) =>
             Effect.sync(() => {
-              hasSucceeded ||= look._tag === "Peers"
+              hasSucceeded ||= lookup._tag === "Peers"
             })
           ),
           Stream.onEnd(
@@ -29,7 +29,7 @@ export const supervise = (source: Source, context: DiscoveryContext): Stream.Str
               hasEnded = true
             })
           ),
-          Stream.catch((error) => Stream.succeed<Look>({ _tag: "Unknown", source: source.name, error }))
+          Stream.catch((error) => Stream.succeed<Lookup>({ _tag: "Unknown", source: source.name, error }))
         )
 
       const delay = Effect.gen(function* () {
@@ -41,6 +41,6 @@ export const supervise = (source: Source, context: DiscoveryContext): Stream.Str
       return Stream.unfold(0, (runs) => {
         if (hasEnded) return Effect.undefined
         return Effect.as(runs === 0 ? Effect.void : delay, [run, runs + 1] as const)
-      }).pipe(Stream.flatMap((looks) => looks))
+      }).pipe(Stream.flatMap((lookups) => lookups))
     })
   )

@@ -2,7 +2,7 @@ import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 import * as Address from "../../Address.ts"
-import { type DiscoveryContext, type Look, merge, RefreshInterval, type Source } from "../../Discovery.ts"
+import { type DiscoveryContext, type Lookup, merge, RefreshInterval, type Source } from "../../Discovery.ts"
 import { canonicalName } from "../../protocol/wire/names.ts"
 import { HostAddresses } from "./hostAddresses.ts"
 import type { Engine } from "./engine.ts"
@@ -21,40 +21,40 @@ export const runDiscovery = (
   const failing = new Map<string, string>()
   const counts = new Map<string, number>()
   const names = new HostAddresses((address, addresses) => engine.dispatch({ _tag: "Resolved", address, addresses }))
-  const onLook = (look: Look): void => {
-    engine.answeredSources.add(look.source)
-    if (look._tag === "Unknown") {
+  const onLookup = (lookup: Lookup): void => {
+    engine.answeredSources.add(lookup.source)
+    if (lookup._tag === "Unknown") {
       engine.metrics.add("looks_failed")
-      engine.dispatch({ _tag: "LookFailed", source: look.source })
-      const { message } = look.error
-      if (failing.get(look.source) === message) return
-      const fields = { source: look.source, kept: counts.get(look.source) ?? 0 }
+      engine.dispatch({ _tag: "LookFailed", source: lookup.source })
+      const { message } = lookup.error
+      if (failing.get(lookup.source) === message) return
+      const fields = { source: lookup.source, kept: counts.get(lookup.source) ?? 0 }
       const isLogged = engine.log.warn(
-        `look ${look.source}`,
+        `look ${lookup.source}`,
         `${message}; gc keeps the last peers of this source`,
         fields
       )
-      if (isLogged) failing.set(look.source, message)
+      if (isLogged) failing.set(lookup.source, message)
       return
     }
     engine.metrics.add("looks")
-    counts.set(look.source, look.peers.length)
+    counts.set(lookup.source, lookup.peers.length)
     engine.dispatch({
       _tag: "Look",
-      source: look.source,
-      peers: look.peers.map(({ address, name }) => ({
+      source: lookup.source,
+      peers: lookup.peers.map(({ address, name }) => ({
         ...(address !== undefined && { address: Address.format(address) }),
         ...(name !== undefined && { name: canonicalName(name) })
       }))
     })
-    const addresses = look.peers.flatMap(({ address }) => (address === undefined ? [] : [address]))
-    if (names.list(look.source, addresses)) engine.parts.fork(names.lookUpAll)
-    if (failing.delete(look.source)) engine.log.write("Info", "discovery works again", { source: look.source })
+    const addresses = lookup.peers.flatMap(({ address }) => (address === undefined ? [] : [address]))
+    if (names.list(lookup.source, addresses)) engine.parts.fork(names.lookUpAll)
+    if (failing.delete(lookup.source)) engine.log.write("Info", "discovery works again", { source: lookup.source })
   }
   return merge(discovery)
     .looks(context)
     .pipe(
-      Stream.runForEach((look) => Effect.sync(() => onLook(look))),
+      Stream.runForEach((lookup) => Effect.sync(() => onLookup(lookup))),
       // Sources with a final set have ended, but their host names are still looked up.
       Effect.andThen(Effect.never),
       Effect.raceFirst(names.run),

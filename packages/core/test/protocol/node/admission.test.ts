@@ -154,7 +154,7 @@ describe("incarnations of one name", () => {
 
   it("take the known generation plus one after a clock was set back, and dial at once", () => {
     const node = new Bench({ generation: 1_000 })
-    node.look([{ address: "tcp://a:1" }])
+    node.lookup([{ address: "tcp://a:1" }])
     node.pass(50)
     const [dial] = node.take("Dial")
     node.welcome(dial!.dial, peer("a@host", { knownGeneration: 5_000 }), codes.stale_incarnation)
@@ -164,7 +164,7 @@ describe("incarnations of one name", () => {
 
   it("raise their generation again for peers that know a later one, a few times at most", () => {
     const node = new Bench({ generation: 1_000 })
-    node.look([{ address: "tcp://a:1" }])
+    node.lookup([{ address: "tcp://a:1" }])
     node.pass(50)
     let known = 5_000
     let dials = 0
@@ -179,7 +179,7 @@ describe("incarnations of one name", () => {
 
   it("never take a generation that peers would refuse", () => {
     const node = new Bench({ generation: 1_000 })
-    node.look([{ address: "tcp://a:1" }])
+    node.lookup([{ address: "tcp://a:1" }])
     node.pass(50)
     const [dial] = node.take("Dial")
     const tooHigh = node.now + 86_400_000
@@ -189,7 +189,7 @@ describe("incarnations of one name", () => {
 
   it("do not raise their generation during a name conflict, and try again after it", () => {
     const node = new Bench({ generation: 1_000 })
-    node.look([{ address: "tcp://a:1" }])
+    node.lookup([{ address: "tcp://a:1" }])
     node.pass(50)
     node.welcome(node.take("Dial")[0]!.dial, peer("a@host"), codes.name_conflict)
     node.pass(1_000)

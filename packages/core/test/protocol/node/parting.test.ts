@@ -5,7 +5,7 @@ import { addressOf, Bench, peer } from "./bench.ts"
 describe("leaving", () => {
   it("sends LEAVE on every link, closes it, and stops dialing", () => {
     const node = new Bench()
-    node.look([{ address: "tcp://z:1" }])
+    node.lookup([{ address: "tcp://z:1" }])
     const links = ["a@host", "b@host"].map((name) => node.accept(peer(name)))
     const [dial] = node.take("Dial")
     node.outputs = []
@@ -14,7 +14,7 @@ describe("leaving", () => {
       expect(node.sent(link)).toEqual([{ _tag: "Leave", generation: node.state.self.generation }])
     expect(node.take("Close").map(({ link }) => link)).toEqual(links)
     expect(node.take("CancelDial")).toEqual([{ _tag: "CancelDial", dial: dial!.dial }])
-    node.look([{ address: "tcp://y:1" }])
+    node.lookup([{ address: "tcp://y:1" }])
     for (const link of links) node.close(link)
     node.pass(60_000)
     expect(node.take("Dial")).toEqual([])
@@ -38,7 +38,7 @@ describe("leaving", () => {
 
   it("refuses in READY if its own dial is answered too late", () => {
     const node = new Bench()
-    node.look([{ address: "tcp://z:1" }])
+    node.lookup([{ address: "tcp://z:1" }])
     const [dial] = node.take("Dial")
     node.feed({ _tag: "Leave" })
     expect(node.welcome(dial!.dial, peer("z@host")).decision).toBe(codes.shutting_down)
@@ -64,7 +64,7 @@ describe("a peer that leaves", () => {
 
   it("is Left after an authenticated shutting_down", () => {
     const node = new Bench()
-    node.look([{ name: "z@host", address: addressOf("z@host") }])
+    node.lookup([{ name: "z@host", address: addressOf("z@host") }])
     const link = node.accept(peer("z@host"))
     node.outputs = []
     node.close(link)
@@ -94,14 +94,14 @@ describe("a peer that leaves", () => {
 describe("disconnect", () => {
   it("ends the link on both sides, and prevents dials until the program requests one", () => {
     const node = new Bench()
-    node.look([{ address: addressOf("a@host") }])
+    node.lookup([{ address: addressOf("a@host") }])
     const link = node.accept(peer("a@host"))
     node.outputs = []
     node.feed({ _tag: "Disconnect", name: "a@host" })
     expect(node.sent(link)).toEqual([{ _tag: "Goaway", reason: "disconnect" }])
     expect(node.events()).toEqual(["Down(disconnected) a@host"])
     node.close(link)
-    node.look([{ address: addressOf("a@host") }])
+    node.lookup([{ address: addressOf("a@host") }])
     node.pass(120_000)
     expect(node.take("Dial")).toEqual([])
     node.feed({ _tag: "Connect", request: 1, peer: { name: "a@host" } })
@@ -110,7 +110,7 @@ describe("disconnect", () => {
 
   it("by the peer publishes Down(disconnected) here, too, and prevents redials", () => {
     const node = new Bench()
-    node.look([{ address: addressOf("z@host") }])
+    node.lookup([{ address: addressOf("z@host") }])
     const link = node.accept(peer("z@host"))
     node.outputs = []
     node.frame(link, { _tag: "Goaway", reason: "disconnect" })
@@ -156,7 +156,7 @@ describe("connect", () => {
 
   it("tries every known address before it fails, and reports the reason", () => {
     const node = new Bench()
-    node.look(["tcp://x:1", "tcp://y:1"].map((address) => ({ name: "a@host", address })))
+    node.lookup(["tcp://x:1", "tcp://y:1"].map((address) => ({ name: "a@host", address })))
     node.feed({ _tag: "Connect", request: 5, peer: { name: "a@host" } })
     const dialed: Array<string | undefined> = []
     for (let round = 0; round < 5; round++) {
@@ -220,7 +220,7 @@ describe("metadata", () => {
     const node = new Bench()
     const retired = node.accept(peer("a@host", { attempt: 1 }))
     node.accept(peer("a@host", { attempt: 2 }))
-    node.look([{ address: "tcp://z:1" }])
+    node.lookup([{ address: "tcp://z:1" }])
     const { link } = node.welcome(node.take("Dial").at(-1)!.dial, peer("z@host"))
     expect([retired, link].map((id) => node.state.links.get(id)?.phase)).toEqual(["retired", "fresh"])
     node.outputs = []
@@ -231,7 +231,7 @@ describe("metadata", () => {
 
   it("is sent on a new link if it has changed during the handshake", () => {
     const node = new Bench()
-    node.look([{ address: "tcp://z:1" }])
+    node.lookup([{ address: "tcp://z:1" }])
     const { link } = node.welcome(node.take("Dial")[0]!.dial, peer("z@host"))
     expect(node.sent(link)).toMatchObject([{ _tag: "Meta", version: 1 }])
     node.feed({ _tag: "UpdateMetadata", metadata: { role: "db" } })

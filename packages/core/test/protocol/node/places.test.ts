@@ -7,7 +7,7 @@ import { addressOf, Bench, peer } from "./bench.ts"
 const places = (...hosts: ReadonlyArray<string>) => hosts.map((host) => `tcp://${host}:1`)
 
 const listed = (node: Bench, name: string, ...addresses: ReadonlyArray<string>) =>
-  node.look(addresses.map((address) => ({ name, address })))
+  node.lookup(addresses.map((address) => ({ name, address })))
 
 const dialed = (node: Bench) => node.take("Dial").map(({ address }) => address)
 
@@ -63,7 +63,7 @@ describe("a round of dials", () => {
 describe("a listed host name", () => {
   it("is dialed as a name first, and then at all of its addresses", () => {
     const node = new Bench()
-    node.look([{ address: "tcp://web:1" }])
+    node.lookup([{ address: "tcp://web:1" }])
     node.pass(50)
     expect(dialed(node)).toEqual(["tcp://web:1"])
     node.feed({ _tag: "Resolved", address: "tcp://web:1", addresses: places("10.0.0.1", "10.0.0.2") })
@@ -73,7 +73,7 @@ describe("a listed host name", () => {
 
   it("has at most 64 addresses, and keeps the last ones while it resolves to none", () => {
     const node = new Bench()
-    node.look([{ address: "tcp://web:1" }])
+    node.lookup([{ address: "tcp://web:1" }])
     const many = Array.from({ length: 100 }, (_, index) => `tcp://10.0.0.${index}:1`)
     node.feed({ _tag: "Resolved", address: "tcp://web:1", addresses: many })
     node.feed({ _tag: "Resolved", address: "tcp://web:1", addresses: [] })
@@ -84,7 +84,7 @@ describe("a listed host name", () => {
 describe("a listed address without a name", () => {
   it("belongs to the node that answers there now", () => {
     const node = new Bench()
-    node.look([{ address: "tcp://seed:1" }])
+    node.lookup([{ address: "tcp://seed:1" }])
     node.pass(50)
     const [dial] = node.take("Dial")
     const first = node.welcome(dial!.dial, peer("first@host")).link
@@ -121,7 +121,7 @@ describe("the addresses of this node", () => {
 
   it("allow new dials of addresses that led to the node itself before", () => {
     const node = new Bench()
-    node.look([{ name: "z@host", address: "tcp://z:1" }])
+    node.lookup([{ name: "z@host", address: "tcp://z:1" }])
     const [dial] = node.take("Dial")
     node.welcome(dial!.dial, { ...peer("z@host"), instance: node.state.self.instance }, codes.self_connect)
     expect(node.take("Log")).toMatchObject([{ level: "warning", fields: { peer: "z@host", address: "tcp://z:1" } }])

@@ -4,7 +4,7 @@ import { addressOf, Bench, peer } from "./bench.ts"
 describe("the redial after a lost link", () => {
   it("goes to every known address at once, regardless of the backoff", () => {
     const node = new Bench()
-    node.look([{ name: "a@host", address: "tcp://other:1" }])
+    node.lookup([{ name: "a@host", address: "tcp://other:1" }])
     node.pass(50)
     node.answerDials("refused")
     const link = node.accept(peer("a@host"))

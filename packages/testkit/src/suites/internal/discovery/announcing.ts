@@ -28,9 +28,9 @@ export const announcing: DiscoverySection = {
     {
       name: "announces no node before it runs",
       run: Effect.fnUntraced(function* (subject) {
-        const looks = subject.source.looks(contextOf("a"))
+        const lookups = subject.source.looks(contextOf("a"))
         for (let turns = 0; turns < 20; turns++) yield* tick
-        assert.isDefined(looks)
+        assert.isDefined(lookups)
         assert.strictEqual(yield* subject.world.announced!, 0)
       })
     },
@@ -116,9 +116,9 @@ export const announcing: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitAnnounced(subject, 1)
         yield* subject.soon("changing the world", subject.world.fail)
-        const before = running.looks.length
+        const before = running.lookups.length
         const failed: Effect.Effect<void> = Effect.suspend(() =>
-          running.looks.slice(before).filter((look) => look._tag === "Unknown").length >= failures
+          running.lookups.slice(before).filter((lookup) => lookup._tag === "Unknown").length >= failures
             ? Effect.void
             : Effect.andThen(tick, failed)
         )

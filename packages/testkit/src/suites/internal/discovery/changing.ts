@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect"
 import { until } from "../check.ts"
 import {
   aWhile,
-  awaitLook,
+  awaitLookup,
   awaitSet,
   contextOf,
   type DiscoverySection,
@@ -16,7 +16,7 @@ import {
 } from "./subject.ts"
 
 const awaitFailure = (subject: Subject, running: Run, from = 0) =>
-  awaitLook(subject, running, "a failed look", (look) => look._tag === "Unknown", from)
+  awaitLookup(subject, running, "a failed look", (lookup) => lookup._tag === "Unknown", from)
 
 const set = (subject: Subject, peers: ReadonlyArray<Peer>) =>
   subject.soon("changing the world", subject.world.set!(peers))
@@ -40,13 +40,13 @@ export const changing: DiscoverySection = {
         let allowed: ReadonlyArray<ReadonlyArray<Peer>> = [all]
         for (const next of [...halves(subject), all]) {
           allowed = [...allowed, next]
-          const before = running.looks.length
+          const before = running.lookups.length
           yield* set(subject, next)
           yield* awaitSet(subject, running, next, before)
         }
-        for (const look of running.looks) {
-          assert.notStrictEqual(look._tag, "Unknown")
-          assert.isTrue(isOneOf(subject, look, allowed), `this set never existed: ${JSON.stringify(look)}`)
+        for (const lookup of running.lookups) {
+          assert.notStrictEqual(lookup._tag, "Unknown")
+          assert.isTrue(isOneOf(subject, lookup, allowed), `this set never existed: ${JSON.stringify(lookup)}`)
         }
       })
     },
@@ -57,7 +57,7 @@ export const changing: DiscoverySection = {
         yield* awaitSet(subject, running, subject.capabilities.peers)
         yield* set(subject, [])
         yield* awaitSet(subject, running, [])
-        const before = running.looks.length
+        const before = running.lookups.length
         yield* set(subject, subject.capabilities.peers)
         yield* awaitSet(subject, running, subject.capabilities.peers, before)
       })
@@ -68,7 +68,7 @@ export const changing: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, subject.capabilities.peers)
         const [first] = subject.capabilities.peers
-        const before = running.looks.length
+        const before = running.lookups.length
         yield* set(subject, [first, first])
         yield* awaitSet(subject, running, [first], before)
       })
@@ -86,10 +86,10 @@ export const changing: DiscoverySection = {
         }
         yield* subject.soon(
           "the last change",
-          until(() => isSet(running.looks.at(-1), second))
+          until(() => isSet(running.lookups.at(-1), second))
         )
         yield* aWhile
-        assert.isTrue(isSet(running.looks.at(-1), second), "no later look differs")
+        assert.isTrue(isSet(running.lookups.at(-1), second), "no later look differs")
       })
     },
     {
@@ -104,7 +104,7 @@ export const changing: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, next)
         assert.isFalse(
-          running.looks.some((look) => isSet(look, all)),
+          running.lookups.some((lookup) => isSet(lookup, all)),
           "the old set is gone"
         )
       })
@@ -133,21 +133,21 @@ export const failing: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, all)
         for (let round = 0; round < 2; round++) {
-          const before = running.looks.length
+          const before = running.lookups.length
           yield* subject.soon("changing the world", subject.world.fail!)
           yield* awaitFailure(subject, running, before)
           yield* aWhile
-          const failed = running.looks.length
+          const failed = running.lookups.length
           const sources = new Set<string>()
-          for (const look of running.looks.slice(before, failed)) {
-            if (look._tag === "Unknown") sources.add(look.source)
-            else assert.isFalse(sources.has(look.source), "a source that has failed emits no set")
+          for (const lookup of running.lookups.slice(before, failed)) {
+            if (lookup._tag === "Unknown") sources.add(lookup.source)
+            else assert.isFalse(sources.has(lookup.source), "a source that has failed emits no set")
           }
           yield* set(subject, all)
           yield* awaitSet(subject, running, all, failed)
         }
-        for (const look of running.looks) {
-          assert.isTrue(isOneOf(subject, look, [all]), `this set never existed: ${JSON.stringify(look)}`)
+        for (const lookup of running.lookups) {
+          assert.isTrue(isOneOf(subject, lookup, [all]), `this set never existed: ${JSON.stringify(lookup)}`)
         }
       })
     },
@@ -158,7 +158,7 @@ export const failing: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitFailure(subject, running)
         assert.isTrue(
-          running.looks.every((look) => look.set === undefined),
+          running.lookups.every((lookup) => lookup.set === undefined),
           "no set is known before"
         )
         yield* set(subject, subject.capabilities.peers)
@@ -172,10 +172,10 @@ export const failing: DiscoverySection = {
         const source = yield* subject.rebuilt
         const running = yield* run(subject, contextOf("a"), undefined, source)
         for (let failures = 0; failures < (subject.capabilities.polls ? 3 : 1); failures++) {
-          yield* awaitFailure(subject, running, failures === 0 ? 0 : running.looks.length)
+          yield* awaitFailure(subject, running, failures === 0 ? 0 : running.lookups.length)
         }
         assert.isTrue(
-          running.looks.every((look) => look.set === undefined),
+          running.lookups.every((lookup) => lookup.set === undefined),
           "no set is known before"
         )
         yield* set(subject, subject.capabilities.peers)
@@ -187,12 +187,12 @@ export const failing: DiscoverySection = {
       run: Effect.fnUntraced(function* (subject) {
         yield* subject.soon("changing the world", subject.world.fail!)
         const running = yield* run(subject, contextOf("a"))
-        const look = yield* awaitFailure(subject, running)
-        assert.strictEqual(look._tag === "Unknown" && look.error._tag, "DiscoveryError")
-        if (look._tag === "Unknown") {
+        const lookup = yield* awaitFailure(subject, running)
+        assert.strictEqual(lookup._tag === "Unknown" && lookup.error._tag, "DiscoveryError")
+        if (lookup._tag === "Unknown") {
           // A fallback has the names of both sources. The error names the one that failed.
-          assert.include([look.source, ...look.source.split("|")], look.error.source)
-          assert.isAbove(look.error.message.length, look.source.length)
+          assert.include([lookup.source, ...lookup.source.split("|")], lookup.error.source)
+          assert.isAbove(lookup.error.message.length, lookup.source.length)
         }
       })
     }

@@ -2,7 +2,7 @@ import { assert } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import {
   aWhile,
-  awaitLook,
+  awaitLookup,
   awaitSet,
   awaitClosed,
   contextOf,
@@ -22,14 +22,14 @@ export const hanging: DiscoverySection = {
         const all = subject.capabilities.peers
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, all)
-        const before = running.looks.length
+        const before = running.lookups.length
         yield* subject.soon("changing the world", subject.world.hang!)
-        yield* awaitLook(subject, running, "a failed look", (look) => look._tag === "Unknown", before)
-        const failed = running.looks.length
+        yield* awaitLookup(subject, running, "a failed look", (lookup) => lookup._tag === "Unknown", before)
+        const failed = running.lookups.length
         yield* subject.soon("changing the world", subject.world.set!(all))
         yield* awaitSet(subject, running, all, failed)
-        for (const look of running.looks) {
-          assert.isTrue(isOneOf(subject, look, [all]), `this set never existed: ${JSON.stringify(look)}`)
+        for (const lookup of running.lookups) {
+          assert.isTrue(isOneOf(subject, lookup, [all]), `this set never existed: ${JSON.stringify(lookup)}`)
         }
       })
     },

@@ -4,10 +4,10 @@ import * as Effect from "effect/Effect"
 import { assert } from "@effect/vitest"
 import {
   aWhile,
-  awaitLook,
+  awaitLookup,
   contextOf,
   type DiscoverySection,
-  type KnownLook,
+  type KnownLookup,
   type Run,
   run,
   type Subject
@@ -18,30 +18,30 @@ const at = (port: number) => Address.make("tcp", "127.0.0.1", port)
 /** A node of `suite-a`, the cluster of this section. */
 const member = (name: string, port: number): DiscoveryContext => contextOf(name, [at(port)], "suite-a")
 
-/** Whether a look has a node, with its current address or only its name. */
-const has = (look: KnownLook, { self }: DiscoveryContext, port: number): boolean =>
-  look.set?.some(
+/** Whether a lookup has a node, with its current address or only its name. */
+const has = (lookup: KnownLookup, { self }: DiscoveryContext, port: number): boolean =>
+  lookup.set?.some(
     ({ address, name }) =>
       (name === undefined || name === self.name) &&
       (address === undefined ? name === self.name : address.host === "127.0.0.1" && address.port === port)
   ) === true
 
 const finds = (subject: Subject, running: Run, node: DiscoveryContext, port: number) =>
-  awaitLook(
+  awaitLookup(
     subject,
     running,
     `a look that finds ${node.self.name} at port ${port}`,
-    (look) => look._tag === "Peers" && has(look, node, port),
-    running.looks.length
+    (lookup) => lookup._tag === "Peers" && has(lookup, node, port),
+    running.lookups.length
   )
 
 const loses = (subject: Subject, running: Run, node: DiscoveryContext, port: number) =>
-  awaitLook(
+  awaitLookup(
     subject,
     running,
     `a look without ${node.self.name} at port ${port}`,
-    (look) => look._tag === "Peers" && look.set !== undefined && !has(look, node, port),
-    Math.max(0, running.looks.length - 1)
+    (lookup) => lookup._tag === "Peers" && lookup.set !== undefined && !has(lookup, node, port),
+    Math.max(0, running.lookups.length - 1)
   )
 
 export const meeting: DiscoverySection = {
@@ -67,11 +67,17 @@ export const meeting: DiscoverySection = {
         const first = yield* run(subject, a)
         const second = yield* run(subject, b)
         for (const running of [first, second]) {
-          yield* awaitLook(subject, running, "a look", (look) => look._tag === "Peers" && look.set !== undefined)
+          yield* awaitLookup(
+            subject,
+            running,
+            "a look",
+            (lookup) => lookup._tag === "Peers" && lookup.set !== undefined
+          )
         }
         yield* aWhile
         assert.isFalse(
-          first.looks.some((look) => has(look, b, 4_998)) || second.looks.some((look) => has(look, a, 4_999))
+          first.lookups.some((lookup) => has(lookup, b, 4_998)) ||
+            second.lookups.some((lookup) => has(lookup, a, 4_999))
         )
       })
     },

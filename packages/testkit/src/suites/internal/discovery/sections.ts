@@ -2,12 +2,12 @@ import { announcing, unannouncing } from "./announcing.ts"
 import { changing, failing } from "./changing.ts"
 import { hanging } from "./hanging.ts"
 import { meeting } from "./meeting.ts"
-import { finalSet, looking, openSet, polling } from "./looking.ts"
+import { finalSet, lookingUp, openSet, polling } from "./lookingUp.ts"
 import type { DiscoverySection } from "./subject.ts"
 
 /** All checks for discoveries. */
 export const discoverySections: ReadonlyArray<DiscoverySection> = [
-  looking,
+  lookingUp,
   finalSet,
   openSet,
   polling,

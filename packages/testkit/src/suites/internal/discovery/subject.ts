@@ -1,5 +1,5 @@
 import * as Address from "@gc/core/Address"
-import { Discovery, type DiscoveryContext, type Look, RefreshInterval, type Source } from "@gc/core/Discovery"
+import { Discovery, type DiscoveryContext, type Lookup, RefreshInterval, type Source } from "@gc/core/Discovery"
 import type { DiscoveryError } from "@gc/core/Discovery"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
@@ -77,14 +77,14 @@ const keyOf = (purpose: string) =>
 export const unannounced = (name: string): DiscoveryContext => ({ ...contextOf(name), announce: false })
 
 /**
- * A look, and the set that is known after it: the union of the last successful sets of all merged sources. It is `undefined` until each has
+ * A lookup, and the set that is known after it: the union of the last successful sets of all merged sources. It is `undefined` until each has
  * had one.
  */
-export type KnownLook = Look & { readonly set: ReadonlyArray<Peer.Peer> | undefined }
+export type KnownLookup = Lookup & { readonly set: ReadonlyArray<Peer.Peer> | undefined }
 
-/** A running source, with its looks so far. */
+/** A running source, with its lookups so far. */
 export interface Run {
-  readonly looks: ReadonlyArray<KnownLook>
+  readonly lookups: ReadonlyArray<KnownLookup>
   readonly exit: () => Exit.Exit<void, DiscoveryError> | undefined
   /** Interrupts the stream, and waits for its finalizers. */
   readonly stop: Effect.Effect<void>
@@ -96,24 +96,24 @@ export const run = Effect.fnUntraced(function* (
   interval = Duration.millis(50),
   source: Source = subject.source
 ) {
-  const looks: Array<KnownLook> = []
+  const lookups: Array<KnownLookup> = []
   const good = new Map<string, ReadonlyArray<Peer.Peer>>()
-  const collecting = Stream.runForEach(source.looks(context), (look) =>
+  const collecting = Stream.runForEach(source.looks(context), (lookup) =>
     Effect.sync(() => {
-      if (look._tag === "Peers") good.set(look.source, look.peers)
-      looks.push({ ...look, set: good.size < subject.parts ? undefined : [...good.values()].flat() })
+      if (lookup._tag === "Peers") good.set(lookup.source, lookup.peers)
+      lookups.push({ ...lookup, set: good.size < subject.parts ? undefined : [...good.values()].flat() })
     })
   )
   const fiber = yield* Effect.forkScoped(Effect.provideService(collecting, RefreshInterval, interval))
   const started: Run = {
-    looks,
+    lookups,
     exit: () => fiber.pollUnsafe(),
     stop: subject.soon("the end of an interrupted source", Fiber.interrupt(fiber))
   }
   return started
 })
 
-/** Interrupts runs at different moments: before they start, during a look, and after it. */
+/** Interrupts runs at different moments: before they start, during a lookup, and after it. */
 export const interruptAtAnyMoment = Effect.fnUntraced(function* (subject: Subject) {
   for (let round = 0; round < 24; round++) {
     const running = yield* run(subject, contextOf("a"))
@@ -146,24 +146,28 @@ export const awaitClosed = Effect.fnUntraced(function* (
   )
 })
 
-/** Waits for about three looks at the interval of the suite. */
+/** Waits for about three lookups at the interval of the suite. */
 export const aWhile: Effect.Effect<void> = Effect.sleep("200 millis")
 
 const keysOf = (peers: ReadonlyArray<Peer.Peer>): ReadonlyArray<string> =>
   [...new Set(peers.map(Peer.format))].toSorted()
 
-/** Whether exactly this set is known after a look. Duplicates do not matter. */
-export const isSet = (look: KnownLook | undefined, peers: ReadonlyArray<Peer.Peer>): boolean =>
-  look?._tag === "Peers" && look.set !== undefined && keysOf(look.set).join("\n") === keysOf(peers).join("\n")
+/** Whether exactly this set is known after a lookup. Duplicates do not matter. */
+export const isSet = (lookup: KnownLookup | undefined, peers: ReadonlyArray<Peer.Peer>): boolean =>
+  lookup?._tag === "Peers" && lookup.set !== undefined && keysOf(lookup.set).join("\n") === keysOf(peers).join("\n")
 
 /**
- * Whether one of these sets is known after a look. Merged sources change one after the other, so any combination of two sets is allowed
+ * Whether one of these sets is known after a lookup. Merged sources change one after the other, so any combination of two sets is allowed
  * between them.
  */
-export const isOneOf = (subject: Subject, look: KnownLook, sets: ReadonlyArray<ReadonlyArray<Peer.Peer>>): boolean => {
-  if (look.set === undefined || look._tag === "Unknown") return look._tag === "Unknown" || subject.parts > 1
-  if (subject.parts === 1) return sets.some((peers) => isSet(look, peers))
-  const known = keysOf(look.set)
+export const isOneOf = (
+  subject: Subject,
+  lookup: KnownLookup,
+  sets: ReadonlyArray<ReadonlyArray<Peer.Peer>>
+): boolean => {
+  if (lookup.set === undefined || lookup._tag === "Unknown") return lookup._tag === "Unknown" || subject.parts > 1
+  if (subject.parts === 1) return sets.some((peers) => isSet(lookup, peers))
+  const known = keysOf(lookup.set)
   const all = sets.map(keysOf)
   return (
     known.every((key) => all.some((keys) => keys.includes(key))) &&
@@ -171,32 +175,32 @@ export const isOneOf = (subject: Subject, look: KnownLook, sets: ReadonlyArray<R
   )
 }
 
-/** Waits for a look that meets the condition, beginning with the look at index `from`. */
-export const awaitLook = (
+/** Waits for a lookup that meets the condition, beginning with the lookup at index `from`. */
+export const awaitLookup = (
   subject: Subject,
   running: Run,
   what: string,
-  condition: (look: KnownLook) => boolean,
+  condition: (lookup: KnownLookup) => boolean,
   from = 0
-): Effect.Effect<KnownLook> =>
+): Effect.Effect<KnownLookup> =>
   Effect.map(
     subject.soon(
       what,
       until(() => {
         const exit = running.exit()
         assert.isFalse(exit?._tag === "Failure", `the source must not fail: ${String(exit)}`)
-        return running.looks.slice(from).some(condition)
+        return running.lookups.slice(from).some(condition)
       })
     ),
-    () => running.looks.slice(from).find(condition)!
+    () => running.lookups.slice(from).find(condition)!
   )
 
 /** Waits until exactly this set is known. */
 export const awaitSet = (subject: Subject, running: Run, peers: ReadonlyArray<Peer.Peer>, from = 0) =>
-  awaitLook(
+  awaitLookup(
     subject,
     running,
     `a look with ${peers.map(Peer.format).join(", ") || "no peers"}`,
-    (look) => isSet(look, peers),
+    (lookup) => isSet(lookup, peers),
     from
   )

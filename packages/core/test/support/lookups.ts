@@ -29,10 +29,10 @@ export const peer = (text: string): Peer.Peer =>
   text.includes("://") ? Peer.fromAddress(Address.parseUnsafe(text)) : Peer.fromName(NodeName.make(text))
 
 /** A lookup that found these peers. */
-export const found = (...texts: ReadonlyArray<string>): Discovery.Look => Discovery.peers(texts.map(peer))
+export const found = (...texts: ReadonlyArray<string>): Discovery.Lookup => Discovery.peers(texts.map(peer))
 
-export const lookFailed = (source: string): Discovery.DiscoveryError =>
-  new Discovery.DiscoveryError({ source, reason: new Discovery.LookFailed({ detail: "no answer" }) })
+export const lookupFailed = (source: string): Discovery.DiscoveryError =>
+  new Discovery.DiscoveryError({ source, reason: new Discovery.LookupFailed({ detail: "no answer" }) })
 
 /** A result after a delay in milliseconds: a set, a failed lookup, a broken source, a defect, or none at all. */
 export type Step = readonly [
@@ -40,10 +40,10 @@ export type Step = readonly [
   says: ReadonlyArray<string> | "failed" | "breaks" | "dies" | "interrupts itself" | "waits"
 ]
 
-const act = (source: string, says: Step[1]): Effect.Effect<Discovery.Look, Discovery.DiscoveryError> => {
+const act = (source: string, says: Step[1]): Effect.Effect<Discovery.Lookup, Discovery.DiscoveryError> => {
   if (typeof says !== "string") return Effect.succeed(found(...says))
-  if (says === "failed") return Effect.succeed(Discovery.unknown(lookFailed(source)))
-  if (says === "breaks") return Effect.fail(lookFailed(source))
+  if (says === "failed") return Effect.succeed(Discovery.unknown(lookupFailed(source)))
+  if (says === "breaks") return Effect.fail(lookupFailed(source))
   if (says === "dies") return Effect.die(new Error("a bug"))
   return says === "waits" ? Effect.never : Effect.interrupt
 }
@@ -61,12 +61,12 @@ export const scripted = (name: string, ...scripts: ReadonlyArray<ReadonlyArray<S
 }
 
 /** Formats a lookup: `b@rosa c@rosa` for a set, `!` and the message for a failure. */
-const says = (look: Discovery.Look): string =>
-  look._tag === "Peers" ? look.peers.map(Peer.format).join(" ") || "nobody" : `! ${look.error.message}`
+const says = (lookup: Discovery.Lookup): string =>
+  lookup._tag === "Peers" ? lookup.peers.map(Peer.format).join(" ") || "nobody" : `! ${lookup.error.message}`
 
 /** The lookups of a source so far. */
 export interface Record {
-  readonly looks: Array<Discovery.Look>
+  readonly lookups: Array<Discovery.Lookup>
   /** `time source: lookup` for each, and `time end` or the failure at the end. Times are in milliseconds since the start. */
   readonly lines: Array<string>
   readonly fiber: Fiber.Fiber<unknown>
@@ -81,16 +81,16 @@ export const record = Effect.fnUntraced(function* (
   source: Discovery.Source,
   inContext: Discovery.DiscoveryContext = context
 ): Effect.fn.Return<Record, never, Scope.Scope> {
-  const looks: Array<Discovery.Look> = []
+  const lookups: Array<Discovery.Lookup> = []
   const lines: Array<string> = []
   const start = (yield* Clock.currentTimeMillis) + 1
   const note = (what: string): Effect.Effect<void> =>
     Effect.map(Clock.currentTimeMillis, (now) => {
       lines.push(`${now - start} ${what}`)
     })
-  const fiber = yield* Stream.runForEach(source.looks(inContext), (look) => {
-    looks.push(look)
-    return note(`${look.source}: ${says(look)}`)
+  const fiber = yield* Stream.runForEach(source.looks(inContext), (lookup) => {
+    lookups.push(lookup)
+    return note(`${lookup.source}: ${says(lookup)}`)
   }).pipe(
     Effect.andThen(note("end")),
     Effect.catch((error) => note(`broke: ${error.message}`)),
@@ -99,7 +99,7 @@ export const record = Effect.fnUntraced(function* (
     Effect.forkScoped({ startImmediately: true })
   )
   yield* TestClock.adjust(1)
-  return { looks, lines, fiber }
+  return { lookups, lines, fiber }
 })
 
 /** Sets every jitter to its mean, so that delays are those of the schedule. */
@@ -108,15 +108,17 @@ const withSteadyJitter = Effect.provideService(Random.Random, {
   nextDoubleUnsafe: () => 0.5
 })
 
-/** All looks of a source that ends. */
+/** All lookups of a source that ends. */
 export const collect = (
   source: Discovery.Source
-): Effect.Effect<ReadonlyArray<Discovery.Look>, Discovery.DiscoveryError> => Stream.runCollect(source.looks(context))
+): Effect.Effect<ReadonlyArray<Discovery.Lookup>, Discovery.DiscoveryError> => Stream.runCollect(source.looks(context))
 
-/** The last good set of each source, by its name, from looks in order. */
-export const setsOf = (looks: ReadonlyArray<Discovery.Look>): ReadonlyMap<string, ReadonlyArray<string>> =>
-  new Map(looks.flatMap((look) => (look._tag === "Peers" ? [[look.source, look.peers.map(Peer.format)]] : [])))
+/** The last good set of each source, by its name, from lookups in order. */
+export const setsOf = (lookups: ReadonlyArray<Discovery.Lookup>): ReadonlyMap<string, ReadonlyArray<string>> =>
+  new Map(
+    lookups.flatMap((lookup) => (lookup._tag === "Peers" ? [[lookup.source, lookup.peers.map(Peer.format)]] : []))
+  )
 
 /** Everybody whom some source vouches for, in no order. */
-export const unionOf = (looks: ReadonlyArray<Discovery.Look>): ReadonlySet<string> =>
-  new Set([...setsOf(looks).values()].flat())
+export const unionOf = (lookups: ReadonlyArray<Discovery.Lookup>): ReadonlySet<string> =>
+  new Set([...setsOf(lookups).values()].flat())

@@ -20,7 +20,7 @@ import {
 const addressesOf = (peers: ReadonlyArray<Peer>) =>
   peers.flatMap((peer) => (peer.address === undefined ? [] : [peer.address]))
 
-export const looking: DiscoverySection = {
+export const lookingUp: DiscoverySection = {
   name: "looks",
   checks: [
     {
@@ -28,14 +28,14 @@ export const looking: DiscoverySection = {
       run: Effect.fnUntraced(function* (subject) {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, subject.capabilities.peers)
-        const first = running.looks.findIndex(({ set }) => set !== undefined)
-        assert.isTrue(isSet(running.looks[first], subject.capabilities.peers), "no other set is emitted first")
+        const first = running.lookups.findIndex(({ set }) => set !== undefined)
+        assert.isTrue(isSet(running.lookups[first], subject.capabilities.peers), "no other set is emitted first")
         assert.isBelow(first, subject.parts, "nothing is emitted first")
         const names = new Set((subject.source.sources ?? [subject.source]).map((source) => source.name))
-        for (const look of running.looks) {
-          assert.isTrue(names.has(look.source), `"${look.source}" is the name of the source`)
-          if (look._tag === "Peers") {
-            for (const peer of look.peers) assert.isTrue(peer.source !== undefined && names.has(peer.source))
+        for (const lookup of running.lookups) {
+          assert.isTrue(names.has(lookup.source), `"${lookup.source}" is the name of the source`)
+          if (lookup._tag === "Peers") {
+            for (const peer of lookup.peers) assert.isTrue(peer.source !== undefined && names.has(peer.source))
           }
         }
       })
@@ -45,10 +45,10 @@ export const looking: DiscoverySection = {
       run: Effect.fnUntraced(function* (subject) {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, subject.capabilities.peers)
-        for (const look of running.looks) {
-          assert.strictEqual(look._tag, "Peers")
-          if (look._tag !== "Peers") continue
-          for (const peer of look.peers) {
+        for (const lookup of running.lookups) {
+          assert.strictEqual(lookup._tag, "Peers")
+          if (lookup._tag !== "Peers") continue
+          for (const peer of lookup.peers) {
             assert.isTrue(peer.address !== undefined || peer.name !== undefined)
             if (peer.address === undefined) continue
             assert.isTrue(Address.isDialable(peer.address), `${Address.format(peer.address)} is dialable`)
@@ -67,7 +67,9 @@ export const looking: DiscoverySection = {
         const others = subject.capabilities.peers.slice(1)
         yield* subject.soon(
           "a look with the others",
-          until(() => running.looks.some((look) => isSet(look, subject.capabilities.peers) || isSet(look, others)))
+          until(() =>
+            running.lookups.some((lookup) => isSet(lookup, subject.capabilities.peers) || isSet(lookup, others))
+          )
         )
       })
     },
@@ -99,9 +101,9 @@ export const looking: DiscoverySection = {
           const running = yield* run(subject, contextOf("a"))
           if (round % 2 === 1) yield* awaitSet(subject, running, subject.capabilities.peers)
           yield* running.stop
-          const before = running.looks.length
+          const before = running.lookups.length
           yield* aWhile
-          assert.strictEqual(running.looks.length, before, "it emits no more looks")
+          assert.strictEqual(running.lookups.length, before, "it emits no more looks")
         }
         yield* awaitSet(subject, yield* run(subject, contextOf("a")), subject.capabilities.peers)
       })
@@ -134,7 +136,7 @@ export const finalSet: DiscoverySection = {
           until(() => running.exit() !== undefined)
         )
         assert.strictEqual(running.exit()?._tag, "Success")
-        assert.isTrue(isSet(running.looks.at(-1), subject.capabilities.peers))
+        assert.isTrue(isSet(running.lookups.at(-1), subject.capabilities.peers))
       })
     }
   ]
@@ -166,7 +168,7 @@ export const polling: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"))
         yield* subject.soon(
           "four looks",
-          until(() => running.looks.length >= subject.parts + 3)
+          until(() => running.lookups.length >= subject.parts + 3)
         )
       })
     },
@@ -176,7 +178,7 @@ export const polling: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"), Duration.hours(1))
         yield* awaitSet(subject, running, subject.capabilities.peers)
         yield* aWhile
-        assert.lengthOf(running.looks, subject.parts)
+        assert.lengthOf(running.lookups, subject.parts)
       })
     },
     {
@@ -192,7 +194,7 @@ export const polling: DiscoverySection = {
           )
         }
         assert.strictEqual(running.exit()?._tag, subject.capabilities.announces ? undefined : "Success")
-        assert.lengthOf(running.looks, subject.parts)
+        assert.lengthOf(running.lookups, subject.parts)
       })
     }
   ]
