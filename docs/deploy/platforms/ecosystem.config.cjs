@@ -5,7 +5,8 @@ module.exports = {
       script: "main.ts",
       interpreter: "node",
       instances: 4,
-      kill_timeout: 10_000,
+      exec_mode: "cluster",
+      kill_timeout: 15_000,
       env: {
         GC_CLUSTER: "orders",
         GC_TRANSPORT_TCP_HOST: "127.0.0.1",

@@ -26,6 +26,7 @@ spec:
       labels:
         app: orders
     spec:
+      terminationGracePeriodSeconds: 15
       containers:
         - name: web
           image: registry.example.com/orders:1

@@ -20,7 +20,7 @@ job "orders" {
 
     task "web" {
       driver       = "docker"
-      kill_timeout = "10s"
+      kill_timeout = "15s"
 
       config {
         image = "registry.example.com/orders:1"

@@ -14,7 +14,7 @@ services:
         gid: "1000"
         mode: 0400
     networks: [nodes]
-    stop_grace_period: 10s
+    stop_grace_period: 15s
     deploy:
       replicas: 3
       update_config:

@@ -1,0 +1,24 @@
+import { assert, describe, it } from "@effect/vitest"
+import { readFileSync } from "node:fs"
+import { fileOf } from "./support/page.ts"
+
+const secondsIn = (text: string, pattern: RegExp): number =>
+  Number(pattern.exec(text)?.[1] ?? assert.fail(`nothing matches ${pattern}`))
+
+const joinCluster = new URL("../../../packages/node/src/internal/joinCluster.ts", import.meta.url)
+const leaveTimeout = secondsIn(readFileSync(joinCluster, "utf8"), /^const leaveTimeout = "(\d+) seconds"$/m)
+
+describe("the grace period", () => {
+  it.each<readonly [file: string, setting: RegExp]>([
+    ["kubernetes.yaml", /terminationGracePeriodSeconds: (\d+)/],
+    ["compose.yaml", /stop_grace_period: (\d+)s/],
+    ["stack.yaml", /stop_grace_period: (\d+)s/],
+    ["fly.toml", /kill_timeout = "(\d+)s"/],
+    ["ecs.yaml", /StopTimeout: (\d+)/],
+    ["orders.nomad.hcl", /kill_timeout = "(\d+)s"/],
+    ["orders.service", /TimeoutStopSec=(\d+)/],
+    ["ecosystem.config.cjs", /kill_timeout: (\d+)_000/]
+  ])("in %s is longer than a node may take to leave", (file, setting) => {
+    assert.isAbove(secondsIn(fileOf(file), setting), leaveTimeout)
+  })
+})
