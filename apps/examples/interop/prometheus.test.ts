@@ -36,7 +36,7 @@ beforeAll(() => {
     ip("-n", machine, "address", "add", `${hosts[index]}/24`, "dev", "cable")
     for (const device of ["lo", "cable"]) ip("-n", machine, "link", "set", device, "up")
   })
-  const program = shown.find(({ file, name }) => name.startsWith("docs_observability") && file === "metrics.ts")
+  const program = shown.find(({ file, name }) => name.startsWith("docs_deploy_observability") && file === "metrics.ts")
   mkdirSync(place, { recursive: true })
   writeFileSync(join(place, "metrics.ts"), program?.code ?? "")
   const nodes = members.map(({ on, port }) => `${hosts[on]}:${port}`).join()

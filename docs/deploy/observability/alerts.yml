@@ -9,7 +9,7 @@ groups:
           severity: critical
         annotations:
           summary: "Cluster {{ $labels.cluster }}: a node sees {{ $value }} fewer members than discovery lists"
-          description: '"gcluster ui" or "gcluster peers" says which one is missing, and why.'
+          description: 'Run "gcluster ui" or "gcluster peers" to see which members are missing, and why.'
       # A new node is usually refused before its first scrape, which increase() misses. The part after "or" finds new series.
       - alert: GcPeerRefused
         expr: >-
@@ -22,12 +22,12 @@ groups:
           severity: warning
         annotations:
           summary: "Cluster {{ $labels.cluster }}: a peer refuses {{ $labels.node }} ({{ $labels.event }})"
-          description: 'Its log, "gcluster peers" and "gcluster doctor" name the peer and what to do.'
+          description: 'To find the peer and the fix, read the log of that node, or run "gcluster peers" or "gcluster doctor".'
       - alert: GcMembersFlapping
         expr: >-
           sum by (cluster, node) (increase(gc_events_total{event=~"events_(Down|Recovered|Reachable)"}[15m])) > 5
         labels:
           severity: warning
         annotations:
-          summary: "Cluster {{ $labels.cluster }}: {{ $labels.node }} sees members go and come back again and again"
-          description: "Look for processes that crash, for lost packets, and at gc_stalled_seconds_total."
+          summary: "Cluster {{ $labels.cluster }}: {{ $labels.node }} keeps losing and regaining members"
+          description: "Look for crashing processes and packet loss, and check whether gc_stalled_seconds_total is growing."
