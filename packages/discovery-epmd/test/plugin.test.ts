@@ -35,7 +35,7 @@ describe("discovery.epmd in a configuration file", () => {
       )
       assert.deepStrictEqual(
         discoveries.map(({ settings }) => settings),
-        [{ hosts: ["127.0.0.1", "rosa"] }]
+        [{ hosts: ["127.0.0.1", "web-1"] }]
       )
       assert.deepStrictEqual(resolver?.settings, { fallbackPort: 4_370 })
     })
