@@ -11,7 +11,10 @@ export const fieldsIn = async (file, path) => {
   const [name, ...parts] = path.split(".")
   const { [name]: found } = await import(pathToFileURL(join(root, file)).href)
   if (found === undefined) throw new Error(`${file} exports no ${name}`)
-  return parts.reduce((fields, part) => fields[part].kind.struct.fields, found.fields)
+  return parts.reduce(
+    (fields, part) => fields[part].kind.struct.fields,
+    (typeof found === "function" ? found() : found).fields
+  )
 }
 
 const isOptional = ({ about }) => "default" in about || "otherwise" in about
@@ -55,6 +58,10 @@ export const rowsOf = (fields) =>
   flatten(fields).map(({ field, key }) => ({
     key: code(key),
     expected: field.expected === aDuration ? "a duration" : field.expected,
+    inPrograms: field.about.inPrograms,
+    get type() {
+      return field.kind._tag === "Duration" ? "duration" : code(typeOf(field).replace(/^\((\(.*)\)$/, "$1"))
+    },
     fallback: isOptional(field) ? defaultOf(field) : "required",
     description: field.about.description
   }))
@@ -88,7 +95,7 @@ const typeOf = ({ about, kind }) => {
 }
 
 /** Wraps a text at `width` characters. */
-const wrap = (text) => {
+export const wrap = (text) => {
   const lines = [""]
   for (const word of text.match(/(?:`[^`]*`|[^\s`])+/g)) {
     const line = lines.at(-1)

@@ -37,6 +37,20 @@ export const requireRegions = (page, kind, wanted) => {
   if (missing.length > 0) throw new Error(`add ${missing.map((each) => `<!-- ${kind}: ${each} -->`).join(", ")}`)
 }
 
+/** Divides a list among the regions of one kind, so that none of it is left out. The argument of each is its first item. */
+export const fillRanges = (page, kind, items, write) => {
+  requireRegions(page, kind, items.slice(0, 1))
+  const firsts = argumentsOf(page, kind)
+  return fill(page, {
+    [kind]: (first) => {
+      const start = items.indexOf(first)
+      if (start === -1) throw new Error(`<!-- ${kind}: ${first} --> names something that does not exist`)
+      const end = items.findIndex((item, index) => index > start && firsts.includes(item))
+      return write(items.slice(start, end === -1 ? undefined : end))
+    }
+  })
+}
+
 export const code = (text) => `\`${text}\``
 
 /** Starts a clause with a capital letter and ends it with a full stop, unless it has them already. */

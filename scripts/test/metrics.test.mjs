@@ -2,35 +2,25 @@ import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, it } from "vitest"
 import { root } from "../bootstrap.mjs"
+import { readMetrics } from "../reference/metrics.mjs"
 
 const read = (file) => readFileSync(join(root, file), "utf8")
 const namesIn = (text) => new Set(text.match(/\bgc_[a-z_]+\b/g))
 
-const sourcesOf = (packages) => globSync(`packages/${packages}/src/**/*.ts`, { cwd: root }).map(read).join("\n")
-
-/** The rows of the metrics in the sources of packages. Those of transports over sockets have the names of TCP. */
-const rowsOf = (packages) =>
-  [
-    ...sourcesOf(packages)
-      .replaceAll("gc_${transport}", "gc_tcp")
-      .matchAll(/(?:counter|gauge)\(\{\s*name: ["`](gc_\w+)(.*?)\}\)\W*$/gms)
-  ].map(([, name, rest]) => ({ name, formerly: /formerly: \[\s*["`](\w+)/.exec(rest)?.[1] }))
-const metricsOf = (packages) => rowsOf(packages).map(({ name }) => name)
+const metrics = readMetrics()
+const names = metrics.flatMap((metric) => metric.names)
 
 const page = read("docs/deploy/observability.md")
-const core = metricsOf("core")
 
 describe("the metrics", () => {
-  it("of core and the transports are exactly those in the table", () => {
-    expect(core.length).toBeGreaterThan(10)
-    const table = /^## Metrics\n(.*?)^##/ms.exec(page)[1]
-    expect(namesIn(table)).toEqual(new Set(core))
-  })
-
-  it.each(["discovery-dns", "discovery-epmd", "discovery-gossip"])("of %s are in its README", (name) => {
-    const metrics = metricsOf(name)
-    expect(metrics).not.toEqual([])
-    expect([...namesIn(read(`packages/${name}/README.md`))]).toEqual(expect.arrayContaining(metrics))
+  it("in the table are exactly those that the sources name", () => {
+    const sources = globSync("packages/*/src/**/*.ts", { cwd: root }).map(read).join("\n")
+    const named = [...sources.matchAll(/\bname: ["`](gc_[\w${}]+)/g)].flatMap(([, name]) =>
+      ["tcp", "ws"].map((transport) => name.replace("${transport}", transport))
+    )
+    expect(named.length).toBeGreaterThan(20)
+    const [table] = /^<!-- metrics -->$.*^<!-- \/metrics -->$/ms.exec(page)
+    expect(namesIn(table)).toEqual(new Set(named))
   })
 
   it("are all made by NodeMetric", () => {
@@ -39,11 +29,19 @@ describe("the metrics", () => {
   })
 
   it("that were renamed are exactly those in the table, and no collector gives an old one a new name", () => {
-    const listed = [...page.matchAll(/^\| `(gc_\w*)`.* → .*/gm)].flatMap(([row, prefix]) =>
-      [...row.matchAll(/`(\w+)` → `(\w+)`/g)].map(([, old, name]) => ({ name: prefix + name, formerly: prefix + old }))
+    const upgrading = read("docs/deploy/upgrading.md")
+    const listed = [...upgrading.matchAll(/^\| (`gc_[^|]*)\|.* → .*/gm)].flatMap(([row, prefixes]) =>
+      [...prefixes.matchAll(/gc_\w*/g)].flatMap(([prefix]) =>
+        [...row.matchAll(/`(\w+)` → `(\w+)`/g)].map(([, old, name]) => ({
+          name: prefix + name,
+          formerly: prefix + old
+        }))
+      )
     )
-    expect(new Set(rowsOf("*").filter(({ formerly }) => formerly !== undefined))).toEqual(new Set(listed))
-    const names = metricsOf("*")
+    const renamed = metrics.flatMap((metric) =>
+      metric.formerNames.map((formerly, index) => ({ name: metric.names[index], formerly }))
+    )
+    expect(new Set(listed)).toEqual(new Set(renamed))
     for (const { formerly } of listed) expect(names).not.toContain(`${formerly}_total`)
   })
 
@@ -56,9 +54,9 @@ describe("the metrics", () => {
     )
     expect(alerts).toHaveLength(3)
     for (const query of [...queries, ...alerts]) {
-      const names = [...namesIn(query.replaceAll("gc_ws_", "gc_tcp_"))]
-      expect(names).not.toEqual([])
-      expect(core).toEqual(expect.arrayContaining(names))
+      const used = [...namesIn(query)]
+      expect(used).not.toEqual([])
+      expect(names).toEqual(expect.arrayContaining(used))
     }
     const refusals = new Set(
       read("docs/internals/protocol.md")

@@ -1,0 +1,50 @@
+/** Fills `<!-- metrics -->` with the metrics that the packages define through `NodeMetric`. */
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { root } from "../bootstrap.mjs"
+import { packages, sourceFiles } from "../sources.mjs"
+import { argumentsOf, asSentence, code, fill, table } from "./regions.mjs"
+import { parse } from "./syntax.mjs"
+
+const kinds = ["counter", "gauge"]
+
+/** The values of a string literal. A template stands for a name of each transport over sockets. */
+const stringsOf = (node) => {
+  if (node.type === "Literal") return [node.value]
+  if (node.type !== "TemplateLiteral" || node.expressions.some(({ name }) => name !== "transport"))
+    throw new Error("the name and the description of a metric must be literals")
+  return ["tcp", "ws"].map((transport) => node.quasis.map(({ value }) => value.cooked).join(transport))
+}
+
+const metricsIn = (file) =>
+  parse(file).nodes.flatMap(({ arguments: [row] = [], callee, type }) => {
+    const kind = callee?.name ?? callee?.property?.name
+    if (type !== "CallExpression" || !kinds.includes(kind) || row?.type !== "ObjectExpression") return []
+    const { description, formerly, name } = Object.fromEntries(
+      row.properties.map(({ key, value }) => [key.name, value])
+    )
+    return {
+      kind,
+      names: stringsOf(name),
+      description: stringsOf(description)[0],
+      formerNames: formerly === undefined ? [] : stringsOf(formerly.elements[0])
+    }
+  })
+
+/** All metrics, starting with those of the node itself. */
+export const readMetrics = () =>
+  packages()
+    .flatMap(({ folder }) => sourceFiles(`${folder}/src`))
+    .filter((file) => readFileSync(join(root, file), "utf8").includes("NodeMetric"))
+    .toSorted((a, b) => Number(b.includes("/node/")) - Number(a.includes("/node/")) || (a < b ? -1 : 1))
+    .flatMap(metricsIn)
+
+export const withMetrics = (page) => {
+  if (argumentsOf(page, "metrics").length === 0) throw new Error("add <!-- metrics -->")
+  const rows = readMetrics().map(({ description, kind, names }) => [
+    names.map(code).join(", "),
+    kind,
+    asSentence(description)
+  ])
+  return fill(page, { metrics: () => table(["Metric", "Type", "Description"], rows) })
+}
