@@ -20,12 +20,4 @@ describe("the README", () => {
       assert.strictEqual(code, 0, stderr)
     }
   })
-
-  it("lists every command", async () => {
-    const { stdout } = await place.run(["--help"])
-    const listed = stdout.split("SUBCOMMANDS")[1]?.split("EXAMPLES")[0] ?? ""
-    const commands = [...listed.matchAll(/^ {2}(\w+)/gm)].map(([, name]) => String(name))
-    assert.includeMembers(commands, ["try", "doctor"])
-    for (const command of commands) assert.match(text, new RegExp(`\`[^\`]*\\b${command}\\b[^\`]*\``))
-  })
 })

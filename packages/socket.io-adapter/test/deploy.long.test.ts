@@ -55,9 +55,9 @@ describe("three processes with Express and socket.io", () => {
     }
   })
 
-  it("stop like the program in the README", () => {
+  it("stop like the program in the guide to WebSockets", () => {
     const [, listener = assert.fail("no program")] =
-      /^## Deploy$.*?^```js\n(.*?)^```$/ms.exec(read("../README.md")) ?? []
+      /^## Shut down gracefully$.*?^```js\n(.*?)^```$/ms.exec(read("../../../docs/guides/websockets.md")) ?? []
     assert.include(read("support/express.mjs"), listener)
   })
 })
