@@ -1,4 +1,5 @@
-# Nodes that find each other by the A records of a headless Service. README.md explains all fields.
+# Nodes that find each other through the A records of a headless Service.
+# All objects share one label, and each selector uses that label to select the pods.
 apiVersion: v1
 kind: Service
 metadata:
@@ -6,10 +7,14 @@ metadata:
   labels:
     app.kubernetes.io/name: gc-a
 spec:
+  # This makes the Service headless: its DNS name resolves to the addresses of all the pods that it selects.
   clusterIP: None
+  # Keep a pod listed while it is briefly not ready, so that the other nodes can still find it.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: gc-a
+  # The port's name and protocol form the SRV name _gc._tcp. A headless Service forwards nothing, so the port has the
+  # same number as the container's.
   ports:
     - name: gc
       port: 4370
@@ -23,8 +28,11 @@ metadata:
   labels:
     app.kubernetes.io/name: gc-a
 spec:
+  # With three nodes, one can confirm that another has gone silent. Spread them over several machines.
   replicas: 3
+  # Slow the rollout down, because a new node may need a second DNS lookup to find the others.
   minReadySeconds: 10
+  # Start a new pod before stopping an old one.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -38,15 +46,23 @@ spec:
       labels:
         app.kubernetes.io/name: gc-a
     spec:
+      # Give the node enough time to leave the cluster after SIGTERM.
       terminationGracePeriodSeconds: 15
+      # The node doesn't use the API server.
       automountServiceAccountToken: false
+      # Otherwise, a Service named gc would set variables such as GC_PORT=tcp://… in every pod.
       enableServiceLinks: false
+      # Together with the settings of the containers, this meets the "restricted" Pod Security Standard. The user is a
+      # number, because Kubernetes can't tell whether a name is root. Don't add fsGroup, which would let others read the
+      # cookie.
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
         runAsGroup: 1000
         seccompProfile:
           type: RuntimeDefault
+      # gc rejects a cookie file that others can read, so this container makes a copy that only the node's user can
+      # read.
       initContainers:
         - name: cookie
           image: registry.example.com/gc-k8s:1
@@ -70,7 +86,9 @@ spec:
               mountPath: /mnt/cookie
       containers:
         - name: node
+          # Replace this with your image, here and in the init container.
           image: registry.example.com/gc-k8s:1
+          # Other nodes connect to the gc port, and the kubelet probes the http port.
           ports:
             - name: gc
               containerPort: 4370
@@ -79,24 +97,34 @@ spec:
               containerPort: 8080
               protocol: TCP
           env:
+            # The pod's name, which is only used to build GC_NODE_NAME below.
             - name: POD_NAME
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            # Listen on the pod's address, and advertise it to the other nodes.
             - name: GC_TRANSPORT_TCP_HOST
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
+            # The node's name, which has to be unique in the cluster.
             - name: GC_NODE_NAME
               value: $(POD_NAME)@$(GC_TRANSPORT_TCP_HOST)
+            # Only nodes with the same cluster name connect to each other.
             - name: GC_CLUSTER
               value: gc-a
+            # The copy of the cookie that the init container has made.
             - name: GC_COOKIE_FILE
               value: /mnt/cookie/cookie
+            # The DNS name that lists the nodes.
             - name: GC_DISCOVERY_DNS_DOMAIN
               value: gc-a
+            # The type of record to look up: A, AAAA or SRV.
             - name: GC_DISCOVERY_DNS_TYPE
               value: A
+          # /healthz responds with 200 while the node is in the cluster, and with 503 otherwise. These settings allow 6
+          # seconds without a response. There is no liveness probe, because a broken node exits by itself, and a blocked
+          # one does less harm than restarting it would.
           readinessProbe:
             httpGet:
               path: /healthz
@@ -104,21 +132,27 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3
+          # The node needs no privileges, and doesn't write to its file system.
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
+          # This is enough for three to thirty nodes. There is no CPU limit, because a throttled node looks silent to
+          # the others.
           resources:
             requests:
               cpu: 100m
               memory: 128Mi
             limits:
               memory: 256Mi
+          # The node sees only the private copy of the cookie.
           volumeMounts:
             - name: cookie
               mountPath: /mnt/cookie
               readOnly: true
+      # The Secret's file belongs to root, so it has to be readable by everyone. Only the init container mounts it. The
+      # private copy is kept in memory.
       volumes:
         - name: secret
           secret:
@@ -136,7 +170,9 @@ metadata:
   labels:
     app.kubernetes.io/name: gc-a
 spec:
+  # When a machine is drained, evict one pod at a time.
   maxUnavailable: 1
+  # Don't let pods that aren't ready block a drain.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
@@ -152,7 +188,9 @@ spec:
   podSelector:
     matchLabels:
       app.kubernetes.io/name: gc-a
+  # Block all incoming traffic that isn't allowed below. The kubelet's probes still get through.
   policyTypes: [Ingress]
+  # Only the cluster's own pods may connect to the gc port. Add a rule for each port that your app serves.
   ingress:
     - from:
         - podSelector:

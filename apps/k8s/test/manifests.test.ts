@@ -3,7 +3,7 @@ import * as ConfigProvider from "effect/ConfigProvider"
 import * as Effect from "effect/Effect"
 import { renameVariables } from "../src/olderVariables.ts"
 import { checkVariables, healthPort } from "../src/settings.ts"
-import { environmentOf, podOf, readManifest, readText, readYaml } from "./support/manifests.ts"
+import { environmentOf, podOf, readManifest, readText } from "./support/manifests.ts"
 
 const paths = ["manifests/a.yaml", "manifests/srv.yaml"] as const
 
@@ -16,10 +16,21 @@ const port = 4370
 /** The value in the resolv.conf of a pod. */
 const ndots = 5
 
-const keysOf = (value: unknown): ReadonlyArray<string> => {
-  if (Array.isArray(value)) return value.flatMap(keysOf)
-  if (typeof value !== "object" || value === null) return []
-  return Object.entries(value).flatMap(([key, inner]) => [key, ...keysOf(inner)])
+/** The keys that only identify, select or group other settings. */
+const structure =
+  /^(- )?(apiVersion|kind|metadata|labels|spec|template|containers|env|selector|podSelector|matchLabels|app\.kubernetes\.io\/name):|^name: gc-|^- name: node$|^---$/
+
+/** The settings that have no comment, neither directly above them nor above a block that contains them. */
+const unexplained = (manifest: string): ReadonlyArray<string> => {
+  const lines = manifest.trimEnd().split("\n")
+  const isComment = (line = ""): boolean => line.trimStart().startsWith("#")
+  let explainedDepth = Infinity
+  return lines.filter((line, index) => {
+    const depth = line.search(/\S/)
+    if (isComment(line) || depth > explainedDepth) return false
+    explainedDepth = isComment(lines[index - 1]) ? depth : Infinity
+    return explainedDepth === Infinity && !structure.test(line.trimStart())
+  })
 }
 
 for (const path of paths) {
@@ -42,6 +53,10 @@ for (const path of paths) {
       for (const { matchLabels } of [workload.spec.selector, budget.spec.selector, policy.spec.podSelector]) {
         assert.deepStrictEqual(matchLabels, labels)
       }
+    })
+
+    it("explains each setting and variable in a comment", () => {
+      assert.deepStrictEqual(unexplained(readText(path)), [])
     })
 
     it("has a headless Service that lists pods that are not ready, too", () => {
@@ -144,17 +159,8 @@ describe("the StatefulSet", () => {
 describe("the guide", () => {
   const guide = readText("README.md")
 
-  it("explains all fields of the manifests", () => {
-    const fields = new Set(paths.flatMap((path) => readYaml(path).flatMap(keysOf)))
-    const plain = ["apiVersion", "kind", "metadata", "spec", "app.kubernetes.io/name"]
-    for (const field of fields) {
-      if (!plain.includes(field)) assert.match(guide, new RegExp(`\`[^\`\n]*\\b${field}\\b[^\`\n]*\``), field)
-    }
-  })
-
-  it("explains all variables of the manifests and the program", () => {
-    const variables = paths.flatMap((path) => Object.keys(environmentOf(readManifest(path), "pod", "10.0.0.7")))
-    for (const variable of [...variables, "GC_HEALTH_PORT"]) assert.include(guide, `\`${variable}\``)
+  it("explains the only variable that the manifests don't set", () => {
+    assert.include(guide, "`GC_HEALTH_PORT`")
   })
 
   it("creates the secret that the pods mount", () => {
