@@ -1,4 +1,4 @@
-/** Bundles a program of @gc/node like the guide for Node programs, and runs the output in an empty folder. */
+/** Bundles an app that uses @gc/node with the settings from the frameworks guide, and runs it in an empty folder. */
 import { mkdirSync, readFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { basename, dirname, join } from "node:path"

@@ -1,11 +1,11 @@
 /**
- * Nodes that find each other by SRV records, which contain their addresses and ports.
+ * These nodes find each other through SRV records, which contain both their addresses and their ports.
  *
  *     node apps/examples/src/dns.ts a 4370 _gc._tcp.web.example.org                  # queries the servers of /etc/resolv.conf
  *     node apps/examples/src/dns.ts b 4371 _gc._tcp.web.example.org 127.0.0.1:5353   # queries this server
  *
- * Each node logs when others join and leave. Ctrl-C leaves.
- * In Kubernetes, headless Services have such records: see apps/k8s.
+ * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster. On Kubernetes, a headless Service
+ * provides such records, as apps/k8s shows.
  */
 import * as Cluster from "@gc/core/Cluster"
 import * as Program from "@gc/core/Program"

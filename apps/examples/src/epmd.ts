@@ -1,11 +1,11 @@
 /**
- * Nodes that find each other like Erlang's: each registers at the epmd of this machine, at port 4369 or ERL_EPMD_PORT. If there is none,
- * the first node serves as one.
+ * These nodes find each other as Erlang nodes do. Each one registers with this machine's port mapper, epmd, on port
+ * 4369 or ERL_EPMD_PORT. If no epmd is running, the first node acts as one.
  *
  *     node apps/examples/src/epmd.ts a    # in one terminal
  *     node apps/examples/src/epmd.ts b    # in another
  *
- * Each node logs when others join and leave. Ctrl-C leaves.
+ * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster.
  */
 import * as Cluster from "@gc/core/Cluster"
 import * as Program from "@gc/core/Program"

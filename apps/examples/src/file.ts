@@ -1,9 +1,10 @@
 /**
- * A node with a configuration file and a custom discovery. Without a file, it runs alone and logs a warning.
+ * This node reads a configuration file, in which you can also select the custom discovery from shared-folder.ts. If the
+ * file doesn't exist, the node logs a warning and runs on its own.
  *
  *     node apps/examples/src/file.ts a.json    # {"cluster": "orders", "node": "a@127.0.0.1", "discovery": {"static": …}}
  *
- * Each node logs when others join and leave. Ctrl-C leaves.
+ * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster.
  */
 import * as Cluster from "@gc/core/Cluster"
 import * as Program from "@gc/core/Program"

@@ -1,10 +1,11 @@
 /**
- * Nodes that find each other without configuration, by UDP multicast. These packets stay on this machine.
+ * These nodes find each other by UDP multicast, without any configuration. In this example, the packets never leave
+ * your machine.
  *
  *     node apps/examples/src/gossip.ts a    # in one terminal
  *     node apps/examples/src/gossip.ts b    # in another; a second argument replaces the group 230.1.1.251
  *
- * Each node logs when others join and leave. Ctrl-C leaves.
+ * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster.
  */
 import * as Cluster from "@gc/core/Cluster"
 import * as Program from "@gc/core/Program"

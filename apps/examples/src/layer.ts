@@ -1,11 +1,11 @@
 /**
- * A node in an Effect program. It joins when the program starts, greets the first member, and leaves when the program ends.
+ * This Effect program joins a cluster when it starts, greets the first node that it meets, and leaves when it is done.
  *
  *     node apps/examples/src/layer.ts a                         # prints its address
  *     node apps/examples/src/layer.ts b tls://127.0.0.1:41234   # in another terminal
  *
- * Each prints the greeting of the other, and ends. The nodes of a cluster share a cookie: GC_COOKIE, or the file ~/.gc.cookie, which the
- * first start creates.
+ * Each process prints the other's greeting and then exits. The nodes read their shared cookie from GC_COOKIE, or else
+ * from ~/.gc.cookie, which the first node creates.
  */
 import * as Address from "@gc/core/Address"
 import * as Channel from "@gc/core/Channel"

@@ -1,9 +1,11 @@
 /**
- * A node in a program without Effect: a runtime contains the cluster and returns promises, and `dispose` leaves.
+ * This example uses gc's Effect API from an app that doesn't otherwise use Effect. A ManagedRuntime holds the cluster
+ * and turns its effects into promises, and disposing of the runtime leaves the cluster.
  *
  *     node apps/examples/src/managed-runtime.ts
  *
- * It prints its members and all changes, or the error if it cannot start. At Ctrl-C and SIGTERM it leaves, and prints `left`.
+ * The program prints the members and every change to them, or an error if the node can't start. On Ctrl-C or SIGTERM,
+ * it leaves the cluster and prints `left`.
  */
 import * as Cluster from "@gc/core/Cluster"
 import * as Static from "@gc/discovery-static"

@@ -1,9 +1,9 @@
 /**
- * Every node serves prices, and calls one of the servers every two seconds.
+ * Every node answers questions about prices, and asks one of the nodes for a price every two seconds.
  *
  *     node apps/examples/src/prices.ts    # in two terminals or more
  *
- * Each logs the calls that it receives, and the answers. Ctrl-C leaves.
+ * Each node logs the calls that it receives and the answers that it gets. Press Ctrl-C to leave the cluster.
  */
 import { Cluster, Program } from "@gc/core"
 import * as Epmd from "@gc/discovery-epmd"
@@ -23,7 +23,7 @@ const program = Effect.gen(function* () {
   const prices = yield* ClusterRpc.makeClients("prices", Prices)
   const ask = prices.any.Price({ product: "apples" }).pipe(
     Effect.flatMap((price) => Effect.log(`apples cost ${price}`)),
-    // For example because the server has just ended.
+    // A call can fail, for example if its server has just crashed.
     Effect.catch((error) => Effect.logWarning(error.message))
   )
   yield* Effect.repeat(ask, Schedule.spaced("2 seconds"))

@@ -1,5 +1,6 @@
 /**
- * A custom discovery, as a package would have it: each node writes its address into a shared folder, and removes it when it leaves.
+ * This custom discovery is written as it would be in a package. Each node writes its address to a file in a shared
+ * folder, and removes the file when it leaves.
  */
 import * as Address from "@gc/core/Address"
 import * as Discovery from "@gc/core/Discovery"
@@ -43,7 +44,7 @@ const look = Effect.fnUntraced(function* (folder: string) {
   return addresses.map((text) => Peer.fromAddress(Address.parseUnsafe(text)))
 })
 
-/** Writes the address of this node, complete or not at all, and removes it when the scope closes. */
+/** Writes this node's address atomically, and removes the file when the scope closes. */
 const announced = (folder: string, { self }: Discovery.DiscoveryContext) => {
   const path = join(folder, `${self.instance}.node`)
   const write = attempt(async () => {
@@ -55,14 +56,14 @@ const announced = (folder: string, { self }: Discovery.DiscoveryContext) => {
 }
 
 const attempt = <A>(work: () => Promise<A>) =>
-  Effect.tryPromise({ try: work, catch: (cause) => new Discovery.LookFailed({ detail: String(cause), cause }) })
+  Effect.tryPromise({ try: work, catch: (cause) => new Discovery.LookupFailed({ detail: String(cause), cause }) })
 
-const broken = (reason: Discovery.LookFailed) => new Discovery.DiscoveryError({ source: "shared-folder", reason })
+const broken = (reason: Discovery.LookupFailed) => new Discovery.DiscoveryError({ source: "shared-folder", reason })
 
 export const layer = (options: Options): Layer.Layer<Discovery.Discovery> =>
   Layer.succeed(Discovery.Discovery, make(options))
 
-/** `{ "discovery": { "shared-folder": { "folder": "/run/orders" } } }` */
+/** Lets a configuration select this discovery: `{ "discovery": { "shared-folder": { "folder": "/run/orders" } } }` */
 export const plugin = Plugin.discovery({
   key: "shared-folder",
   options,

@@ -1,9 +1,9 @@
 /**
- * Every node has some apples, and asks all nodes every two seconds how many they have.
+ * Every node has some apples, and asks all the nodes how many they have, once every two seconds.
  *
  *     node apps/examples/src/stock.ts    # in two terminals or more
  *
- * Each logs the sum, and the number of each node. Ctrl-C leaves.
+ * Each node logs the total, followed by the answer from each node. Press Ctrl-C to leave the cluster.
  */
 import { Cluster, Program } from "@gc/core"
 import * as Epmd from "@gc/discovery-epmd"

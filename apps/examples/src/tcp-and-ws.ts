@@ -1,11 +1,12 @@
 /**
- * A cluster over both TCP and WebSocket. Each node chooses what it listens on, and can dial both.
+ * This cluster uses both TCP and WebSocket. Each node chooses which of them it listens on, and can connect over either.
  *
  *     node apps/examples/src/tcp-and-ws.ts a tcp ws             # prints its addresses
  *     node apps/examples/src/tcp-and-ws.ts b tcp tls://…        # in other terminals, with an address of a
  *     node apps/examples/src/tcp-and-ws.ts c ws wss://…
  *
- * A node leaves when it has seen three members, or at SIGTERM. The nodes of a cluster share a cookie: GC_COOKIE, or the file ~/.gc.cookie.
+ * A node leaves once it has seen three members, or when it receives SIGTERM. The nodes read their shared cookie from
+ * GC_COOKIE, or else from ~/.gc.cookie, which the first node creates.
  */
 import * as Address from "@gc/core/Address"
 import * as Cluster from "@gc/core/Cluster"
@@ -24,8 +25,8 @@ const local = { host: "127.0.0.1", port: 0 }
 const [tcp, ws] = [Tcp.make(local), Ws.make(local)]
 const both = Transport.merge(tcp, ws)
 
-// All nodes can dial both transports. Otherwise, a node that listens only on TCP and one that listens only on WebSocket would not see each
-// other.
+// Every node can connect over both transports. Otherwise, a node that listens only on TCP could never be linked to one
+// that listens only on WebSocket.
 const listening = rest.includes("tcp") ? (rest.includes("ws") ? both : tcp) : ws
 const TransportLive = Layer.succeed(Transport.Transport, { ...both, listen: listening.listen })
 
@@ -35,7 +36,7 @@ const program = Effect.gen(function* () {
   yield* cluster.awaitMembers(3)
   const members = yield* cluster.members
   process.stdout.write(`members: ${members.map((member) => member.name).join(" ")}\n`)
-  // The others see three members before this one leaves.
+  // Give the other nodes time to see all three members before this one leaves.
   yield* Effect.sleep("1 second")
 })
 

@@ -1,7 +1,7 @@
 /**
- * Two clusters in one program, each with its own service key, name, cookie and port.
+ * This program joins two clusters, each with its own service key, name, cookie and port.
  *
- *     node apps/examples/src/two-clusters.ts    # prints the members of both, and ends
+ *     node apps/examples/src/two-clusters.ts    # prints the members of both, and exits
  */
 import * as Channel from "@gc/core/Channel"
 import * as Cluster from "@gc/core/Cluster"
@@ -17,7 +17,7 @@ class Orders extends Context.Service<Orders, Cluster.Service>()("examples/Orders
 
 class Billing extends Context.Service<Billing, Cluster.Service>()("examples/Billing") {}
 
-// Both clusters can share these layers, since a transport and a source have no state of a cluster.
+// Both clusters can share these layers, because they hold no state that belongs to a cluster.
 const Network = Layer.mergeAll(Static.layer([]), Tcp.layer({ host: "127.0.0.1", port: 0 }))
 
 const OrdersLive = Layer.effect(
@@ -40,7 +40,7 @@ const program = Effect.gen(function* () {
   const orders = yield* Orders
   const billing = yield* Billing
 
-  // A channel belongs to the cluster that provides its service.
+  // A channel belongs to whichever cluster you provide as the Cluster service.
   const invoices = yield* Channel.make("invoices", Schema.Struct({ order: Schema.Int })).pipe(
     Effect.provideService(Cluster.Cluster, billing)
   )

@@ -1,6 +1,6 @@
 /**
- * A node on a path of the HTTP server of an application, with one port for both. A proxy in front of it would add TLS, so the connections
- * are plain here. A cluster has to allow that with `security: "plain"`.
+ * This node shares a port with your app's HTTP server, and accepts connections on one of its paths. The example assumes
+ * that a proxy in front of it adds TLS, so it turns off gc's own encryption with `security: "plain"`.
  *
  *     node apps/examples/src/ws-mounted.ts a                                  # prints its address
  *     node apps/examples/src/ws-mounted.ts b ws://127.0.0.1:41234/cluster     # in another terminal
@@ -17,7 +17,7 @@ import * as http from "node:http"
 
 const [name = "a", ...seeds] = process.argv.slice(2)
 
-/** Starts the server. It closes after the cluster has left. */
+/** Starts the HTTP server, and closes it after the node has left the cluster. */
 const serve = (answer: () => string) =>
   Effect.acquireRelease(
     Effect.callback<http.Server>((resume) => {

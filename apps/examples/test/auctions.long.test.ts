@@ -22,11 +22,11 @@ describe("the auction house", () => {
       const auctions = yield* Effect.provide(Auction.client, yield* nodes.a.build(HouseLive))
       for (const node of [nodes.b, nodes.c]) yield* node.build(HouseLive)
       yield* run(Effect.sleep("5 seconds"))
-      const bid = (amount: number) => run(Effect.forEach(lots, (lot) => auctions(lot).Bid({ bidder: "rosa", amount })))
+      const bid = (amount: number) => run(Effect.forEach(lots, (lot) => auctions(lot).Bid({ bidder: "ada", amount })))
 
       yield* bid(1)
       yield* nodes.c.kill
-      for (const standing of yield* bid(2)) assert.deepStrictEqual(standing, { bidder: "rosa", amount: 2, bids: 2 })
+      for (const standing of yield* bid(2)) assert.deepStrictEqual(standing, { bidder: "ada", amount: 2, bids: 2 })
     }).pipe(Effect.provide(DatabaseLive))
   )
 

@@ -3,10 +3,19 @@ import { readdirSync, readFileSync } from "node:fs"
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8")
 
-describe("the programs in the README", () => {
-  it("are the same as the tests in documented/", () => {
-    const files = readdirSync(new URL("documented", import.meta.url)).map((name) => read(`documented/${name}`).trim())
-    const programs = Array.from(read("../README.md").matchAll(/^```ts\n(.*?)^```$/gms), ([, text = ""]) => text.trim())
-    assert.sameMembers(programs, files)
+const examplesIn = (path: string): Array<string> =>
+  Array.from(read(path).matchAll(/^```ts\n(.*?)^```$/gms), ([, text = ""]) => text.trim())
+
+describe("the tests in documented/", () => {
+  const files = readdirSync(new URL("documented", import.meta.url)).map((name) => read(`documented/${name}`).trim())
+
+  it("are the examples in the testing guide", () => {
+    assert.sameMembers(examplesIn("../../../docs/guides/testing.md"), files)
+  })
+
+  it("include the example in the README", () => {
+    const examples = examplesIn("../README.md")
+    assert.isNotEmpty(examples)
+    assert.includeMembers(files, examples)
   })
 })

@@ -1,5 +1,5 @@
 /**
- * An auction house on any number of servers (docs/guides/entities.md).
+ * This auction house runs on any number of servers. docs/guides/entities.md explains how it works.
  *
  *     GC_CLUSTER=auctions GC_DISCOVERY_EPMD='{}' GC_TRANSPORT_TCP_HOST=127.0.0.1 GC_TRANSPORT_TCP_PORT=0 PORT=3001 node main.ts
  */
@@ -25,7 +25,7 @@ const ClusterLive = Cluster.layerEnvironment({
   transport: [Tcp.plugin]
 })
 
-/** PostgreSQL at `DATABASE_URL`, or a SQLite file for the processes of one machine. */
+/** Uses PostgreSQL if `DATABASE_URL` is set, and otherwise a SQLite file, which only works on one machine. */
 const DatabaseLive = Layer.unwrap(
   Effect.map(
     Config.option(Config.Redacted("DATABASE_URL")),
@@ -42,7 +42,7 @@ const ServerLive = NodeHttpServer.layerConfig(createServer, {
 
 const HttpLive = HttpRouter.serve(RoutesLive, { disableLogger: true }).pipe(Layer.provide(ServerLive))
 
-// Layers start from the bottom, and stop from the top.
+// These layers start from bottom to top, and stop from top to bottom.
 const AppLive = Readiness.around(HttpLive, { drainDelay: "3 seconds" }).pipe(
   Layer.provide(ReportLive),
   Layer.provide(AuctionLive),

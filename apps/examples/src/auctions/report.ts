@@ -1,4 +1,4 @@
-/** A job with a schedule. One node runs it, and deployments do not reset the schedule. */
+/** This scheduled job runs on one node. Its next run is stored in the database, so a deploy doesn't reset it. */
 import { Cron, Effect } from "effect"
 import { ClusterCron } from "effect/cluster"
 import { SqlClient } from "effect/sql"

@@ -1,4 +1,5 @@
-// A chat in the browser, on as many ports as you like: `PORT=3001 node server.mjs`, `PORT=3002 node server.mjs`, …
+// A browser chat that spans several servers. Run `PORT=3001 node server.mjs` and `PORT=3002 node server.mjs`, and open
+// both addresses in your browser.
 import { readFileSync } from "node:fs"
 import { createServer } from "node:http"
 import { join } from "@gc/node"

@@ -12,7 +12,8 @@ for (const event of ["up", "down", "left", "missed"]) cluster.on(event, () => ca
 for await (const line of createInterface({ input: process.stdin })) {
   const [verb, key = ""] = line.split(" ")
   if (verb === "change") {
-    cache.delete(key) // after the write to your database
+    // Write to your database here, before you delete the key.
+    cache.delete(key)
     await stale.broadcast(key)
   }
   if (!cache.has(key)) cache.set(key, Promise.resolve(`${key} from query ${++queries}`))

@@ -13,8 +13,8 @@ const isUrl = (text: string): boolean => /^https?:$/.test(URL.parse(text)?.proto
 
 const options = Field.struct({
   url: Field.text({
-    description: 'The URL of the list of addresses, `["tcp://10.0.0.7:4370", …]`.',
-    expected: "a URL such as http://rosa/nodes.json",
+    description: 'The URL of a JSON list of addresses, such as `["tcp://10.0.0.7:4370"]`.',
+    expected: "a URL such as http://registry.internal/nodes.json",
     read: Result.liftPredicate(isUrl, () => "")
   }),
   interval: Field.positiveDuration({
@@ -28,7 +28,7 @@ export type Options = Field.Given<typeof options.fields>
 
 const List = Schema.fromJsonString(Schema.Array(Address.FromString).check(Schema.isMaxLength(1_024)))
 
-/** Bounds the memory that a response can take. */
+/** The largest response that is accepted, so that a faulty server can't fill the memory. */
 const maxBytes = 100_000
 
 const read = async (url: string, signal: AbortSignal): Promise<string> => {

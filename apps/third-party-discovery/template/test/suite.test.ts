@@ -10,8 +10,8 @@ const peerAt = (port: number) => Peer.fromAddress(Address.make("tcp", "127.0.0.1
 const peers = [peerAt(5_001), peerAt(5_002), peerAt(5_003)] as const
 const listOf = (listed: ReadonlyArray<Peer.Peer>) => JSON.stringify(listed.map(Peer.format))
 
-/** The web server that the source reads. Each test creates its own, changes its list and makes it fail. */
-const world = Effect.gen(function* () {
+/** Starts the web server that the discovery reads. Each test gets its own server, and can change its list or make it fail. */
+const fixture = Effect.gen(function* () {
   let response: { readonly status: number; readonly body: string } = { status: 200, body: listOf(peers) }
   const server = createServer((_, out) => {
     out.writeHead(response.status).end(response.body)
@@ -34,7 +34,7 @@ const world = Effect.gen(function* () {
   }
 })
 
-discoverySuite("gc-discovery-example", world, {
+discoverySuite("gc-discovery-example", fixture, {
   peers,
   ends: false,
   changes: true,

@@ -3,7 +3,7 @@ import { Discovery, Field, Plugin } from "@gc/core"
 import { TestConfiguration } from "@gc/testkit"
 import { Effect, Layer } from "effect"
 
-/** The export of your package. */
+// This stands for the plugin that your package exports.
 const plugin = Plugin.discovery({
   key: "book",
   options: Field.struct({ page: Field.integer({ description: "The page.", minimum: 1, maximum: 9 }) }),
@@ -12,7 +12,7 @@ const plugin = Plugin.discovery({
 })
 const plugins = { discovery: [plugin] }
 
-it.effect("reads a file, and names a wrong variable", () =>
+it.effect("reads a file, and reports an invalid variable", () =>
   Effect.gen(function* () {
     const configuration = yield* TestConfiguration.fromFile(plugins, { discovery: { book: { page: 7 } } })
     const source = yield* Effect.provide(Discovery.Discovery, TestConfiguration.discovery(configuration))
