@@ -31,9 +31,9 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
   --against DIR     alternate gc with the build of another checkout, after "npm run build" there; measure others
                     only if --contestants names them
   --contestants C   measure only these contestants
-  --nodes N         the numbers of nodes for formation and growth
+  --nodes N         the numbers of nodes for formation, growth, large and large-one, from 2 to 300
   --sizes BYTES     the sizes of messages for links, which then measures one way only
-  --cpu-prof DIR    write a CPU profile of each process of links to DIR
+  --cpu-prof DIR    write a CPU profile of each process of links, and of each step of large and large-one, to DIR
   --help            print this
 
 sections:
@@ -98,7 +98,7 @@ export const readArguments = commandLine(
     form: formOf(json, markdown),
     ...(named !== undefined && { subjects: names(chosen("contestant", named, allSubjects)) }),
     ...(against !== undefined && { against: resolve(against) }),
-    ...(nodes !== undefined && { nodes: integers("nodes", nodes, 2, 200) }),
+    ...(nodes !== undefined && { nodes: integers("nodes", nodes, 2, 300) }),
     ...(sizes !== undefined && { sizes: integers("sizes", sizes, 8, 1_048_576) }),
     ...(cpuProf !== undefined && { cpuProf })
   })

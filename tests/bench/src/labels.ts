@@ -27,3 +27,37 @@ export const units = {
   trimmed: "MiB in addition to Effect alone, with trimMemory",
   broadcasts: "broadcasts of 64 B per second, received by all"
 } as const
+
+/** A cluster of real nodes that find each other through seeds. */
+export const largeLabel = (size: number): string => `${size} nodes from three seeds`
+
+/** One real process in a cluster of light peers. */
+export const oneOfLabel = (size: number): string => `one process in a cluster of ${size}`
+
+/** The steps in the life of such a cluster. */
+export const steps = {
+  form: "the cluster forms",
+  open: "all open a presence and a leader",
+  joinAll: "it joins",
+  idle: "idle",
+  join: "one node joins",
+  restart: "all others restart",
+  kill: "a tenth is killed",
+  all: "all steps"
+} as const
+
+export const stepLabel = (cluster: string, step: string): string => `${cluster}: ${step}`
+
+/** The figures of a step, in the order of the report. */
+export const stepUnits = {
+  seconds: "s",
+  cpu: "CPU s",
+  cpuAboveIdle: "CPU s above idle",
+  wire: "MB sent",
+  wireAboveIdle: "MB above idle",
+  suspected: "live suspected",
+  down: "wrong downs",
+  leaders: "new leaders",
+  memory: "MiB resident",
+  linkEnd: "KiB per link end"
+} as const

@@ -4,6 +4,7 @@ import { detection } from "./detection.ts"
 import { formation } from "./formation.ts"
 import { growth } from "./growth.ts"
 import { imports } from "./imports.ts"
+import { large, largeOne } from "./large/large.ts"
 import { links } from "./links/links.ts"
 import { memory } from "./links/memory.ts"
 import { presence } from "./presence.ts"
@@ -25,7 +26,21 @@ export const sections: ReadonlyArray<NamedSection> = [
     about: "one of ten processes is killed, leaves, joins or stops, until all others see it",
     run: detection
   },
-  { name: "growth", about: "formation, idle nodes and broadcasts, by the number of nodes", run: growth },
+  {
+    name: "growth",
+    about: "formation from a list of all nodes, idle nodes and broadcasts, by the number of nodes",
+    run: growth
+  },
+  {
+    name: "large",
+    about: "100 nodes form from three seeds and open a presence; one joins, a tenth is killed",
+    run: large
+  },
+  {
+    name: "large-one",
+    about: "one process joins 299 light peers, which then restart; a tenth is killed",
+    run: largeOne
+  },
   { name: "presence", about: "50 members with 2,000 entries each: memory, changes and a kill", run: presence },
   { name: "import", about: "the import of @gc/core, compared with the modules of Effect that it uses", run: imports }
 ]

@@ -33,7 +33,7 @@ describe("the command line", () => {
       const parsed = readArguments(args)
       return parsed._tag === "Wrong" ? parsed.message : parsed._tag
     }
-    expect(wrong("--nodes", "10,1")).toContain('option "--nodes" is 1: expected an integer from 2 to 200')
+    expect(wrong("--nodes", "10,1")).toContain('option "--nodes" is 1: expected an integer from 2 to 300')
     expect(wrong("--sizes", "4")).toContain('option "--sizes" is 4: expected an integer from 8 to 1048576')
     expect(wrong("--rounds", "0")).toContain('"--rounds" is 0')
     expect(wrong("--json", "--markdown")).toContain("--json and --markdown exclude each other")

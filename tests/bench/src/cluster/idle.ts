@@ -7,12 +7,17 @@ export const aloneNodes = 3
 /** The maximum of other nodes in one process: 100 nodes need ten processes. */
 const maxShared = 14
 
+/** Divides nodes among processes as evenly as possible. */
+export const evenly = (size: number, processes: number): ReadonlyArray<number> =>
+  Array.from({ length: processes }, (_, index) => Math.floor((size + index) / processes))
+
+/** The number of nodes in each process, for nodes that are not measured. */
+export const sharedProcesses = (size: number): ReadonlyArray<number> => evenly(size, Math.ceil(size / maxShared))
+
 /** The number of nodes in each process. The measured ones come first. */
 export const nodesPerProcess = (size: number): ReadonlyArray<number> => {
   const alone = Math.min(aloneNodes, size)
-  const processes = Math.ceil((size - alone) / maxShared)
-  const each = Array.from({ length: processes }, (_, index) => Math.floor((size - alone + index) / processes))
-  return [...Array.from({ length: alone }, () => 1), ...each]
+  return [...evenly(alone, alone), ...sharedProcesses(size - alone)]
 }
 
 /** The time before a measurement and its duration, in milliseconds. */

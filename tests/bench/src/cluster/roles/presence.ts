@@ -4,6 +4,7 @@ import { setImmediate, setTimeout } from "node:timers/promises"
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
 import { now } from "../../clock.ts"
+import { type AnswersOf, type OrderOf, serveOrders } from "./orders.ts"
 
 setFlagsFromString("--expose-gc")
 const collectGarbage = runInNewContext("gc") as () => void
@@ -123,17 +124,7 @@ const orders = {
   }
 }
 
-type Orders = typeof orders
+export type Order = OrderOf<typeof orders>
+export type Answers = AnswersOf<typeof orders>
 
-export type Order = {
-  [Name in keyof Orders]: { order: Name } & (Parameters<Orders[Name]> extends [infer A] ? A : object)
-}[keyof Orders]
-export type Answers = { [Name in keyof Orders]: Awaited<ReturnType<Orders[Name]>> }
-
-process.on("disconnect", () => process.exit(1))
-process.on("message", (order: Order & { readonly id: number }) => {
-  orders[order.order](order as never).then(
-    (answer) => process.send?.({ id: order.id, answer }),
-    (error: unknown) => process.send?.({ id: order.id, error: String(error) })
-  )
-})
+serveOrders(orders)
