@@ -31,6 +31,24 @@ describe("join resolves when the listed nodes are members", () => {
     assert.strictEqual(names([late])[0], "b", "a listener that comes late gets those who came before it")
   })
 
+  it("so that awaitMembers resolves after a new listener has received their up events", async () => {
+    const a = await joinTest(settings("a"))
+    const b = await joinTest(settings("b", [a]))
+    const ups: Array<{ readonly name: string }> = []
+    b.on("up", (member) => ups.push(member))
+    await b.awaitMembers(2)
+    assert.deepStrictEqual([names(b.members), names(ups)], [["b", "a"], ["a"]])
+    await new Promise((resolve) => setImmediate(resolve))
+    assert.deepStrictEqual(names(ups), ["a"], "each member is announced once")
+  })
+
+  it("and keeps their up events for a listener that is added after awaitMembers", async () => {
+    const a = await joinTest(settings("a"))
+    const b = await joinTest(settings("b", [a]))
+    await b.awaitMembers(2)
+    assert.deepStrictEqual(names(await next(b, "up")), ["a"])
+  })
+
   it("or after its maximum time, if a listed address does not reply", async () => {
     const silent = { ...settings("a"), discovery: { static: { nodes: ["127.0.0.1:1"] } } }
     const cluster = await joinTest(silent, { settle: 0 })
