@@ -1,5 +1,5 @@
 import type { Channel, Message, StandardSchema } from "@gc/node"
-import { once } from "node:events"
+import { EventEmitter, once } from "node:events"
 import { assert, describe, it } from "vitest"
 import { failureOf, joinPair, joinTest, settings } from "./support/nodes.ts"
 
@@ -148,6 +148,29 @@ describe("a channel", () => {
     await reader.return?.()
     const never = a.awaitMembers(9, { signal: AbortSignal.timeout(10) })
     assert.strictEqual((await failureOf(never)).name, "TimeoutError")
+  })
+
+  it.each(["send", "broadcast"])("ignores the extra arguments that %s receives as a callback", async (method) => {
+    const { a, b } = await joinPair()
+    const chat = a.channel("chat")
+    const bound: (message: unknown) => Promise<unknown> =
+      method === "send" ? chat.send.bind(chat, b.self.name) : chat.broadcast.bind(chat)
+    const sent = ["first", "second"].map(bound)
+    const callback = (...args: [unknown]) => void sent.push(bound(...args))
+    new Set([{ signal: "SIGTERM" }]).forEach(callback)
+    new Map([["key", "value"]]).forEach(callback)
+    new EventEmitter().on("message", callback).emit("message", "datagram", { port: 4370 })
+    await Promise.all(sent)
+    assert.deepStrictEqual(
+      (await take(b.channel("chat"), 5)).map(({ message }) => message),
+      ["first", "second", { signal: "SIGTERM" }, "value", "datagram"]
+    )
+  })
+
+  it("rejects a signal that is not an AbortSignal", async () => {
+    const a = await joinTest(settings("a"))
+    const { message } = await failureOf(a.channel("chat").broadcast("hello", { signal: 5 as never }))
+    assert.strictEqual(message, 'option "signal" is 5: expected an AbortSignal')
   })
 
   it("delivers bytes", async () => {
