@@ -7,7 +7,7 @@ import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import * as ClusterRpc from "../../src/index.ts"
-import { nodeOnSocket } from "../support/linked.ts"
+import { linked, nodeOnSocket } from "../support/linked.ts"
 import { Spans } from "../support/traces.ts"
 
 const Front = RpcGroup.make(Rpc.make("Order", { success: Schema.String }))
@@ -68,6 +68,41 @@ describe("tracing", () => {
       )
       // The spans of the links between the nodes.
       assert.include(spans.text, ["c  Cluster.dial (client)", "c    Cluster.handshake"].join("\n"))
+    })
+  )
+})
+
+describe("a handler without a tracer", () => {
+  const Traces = RpcGroup.make(Rpc.make("TraceId", { success: Schema.String, error: Schema.String }))
+  const traceId = Effect.map(Effect.currentSpan, (span) => span.traceId)
+  const handlers = Traces.toLayer({ TraceId: () => Effect.mapError(traceId, () => "no span") })
+  const connect = (options?: { readonly disableTracing: boolean }) =>
+    linked(
+      Layer.provide(ClusterRpc.layerServer("traces", Traces, options), handlers),
+      ClusterRpc.makeClients("traces", Traces)
+    )
+
+  it.live("has a current span, which starts a new trace if the caller has none", () =>
+    Effect.gen(function* () {
+      const client = yield* connect()
+      const first = yield* client.TraceId()
+      assert.match(first, /^[0-9a-f]{32}$/)
+      assert.notStrictEqual(yield* client.TraceId(), first)
+    })
+  )
+
+  it.live("continues the trace of the caller's span", () =>
+    Effect.gen(function* () {
+      const client = yield* connect()
+      const [here, there] = yield* Effect.withSpan(Effect.all([traceId, client.TraceId()]), "shopping")
+      assert.strictEqual(there, here)
+    })
+  )
+
+  it.live("has no span with disableTracing", () =>
+    Effect.gen(function* () {
+      const client = yield* connect({ disableTracing: true })
+      assert.strictEqual(yield* Effect.flip(client.TraceId()), "no span")
     })
   )
 })
