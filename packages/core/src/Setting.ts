@@ -1,6 +1,6 @@
 /**
  * Schemas for the options of plugins. Deprecated: `Field` describes options for programs, too, and checks them in both. Plugins with
- * a `schema` keep working until 1.0.
+ * a `schema` keep working.
  *
  * @deprecated Use `Field`.
  * @since 0.1.0
