@@ -4,21 +4,27 @@
  *
  * @since 0.1.0
  */
-export type { CertificateNames } from "./protocol/handshake/certificates.ts"
+export type {
+  /** @deprecated Only `certificateNames` uses this type. */
+  CertificateNames
+} from "./protocol/handshake/certificates.ts"
 export { type CertificateProblem, certificateProblems } from "./internal/stream/certificateProblems.ts"
 export { followFiles } from "./internal/stream/followFiles.ts"
 export { pemText } from "./internal/stream/pem.ts"
 export { checkTls, readTls } from "./internal/stream/tlsFiles.ts"
 export {
+  /** @deprecated Use `mtlsMode`, whose proof contains the names in the peer's certificate. */
   certificateNames,
   hasCertificates,
   mtlsMode,
   pemsOf,
   type Proof,
+  /** @deprecated Use `StreamTransport.make`, which sets up TLS for you. */
   pskMode,
   type TlsFiles,
   type TlsMaterial,
   type TlsMode,
   type TlsStream,
+  /** @deprecated Use `StreamTransport.make`, which sets up TLS for you. */
   unusable
 } from "./internal/stream/tlsModes.ts"
