@@ -60,9 +60,14 @@ describe.each(packages().filter(({ manifest }) => isOneBuild(manifest)))("$folde
   })
 })
 
-/** npm refuses to install beside another version of a peer, and programs may have effect 3 or the types of Node 18. */
-it("@gc/node accepts programs with any version of effect and of Node's types, and without", () => {
+/** npm refuses to install a package beside another version of its peer, and an app may have effect 3. */
+it("@gc/node accepts apps with any version of effect, and without it", () => {
   const { peerDependencies, peerDependenciesMeta } = readManifest("packages/node")
   expect(new Set(Object.values(peerDependencies))).toEqual(new Set(["*"]))
   expect(Object.keys(peerDependencies).filter((name) => !peerDependenciesMeta[name].optional)).toEqual([])
+})
+
+/** Its types extend `EventEmitter`. Yarn installs no peers, and a narrower range would add a second copy to the app's own. */
+it("@gc/node depends on any version of Node's types", () => {
+  expect(readManifest("packages/node").dependencies["@types/node"]).toBe("*")
 })
