@@ -18,17 +18,19 @@ export const isProgram = (code: string): boolean =>
 /** Programs that need a server run in the tests of their packages. */
 const needsServer = (code: string): boolean => /@effect\/sql-pg|@gc\/discovery-redis/.test(code)
 
-/** The programs in documents. The command follows each of them, and the name of the file may precede it. */
+/**
+ * The programs in documents. If a page names the file, it also has to show the command, which may set environment variables. A program
+ * without a name runs without any.
+ */
 export const shown: ReadonlyArray<Documented> = snippets
   // An AGENTS.md repeats the program of its README.
   .filter(({ name }) => !name.includes("_AGENTS_"))
   .filter(({ code }) => isProgram(code) && !needsServer(code))
   .map(({ after, before, code, name }) => {
-    const [, file = ""] = /`([\w-]+\.ts)`:\n\n$/.exec(before) ?? /^node ([\w-]+\.ts)/m.exec(after) ?? []
+    const [, file] = /`([\w-]+\.ts)`:\n\n$/.exec(before) ?? /^node ([\w-]+\.ts)/m.exec(after) ?? []
+    if (file === undefined) return { name, file: "main.ts", code, args: [], env: {} }
     const [, variables] = new RegExp(String.raw`(?:\x60|^)((?:\w+=\S+ )*)node ${file}\b`, "m").exec(after) ?? []
-    if (file === "" || variables === undefined) {
-      throw new Error(`${name}: write the command \`node its-name.ts\` after the program`)
-    }
+    if (variables === undefined) throw new Error(`${name}: write the command \`node ${file}\` after the program`)
     const env = Object.fromEntries(Array.from(variables.matchAll(/(\w+)=(\S+)/g), ([, key, value]) => [key, value]))
     return { name: `${name.replace(/_\d+\.ts$/, "")} ${file}`, file, code, args: [], env }
   })
