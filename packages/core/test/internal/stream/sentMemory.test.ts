@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { isDeepStrictEqual } from "node:util"
 import { Outbox } from "../../../src/internal/stream/outbox.ts"
 import { compactCodec } from "../../../src/protocol/channel/compactCodec.ts"
 import { type DataFrames, type Outgoing, SendWindow } from "../../../src/protocol/channel/sendWindow.ts"
@@ -42,15 +43,15 @@ const makeEnd = () => {
     pending = []
     for (const write of writes) write()
   }
-  const messages = (): ReadonlyArray<string> => {
+  const messages = (): ReadonlyArray<Buffer> => {
     const all = Buffer.concat(bytes)
-    const whole: Array<string> = []
+    const whole: Array<Buffer> = []
     let parts: Array<Buffer> = []
     for (let at = 0; at < all.length;) {
       const end = at + 4 + all.readUInt32BE(at)
       parts.push(all.subarray(at + 4 + dataHeadLength, end))
       if (all[at + 4 + 3] === 0) {
-        whole.push(Buffer.concat(parts).toString("latin1"))
+        whole.push(Buffer.concat(parts))
         parts = []
       }
       at = end
@@ -110,10 +111,10 @@ describe("the memory of a sent message", () => {
     property(60, (random) => {
       const end = makeEnd()
       const window = newWindow()
-      const sent: Array<string> = []
+      const sent: Array<Buffer> = []
       for (let left = 40; left > 0; left--) {
         const message = anyMessage(random)
-        sent.push(Buffer.from(message).toString("latin1"))
+        sent.push(Buffer.from(message))
         reuseOnceWritten(message)
         window.push(outgoingOf(message))
         window.grant(random.int(300_000))
@@ -123,14 +124,14 @@ describe("the memory of a sent message", () => {
       window.grant(0xffff_ffff)
       while (window.queued > 0) move(window, end)
       while (!end.isIdle()) end.drain()
-      assert.isTrue(end.messages().join() === sent.join(), "all messages are unchanged")
+      assert.isTrue(isDeepStrictEqual(end.messages(), sent), "all messages are unchanged")
     })
   })
 
   it("is not reused if the message is sent again over another link", () => {
     const [old, next] = [makeEnd(), makeEnd()]
     const message = codec.encode(["x".repeat(150_000)]) ?? assert.fail()
-    const expected = Buffer.from(message).toString("latin1")
+    const expected = Buffer.from(message)
     const [oldWindow, nextWindow] = [newWindow(), newWindow()]
     reuseOnceWritten(message)
     oldWindow.push(outgoingOf(message))
@@ -143,6 +144,6 @@ describe("the memory of a sent message", () => {
     while (!old.isIdle()) old.drain()
     for (let count = 0; count < 4; count++) codec.encode(["y".repeat(150_000)])
     while (!next.isIdle()) next.drain()
-    assert.isTrue(next.messages().join() === expected)
+    assert.isTrue(isDeepStrictEqual(next.messages(), [expected]))
   })
 })
