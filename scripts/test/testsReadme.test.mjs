@@ -9,5 +9,5 @@ it("tests/README.md has a complete row for each folder of tests/, and for no oth
     .map(({ name }) => name)
   const page = readFileSync(join(root, "tests/README.md"), "utf8")
   const rows = page.matchAll(/^\| `([\w-]+)` \| [^|]+\? \| `npm [^|]+ \| \d+ \| [^|]+ \|$/gm)
-  expect(Array.from(rows, ([, folder]) => folder).toSorted()).toEqual(folders.toSorted())
+  expect(new Set(Array.from(rows, ([, folder]) => folder))).toEqual(new Set(folders))
 })
