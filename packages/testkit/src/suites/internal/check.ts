@@ -1,7 +1,9 @@
+import * as Data from "effect/Data"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import type * as Scope from "effect/Scope"
+import { sleepWhileRunning } from "./pauses.ts"
 
 /** A test of a plugin, which passes if the effect succeeds. */
 interface Check<Subject> {
@@ -9,6 +11,9 @@ interface Check<Subject> {
   readonly name: string
   readonly run: (subject: Subject) => Effect.Effect<void, unknown, Scope.Scope>
 }
+
+/** Ends a check that turns out not to apply to a plugin. The check then appears as skipped, with the reason. */
+export class NotApplicable extends Data.TaggedError("NotApplicable")<{ readonly reason: string }> {}
 
 /** A group of checks. */
 export interface Section<Subject, Profile> {
@@ -20,7 +25,7 @@ export interface Section<Subject, Profile> {
 
 /**
  * Fails if `effect` does not end in time. Does not wait for an effect that cannot be interrupted, so a hanging plugin fails its check
- * without blocking the suite.
+ * without blocking the suite. Pauses of the process do not count.
  */
 export const within = <A, E, R>(
   time: Duration.Duration,
@@ -30,7 +35,7 @@ export const within = <A, E, R>(
   Effect.uninterruptibleMask((restore) =>
     Effect.flatMap(Effect.forkDetach(restore(effect)), (fiber) => {
       const late = Effect.andThen(
-        Effect.sleep(time),
+        sleepWhileRunning(Duration.toMillis(time)),
         Effect.die(new Error(`${what}: timeout after ${Duration.format(time)}`))
       )
       return restore(Effect.raceFirst(Fiber.join(fiber), late)).pipe(
@@ -45,9 +50,15 @@ export const tick: Effect.Effect<void> = Effect.callback((resume) => {
   return Effect.sync(() => clearImmediate(immediate))
 })
 
-/** Waits until a condition holds, checking it in each turn of the event loop. */
+/** Waits before a condition is checked again, and leaves the processor to others. Its timer does not count as an open resource. */
+export const moment: Effect.Effect<void> = Effect.callback((resume) => {
+  const timer = setTimeout(() => resume(Effect.void), 2).unref()
+  return Effect.sync(() => clearTimeout(timer))
+})
+
+/** Waits until a condition holds. */
 export const until = (condition: () => boolean): Effect.Effect<void> =>
-  Effect.suspend(() => (condition() ? Effect.void : Effect.andThen(tick, until(condition))))
+  Effect.suspend(() => (condition() ? Effect.void : Effect.andThen(moment, until(condition))))
 
 const count = (kinds: RegExp): number => process.getActiveResourcesInfo().filter((name) => kinds.test(name)).length
 

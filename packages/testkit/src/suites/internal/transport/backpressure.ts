@@ -75,13 +75,13 @@ export const backpressure: TransportSection = {
         let bytes = 0
         const sending = yield* Effect.forkChild(
           Effect.forever(
-            Effect.suspend(() => near.send([patterned(sent), patterned(sent + 1), patterned(sent + 2)])).pipe(
-              Effect.andThen(
-                Effect.sync(() => {
-                  for (let index = 0; index < 3; index++) bytes += patterned(sent++).length
-                })
-              )
-            )
+            Effect.gen(function* () {
+              const batch = [patterned(sent), patterned(sent + 1), patterned(sent + 2)] as const
+              const length = batch.reduce((sum, frame) => sum + frame.length, 0)
+              yield* near.send(batch)
+              sent += batch.length
+              bytes += length
+            })
           )
         )
         yield* awaitStall(subject, () => bytes)

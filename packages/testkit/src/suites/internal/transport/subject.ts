@@ -17,6 +17,7 @@ import * as Scope from "effect/Scope"
 import type { NonEmptyReadonlyArray } from "effect/Array"
 import type { TransportCapabilities } from "../../TransportCapabilities.ts"
 import { type Section, within } from "../check.ts"
+import { sleepWhileRunning } from "../pauses.ts"
 
 /** A listener with its own scope. */
 export interface OpenListener extends Listener {
@@ -196,23 +197,18 @@ export const batchOf = <A extends OutboundFrame>(frames: Iterable<A>): NonEmptyR
   return batch as [A, ...Array<A>]
 }
 
-/** Waits until a sender stops making progress. Fails if it sends more than the transport may buffer. */
-export const awaitStall = (subject: Subject, bytesSent: () => number) =>
-  subject.soon(
-    "backpressure",
-    Effect.gen(function* () {
-      let before = -1
-      while (bytesSent() !== before) {
-        before = bytesSent()
-        assert.isAtMost(
-          before,
-          subject.buffered,
-          "send accepted more bytes than `buffered` while the peer does not read"
-        )
-        yield* Effect.sleep("200 millis")
-      }
-    })
-  )
+/**
+ * Waits until a sender stops making progress. Fails if it sends more than the transport may buffer. That is the only limit, because the
+ * time that it takes to fill the buffers depends on the machine.
+ */
+export const awaitStall = Effect.fnUntraced(function* (subject: Subject, bytesSent: () => number) {
+  let before = -1
+  while (bytesSent() !== before) {
+    before = bytesSent()
+    assert.isAtMost(before, subject.buffered, "send accepted more bytes than `buffered` while the peer does not read")
+    yield* sleepWhileRunning(200)
+  }
+})
 
 /** Runs an effect, and returns its duration in milliseconds. */
 export const timed = <E, R>(effect: Effect.Effect<unknown, E, R>) =>
