@@ -1,14 +1,12 @@
-/* oxlint-disable vitest/no-conditional-tests, vitest/no-disabled-tests, vitest/valid-title -- the capabilities select the tests */
 import type { Discovery } from "@gc/core/Discovery"
-import { describe, it } from "@effect/vitest"
+import { describe } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 import type * as Scope from "effect/Scope"
 import { type DiscoveryCapabilities, type DiscoveryWorld, format } from "./DiscoveryCapabilities.ts"
+import { declareSection } from "./internal/declareSection.ts"
 import { discoverySections } from "./internal/discovery/sections.ts"
 import { makeSubject } from "./internal/discovery/subject.ts"
-
-const testTimeout = 60_000
 
 /**
  * The conformance suite for discoveries. Tests the whole contract of `@gc/core/Discovery` with vitest.
@@ -54,24 +52,12 @@ export const discoverySuite = (
   const makeWorld = Effect.isEffect(world) ? world : Effect.succeed<DiscoveryWorld>({ layer: world })
   describe(`${name}: ${format(capabilities)}`, () => {
     for (const section of discoverySections) {
-      const reason = section.skip?.(capabilities)
-      if (reason !== undefined) {
-        it.skip(`${section.name}: ${reason}`, () => {})
-        continue
-      }
-      describe(section.name, () => {
-        for (const check of section.checks) {
-          it.live(
-            check.name,
-            () =>
-              Effect.gen(function* () {
-                const made = yield* makeWorld
-                yield* check.run(yield* makeSubject(made, capabilities))
-              }),
-            testTimeout
-          )
-        }
-      })
+      declareSection(section, capabilities, (run) =>
+        makeWorld.pipe(
+          Effect.flatMap((made) => makeSubject(made, capabilities)),
+          Effect.flatMap(run)
+        )
+      )
     }
   })
 }

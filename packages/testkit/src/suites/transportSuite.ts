@@ -1,14 +1,11 @@
-/* oxlint-disable vitest/no-conditional-tests, vitest/no-disabled-tests, vitest/valid-title -- the capabilities select the tests */
-import { Transport } from "@gc/core/Transport"
-import { describe, it } from "@effect/vitest"
+import { type SecurityMode, Transport } from "@gc/core/Transport"
+import { describe } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
+import { declareSection } from "./internal/declareSection.ts"
 import { transportSections } from "./internal/transport/sections.ts"
-import { makeSubject } from "./internal/transport/subject.ts"
+import { makeSubject, type TransportSection } from "./internal/transport/subject.ts"
 import { format, type TransportCapabilities } from "./TransportCapabilities.ts"
-
-/** Ends checks that cannot be interrupted. Others have shorter timeouts. */
-const testTimeout = 60_000
 
 /**
  * The conformance suite for transports. Tests the whole contract of `@gc/core/Transport` with vitest.
@@ -16,7 +13,7 @@ const testTimeout = 60_000
  * **Details**
  *
  * Each test builds the layer, listens and dials with the same transport, and uses the real clock. The suite runs once in each security
- * mode. The capabilities select the sections. The others appear as skipped tests with the reason.
+ * mode. The capabilities select the sections. A section that runs in none of the modes appears as a skipped test with the reason.
  *
  * **Example** (The whole test file of a transport)
  *
@@ -41,26 +38,17 @@ export const transportSuite = <E>(
   capabilities: TransportCapabilities
 ): void =>
   void describe(`${name}: ${format(capabilities)}`, () => {
+    const applies = (section: TransportSection, mode: SecurityMode) =>
+      section.skip?.({ capabilities, mode }) === undefined
     for (const mode of capabilities.modes) {
       describe(`${mode} mode`, () => {
         for (const section of transportSections) {
-          const reason = section.skip?.({ capabilities, mode })
-          if (reason !== undefined) {
-            it.skip(`${section.name}: ${reason}`, () => {})
-            continue
-          }
-          describe(section.name, () => {
-            for (const check of section.checks) {
-              it.live(
-                check.name,
-                () =>
-                  Effect.flatMap(Transport, (transport) => check.run(makeSubject(transport, capabilities, mode))).pipe(
-                    Effect.provide(layer)
-                  ),
-                testTimeout
-              )
-            }
-          })
+          if (!applies(section, mode) && capabilities.modes.some((other) => applies(section, other))) continue
+          declareSection(section, { capabilities, mode }, (run) =>
+            Effect.flatMap(Transport, (transport) => run(makeSubject(transport, capabilities, mode))).pipe(
+              Effect.provide(layer)
+            )
+          )
         }
       })
     }

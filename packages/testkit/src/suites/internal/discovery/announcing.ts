@@ -1,7 +1,7 @@
 import { assert } from "@effect/vitest"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
-import { tick } from "../check.ts"
+import { moment, NotApplicable, tick, until } from "../check.ts"
 import {
   aWhile,
   awaitSet,
@@ -16,7 +16,7 @@ import {
 /** Waits until this number of nodes is announced. */
 const awaitAnnounced = (subject: Subject, count: number) => {
   const announced: Effect.Effect<void, unknown> = Effect.flatMap(subject.world.announced!, (now) =>
-    now === count ? Effect.void : Effect.andThen(tick, announced)
+    now === count ? Effect.void : Effect.andThen(moment, announced)
   )
   return subject.soon(`${count} announced nodes`, announced)
 }
@@ -111,16 +111,14 @@ export const announcing: DiscoverySection = {
     {
       name: "keeps a node announced after a failed look",
       run: Effect.fnUntraced(function* (subject) {
-        if (subject.world.fail === undefined) return
+        const fail = subject.world.fail ?? (yield* new NotApplicable({ reason: "its looks cannot fail" }))
         const failures = subject.capabilities.polls ? 2 : 1
         const running = yield* run(subject, contextOf("a"))
         yield* awaitAnnounced(subject, 1)
-        yield* subject.soon("changing the world", subject.world.fail)
+        yield* subject.soon("changing the world", fail)
         const before = running.lookups.length
-        const failed: Effect.Effect<void> = Effect.suspend(() =>
-          running.lookups.slice(before).filter((lookup) => lookup._tag === "Unknown").length >= failures
-            ? Effect.void
-            : Effect.andThen(tick, failed)
+        const failed = until(
+          () => running.lookups.slice(before).filter((lookup) => lookup._tag === "Unknown").length >= failures
         )
         yield* subject.soon("failed looks", failed)
         assert.strictEqual(yield* subject.world.announced!, 1)
@@ -136,11 +134,12 @@ export const unannouncing: DiscoverySection = {
     {
       name: "announces no node",
       run: Effect.fnUntraced(function* (subject) {
-        if (subject.world.announced === undefined) return
+        const announced =
+          subject.world.announced ?? (yield* new NotApplicable({ reason: "its world cannot count announced nodes" }))
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, subject.capabilities.peers)
         yield* aWhile
-        assert.strictEqual(yield* subject.world.announced, 0)
+        assert.strictEqual(yield* announced, 0)
       })
     }
   ]

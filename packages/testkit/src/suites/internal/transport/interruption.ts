@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
 import * as Scope from "effect/Scope"
-import { openSockets, tick, until } from "../check.ts"
+import { NotApplicable, openSockets, tick, until } from "../check.ts"
 import {
   batchOf,
   connect,
@@ -59,7 +59,7 @@ export const interruption: TransportSection = {
       name: "an interrupted listen leaves nothing open, even if its scope stays open",
       run: Effect.fnUntraced(function* (subject) {
         // Without refusals, the port belongs to another server, which stays open.
-        if (!subject.capabilities.refusal) return
+        if (!subject.capabilities.refusal) yield* new NotApplicable({ reason: "it does not recognize closed ports" })
         const before = openSockets()
         const one = yield* listen(subject)
         const each = openSockets() - before
@@ -106,13 +106,14 @@ export const interruption: TransportSection = {
           Effect.gen(function* () {
             const seen: Array<readonly [round: number, part: number]> = []
             while (seen.at(-1)?.[0] !== rounds) {
-              for (const frame of yield* far.receive) seen.push([numberIn(frame, 0), numberIn(frame, 1)])
+              for (const frame of yield* subject.soon("receive", far.receive))
+                seen.push([numberIn(frame, 0), numberIn(frame, 1)])
             }
             return seen
           })
         )
         yield* subject.soon("send after interrupted ones", near.send([numbered(9, rounds, 0)]))
-        const seen = yield* subject.soon("every frame", Fiber.join(draining))
+        const seen = yield* Fiber.join(draining)
         const complete = seen.slice(0, -1)
         const arrived = [...new Set(complete.map(([round]) => round))]
         assert.deepStrictEqual(
@@ -148,13 +149,13 @@ export const interruption: TransportSection = {
         let last = 0
         const draining = Effect.gen(function* () {
           while (last !== 1_000_000) {
-            for (const frame of yield* far.receive) {
+            for (const frame of yield* subject.soon("receive", far.receive)) {
               last = numberIn(frame, 0)
               if (last !== 1_000_000) assert.deepStrictEqual([last, numberIn(frame, 1)], [frames >> 1, frames++ & 1])
             }
           }
         })
-        yield* subject.soon("every frame", draining)
+        yield* draining
         yield* Fiber.join(sending)
         assert.include([2 * round, 2 * round + 2], frames)
       })

@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Option from "effect/Option"
 import { networkInterfaces } from "node:os"
-import { tick } from "../check.ts"
+import { NotApplicable, tick } from "../check.ts"
 import {
   accept,
   addressOf,
@@ -64,7 +64,8 @@ export const listening: TransportSection = {
       name: "a listener on loopback cannot be reached at other addresses",
       run: Effect.fnUntraced(function* (subject) {
         const listener = yield* listen(subject)
-        if (!listener.addresses.every(Address.isLoopback)) return
+        if (!listener.addresses.every(Address.isLoopback))
+          yield* new NotApplicable({ reason: "it does not listen on loopback" })
         const security = { ...subject.security, allowPlaintext: true }
         for (const address of listener.addresses) {
           for (const host of otherHosts()) {
