@@ -1,16 +1,17 @@
-import { assert, describe, it } from "@effect/vitest"
+import { assert, describe } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import { until } from "@gc/harness/until"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { contextOf, untilFinds, run } from "./nodes.ts"
+import { whileRunning } from "./pauses.ts"
 import { type Registry, startProcess } from "./registry.ts"
 
 /** Tests how long nodes are listed, and with which addresses. */
 export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.Scope>): void => {
   describe.concurrent(`a node that is listed in ${name}`, () => {
-    it.live("is removed at once when it stops, and after one lease when it is killed", () =>
+    whileRunning("is removed at once when it stops, and after one lease when it is killed", () =>
       Effect.gen(function* () {
         const registry = yield* open
         const { sourceAt, url } = registry
@@ -26,7 +27,7 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
       })
     )
 
-    it.live("finds the others without being listed with `announce: false`", () =>
+    whileRunning("finds the others without being listed with `announce: false`", () =>
       Effect.gen(function* () {
         const { listed, sourceAt, url } = yield* open
         const source = yield* sourceAt(url)
@@ -40,7 +41,7 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
       })
     )
 
-    it.live("stays listed with an infinite interval", () =>
+    whileRunning("stays listed with an infinite interval", () =>
       Effect.gen(function* () {
         const { sourceAt, url } = yield* open
         const source = yield* sourceAt(url, { lease: "4 seconds" })
@@ -53,7 +54,7 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
       })
     )
 
-    it.live("is found at its new address when that changes", () =>
+    whileRunning("is found at its new address when that changes", () =>
       Effect.gen(function* () {
         const { sourceAt, url } = yield* open
         const source = yield* sourceAt(url, { lease: "3 seconds" })
@@ -71,7 +72,7 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
       })
     )
 
-    it.live("is listed and finds others with a clock that is wrong by an hour", () =>
+    whileRunning("is listed and finds others with a clock that is wrong by an hour", () =>
       Effect.gen(function* () {
         const registry = yield* open
         const { sourceAt, url } = registry
@@ -91,7 +92,7 @@ export const leases = (name: string, open: Effect.Effect<Registry, never, Scope.
       })
     )
 
-    it.live("never finds nodes of other clusters, whatever their names", () =>
+    whileRunning("never finds nodes of other clusters, whatever their names", () =>
       Effect.gen(function* () {
         const { listed, sourceAt, url } = yield* open
         const source = yield* sourceAt(url)

@@ -1,8 +1,9 @@
 import { until } from "@gc/harness/until"
-import { assert, describe, it } from "@effect/vitest"
+import { assert, describe } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { contextOf, untilFinds, run, type Running } from "./nodes.ts"
+import { whileRunning } from "./pauses.ts"
 import type { Breakable, SourceAt } from "./registry.ts"
 
 /** The options of the nodes that these tests start. */
@@ -23,6 +24,10 @@ const expectedPeers = ["b c", "a c", "a b"]
 
 const untilAllFind = (nodes: ReadonlyArray<Running>) =>
   Effect.forEach(nodes, (node, index) => untilFinds(node, expectedPeers[index] ?? ""), { concurrency: 3 })
+
+/** Waits until the server lists exactly three nodes. After a pause of this process, they first have to renew their leases. */
+export const untilThreeListed = (listed: Effect.Effect<number>) =>
+  until("three listed nodes", () => Effect.map(listed, (count) => count === 3))
 
 /** Whether a lookup has failed. */
 export const isFailure = (lookup: string): boolean => lookup.startsWith("discovery ")
@@ -51,7 +56,7 @@ export const untilAllFail = (nodes: ReadonlyArray<Running>) =>
 /** Tests that nodes keep their peers while the server is unavailable, silent, or has lost its data. */
 export const outages = (name: string, open: Effect.Effect<Breakable, never, Scope.Scope>): void => {
   describe.concurrent(`nodes in ${name}`, () => {
-    it.live("keep their peers while it is stopped for two leases and restarted", () =>
+    whileRunning("keep their peers while it is stopped for two leases and restarted", () =>
       Effect.gen(function* () {
         const { kill, listed, sourceAt, start, url } = yield* open
         const nodes = yield* startThree(sourceAt, url)
@@ -62,13 +67,13 @@ export const outages = (name: string, open: Effect.Effect<Breakable, never, Scop
           yield* start
         })
         yield* expectNoneLost(nodes, away)
-        assert.strictEqual(yield* listed, 3)
+        yield* untilThreeListed(listed)
         yield* nodes[2]!.stop
         yield* untilFinds(nodes[0]!, "b")
       })
     )
 
-    it.live(
+    whileRunning(
       "keep their peers while it is suspended for two leases, can stop meanwhile, and do not accumulate connections",
       () =>
         Effect.gen(function* () {
@@ -89,13 +94,13 @@ export const outages = (name: string, open: Effect.Effect<Breakable, never, Scop
         })
     )
 
-    it.live("keep their peers when it loses its data", () =>
+    whileRunning("keep their peers when it loses its data", () =>
       Effect.gen(function* () {
         const { listed, losses, sourceAt, url } = yield* open
         const nodes = yield* startThree(sourceAt, url)
         for (const loss of losses) {
           yield* expectNoneLost(nodes, loss)
-          assert.strictEqual(yield* listed, 3)
+          yield* untilThreeListed(listed)
         }
       })
     )
