@@ -59,7 +59,8 @@ describe("the compile cache of gcluster", { timeout: 2 * patience }, () => {
     assert.isEmpty(filesIn(place.folder))
   })
 
-  it.runIf(user === 0)("is not written if its folder belongs to another user", async () => {
+  it("is not written if its folder belongs to another user", async ({ skip }) => {
+    skip(user !== 0, "only root can give a folder to another user")
     create(cache, 0o700)
     chownSync(cache, 65_534, 65_534)
     await usesCache()

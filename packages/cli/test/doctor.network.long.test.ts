@@ -10,8 +10,8 @@ const cookie = `hex:${"5a".repeat(32)}`
 
 let place: Place
 let machines: Machines
-beforeEach(async () => {
-  if (unavailable !== undefined) return
+beforeEach(async ({ skip }) => {
+  skip(unavailable !== undefined, unavailable)
   place = await Place.make()
   machines = new Machines(place.folder)
 })
@@ -45,7 +45,7 @@ const problemsOf = (outcome: Outcome) =>
 const doctor = (): Promise<Outcome> =>
   machines.run(machines.names[0], ["doctor", "--config", "a.json", "--for", "1s", "--json"])
 
-describe.skipIf(unavailable !== undefined)("doctor on a separate machine", () => {
+describe("doctor on a separate machine", () => {
   it("reports a peer whose port a firewall drops", async () => {
     const list = { static: { nodes: ["10.214.0.2:4370"] } }
     write("a", 0, list)

@@ -69,7 +69,8 @@ describe("the output of a plugin", () => {
 })
 
 describe("a full disk behind stdout", () => {
-  const isLinux = process.platform === "linux"
+  beforeEach(({ skip }) => skip(process.platform !== "linux", "only Linux has /dev/full"))
+
   const redirected = (command: string, env: Readonly<Record<string, string>> = {}) =>
     spawnSync("sh", ["-c", `exec "$0" "$1" ${command} > /dev/full`, process.execPath, bin], {
       cwd: place.folder,
@@ -77,16 +78,13 @@ describe("a full disk behind stdout", () => {
       encoding: "utf8"
     })
 
-  it.skipIf(!isLinux).each(["keygen", "--help", "config check"])(
-    "makes %s exit with 1 and print the reason",
-    (command) => {
-      const { status, stderr } = redirected(command)
-      assert.strictEqual(status, 1, stderr)
-      assert.match(stderr, /gcluster: stdout cannot be written: the disk is full \(ENOSPC\): free some space$/m)
-    }
-  )
+  it.each(["keygen", "--help", "config check"])("makes %s exit with 1 and print the reason", (command) => {
+    const { status, stderr } = redirected(command)
+    assert.strictEqual(status, 1, stderr)
+    assert.match(stderr, /gcluster: stdout cannot be written: the disk is full \(ENOSPC\): free some space$/m)
+  })
 
-  it.skipIf(!isLinux)("does not block the following lines, because space may become free", () => {
+  it("does not block the following lines, because space may become free", () => {
     const output = new URL("../src/internal/output.ts", import.meta.url)
     const script = `
       import * as Effect from "effect/Effect"
@@ -102,7 +100,7 @@ describe("a full disk behind stdout", () => {
     assert.deepStrictEqual([status, stderr], [0, "went on\n"])
   })
 
-  it.skipIf(!isLinux)("does not end a node, which prints the reason", async () => {
+  it("does not end a node, which prints the reason", async () => {
     const node = { GC_CLUSTER: "orders", GC_COOKIE: cookie, GC_TRANSPORT_TCP: '{ "host": "127.0.0.1", "port": 0 }' }
     const program = place.start(["start"], node, ["sh", "-c", 'exec "$0" "$@" > /dev/full'])
     await program.until("it complained", () =>

@@ -1,11 +1,13 @@
 import { sentence } from "@gc/core/Reason"
 import { chmodSync } from "node:fs"
-import { assert, describe, it } from "vitest"
+import { assert, beforeEach, describe, it } from "vitest"
 import type { Finding } from "../src/internal/doctor/finding.ts"
 import { Machines, unavailable, within } from "./doctor/namespaces.ts"
 import { Place } from "./support/program.ts"
 
-describe.skipIf(unavailable !== undefined).concurrent("a path that drops packets above 1,300 bytes", () => {
+beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable))
+
+describe.concurrent("a path that drops packets above 1,300 bytes", () => {
   it.for([
     ["towards the node that dials", 0],
     ["towards the other node", 1]

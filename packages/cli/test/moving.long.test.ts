@@ -13,11 +13,13 @@ const cookie = "a passphrase that all nodes share"
 let folder: string
 let machines: Machines
 
-beforeEach(() => {
+beforeEach(({ skip }) => {
+  skip(unavailable !== undefined, unavailable)
   folder = mkdtempSync(join(tmpdir(), "gc-moving-"))
   machines = new Machines(folder)
 })
 afterEach(async () => {
+  if (unavailable !== undefined) return
   await machines.close()
   rmSync(folder, { recursive: true, force: true })
 })
@@ -38,7 +40,7 @@ const readdress = (...addresses: readonly [string, string]): void => {
   }
 }
 
-describe.skipIf(unavailable !== undefined)("two nodes without a configured address", () => {
+describe("two nodes without a configured address", () => {
   it("connect if there is only IPv6", async () => {
     readdress("fd77::1/64", "fd77::2/64")
     const a = machines.start(machines.names[0], ["start", "--json", "--config", config("a@rosa", {})])
@@ -115,7 +117,7 @@ describe.skipIf(unavailable !== undefined)("two nodes without a configured addre
   })
 })
 
-describe.skipIf(unavailable !== undefined)("a node that only its own machine can reach", () => {
+describe("a node that only its own machine can reach", () => {
   it.each([
     [{ host: "rosa" }, "loopback_name", "rosa is 127.0.1.1"],
     [{ advertise: "10.99.0.0/16" }, "no_own_address", "10.99.0.0/16"]

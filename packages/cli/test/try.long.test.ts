@@ -112,32 +112,30 @@ describe("gcluster try", { timeout: 2 * patience }, () => {
     }
   })
 
-  it.runIf(process.platform === "linux")(
-    "executes typed /who and /help, and sends such lines after another slash or from a pipe",
-    async () => {
-      const a = place.start(["try"], { NO_COLOR: "1" }, typing)
-      await a.said("has joined the cluster")
-      const b = place.start(["try"])
-      await b.said("a@127.0.0.1 is here")
-      a.type("/who")
-      await a.until("the members", () =>
-        /^a@127\.0\.0\.1  alive  for \d+s *  tls:\/\/127\.0\.0\.1:\d+  \(you\)\r\nb@127\.0\.0\.1  alive  for \d+s *  tls:\S+\r$/m.test(
-          a.stdout
-        )
+  it("executes typed /who and /help, and sends such lines after another slash or from a pipe", async ({ skip }) => {
+    skip(process.platform !== "linux", "only the `script` of Linux has these flags")
+    const a = place.start(["try"], { NO_COLOR: "1" }, typing)
+    await a.said("has joined the cluster")
+    const b = place.start(["try"])
+    await b.said("a@127.0.0.1 is here")
+    a.type("/who")
+    await a.until("the members", () =>
+      /^a@127\.0\.0\.1  alive  for \d+s *  tls:\/\/127\.0\.0\.1:\d+  \(you\)\r\nb@127\.0\.0\.1  alive  for \d+s *  tls:\S+\r$/m.test(
+        a.stdout
       )
-      a.type("/help")
-      await a.said('sends a line that begins with one "/"')
-      a.type("/foo bar")
-      await a.said("there is no command /foo, only /who and /help; to send this line, begin it with two slashes")
-      a.type("//foo bar")
-      await b.said("a> /foo bar")
-      b.type("/who")
-      await a.said("b> /who")
-      assert.notInclude(b.stdout, "a> /foo bar\na>", "commands are not sent")
-      a.type("\u0004")
-      await fine(a)
-    }
-  )
+    )
+    a.type("/help")
+    await a.said('sends a line that begins with one "/"')
+    a.type("/foo bar")
+    await a.said("there is no command /foo, only /who and /help; to send this line, begin it with two slashes")
+    a.type("//foo bar")
+    await b.said("a> /foo bar")
+    b.type("/who")
+    await a.said("b> /who")
+    assert.notInclude(b.stdout, "a> /foo bar\na>", "commands are not sent")
+    a.type("\u0004")
+    await fine(a)
+  })
 
   it("reports a node that was killed", async () => {
     const a = place.start(["try"])

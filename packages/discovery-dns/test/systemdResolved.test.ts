@@ -1,4 +1,4 @@
-import { assert, describe, it } from "@effect/vitest"
+import { assert, beforeEach, describe, it } from "@effect/vitest"
 import { Resolver } from "@gc/discovery-dns"
 import * as Effect from "effect/Effect"
 import { answer, dnsServer } from "./dnsServer.ts"
@@ -13,8 +13,9 @@ const lookUp = Effect.fnUntraced(function* (host: string, search: ReadonlyArray<
   })
 })
 
-// Only Linux has further loopback addresses.
-describe.runIf(process.platform === "linux")("a refused name without a dot", () => {
+describe("a refused name without a dot", () => {
+  beforeEach(({ skip }) => skip(process.platform !== "linux", "only Linux has further loopback addresses"))
+
   it.live("does not exist if systemd-resolved finds it in no search domain", () =>
     Effect.map(lookUp("127.0.0.53", ["corp.example"]), (outcome) => assert.strictEqual(outcome, "NoName"))
   )

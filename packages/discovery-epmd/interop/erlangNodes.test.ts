@@ -1,4 +1,4 @@
-import { assert, describe, it } from "@effect/vitest"
+import { assert, beforeEach, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
 import { inside, ip, makePair, removeAll, unavailable as why } from "@gc/harness/namespaces"
 import { start } from "@gc/harness/start"
@@ -10,7 +10,6 @@ import { delimiter, join } from "node:path"
 import { fileURLToPath } from "node:url"
 
 const unavailable = why()
-if (unavailable !== undefined) process.stdout.write(`skipped the tests of Erlang next to gc: ${unavailable}\n`)
 
 const [address, second] = ["10.215.0.1", "10.216.0.1"]
 
@@ -79,7 +78,9 @@ const pings = `
     case net_adm:ping(x@rosa) of pong -> pong; pang -> timer:sleep(200), Again(N - 1) end end,
   io:format("=~p=", [Ping(100)]), halt()`
 
-describe.skipIf(unavailable !== undefined)("on a machine without an epmd", () => {
+describe("on a machine without an epmd", () => {
+  beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable))
+
   it.live.each(worlds)("Erlang nodes that start later connect, also by IPv6, with %s", ([, path, logged, addresses]) =>
     Effect.gen(function* () {
       const { name } = yield* rosa

@@ -1,4 +1,4 @@
-import { assert, describe, it } from "@effect/vitest"
+import { assert, beforeEach, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
 import { inside, ip, makePair, removeAll, unavailable } from "@gc/harness/namespaces"
 import { start } from "@gc/harness/start"
@@ -8,7 +8,6 @@ import * as Effect from "effect/Effect"
 const program = new URL("support/listen.ts", import.meta.url)
 
 const reason = unavailable()
-if (reason !== undefined) process.stdout.write(`skipped the tests of gossip in network namespaces: ${reason}\n`)
 
 /** Two network namespaces that are connected by interfaces named `gc0`. All interfaces are down, loopback included. */
 const pair = Effect.acquireRelease(
@@ -44,7 +43,9 @@ const b = "b@127.0.0.1 at tcp://127.0.0.1:2"
 const a = "a@127.0.0.1 at tcp://127.0.0.1:1"
 const quick = { interval: 200, lifetime: 2_000 }
 
-describe.skipIf(reason !== undefined)("two nodes in separate network namespaces", () => {
+describe("two nodes in separate network namespaces", () => {
+  beforeEach(({ skip }) => skip(reason !== undefined, reason))
+
   const cases: ReadonlyArray<readonly [what: string, options: object]> = [
     ["on the interface of the routing table", {}],
     ["on a named interface", { multicastIf: "gc0" }],

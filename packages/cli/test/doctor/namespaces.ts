@@ -8,9 +8,6 @@ export const within = (namespace: string, ...args: ReadonlyArray<string>): strin
 
 /** The reason why this machine cannot create namespaces with a firewall; `undefined` if it can. */
 export const unavailable = why("iptables", "-A", "INPUT", "-p", "udp", "--dport", "9", "-j", "DROP")
-if (unavailable !== undefined) {
-  process.stdout.write(`tests of doctor in network namespaces are skipped: ${unavailable}\n`)
-}
 
 /** Two connected network namespaces, with 10.214.0.1 and 10.214.0.2 on `eth0`, and the programs that run in them. */
 export class Machines {
