@@ -1,4 +1,4 @@
-/** The messages between the harness and its runners. Each `at` is a time of `gc-processes/clock`. */
+/** The messages between the harness and its runners. Each `at` is a time of `@gc/harness/clock`. */
 import type { Trouble } from "@gc/harness/work"
 
 /** The runners of gc, or Effect Cluster's own with plain sockets. */

@@ -1,7 +1,7 @@
 /** Faults of processes that share a SQLite file. */
 import { describe, it } from "@effect/vitest"
+import { unavailable } from "@gc/harness/network"
 import * as Effect from "effect/Effect"
-import { unavailable } from "gc-processes/harness/namespaces"
 import { survives } from "./support/survives.ts"
 
 describe("no entity runs twice", () => {

@@ -1,4 +1,4 @@
-/** The messages between the harness and its processes: orders, answers and reports. Each `at` is a time of `clock.ts`. */
+/** The messages between the harness and its processes: orders, answers and reports. Each `at` is a time of `@gc/harness/clock`. */
 import type { ClusterEvent } from "@gc/core/ClusterEvent"
 import type { Preset } from "@gc/core/ClusterOptions"
 import type { Trouble } from "@gc/harness/work"

@@ -1,7 +1,7 @@
+import { unavailable } from "@gc/harness/network"
 import { runTask } from "@gc/harness/runTask"
 import * as Effect from "effect/Effect"
 import type { Options } from "./arguments.ts"
-import { unavailable } from "./harness/namespaces.ts"
 import { isOk, machine, type Outcome } from "./report/outcome.ts"
 import { table } from "./report/table.ts"
 import type { Scenario, RunContext } from "./scenarios/scenario.ts"

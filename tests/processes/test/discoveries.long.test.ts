@@ -1,7 +1,7 @@
 /** Three processes on loopback with a single discovery source. `npm run processes` measures the times and the failures of each source. */
 import { assert, describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
-import type { Fleet } from "../src/harness/fleet.ts"
+import type { NodeFleet } from "../src/harness/fleet.ts"
 import { allSaw, pairs } from "../src/harness/histories.ts"
 import { meshTime } from "../src/scenarios/alone.ts"
 import { listedFleet } from "../src/scenarios/byDns.ts"
@@ -14,7 +14,7 @@ import { assertHistories, assertWithin } from "./assertions.ts"
 const meshBound = 5_000
 
 /** Asserts that all nodes saw one `Up` of each other, soon after the last one listened. */
-const assertFormed = (fleet: Fleet): void => {
+const assertFormed = (fleet: NodeFleet): void => {
   assert.lengthOf(fleet.live, 3)
   assertHistories(pairs(fleet.live, fleet.live), /^Up$/)
   assertWithin([meshTime(fleet)], 1, meshBound)

@@ -1,10 +1,10 @@
 import { assert, describe, it } from "@effect/vitest"
+import { run } from "@gc/harness/commands"
+import { type Network, makeNetwork, unavailable } from "@gc/harness/network"
 import * as Effect from "effect/Effect"
 import * as Scope from "effect/Scope"
 import * as Exit from "effect/Exit"
 import { readArguments } from "../src/arguments.ts"
-import { type Network, makeNetwork, unavailable } from "../src/harness/namespaces.ts"
-import { run } from "../src/harness/commands.ts"
 import { loopbackFleet } from "../src/scenarios/scenario.ts"
 import { quantile, times } from "../src/report/rows.ts"
 

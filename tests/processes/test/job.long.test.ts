@@ -1,8 +1,8 @@
 /** A job that one of three processes runs. `npm run processes` measures how long none and how long two run it. */
 import { assert, describe, it } from "@effect/vitest"
+import { makeNetwork, unavailable } from "@gc/harness/network"
 import * as Effect from "effect/Effect"
 import { makeFleet } from "../src/harness/fleet.ts"
-import { makeNetwork, unavailable } from "../src/harness/namespaces.ts"
 import { timeWith } from "../src/harness/spans.ts"
 import {
   nodeCount,

@@ -3,12 +3,12 @@
  * with ten nodes, and for longer.
  */
 import { assert, describe, it, type TestContext } from "@effect/vitest"
+import { now } from "@gc/harness/clock"
+import { unavailable } from "@gc/harness/network"
+import type { HarnessError } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import { now } from "../src/clock.ts"
-import { unavailable } from "../src/harness/namespaces.ts"
 import type { NodeProcess } from "../src/harness/nodeProcess.ts"
-import type { HarnessError } from "../src/harness/slots.ts"
 import { allSaw, delays, pairs, sees, historyOf } from "../src/harness/histories.ts"
 import { bothWays, formed, reconnectTimes } from "../src/scenarios/network.ts"
 import { playQuick } from "../src/scenarios/quick.ts"

@@ -3,8 +3,8 @@
  * know, even if it ignores the frame.
  */
 import { assert, describe, it } from "@effect/vitest"
+import { unavailable } from "@gc/harness/network"
 import * as Effect from "effect/Effect"
-import { unavailable } from "../src/harness/namespaces.ts"
 import { pairs } from "../src/harness/histories.ts"
 import { movable, renumberOne } from "../src/scenarios/renumber.ts"
 import { upgradeAll } from "../src/scenarios/upgrade.ts"

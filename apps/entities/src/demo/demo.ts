@@ -1,12 +1,12 @@
 /** The demo: three processes share the carts of a shop, one is killed and returns, then all leave. */
+import { now } from "@gc/harness/clock"
 import { isInstalled } from "@gc/harness/postgres"
 import { runTask } from "@gc/harness/runTask"
+import { HarnessError, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { now } from "gc-processes/clock"
-import { HarnessError, type Slot } from "gc-processes/harness/slots"
 import type { Options } from "../arguments.ts"
 import { prepareSite } from "../faults/site.ts"
-import type { Fleet } from "../harness/fleet.ts"
+import type { RunnerFleet } from "../harness/fleet.ts"
 import type { RunnerProcess } from "../harness/runnerProcess.ts"
 import { displayFor } from "./display.ts"
 import { type Step, stepNames, type StepName, type Summary } from "./steps.ts"
@@ -22,7 +22,7 @@ const short = ({ name }: { readonly name: string }): string => name.split("@", 1
 const demo = Effect.fnUntraced(function* ({ database, json, within }: Options) {
   const problems: Array<string> = []
   const steps: Partial<Record<StepName, Step>> = {}
-  let fleet: Fleet | undefined
+  let fleet: RunnerFleet | undefined
   const display = yield* Effect.acquireRelease(
     Effect.sync(() => displayFor(json, titles[database], () => fleet)),
     ({ close }) => Effect.sync(close)
@@ -80,7 +80,7 @@ type Enter = (
 ) => Effect.Effect<void, HarnessError>
 
 /** The steps, from the first process to the last one that leaves. */
-const story = Effect.fnUntraced(function* (fleet: Fleet, step: Enter) {
+const story = Effect.fnUntraced(function* (fleet: RunnerFleet, step: Enter) {
   /** Waits until the carts have settled, and returns the time from `from` until the last one moved. */
   const settledSince = (from: number) => Effect.map(fleet.settled, () => fleet.movedAt - from)
   const began = now()
@@ -96,10 +96,9 @@ const story = Effect.fnUntraced(function* (fleet: Fleet, step: Enter) {
   const [, victim] = fleet.live as [RunnerProcess, RunnerProcess]
   const carts = fleet.cartsOf(victim)
   const about = { node: short(victim), carts: carts.length }
-  const takeover = Effect.suspend(() => {
-    const at = fleet.kill(victim)
-    return Effect.map(fleet.answeredElsewhere(carts, victim), (done) => done - at)
-  })
+  const takeover = Effect.flatMap(fleet.kill(victim), (at) =>
+    Effect.map(fleet.answeredElsewhere(carts, victim), (done) => done - at)
+  )
   yield* step("kill", about, takeover)
 
   const slot = fleet.slots[1] as Slot

@@ -1,6 +1,6 @@
 /** The displays of the demo: a live view on a terminal, lines for a log, records for a program. */
 import { duration, isScreen, openScreen } from "@gc/harness/screen"
-import type { Fleet } from "../harness/fleet.ts"
+import type { RunnerFleet } from "../harness/fleet.ts"
 import { frame, type Scene } from "./frame.ts"
 import { type Step, type StepName, type Summary, summaryLines, titleOf } from "./steps.ts"
 
@@ -13,7 +13,7 @@ export interface Display {
 }
 
 /** Returns the fleet, as soon as there is one. */
-export type GetFleet = () => Fleet | undefined
+export type GetFleet = () => RunnerFleet | undefined
 
 const write = (text: string): void => void process.stdout.write(text)
 
@@ -32,7 +32,7 @@ const lines: Display = {
 }
 
 /** The current carts of each runner, according to the customer. */
-const runnersOf = (fleet: Fleet | undefined): Pick<Scene, "runners" | "waiting"> => {
+const runnersOf = (fleet: RunnerFleet | undefined): Pick<Scene, "runners" | "waiting"> => {
   if (fleet === undefined || fleet.joined.length === 0) return { runners: [], waiting: [] }
   const { live } = fleet
   const byNumber = (carts: ReadonlyArray<string>) =>

@@ -1,8 +1,8 @@
 /** Faults of a runner, the network or the database, and their effects on the callers of carts. */
+import { now } from "@gc/harness/clock"
+import { HarnessError, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { now } from "gc-processes/clock"
-import { HarnessError, type Slot } from "gc-processes/harness/slots"
-import type { Fleet } from "../harness/fleet.ts"
+import type { RunnerFleet } from "../harness/fleet.ts"
 import type { RunnerProcess } from "../harness/runnerProcess.ts"
 import { isFromResume, type Overlap } from "../journal/overlaps.ts"
 import type { Site } from "./site.ts"
@@ -36,7 +36,7 @@ export interface Impact {
 }
 
 /** The carts that have run twice since `from`. */
-const doublesSince = (from: number, { fates, overlaps }: Fleet): Pick<Impact, "overlaps" | "waking"> => {
+const doublesSince = (from: number, { fates, overlaps }: RunnerFleet): Pick<Impact, "overlaps" | "waking"> => {
   const all = overlaps.filter(({ to }) => to > from)
   const resumed = all.filter((overlap) => isFromResume(overlap, fates))
   return {
@@ -87,12 +87,12 @@ const networkOf = ({ network }: Site) =>
 
 const kill: Fault = {
   about: "kill -9",
-  inject: takeover(({ fleet }, victim) => Effect.sync(() => fleet.kill(victim)))
+  inject: takeover(({ fleet }, victim) => fleet.kill(victim))
 }
 
 const term: Fault = {
   about: "SIGTERM",
-  inject: takeover(({ fleet }, victim) => Effect.sync(() => fleet.terminate(victim)))
+  inject: takeover(({ fleet }, victim) => fleet.terminate(victim))
 }
 
 const join: Fault = {
@@ -111,8 +111,8 @@ const join: Fault = {
 
 const freeze: Fault = {
   about: "SIGSTOP, and SIGCONT after others have taken over its carts",
-  inject: takeover(({ fleet }, victim) => Effect.sync(() => fleet.freeze(victim))),
-  heal: (site) => Effect.sync(() => void site.fleet.thaw(victimOf(site)))
+  inject: takeover(({ fleet }, victim) => fleet.freeze(victim)),
+  heal: (site) => Effect.suspend(() => Effect.asVoid(site.fleet.thaw(victimOf(site))))
 }
 
 const cut: Fault = {

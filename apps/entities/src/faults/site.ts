@@ -1,11 +1,11 @@
 /** Test sites: a fleet of runners, with its database and network. */
+import { makeNetwork, type Network } from "@gc/harness/network"
 import { postgres, type Server } from "@gc/harness/postgres"
+import { loopbackSlots } from "@gc/harness/slots"
 import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { join } from "node:path"
-import { makeNetwork, type Network } from "gc-processes/harness/namespaces"
-import { loopbackSlots } from "gc-processes/harness/slots"
-import { type Fleet, makeFleet } from "../harness/fleet.ts"
+import { type RunnerFleet, makeFleet } from "../harness/fleet.ts"
 import type { Shop, System } from "../messages.ts"
 
 export interface Plan {
@@ -18,7 +18,7 @@ export interface Plan {
 }
 
 export interface Site {
-  readonly fleet: Fleet
+  readonly fleet: RunnerFleet
   readonly network: Network | undefined
   readonly server: Server | undefined
 }

@@ -1,5 +1,7 @@
 /** The process of a runner, with everything that it has reported. */
 import { node } from "@gc/harness/Child"
+import { now } from "@gc/harness/clock"
+import type { Watcher } from "@gc/harness/Fleet"
 import { Worker } from "@gc/harness/Worker"
 import { type Answers, incarnationOf, type Order, type Report, type Role } from "../messages.ts"
 
@@ -11,11 +13,6 @@ export interface Holder {
   readonly at: number
 }
 
-export interface Watcher {
-  readonly onChange: () => void
-  readonly onFailure: (problem: string) => void
-}
-
 export class RunnerProcess extends Worker<Order, Answers, Report> {
   readonly #watcher: Watcher
   /** Its name in the journal. */
@@ -23,6 +20,10 @@ export class RunnerProcess extends Worker<Order, Answers, Report> {
   ready = false
   /** The runner that answered its last call, by cart. */
   readonly holders = new Map<string, Holder>()
+  /** The time at which it was killed or exited. */
+  endedAt: number | undefined
+  /** The spans in which SIGSTOP has held it. `to` is `Infinity` while one lasts. */
+  readonly stops: Array<{ readonly from: number; to: number }> = []
 
   constructor(prefix: ReadonlyArray<string>, watcher: Watcher) {
     super([...prefix, ...node(program)], {
@@ -33,7 +34,15 @@ export class RunnerProcess extends Worker<Order, Answers, Report> {
       onFailure: ({ message }) => watcher.onFailure(message)
     })
     this.#watcher = watcher
-    void this.ended.then(watcher.onChange)
+    void this.ended.then(() => (this.endedAt ??= now()))
+  }
+
+  override signal(signal: NodeJS.Signals): void {
+    const [at, stop] = [now(), this.stops.at(-1)]
+    super.signal(signal)
+    if (signal === "SIGKILL") this.endedAt ??= at
+    if (signal === "SIGSTOP") this.stops.push({ from: at, to: Infinity })
+    if (signal === "SIGCONT" && stop?.to === Infinity) stop.to = at
   }
 
   join(role: Role): void {

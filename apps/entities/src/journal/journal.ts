@@ -1,6 +1,6 @@
 /** The journal of a shop: a file in which all runners record when they start and stop carts. */
+import { now } from "@gc/harness/clock"
 import { openSync, readFileSync, writeSync } from "node:fs"
-import { now } from "gc-processes/clock"
 
 /** A cart starts or stops in an incarnation of a runner. */
 export interface Entry {

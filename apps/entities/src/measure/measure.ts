@@ -1,8 +1,8 @@
 /** Injects the same faults into the runners of gc and into Effect Cluster's own, and prints the effects on callers. */
+import { unavailable } from "@gc/harness/network"
 import { runTask } from "@gc/harness/runTask"
+import type { HarnessError } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { unavailable } from "gc-processes/harness/namespaces"
-import type { HarnessError } from "gc-processes/harness/slots"
 import { type FaultName, faults, runFault, type Impact } from "../faults/faults.ts"
 import { openSite } from "../faults/site.ts"
 import { type Act, acts, type Subject, subjects } from "./subjects.ts"

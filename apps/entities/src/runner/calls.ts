@@ -1,8 +1,8 @@
 /** Calls all carts again and again, and records the times and the answering runners. */
+import { now } from "@gc/harness/clock"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
-import { now } from "gc-processes/clock"
 import type { Calls, Role } from "../messages.ts"
 import { Cart } from "./cart.ts"
 import { report } from "./reporter.ts"

@@ -1,7 +1,7 @@
 /** Sends the reports of a runner. */
+import { now } from "@gc/harness/clock"
 import { send } from "@gc/harness/work"
 import * as Effect from "effect/Effect"
-import { now } from "gc-processes/clock"
 import type { Report } from "../messages.ts"
 
 type WithoutTime<R> = R extends Report ? Omit<R, "at"> : never

@@ -1,9 +1,9 @@
 /** The program of a runner. It ends with the order `leave`, at SIGTERM, and with its parent process. */
+import { now } from "@gc/harness/clock"
 import { answer, type Orders, work } from "@gc/harness/work"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Queue from "effect/Queue"
-import { now } from "gc-processes/clock"
 import { openJournal } from "../journal/journal.ts"
 import { incarnationOf, type Order, type Role } from "../messages.ts"
 import { callAll } from "./calls.ts"

@@ -1,5 +1,6 @@
 /** A DNS server with SRV records of the nodes: dnsmasq if it is installed, and otherwise a minimal one in this process. */
 import { freePort } from "@gc/harness/ports"
+import { HarnessError, type Slot } from "@gc/harness/slots"
 import { start } from "@gc/harness/start"
 import { decode, encode, type SrvAnswer, type StringAnswer } from "dns-packet"
 import * as Effect from "effect/Effect"
@@ -7,7 +8,6 @@ import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
 import { spawnSync } from "node:child_process"
 import { createSocket, type Socket } from "node:dgram"
-import { HarnessError, type Slot } from "./slots.ts"
 
 const domain = "_gc._tcp.nodes.test"
 

@@ -1,8 +1,9 @@
 /** A process of a scenario, with everything that it has reported. */
 import { node } from "@gc/harness/Child"
+import { now } from "@gc/harness/clock"
+import type { Watcher } from "@gc/harness/Fleet"
 import type { Release } from "@gc/harness/released"
 import { Worker } from "@gc/harness/Worker"
-import { now } from "../clock.ts"
 import type { Answers, Configuration, Order, Report, Sighting, Usage } from "../messages.ts"
 import type { Span } from "./spans.ts"
 
@@ -18,12 +19,6 @@ export type Program = keyof typeof programs | Release
 
 const commandOf = (program: Program): ReadonlyArray<string> =>
   program === "node" || program === "bare" ? node(programs[program]) : node(releasedNode, program)
-
-export interface Watcher {
-  /** Called after each report, and at the end of the process. */
-  readonly onChange: () => void
-  readonly onFailure: (problem: string) => void
-}
 
 /** A process that becomes one incarnation of a node. */
 export class NodeProcess extends Worker<Order, Answers, Report> {
@@ -43,7 +38,7 @@ export class NodeProcess extends Worker<Order, Answers, Report> {
   readonly spans: Array<Span> = []
   /** The times when handlers started and when they were interrupted, by call. */
   readonly handlers = { began: new Map<string, number>(), interrupted: new Map<string, number>() }
-  /** The usage at the last `Fleet.readUsage`. */
+  /** The usage at the last `NodeFleet.readUsage`. */
   usage: Usage | undefined
 
   constructor(program: Program, prefix: ReadonlyArray<string>, watcher: Watcher) {
@@ -55,10 +50,7 @@ export class NodeProcess extends Worker<Order, Answers, Report> {
       onFailure: ({ message }) => watcher.onFailure(message)
     })
     this.#watcher = watcher
-    void this.ended.then(() => {
-      this.#onJob(false, now())
-      watcher.onChange()
-    })
+    void this.ended.then(() => this.#onJob(false, now()))
   }
 
   /** Sends the configuration. The process takes the name of its first node. */

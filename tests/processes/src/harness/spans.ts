@@ -1,4 +1,4 @@
-/** Spans of time, on the clock of `clock.ts`, in which processes run a job that only one should run. */
+/** Spans of time, on the clock of `@gc/harness/clock`, in which processes run a job that only one should run. */
 
 /** A span of time. `to` is `Infinity` while it lasts. */
 export interface Span {

@@ -1,9 +1,9 @@
+import { run } from "@gc/harness/commands"
 import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { spawnSync } from "node:child_process"
 import { appendFileSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { run } from "../harness/commands.ts"
 
 const size = 32 << 20
 

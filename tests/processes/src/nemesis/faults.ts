@@ -1,7 +1,7 @@
 /** How each kind of fault begins and ends. */
+import { run } from "@gc/harness/commands"
+import type { HarnessError, Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { run } from "../harness/commands.ts"
-import type { HarnessError, Slot } from "../harness/slots.ts"
 import type { Write } from "./history.ts"
 import type { Fault } from "./plan.ts"
 import { releaseSlot, type Site } from "./site.ts"

@@ -1,7 +1,7 @@
 /** The history of a run: one file to which all processes append lines of JSON. A cause stands before its effects. */
+import { now } from "@gc/harness/clock"
 import { closeSync, openSync, readSync, writeSync } from "node:fs"
 import { StringDecoder } from "node:string_decoder"
-import { now } from "../clock.ts"
 
 export const faultKinds = [
   "kill",

@@ -1,9 +1,9 @@
 /** Rounds of random faults. After each, the cluster must recover. */
+import { now } from "@gc/harness/clock"
 import * as Effect from "effect/Effect"
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { now } from "../clock.ts"
 import type { RunContext } from "../scenarios/scenario.ts"
 import { Checker } from "./checker/checker.ts"
 import { inject } from "./faults.ts"

@@ -1,15 +1,15 @@
 /** The place of a run: its network, disk, database, DNS server and processes. */
 import { Child } from "@gc/harness/Child"
+import { makeNetwork } from "@gc/harness/network"
 import { handOver, isInstalled, postgres } from "@gc/harness/postgres"
 import { unpackReleased } from "@gc/harness/released"
+import { HarnessError, type Slot } from "@gc/harness/slots"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { randomBytes } from "node:crypto"
 import { mkdirSync, renameSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { makeNetwork } from "../harness/namespaces.ts"
-import { HarnessError, type Slot } from "../harness/slots.ts"
 import { startClient } from "./client.ts"
 import { makeDisk } from "./disk.ts"
 import { runInterval, type Write } from "./history.ts"
@@ -53,7 +53,7 @@ const serveTables = Effect.fnUntraced(function* (tables: string) {
   handOver(tables)
   yield* server.query(
     `CREATE TABLESPACE small LOCATION '${tables}'`,
-    "ALTER DATABASE postgres SET default_tablespace = small",
+    "ALTER DATAFleet postgres SET default_tablespace = small",
     "CREATE TABLE runs (due float8 PRIMARY KEY) TABLESPACE small",
     `INSERT INTO runs VALUES (${Date.now() - (Date.now() % runInterval)})`
   )

@@ -1,5 +1,6 @@
 /** Calls between nodes: a server, and callers that call without a pause. */
 import * as Cluster from "@gc/core/Cluster"
+import { now } from "@gc/harness/clock"
 import * as ClusterRpc from "@gc/rpc"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -8,7 +9,6 @@ import * as Layer from "effect/Layer"
 import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
-import { now } from "../clock.ts"
 import type { Answers, CallOrder, CallOutcome } from "../messages.ts"
 import { report } from "./reporter.ts"
 

@@ -3,9 +3,9 @@
  * then sends in turn: noise, the head of the beacon with noise, the beacon with one bit changed, and the beacon unchanged. At the end it
  * prints the number of packets sent.
  */
+import { now } from "@gc/harness/clock"
 import { randomBytes } from "node:crypto"
 import { createSocket } from "node:dgram"
-import { now } from "../clock.ts"
 
 const [port = "", group = "", networkInterface = "", rate = "", millis = ""] = process.argv.slice(2)
 

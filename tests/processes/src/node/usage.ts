@@ -1,10 +1,10 @@
 /** The resources that this process has used, and the frames that it has sent. */
 import * as Transport from "@gc/core/Transport"
+import { now } from "@gc/harness/clock"
 import type { NonEmptyReadonlyArray } from "effect/Array"
 import * as Effect from "effect/Effect"
 import * as Metric from "effect/Metric"
 import * as Option from "effect/Option"
-import { now } from "../clock.ts"
 import type { Usage } from "../messages.ts"
 import { mapConnections } from "./connections.ts"
 

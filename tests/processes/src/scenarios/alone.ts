@@ -1,9 +1,9 @@
 /** Shared parts of the scenarios with a single discovery source, without a static list and without peer exchange. */
+import type { HarnessError } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import type { Fleet } from "../harness/fleet.ts"
+import type { NodeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import type { HarnessError } from "../harness/slots.ts"
 import { type Pair, pairs, sees } from "../harness/histories.ts"
 import { type Row, times, unexpected } from "../report/rows.ts"
 import { bothWays } from "./network.ts"
@@ -12,14 +12,14 @@ import { bothWays } from "./network.ts"
 export const groupSize = 3
 
 /** The time from the last node that listens to the last `Up`. */
-export const meshTime = ({ live }: Fleet): number => {
+export const meshTime = ({ live }: NodeFleet): number => {
   const listening = Math.max(...live.map(({ listeningAt }) => listeningAt ?? Infinity))
   const ups = pairs(live, live).map(({ observer, subject }) => observer.history(subject)[0]?.at ?? Infinity)
   return Math.max(0, Math.max(...ups) - listening)
 }
 
 /** Starts the nodes one by one, each half a second after the mesh of those before it. */
-const oneByOne = Effect.fnUntraced(function* (fleet: Fleet) {
+const oneByOne = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const loaded = yield* fleet.prepare(fleet.slots)
   for (const [index, slot] of fleet.slots.entries()) {
     if (index > 0) yield* Effect.sleep(500)
@@ -30,13 +30,13 @@ const oneByOne = Effect.fnUntraced(function* (fleet: Fleet) {
 
 const ways = {
   "one after the other": oneByOne,
-  "all at once": (fleet: Fleet) => fleet.form
+  "all at once": (fleet: NodeFleet) => fleet.form
 }
 
 /** Starts fleets, one after the other and in both ways, and measures how long each takes to form a mesh. `bounds` are in milliseconds. */
 export const meshes = Effect.fnUntraced(function* (
   runs: number,
-  fleet: Effect.Effect<Fleet, HarnessError, Scope.Scope>,
+  fleet: Effect.Effect<NodeFleet, HarnessError, Scope.Scope>,
   bounds: Readonly<Record<keyof typeof ways, number>>,
   progress: (text: string) => void
 ) {
@@ -70,13 +70,13 @@ export const merged = (rows: ReadonlyArray<Row>): ReadonlyArray<Row> =>
   }))
 
 /** The node of the last slot, and its pairs with all others, in both directions. */
-export const newcomer = (fleet: Fleet): { readonly fourth: NodeProcess; readonly ways: ReadonlyArray<Pair> } => {
+export const newcomer = (fleet: NodeFleet): { readonly fourth: NodeProcess; readonly ways: ReadonlyArray<Pair> } => {
   const fourth = fleet.live.at(-1) as NodeProcess
   return { fourth, ways: bothWays(pairs(fleet.live.slice(0, -1), [fourth])) }
 }
 
 /** Waits until the newcomer and the others see each other, and returns the time that each of them took. */
-export const joinTimes = Effect.fnUntraced(function* (fleet: Fleet, ways: ReadonlyArray<Pair>, since: number) {
+export const joinTimes = Effect.fnUntraced(function* (fleet: NodeFleet, ways: ReadonlyArray<Pair>, since: number) {
   yield* fleet.waitUntil(() => ways.every(({ observer, subject }) => sees(observer, subject)), 60_000)
   yield* fleet.flush
   return ways

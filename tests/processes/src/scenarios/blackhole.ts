@@ -1,5 +1,5 @@
+import { now } from "@gc/harness/clock"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
 import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { times, unexpected } from "../report/rows.ts"
 import { bothWays, formed, reconnectTimes } from "./network.ts"

@@ -1,8 +1,8 @@
+import { now } from "@gc/harness/clock"
+import { loopbackSlots } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
-import { type Fleet, makeFleet } from "../harness/fleet.ts"
+import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
 import { makeNameServer, type NameServer } from "../harness/nameServer.ts"
-import { loopbackSlots } from "../harness/slots.ts"
 import { pairs } from "../harness/histories.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
 import { joinTimes, meshes, newcomer, groupSize } from "./alone.ts"
@@ -31,7 +31,7 @@ const outage = Effect.fnUntraced(function* (server: NameServer, progress: (text:
   const slots = yield* loopbackSlots(groupSize + 1)
   const first = slots.slice(0, groupSize)
   yield* server.serve(first)
-  const fleet: Fleet = yield* makeFleet(slots, server.source)
+  const fleet: NodeFleet = yield* makeFleet(slots, server.source)
   yield* fleet.startAt(first)
   yield* fleet.mesh
   const { live } = fleet

@@ -1,10 +1,10 @@
 import { Client } from "@gc/discovery-epmd"
+import { now } from "@gc/harness/clock"
 import { freePort } from "@gc/harness/ports"
+import { HarnessError, loopbackSlots } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
-import { type Fleet, makeFleet } from "../harness/fleet.ts"
+import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import { HarnessError, loopbackSlots } from "../harness/slots.ts"
 import { allSaw, type Pair, pairs, short } from "../harness/histories.ts"
 import { type Row, times, unexpected } from "../report/rows.ts"
 import { joinTimes, merged, meshes, newcomer, groupSize } from "./alone.ts"
@@ -24,7 +24,7 @@ const backBound = 12_000
 /** Makes a fleet without an epmd at its port, so that the first node serves as one. */
 const makeEpmdFleet = Effect.fnUntraced(function* (nodes: number) {
   const port = yield* Effect.promise(freePort)
-  const fleet: Fleet = yield* makeFleet(yield* loopbackSlots(nodes), { by: "epmd", port })
+  const fleet: NodeFleet = yield* makeFleet(yield* loopbackSlots(nodes), { by: "epmd", port })
   return { fleet, port }
 })
 

@@ -1,9 +1,9 @@
+import { now } from "@gc/harness/clock"
+import { makeNetwork } from "@gc/harness/network"
 import { freePort } from "@gc/harness/ports"
+import { loopbackSlots } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
-import { type Fleet, makeFleet } from "../harness/fleet.ts"
-import { makeNetwork } from "../harness/namespaces.ts"
-import { loopbackSlots } from "../harness/slots.ts"
+import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
 import { pairs } from "../harness/histories.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
 import { joinTimes, meshes, newcomer, groupSize } from "./alone.ts"
@@ -28,13 +28,13 @@ export const loopbackGroup = "127.0.0.1"
 /** Makes a fleet in a multicast group on loopback. */
 export const groupFleet = Effect.gen(function* () {
   const source = { by: "gossip", port: yield* Effect.promise(freePort), multicastIf: loopbackGroup } as const
-  const fleet: Fleet = yield* makeFleet(yield* loopbackSlots(groupSize), source)
+  const fleet: NodeFleet = yield* makeFleet(yield* loopbackSlots(groupSize), source)
   return { fleet, source }
 })
 
 const bridged = Effect.fnUntraced(function* (nodes: number) {
   const network = yield* makeNetwork(nodes)
-  const fleet: Fleet = yield* makeFleet(network.slots, { by: "gossip", port, multicastIf: "eth0" })
+  const fleet: NodeFleet = yield* makeFleet(network.slots, { by: "gossip", port, multicastIf: "eth0" })
   return { network, fleet }
 })
 

@@ -1,6 +1,6 @@
+import { now } from "@gc/harness/clock"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
-import type { Fleet } from "../harness/fleet.ts"
+import type { NodeFleet } from "../harness/fleet.ts"
 import { allSaw, pairs } from "../harness/histories.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import type { CallOutcome } from "../messages.ts"
@@ -18,7 +18,7 @@ const shortCall = 50
 const endlessCall = 600_000
 
 /** Makes all nodes except the first one servers, and forgets the calls that they have handled before. */
-const serving = Effect.fnUntraced(function* (fleet: Fleet) {
+const serving = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const [caller, ...servers] = fleet.live as [NodeProcess, NodeProcess, ...Array<NodeProcess>]
   yield* fleet.calls(servers, { order: "serve" })
   for (const { handlers } of servers) {
@@ -29,7 +29,7 @@ const serving = Effect.fnUntraced(function* (fleet: Fleet) {
 })
 
 /** Waits until each of these servers has begun as many more calls as there are callers. */
-const busy = (fleet: Fleet, servers: ReadonlyArray<NodeProcess>) => {
+const busy = (fleet: NodeFleet, servers: ReadonlyArray<NodeProcess>) => {
   const before = servers.map(({ handlers }) => handlers.began.size)
   return fleet.expect("calls at all servers", () =>
     servers.every(({ handlers }, index) => handlers.began.size >= (before[index] ?? 0) + callers)
@@ -37,21 +37,21 @@ const busy = (fleet: Fleet, servers: ReadonlyArray<NodeProcess>) => {
 }
 
 /** Stops the callers, and returns the outcomes of their calls. Fails if a call does not end. */
-const endCalls = (fleet: Fleet, caller: NodeProcess) =>
+const endCalls = (fleet: NodeFleet, caller: NodeProcess) =>
   Effect.map(fleet.calls([caller], { order: "endCalls" }), ([answer]) => answer?.calls ?? [])
 
 /**
  * Lets a server end no more calls, and waits until it has its share of them. When it is then killed, its reports name exactly the calls
  * that it had.
  */
-const hold = Effect.fnUntraced(function* (fleet: Fleet, server: NodeProcess) {
+const hold = Effect.fnUntraced(function* (fleet: NodeFleet, server: NodeProcess) {
   const [answer] = yield* fleet.calls([server], { order: "hold" })
   const held = () => [...server.handlers.began.values()].filter((at) => at > (answer?.at ?? Infinity))
   yield* fleet.expect("the server's share of the calls", () => held().length >= Math.floor(callers / (nodeCount - 1)))
 })
 
 /** Kills a server under load. Returns all calls, the ones that another server repeated, and the time of the kill. */
-export const killServer = Effect.fnUntraced(function* (fleet: Fleet, isRepeatable: boolean) {
+export const killServer = Effect.fnUntraced(function* (fleet: NodeFleet, isRepeatable: boolean) {
   const { caller, servers } = yield* serving(fleet)
   yield* fleet.calls([caller], { order: "call", callers, isRepeatable, millis: shortCall })
   yield* busy(fleet, servers)
@@ -67,7 +67,7 @@ export const killServer = Effect.fnUntraced(function* (fleet: Fleet, isRepeatabl
 })
 
 /** Kills the calling node while servers handle its calls. Returns the time until each handler was interrupted. */
-export const killCaller = Effect.fnUntraced(function* (fleet: Fleet) {
+export const killCaller = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const { caller, servers } = yield* serving(fleet)
   const count = (what: "began" | "interrupted") => servers.reduce((sum, { handlers }) => sum + handlers[what].size, 0)
   yield* fleet.calls([caller], { order: "call", callers, isRepeatable: false, millis: endlessCall })
@@ -89,7 +89,7 @@ const unexpectedFailures = (measure: string, calls: ReadonlyArray<CallOutcome>, 
 const rounds = 5
 
 /** Restarts the node of a process that has ended. */
-const replace = Effect.fnUntraced(function* (fleet: Fleet, gone: NodeProcess) {
+const replace = Effect.fnUntraced(function* (fleet: NodeFleet, gone: NodeProcess) {
   const slot = slotOf(fleet, gone)
   const [successor] = (yield* fleet.prepare([slot])) as [NodeProcess]
   fleet.join(successor, slot)
@@ -97,7 +97,7 @@ const replace = Effect.fnUntraced(function* (fleet: Fleet, gone: NodeProcess) {
 })
 
 /** Kills a server in each round. `millis` has the times from the kill to the end of its calls. */
-const killServers = Effect.fnUntraced(function* (fleet: Fleet, isRepeatable: boolean) {
+const killServers = Effect.fnUntraced(function* (fleet: NodeFleet, isRepeatable: boolean) {
   const all: Array<CallOutcome> = []
   const millis: Array<number> = []
   for (let round = 0; round < rounds; round++) {
@@ -110,7 +110,7 @@ const killServers = Effect.fnUntraced(function* (fleet: Fleet, isRepeatable: boo
 })
 
 /** Sends SIGTERM to a server under load, and waits until it has ended. Returns all calls, and the time until its end. */
-export const terminateServer = Effect.fnUntraced(function* (fleet: Fleet) {
+export const terminateServer = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const { caller, servers } = yield* serving(fleet)
   yield* fleet.calls([caller], { order: "call", callers, isRepeatable: false, millis: shortCall })
   yield* busy(fleet, servers)
@@ -123,7 +123,7 @@ export const terminateServer = Effect.fnUntraced(function* (fleet: Fleet) {
 })
 
 /** Stops a server under load until it is down, and continues it. Returns all calls, and the time of the stop. */
-const freezeServer = Effect.fnUntraced(function* (fleet: Fleet) {
+const freezeServer = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const { caller, servers } = yield* serving(fleet)
   yield* fleet.calls([caller], { order: "call", callers, isRepeatable: false, millis: shortCall })
   yield* busy(fleet, servers)

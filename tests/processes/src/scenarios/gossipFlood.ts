@@ -1,9 +1,9 @@
+import { now } from "@gc/harness/clock"
+import { run } from "@gc/harness/commands"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import { fileURLToPath } from "node:url"
-import { now } from "../clock.ts"
-import { run } from "../harness/commands.ts"
-import type { Fleet } from "../harness/fleet.ts"
+import type { NodeFleet } from "../harness/fleet.ts"
 import { pairs } from "../harness/histories.ts"
 import { meanRate } from "../harness/rates.ts"
 import { amount, type Row, times, unexpected } from "../report/rows.ts"
@@ -37,7 +37,7 @@ export const flood = (port: number, millis: number) =>
   )
 
 /** Pings all nodes for a while. Returns their latencies, their mean CPU usage in percent, and their mean rate of junk. */
-const measure = Effect.fnUntraced(function* (fleet: Fleet) {
+const measure = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const readUsages = Effect.map(fleet.readUsage(fleet.live), () => fleet.live.flatMap(({ usage }) => usage ?? []))
   const before = yield* readUsages
   const until = now() + floodMillis

@@ -1,9 +1,9 @@
+import { type Cell, makeCell, unavailable } from "@gc/harness/network"
+import { loopbackSlots, peerOf } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { type Fleet, makeFleet, peerOf } from "../harness/fleet.ts"
-import { type Cell, makeCell, unavailable } from "../harness/namespaces.ts"
+import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { mean, meanRate } from "../harness/rates.ts"
-import { loopbackSlots } from "../harness/slots.ts"
 import { amount, type Row } from "../report/rows.ts"
 import type { Scenario, RunContext } from "./scenario.ts"
 
@@ -31,10 +31,9 @@ const cell: Effect.Effect<
 > = Effect.flatMap(unavailable, (reason) => (reason === undefined ? makeCell : Effect.succeed(undefined)))
 
 /** The memory of a process with Effect alone. Like the nodes, it loads code that an earlier process has compiled. */
-const bareMemory = Effect.fnUntraced(function* (fleet: Fleet) {
+const bareMemory = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const load = Effect.gen(function* () {
-    const bare = fleet.spawn(fleet.slots[0] as (typeof fleet.slots)[number], "bare")
-    yield* fleet.expect("a process without gc", () => bare.ready)
+    const [bare] = (yield* fleet.prepare(fleet.slots.slice(0, 1), "bare")) as [NodeProcess]
     return bare
   })
   const first = yield* load
@@ -57,7 +56,7 @@ const measure = Effect.fnUntraced(function* (
     place,
     bareRss
   }: {
-    readonly fleet: Fleet
+    readonly fleet: NodeFleet
     readonly members: ReadonlyArray<NodeProcess>
     readonly place: Cell | undefined
     readonly bareRss: number

@@ -1,7 +1,7 @@
+import { now } from "@gc/harness/clock"
+import { makeNetwork, type Network } from "@gc/harness/network"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
-import { type Fleet, makeFleet } from "../harness/fleet.ts"
-import { makeNetwork, type Network } from "../harness/namespaces.ts"
+import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { timeWith } from "../harness/spans.ts"
 import { amount, type Row, times } from "../report/rows.ts"
@@ -24,17 +24,17 @@ interface Shares {
   readonly two: number
 }
 
-const runners = (fleet: Fleet): ReadonlyArray<NodeProcess> => fleet.joined.filter(({ runsJob }) => runsJob)
+const runners = (fleet: NodeFleet): ReadonlyArray<NodeProcess> => fleet.joined.filter(({ runsJob }) => runsJob)
 
 /** Waits until exactly `count` nodes run the job, and returns them. */
-export const untilRunning = (fleet: Fleet, count: number) =>
+export const untilRunning = (fleet: NodeFleet, count: number) =>
   Effect.map(
     fleet.expect(`${count} nodes to run the job`, () => runners(fleet).length === count),
     () => runners(fleet) as readonly [NodeProcess, ...Array<NodeProcess>]
   )
 
 /** The shares from `from` until now. */
-const sharesSince = Effect.fnUntraced(function* (fleet: Fleet, from: number) {
+const sharesSince = Effect.fnUntraced(function* (fleet: NodeFleet, from: number) {
   yield* fleet.flush
   const span = { from, to: now() }
   const spans = fleet.joined.flatMap((member) => member.spans)
@@ -45,7 +45,7 @@ const sharesSince = Effect.fnUntraced(function* (fleet: Fleet, from: number) {
 })
 
 /** Starts all nodes of a fleet at once, with the job. */
-export const startWith = Effect.fnUntraced(function* (fleet: Fleet, minMembers: number) {
+export const startWith = Effect.fnUntraced(function* (fleet: NodeFleet, minMembers: number) {
   fleet.job = { minMembers }
   const at = yield* fleet.start
   yield* fleet.mesh
@@ -54,7 +54,7 @@ export const startWith = Effect.fnUntraced(function* (fleet: Fleet, minMembers: 
 })
 
 /** Ends the process that runs the job, and restarts its node when another one runs it. */
-export const endHolder = Effect.fnUntraced(function* (fleet: Fleet, how: "kill" | "terminate") {
+export const endHolder = Effect.fnUntraced(function* (fleet: NodeFleet, how: "kill" | "terminate") {
   const [holder] = yield* untilRunning(fleet, 1)
   const slot = slotOf(fleet, holder)
   const [successor] = (yield* fleet.prepare([slot])) as [NodeProcess]
@@ -68,7 +68,7 @@ export const endHolder = Effect.fnUntraced(function* (fleet: Fleet, how: "kill" 
 })
 
 /** Stops the process that runs the job until another one runs it, and continues it. */
-export const freezeHolder = Effect.fnUntraced(function* (fleet: Fleet) {
+export const freezeHolder = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const [holder] = yield* untilRunning(fleet, 1)
   const stopped = yield* fleet.freeze(holder)
   const [next] = yield* untilRunning(fleet, 1)
@@ -80,7 +80,7 @@ export const freezeHolder = Effect.fnUntraced(function* (fleet: Fleet) {
 })
 
 /** Cuts off the node that runs the job for `millis`. Returns when a second one started it, and the shares after the node is healed. */
-export const partHolder = Effect.fnUntraced(function* (fleet: Fleet, network: Network, millis: number) {
+export const partHolder = Effect.fnUntraced(function* (fleet: NodeFleet, network: Network, millis: number) {
   const [holder] = yield* untilRunning(fleet, 1)
   const slot = slotOf(fleet, holder)
   const cut = now()
@@ -147,7 +147,7 @@ export const job: Scenario = {
         amount(`the same, from the first contact: two nodes run it`, two, "ms", reconnectBound)
       )
     }
-    const fleet: Fleet = yield* makeFleet(network.slots)
+    const fleet: NodeFleet = yield* makeFleet(network.slots)
     yield* startWith(fleet, 2)
     progress("SIGKILL")
     rows.push(...rowsOf("SIGKILL", yield* repeat(rounds, endHolder(fleet, "kill")), { none: 1_000, two: 0 }))

@@ -1,5 +1,5 @@
+import { now } from "@gc/harness/clock"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, delays, pairs } from "../harness/histories.ts"
 import { occurrences, times } from "../report/rows.ts"

@@ -1,9 +1,9 @@
 /** Shared parts of the scenarios in network namespaces. */
+import { now } from "@gc/harness/clock"
+import { makeNetwork } from "@gc/harness/network"
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"
-import { now } from "../clock.ts"
-import { type Fleet, makeFleet } from "../harness/fleet.ts"
-import { makeNetwork } from "../harness/namespaces.ts"
+import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { type Pair, sees } from "../harness/histories.ts"
 
@@ -16,7 +16,11 @@ export const formed = Effect.fnUntraced(function* (nodes: number) {
 })
 
 /** Waits until separated pairs see each other as alive, and returns the time that each of them took. */
-export const reconnectTimes = Effect.fnUntraced(function* (fleet: Fleet, healed: number, apart: ReadonlyArray<Pair>) {
+export const reconnectTimes = Effect.fnUntraced(function* (
+  fleet: NodeFleet,
+  healed: number,
+  apart: ReadonlyArray<Pair>
+) {
   yield* fleet.waitUntil(() => apart.every(({ observer, subject }) => sees(observer, subject)), 60_000)
   yield* fleet.flush
   return apart.flatMap((pair) =>
@@ -28,7 +32,7 @@ export const reconnectTimes = Effect.fnUntraced(function* (fleet: Fleet, healed:
  * Waits until a node has a new link to the hosts of all other slots, and returns the time of the last one, or `undefined` after a minute.
  * It checks each host, since a node may briefly have two links to one peer.
  */
-export const relinked = Effect.fnUntraced(function* (fleet: Fleet, member: NodeProcess, since: number) {
+export const relinked = Effect.fnUntraced(function* (fleet: NodeFleet, member: NodeProcess, since: number) {
   const hosts = fleet.slots.filter(({ name }) => name !== member.name).map(({ host }) => host)
   const linkedAt = () => hosts.map((host) => member.usage?.linkedAt[host] ?? 0)
   const isBack = () => Math.min(...linkedAt()) >= since

@@ -1,10 +1,10 @@
+import { now } from "@gc/harness/clock"
+import { makeNetwork } from "@gc/harness/network"
+import type { Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
 import { makeFleet } from "../harness/fleet.ts"
 import { allSaw, delays, pairs } from "../harness/histories.ts"
-import { makeNetwork } from "../harness/namespaces.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import type { Slot } from "../harness/slots.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
 import { type Scenario, slotOf } from "./scenario.ts"
 

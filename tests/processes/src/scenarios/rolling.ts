@@ -1,5 +1,5 @@
 import * as Effect from "effect/Effect"
-import type { Fleet } from "../harness/fleet.ts"
+import type { NodeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, type Pair, pairs, sawAt } from "../harness/histories.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
@@ -16,7 +16,7 @@ interface Pass {
 
 /** Restarts the nodes of these slots at their addresses, each after the full mesh of the last restart. */
 export const restartAll = Effect.fnUntraced(function* (
-  fleet: Fleet,
+  fleet: NodeFleet,
   end: "Down" | "Left",
   progress: (text: string) => void,
   slots = fleet.slots

@@ -1,9 +1,9 @@
 /** Scenarios: faults that are injected into a cluster, with the measurements of what it does. */
+import { type HarnessError, loopbackSlots, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import { type Fleet, makeFleet } from "../harness/fleet.ts"
+import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import { type HarnessError, loopbackSlots, type Slot } from "../harness/slots.ts"
 import type { Row } from "../report/rows.ts"
 
 export interface RunContext {
@@ -27,5 +27,5 @@ export interface Scenario {
 /** Makes a fleet on loopback. */
 export const loopbackFleet = (nodes: number) => Effect.flatMap(loopbackSlots(nodes), makeFleet)
 
-export const slotOf = (fleet: Fleet, member: NodeProcess): Slot =>
+export const slotOf = (fleet: NodeFleet, member: NodeProcess): Slot =>
   fleet.slots.find(({ name }) => name === member.name) as Slot

@@ -1,5 +1,5 @@
+import { now } from "@gc/harness/clock"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
 import { occurrences, times, unexpected } from "../report/rows.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { pairs } from "../harness/histories.ts"

@@ -1,6 +1,6 @@
+import { now } from "@gc/harness/clock"
 import * as Effect from "effect/Effect"
-import { now } from "../clock.ts"
-import type { Fleet } from "../harness/fleet.ts"
+import type { NodeFleet } from "../harness/fleet.ts"
 import { pairs } from "../harness/histories.ts"
 import { amount, occurrences, type Row, times } from "../report/rows.ts"
 import { loopbackFleet, type Scenario } from "./scenario.ts"
@@ -9,7 +9,7 @@ import { loopbackFleet, type Scenario } from "./scenario.ts"
 const meshBound = (nodes: number): number => (nodes <= 50 ? 5_000 : 15_000)
 
 /** Starts all nodes at once, and measures the time until the full mesh. */
-const startTogether = Effect.fnUntraced(function* (fleet: Fleet) {
+const startTogether = Effect.fnUntraced(function* (fleet: NodeFleet) {
   const began = yield* fleet.start
   yield* fleet.mesh
   yield* fleet.flush

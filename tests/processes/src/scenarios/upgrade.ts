@@ -1,8 +1,8 @@
 import { releaseNames, unpackReleased } from "@gc/harness/released"
+import { HarnessError, loopbackSlots, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
-import { type Fleet, makeFleet } from "../harness/fleet.ts"
+import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
-import { HarnessError, loopbackSlots, type Slot } from "../harness/slots.ts"
 import { pairs, sees } from "../harness/histories.ts"
 import { amount, times, unexpected } from "../report/rows.ts"
 import { bothWays } from "./network.ts"
@@ -19,7 +19,7 @@ const digits = "482915730264"
 const settleMillis = 6_000
 
 /** Starts released nodes at these slots, of each release in turn. */
-export const startReleased = (fleet: Fleet, slots: ReadonlyArray<Slot>) =>
+export const startReleased = (fleet: NodeFleet, slots: ReadonlyArray<Slot>) =>
   Effect.forEach(
     releaseNames,
     (release, first) => {
@@ -34,7 +34,7 @@ export const startReleased = (fleet: Fleet, slots: ReadonlyArray<Slot>) =>
   )
 
 /** The number of links that these nodes have made. */
-const linksOf = (fleet: Fleet, members: ReadonlyArray<NodeProcess>) =>
+const linksOf = (fleet: NodeFleet, members: ReadonlyArray<NodeProcess>) =>
   Effect.map(fleet.readUsage(members), () => members.reduce((sum, { usage }) => sum + (usage?.links ?? 0), 0))
 
 /**

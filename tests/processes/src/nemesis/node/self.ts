@@ -1,7 +1,7 @@
 /** This process: its role, its pulse, its wall clock, and the orders of the harness. */
+import { now } from "@gc/harness/clock"
 import { readdirSync } from "node:fs"
 import { createInterface } from "node:readline"
-import { now } from "../../clock.ts"
 import { type Id, pulseInterval, writerOf } from "../history.ts"
 import type { Order, Role } from "./role.ts"
 

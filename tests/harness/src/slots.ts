@@ -1,5 +1,5 @@
 /** Slots: the addresses of nodes, and the network namespaces that their processes run in. */
-import { freePorts } from "@gc/harness/ports"
+import { freePorts } from "./ports.ts"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 
@@ -14,8 +14,11 @@ export interface Slot {
   readonly prefix: ReadonlyArray<string>
 }
 
+/** A slot as an entry of a static list. */
+export const peerOf = ({ host, name, port }: Slot): string => `${name.split("@", 1)[0]}@${host}:${port}`
+
 /** A failure that ends a scenario. */
-export class HarnessError extends Schema.TaggedError<HarnessError>("gc-processes/HarnessError")("HarnessError", {
+export class HarnessError extends Schema.TaggedError<HarnessError>("@gc/harness/HarnessError")("HarnessError", {
   what: Schema.String
 }) {
   override get message(): string {
