@@ -3,11 +3,9 @@ import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { inside, ip, removeAll } from "./namespaces.ts"
+import { Bridge, type Interface } from "./bridge.ts"
+import { inside, makeNamespace } from "./namespaces.ts"
 import { folder, start, type Started } from "./start.ts"
-
-/** An address with its prefix length, such as `10.20.0.7/24`. */
-export type Interface = string
 
 export interface Machine {
   readonly namespace: string
@@ -36,10 +34,6 @@ export interface Network {
   readonly answer: (names: Names) => Effect.Effect<void>
 }
 
-const option = (address: Interface) => (address.includes(":") ? ["nodad"] : [])
-
-let created = 0
-
 /**
  * Creates a network whose DNS server has the address `server`. `etc` has files that the machines see in /etc. Default: a `resolv.conf`
  * with the DNS server.
@@ -48,7 +42,6 @@ export const makeNetwork = Effect.fnUntraced(function* (
   server: Interface,
   { etc = {}, services = {} }: { readonly services?: Services; readonly etc?: Readonly<Record<string, string>> } = {}
 ) {
-  const id = `gc-${process.pid}-n${++created}`
   const files = yield* folder
   const [nameserver = ""] = server.split("/")
   const all = { "resolv.conf": `nameserver ${nameserver}\noptions ndots:0\n`, ...etc }
@@ -56,32 +49,13 @@ export const makeNetwork = Effect.fnUntraced(function* (
   const mounts = Object.keys(all).map((name) => `mount --bind ${join(files, name)} /etc/${name}`)
   const script = [...mounts, 'exec "$@"'].join(" && ")
 
-  const namespace = (name: string) =>
-    Effect.acquireRelease(
-      Effect.sync(() => {
-        ip("netns", "add", name)
-        ip("-n", name, "link", "set", "lo", "up")
-        return name
-      }),
-      () => Effect.sync(() => removeAll([name]))
-    )
-  const center = yield* namespace(id)
-  ip("-n", center, "link", "add", "br0", "type", "bridge")
-  ip("-n", center, "link", "set", "br0", "up")
-  ip("-n", center, "address", "add", server, "dev", "br0", ...option(server))
+  const center = yield* makeNamespace
+  const bridge = new Bridge(center, [server])
 
   const at = (name: string): Machine => ({
     namespace: name,
     start: (command, options) => start([...inside(name), "sh", "-c", script, "sh", ...command], options)
   })
-  const plug = (name: string, device: string, addresses: ReadonlyArray<Interface>, isAtSwitch: boolean) => {
-    const end = `v${++created}`
-    ip("link", "add", device, "netns", name, "type", "veth", "peer", "name", end, "netns", center)
-    if (isAtSwitch) ip("-n", center, "link", "set", end, "master", "br0")
-    ip("-n", center, "link", "set", end, "up")
-    ip("-n", name, "link", "set", device, "up")
-    for (const address of addresses) ip("-n", name, "address", "add", address, "dev", device, ...option(address))
-  }
 
   const hosts = join(files, "names")
   writeFileSync(hosts, "")
@@ -109,9 +83,9 @@ export const makeNetwork = Effect.fnUntraced(function* (
   const network: Network = {
     server: at(center),
     machine: (addresses, elsewhere = []) =>
-      Effect.map(namespace(`${id}m${++created}`), (name) => {
-        plug(name, "eth0", addresses, true)
-        if (elsewhere.length > 0) plug(name, "eth1", elsewhere, false)
+      Effect.map(makeNamespace, (name) => {
+        bridge.plug(name, addresses)
+        if (elsewhere.length > 0) bridge.unplug(bridge.plug(name, elsewhere, "eth1"))
         return at(name)
       }),
     answer: (names) =>

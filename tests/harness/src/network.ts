@@ -4,61 +4,15 @@
  */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import { spawnSync } from "node:child_process"
-import { existsSync } from "node:fs"
+import { Bridge } from "./bridge.ts"
 import { run } from "./commands.ts"
+import { inside, makeNamespace, unavailable as namespacesUnavailable } from "./namespaces.ts"
 import type { HarnessError, Slot } from "./slots.ts"
 
 /** The subnet of the nodes. It may also exist outside of the namespaces. */
 const subnet = "10.213.0"
 
 const port = 4370
-
-const prefix = "gc-processes"
-
-/** The program of iproute2. */
-const ip = "ip"
-
-let created = 0
-
-const inside = (namespace: string): ReadonlyArray<string> => [ip, "netns", "exec", namespace]
-
-const batch = (args: ReadonlyArray<string>, lines: ReadonlyArray<string>): Effect.Effect<void, HarnessError> =>
-  Effect.asVoid(run(ip, [...args, "-batch", "-"], `${lines.join("\n")}\n`))
-
-/** The namespaces of processes that were killed before they could remove them. */
-const stale: Effect.Effect<ReadonlyArray<string>, HarnessError> = Effect.map(run(ip, ["netns", "list"]), (listed) =>
-  listed
-    .split("\n")
-    .map((line) => line.split(" ", 1)[0] ?? "")
-    .filter((name) => name.startsWith(`${prefix}-`) && !existsSync(`/proc/${name.split("-")[2]}`))
-)
-
-const remove = (names: ReadonlyArray<string>): void => {
-  spawnSync(ip, ["-force", "-batch", "-"], { input: names.map((name) => `netns del ${name}\n`).join("") })
-}
-
-/** Creates namespaces, and removes them when the scope closes or this process exits. */
-const namespaces = (count: number): Effect.Effect<ReadonlyArray<string>, HarnessError, Scope.Scope> =>
-  Effect.acquireRelease(
-    Effect.gen(function* () {
-      remove(yield* stale)
-      const group = ++created
-      const names = Array.from({ length: count }, (_, index) => `${prefix}-${process.pid}-${group}-${index}`)
-      const lastResort = () => remove(names)
-      process.on("exit", lastResort)
-      yield* batch(
-        [],
-        names.map((name) => `netns add ${name}`)
-      ).pipe(Effect.onError(() => Effect.sync(lastResort)))
-      return { names, lastResort }
-    }),
-    ({ lastResort }) =>
-      Effect.sync(() => {
-        lastResort()
-        process.off("exit", lastResort)
-      })
-  ).pipe(Effect.map(({ names }) => names))
 
 /** A namespace that has only a loopback interface. */
 export interface Cell {
@@ -69,8 +23,7 @@ export interface Cell {
 
 /** Creates a namespace that has only a loopback interface, so that a scenario can measure its own traffic. */
 export const makeCell: Effect.Effect<Cell, HarnessError, Scope.Scope> = Effect.gen(function* () {
-  const [name = ""] = yield* namespaces(1)
-  yield* run(ip, ["-n", name, "link", "set", "lo", "up"])
+  const name = yield* makeNamespace
   const [command = "", ...args] = inside(name)
   return {
     prefix: inside(name),
@@ -111,28 +64,13 @@ export interface Network {
 export const makeNetwork = Effect.fnUntraced(function* (
   count: number
 ): Effect.fn.Return<Network, HarnessError, Scope.Scope> {
-  const [hub = "", ...rooms] = yield* namespaces(count + 1)
-  yield* batch(
-    ["-n", hub],
-    [
-      "link add br0 type bridge forward_delay 0",
-      "link set br0 up",
-      ...rooms.flatMap((room, index) => [
-        `link add p${index} type veth peer name eth0 netns ${room}`,
-        `link set p${index} master br0 up`
-      ])
-    ]
-  )
-  const host = (index: number) => `${subnet}.${index + 1}`
-  for (const [index, room] of rooms.entries()) {
-    yield* batch(["-n", room], [`addr add ${host(index)}/24 dev eth0`, "link set eth0 up", "link set lo up"])
-  }
-  const slots = rooms.map((room, index): Slot => ({
-    name: `n${index + 1}@${host(index)}`,
-    host: host(index),
-    port,
-    prefix: inside(room)
-  }))
+  const bridge = new Bridge(yield* makeNamespace)
+  const rooms = yield* Effect.replicateEffect(makeNamespace, count)
+  const slots = rooms.map((room, index): Slot => {
+    const host = `${subnet}.${index + 1}`
+    bridge.plug(room, [`${host}/24`])
+    return { name: `n${index + 1}@${host}`, host, port, prefix: inside(room) }
+  })
   const at = ({ prefix: [command = "", ...args] }: Slot, program: ReadonlyArray<string>, input?: string) =>
     Effect.asVoid(run(command, [...args, ...program], input))
   const rules = (slot: Slot, lines: ReadonlyArray<string>) =>
@@ -166,24 +104,20 @@ export const makeNetwork = Effect.fnUntraced(function* (
         { discard: true }
       ),
     deafen: (slot, udpPort) => rules(slot, [`-A INPUT -i eth0 -p udp --dport ${udpPort} ! -s ${slot.host} -j DROP`]),
-    add: (slot, newHost) => at(slot, [ip, "addr", "add", `${newHost}/24`, "dev", "eth0"]),
+    add: (slot, newHost) => at(slot, ["ip", "addr", "add", `${newHost}/24`, "dev", "eth0"]),
     renumber: (slot, newHost) =>
-      at(slot, [ip, "-batch", "-"], `addr flush dev eth0\naddr add ${newHost}/24 dev eth0\n`),
+      at(slot, ["ip", "-batch", "-"], `addr flush dev eth0\naddr add ${newHost}/24 dev eth0\n`),
     heal: (slot) => rules(slot, ["-F INPUT", "-F OUTPUT"])
   }
 })
 
 /** The reason why this machine cannot create such a network, or `undefined` if it can. */
 export const unavailable: Effect.Effect<string | undefined> = Effect.suspend(() => {
-  if (process.platform !== "linux") return Effect.succeed("network namespaces need Linux")
-  if (process.getuid?.() !== 0) return Effect.succeed("network namespaces need root")
-  return Effect.scoped(
-    Effect.gen(function* () {
-      const { lose } = yield* makeNetwork(1)
-      yield* lose(0.5)
-    })
-  ).pipe(
+  const reason = namespacesUnavailable()
+  if (reason !== undefined) return Effect.succeed(reason)
+  return Effect.scoped(Effect.flatMap(makeNetwork(1), ({ lose }) => lose(0.5))).pipe(
     Effect.as(undefined),
-    Effect.catch((error) => Effect.succeed(error.message))
+    Effect.catch((error) => Effect.succeed(error.message)),
+    Effect.catchDefect((defect) => Effect.succeed(String(defect)))
   )
 })

@@ -38,7 +38,7 @@ describe("the harness", () => {
       const before = yield* run("ip", ["netns", "list"])
       yield* Scope.close(scope, Exit.void)
       const after = yield* run("ip", ["netns", "list"])
-      const own = `gc-processes-${process.pid}-`
+      const own = `gc-scoped-${process.pid}-`
       assert.include(before, own)
       assert.notInclude(after, own)
     })

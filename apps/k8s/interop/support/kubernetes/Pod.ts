@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { setTimeout as sleep } from "node:timers/promises"
 import { type Api, Refused } from "./Api.ts"
 import { Container, type ContainerOptions, type Image } from "./container.ts"
-import { createSandbox, gateway, removeSandbox, type Sandbox, unplug } from "./network.ts"
+import { createSandbox, gateway, removeSandbox, type Sandbox } from "./network.ts"
 import type { PodObject, Probe } from "./objects.ts"
 import { setUpPod } from "./podSetup.ts"
 import { timeout } from "./waitFor.ts"
@@ -66,7 +66,7 @@ export class Pod {
   losePower(): void {
     if (this.state === "gone") return
     this.state = "gone"
-    if (this.sandbox !== undefined) unplug(this.sandbox)
+    if (this.sandbox !== undefined) this.sandbox.unplug()
     this.runs.at(-1)?.signal("SIGKILL")
   }
 
