@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
 import type * as Discovery from "@gc/core/Discovery"
 import * as Dns from "@gc/discovery-dns"
+import { a, answer, failing, type Handler, dnsServer, ptr, silent, zone } from "@gc/harness/dnsServer"
 import type { Answer } from "dns-packet"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 import { context, firstLookup, findPeers, pods, serving } from "./lookups.ts"
-import { a, answer, failing, type Handler, dnsServer, ptr, silent, zone } from "./dnsServer.ts"
 
 describe("A and AAAA records", () => {
   it.live("become peers at port 4370, sorted and without duplicates", () =>

@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Resolver } from "@gc/discovery-dns"
+import { a, aaaa, answer, cname, failing, message, dnsServer, silent, srv, zone } from "@gc/harness/dnsServer"
 import { TRUNCATED_RESPONSE } from "dns-packet"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
-import { a, aaaa, answer, cname, failing, message, dnsServer, silent, srv, zone } from "./dnsServer.ts"
 
 const many = (count: number) =>
   Array.from({ length: count }, (_, index) => a("web.shop", `10.0.${index >> 8}.${index & 255}`))

@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Resolver } from "@gc/discovery-dns"
+import { a, answer, message, dnsServer, silent } from "@gc/harness/dnsServer"
 import { TRUNCATED_RESPONSE } from "dns-packet"
 import * as Effect from "effect/Effect"
 import * as Metric from "effect/Metric"
-import { a, answer, message, dnsServer, silent } from "./dnsServer.ts"
 
 describe("the metrics", () => {
   it.live("count queries by outcome, ignored datagrams, and truncated responses", () =>

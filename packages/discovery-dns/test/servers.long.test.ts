@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Resolver } from "@gc/discovery-dns"
+import { a, aaaa, answer, failing, message, type DnsServer, dnsServer, silent, zone } from "@gc/harness/dnsServer"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
@@ -10,7 +11,6 @@ import { ServerOrder } from "../src/internal/serverOrder.ts"
 import { lookUp } from "../src/internal/lookUp.ts"
 import { parseResolvConf } from "../src/internal/resolvConf.ts"
 import { parseServer } from "../src/internal/servers.ts"
-import { a, aaaa, answer, failing, message, type DnsServer, dnsServer, silent, zone } from "./dnsServer.ts"
 
 const web = [a("web.shop", "10.0.0.1")]
 

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
+import { a, aaaa, answer, failing, type Handler, dnsServer, srv, zone } from "@gc/harness/dnsServer"
 import * as Effect from "effect/Effect"
 import { findPeers, service, serving } from "./lookups.ts"
-import { a, aaaa, answer, failing, type Handler, dnsServer, srv, zone } from "./dnsServer.ts"
 
 describe("SRV records", () => {
   const two = [srv(service, "pod-1.web.shop", 4371), srv(service, "Pod-2.web.shop", 4372)]

@@ -2,9 +2,9 @@ import * as Address from "@gc/core/Address"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import * as Dns from "@gc/discovery-dns"
+import { a, failing, dnsServer, srv, zone } from "@gc/harness/dnsServer"
 import { discoverySuite } from "@gc/testkit/suites"
 import * as Effect from "effect/Effect"
-import { a, failing, dnsServer, srv, zone } from "./dnsServer.ts"
 
 const hosts = (peers: ReadonlyArray<Peer.Peer>) => peers.map(({ address }) => address!)
 

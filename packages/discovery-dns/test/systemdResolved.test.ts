@@ -1,7 +1,7 @@
 import { assert, beforeEach, describe, it } from "@effect/vitest"
 import { Resolver } from "@gc/discovery-dns"
+import { answer, dnsServer } from "@gc/harness/dnsServer"
 import * as Effect from "effect/Effect"
-import { answer, dnsServer } from "./dnsServer.ts"
 
 /** Looks up `db` at a server that refuses names without a dot, and knows no other. */
 const lookUp = Effect.fnUntraced(function* (host: string, search: ReadonlyArray<string>) {

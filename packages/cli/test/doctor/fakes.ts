@@ -1,6 +1,6 @@
+import { a, dnsServer, message } from "@gc/harness/dnsServer"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import { createSocket } from "node:dgram"
 import * as net from "node:net"
 import { Worker } from "node:worker_threads"
 
@@ -11,29 +11,14 @@ export const nameServer = (
   rcode: keyof typeof codes,
   address = "127.0.0.1"
 ): Effect.Effect<string, never, Scope.Scope> =>
-  Effect.acquireRelease(
-    Effect.callback<{ readonly text: string; readonly close: () => void }>((resume) => {
-      const socket = createSocket("udp4")
-      socket.on("message", (query, { address: host, port }) => {
-        const end = query.indexOf(0, 12) + 5
-        const isA = query.readUInt16BE(end - 4) === 1
-        const answers = rcode === "NOERROR" && isA ? 1 : 0
-        const head = Buffer.alloc(12)
-        query.copy(head, 0, 0, 2)
-        head.writeUInt16BE(0x8180 | codes[rcode], 2)
-        head.writeUInt16BE(1, 4)
-        head.writeUInt16BE(answers, 6)
-        const record = Buffer.from([0xc0, 12, 0, 1, 0, 1, 0, 0, 0, 30, 0, 4, ...address.split(".").map(Number)])
-        const reply = Buffer.concat([head, query.subarray(12, end), ...(answers === 1 ? [record] : [])])
-        socket.send(reply, port, host)
-      })
-      socket.bind(0, "127.0.0.1", () => {
-        const text = `127.0.0.1:${socket.address().port}`
-        resume(Effect.succeed({ text, close: () => socket.close() }))
-      })
+  Effect.map(
+    dnsServer((query) => {
+      const answers = rcode === "NOERROR" && query.type === "A" ? [a(query.name, address)] : []
+      // Recursion is desired and available.
+      return [{ bytes: message(query, { answers, flags: 0x0180, rcode: codes[rcode] }) }]
     }),
-    ({ close }) => Effect.sync(close)
-  ).pipe(Effect.map(({ text }) => text))
+    (dns) => dns.address
+  )
 
 const server = (serve: (socket: net.Socket) => void): Effect.Effect<number, never, Scope.Scope> =>
   Effect.acquireRelease(

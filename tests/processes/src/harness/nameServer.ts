@@ -1,13 +1,14 @@
 /** A DNS server with SRV records of the nodes: dnsmasq if it is installed, and otherwise a minimal one in this process. */
+import { a, dnsServer, srv, zone } from "@gc/harness/dnsServer"
 import { freePort } from "@gc/harness/ports"
 import { HarnessError, type Slot } from "@gc/harness/slots"
 import { start } from "@gc/harness/start"
-import { decode, encode, type SrvAnswer, type StringAnswer } from "dns-packet"
+import { encode } from "dns-packet"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
 import { spawnSync } from "node:child_process"
-import { createSocket, type Socket } from "node:dgram"
+import { createSocket } from "node:dgram"
 
 const domain = "_gc._tcp.nodes.test"
 
@@ -27,41 +28,13 @@ type Serve = (port: number, slots: ReadonlyArray<Slot>) => Effect.Effect<void, H
 
 const targetOf = (index: number): string => `n${index + 1}.nodes.test`
 
-const answerTo = (bytes: Buffer, slots: ReadonlyArray<Slot>): Buffer => {
-  const { id = 0, questions = [] } = decode(bytes)
-  const services = slots.map(({ port }, index): SrvAnswer => ({
-    type: "SRV",
-    name: domain,
-    ttl: 0,
-    data: { target: targetOf(index), port }
-  }))
-  const addresses = slots.map(({ host }, index): StringAnswer => ({
-    type: "A",
-    name: targetOf(index),
-    ttl: 0,
-    data: host
-  }))
-  const [question] = questions
-  const answers = [...services, ...addresses].filter(
-    ({ name, type }) => name === question?.name && type === question.type
-  )
-  return encode({ type: "response", id, questions, answers, additionals: question?.type === "SRV" ? addresses : [] })
+const scripted: Serve = (port, slots) => {
+  const records = slots.flatMap((slot, index) => [
+    srv(domain, targetOf(index), slot.port, 0),
+    a(targetOf(index), slot.host, 0)
+  ])
+  return Effect.asVoid(dnsServer(zone(records, { addsTargets: true }), "127.0.0.1", port))
 }
-
-const scripted: Serve = (port, slots) =>
-  Effect.asVoid(
-    Effect.acquireRelease(
-      Effect.callback<Socket, HarnessError>((resume) => {
-        const socket = createSocket("udp4")
-        const onError = (error: Error) =>
-          resume(Effect.fail(new HarnessError({ what: `the DNS server failed: ${error.message}` })))
-        socket.once("error", onError)
-        socket.on("message", (bytes, from) => socket.send(answerTo(bytes, slots), from.port, from.address))
-        socket.bind(port, "127.0.0.1", () => resume(Effect.succeed(socket)))
-      }),
-      (socket) => Effect.sync(() => socket.close())
-    )
-  )
 
 const dnsmasq: Serve = Effect.fnUntraced(function* (port, slots) {
   const args = [

@@ -1,7 +1,9 @@
+/** A DNS server in this process, whose responses a test programs. */
 import { type Answer, decode, type DecodedPacket, encode, type Packet } from "dns-packet"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { createSocket, type RemoteInfo } from "node:dgram"
+import { once } from "node:events"
 import { createServer, type Socket } from "node:net"
 
 /** A query that a server receives. */
@@ -85,13 +87,16 @@ export const srv = (name: string, target: string, port: number, ttl = 30): Answe
 
 /**
  * Responds with the records of the queried name. Without one it is NXDOMAIN, or NODATA if the name has other records.
+ * With `addsTargets`, a response with SRV records includes the records of their targets.
  */
 export const zone =
-  (records: ReadonlyArray<Answer>): Handler =>
+  (records: ReadonlyArray<Answer>, { addsTargets = false, flags = 0 } = {}): Handler =>
   (query) => {
     const named = records.filter(({ name }) => name.toLowerCase() === query.name.toLowerCase())
     const found = named.filter(({ type }) => type === query.type || type === "CNAME")
-    return answer(query, found, { rcode: named.length === 0 ? 3 : 0 })
+    const targets = found.flatMap((record) => (addsTargets && record.type === "SRV" ? record.data.target : []))
+    const additionals = records.filter(({ name }) => targets.includes(name))
+    return answer(query, found, { additionals, flags, rcode: named.length === 0 ? 3 : 0 })
   }
 
 /** Responds to every query with the same error. */
@@ -115,11 +120,15 @@ const framed = (bytes: Buffer): Buffer => {
   return Buffer.concat([length, bytes])
 }
 
-/** Starts a server on loopback, with UDP and TCP on the same port. It stops with the scope. */
-export const dnsServer = (handle: Handler, host = "127.0.0.1"): Effect.Effect<DnsServer, never, Scope.Scope> =>
+/** Starts a server on loopback, with UDP and TCP on the same port. It stops with the scope. A failure to listen is a defect. */
+export const dnsServer = (
+  handle: Handler,
+  host = "127.0.0.1",
+  wantedPort = 0
+): Effect.Effect<DnsServer, never, Scope.Scope> =>
   Effect.gen(function* () {
     let close: () => Promise<void> = () => Promise.resolve()
-    let port = 0
+    let port = wantedPort
     const server: DnsServer = {
       get address() {
         return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`
@@ -169,7 +178,7 @@ const listen = async (server: DnsServer, host: string, wantedPort: number, tries
       for (const sent of server.handle(query)) later(sent.afterMillis, () => sendPieces(socket, sent))
     })
   })
-  await new Promise<void>((resolve) => udp.bind(wantedPort, host, () => resolve()))
+  await once(udp.bind(wantedPort, host), "listening")
   const { port } = udp.address()
   const isTaken = await new Promise<boolean>((resolve) => {
     tcp.once("error", () => resolve(true))
