@@ -1,5 +1,6 @@
 import * as Address from "@gc/core/Address"
 import type { Member } from "@gc/core/Member"
+import { aligned, widthsOf } from "../columns.ts"
 import { paint, printable } from "../output.ts"
 
 const sinceOf = ({ generation }: Member): string => new Date(generation).toISOString().replace(/\.\d+Z$/, "Z")
@@ -38,26 +39,15 @@ const cells = (member: Member): ReadonlyArray<string> => [
 /** The members as a table, sorted by name. Metadata is cut at `columns`, the width of the terminal. */
 export const tableOf = (members: ReadonlyArray<Member>, columns = Infinity): ReadonlyArray<string> => {
   const rows = members.toSorted((one, other) => (one.name < other.name ? -1 : 1))
-  const texts = rows.map(cells)
-  const widths = titles.map((title, column) =>
-    texts.reduce((width, each) => Math.max(width, each[column]?.length ?? 0), title.length)
-  )
-  const before = widths.slice(0, -1).reduce((sum, width) => sum + width + 2, 0)
+  const texts = [titles, ...rows.map(cells)]
+  const before = widthsOf(texts)
+    .slice(0, -1)
+    .reduce((sum, width) => sum + width + 2, 0)
   const rest = Math.max(titles[5].length, columns - before)
-  const line = (row: ReadonlyArray<string>, colour: (text: string, column: number) => string) =>
-    row
-      .map((text, column) =>
-        column === titles.length - 1
-          ? colour(cut(text, rest), column)
-          : colour(text.padEnd(widths[column] ?? 0), column)
-      )
-      .join("  ")
-      .trimEnd()
-  return [
-    line(titles, paint.dim),
-    ...texts.map((row, index) => {
-      const { state = "alive" } = rows[index] ?? {}
-      return line(row, (text, column) => (column === 1 ? stateColours[state](text) : text))
-    })
-  ]
+  return aligned(texts, (cell, row, column) => {
+    const member = rows[row - 1]
+    if (member === undefined) return paint.dim(cell)
+    if (column === 1) return stateColours[member.state](cell)
+    return column === titles.length - 1 ? cut(cell, rest) : cell
+  })
 }
