@@ -1,4 +1,5 @@
 /** Measures clusters of gc by their size: formation, idle nodes and broadcasts. */
+import { median } from "@gc/harness/statistics"
 import { fileURLToPath } from "node:url"
 import { rivals } from "./builds.ts"
 import { now } from "./clock.ts"
@@ -7,7 +8,6 @@ import { ProcessGroup, type Process } from "./cluster/processes.ts"
 import { effectModules } from "./cluster/modules.ts"
 import { aloneNodes, gcTiming, measureIdle, nodesPerProcess } from "./cluster/idle.ts"
 import { Samples } from "./samples.ts"
-import { median } from "./report/statistics.ts"
 import { roundsOf, schedule } from "./rounds.ts"
 import type { RunContext, RunSection } from "./section.ts"
 import { nodesLabel, units } from "./labels.ts"

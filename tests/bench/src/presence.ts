@@ -1,4 +1,5 @@
 /** Measures a presence: its memory and CPU, the delay of a change, and the end of the entries of a killed member. */
+import { median, sum } from "@gc/harness/statistics"
 import type { Worker } from "@gc/harness/Worker"
 import { setTimeout } from "node:timers/promises"
 import { fileURLToPath } from "node:url"
@@ -8,7 +9,6 @@ import { compiled } from "./cluster/compiled.ts"
 import { nodesPerProcess } from "./cluster/idle.ts"
 import type { Answers, Order } from "./cluster/roles/presence.ts"
 import { ask, askAll, withWorkers } from "./cluster/workers.ts"
-import { median, sum } from "./report/statistics.ts"
 import { Samples } from "./samples.ts"
 import type { RunContext, RunSection, Section } from "./section.ts"
 

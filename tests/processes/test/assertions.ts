@@ -1,7 +1,7 @@
 import { assert } from "@effect/vitest"
 import { pausedTime } from "@gc/harness/pause"
+import { percentile } from "@gc/harness/statistics"
 import { historyOf, type Pair } from "../src/harness/histories.ts"
-import { quantile } from "../src/report/rows.ts"
 
 /** Asserts that all these histories match. */
 export const assertHistories = (observed: ReadonlyArray<Pair>, expected: RegExp): void => {
@@ -27,5 +27,5 @@ export const assertWithin = (millis: ReadonlyArray<number>, expected: number, bo
  */
 export const assertMostWithin = (millis: ReadonlyArray<number>, expected: number, bound: number): void => {
   assert.strictEqual(millis.length, expected)
-  assertWithin([quantile(millis, 0.5)], 1, bound)
+  assertWithin([percentile(millis, 0.5)], 1, bound)
 }

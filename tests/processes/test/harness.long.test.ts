@@ -6,7 +6,7 @@ import * as Scope from "effect/Scope"
 import * as Exit from "effect/Exit"
 import { readArguments } from "../src/arguments.ts"
 import { loopbackFleet } from "../src/scenarios/scenario.ts"
-import { quantile, times } from "../src/report/rows.ts"
+import { times } from "../src/report/rows.ts"
 
 describe("the harness", () => {
   it.live("ends all processes, also stopped ones", () =>
@@ -43,15 +43,6 @@ describe("the harness", () => {
       assert.notInclude(after, own)
     })
   )
-
-  it("computes quantiles", () => {
-    const samples = Array.from({ length: 200 }, (_, index) => 200 - index)
-    assert.deepStrictEqual(
-      [0.5, 0.99, 1].map((share) => quantile(samples, share)),
-      [100, 198, 200]
-    )
-    assert.isNaN(quantile([], 0.5))
-  })
 
   it("fails a row when a sample is above the bound or missing", () => {
     assert.isTrue(times("a", [1, 2], 2, { p99: 2 }).ok)

@@ -1,3 +1,4 @@
+import { percentile } from "@gc/harness/statistics"
 import type { Measurement, Outcome, Scenario } from "./run.ts"
 
 /** A measurement over all seeds of one size, and whether it keeps its bound. */
@@ -30,9 +31,6 @@ export interface Row {
   readonly failed: ReadonlyArray<{ readonly seed: number; readonly problems: ReadonlyArray<string> }>
 }
 
-const percentile = (sorted: ReadonlyArray<number>, share: number): number =>
-  sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? Number.NaN
-
 const boundOf = ({ max, p50, p99, total }: Measurement): string => {
   const parts: Array<string> = []
   if (p50 !== undefined) parts.push(`p50 ≤ ${p50}`)
@@ -54,8 +52,7 @@ const judge = (measurement: Measurement, outcomes: ReadonlyArray<Outcome>): Judg
       worstSeed = seed
     }
   }
-  const sorted = Float64Array.from(all).toSorted()
-  const [p50, p99, max] = [0.5, 0.99, 1].map((share) => percentile([...sorted], share)) as [number, number, number]
+  const [p50, p99, max] = [0.5, 0.99, 1].map((share) => percentile(all, share)) as [number, number, number]
   const total = all.reduce((sum, value) => sum + value, 0)
   const counted = measurement.total !== undefined || measurement.shown === "total"
   const met =

@@ -1,4 +1,5 @@
 /** Formats the measurements as a Markdown table. */
+import { markdownTable } from "@gc/harness/table"
 import type { FaultName, Impact } from "../faults/faults.ts"
 
 /** The effects of all faults on the callers of one subject. */
@@ -70,10 +71,5 @@ export const table = (results: ReadonlyArray<Result>): string => {
     ]),
     ["entities that ran twice at once", ...results.map((result) => String(twice(result))), "0"]
   ]
-  const widths = lines[0]?.map((_, column) => Math.max(3, ...lines.map((line) => line[column]?.length ?? 0))) ?? []
-  const format = (line: ReadonlyArray<string>): string =>
-    `| ${line.map((text, column) => (column === 0 ? text.padEnd(widths[column] ?? 0) : text.padStart(widths[column] ?? 0))).join(" | ")} |`
-  const rule = `| ${widths.map((width, column) => (column === 0 ? "-".repeat(width) : `${"-".repeat(width - 1)}:`)).join(" | ")} |`
-  const [head = [], ...body] = lines
-  return [format(head), rule, ...body.map(format)].join("\n")
+  return markdownTable(lines, (column) => column > 0).join("\n")
 }

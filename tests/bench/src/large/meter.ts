@@ -1,4 +1,5 @@
 /** Measures what each step in the life of a cluster costs. */
+import { sum } from "@gc/harness/statistics"
 import type { Worker } from "@gc/harness/Worker"
 import { existsSync, mkdirSync, readFileSync } from "node:fs"
 import { resolve } from "node:path"
@@ -8,7 +9,6 @@ import { gcTiming } from "../cluster/idle.ts"
 import type { Answers, Order } from "../cluster/roles/large.ts"
 import { ask, askAll } from "../cluster/workers.ts"
 import { stepLabel, steps, stepUnits } from "../labels.ts"
-import { sum } from "../report/statistics.ts"
 import type { Samples } from "../samples.ts"
 import type { RunContext } from "../section.ts"
 

@@ -1,5 +1,5 @@
 /** Takes samples of subjects. The amount of work follows the measured rate, so that all samples take about the same time. */
-import { percentile } from "../report/statistics.ts"
+import { percentile } from "@gc/harness/statistics"
 import type { Subject } from "./subjects.ts"
 import type { LinkPair } from "./pair.ts"
 

@@ -1,7 +1,8 @@
 /** Compares the two builds of a run with `--against`. */
+import { median } from "@gc/harness/statistics"
 import { oldName } from "../builds.ts"
 import type { Section } from "../section.ts"
-import { median, ratioOf } from "./statistics.ts"
+import { ratioOf } from "./statistics.ts"
 import { format, spreadText, type Table } from "./tables.ts"
 
 /** The ratios of this build to the other one, for all measurements that both have. */

@@ -1,6 +1,7 @@
 /** The tables of a report. */
+import { median } from "@gc/harness/statistics"
 import type { Measurement, Ratio, Target } from "../section.ts"
-import { meets, median } from "./statistics.ts"
+import { meets } from "./statistics.ts"
 
 export interface Table {
   readonly columns: ReadonlyArray<string>

@@ -1,23 +1,14 @@
 /** Formats a report for a terminal. */
+import { textTable } from "@gc/harness/table"
 import { environmentText } from "./environment.ts"
 import { changeTable } from "./changes.ts"
 import type { Report } from "./report.ts"
 import { goalTable, measurementTables, ratioTable, type Table } from "./tables.ts"
 
-export const widthOf = (text: string): number => Array.from(text).length
-
-/** Aligns the columns of a table. */
-const aligned = ({ columns, rows }: Table): string => {
-  const all = [columns, ...rows]
-  const widths = columns.map((_, index) => Math.max(...all.map((row) => widthOf(row[index] ?? ""))))
-  const lines = all.map((row) =>
-    row
-      .map((text, index) => text + " ".repeat(Math.max(0, (widths[index] ?? 0) - widthOf(text))))
-      .join("  ")
-      .trimEnd()
-  )
-  return lines.map((line) => `  ${line}\n`).join("")
-}
+const aligned = ({ columns, rows }: Table): string =>
+  textTable([columns, ...rows])
+    .map((line) => `  ${line}\n`)
+    .join("")
 
 export const reportText = ({ environment, machine, sections, took }: Report): string => {
   const ratios = sections

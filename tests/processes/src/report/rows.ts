@@ -1,4 +1,5 @@
 /** The measurements of a scenario, each with its bound. */
+import { percentile } from "@gc/harness/statistics"
 import { historyOf, type Pair, short } from "../harness/histories.ts"
 
 export interface Row {
@@ -26,16 +27,10 @@ export interface TimeBounds {
 
 const maxNotes = 6
 
-/** The smallest sample that a share of all samples, from 0 to 1, does not exceed. */
-export const quantile = (samples: ReadonlyArray<number>, share: number): number => {
-  const sorted = samples.toSorted((a, b) => a - b)
-  return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? Number.NaN
-}
-
 /** A row of times in milliseconds. It is not ok if there are fewer samples than `expected`. */
 export const times = (measure: string, samples: ReadonlyArray<number>, expected: number, bounds: TimeBounds): Row => {
   const missing = expected - samples.length
-  const measured = { p50: quantile(samples, 0.5), p99: quantile(samples, 0.99), max: quantile(samples, 1) }
+  const measured = { p50: percentile(samples, 0.5), p99: percentile(samples, 0.99), max: percentile(samples, 1) }
   const within = Object.entries(bounds).every(([name, bound]) => measured[name as keyof TimeBounds] <= bound)
   const bound = Object.entries(bounds).map(([name, bound]) => `${name} ≤ ${bound} ms`)
   return {

@@ -1,4 +1,5 @@
 /** Formats outcomes as a Markdown table. */
+import { markdownTable } from "@gc/harness/table"
 import type { Machine, Outcome } from "./outcome.ts"
 import type { Row } from "./rows.ts"
 
@@ -30,17 +31,6 @@ const isNumeric = (column: number): boolean => column >= 2 && column <= 5
 
 /** The table, with the notes of its rows and the machine below it. */
 export const table = (outcomes: ReadonlyArray<Outcome>, { cpus, load, node, platform }: Machine): string => {
-  const lines = outcomes.flatMap(linesOf)
-  const widths = heads.map((head, column) =>
-    Math.max(3, head.length, ...lines.map((line) => line[column]?.length ?? 0))
-  )
-  const formatLine = (line: Line): string =>
-    `| ${line
-      .map((text, column) =>
-        isNumeric(column) ? text.padStart(widths[column] ?? 0) : text.padEnd(widths[column] ?? 0)
-      )
-      .join(" | ")} |`
-  const rule = `| ${widths.map((width, column) => (isNumeric(column) ? `${"-".repeat(width - 1)}:` : "-".repeat(width))).join(" | ")} |`
   const notes = outcomes.flatMap((outcome) =>
     "rows" in outcome
       ? outcome.rows.flatMap(({ measure, notes }) => notes.map((note) => `- ${outcome.scenario}, ${measure}: ${note}`))
@@ -48,9 +38,7 @@ export const table = (outcomes: ReadonlyArray<Outcome>, { cpus, load, node, plat
   )
   const where = `Times in milliseconds. Node ${node}, ${platform}, ${cpus} CPUs, load ${load.toFixed(1)} at the end.`
   return [
-    formatLine(heads),
-    rule,
-    ...lines.map(formatLine),
+    ...markdownTable([heads, ...outcomes.flatMap(linesOf)], isNumeric),
     "",
     ...notes,
     ...(notes.length > 0 ? [""] : []),
