@@ -6,6 +6,7 @@ import { ofDetectors } from "./detectors.ts"
 import { discovery } from "./discovery.ts"
 import { links } from "./links.ts"
 import { observers } from "./observers.ts"
+import { overlaps } from "./overlaps.ts"
 import { partitions } from "./partitions.ts"
 import { quiet } from "./quiet.ts"
 import { restarts } from "./restarts.ts"
@@ -17,6 +18,7 @@ export const scenarios: ReadonlyArray<Scenario> = [
   ...quiet,
   ...links,
   ...watching,
+  ...overlaps,
   ...partitions,
   ...restarts,
   ...discovery,

@@ -60,7 +60,7 @@ const block: Scenario = {
   name: "watchers",
   title: "silent death of a node and of the four that watch it, at once: every survivor's Down",
   measurements: () => [
-    { name: "Down", p99: 6_600 },
+    { name: "Down", max: 7_000 },
     { name: "false Down", total: 0 }
   ],
   plan,
@@ -83,7 +83,7 @@ const cutOff: Scenario = {
   name: "cut-off",
   title: "half of the nodes are cut off from the others: each side's Down of the other side",
   measurements: () => [
-    { name: "Down", p99: 6_600 },
+    { name: "Down", max: 7_000 },
     { name: "false Down", total: 0 }
   ],
   plan,

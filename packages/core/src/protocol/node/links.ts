@@ -1,5 +1,6 @@
-import type { GoawayReason, MetaFrame } from "../wire/linkFrames.ts"
+import type { GoawayReason } from "../wire/linkFrames.ts"
 import { count, emit, send, wakeBy } from "./emit.ts"
+import { sendWaitingDigest } from "./peerExchange.ts"
 import { silenceOf } from "./silence.ts"
 import { type LinkRecord, type NodeState, markChanged } from "./state.ts"
 
@@ -76,6 +77,7 @@ export const promote = (state: NodeState, link: LinkRecord, now: number): boolea
   }
   enterPhase(state, link, "current", now)
   link.upAt = now
+  state.linkedAt = now
   link.heardAt = Math.max(link.heardAt, now)
   state.current.set(link.name, link)
   emit(state, { _tag: "Current", link: link.id, name: link.name, instance: link.peer.instance })
@@ -107,6 +109,7 @@ const retireLink = (state: NodeState, link: LinkRecord, now: number): void => {
 /** Retires a link without a replacement. It is read to its end. */
 export const giveUpLink = (state: NodeState, link: LinkRecord, now: number): void => {
   state.current.delete(link.name)
+  markChanged(state, state.targets.get(link.name))
   retireLink(state, link, now)
 }
 
@@ -128,10 +131,9 @@ export const closeLink = (state: NodeState, link: LinkRecord, now: number): void
 
 /** Sends the metadata of this node, as the first frame of a link and after each change. */
 export const sendMeta = (state: NodeState, link: LinkRecord, now: number): void => {
-  if (link.metaSent === state.metaVersion) return
-  link.metaSent = state.metaVersion
-  const frame: MetaFrame = { _tag: "Meta", version: state.metaVersion, metadata: state.metadata }
-  send(state, link, frame, now)
+  if (link.metaSent === state.meta.version) return
+  link.metaSent = state.meta.version
+  send(state, link, state.meta, now)
 }
 
 /** Pings a link: any byte within 1 s proves that it works. `contender` is an instance that claims the name. */
@@ -149,4 +151,5 @@ export const sendHeartbeat = (state: NodeState, link: LinkRecord, now: number, a
   const age = member?.isInRing === true ? Math.min(now - link.heardAt, silenceOf(member, now)) : now - link.heardAt
   const lastRecvAgeMs = Math.min(0xffff_ffff, Math.max(0, Math.round(age)))
   send(state, link, { _tag: "Heartbeat", seq: link.seq, ackRequested, lastRecvAgeMs }, now)
+  sendWaitingDigest(state, link, now)
 }

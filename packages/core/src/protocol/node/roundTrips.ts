@@ -41,7 +41,25 @@ export const measure = (state: NodeState, link: LinkRecord, now: number): void =
 
 /** Handles HEARTBEAT_ACK: records the round trip. */
 export const onHeartbeatAck = (link: LinkRecord, seq: number, now: number): void => {
+  if (link.confirmation?.seq === seq) link.confirmation.isAnswered = true
   if (link.echo?.seq !== seq) return
   link.roundTrip = { took: now - link.echo.at, at: now }
   link.echo = undefined
+}
+
+/**
+ * Asks a member for an ACK, unless it has been asked since `since`. Frames arrive in order, so the answer shows that all
+ * earlier ones have arrived. Unlike a measurement, the request outlasts a pause of this node and is not repeated.
+ */
+export const confirm = (state: NodeState, name: string, since: number, now: number): void => {
+  const link = state.current.get(name)
+  if (link?.hasMeta !== true || (link.confirmation?.askedAt ?? -Infinity) >= since) return
+  sendHeartbeat(state, link, now, true)
+  link.confirmation = { seq: link.seq, askedAt: now, isAnswered: false }
+}
+
+/** Whether every frame that a member had sent by `since` has arrived. */
+export const isConfirmed = (state: NodeState, name: string, since: number): boolean => {
+  const confirmation = state.current.get(name)?.confirmation
+  return confirmation !== undefined && confirmation.isAnswered && confirmation.askedAt >= since
 }
