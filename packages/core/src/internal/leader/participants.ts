@@ -5,6 +5,7 @@ import type { LocalNode } from "../../LocalNode.ts"
 import type { Member } from "../../Member.ts"
 import { type JobEntry, jobPrefix, readEntry } from "../../protocol/wire/jobMetadata.ts"
 import { metadataProblem } from "../../protocol/wire/metadata.ts"
+import type { NodeHandle } from "../nodeHandle.ts"
 import { show } from "../options/optionValues.ts"
 
 /** A member that participates in a job. */
@@ -55,3 +56,10 @@ export const choose = (all: ReadonlyArray<Participant>, minMembers: number): Par
     undefined
   )
 }
+
+/** Whether this node can ask a member. */
+export const canAnswer = ({ self, state }: Member): boolean => !self && state !== "unreachable"
+
+/** Whether the metadata that these members had at `since` has arrived. All of them are asked together. */
+export const haveConfirmed = (handle: NodeHandle, members: ReadonlyArray<Member>, since: number): boolean =>
+  members.filter((member) => canAnswer(member) && !handle.hasConfirmed(member.name, since)).length === 0

@@ -1,10 +1,11 @@
 import type * as Clock from "effect/Clock"
 import type { Member } from "../../Member.ts"
 import type { NodeHandle } from "../nodeHandle.ts"
+import { canAnswer, haveConfirmed } from "./participants.ts"
 
 /**
- * Notices that this process has stood still for so long that others may take it for dead: under SIGSTOP, with a blocked event loop, or
- * on a sleeping machine. It then asks each member for a sign of life. A member's metadata arrives before its answer.
+ * Notices that this process has paused for so long that others may take it for dead: under SIGSTOP, with a blocked event loop, or
+ * on a sleeping machine. It then asks members for a sign of life. A member's metadata arrives before its answer.
  */
 export class Pause {
   readonly #clock: Clock.Clock
@@ -41,17 +42,11 @@ export class Pause {
     return this.#wokeAt !== undefined
   }
 
-  /** Asks the members, and returns whether all have answered since the pause. Without any, it looks for some for `settle` ms. */
+  /** Asks these members, and returns whether all have answered since the pause. Without any, it looks for some for `settle` ms. */
   ask(members: ReadonlyArray<Member>, settle: number): boolean {
-    const handle = this.#handle
     const wokeAt = this.#wokeAt ?? 0
-    handle.pingMembers()
-    const asked = members.filter(({ self, state }) => !self && state !== "unreachable")
-    if (asked.length === 0) return handle.now() - wokeAt >= settle
-    return asked.every(({ name }) => {
-      // The subtraction is not exact.
-      return (handle.answeredPingAt(name) ?? -Infinity) > wokeAt - 1
-    })
+    if (!members.some(canAnswer)) return this.#handle.now() - wokeAt >= settle
+    return haveConfirmed(this.#handle, members, wokeAt)
   }
 
   end(): void {
