@@ -1,4 +1,4 @@
-import type { NonEmptyReadonlyArray } from "effect/Array"
+import { isReadonlyArrayNonEmpty } from "effect/Array"
 import * as Effect from "effect/Effect"
 import type { Connection, OutboundFrame } from "../../Transport.ts"
 import type { TransportError } from "../../TransportError.ts"
@@ -12,8 +12,6 @@ export interface WriteSource {
   readonly hasEnded: () => boolean
   /** Returns the next batch, with at most `longest` bytes of one message. Empty if there is nothing to write. */
   readonly next: (longest: number) => Batch
-  /** Called when a batch is passed to the connection. */
-  readonly onWrite: () => void
   /** Called when the connection has accepted the batch. */
   readonly onAccepted: () => void
 }
@@ -116,11 +114,11 @@ export class LinkWriter {
       const longest = this.#direct === undefined || isFlush ? Infinity : this.#direct.room(this.#onRoomAvailable)
       this.#hasMore = false
       const batch = longest < 0 ? emptyBatch : this.#source.next(longest)
-      if (batch.length === 0) {
+      if (!isReadonlyArrayNonEmpty(batch)) {
         if (this.#hasMore) continue
         return true
       }
-      if (this.#direct?.trySend(this.#begin(batch)) !== true) {
+      if (this.#direct?.trySend(batch) !== true) {
         this.#refused = batch
         break
       }
@@ -132,8 +130,8 @@ export class LinkWriter {
   /** Writes until the source has ended. */
   readonly run: Effect.Effect<void, TransportError> = Effect.suspend(() => {
     const batch = this.#next()
-    if (batch.length > 0) {
-      return Effect.flatMap(this.#connection.send(this.#begin(batch)), () => {
+    if (isReadonlyArrayNonEmpty(batch)) {
+      return Effect.flatMap(this.#connection.send(batch), () => {
         this.#source.onAccepted()
         return this.run
       })
@@ -159,10 +157,5 @@ export class LinkWriter {
     }
     this.#refused = []
     return refused
-  }
-
-  #begin(batch: Batch): NonEmptyReadonlyArray<OutboundFrame> {
-    this.#source.onWrite()
-    return batch as NonEmptyReadonlyArray<OutboundFrame>
   }
 }

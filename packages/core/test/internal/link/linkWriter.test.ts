@@ -53,7 +53,6 @@ const make = Effect.fnUntraced(function* (room: number, longest = Infinity, hasF
       if (batch.length > 0) onNext()
       return batch
     },
-    onWrite: () => {},
     onAccepted: () => {}
   })
   const say = (...more: ReadonlyArray<number>): void => {
