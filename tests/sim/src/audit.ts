@@ -18,6 +18,8 @@ export const overCap = (state: NodeState): string | undefined => {
   if (state.dials.size > limits.dials) return "dials"
   if (state.candidates.size > limits.candidates) return "candidates"
   if (state.targets.size > limits.targets) return "targets"
+  if (state.unlinkedTargets.size > state.targets.size) return "unlinkedTargets"
+  if (state.reports.size > limits.knownLists) return "reports"
   if (state.bindings.size > limits.bindings) return "bindings"
   if (state.avoided.size > limits.avoided) return "avoided"
   if (state.checks.size > limits.members) return "checks"

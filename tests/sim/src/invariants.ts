@@ -40,7 +40,7 @@ export class Invariants {
       else if (output._tag === "Current") this.#current(node, output, now)
     }
     const table = overCap(node.state)
-    if (table !== undefined) this.#report(node, now, overfull(table))
+    if (table !== undefined) this.report(node, now, overfull(table))
     const { size } = node.state.links
     if (size > small && ++node.unaudited < 4 * size) return
     this.audit(node, now)
@@ -50,11 +50,11 @@ export class Invariants {
   audit(node: Watched, now: number): void {
     node.unaudited = 0
     const wrong = audit(node)
-    if (wrong !== undefined) this.#report(node, now, wrong)
+    if (wrong !== undefined) this.report(node, now, wrong)
     const view = this.#views.get(node.state.self.instance)
     for (const member of node.state.members.values()) {
       const known = view?.get(member.name)
-      if (known === undefined) this.#report(node, now, `no event was published about ${member.name}`)
+      if (known === undefined) this.report(node, now, `no event was published about ${member.name}`)
       else this.#member(node, member, known, now)
     }
   }
@@ -62,11 +62,11 @@ export class Invariants {
   #member(node: Watched, member: MemberRecord, known: KnownName, now: number): void {
     const { generation, instance, name } = member
     if (generation < known.generation) {
-      this.#report(node, now, `${name} fell from generation ${known.generation} to ${generation}`)
+      this.report(node, now, `${name} fell from generation ${known.generation} to ${generation}`)
     }
     known.generation = generation
     const said = known.incarnations.get(instance)
-    if (said !== phaseOf(member)) this.#report(node, now, `${name} (${instance}) is ${member.state} after ${said}`)
+    if (said !== phaseOf(member)) this.report(node, now, `${name} (${instance}) is ${member.state} after ${said}`)
   }
 
   #event(node: Watched, event: MemberEvent, now: number): void {
@@ -76,14 +76,14 @@ export class Invariants {
     const known = this.#knownName(node, name)
     const before = known.incarnations.get(instance) ?? "none"
     const after = grammar[before]?.[event._tag]
-    if (after === undefined) this.#report(node, now, `${event._tag} of ${name} (${instance}) after ${before}`)
+    if (after === undefined) this.report(node, now, `${event._tag} of ${name} (${instance}) after ${before}`)
     else known.incarnations.set(instance, after)
     if (event._tag !== "Up") return
     if (generation < known.generation) {
-      this.#report(node, now, `${name} fell from generation ${known.generation} to ${generation}`)
+      this.report(node, now, `${name} fell from generation ${known.generation} to ${generation}`)
     }
     if (known.instance !== instance && isUp(known.incarnations.get(known.instance))) {
-      this.#report(node, now, `two incarnations of ${name} are up`)
+      this.report(node, now, `two incarnations of ${name} are up`)
     }
     known.generation = generation
     known.instance = instance
@@ -94,8 +94,8 @@ export class Invariants {
     const { current, links } = node.state
     const link = links.get(output.link)
     if (link?.phase !== "current") return
-    if (current.get(output.name) !== link) this.#report(node, now, `the link to ${output.name} is not the current one`)
-    if (!node.isOpen(output.link)) this.#report(node, now, `the link to ${output.name} is closed`)
+    if (current.get(output.name) !== link) this.report(node, now, `the link to ${output.name} is not the current one`)
+    if (!node.isOpen(output.link)) this.report(node, now, `the link to ${output.name} is closed`)
   }
 
   #knownName(node: Watched, name: string): KnownName {
@@ -113,7 +113,8 @@ export class Invariants {
     return known
   }
 
-  #report(node: Watched, now: number, what: string): void {
+  /** Records a violation. */
+  report(node: Watched, now: number, what: string): void {
     if (this.broken.length < 100) this.broken.push(`at ${Math.round(now)} ms, ${node.state.self.name}: ${what}`)
   }
 }

@@ -41,6 +41,8 @@ export class End {
   known = false
   /** Messages that have arrived while the owner processes an earlier one. */
   waiting: Array<Message> | undefined
+  /** When the owner last wrote. Frames that it sends at the same time share one write. */
+  wroteAt = -1
   /** The arrival of the last segment. Later ones cannot overtake it. */
   lastAt = 0
   /** Messages that were sent and have not arrived, in order. */
@@ -79,6 +81,9 @@ export class Streams {
    */
   sent = 0
   bytes = 0
+  /** The number of writes to sockets, and of entries in lists of peers. */
+  writes = 0
+  entries = 0
   /** Handshakes that reached AUTH, except those of a node with itself. */
   handshakes = 0
 
@@ -102,6 +107,9 @@ export class Streams {
     if (end.dark) return
     this.sent++
     this.bytes += sizeOf(message)
+    if (end.wroteAt !== this.#queue.now) this.writes++
+    end.wroteAt = this.#queue.now
+    if (message._tag === "Peers" || message._tag === "MorePeers") this.entries += message.peers.length
     if (message._tag === "Auth" && end.owner.host !== end.other.owner.host) this.handshakes++
     end.sending.push(message)
     if (end.stuck) return

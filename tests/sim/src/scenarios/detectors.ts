@@ -2,6 +2,7 @@ import { presets } from "@gc/core/protocol"
 import type { Measurement, Run, Scenario } from "../run.ts"
 import type { Host } from "../world.ts"
 import { chaos } from "./chaos.ts"
+import { overlaps } from "./overlaps.ts"
 import { blink } from "./partitions.ts"
 import { expectDown, lose } from "./watching.ts"
 
@@ -153,9 +154,9 @@ export const faultsFor = (detector: Detector): ReadonlyArray<Scenario> =>
     outage(2_500, true),
     outage(3_000, detector === "lan"),
     outage(4_000, false),
-    pauses("pauses", "event loops pause for 3 to 5 s, one at a time", {
-      length: (random) => 3_000 + 2_000 * random,
-      interval: 11_000
+    pauses("pauses", "event loops pause for 3 to 4.9 s, often several at a time", {
+      length: (random) => 3_000 + 1_900 * random,
+      interval: 2_000
     }),
     pauses("pauses-loss20", "event loops pause for 2 s, under 20 % loss", {
       length: () => 2_000,
@@ -168,7 +169,8 @@ export const faultsFor = (detector: Detector): ReadonlyArray<Scenario> =>
       share: 0.7
     }),
     firewalled,
-    cutFromSome
+    cutFromSome,
+    ...overlaps
   ].map((scenario) => withDetector(detector, scenario))
 
 const mixed: Scenario = {

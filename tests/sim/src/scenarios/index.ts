@@ -6,10 +6,10 @@ import { ofDetectors } from "./detectors.ts"
 import { discovery } from "./discovery.ts"
 import { links } from "./links.ts"
 import { observers } from "./observers.ts"
-import { overlaps } from "./overlaps.ts"
 import { partitions } from "./partitions.ts"
 import { quiet } from "./quiet.ts"
 import { restarts } from "./restarts.ts"
+import { seeded } from "./seeded.ts"
 import { watching } from "./watching.ts"
 
 /** Every scenario, in the order of GC/1 section 8. */
@@ -18,7 +18,7 @@ export const scenarios: ReadonlyArray<Scenario> = [
   ...quiet,
   ...links,
   ...watching,
-  ...overlaps,
+  ...seeded,
   ...partitions,
   ...restarts,
   ...discovery,

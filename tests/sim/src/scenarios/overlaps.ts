@@ -1,20 +1,17 @@
 import type { Run, Scenario } from "../run.ts"
 import type { Host } from "../world.ts"
 
-/** The longest pause that `lan` and `quick` tolerate at every size: D − heartbeat, less a round trip and a tick. */
-export const tolerated = 4_900
-
-/** A pause of a node. */
-export interface Pause {
-  readonly at: number
-  readonly ms: number
-}
+/**
+ * The longest pause in these scenarios: D − heartbeat, less a round trip. It is longer than the pause that gc promises to
+ * tolerate, which leaves room for slow networks.
+ */
+const tolerated = 4_900
 
 /** Faults that overlap. It records them, so that each `Down` can be judged. */
-export class Faults {
+class Faults {
   readonly run: Run
-  readonly pauses = new Map<string, Array<Pause>>()
-  readonly ended = new Set<string>()
+  /** The instances that have ended, or have paused for longer than is tolerated. */
+  readonly excused = new Set<string>()
   readonly #until: number
 
   constructor(run: Run, lasts: number) {
@@ -42,8 +39,7 @@ export class Faults {
     const { world } = this.run
     for (const { node } of hosts) {
       if (node === undefined || node.paused) continue
-      const { instance } = node.state.self
-      this.pauses.set(instance, [...(this.pauses.get(instance) ?? []), { at: world.now, ms }])
+      if (ms > tolerated) this.excused.add(node.state.self.instance)
       node.pause()
       world.after(ms, () => node.resume())
     }
@@ -54,7 +50,7 @@ export class Faults {
   lose(hosts: ReadonlyArray<Host>): number {
     const { world } = this.run
     for (const host of hosts) {
-      this.ended.add(host.node?.state.self.instance ?? "")
+      this.excused.add(host.node?.state.self.instance ?? "")
       world.network.blackhole(host.index)
       world.kill(host)
     }
@@ -81,13 +77,11 @@ export class Faults {
 
   /** The events about incarnations that have neither ended nor paused for too long. */
   wrong(tag: "Down" | "Unreachable"): Run["events"] {
-    const isExcused = (instance: string): boolean =>
-      this.ended.has(instance) || this.pauses.get(instance)?.some(({ ms }) => ms > tolerated) === true
-    return this.run.events.filter((event) => event.tag === tag && !isExcused(event.instance))
+    return this.run.events.filter((event) => event.tag === tag && !this.excused.has(event.instance))
   }
 }
 
-/** A quarter of the nodes, at most 32, pause in step, again and again: the experiment Interval of Lifeguard. */
+/** A quarter of the nodes, at most 32, pause in step, again and again. */
 const inStep = (faults: Faults, ms: number, gaps: ReadonlyArray<number>): void => {
   const hosts = faults.run.pick(Math.min(32, faults.run.size >> 2))
   let round = 0
@@ -98,8 +92,8 @@ const inStep = (faults: Faults, ms: number, gaps: ReadonlyArray<number>): void =
 }
 
 /** The faults by name, with their titles. */
-export const overlapping: Readonly<Record<string, readonly [title: string, begin: (faults: Faults) => void]>> = {
-  pauses: ["each node pauses once in five minutes, for 1 to 4.9 s", (faults) => faults.pauseEach()],
+const overlapping: Readonly<Record<string, readonly [title: string, begin: (faults: Faults) => void]>> = {
+  "rare-pauses": ["each node pauses once in five minutes, for 1 to 4.9 s", (faults) => faults.pauseEach()],
   throttled: [
     "a tenth of the nodes runs for 0.1 s, and then waits up to 4.9 s",
     (faults) => {
@@ -162,7 +156,7 @@ export const overlapping: Readonly<Record<string, readonly [title: string, begin
         () => 1_000,
         () => {
           const host = order[turn++ % size] as Host
-          faults.ended.add(host.node?.state.self.instance ?? "")
+          faults.excused.add(host.node?.state.self.instance ?? "")
           world.leave(host)
           world.after(2_000, () => world.start(host))
           return 2_000
@@ -180,9 +174,9 @@ export const overlaps: ReadonlyArray<Scenario> = Object.entries(overlapping).map
     { name: "false Down", total: 0 },
     { name: "Unreachable", total: 0 }
   ],
-  plan: { short: { 17: 1 }, default: { 16: 2, 17: 2, 50: 1 }, long: { 16: 10, 17: 10, 50: 5, 200: 1 } },
+  plan: { short: { 17: 1 }, default: { 16: 1, 17: 1, 50: 1 }, long: { 16: 5, 17: 5, 50: 2, 300: 1 } },
   run: (run) => {
-    const lasts = Math.max(40_000, 5_000_000 / run.size)
+    const lasts = Math.max(40_000, 2_500_000 / run.size)
     run.form()
     run.now(() => undefined)
     const faults = new Faults(run, lasts)

@@ -80,6 +80,8 @@ const cost: Scenario = {
   plan: { short: { 10: 1 }, default: { 10: 3, 50: 2, 200: 1 }, long: { 10: 5, 50: 5, 200: 2, 500: 1 } },
   run: (run) => {
     run.form()
+    // The last digests of the start travel with the first probes.
+    run.world.runFor(15_000)
     const { streams } = run.world
     const { bytes, sent } = streams
     run.world.runFor(30_000)

@@ -1,0 +1,128 @@
+import type { Measurement, Run, Scenario } from "../run.ts"
+import type { Host } from "../world.ts"
+
+const plan: Scenario["plan"] = {
+  short: { 20: 2, 50: 1 },
+  default: { 20: 5, 50: 2, 100: 1 },
+  long: { 20: 20, 50: 5, 100: 2, 300: 1 }
+}
+
+const small: Scenario["plan"] = { short: { 20: 2 }, default: { 20: 5, 50: 1 }, long: { 20: 30, 50: 5 } }
+
+/** Long enough for every digest to travel with a heartbeat, and for the requests that follow. */
+const window = 30_000
+
+interface Traffic {
+  readonly frames: number
+  readonly writes: number
+  readonly entries: number
+}
+
+/** Causes an event, and returns what all nodes send in the following window. */
+const trafficOf = (run: Run, event: () => void): Traffic => {
+  const { streams } = run.world
+  const { entries, sent, writes } = streams
+  event()
+  run.world.runFor(window)
+  const traffic = { frames: streams.sent - sent, writes: streams.writes - writes, entries: streams.entries - entries }
+  run.quiet()
+  return traffic
+}
+
+/** The most that each event may send beyond the traffic of an idle cluster, by the number of nodes. */
+const bounds = (size: number): Readonly<Record<string, Traffic>> => {
+  const pairs = size * size
+  return {
+    "cold start": { frames: 7 * pairs, writes: 5 * pairs, entries: 10 * pairs },
+    death: { frames: pairs + 30 * size, writes: 15 * size, entries: 3 * size },
+    join: { frames: pairs + 30 * size, writes: 15 * size, entries: 3 * size },
+    "a tenth dies": { frames: 2 * pairs, writes: pairs / 2, entries: 3 * size },
+    "all change metadata": { frames: 1.2 * pairs, writes: 1.2 * pairs, entries: 0 },
+    "short pause": { frames: 10 * size, writes: 10 * size, entries: 0 }
+  }
+}
+
+const kinds = ["frames", "writes", "entries"] as const
+
+const traffic: Scenario = {
+  name: "traffic",
+  title: "discovery lists one seed: the frames, writes and entries of PEERS that each event costs",
+  measurements: (size) =>
+    Object.entries(bounds(size)).flatMap(([event, most]) =>
+      kinds.map((kind): Measurement => ({ name: `${event}, ${kind}`, max: most[kind] }))
+    ),
+  plan,
+  run: (run) => {
+    const { world } = run
+    world.directory.mode = "seed"
+    const measure = (event: string, cause: () => void): void => {
+      const cost = trafficOf(run, cause)
+      const idle = trafficOf(run, () => undefined)
+      for (const kind of kinds) run.measure(`${event}, ${kind}`, Math.max(0, cost[kind] - idle[kind]))
+    }
+    const last = world.hosts.at(-1) as Host
+    measure("cold start", () => world.startAll(1_000))
+    measure("short pause", () => {
+      last.node?.pause()
+      world.after(1_500, () => last.node?.resume())
+    })
+    measure("all change metadata", () => {
+      for (const node of world.nodes) node.ask({ _tag: "UpdateMetadata", metadata: { changed: "yes" } })
+    })
+    measure("death", () => world.kill(last))
+    measure("join", () => world.start(last))
+    measure("a tenth dies", () => {
+      for (const host of world.hosts.slice(-Math.ceil(run.size / 10))) world.kill(host)
+    })
+  }
+}
+
+/** A scenario in which discovery lists only the first node, so that peer exchange has to complete the mesh. */
+const withSeed = (name: string, title: string, max: number, happens: (run: Run) => void): Scenario => ({
+  name: `seed-${name}`,
+  title: `discovery lists one seed, and ${title}`,
+  measurements: () => [{ name: "whole again", max }],
+  plan: small,
+  run: (run) => {
+    run.world.directory.mode = "seed"
+    happens(run)
+    run.measure("whole again", run.quiet())
+  }
+})
+
+/** Starts the last node only after the others have formed a mesh and become calm. */
+const joinLate = (run: Run): void => {
+  const { world } = run
+  const late = world.hosts.at(-1) as Host
+  for (const host of world.hosts) if (host !== late) world.start(host)
+  world.runFor(window)
+  run.quiet()
+  world.start(late)
+}
+
+export const seeded: ReadonlyArray<Scenario> = [
+  traffic,
+  withSeed("split", "the halves meet again after 150 s", 40_000, (run) => {
+    run.form()
+    run.world.network.partition((host) => host % 2)
+    run.world.runFor(150_000)
+    run.world.network.heal()
+  }),
+  withSeed("dead", "that one is dead when another node restarts", 20_000, (run) => {
+    const [seed, other] = run.world.hosts as [Host, Host]
+    run.form()
+    run.world.kill(seed)
+    run.world.runFor(window)
+    run.world.kill(other)
+    run.world.runFor(2_000)
+    run.world.start(other)
+  }),
+  withSeed("firewalled", "a node joins beside one that a firewall keeps from being dialed", 10_000, (run) => {
+    run.world.network.dropSyn(1)
+    joinLate(run)
+  }),
+  withSeed("unadvertised", "a node joins beside one that advertises no address", 5_000, (run) => {
+    run.world.advertised = ({ address, index }) => (index === 1 ? [] : [address])
+    joinLate(run)
+  })
+]
