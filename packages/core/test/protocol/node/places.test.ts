@@ -104,6 +104,8 @@ describe("the addresses of this node", () => {
     Object.assign(node.state.self, { capabilities: capabilities.moves })
     const released = node.accept(peer("a@host"))
     const newer = node.accept(peer("b@host", { capabilities: capabilities.moves }))
+    node.frame(released, { _tag: "Peers", peers: [peer("b@host")] })
+    node.frame(newer, { _tag: "Peers", peers: [peer("a@host")] })
     node.passHearing(6_000, released, newer)
     node.sent(released)
     node.sent(newer)

@@ -55,19 +55,26 @@ describe("heartbeats in the ring", () => {
 })
 
 describe("silence in the ring", () => {
-  it("of a watched member causes a probe, then SUSPECT to all others, and Down after D", () => {
+  it("of a watched member causes a probe, then CHECK to all others, and Down after D", () => {
     const { neighbours, node } = inRing(10, 10)
-    const [silent] = neighbours.slice(10)
+    const silent = neighbours[10]!
     const others = neighbours.filter((each) => each !== silent)
-    node.passHearing(2_000, ...linksOf(others))
-    expect(probed(node, neighbours)).toEqual([silent!.name])
-    expect(node.events()).toEqual([])
-    node.passHearing(1_000, ...linksOf(others))
-    expect(node.events()).toEqual([`Suspected ${silent!.name}`])
+    node.heartbeat(silent.link)
+    node.passHearing(1_200, ...linksOf(others))
+    expect(probed(node, neighbours)).toEqual([])
+    node.passHearing(100, ...linksOf(others))
+    expect(probed(node, neighbours)).toEqual([silent.name])
+    node.passHearing(300, ...linksOf(others))
     for (const { link } of others)
-      expect(node.sent(link)).toContainEqual({ _tag: "Suspect", instance: silent!.instance })
-    node.passHearing(3_000, ...linksOf(others))
-    expect(node.events()).toEqual([`Down(timeout) ${silent!.name}`])
+      expect(node.sent(link)).toContainEqual(expect.objectContaining({ _tag: "Check", instance: silent.instance }))
+    node.passHearing(1_600, ...linksOf(others))
+    expect(node.events()).toEqual([])
+    node.passHearing(150, ...linksOf(others))
+    expect(node.events()).toEqual([`Suspected ${silent.name}`])
+    node.passHearing(2_850, ...linksOf(others))
+    expect(node.events()).toEqual([])
+    node.passHearing(150, ...linksOf(others))
+    expect(node.events()).toEqual([`Down(timeout) ${silent.name}`])
   })
 
   it("of a member that another node watches causes a probe after ten heartbeats, and counts from then on", () => {
@@ -116,7 +123,7 @@ describe("silence in the ring", () => {
     const silent = neighbours[10]!
     const others = linksOf(neighbours.filter((each) => each !== silent))
     node.heartbeat(silent.link)
-    node.passHearing(1_500, ...others)
+    node.passHearing(1_100, ...others)
     node.frame(others[0]!, { _tag: "Check", nonce: 1, instance: silent.instance })
     expect(probed(node, neighbours)).toEqual([silent.name])
     node.passHearing(1_900, ...others)
@@ -161,19 +168,25 @@ describe("SUSPECT", () => {
     expect(node.events()).toEqual([])
   })
 
-  it("leads to Suspected and Down without a reply, as early as for the watchers of the member", () => {
+  it("leaves the member S and D minus a heartbeat to reply", () => {
     const { node, others, suspect } = told()
-    node.passHearing(1_000, ...linksOf(others))
-    expect(node.events()).toEqual([`Suspected ${suspect.name}`])
-    node.passHearing(3_000, ...linksOf(others))
-    expect(node.events()).toEqual([`Down(timeout) ${suspect.name}`])
+    const eventsAfter = (ms: number) => {
+      node.passHearing(ms, ...linksOf(others))
+      return node.events()
+    }
+    expect([1_999, 100, 2_900, 100].map(eventsAfter)).toEqual([
+      [],
+      [`Suspected ${suspect.name}`],
+      [],
+      [`Down(timeout) ${suspect.name}`]
+    ])
   })
 
-  it("never marks a member as down that replies, and causes at most one probe in each heartbeat", () => {
+  it("never marks a member as down that replies, and causes one probe for each reply", () => {
     const { neighbours, node } = inRing(10, 10)
     for (let second = 0; second < 20; second++) {
-      for (const { link } of neighbours) {
-        for (const { instance } of neighbours) node.frame(link, { _tag: "Suspect", instance })
+      for (const { link } of neighbours.slice(0, 4)) {
+        for (const { instance } of neighbours.slice(4)) node.frame(link, { _tag: "Suspect", instance })
       }
       for (const { link } of neighbours) node.frame(link, { _tag: "HeartbeatAck", seq: 1 })
       node.pass(1_000)
@@ -190,12 +203,13 @@ describe("SUSPECT", () => {
     expect(node.outputs).toEqual([])
   })
 
-  it("also causes a probe of each other member that is idle", () => {
+  it("causes no probe of other members that are idle", () => {
     const { neighbours, node } = inRing(10, 10)
-    const idle = neighbours.slice(16)
+    const idle = neighbours[16]!
     node.passHearing(3_000, ...linksOf(neighbours.slice(0, 16)))
     node.outputs = []
-    node.frame(neighbours[0]!.link, { _tag: "Suspect", instance: idle[0]!.instance })
-    expect(probed(node, neighbours)).toEqual(idle.map(({ name }) => name))
+    node.frame(neighbours[0]!.link, { _tag: "Suspect", instance: idle.instance })
+    node.passHearing(1_500, ...linksOf(neighbours.slice(0, 16)))
+    expect(probed(node, neighbours)).toEqual([idle.name])
   })
 })
