@@ -55,7 +55,7 @@ describe.concurrent("a node with a configuration file", () => {
     Effect.gen(function* () {
       const place = yield* folder
       const alone = yield* run("file", [join(place, "none.json")], { GC_COOKIE: "" })
-      yield* alone.said("this node is alone")
+      yield* alone.said("running without a cluster")
       writeFileSync(join(place, "wrong.json"), '{ "clutser": "files", "transport": { "tcp": { "port": 70000 } } }')
       const wrong = yield* run("file", [join(place, "wrong.json")])
       assert.strictEqual((yield* wrong.ended).code, 1)

@@ -49,8 +49,8 @@ describe("Program.run", () => {
         ["sh", "-c", 'exec "$0" "$@" > /dev/full']
       )
       const { code, stderr } = yield* program.ended
-      const sentence = "the disk is full (ENOSPC): free some space"
-      const told = `cannot write to stdout: ${sentence}; the program continues without it\n`
+      const sentence = "the disk is full (ENOSPC): free up some space"
+      const told = `cannot write to stdout: ${sentence}; the app keeps running without that output\n`
       assert.deepStrictEqual([code, stderr], [0, `${told}done\n`])
     })
   )
@@ -63,7 +63,7 @@ describe("Program.run", () => {
         ["sh", "-c", 'ulimit -n 64 && exec "$0" "$@"']
       )
       const { code, stdout } = yield* program.ended
-      assert.match(stdout, /FATAL \(#\d+\): this process has no free file descriptor \(EMFILE\): raise its limit/)
+      assert.match(stdout, /FATAL \(#\d+\): this process has run out of file descriptors \(EMFILE\): raise the limit/)
       assert.strictEqual(code, 1)
     })
   )

@@ -91,7 +91,7 @@ describe.runIf(isEnabled)("each program in documents and examples,", { concurren
   it.live.each(startsOf(false))("%s, rejects a cookie file that others can read", ([, program]) =>
     Effect.gen(function* () {
       const outcome = yield* (yield* run(program, yield* makeHome(0o644), [])).ended
-      assertReason(outcome, /others can read the cookie file .*; run chmod 600/)
+      assertReason(outcome, /other users can read the cookie file .*; run chmod 600/)
     })
   )
 
@@ -99,7 +99,10 @@ describe.runIf(isEnabled)("each program in documents and examples,", { concurren
     Effect.gen(function* () {
       const port = Number(program.env["PORT"] ?? /listen\((\d+)/.exec(program.code)?.[1] ?? 4370)
       const outcome = yield* (yield* run(program, yield* makeHome(), occupied(port))).ended
-      assertReason(outcome, /the node cannot listen: .*: another process listens on the port|EADDRINUSE/)
+      assertReason(
+        outcome,
+        /cannot listen for connections: .*: another process is already listening on the port|EADDRINUSE/
+      )
     })
   )
 })

@@ -77,7 +77,7 @@ const eventsOf = (pod: Pod, about: string) =>
   )
 
 /** The warning about a pod that does not listen within 20 seconds, which may happen on a busy machine. */
-const expectedWarning = "a peer that discovery lists cannot be reached"
+const expectedWarning = "cannot reach a peer that discovery lists"
 
 const assertNoWarnings = (pods: ReadonlyArray<Pod>) => {
   for (const { log, node, stderr } of pods) {

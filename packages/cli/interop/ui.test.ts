@@ -70,7 +70,7 @@ describe("gcluster ui", () => {
     await titled(page, healthy)
     await node("b").kill()
     await titled(page, "✕ 2 of 3 nodes are up; b is down")
-    await problem(page, "nothing listens at the address")
+    await problem(page, "nothing is listening at the node's address")
     run("b", { appVersion: "2.0.0" })
     await titled(page, healthy)
     await expect

@@ -40,7 +40,7 @@ describe("gcluster discover", () => {
     assert.deepInclude(records, { source: "static", address: "tcp://10.0.0.7:4370" })
     const epmd = records.find(({ source }) => source === "epmd:127.0.0.1")
     assert.strictEqual(epmd?.["ok"], false)
-    assert.match(String(epmd?.["error"]), /nothing listens there/)
+    assert.match(String(epmd?.["error"]), /no epmd is running there/)
     assert.strictEqual(epmd?.["code"], "epmd_not_running")
     assert.deepStrictEqual(programs.map(told), before)
   })

@@ -64,7 +64,7 @@ describe("doctor, with a peer that it does not share its configuration with,", (
         const b = yield* node("b@127.0.0.1", { security: theirs })
         const broken = yield* examined({ security: own, ...listing(at(b)) })
         const { detail } = reports(broken, "peer", "mode_mismatch")
-        assert.include(detail, `this one ${own}, the peer ${theirs}`)
+        assert.include(detail, `this node uses ${own} and the peer uses ${theirs}`)
         onlyIn(broken, "peer")
         isWell(yield* examined({ security: theirs, ...listing(at(b)) }), "peer")
       })

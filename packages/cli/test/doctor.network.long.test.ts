@@ -79,7 +79,7 @@ describe("doctor on a separate machine", () => {
     assert.deepStrictEqual(problemsOf(await doctor()), ["listen no_free_port"])
     const started = await machines.run(own, ["start", "--config", "a.json"])
     assert.notStrictEqual(started.code, 0)
-    assert.match(started.stderr, /no free port; name a port/)
+    assert.match(started.stderr, /run out of free ports; choose a port/)
   })
 
   it("reports multicast that is dropped or has no interface, and accepts it without a route", async () => {

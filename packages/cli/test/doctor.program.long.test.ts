@@ -51,7 +51,7 @@ describe("gcluster doctor", { timeout: 2 * patience }, () => {
     place.write("gc.json", { cluster: "orders", cookie })
     const { code, stderr, stdout } = await place.run(["doctor"], {}, ["sh", "-c", 'ulimit -n 40 && exec "$0" "$@"'])
     assert.deepStrictEqual([code, stdout], [1, ""])
-    assert.match(stderr, /nothing can be checked: this process has no free file descriptor \(EMFILE\): raise/)
+    assert.match(stderr, /nothing can be checked: this process has run out of file descriptors \(EMFILE\): raise/)
   })
 
   it("exits with 1 and prints the remedy as text", async () => {
@@ -64,7 +64,10 @@ describe("gcluster doctor", { timeout: 2 * patience }, () => {
     })
     const outcome = await place.run(["doctor", "--config", "b.json"])
     assert.strictEqual(outcome.code, 1)
-    assert.match(outcome.stdout, /^FAILED {2}peer .*\[wrong_cookie\]\n +→ compare the cookies/m)
+    assert.match(
+      outcome.stdout,
+      /^FAILED {2}peer .*\[wrong_cookie\]\n +→ make sure that both nodes have exactly the same cookie/m
+    )
     assert.match(outcome.stdout, /one problem \(/)
   })
 
@@ -115,7 +118,7 @@ describe("gcluster doctor", { timeout: 2 * patience }, () => {
     assert.strictEqual(wrong.code, 3)
     const [finding, summary] = objects(wrong.stdout)
     assert.deepInclude(finding, { step: "configuration", status: "failed", reason: "configuration_wrong" })
-    assert.match(String(finding?.["detail"]), /^has 3 wrong options/)
+    assert.match(String(finding?.["detail"]), /^has 3 invalid options/)
     for (const key of ['"nod" is', "discovery.dns.domain", "discovery.dns.port"]) {
       assert.include(String(finding?.["detail"]), key)
     }

@@ -81,7 +81,7 @@ describe("a full disk behind stdout", () => {
   it.each(["keygen", "--help", "config check"])("makes %s exit with 1 and print the reason", (command) => {
     const { status, stderr } = redirected(command)
     assert.strictEqual(status, 1, stderr)
-    assert.match(stderr, /gcluster: stdout cannot be written: the disk is full \(ENOSPC\): free some space$/m)
+    assert.match(stderr, /gcluster: stdout cannot be written: the disk is full \(ENOSPC\): free up some space$/m)
   })
 
   it("does not block the following lines, because space may become free", () => {
@@ -162,7 +162,10 @@ describe("a line of watch", () => {
   const record = { event: "down", node: "a@127.0.0.1", instance: "", at: "2026-01-31T08:30:02Z" }
 
   it("explains the reason, and escapes control characters of other programs", () => {
-    assert.match(lineOf({ ...record, reason: "unseen" }), /unseen: the node disappeared while no node was watched$/)
+    assert.match(
+      lineOf({ ...record, reason: "unseen" }),
+      /unseen: the node disappeared while no node was being watched$/
+    )
     assert.match(
       lineOf({ ...record, event: "lost", reason: "it is\u001b[2J gone" }),
       /a@127\.0\.0\.1 {2}it is\\u001b\[2J gone$/

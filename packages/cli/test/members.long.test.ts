@@ -63,7 +63,7 @@ describe("gcluster members", () => {
     assert.strictEqual(outcome.code, 1)
     assert.strictEqual(outcome.stdout, "")
     assert.match(outcome.stderr, /no node can be reached:/)
-    for (const each of [port, other]) assert.include(outcome.stderr, `127.0.0.1:${each}: connect: nothing listens`)
+    for (const each of [port, other]) assert.include(outcome.stderr, `127.0.0.1:${each}: connect: nothing is listening`)
     assert.match(outcome.stderr, /gcluster doctor/)
   })
 

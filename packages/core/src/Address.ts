@@ -1,8 +1,9 @@
 /**
- * The address at which a node listens: `tcp://host:port`, `tls://`, `ws://`, `wss://`, `memory://`, or the protocol of
- * another transport.
+ * Parses and formats the addresses that nodes listen on, such as `tcp://web-1:4370`. The protocol is `tcp`, `tls`,
+ * `ws`, `wss`, `memory`, or one that another transport defines.
  *
- * An address does not identify a node: a node may have several, and another node may use one of them later.
+ * Don't use an address to identify a node. A node can have several addresses, and a different node may use one of them
+ * later.
  *
  * @since 0.1.0
  */
@@ -14,8 +15,8 @@ import * as SchemaTransformation from "effect/SchemaTransformation"
 import * as parts from "./protocol/wire/addresses.ts"
 
 /**
- * The parts of an address. `host` is in lower case, and an IPv6 address has no brackets. `port` is an integer from 0 to
- * 65535. `path` is empty or begins with `/`.
+ * An address, split into its parts. `host` is in lower case, and has no brackets if it is an IPv6 address. `port` is an
+ * integer from 0 to 65535. `path` is either empty or starts with `/`.
  *
  * @category models
  * @since 0.1.0
@@ -28,7 +29,8 @@ export interface Address {
 }
 
 /**
- * Parses `protocol://host:port[/path]`, with IPv6 addresses in brackets. Fails with a sentence that says what is wrong.
+ * Parses an address of the form `protocol://host:port[/path]`. Put an IPv6 host in brackets. If the address is invalid,
+ * the failure is a sentence that explains why.
  *
  * @category constructors
  * @since 0.1.0
@@ -39,7 +41,7 @@ export const parse = (text: string): Result.Result<Address, string> => {
 }
 
 /**
- * `parse` for a string that is known to be valid. Throws an `Error` if it is not.
+ * Parses an address that you know to be valid. Unlike `parse`, it throws an `Error` if the address is invalid.
  *
  * @category constructors
  * @since 0.1.0
@@ -47,7 +49,8 @@ export const parse = (text: string): Result.Result<Address, string> => {
 export const parseUnsafe = (text: string): Address => Result.getOrThrowWith(parse(text), (reason) => new Error(reason))
 
 /**
- * Makes an address from its parts. An IPv6 `host` may have brackets. Throws an `Error` if a part is invalid.
+ * Builds an address from its parts. You can pass an IPv6 `host` with or without brackets. Throws an `Error` if one of
+ * the parts is invalid.
  *
  * @category constructors
  * @since 0.1.0
@@ -56,7 +59,7 @@ export const make = (protocol: string, host: string, port: number, path = ""): A
   parseUnsafe(parts.formatAddress({ protocol, host, port, path }))
 
 /**
- * Returns the canonical string, which `parse` turns into the same parts.
+ * Formats an address in its canonical form. Passing the result to `parse` gives you the same parts back.
  *
  * @category conversions
  * @since 0.1.0
@@ -64,8 +67,8 @@ export const make = (protocol: string, host: string, port: number, path = ""): A
 export const format = (address: Address): string => parts.formatAddress(address)
 
 /**
- * Whether an address can be dialed: its port is not 0, and its host is not *every local address*. Nodes advertise only
- * such addresses.
+ * Checks whether a node could connect to an address. That requires a port other than 0, and a host that isn't a
+ * wildcard such as `0.0.0.0`. Nodes only advertise addresses that pass this check.
  *
  * @category guards
  * @since 0.1.0
@@ -73,8 +76,8 @@ export const format = (address: Address): string => parts.formatAddress(address)
 export const isDialable = (address: Address): boolean => parts.isDialable(address)
 
 /**
- * Whether the host is loopback (`127.0.0.0/8`, `::1`, `localhost`), or the protocol `memory`, so that bytes never leave
- * the machine. Does not resolve host names.
+ * Checks whether traffic to an address stays on this machine. That is the case for a loopback host (`127.0.0.0/8`,
+ * `::1` or `localhost`) and for the `memory` protocol. Host names aren't resolved.
  *
  * @category guards
  * @since 0.1.0
@@ -82,7 +85,8 @@ export const isDialable = (address: Address): boolean => parts.isDialable(addres
 export const isLoopback = (address: Address): boolean => address.protocol === "memory" || parts.isLoopback(address.host)
 
 /**
- * Whether a host means *every local address* (`0.0.0.0`, `::`). A node can listen on it, but others cannot dial it.
+ * Checks whether a host is a wildcard (`0.0.0.0` or `::`), which stands for every local address. A node can listen on a
+ * wildcard, but other nodes can't connect to one.
  *
  * @category guards
  * @since 0.1.0
@@ -102,14 +106,14 @@ const AddressStruct = Schema.Struct({
       if (Result.isFailure(read)) return read.failure
       return format(read.success) === text
         ? undefined
-        : `the canonical form of this address is "${format(read.success)}"`
+        : `expected the address in its canonical form, "${format(read.success)}"`
     },
     { identifier: "Address" }
   )
 )
 
 /**
- * The schema of an address: a string when encoded, its parts when decoded.
+ * A schema that decodes a string into an `Address`, and encodes an `Address` as a string.
  *
  * @category schemas
  * @since 0.1.0

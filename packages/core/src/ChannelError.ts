@@ -1,48 +1,69 @@
 /**
- * The errors of channels. Re-exported by `Channel`.
+ * The errors that channels fail with. You can also import them from `Channel`.
  *
  * @since 0.1.0
  */
 import * as Schema from "effect/Schema"
 import { TaggedError } from "./TaggedError.ts"
 
-/** There is no link to the node now. `detail` is set if its name is invalid. @category errors @since 0.1.0 */
+/**
+ * There is currently no link to the node. If the cause is an invalid node name, `detail` explains what is wrong with
+ * it.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class NotConnected extends TaggedError<NotConnected>("@gc/core/NotConnected")("NotConnected", {
   detail: Schema.optionalKey(Schema.String)
 }) {
   override get message(): string {
     if (this.detail !== undefined) return this.detail
-    return "there is no link to this node: it is down, has left, or was never a member; wait for it with awaitMembers, and check that discovery lists it"
+    return "there is no link to that node, because it is down, has left or was never a member; wait for it with awaitMembers, and check that discovery lists it"
   }
 }
 
-/** The link was lost while the message waited to be sent. It was not delivered. @category errors @since 0.1.0 */
+/**
+ * The link broke while the message was waiting to be sent, so the message wasn't delivered.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class LinkLost extends TaggedError<LinkLost>("@gc/core/LinkLost")("LinkLost", {}) {
   override get message(): string {
-    return "the link was lost before the message was sent: send it again once the node is back"
+    return "the link broke before the message was sent; send the message again once the node is back"
   }
 }
 
-/** The encoded message is larger than `maxMessageSize`. @category errors @since 0.1.0 */
+/** After encoding, the message is larger than the `maxMessageSize` option allows. @category errors @since 0.1.0 */
 export class MessageTooLarge extends TaggedError<MessageTooLarge>("@gc/core/MessageTooLarge")("MessageTooLarge", {
   bytes: Schema.Finite,
   limit: Schema.Finite
 }) {
   override get message(): string {
-    return `a message of ${this.bytes} bytes exceeds maxMessageSize, ${this.limit}: split it, or raise the option on every node`
+    return `cannot send a message of ${this.bytes} bytes, because maxMessageSize is ${this.limit}; split the message, or raise the option on every node`
   }
 }
 
-/** The message does not match the schema of the channel. A channel of bytes accepts only `Uint8Array`. @category errors @since 0.1.0 */
+/**
+ * The message doesn't match the channel's schema. On a byte channel, this means that it isn't a `Uint8Array`.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class EncodeFailed extends TaggedError<EncodeFailed>("@gc/core/EncodeFailed")("EncodeFailed", {
   detail: Schema.String
 }) {
   override get message(): string {
-    return `the message cannot be sent: ${this.detail}`
+    return `cannot send the message: ${this.detail}`
   }
 }
 
-/** The name of the channel is invalid, or the channel is already open on this node. @category errors @since 0.1.0 */
+/**
+ * The channel can't be opened, because its name is invalid or it is already open on this node.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class ChannelUnavailable extends TaggedError<ChannelUnavailable>("@gc/core/ChannelUnavailable")(
   "ChannelUnavailable",
   { detail: Schema.String }
@@ -52,14 +73,15 @@ export class ChannelUnavailable extends TaggedError<ChannelUnavailable>("@gc/cor
   }
 }
 
-/** The reasons of a `ChannelError`. @category errors @since 0.1.0 */
+/** The schema of all the reasons that a `ChannelError` can have. @category errors @since 0.1.0 */
 export const ChannelReason = Schema.Union([NotConnected, LinkLost, MessageTooLarge, EncodeFailed, ChannelUnavailable])
 
-/** The reasons of a `ChannelError`. @category errors @since 0.1.0 */
+/** Any of the reasons that a `ChannelError` can have. @category errors @since 0.1.0 */
 export type ChannelReason = typeof ChannelReason.Type
 
 /**
- * A message was not sent, or a channel not opened: the channel, the node (empty if the channel itself is the problem), and the reason.
+ * Sending a message or opening a channel failed. Check `reason` to find out why. `node` is the intended receiver, and
+ * is empty if the problem is with the channel itself.
  *
  * @category errors
  * @since 0.1.0

@@ -1,5 +1,6 @@
 /**
- * The errors of a cluster that does not start, and of calls that fail. Re-exported by `Cluster`.
+ * The errors that you get when a node can't start, or when one of the cluster's methods fails. You can also import them
+ * from `Cluster`.
  *
  * @since 0.1.0
  */
@@ -9,7 +10,7 @@ import * as Reason from "./Reason.ts"
 import { TaggedError } from "./TaggedError.ts"
 import { TransportError } from "./TransportError.ts"
 
-/** An option has a wrong value. @category errors @since 0.1.0 */
+/** An option has an invalid value. @category errors @since 0.1.0 */
 export class OptionInvalid extends TaggedError<OptionInvalid>("@gc/core/OptionInvalid")("OptionInvalid", {
   key: Schema.String,
   value: Schema.String,
@@ -20,7 +21,7 @@ export class OptionInvalid extends TaggedError<OptionInvalid>("@gc/core/OptionIn
   }
 }
 
-/** The cookie file cannot be read or created. @category errors @since 0.1.0 */
+/** The cookie file can't be read, or doesn't exist and can't be created. @category errors @since 0.1.0 */
 export class CookieUnreadable extends TaggedError<CookieUnreadable>("@gc/core/CookieUnreadable")("CookieUnreadable", {
   path: Schema.String,
   detail: Schema.String
@@ -30,7 +31,7 @@ export class CookieUnreadable extends TaggedError<CookieUnreadable>("@gc/core/Co
   }
 }
 
-/** Other users of the machine can read the cookie file. @category errors @since 0.1.0 */
+/** The permissions of the cookie file let other users of the machine read it. @category errors @since 0.1.0 */
 export class CookieExposed extends TaggedError<CookieExposed>("@gc/core/CookieExposed")("CookieExposed", {
   path: Schema.String,
   mode: Schema.String
@@ -40,23 +41,28 @@ export class CookieExposed extends TaggedError<CookieExposed>("@gc/core/CookieEx
   }
 }
 
-/** The node cannot listen. @category errors @since 0.1.0 */
+/**
+ * The node can't listen on its address, usually because the port is in use. `error` contains the details.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class ListenFailed extends TaggedError<ListenFailed>("@gc/core/ListenFailed")("ListenFailed", {
   error: TransportError
 }) {
   override get message(): string {
-    return `the node cannot listen: ${this.error.message}`
+    return `cannot listen for connections: ${this.error.message}`
   }
 }
 
-/** Every reason of a `ClusterError`. @category errors @since 0.1.0 */
+/** The schema of all the reasons that a `ClusterError` can have. @category errors @since 0.1.0 */
 export const ClusterReason = Schema.Union([OptionInvalid, CookieUnreadable, CookieExposed, ListenFailed])
 
-/** Every reason of a `ClusterError`. @category errors @since 0.1.0 */
+/** Any of the reasons that a `ClusterError` can have. @category errors @since 0.1.0 */
 export type ClusterReason = typeof ClusterReason.Type
 
 /**
- * The error of a cluster that does not start.
+ * The node couldn't start. Check `reason` to find out why.
  *
  * @category errors
  * @since 0.1.0
@@ -70,15 +76,16 @@ export class ClusterError extends TaggedError<ClusterError>("@gc/core/ClusterErr
 }
 
 /**
- * The error of a failed `connect`. `reason` is a word for programs; `message` says what to do.
+ * Connecting to a peer failed. `reason` is a code for your app to check, and `message` explains how to fix the problem.
  *
  * **Details**
  *
- * - `refused`: nothing listens at the address.
- * - `failed`: the connection failed, before or during the handshake.
- * - `self`: the peer is this node.
- * - `leaving`: this node is leaving the cluster.
- * - Any other reason is the name of a refusal in GC/1 section 2.6. `auth_failed` also stands for a failed TLS handshake.
+ * - `refused`: nothing is listening at the address.
+ * - `failed`: the connection failed before or during the handshake.
+ * - `self`: the peer turned out to be your own node.
+ * - `leaving`: your node is leaving the cluster.
+ * - Every other reason is one of the refusals in section 2.6 of the GC/1 protocol. You also get `auth_failed` if the
+ *   TLS handshake fails.
  *
  * @category errors
  * @since 0.1.0
@@ -114,7 +121,7 @@ export class ConnectError extends TaggedError<ConnectError>("@gc/core/ConnectErr
 }
 
 /**
- * The error of `awaitMembers`: the members did not join in time, or this node left while it waited.
+ * `awaitMembers` gave up, because the members didn't join in time or because your node left while it was waiting.
  *
  * @category errors
  * @since 0.1.0
@@ -123,12 +130,12 @@ export class AwaitTimeout extends TaggedError<AwaitTimeout>("@gc/core/AwaitTimeo
   millis: Schema.Finite,
   wanted: Schema.String,
   present: Schema.Array(Schema.String),
-  /** Whether this node left the cluster before the members joined. */
+  /** `true` if your node left the cluster before the members joined. */
   left: Schema.Boolean
 }) {
   override get message(): string {
     return this.left
-      ? `this node left the cluster while it waited for ${this.wanted}: wait before it leaves, or join again`
-      : `${this.wanted} did not join within ${this.millis} ms (present: ${this.present.join(", ")}): check that they run and that discovery lists them; find the step that fails with "gcluster doctor"; if they start slowly, give a longer timeout`
+      ? `this node left the cluster while it was waiting for ${this.wanted}; finish waiting before you leave, or join again`
+      : `${this.wanted} did not join within ${this.millis} ms (current members: ${this.present.join(", ")}); check that the nodes are running and that discovery lists them, run "gcluster doctor" to find the step that fails, or raise the timeout if they are slow to start`
   }
 }

@@ -1,11 +1,14 @@
 /**
- * The changes of members.
+ * The events that tell you when a member joins, changes or goes away.
  *
  * **Details**
  *
- * The events of one incarnation of a node follow this grammar:
- * `Up (Suspected (Recovered | Unreachable Reachable))* [Suspected [Unreachable]] (Down | Left)`. After `Down`, it may start again from
- * `Up`. The last event is `Removed`, the only one after `Left`. `Updated` may occur anywhere between `Up` and the end, and
+ * For each run of a node's process, the events arrive in this order:
+ *
+ * `Up (Suspected (Recovered | Unreachable Reachable))* [Suspected [Unreachable]] (Down | Left)`
+ *
+ * If the member reconnects after `Down`, the sequence starts again with `Up`. The final event is `Removed`, and no
+ * other event can follow `Left`. You can get `Updated` at any point between `Up` and the end of the sequence, and
  * `NameConflict` at any time.
  *
  * @since 0.1.0
@@ -13,14 +16,15 @@
 import type { Member } from "./Member.ts"
 
 /**
- * Why a member is down.
+ * The reason why a member was declared down.
  *
  * **Details**
  *
- * - `closed`: its link was closed, and its addresses refuse connections.
- * - `timeout`: no member has received anything from it within `downAfter`.
- * - `restarted`: a newer incarnation of the node has joined.
- * - `disconnected`: one of the two nodes called `disconnect`, or discovery dropped the member and `onRemoved` disconnects.
+ * - `closed`: its link closed and its addresses refuse connections, which usually means that the process has crashed.
+ * - `timeout`: no member has heard from it for `downAfter`.
+ * - `restarted`: a new process has joined under the same name.
+ * - `disconnected`: one of the two nodes called `disconnect`, or discovery dropped the member and the `onRemoved`
+ *   option disconnected it.
  *
  * @category models
  * @since 0.1.0
@@ -28,7 +32,7 @@ import type { Member } from "./Member.ts"
 export type DownReason = "closed" | "timeout" | "restarted" | "disconnected"
 
 /**
- * A change of a member, with the member after the change.
+ * An event about a member. `member` is a snapshot taken after the change.
  *
  * @category models
  * @since 0.1.0
@@ -43,5 +47,8 @@ export type ClusterEvent =
   | { readonly _tag: "Down"; readonly member: Member; readonly reason: DownReason }
   | { readonly _tag: "Left"; readonly member: Member }
   | { readonly _tag: "Removed"; readonly member: Member }
-  /** Two live nodes have the same name. `member` is the one that stays a member, `instance` the one that is refused. */
+  /**
+   * Two running nodes have the same name. `member` is the one that stays in the cluster, and `instance` identifies the
+   * one that was refused.
+   */
   | { readonly _tag: "NameConflict"; readonly member: Member; readonly instance: string }

@@ -1,10 +1,10 @@
 /**
- * Reads the configuration file and the environment variables of a node.
+ * Reads a node's configuration from a file and from environment variables.
  *
  * **When to use**
  *
- * In programs that print a configuration or start parts of it. To join the cluster, use `Cluster.layerFile` or
- * `Cluster.layerEnvironment`.
+ * Use this module in tools that print a configuration or start only parts of it. If you just want to join the cluster,
+ * use `Cluster.layerFile` or `Cluster.layerEnvironment`.
  *
  * @since 0.1.0
  */
@@ -25,94 +25,124 @@ import type { SecurityMode, Transport } from "./Transport.ts"
 export * from "./ConfigurationError.ts"
 
 /**
- * The source of a configuration: the path of a file, an object with the keys of a file, or `undefined` for environment variables only.
+ * Where to read a configuration from. Pass the path of a file, an object with the same keys as a file, or `undefined`
+ * to use only environment variables.
  *
  * @category models
  * @since 0.1.0
  */
 export type Input = string | object | undefined
 
-/** A transport of the node. Its layer secures all connections by `security`. @category models @since 0.1.0 */
+/**
+ * A transport that the configuration sets up. Its layer secures every connection with the mode in `security`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface ConfiguredTransport {
   readonly key: string
   readonly security: SecurityMode
-  /** The options of the entry, decoded by the plugin. */
+  /** The options from this entry of the configuration, as decoded by the plugin. */
   readonly settings: unknown
   readonly layer: Layer.Layer<Transport, ConfigurationError>
 }
 
-/** A discovery of the node. @category models @since 0.1.0 */
+/** A discovery that the configuration sets up. @category models @since 0.1.0 */
 export interface ConfiguredDiscovery {
   readonly key: string
-  /** The options of the entry, decoded by the plugin. */
+  /** The options from this entry of the configuration, as decoded by the plugin. */
   readonly settings: unknown
   readonly layer: Layer.Layer<Discovery, DiscoveryError | ConfigurationError>
 }
 
-/** The `NameResolver` of the node. @category models @since 0.1.0 */
+/** The `NameResolver` that the configuration sets up. @category models @since 0.1.0 */
 export interface ConfiguredResolver {
   readonly key: string
-  /** The options of the entry, decoded by the plugin. */
+  /** The options from this entry of the configuration, as decoded by the plugin. */
   readonly settings: unknown
   readonly layer: Layer.Layer<never, DiscoveryError | ConfigurationError>
 }
 
-/** The configuration of a node. It has not started anything. @category models @since 0.1.0 */
+/**
+ * A configuration that has been read and validated. Nothing is running yet: pass it to `layer` to join the cluster.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Configuration {
-  /** The absolute path of the file, `"the configuration"` for an object, or `"the environment"`. */
+  /**
+   * Where the configuration came from: the absolute path of the file, `"the configuration"` for an object, or
+   * `"the environment"`.
+   */
   readonly source: string
-  /** The options for `Cluster.make`, with absolute paths. */
+  /** The options to pass to `Cluster.make`. All paths in them are absolute. */
   readonly options: Options
-  /** At least one. */
+  /** The node's transports. There is always at least one. */
   readonly transports: ReadonlyArray<ConfiguredTransport>
-  /** The node connects to the peers of all discoveries. If there are none, it waits for peers that dial it. */
+  /**
+   * The node connects to the peers that any of these discoveries find. If the list is empty, it waits for other nodes
+   * to connect to it.
+   */
   readonly discoveries: ReadonlyArray<ConfiguredDiscovery>
   readonly resolver: ConfiguredResolver | undefined
-  /** Warnings with remedies, such as a cookie in a file that other users can read, or an unused `tls`. */
+  /**
+   * Problems that don't stop the node from starting, each with its fix. Examples are a cookie in a file that other
+   * users can read, or a `tls` option that has no effect.
+   */
   readonly warnings: ReadonlyArray<string>
 }
 
-/** The entry of a plugin. @category models @since 0.1.0 */
+/** A plugin that a configuration refers to. @category models @since 0.1.0 */
 export interface NamedPlugin {
   readonly key: string
-  /** The package to load it from, if the entry has one. */
+  /** The package to load the plugin from, if the configuration names one. */
   readonly package?: string | undefined
 }
 
-/** The plugins that a configuration names. @category models @since 0.1.0 */
+/** All the plugins that a configuration refers to, by kind. @category models @since 0.1.0 */
 export interface Named {
   readonly discovery: ReadonlyArray<NamedPlugin>
-  /** `tcp` if the configuration has no transport. */
+  /** If the configuration doesn't name a transport, this list contains `tcp`. */
   readonly transport: ReadonlyArray<NamedPlugin>
   readonly resolver: ReadonlyArray<NamedPlugin>
-  /** Whether the configuration is empty. */
+  /** `true` if nothing is configured at all. */
   readonly empty: boolean
 }
 
-/** A key of the configuration file, and its environment variable. @category models @since 0.1.0 */
+/**
+ * Describes one key of the configuration file, along with the environment variable that overrides it.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface ReferenceRow {
-  /** The key, such as `discovery.dns.port`. */
+  /** The full key, such as `discovery.dns.port`. */
   readonly key: string
-  /** The variable, such as `GC_DISCOVERY_DNS_PORT`. */
+  /** The name of the environment variable, such as `GC_DISCOVERY_DNS_PORT`. */
   readonly environment: string
-  /** The expected value. */
+  /** A description of the values that are accepted. */
   readonly expected: string
-  /** The default as the file would have it: JSON, but strings without quotes. */
+  /**
+   * The default value as you would write it in the file. It is formatted as JSON, except that strings have no quotes.
+   */
   readonly default: string | undefined
   readonly description: string
   readonly required: boolean
 }
 
 /**
- * Reads a configuration file or an object, and the environment variables, which take precedence. Returns `None` if both are empty.
+ * Reads a configuration from a file or an object, and overrides it with environment variables. Returns `None` if
+ * neither of them sets anything.
  *
  * **Details**
  *
- * - The variables come from Effect's `ConfigProvider`. `reference` lists their names. An empty variable counts as absent.
- * - An object has the same values as a file, such as a duration as a string or a number of milliseconds. Keys with the value `undefined`
- *   count as absent. Relative paths are relative to the working directory.
- * - The error lists all wrong options, each with its key or variable, and never shows a secret.
- * - A `cookieFile` must exist, be readable by its owner only, and have a cookie. The checks of transports are part of the same error.
+ * - Environment variables are read through Effect's `ConfigProvider`, and `reference` lists their names. An empty
+ *   variable is treated as unset.
+ * - An object accepts the same values as a file. For example, a duration is a string or a number of milliseconds. Keys
+ *   whose value is `undefined` are ignored, and relative paths are resolved against the working directory.
+ * - The error lists every invalid option by its key or environment variable. It never reveals a secret.
+ * - If you set `cookieFile`, the file must exist, contain a cookie and be readable only by its owner. Any problems that
+ *   the transports find are reported in the same error.
  *
  * @category constructors
  * @since 0.1.0
@@ -121,8 +151,9 @@ export const read = (given: Input, plugins: Plugins): Effect.Effect<Option.Optio
   readConfiguration(given, plugins)
 
 /**
- * Lists the plugins that a configuration needs, before any is loaded. Their keys come from the file or object, and from variables: the
- * one of `GC_DISCOVERY_DNS_PORT` is `dns`.
+ * Lists the plugins that a configuration needs, so that you can load them before you call `read`. It looks at both the
+ * file or object and the environment variables. For example, setting `GC_DISCOVERY_DNS_PORT` calls for the `dns`
+ * plugin.
  *
  * @category constructors
  * @since 0.1.0
@@ -130,7 +161,7 @@ export const read = (given: Input, plugins: Plugins): Effect.Effect<Option.Optio
 export const named = (given: Input): Effect.Effect<Named, ConfigurationError> => namedIn(given)
 
 /**
- * Joins the cluster of a configuration.
+ * Creates a layer that joins the cluster, using a configuration that `read` has returned.
  *
  * @category layers
  * @since 0.1.0
@@ -141,7 +172,8 @@ export const layer = (
   Layer.effect(Cluster, join(configuration))
 
 /**
- * Returns the JSON Schema (draft-07) of the configuration file, for editors. It includes the options of `plugins`.
+ * Returns a JSON Schema (draft-07) for the configuration file, including the options of `plugins`. Editors can use it
+ * for completion and validation.
  *
  * @category conversions
  * @since 0.1.0
@@ -149,7 +181,7 @@ export const layer = (
 export const jsonSchema = (plugins: Plugins): Readonly<Record<string, unknown>> => jsonSchemaOf(plugins)
 
 /**
- * Lists every key of the configuration file with its environment variable, for documentation.
+ * Lists every key of the configuration file along with its environment variable. Use it to generate documentation.
  *
  * @category conversions
  * @since 0.1.0

@@ -1,5 +1,6 @@
 /**
- * The errors of configurations. Re-exported by `Configuration` and `Plugin`.
+ * The errors that you get when a configuration can't be used. You can also import them from `Configuration` and
+ * `Plugin`.
  *
  * @since 0.1.0
  */
@@ -7,18 +8,23 @@ import * as Schema from "effect/Schema"
 import { optionSentence } from "./internal/options/optionSentence.ts"
 import { TaggedError } from "./TaggedError.ts"
 
-/** The configuration file, or a file that it names, cannot be read. @category errors @since 0.1.0 */
+/** The configuration file can't be read, or a file that it refers to can't be read. @category errors @since 0.1.0 */
 export class FileUnreadable extends TaggedError<FileUnreadable>("@gc/core/FileUnreadable")("FileUnreadable", {
   path: Schema.String,
   detail: Schema.String,
   remedy: Schema.String
 }) {
   override get message(): string {
-    return `${this.path} cannot be read (${this.detail}): ${this.remedy}`
+    return `${this.path} cannot be read (${this.detail}); ${this.remedy}`
   }
 }
 
-/** The file is not valid JSON. `line` and `column` start at 1. @category errors @since 0.1.0 */
+/**
+ * The file isn't valid JSON. `line` and `column` point to the mistake, and both count from 1.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class FileMalformed extends TaggedError<FileMalformed>("@gc/core/FileMalformed")("FileMalformed", {
   path: Schema.String,
   line: Schema.Finite,
@@ -31,23 +37,31 @@ export class FileMalformed extends TaggedError<FileMalformed>("@gc/core/FileMalf
 }
 
 /**
- * A wrong option: its key (`discovery.dns.port`) or variable (`GC_NODE_NAME`), its value and what is expected. The value of a secret is
- * never shown.
+ * The schema of an invalid option. It holds the option's key (`discovery.dns.port`) or environment variable
+ * (`GC_NODE_NAME`), its value, and what was expected instead. The value of a secret is never included.
  *
  * @category errors
  * @since 0.1.0
  */
 export const Problem = Schema.Struct({ key: Schema.String, value: Schema.String, expected: Schema.String })
 
-/** A wrong option. @category errors @since 0.1.0 */
+/** An invalid option, with its key, its value and what was expected instead. @category errors @since 0.1.0 */
 export type Problem = typeof Problem.Type
 
-/** Options are wrong: all of them at once. @category errors @since 0.1.0 */
+/**
+ * One or more options are invalid. They are reported together, so that you can fix them all in one go.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class ValuesInvalid extends TaggedError<ValuesInvalid>("@gc/core/ValuesInvalid")("ValuesInvalid", {
-  /** The path of the file, `"the configuration"` for an object, or `"the environment"`. */
+  /**
+   * Where the configuration came from: the path of the file, `"the configuration"` for an object, or
+   * `"the environment"`.
+   */
   source: Schema.String,
   problems: Schema.Array(Problem),
-  /** Whether there are more wrong options than `problems` has. */
+  /** `true` if there are more invalid options than `problems` lists. */
   hasMore: Schema.optionalKey(Schema.Boolean)
 }) {
   override get message(): string {
@@ -55,17 +69,22 @@ export class ValuesInvalid extends TaggedError<ValuesInvalid>("@gc/core/ValuesIn
     const [only] = lines
     if (only !== undefined && lines.length === 1) return `${this.source}: ${only}`
     const count = this.hasMore === true ? `more than ${lines.length}` : String(lines.length)
-    return `${this.source} has ${count} wrong options:\n${lines.map((line) => `  ${line}`).join("\n")}`
+    return `${this.source} has ${count} invalid options:\n${lines.map((line) => `  ${line}`).join("\n")}`
   }
 }
 
-/** The reasons of a `ConfigurationError`. @category errors @since 0.1.0 */
+/** The schema of all the reasons that a `ConfigurationError` can have. @category errors @since 0.1.0 */
 export const ConfigurationReason = Schema.Union([FileUnreadable, FileMalformed, ValuesInvalid])
 
-/** The reasons of a `ConfigurationError`. @category errors @since 0.1.0 */
+/** Any of the reasons that a `ConfigurationError` can have. @category errors @since 0.1.0 */
 export type ConfigurationReason = typeof ConfigurationReason.Type
 
-/** A configuration that cannot be read, or has wrong options. @category errors @since 0.1.0 */
+/**
+ * The configuration can't be read, or contains invalid options. Check `reason` to find out which.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class ConfigurationError extends TaggedError<ConfigurationError>("@gc/core/ConfigurationError")(
   "ConfigurationError",
   { reason: ConfigurationReason }

@@ -1,5 +1,6 @@
 /**
- * The result of a diagnosis: the steps to a peer, and why one failed. Re-exported by `Cluster`.
+ * The result of `diagnose`, which lists the steps of connecting to a peer and explains the one that failed. You can
+ * also import these types from `Cluster`.
  *
  * @since 0.1.0
  */
@@ -7,17 +8,20 @@ import type * as Address from "./Address.ts"
 import type { NodeName } from "./NodeName.ts"
 
 /**
- * The reason why a step failed, as a word for programs. `Reason.explain` of `@gc/core/Reason` has its meaning and the remedy.
+ * A code that says why a step failed. Pass it to `Reason.explain` from `@gc/core/Reason` to get its meaning and a fix.
  *
  * **Details**
  *
- * - `resolve` fails with `name_unknown`.
+ * Each step has its own set of codes:
+ *
+ * - `resolve`: `name_unknown`.
  * - `connect`: `host_unknown`, `refused`, `no_answer`, `no_transport`, or `no_connection` for any other cause.
- * - `secure` and `hello`: `mode_mismatch`, `wrong_cookie`, `other_cluster`, `certificate_expired`, `certificate_not_yet_valid`,
- *   `certificate_refused`, `plaintext_refused`, `upgrade_refused`, `hangs`, `version_unsupported`, `busy`, `no_gc_node`.
- * - `authenticate`: `wrong_cookie`, `hangs`, `no_gc_node`.
+ * - `secure` and `hello`: `mode_mismatch`, `wrong_cookie`, `other_cluster`, `certificate_expired`,
+ *   `certificate_not_yet_valid`, `certificate_refused`, `plaintext_refused`, `upgrade_refused`, `hangs`,
+ *   `version_unsupported`, `busy` or `no_gc_node`.
+ * - `authenticate`: `wrong_cookie`, `hangs` or `no_gc_node`.
  * - `admit`: `another_node`, `self_connect`, `name_conflict`, `not_admitted`, `certificate_name`, `shutting_down`,
- *   `too_many_peers`, `malformed`.
+ *   `too_many_peers` or `malformed`.
  *
  * @category models
  * @since 0.1.0
@@ -51,16 +55,18 @@ export type DiagnosisReason =
   | "malformed"
 
 /**
- * One step of connecting to a peer.
+ * The outcome of one step of connecting to a peer.
  *
  * **Details**
  *
- * - `resolve`: its name has an address.
- * - `connect`: the address accepts a connection.
- * - `secure`: the connection is encrypted, unless the mode is `plain`.
- * - `hello`: the peer is a gc node of this cluster.
- * - `authenticate`: it has the same cookie, or a valid certificate.
- * - `admit`: it has the expected name, and admits this node.
+ * The steps run in this order:
+ *
+ * - `resolve` finds an address for the peer's name.
+ * - `connect` opens a connection to that address.
+ * - `secure` encrypts the connection, unless the security mode is `plain`.
+ * - `hello` checks that the peer is a gc node in the same cluster.
+ * - `authenticate` checks that the peer has the same cookie, or a valid certificate.
+ * - `admit` checks that the peer has the expected name, and that it lets your node join.
  *
  * @category models
  * @since 0.1.0
@@ -68,34 +74,34 @@ export type DiagnosisReason =
 export interface DiagnosisStep {
   readonly step: "resolve" | "connect" | "secure" | "hello" | "authenticate" | "admit"
   readonly ok: boolean
-  /** The finding, or the failure. */
+  /** What the step found, or what went wrong. */
   readonly detail: string
-  /** The reason, if the step failed. */
+  /** A code for the failure. It is only set if the step failed. */
   readonly reason?: DiagnosisReason
-  /** What to do, if the step failed. */
+  /** How to fix the problem. It is only set if the step failed. */
   readonly remedy?: string
 }
 
 /**
- * The authenticated node that answered a diagnosis.
+ * The node that answered a diagnosis and authenticated successfully.
  *
  * @category models
  * @since 0.1.0
  */
 export interface DiagnosedNode {
   readonly name: NodeName
-  /** The id of this incarnation of the node: 32 hexadecimal digits. */
+  /** A random ID of 32 hexadecimal digits that changes every time the node starts. */
   readonly instance: string
-  /** The time at which it started, in milliseconds since 1970. */
+  /** When the node started, in milliseconds since 1970. */
   readonly generation: number
-  /** The addresses that it advertises. */
+  /** The addresses that the node advertises to its peers. */
   readonly addresses: ReadonlyArray<Address.Address>
   readonly appVersion: string | undefined
 }
 
 /**
- * The steps to a peer, up to the one that failed. `address` is absent if several were tried and all failed. `node` is present if an
- * authenticated node answered.
+ * The result of diagnosing a peer. `steps` ends with the step that failed, if there is one. `address` is `undefined` if
+ * several addresses were tried and all of them failed. `node` is only set if a node answered and authenticated.
  *
  * @category models
  * @since 0.1.0

@@ -1,5 +1,5 @@
 /**
- * The source of random bytes, for instances, nonces and seeds.
+ * Provides the random bytes that gc uses for instance IDs, nonces and seeds.
  *
  * @since 0.1.0
  */
@@ -7,11 +7,11 @@ import * as Context from "effect/Context"
 import { randomBytes } from "node:crypto"
 
 /**
- * The source of random bytes. Default: the operating system.
+ * The generator of random bytes. By default, the bytes come from the operating system.
  *
  * **Gotchas**
  *
- * Use a deterministic source only in simulations: an attacker who can guess a nonce can replay a handshake.
+ * Never use a deterministic generator outside a simulation. An attacker who can guess a nonce can replay a handshake.
  *
  * @category references
  * @since 0.1.0

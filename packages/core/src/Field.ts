@@ -1,6 +1,6 @@
 /**
- * Describes the options of a package once. The description checks the options of programs, is the schema of the configuration file (see
- * `Plugin`), and is the source of the documentation.
+ * Lets you describe your package's options in one place. gc uses that description to validate the options that an app
+ * passes, to build the schema of the configuration file (see `Plugin`), and to generate documentation.
  *
  * **Example** (The options of a discovery)
  *
@@ -11,7 +11,7 @@
  *   interval: Field.duration({ description: "The interval between lookups.", otherwise: "the cluster's `refreshInterval`" })
  * })
  *
- * options.read({ url: "http://rosa" }) // a Result with { url: "http://rosa", port: 8500, interval: undefined }
+ * options.read({ url: "http://web-1" }) // a Result with { url: "http://web-1", port: 8500, interval: undefined }
  * ```
  *
  * @since 0.1.0
@@ -34,8 +34,8 @@ import * as OptionKeys from "./OptionKeys.ts"
 
 export {
   /**
-   * Removes what an editor, a shell, Docker or Windows adds around a string: a byte-order mark, blanks, line ends and a pair of quotes.
-   * `text` and `secret` do so.
+   * Strips the characters that an editor, a shell, Docker or Windows may add around a string: a byte-order mark,
+   * whitespace, line endings and a pair of quotes. `text` and `secret` apply it for you.
    *
    * @category conversions
    * @since 0.1.0
@@ -43,55 +43,83 @@ export {
   trimText
 } from "./internal/options/freeText.ts"
 
-/** The description of an option. Without `default` and `otherwise`, the option is required. @category models @since 0.1.0 */
+/**
+ * Describes an option. The option is required unless you set `default` or `otherwise`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface About<out Given = unknown> {
-  /** A sentence or two in Markdown: what the option is, what a higher or lower value changes, and its unit. */
+  /**
+   * One or two sentences of Markdown. Say what the option is for, what its unit is, and what happens if you raise or
+   * lower it.
+   */
   readonly description: string
-  /** The default. */
+  /** The value to use if the option is left out. */
   readonly default?: Given
-  /** The default as text, if it is not constant: a phrase, or the value as a file would have it. The option is read as `undefined`. */
+  /**
+   * Documents a default that isn't a constant, either as a phrase or as the value that you would write in a file. If
+   * the option is left out, it is read as `undefined`.
+   */
   readonly otherwise?: unknown
-  /** The expected value, as it follows the word "expected" in an error. Each constructor has a default. */
+  /**
+   * Describes the valid values, phrased so that it can follow the word "expected" in an error. Every constructor
+   * provides a default.
+   */
   readonly expected?: string
-  /** The expected value in programs, if it differs from that in a file. That of a list applies to its items, too. */
+  /**
+   * Replaces `expected` for options that are passed in code, if they accept different values from a file. On a list, it
+   * also applies to the items.
+   */
   readonly inPrograms?: string
-  /** The name of the TypeScript type, for documentation. */
+  /** The name of the TypeScript type to show in the documentation. */
   readonly type?: string
 }
 
-/** The expectation for a wrong value. @category models @since 0.1.0 */
+/** Says what was expected instead of an invalid value. @category models @since 0.1.0 */
 export interface Instead {
-  /** The wrong part of the value, or the wrong one of several options. */
+  /** Names the part of the value that is invalid or, in a rule about several options, the option to blame. */
   readonly key?: string
-  /** The value in the error. Default: the value that was given. */
+  /** How to show the value in the error. Default: the value that was passed. */
   readonly value?: string
   readonly expected: string
 }
 
-/** Why a value is refused: a reason, which the error adds to `expected` (`""` for none), or another expectation. @category models @since 0.1.0 */
+/**
+ * The reason for rejecting a value. A string is appended to the option's `expected` text, and `""` appends nothing. An
+ * `Instead` replaces that text.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type Refusal = string | Instead
 
-/** Reads a value that has the right type, or refuses it. @category models @since 0.1.0 */
+/**
+ * A function that converts or rejects a value. It is only called with values that have the right type.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type Read<in Given, out Value> = (given: Given) => Result.Result<Value, Refusal>
 
-/** A wrong option, for its error. @category models @since 0.1.0 */
+/** Describes an invalid option. Pass it to `sentence` to get an error message. @category models @since 0.1.0 */
 export interface Wrong {
-  /** The name of the option, such as `reconnect.initial`, or `options` for the whole object. */
+  /** The name of the option, such as `reconnect.initial`. It is `options` if the whole object is invalid. */
   readonly key: string
-  /** The value; of a secret, only its type. */
+  /** The invalid value, formatted for display. For a secret, only the type is shown. */
   readonly value: string
   readonly expected: string
-  /** The reason, or `""`. */
+  /** Why the value was rejected, or `""` if `expected` says it all. */
   readonly why: string
 }
 
-/** The bounds of a number, or of the length of a list. Both are inclusive. @category models @since 0.1.0 */
+/** The inclusive limits for a number, or for the length of a list. @category models @since 0.1.0 */
 export interface Bounds {
   readonly minimum: number
   readonly maximum: number
 }
 
-/** The kind of an option, with its parts and limits. @category models @since 0.1.0 */
+/** Says what kind of value an option holds, including any limits and nested options. @category models @since 0.1.0 */
 export type Kind =
   | { readonly _tag: "Text"; readonly read: Read<string, unknown> | undefined }
   | { readonly _tag: "Secret"; readonly read: Read<Redacted.Redacted, unknown> | undefined }
@@ -104,62 +132,83 @@ export type Kind =
   | { readonly _tag: "Struct"; readonly words: ReadonlyArray<string | boolean>; readonly struct: Struct }
   | { readonly _tag: "Value"; readonly read: Read<unknown, unknown> }
 
-/** An option: a program gives `Given`, and `read` returns `Value`. @category models @since 0.1.0 */
+/**
+ * A single option. An app passes a value of type `Given`, which `read` turns into a `Value`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Field<out Given = unknown, out Value = unknown> {
   readonly about: About
   readonly kind: Kind
-  /** The expected value in a file. */
+  /** Describes the values that are valid in a configuration file. */
   readonly expected: string
-  /** Reads any value of a program; `undefined` counts as absent. `key` names the option in errors. */
+  /**
+   * Validates a value that an app has passed, treating `undefined` as a missing option. `key` is the name to use for
+   * the option in errors.
+   */
   readonly read: (given: unknown, key: string) => Result.Result<Value, Wrong>
-  /** Carries the type only: the property does not exist. */
+  /** Only exists to carry the type. There is no such property at runtime. */
   readonly Given?: Given
 }
 
-/** Options by name. @category models @since 0.1.0 */
+/** A set of options, keyed by name. @category models @since 0.1.0 */
 export type Fields = Readonly<Record<string, Field>>
 
 type GivenOf<F> = F extends Field<infer Given> ? Given : never
 
 type Optional<F extends Fields> = { [K in keyof F]: undefined extends GivenOf<F[K]> ? K : never }[keyof F]
 
-/** The type of the options of a program. @category models @since 0.1.0 */
+/** The type of the options object that an app passes. @category models @since 0.1.0 */
 export type Given<F extends Fields> = { readonly [K in Exclude<keyof F, Optional<F>>]: GivenOf<F[K]> } & {
   readonly [K in Optional<F>]?: GivenOf<F[K]>
 }
 
-/** The type of the options once they are read. @category models @since 0.1.0 */
+/**
+ * The type of the options after they have been validated and their defaults have been applied.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type Values<F extends Fields> = {
   readonly [K in keyof F]: F[K] extends Field<unknown, infer Value> ? Value : never
 }
 
-/** An object of options. @category models @since 0.1.0 */
+/** Describes an object of options. Create one with `struct`. @category models @since 0.1.0 */
 export interface Struct<F extends Fields = Fields> {
   readonly fields: F
-  /** The rules about several options. They apply to an object whose options are right by themselves. */
+  /** Checks that involve several options. They only apply once each option is valid on its own. */
   readonly rules: ReadonlyArray<(given: object) => ReadonlyArray<Instead>>
-  /** Reads any value of a program, and fails with the first wrong option. `prefix` precedes its name, such as `"tls."`. */
+  /**
+   * Validates the options that an app has passed, and fails with the first invalid one. `prefix`, such as `"tls."`, is
+   * put in front of the option's name in the error.
+   */
   readonly read: (given: unknown, prefix?: string) => Result.Result<Values<F>, Wrong>
-  /** Carries the type only: the property does not exist. */
+  /** Only exists to carry the type. There is no such property at runtime. */
   readonly Given?: Given<F>
 }
 
-/** The description of the options `Given`. @category models @since 0.1.0 */
+/** A `Struct` that describes options of type `Given`. @category models @since 0.1.0 */
 export type StructOf<Given> = Struct & { readonly Given?: Given }
 
 type MayLack<A> = A extends { readonly default: unknown } | { readonly otherwise: unknown } ? undefined : never
 
 type MayBeUnset<A> = A extends { readonly default: unknown } ? never : MayLack<A>
 
-/** The option that `A` describes. @category models @since 0.1.0 */
+/** The type of the `Field` that a constructor returns for the description `A`. @category models @since 0.1.0 */
 export type Of<A, Given, Value = Given> = Field<Given | MayLack<A>, Value | MayBeUnset<A>>
 
-/** The result of `read` in `A`, or `Right` without one. @category models @since 0.1.0 */
+/**
+ * The type that the `read` function in `A` produces, or `Right` if `A` has no such function.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type ReadBy<A, Right> = A extends { readonly read: (given: never) => Result.Result<infer Value, unknown> }
   ? Value
   : Right
 
-/** The `words` of `A`. @category models @since 0.1.0 */
+/** The union of the `words` in `A`. @category models @since 0.1.0 */
 export type WordOf<A> = A extends { readonly words: ReadonlyArray<infer Word> } ? Word : never
 
 type Refuse = (refusal: Refusal) => Result.Result<never, Wrong>
@@ -211,7 +260,13 @@ const readRight = <Right>(right: Right, read: Read<Right, unknown> | undefined, 
     ? Result.succeed(right)
     : Result.match(read(right), { onFailure: refuse, onSuccess: Result.succeed })
 
-/** A string, trimmed by `trimText`. Without `read` it must not be empty. @category constructors @since 0.1.0 */
+/**
+ * Describes a string option. The value is trimmed with `trimText`. An empty string is rejected, unless you pass a
+ * `read` function to decide for yourself.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const text = <A extends About<string> & { readonly read?: Read<string, unknown> }>(
   about: A
 ): Of<A, string, ReadBy<A, string>> => {
@@ -231,12 +286,18 @@ const trimSecret = (given: unknown): Redacted.Redacted | undefined => {
   return trimmed === text ? (given as Redacted.Redacted) : Redacted.make(trimmed, { label: given.label })
 }
 
-/** A string that errors, logs and inspections never show: programs give it redacted. It is trimmed as `text` is. @category constructors @since 0.1.0 */
+/**
+ * Describes a secret string, which never appears in errors, logs or inspected objects. In code, it has to be passed as
+ * a `Redacted`. The value is trimmed in the same way as for `text`.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const secret = <A extends About<Redacted.Redacted> & { readonly read?: Read<Redacted.Redacted, unknown> }>(
   about: A
 ): Of<A, Redacted.Redacted, ReadBy<A, Redacted.Redacted>> => {
   const { read } = about
-  const inPrograms = about.inPrograms ?? "a Redacted string that is not empty"
+  const inPrograms = about.inPrograms ?? "a non-empty Redacted string"
   return field({ ...about, inPrograms }, { _tag: "Secret", read }, "a string", (given, refuse) => {
     const secret = trimSecret(given)
     // The reason of a check may repeat the secret.
@@ -246,7 +307,12 @@ export const secret = <A extends About<Redacted.Redacted> & { readonly read?: Re
   })
 }
 
-/** A duration: `"5 seconds"`, `Duration.minutes(1)` or a number of milliseconds. @category constructors @since 0.1.0 */
+/**
+ * Describes a duration option. It accepts a string such as `"5 seconds"`, a `Duration`, or a number of milliseconds.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const duration = <A extends About<Duration.Input> & { readonly read?: Read<Duration.Duration, unknown> }>(
   about: A
 ): Of<A, Duration.Input, ReadBy<A, Duration.Duration>> => {
@@ -258,7 +324,8 @@ export const duration = <A extends About<Duration.Input> & { readonly read?: Rea
 }
 
 /**
- * A positive duration, at least `minimum` and at most `maximum`. Without `maximum`, `Infinity` is accepted.
+ * Describes a duration that must be greater than zero, and between `minimum` and `maximum` inclusive. If you don't set
+ * a `maximum`, `Infinity` is accepted too.
  *
  * @category constructors
  * @since 0.1.0
@@ -277,13 +344,13 @@ export const positiveDuration = <
   return duration({ expected: 'a positive duration such as "5 seconds"', ...about, read })
 }
 
-/** `true` or `false`. @category constructors @since 0.1.0 */
+/** Describes an option that is either `true` or `false`. @category constructors @since 0.1.0 */
 export const flag = <A extends About<boolean>>(about: A): Of<A, boolean> =>
   field(about, { _tag: "Flag" }, "true or false", (given, refuse) =>
     typeof given === "boolean" ? Result.succeed(given) : refuse("")
   )
 
-/** A number within bounds. @category constructors @since 0.1.0 */
+/** Describes a number between `minimum` and `maximum` inclusive. @category constructors @since 0.1.0 */
 export const number = <A extends About<number> & Bounds>(about: A): Of<A, number> => {
   const { maximum, minimum } = about
   return field(about, { _tag: "Number", maximum, minimum }, `a number from ${minimum} to ${maximum}`, (given, refuse) =>
@@ -291,7 +358,7 @@ export const number = <A extends About<number> & Bounds>(about: A): Of<A, number
   )
 }
 
-/** An integer within bounds. @category constructors @since 0.1.0 */
+/** Describes an integer between `minimum` and `maximum` inclusive. @category constructors @since 0.1.0 */
 export const integer = <A extends About<number> & { readonly minimum: number; readonly maximum?: number }>(
   about: A
 ): Of<A, number> => {
@@ -306,15 +373,20 @@ export const integer = <A extends About<number> & { readonly minimum: number; re
   )
 }
 
-/** A port to connect to, from 1 to 65535. @category constructors @since 0.1.0 */
+/** Describes a port to connect to, from 1 to 65535. @category constructors @since 0.1.0 */
 export const port = <A extends About<number>>(about: A): Of<A, number> =>
   integer({ minimum: 1, maximum: 65_535, expected: "an integer from 1 to 65535", ...about })
 
-/** A port to listen on, from 0 to 65535. 0 picks a free one: say so in the description. @category constructors @since 0.1.0 */
+/**
+ * Describes a port to listen on, from 0 to 65535. Mention in your description that 0 picks a free port.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const bindPort = <A extends About<number>>(about: A): Of<A, number> =>
   integer({ minimum: 0, maximum: 65_535, expected: "an integer from 0 to 65535", ...about })
 
-/** A word from a fixed list. @category constructors @since 0.1.0 */
+/** Describes an option that accepts one of a fixed list of strings. @category constructors @since 0.1.0 */
 export const oneOf = <const Word extends string, A extends About<Word>>(
   words: ReadonlyArray<Word>,
   about: A
@@ -336,7 +408,12 @@ const readItems = (
   return Result.isFailure(read) && inPrograms !== undefined ? refuse("") : read
 }
 
-/** A list. An environment variable has its items, separated by commas. @category constructors @since 0.1.0 */
+/**
+ * Describes a list. In an environment variable, the items are separated by commas.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const list = <Given, Value, A extends About<ReadonlyArray<Given>> & Partial<Bounds>>(
   item: Field<Given, Value>,
   about: A
@@ -347,7 +424,12 @@ export const list = <Given, Value, A extends About<ReadonlyArray<Given>> & Parti
   )
 }
 
-/** One value, or a list of at least one. It is read as a list. @category constructors @since 0.1.0 */
+/**
+ * Describes an option that accepts either a single value or a non-empty list. You always get a list back.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const oneOrMore = <Given, Value, A extends About<Given | ReadonlyArray<Given>> & { readonly maximum?: number }>(
   item: Field<Given, Value>,
   about: A & { readonly expected: string }
@@ -359,7 +441,8 @@ export const oneOrMore = <Given, Value, A extends About<Given | ReadonlyArray<Gi
 }
 
 /**
- * An object whose keys the user chooses, such as HTTP headers. A configuration file has it as an object, a variable as JSON.
+ * Describes an object whose keys are up to the user, such as HTTP headers. It is written as an object in a
+ * configuration file, and as JSON in an environment variable.
  *
  * @category constructors
  * @since 0.2.0
@@ -376,7 +459,13 @@ export const record = <Given, Value, A extends About<Readonly<Record<string, Giv
     return Result.map(Result.all(entries), Object.fromEntries)
   })
 
-/** An object of options, or one of `words`. @category constructors @since 0.1.0 */
+/**
+ * Describes an option that holds a nested object of options. If you pass `words`, any of those values is accepted in
+ * place of the object.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const object = <
   F extends Fields,
   const A extends About & { readonly expected: string; readonly words?: ReadonlyArray<string | boolean> }
@@ -392,7 +481,12 @@ export const object = <
   })
 }
 
-/** A value that only programs can give, such as a function. A configuration file does not have the option. @category constructors @since 0.1.0 */
+/**
+ * Describes an option that can only be set in code, such as a function. It isn't available in the configuration file.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const value =
   <Given>() =>
   <
@@ -409,8 +503,8 @@ export const value =
     )
 
 /**
- * Makes an option of programs accept `null`, which then counts as absent. Never do so for an option that protects a cluster: a secret
- * that is missing by mistake has to be an error.
+ * Lets an app pass `null` for an option, with the same effect as leaving it out. Never use this for an option that
+ * protects the cluster, because a secret that is missing by mistake has to cause an error.
  *
  * @category combinators
  * @since 0.2.0
@@ -433,9 +527,10 @@ const lazily = <F extends Fields>(fields: F, given: object): Values<F> =>
   ) as Values<F>
 
 /**
- * An object of options. A rule checks several of them, and returns what is wrong.
+ * Describes an object of options. To check several options against each other, add rules. A rule receives the values
+ * and returns a list of the problems that it finds.
  *
- * **Example** (A rule)
+ * **Example** (A rule that compares two options)
  *
  * ```ts
  * Field.struct(
@@ -455,7 +550,7 @@ export const struct = <F extends Fields>(
   rules: rules.map((rule) => (given) => rule(lazily(fields, given))),
   read: (given, prefix = "") => {
     if (!isRecord(given)) {
-      return Result.fail({ key: "options", value: show(given), expected: "an object with its options", why: "" })
+      return Result.fail({ key: "options", value: show(given), expected: "an object of options", why: "" })
     }
     const unknown = OptionKeys.unknown(given, Object.keys(fields), prefix)
     if (unknown !== undefined) return Result.fail({ ...unknown, value: unknownOption, why: "" })
@@ -487,7 +582,8 @@ const brokenRule = ({ expected, key, value }: Instead, fields: Fields, given: Un
 }
 
 /**
- * The sentence about a wrong option that all errors of gc use: `option "port" is 0: expected an integer from 1 to 65535`.
+ * Formats an invalid option in the same way as every other error in gc, for example
+ * `option "port" is 0: expected an integer from 1 to 65535`.
  *
  * @category conversions
  * @since 0.1.0

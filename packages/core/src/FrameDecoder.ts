@@ -1,5 +1,5 @@
 /**
- * Cuts a byte stream into frames, for authors of transports that are not over sockets.
+ * Splits a stream of bytes into frames. You only need it if you are writing a transport that doesn't run over sockets.
  *
  * @since 0.1.0
  */

@@ -1,10 +1,17 @@
 /**
- * Lets the process of a program end while gc's sockets and timers are open. For authors of packages that open some.
+ * Lets a process exit even though gc still has sockets and timers open. You only need this module if you are writing a
+ * package that opens its own.
  *
  * @since 0.2.0
  */
 
-/** A socket, a server, a timer or a client that keeps a process alive, except between `unref` and `ref`. @category models @since 0.2.0 */
+/**
+ * Anything that keeps a process alive until you call its `unref` method, such as a socket, a server, a timer or a
+ * database client.
+ *
+ * @category models
+ * @since 0.2.0
+ */
 export interface Handle {
   unref(): unknown
   ref?(): unknown
@@ -21,8 +28,8 @@ const key = Symbol.for("@gc/core/KeepAlive")
 const shared = ((globalThis as { [key]?: Shared })[key] ??= { handles: new Set(), isReleased: false })
 
 /**
- * Adds a handle that gc has opened, and returns it. It keeps the process alive until `release`. Call `untrack` when it is closed; a handle
- * with the event `close` needs no call.
+ * Registers a handle that your package has opened, and returns it. The handle keeps the process alive until `release`
+ * is called. Call `untrack` after you close the handle, unless it emits a `close` event.
  *
  * @category combinators
  * @since 0.2.0
@@ -37,11 +44,12 @@ export const track = <H extends object>(handle: H): H => {
   return handle
 }
 
-/** Forgets a handle that is closed. @category combinators @since 0.2.0 */
+/** Unregisters a handle that you have closed. @category combinators @since 0.2.0 */
 export const untrack = (handle: object): void => void shared.handles.delete(handle as Handle)
 
 /**
- * From now on no handle of gc keeps the process alive: it ends when the program has finished. `retain` undoes it.
+ * Stops all of gc's handles from keeping the process alive, including any that are opened later. The process then exits
+ * as soon as the app has finished its own work. Call `retain` to undo this.
  *
  * @category running
  * @since 0.2.0
@@ -52,7 +60,7 @@ export const release = (): void => {
 }
 
 /**
- * Lets all handles of gc keep the process alive again after `release`.
+ * Undoes `release`, so that gc's handles keep the process alive again.
  *
  * @category running
  * @since 0.2.0

@@ -1,5 +1,5 @@
 /**
- * This node: its name, incarnation and addresses.
+ * Describes your own node, including its name, instance ID and addresses.
  *
  * @since 0.1.0
  */
@@ -7,18 +7,21 @@ import type { Address } from "./Address.ts"
 import type { NodeName } from "./NodeName.ts"
 
 /**
- * This node.
+ * The identity of your own node.
  *
  * **Details**
  *
- * - `instance` is the id of this incarnation, 32 hexadecimal digits, new at every start.
- * - `generation` is the time of the start in milliseconds since 1970. If peers remember a later incarnation because the clock of this
- *   machine was set back, it is raised above that one. If the clock is set back by more than a day, it moves with the clock.
- * - `addresses` are the advertised addresses, with actual ports. A node that does not listen has none.
+ * - `instance` is a random ID of 32 hexadecimal digits that changes every time the node starts.
+ * - `generation` is the time at which the node started, in milliseconds since 1970. If the machine's clock was set back
+ *   and peers remember a later start, gc raises `generation` above that time. If the clock is set back by more than a
+ *   day, `generation` moves with it.
+ * - `addresses` are the addresses that the node advertises, with the ports that it actually got. The list is empty if
+ *   the node isn't listening.
  *
  * **Gotchas**
  *
- * `generation` and `addresses` can change, for example when a listener on port 0 is reopened: read them each time.
+ * Read `generation` and `addresses` when you need them instead of keeping a copy. They can change, for example when a
+ * listener on port 0 is reopened.
  *
  * @category models
  * @since 0.1.0

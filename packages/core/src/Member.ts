@@ -1,5 +1,5 @@
 /**
- * A live member of the cluster, as this node sees it.
+ * Describes a member of the cluster, as your node sees it.
  *
  * @since 0.1.0
  */
@@ -7,13 +7,13 @@ import type { Address } from "./Address.ts"
 import type { NodeName } from "./NodeName.ts"
 
 /**
- * The state of a live member (GC/1 section 5.1).
+ * How well your node can reach a member. Section 5.1 of the GC/1 protocol has the exact rules.
  *
  * **Details**
  *
- * - `alive`: this node receives data from it.
- * - `suspect`: it has been silent for `suspectAfter`, or its link was just lost.
- * - `unreachable`: this node has lost its link to it, but other members still reach it.
+ * - `alive`: the member is responding.
+ * - `suspect`: the member has been silent for `suspectAfter`, or its link has just broken.
+ * - `unreachable`: your node has lost its link to the member, but other members can still reach it.
  *
  * @category models
  * @since 0.1.0
@@ -21,22 +21,23 @@ import type { NodeName } from "./NodeName.ts"
 export type MemberState = "alive" | "suspect" | "unreachable"
 
 /**
- * A live member: it is not down and has not left. This node is a member, too, and always `alive`.
+ * A snapshot of a node that has joined the cluster, and has neither left nor been declared down. Your own node is a
+ * member too, and is always `alive`.
  *
  * @category models
  * @since 0.1.0
  */
 export interface Member {
   readonly name: NodeName
-  /** The id of this incarnation: 32 hexadecimal digits. */
+  /** A random ID of 32 hexadecimal digits that changes every time the node starts. */
   readonly instance: string
-  /** The time of its start, in milliseconds since 1970. */
+  /** When the node started, in milliseconds since 1970. */
   readonly generation: number
   readonly addresses: ReadonlyArray<Address>
   readonly metadata: Readonly<Record<string, string>>
   readonly state: MemberState
-  /** Whether it is this node. */
+  /** Whether this member is your own node. */
   readonly self: boolean
-  /** The version of its application, if it has the option `appVersion`. */
+  /** The version of the member's app, if it has set the `appVersion` option. */
   readonly appVersion?: string | undefined
 }

@@ -1,18 +1,21 @@
 /**
- * A time in which messages between this node and a member may have been lost.
+ * Describes a period in which messages between your node and a member may have been lost.
  *
  * @since 0.2.0
  */
 import type { NodeName } from "./NodeName.ts"
 
 /**
- * Messages between this node and a member may have been lost, in either direction.
+ * A notice that messages to or from a member may have been lost.
  *
  * @category models
  * @since 0.2.0
  */
 export interface MessageGap {
   readonly member: NodeName
-  /** All messages before this time have arrived: milliseconds since 1970, up to a second too early. */
+  /**
+   * When the gap began, in milliseconds since 1970. Every message from before this time has arrived. The value can be
+   * up to a second too early.
+   */
   readonly since: number
 }

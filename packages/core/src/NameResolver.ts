@@ -1,5 +1,5 @@
 /**
- * Resolves node names to addresses, for peers that discovery finds by name only.
+ * Turns node names into addresses. gc needs this when discovery finds a peer's name but not its address.
  *
  * @since 0.1.0
  */
@@ -11,7 +11,7 @@ import * as NodeName from "./NodeName.ts"
 import { TaggedError } from "./TaggedError.ts"
 
 /**
- * The default port of a node: 4370.
+ * The port that a node listens on by default, which is 4370.
  *
  * @category constants
  * @since 0.1.0
@@ -19,7 +19,7 @@ import { TaggedError } from "./TaggedError.ts"
 export const defaultPort = 4370
 
 /**
- * A name that cannot be resolved now. The next dial tries again.
+ * A node name can't be resolved at the moment. gc tries again the next time it connects to that peer.
  *
  * @category errors
  * @since 0.1.0
@@ -30,11 +30,16 @@ export class NameResolveError extends TaggedError<NameResolveError>("@gc/core/Na
   cause: Schema.optionalKey(Schema.Defect())
 }) {
   override get message(): string {
-    return `no address for ${this.name}: ${this.detail}`
+    return `cannot find an address for ${this.name}: ${this.detail}`
   }
 }
 
-/** Resolves a name to its addresses, the best first. It is called at each dial. @category models @since 0.1.0 */
+/**
+ * Resolves a node name to its addresses, with the best first. gc calls it for every connection attempt.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface NameResolver {
   readonly resolve: (
     name: NodeName.NodeName,
@@ -43,8 +48,8 @@ export interface NameResolver {
 }
 
 /**
- * The resolver of the node. The default uses the host of the name and port 4370, with each protocol of the transport. Discovery packages
- * such as epmd have others.
+ * The resolver that the node uses. By default, it combines the host in the node name with port 4370 and each of the
+ * transport's protocols. Some discovery packages, such as epmd, provide a resolver of their own.
  *
  * @category references
  * @since 0.1.0
@@ -54,7 +59,8 @@ export const NameResolver: Context.Reference<NameResolver> = Context.Reference("
 })
 
 /**
- * Creates a resolver that uses the host of the name and a fixed port, with each protocol of the transport.
+ * Creates a resolver that combines the host in the node name with a fixed port, once for each of the transport's
+ * protocols.
  *
  * @category constructors
  * @since 0.1.0

@@ -1,7 +1,9 @@
 /**
- * Metrics with the attributes `cluster` and `node`, for authors of discovery and transport packages.
+ * Creates metrics that automatically carry the `cluster` and `node` attributes. Use it if you are writing a discovery
+ * or transport package.
  *
- * A metric gets them from the context in which a node runs `looks`, `listen`, `dial` or `resolve`. Elsewhere it has none.
+ * The attributes come from the context in which a node runs your `looks`, `listen`, `dial` or `resolve`. If you update
+ * a metric anywhere else, they are missing.
  *
  * @since 0.2.0
  */
@@ -9,28 +11,37 @@ import * as Context from "effect/Context"
 import * as Metric from "effect/Metric"
 import { MetricNode } from "./internal/metricNode.ts"
 
-/** The attributes of a series. @category models @since 0.2.0 */
+/** The attributes that identify one series of a metric. @category models @since 0.2.0 */
 export type Attributes = Readonly<Record<string, string>>
 
-/** The definition of a metric. @category models @since 0.2.0 */
+/** Describes a metric. Pass it to `counter` or `gauge`. @category models @since 0.2.0 */
 export interface Row<Name extends string = string> {
   readonly name: Name
-  /** `Metric.value` finds a series by its name, description and attributes, so a released description must not change. */
+  /**
+   * Don't change the description once you have released it, because `Metric.value` looks a series up by its name,
+   * description and attributes.
+   */
   readonly description: string
-  /** The known values of attributes. `start` creates a series for each combination. */
+  /** The values that each attribute is known to take. `start` creates a series for every combination of them. */
   readonly values?: Readonly<Record<string, ReadonlyArray<string>>>
-  /** The name and description in an earlier release. That metric gets the same updates, without the attributes of the node. */
+  /**
+   * The name and description that the metric had in an earlier release. That metric keeps receiving the same updates,
+   * but without the node's attributes.
+   */
   readonly formerly?: readonly [name: string, description: string]
 }
 
-/** A counter or a gauge. @category models @since 0.2.0 */
+/** A counter or gauge that belongs to a node. @category models @since 0.2.0 */
 export interface NodeMetric {
-  /** Creates the known series with the value 0, because Prometheus sees no increase in the first value of a series. */
+  /**
+   * Creates all the known series with a value of 0. Call it early, because Prometheus doesn't count the first value of
+   * a series as an increase.
+   */
   readonly start: (context: Context.Context<never>, attributes?: Attributes) => void
   readonly add: (context: Context.Context<never>, amount: number, attributes?: Attributes) => void
 }
 
-/** A metric whose value can also fall. @category models @since 0.2.0 */
+/** A metric whose value can go down as well as up. @category models @since 0.2.0 */
 export interface Gauge extends NodeMetric {
   readonly set: (context: Context.Context<never>, value: number, attributes?: Attributes) => void
 }
@@ -75,9 +86,9 @@ const make = (row: Row, create: (name: string, description: string) => Metric.Me
   return { start, add: writer("modifyUnsafe", former), set: writer("updateUnsafe", former) }
 }
 
-/** Creates a counter. @category constructors @since 0.2.0 */
+/** Creates a counter, whose value only goes up. Its name must end in `_total`. @category constructors @since 0.2.0 */
 export const counter = (row: Row<`${string}_total`>): NodeMetric =>
   make(row, (name, description) => Metric.counter(name, { description, incremental: true }))
 
-/** Creates a gauge. @category constructors @since 0.2.0 */
+/** Creates a gauge, whose value you can set freely. @category constructors @since 0.2.0 */
 export const gauge = (row: Row): Gauge => make(row, (name, description) => Metric.gauge(name, { description }))

@@ -1,5 +1,5 @@
 /**
- * The name of a node: `basename@host`, unique in its cluster.
+ * Parses and inspects node names. A name has the form `basename@host`, and is unique within its cluster.
  *
  * @since 0.1.0
  */
@@ -8,7 +8,8 @@ import * as Schema from "effect/Schema"
 import * as names from "./protocol/wire/names.ts"
 
 /**
- * The schema of a canonical node name: at most 255 bytes of printable ASCII with one `@`, and the host in lower case.
+ * The schema of a node name in its canonical form. Such a name consists of up to 255 bytes of printable ASCII, contains
+ * exactly one `@`, and has its host in lower case.
  *
  * @category schemas
  * @since 0.1.0
@@ -18,14 +19,14 @@ export const NodeName = Schema.String.check(
     (text: string) => {
       const name = names.parseNodeName(text)
       if (!name.ok) return name.reason
-      return name.value.name === text ? undefined : `the canonical form of this node name is "${name.value.name}"`
+      return name.value.name === text ? undefined : `expected the node name in its canonical form, "${name.value.name}"`
     },
     { identifier: "NodeName" }
   )
 ).pipe(Schema.brand("gc/NodeName"))
 
 /**
- * A node name in its canonical form.
+ * A string that is known to be a node name in its canonical form.
  *
  * @category models
  * @since 0.1.0
@@ -33,7 +34,8 @@ export const NodeName = Schema.String.check(
 export type NodeName = typeof NodeName.Type
 
 /**
- * Parses a node name, and returns its canonical form: `A@rosa` for `A@Rosa`. Fails with one sentence.
+ * Parses a node name and returns its canonical form. For example, `A@Web-1` becomes `A@web-1`. If the name is invalid,
+ * the failure is a sentence that explains why.
  *
  * @category constructors
  * @since 0.1.0
@@ -44,7 +46,7 @@ export const parse = (text: string): Result.Result<NodeName, string> => {
 }
 
 /**
- * Parses a node name that is known to be valid. Throws an `Error` otherwise.
+ * Parses a node name that you know to be valid. Unlike `parse`, it throws an `Error` if the name is invalid.
  *
  * @category constructors
  * @since 0.1.0
@@ -52,7 +54,7 @@ export const parse = (text: string): Result.Result<NodeName, string> => {
 export const make = (text: string): NodeName => Result.getOrThrowWith(parse(text), (reason) => new Error(reason))
 
 /**
- * Returns the part before the `@`.
+ * Returns the part of a node name before the `@`.
  *
  * @category accessors
  * @since 0.1.0
@@ -60,7 +62,7 @@ export const make = (text: string): NodeName => Result.getOrThrowWith(parse(text
 export const basename = (name: NodeName): string => names.basenameOf(name)
 
 /**
- * Returns the host, an IPv6 address without brackets.
+ * Returns the part of a node name after the `@`. An IPv6 address is returned without its brackets.
  *
  * @category accessors
  * @since 0.1.0

@@ -1,5 +1,5 @@
 /**
- * The former name of `Leader`. Nodes that use either name take part in the same jobs.
+ * The former name of the `Leader` module. Nodes compete for the same jobs, whichever of the two names they use.
  *
  * @since 0.2.0
  */

@@ -1,14 +1,16 @@
 /**
- * Finds misspelled options in programs that were not type-checked.
+ * Detects misspelt option names, which can slip through when an app isn't type-checked.
  *
  * @since 0.1.0
  */
 
-/** An unknown option, for an error. @category models @since 0.1.0 */
+/** Describes an unknown option, so that you can report it in an error. @category models @since 0.1.0 */
 export interface UnknownKey {
-  /** The key with its prefix. The value may be a misspelled secret, so it is left out. */
+  /**
+   * The unknown key, including its prefix. Its value is left out, because it could be a secret under a misspelt name.
+   */
   readonly key: string
-  /** The known options and the nearest one: `one of host, port; did you mean "port"?` */
+  /** Lists the known options and suggests the closest one, for example `one of host, port; did you mean "port"?` */
   readonly expected: string
 }
 
@@ -26,7 +28,12 @@ const distance = (from: string, to: string): number => {
   return row[to.length] ?? 0
 }
 
-/** Returns the known option that a misspelled key probably means. @category constructors @since 0.1.0 */
+/**
+ * Returns the known option that a misspelt key was probably meant to be, or `undefined` if none is close enough.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const nearest = (key: string, known: ReadonlyArray<string>): string | undefined =>
   key.length > 64
     ? undefined
@@ -36,10 +43,9 @@ export const nearest = (key: string, known: ReadonlyArray<string>): string | und
         .toSorted((left, right) => left.edits - right.edits)[0]?.name
 
 /**
- * Returns the first unknown key, if any. A key with the value `undefined` counts as absent.
+ * Returns the first key in `options` that isn't `known`, if there is one. Keys whose value is `undefined` are ignored.
  *
- * @param prefix - precedes the keys in the error, such as `"tls."`
- *
+ * @param prefix - A prefix to put in front of the keys in the error, such as `"tls."`.
  * @category guards
  * @since 0.1.0
  */

@@ -1,5 +1,5 @@
 /**
- * A node to connect to, as discovery finds it.
+ * Describes a peer, which is another node that your node can try to connect to. Discovery returns a list of them.
  *
  * @since 0.1.0
  */
@@ -7,12 +7,12 @@ import * as Address from "./Address.ts"
 import type { NodeName } from "./NodeName.ts"
 
 /**
- * A peer: an address, a node name, or both.
+ * A node to connect to, given by its address, its name, or both.
  *
  * **Details**
  *
- * - With an address only, the name of the node is known after the handshake.
- * - With a name only, `NameResolver` resolves it at each dial.
+ * - If you only give an address, gc learns the node's name during the handshake.
+ * - If you only give a name, the `NameResolver` looks up its address for every connection attempt.
  *
  * @category models
  * @since 0.1.0
@@ -21,15 +21,15 @@ export type Peer =
   | { readonly address: Address.Address; readonly name?: NodeName | undefined; readonly source?: string | undefined }
   | { readonly address?: Address.Address | undefined; readonly name: NodeName; readonly source?: string | undefined }
 
-/** Creates a peer from its address. @category constructors @since 0.1.0 */
+/** Creates a peer for which you only know the address. @category constructors @since 0.1.0 */
 export const fromAddress = (address: Address.Address): Peer => ({ address })
 
-/** Creates a peer from its name. @category constructors @since 0.1.0 */
+/** Creates a peer for which you only know the node name. @category constructors @since 0.1.0 */
 export const fromName = (name: NodeName): Peer => ({ name })
 
 /**
- * Formats a peer for logs: `b@rosa`, `tcp://10.0.0.7:4370` or `b@rosa at tcp://10.0.0.7:4370`. Equal peers have equal texts, whatever
- * their source.
+ * Formats a peer for logging, as `b@web-2`, `tcp://10.0.0.7:4370` or `b@web-2 at tcp://10.0.0.7:4370`. The source isn't
+ * included, so equal peers always produce the same string.
  *
  * @category conversions
  * @since 0.1.0

@@ -1,5 +1,6 @@
 /**
- * The state of a peer at a node: whether it is connected, and if not, why, and when it is dialed next.
+ * Describes whether a node is connected to one of its peers. If it isn't, the status says why, and when the node will
+ * try again.
  *
  * @since 0.2.0
  */
@@ -9,65 +10,77 @@ import type { LinkStatus } from "./LinkStatus.ts"
 import type { NodeName } from "./NodeName.ts"
 
 /**
- * The failure of the last dial of a peer.
+ * Describes why the last attempt to connect to a peer failed.
  *
  * @category models
  * @since 0.2.0
  */
 export interface PeerFailure {
-  /** Milliseconds since 1970. */
+  /** When the attempt failed, in milliseconds since 1970. */
   readonly at: number
-  /** The address that was dialed; absent if the name of the peer has none. */
+  /** The address that was tried. It is missing if the peer's name couldn't be resolved to an address. */
   readonly address?: Address | undefined
-  /** The reason for programs; `Reason.explain` has its meaning. */
+  /** A code for your app to check. Pass it to `Reason.explain` to get its meaning. */
   readonly reason: DiagnosisReason
-  /** The problem. */
+  /** A description of what went wrong. */
   readonly detail: string
-  /** What to do about it. */
+  /** How to fix the problem. */
   readonly remedy: string
 }
 
 /**
- * The peers and links of a node as it reports them to an observer: peers without a link first, then the slowest links.
+ * The peers and links that a node reports to an observer. Peers without a link come first, followed by those with the
+ * slowest links.
  *
  * @category models
  * @since 0.2.0
  */
 export interface Peers {
   readonly peers: ReadonlyArray<PeerStatus>
-  /** The number of peers that were left out, because an answer has at most 64 KiB. */
+  /** How many peers were left out to keep the reply within 64 KiB. */
   readonly omitted: number
-  /** The links as `Cluster.links` returns them, at most 32 KiB, which is about 300. */
+  /**
+   * The node's links, as `Cluster.links` returns them. The list is limited to 32 KiB, which is enough for about 300
+   * links.
+   */
   readonly links: ReadonlyArray<LinkStatus>
 }
 
 /**
- * A peer that discovery, a member or the program listed.
+ * The status of a peer that was found by discovery, reported by a member, or passed to `connect`.
  *
  * **Details**
  *
- * - `connected`: there is a link to it.
- * - `dialing`: a dial or a handshake is in progress.
- * - `waiting`: it is dialed again at `nextTryAt`.
- * - `held`: it is not dialed, because of `heldBecause`.
+ * `state` is one of the following:
+ *
+ * - `connected`: there is a link to the peer.
+ * - `dialing`: a connection attempt or a handshake is in progress.
+ * - `waiting`: the node will try to connect again at `nextTryAt`.
+ * - `held`: the node isn't trying to connect, for the reason in `heldBecause`.
  *
  * @category models
  * @since 0.2.0
  */
 export interface PeerStatus {
-  /** Absent while only its address is known. */
+  /** The peer's name. It is missing as long as only the address is known. */
   readonly name?: NodeName | undefined
-  /** The addresses to dial, in this order. */
+  /** The peer's addresses, in the order in which they are tried. */
   readonly addresses: ReadonlyArray<Address>
-  /** The discovery sources that list it. `neighbours` stands for members that reported it, `program` for a call of `connect`. */
+  /**
+   * The discovery sources that list the peer. The entry `neighbours` means that other members reported it, and
+   * `program` means that your app called `connect`.
+   */
   readonly sources: ReadonlyArray<string>
   readonly state: "connected" | "dialing" | "waiting" | "held"
-  /** The time from which it has been connected, or has not, in milliseconds since 1970. */
+  /**
+   * When the peer became connected or, if it isn't connected, since when it hasn't been. The time is in milliseconds
+   * since 1970.
+   */
   readonly since: number
-  /** The last failed dial since it was connected. */
+  /** The most recent failed attempt since the peer was last connected. */
   readonly failure?: PeerFailure | undefined
-  /** With `waiting`: the time of the next dial, in milliseconds since 1970. */
+  /** When the next attempt is due, in milliseconds since 1970. It is only set in the `waiting` state. */
   readonly nextTryAt?: number | undefined
-  /** With `held`: why it is not dialed, and what makes the node dial it again. */
+  /** Why the node isn't trying to connect, and what would make it try again. It is only set in the `held` state. */
   readonly heldBecause?: string | undefined
 }

@@ -1,6 +1,6 @@
 /**
- * Limits the number of unauthenticated connections, and selects the one to close for a newer one. For authors of
- * transports whose connections have a handshake before core sees them.
+ * Limits the number of unauthenticated connections, and chooses which one to close when a new one arrives. Use it if
+ * you are writing a transport that performs a handshake of its own before it hands a connection to gc.
  *
  * @since 0.1.0
  */

@@ -1,12 +1,12 @@
 /**
- * The errors of presences. Re-exported by `Presence`.
+ * The errors that you get when an entry can't be published. You can also import them from `Presence`.
  *
  * @since 0.3.0
  */
 import * as Schema from "effect/Schema"
 import { TaggedError } from "./TaggedError.ts"
 
-/** The key is invalid, or the value is too long or does not match the schema. @category errors @since 0.3.0 */
+/** The key is invalid, the value is too long, or the value doesn't match the schema. @category errors @since 0.3.0 */
 export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/EntryInvalid")("EntryInvalid", {
   detail: Schema.String
 }) {
@@ -15,17 +15,22 @@ export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/E
   }
 }
 
-/** The entries of this node would exceed 1 MiB. @category errors @since 0.3.0 */
+/** The entry would take this node's entries over the limit of 1 MiB. @category errors @since 0.3.0 */
 export class PresenceFull extends TaggedError<PresenceFull>("@gc/core/PresenceFull")("PresenceFull", {
   bytes: Schema.Finite,
   limit: Schema.Finite
 }) {
   override get message(): string {
-    return `the entries of this node would have ${this.bytes} bytes: expected at most ${this.limit}; publish fewer keys or shorter values`
+    return `this node's entries would take up ${this.bytes} bytes, but the limit is ${this.limit}; publish fewer keys or shorter values`
   }
 }
 
-/** An entry was not published or updated: the presence, the key, and the reason. @category errors @since 0.3.0 */
+/**
+ * Publishing or updating an entry failed. `presence` and `key` identify the entry, and `reason` says why.
+ *
+ * @category errors
+ * @since 0.3.0
+ */
 export class PresenceError extends TaggedError<PresenceError>("@gc/core/PresenceError")("PresenceError", {
   presence: Schema.String,
   key: Schema.String,

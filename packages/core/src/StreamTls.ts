@@ -1,6 +1,6 @@
 /**
- * TLS for authors of transports: the TLS options for pre-shared keys and certificates, the proof of a connection, and
- * certificate files.
+ * TLS helpers for writing a transport. They build the TLS options for pre-shared keys and certificates, work out how a
+ * connection has authenticated, and load certificate files.
  *
  * @since 0.1.0
  */

@@ -1,5 +1,6 @@
 /**
- * Errors that are logged with their message, for gc and packages for gc.
+ * Defines error classes that show their message when they are logged. gc uses it for its own errors, and you can use it
+ * in your packages.
  *
  * @since 0.1.0
  */
@@ -28,12 +29,12 @@ const withMessage = (base: ErrorClass): ErrorClass => {
 type Define = (...definition: ReadonlyArray<unknown>) => ErrorClass
 
 /**
- * `Schema.TaggedError` for errors that are logged with their `message`.
+ * Works like `Schema.TaggedError`, but includes the error's `message` when the error is logged.
  *
  * **Details**
  *
- * The console shows `ClusterError: the node cannot listen: …`, and JSON has `message` beside the fields. Errors of Effect show their
- * fields only, which ends in `[Object]` for nested reasons.
+ * Effect's own errors only show their fields, so a nested reason ends up as `[Object]`. With this version, the console
+ * shows `ClusterError: cannot listen for connections: …`, and the JSON form contains `message` next to the fields.
  *
  * **Example**
  *

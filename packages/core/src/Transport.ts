@@ -1,8 +1,8 @@
 /**
- * The service that connects a node to addresses. Each transport package implements it.
+ * The service that opens and accepts connections for a node. Every transport package implements it.
  *
- * A transport carries frames, and reports how the peer of a connection has authenticated. Core decides whether that
- * suffices, and handles clusters, cookies and members.
+ * A transport only carries frames, and reports how the peer on each connection has authenticated. gc decides whether
+ * that is good enough, and takes care of clusters, cookies and members.
  *
  * @since 0.1.0
  */
@@ -20,7 +20,7 @@ import { TransportError, PlaintextRefused } from "./TransportError.ts"
 export * from "./TransportError.ts"
 
 /**
- * The security of a connection below the handshake of gc (GC/1 section 3).
+ * How a connection is secured, underneath gc's own handshake. See section 3 of the GC/1 protocol.
  *
  * @category models
  * @since 0.1.0
@@ -28,7 +28,7 @@ export * from "./TransportError.ts"
 export type SecurityMode = "plain" | "psk" | "mtls"
 
 /**
- * A pre-shared key for TLS 1.3. `identity` is public, and `key` has 32 bytes.
+ * A pre-shared key for TLS 1.3. `key` is 32 bytes long, and `identity` isn't secret.
  *
  * @category models
  * @since 0.1.0
@@ -39,14 +39,15 @@ export interface Psk {
 }
 
 /**
- * The security that a cluster requires of each connection. Core passes it to `listen` and `dial`.
+ * The security that the cluster requires for every connection. gc passes it to your transport's `listen` and `dial`.
  *
  * **Details**
  *
- * - `mode` is the mode of the cluster. The `security` option of a transport takes precedence.
- * - `psks` are derived from the cookies. Dial with the first, and accept any of them. Without a cookie there are none.
- * - `allowPlaintext` allows `plain` connections to other machines.
- * - `node` is the configured name of this node, if any. A transport can check its certificate with it.
+ * - `mode` is the cluster's security mode. If the transport has its own `security` option, that takes precedence.
+ * - `psks` contains the keys that are derived from the cookies, and is empty if there is no cookie. Use the first key
+ *   for outgoing connections, and accept any of them.
+ * - `allowPlaintext` says whether `plain` connections to other machines are allowed.
+ * - `node` is the name that was configured for this node, if any. A transport can use it to check its own certificate.
  *
  * @category models
  * @since 0.1.0
@@ -59,14 +60,15 @@ export interface LinkSecurity {
 }
 
 /**
- * How the peer of a connection has authenticated to the transport. Core decides whether that is enough.
+ * Says how the peer on a connection authenticated to the transport. gc decides whether that is good enough.
  *
  * **Details**
  *
- * - `channelBinding` is the TLS exporter `EXPORTER-Channel-Binding` with an empty context, 32 bytes (RFC 9266).
- * - `Mtls.names` are the subject alternative names of the peer's verified certificate, as they are written there.
- * - `Mtls.exporterKey` is the TLS exporter `EXPORTER-gch1-key` with an empty context, 32 bytes.
- * - A connection whose TLS ends in a proxy is `Plain`.
+ * - `channelBinding` is 32 bytes from the TLS exporter `EXPORTER-Channel-Binding`, with an empty context (RFC 9266).
+ * - `Mtls.names` contains the subject alternative names from the peer's verified certificate, exactly as they appear
+ *   there.
+ * - `Mtls.exporterKey` is 32 bytes from the TLS exporter `EXPORTER-gch1-key`, with an empty context.
+ * - If a proxy terminates TLS, report the connection as `Plain`.
  *
  * @category models
  * @since 0.1.0
@@ -86,9 +88,11 @@ export type LinkProof =
     }
 
 /**
- * One or more frames to send: `type u8 | body`, without the length prefix, and never empty. Either one frame in one
- * piece, or a head and several bodies, where the head followed by each body is a frame. The bytes must never change
- * after `send`, because transports write large ones without a copy.
+ * One or more frames to send. Each frame has the form `type u8 | body`, has no length prefix, and is never empty.
+ *
+ * A `Uint8Array` is a single frame. An array holds a head and one or more bodies, and stands for one frame per body,
+ * each of which starts with that head. Never modify the bytes after calling `send`, because transports write large
+ * frames without copying them.
  *
  * @category models
  * @since 0.1.0
@@ -96,7 +100,8 @@ export type LinkProof =
 export type OutboundFrame = Uint8Array | readonly [head: Uint8Array, ...bodies: NonEmptyReadonlyArray<Uint8Array>]
 
 /**
- * Splits an `OutboundFrame` into frames, each as the pieces that make it up.
+ * Splits an `OutboundFrame` into its individual frames. Each frame is returned as a list of the pieces that it consists
+ * of.
  *
  * @category conversions
  * @since 0.1.0
@@ -108,54 +113,57 @@ export const piecesOf = (frame: OutboundFrame): ReadonlyArray<ReadonlyArray<Uint
 }
 
 /**
- * An open connection, which carries batches of frames in order, both ways. It closes with the scope that it was opened
- * in.
+ * An open connection, which carries batches of frames in both directions and keeps them in order. It closes when the
+ * scope that it was opened in closes.
  *
  * **Details**
  *
- * - On the wire a frame is `length u32 | type u8 | body`. The transport adds and removes the length, so frames here are
- *   `type u8 | body`.
- * - `receive` waits until at least one frame is complete, and returns all complete frames. Interrupting it loses none.
- *   A second `receive` while one is waiting fails with `ConcurrentReceive`.
- * - `receive` fails with `FrameMalformed` at a frame of length 0, and with `FrameTooLarge` at one above the limit,
- *   without keeping any of its body. It first returns the frames before that one. Each `receive` applies the limit of
- *   that moment.
- * - `send` waits while the peer does not read, so memory stays bounded. If it is interrupted, the batch was accepted as
- *   a whole or not at all. After the connection has ended it fails with `Closed`.
- * - Closing the scope sends the accepted batches, and takes at most one second, whatever the peer does.
+ * - On the wire, a frame is `length u32 | type u8 | body`. The transport adds and removes the length, so the frames
+ *   that you see here are just `type u8 | body`.
+ * - `receive` waits for at least one complete frame, and then returns all the complete frames that have arrived.
+ *   Interrupting it never loses a frame. Calling it while another `receive` is waiting fails with `ConcurrentReceive`.
+ * - `receive` fails with `FrameMalformed` if a frame has a length of 0. It fails with `FrameTooLarge` if a frame
+ *   exceeds the limit, and keeps none of that frame's body. In both cases, it first returns the frames that came
+ *   earlier. Each call uses the limit that is in force at the time.
+ * - `send` waits if the peer isn't reading, which keeps memory use bounded. If you interrupt it, the batch is accepted
+ *   either completely or not at all. Once the connection has closed, `send` fails with `Closed`.
+ * - Closing the scope sends the batches that were already accepted. It takes at most one second, no matter what the
+ *   peer does.
  *
  * @category models
  * @since 0.1.0
  */
 export interface Connection {
-  /** The address of the peer for logs, such as `tcp://127.0.0.1:52114`. */
+  /** The peer's address for use in logs, such as `tcp://127.0.0.1:52114`. */
   readonly remote: string
-  /** The host of the peer, if it has one. Limits per host are applied to it. */
+  /** The peer's host, if it has one. gc uses it to enforce limits per host. */
   readonly remoteHost: Option.Option<string>
   readonly proof: LinkProof
   readonly receive: Effect.Effect<NonEmptyReadonlyArray<Uint8Array>, TransportError>
   readonly send: (batch: NonEmptyReadonlyArray<OutboundFrame>) => Effect.Effect<void, TransportError>
   /**
-   * Returns the number of bytes received so far, including those of incomplete frames: each byte shows that the peer is
-   * alive.
+   * Returns the number of bytes received so far. Count the bytes of incomplete frames too, because gc takes every byte
+   * as a sign that the peer is alive.
    */
   readonly bytesReceived: () => number
-  /** Sets the maximum length of a received frame, `type` and `body`, in bytes. It is 4096 at first. */
+  /**
+   * Sets the maximum length of an incoming frame in bytes, counting both `type` and `body`. The limit starts at 4096.
+   */
   readonly limitFrames: (bytes: number) => void
 }
 
 /**
- * An open listener: the addresses to advertise, and the incoming connections.
+ * An open listener, which provides the addresses to advertise and the incoming connections.
  *
  * **Details**
  *
- * - `addresses` have the port that the listener got, and never an unspecified host. Core reads them each time it sends
- *   them, because the addresses of a machine change. If you wrap a listener, keep the getter: `{ ...listener }` copies
- *   the present addresses.
- * - `accept` waits for the next connection, which closes with the caller's scope. It passes over connections that
- *   failed before they were ready, in their TLS handshake for example. The transport counts them.
- * - `accept` fails only if the listener itself has failed, or with `Closed` after the listener's scope has closed.
- *   Accepted connections stay open then, and pending ones are closed.
+ * - `addresses` contains the port that the listener actually got, and never a wildcard host. A machine's addresses can
+ *   change, so gc reads the property each time it sends them. If you wrap a listener, keep the getter:
+ *   `{ ...listener }` would freeze the current addresses.
+ * - `accept` waits for the next connection, which then closes with the caller's scope. It skips connections that fail
+ *   before they are ready, for example during the TLS handshake, and the transport counts those.
+ * - `accept` only fails if the listener itself has failed, or with `Closed` once the listener's scope has closed.
+ *   Connections that were already accepted then stay open, while pending ones are closed.
  *
  * @category models
  * @since 0.1.0
@@ -166,14 +174,14 @@ export interface Listener {
 }
 
 /**
- * The result of a `Knock`.
+ * The result of probing an address with a `Knock`.
  *
  * **Details**
  *
- * - `accepted`: something listens at the address.
- * - `refused`: the machine answers, and nothing listens there. `dial` would fail with `Refused`.
- * - `unanswered`: the timeout has passed, or the network reports the machine as unreachable.
- * - `failed`: anything else, such as a lack of sockets. It shows nothing about the peer.
+ * - `accepted`: something is listening at the address.
+ * - `refused`: the machine answered, but nothing is listening at the address. `dial` would fail with `Refused`.
+ * - `unanswered`: the probe timed out, or the network reported that the machine is unreachable.
+ * - `failed`: something else went wrong, such as running out of sockets. This result says nothing about the peer.
  *
  * @category models
  * @since 0.2.0
@@ -181,14 +189,16 @@ export interface Listener {
 export type KnockResult = "accepted" | "refused" | "unanswered" | "failed"
 
 /**
- * Opens a connection that the peer's kernel answers without its process, such as one of TCP, and closes it without a
- * byte. With it, core notices a killed process with less work, and the detector `quick` tells a stalled process from a
- * dead machine.
+ * Probes an address by opening a connection and closing it again without sending anything. The connection must be of a
+ * kind that the peer's operating system answers by itself, such as TCP.
+ *
+ * Probes let gc notice a killed process with less work. The `quick` detector also uses them to tell a paused process
+ * from a dead machine.
  *
  * **Details**
  *
- * A knock never throws, and calls `onResult` once, at the latest when `timeout` milliseconds have passed. The returned function cancels it:
- * `onResult` is then not called.
+ * The function must never throw, and must call `onResult` exactly once, within `timeout` milliseconds. It returns a
+ * function that cancels the probe, after which `onResult` isn't called.
  *
  * @category models
  * @since 0.2.0
@@ -196,14 +206,15 @@ export type KnockResult = "accepted" | "refused" | "unanswered" | "failed"
 export type Knock = (address: Address.Address, timeout: number, onResult: (result: KnockResult) => void) => () => void
 
 /**
- * Connects a node to addresses, and accepts connections to it.
+ * The service key for the transport, which opens a node's outgoing connections and accepts its incoming ones.
  *
  * **Details**
  *
- * - `protocols` are the address protocols that `dial` accepts: `"tcp"`, `"tls"`, `"ws"`, `"wss"`, `"memory"`.
- * - `dial` can be interrupted at any time, and then leaves no socket open.
- * - `dial.knock` is optional. It belongs to `dial` because it must take the same path: a wrapper that replaces `dial`,
- *   with a tunnel for example, has none until it copies it.
+ * - `protocols` lists the address protocols that `dial` accepts, such as `"tcp"`, `"tls"`, `"ws"`, `"wss"` or
+ *   `"memory"`.
+ * - `dial` can be interrupted at any time, and must not leave a socket open when that happens.
+ * - `dial.knock` is optional. It is a property of `dial` because a probe has to take the same route as a real
+ *   connection. If you wrap `dial`, for example to add a tunnel, your version has no `knock` unless you copy it over.
  *
  * @category services
  * @since 0.1.0
@@ -222,8 +233,8 @@ export class Transport extends Context.Service<
 >()("@gc/core/Transport") {}
 
 /**
- * Fails with `PlaintextRefused` if the address is not loopback and `allowPlaintext` is not set (GC/1 section 3). Each
- * transport calls it before it listens or dials in plain mode.
+ * Fails with `PlaintextRefused` unless the address is a loopback address or `allowPlaintext` is set. Every transport
+ * has to call it before it listens or connects in plain mode. See section 3 of the GC/1 protocol.
  *
  * @category combinators
  * @since 0.1.0
@@ -238,13 +249,13 @@ export const checkPlaintext = (
     : Effect.fail(new TransportError({ transport, address: Address.format(address), reason: new PlaintextRefused({}) }))
 
 /**
- * Merges several transports into one. It listens on all of them, and dials an address with the first one that supports
- * its protocol.
+ * Combines several transports into one. The result listens on all of them, and connects to an address with the first
+ * transport that supports its protocol.
  *
  * **Details**
  *
- * If one cannot listen, `listen` fails, and the others close with its scope. `accept` returns the next connection of
- * any listener.
+ * If any transport can't listen, `listen` fails, and the other listeners close with its scope. `accept` returns the
+ * next connection from any of the listeners.
  *
  * @category combinators
  * @since 0.1.0
@@ -253,11 +264,12 @@ export const merge = (...transports: NonEmptyReadonlyArray<Transport["Service"]>
   mergeTransports(transports)
 
 /**
- * `merge` for layers. A layer on which several of them depend is built once.
+ * Combines several transport layers into one, in the same way as `merge`. If they depend on the same layer, that layer
+ * is built only once.
  *
  * **Gotchas**
  *
- * `Layer.mergeAll` keeps only the last of several transports.
+ * Don't use `Layer.mergeAll` for this. It keeps only the last transport.
  *
  * @category layers
  * @since 0.1.0

@@ -1,5 +1,5 @@
 /**
- * The errors of connections. Re-exported by `Transport`.
+ * The errors that transports and their connections fail with. You can also import them from `Transport`.
  *
  * @since 0.1.0
  */
@@ -7,7 +7,13 @@ import * as Schema from "effect/Schema"
 import * as Reason from "./Reason.ts"
 import { TaggedError } from "./TaggedError.ts"
 
-/** Another socket listens on the port. With `anyPort`, port 0 was requested, and no port is free. @category errors @since 0.1.0 */
+/**
+ * Another socket is already listening on the port. If `anyPort` is set, you asked for port 0 and the machine has no
+ * free port left.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class AddressInUse extends TaggedError<AddressInUse>("@gc/core/AddressInUse")("AddressInUse", {
   anyPort: Schema.optionalKey(Schema.Boolean)
 }) {
@@ -17,7 +23,8 @@ export class AddressInUse extends TaggedError<AddressInUse>("@gc/core/AddressInU
 }
 
 /**
- * No interface of this machine has the address. With `dialed`, the machine has no address or port to connect from.
+ * None of this machine's network interfaces has the address. If `dialed` is set, the error is about an outgoing
+ * connection, and the machine has no address or port to connect from.
  *
  * @category errors
  * @since 0.1.0
@@ -31,14 +38,19 @@ export class AddressUnavailable extends TaggedError<AddressUnavailable>("@gc/cor
   }
 }
 
-/** The connection was refused (ECONNREFUSED), because nothing listens on the port. @category errors @since 0.1.0 */
+/**
+ * The connection was refused (ECONNREFUSED), because nothing is listening on the port.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class Refused extends TaggedError<Refused>("@gc/core/Refused")("Refused", {}) {
   override get message(): string {
     return Reason.sentence("refused")
   }
 }
 
-/** There is no route to the host, or the network is down. @category errors @since 0.1.0 */
+/** The host can't be reached, because there is no route to it or the network is down. @category errors @since 0.1.0 */
 export class Unreachable extends TaggedError<Unreachable>("@gc/core/TransportUnreachable")("Unreachable", {
   code: Schema.String
 }) {
@@ -47,7 +59,7 @@ export class Unreachable extends TaggedError<Unreachable>("@gc/core/TransportUnr
   }
 }
 
-/** The host name does not resolve. @category errors @since 0.1.0 */
+/** The host name can't be resolved to an address. @category errors @since 0.1.0 */
 export class HostUnknown extends TaggedError<HostUnknown>("@gc/core/HostUnknown")("HostUnknown", {
   code: Schema.String
 }) {
@@ -57,7 +69,8 @@ export class HostUnknown extends TaggedError<HostUnknown>("@gc/core/HostUnknown"
 }
 
 /**
- * The connection and its TLS handshake took too long. `taken`: the connection was accepted, but no answer followed.
+ * Opening the connection, including its TLS handshake, took too long. If `taken` is set, the peer accepted the
+ * connection but never answered.
  *
  * @category errors
  * @since 0.1.0
@@ -67,55 +80,65 @@ export class ConnectTimeout extends TaggedError<ConnectTimeout>("@gc/core/Connec
   taken: Schema.optionalKey(Schema.Boolean)
 }) {
   override get message(): string {
-    const seen = `nothing within ${this.millis} ms`
+    const seen = `no response within ${this.millis} ms`
     return Reason.sentence(this.taken === true ? "hangs" : "no_answer", seen)
   }
 }
 
-/** The connection was closed by the peer or by the scope of this node. @category errors @since 0.1.0 */
+/**
+ * The connection was closed, either by the peer or because its scope closed on this node.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class Closed extends TaggedError<Closed>("@gc/core/Closed")("Closed", {}) {
   override get message(): string {
-    return "the connection was closed by this node or the peer: see their logs for the reason"
+    return "the connection was closed by this node or the peer; check the logs of both for the reason"
   }
 }
 
-/** The connection was reset. @category errors @since 0.1.0 */
+/** The connection was reset, by the peer or by something on the way to it. @category errors @since 0.1.0 */
 export class Reset extends TaggedError<Reset>("@gc/core/Reset")("Reset", { code: Schema.String }) {
   override get message(): string {
-    return `connection reset (${this.code}): the peer's process has ended, or a firewall or proxy closed the connection`
+    return `the connection was reset (${this.code}), because the peer's process exited or a firewall or proxy closed the connection`
   }
 }
 
-/** The declared length of a frame exceeds the limit. The frame was discarded. @category errors @since 0.1.0 */
+/** The peer announced a frame that is longer than the limit. The frame was discarded. @category errors @since 0.1.0 */
 export class FrameTooLarge extends TaggedError<FrameTooLarge>("@gc/core/FrameTooLarge")("FrameTooLarge", {
   declared: Schema.Finite,
   limit: Schema.Finite
 }) {
   override get message(): string {
-    return `the peer declared a frame of ${this.declared} bytes, but at most ${this.limit} are allowed: it is not a gc node, or has another version`
+    return `the peer announced a frame of ${this.declared} bytes, but the limit is ${this.limit}; check that it is a gc node with a compatible version`
   }
 }
 
-/** The peer sent bytes that are not a frame. @category errors @since 0.1.0 */
+/** The peer sent bytes that don't form a valid frame. @category errors @since 0.1.0 */
 export class FrameMalformed extends TaggedError<FrameMalformed>("@gc/core/FrameMalformed")("FrameMalformed", {
   detail: Schema.String
 }) {
   override get message(): string {
-    return `the peer sent a malformed frame (${this.detail}): it is not a gc node, or has another version`
+    return `the peer sent a malformed frame (${this.detail}); check that it is a gc node with a compatible version`
   }
 }
 
-/** `receive` was called while another call was waiting. @category errors @since 0.1.0 */
+/** You called `receive` while another call to it was still waiting. @category errors @since 0.1.0 */
 export class ConcurrentReceive extends TaggedError<ConcurrentReceive>("@gc/core/ConcurrentReceive")(
   "ConcurrentReceive",
   {}
 ) {
   override get message(): string {
-    return "another receive is waiting on this connection: use one reader at a time"
+    return "another call to receive is already waiting on this connection; use only one reader at a time"
   }
 }
 
-/** A plain connection to another machine without `allowPlaintext`. @category errors @since 0.1.0 */
+/**
+ * The connection would send unencrypted data to another machine, and `allowPlaintext` isn't set.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class PlaintextRefused extends TaggedError<PlaintextRefused>("@gc/core/PlaintextRefused")(
   "PlaintextRefused",
   {}
@@ -126,17 +149,21 @@ export class PlaintextRefused extends TaggedError<PlaintextRefused>("@gc/core/Pl
 }
 
 /**
- * The reason why a TLS handshake failed, as a word for programs.
+ * The schema of the codes that say why a TLS handshake failed.
  *
  * **Details**
  *
- * - The peer does not speak TLS (`no_tls`), or speaks another protocol over TLS (`other_protocol`).
- * - The peer has no key of this cluster or no certificate (`nothing_in_common`), has another cookie (`wrong_key`), or requires a
- *   certificate that this node does not have (`certificate_required`).
- * - The peer shows a certificate instead of using the pre-shared key (`certificate_shown`).
- * - The certificate of the peer is from another authority (`certificate_untrusted`), is for another host (`certificate_name`), or is
- *   wrong for any other reason (`certificate_invalid`). `certificate_expired` and `certificate_not_yet_valid` are about its dates.
- * - The peer refuses the certificate of this node: `own_certificate_expired`, `own_certificate_refused`.
+ * - `no_tls`: the peer doesn't use TLS.
+ * - `other_protocol`: the peer uses TLS, but for a different protocol.
+ * - `nothing_in_common`: the peer has no key for this cluster, or has no certificate.
+ * - `wrong_key`: the peer has a different cookie.
+ * - `certificate_required`: the peer requires a certificate, and this node doesn't have one.
+ * - `certificate_shown`: the peer presented a certificate instead of using the pre-shared key.
+ * - `certificate_untrusted`: the peer's certificate was issued by a different authority.
+ * - `certificate_name`: the peer's certificate is for a different host.
+ * - `certificate_expired` and `certificate_not_yet_valid`: the peer's certificate isn't valid on the current date.
+ * - `certificate_invalid`: the peer's certificate is invalid for some other reason.
+ * - `own_certificate_expired` and `own_certificate_refused`: the peer rejected this node's certificate.
  *
  * @category errors
  * @since 0.1.0
@@ -157,11 +184,12 @@ export const SecurityProblem = Schema.Literals([
   "own_certificate_refused"
 ])
 
-/** The reason why a TLS handshake failed, as a word for programs. @category errors @since 0.1.0 */
+/** A code that says why a TLS handshake failed. @category errors @since 0.1.0 */
 export type SecurityProblem = typeof SecurityProblem.Type
 
 /**
- * The TLS handshake failed, or did not authenticate the peer. `problem` is the reason, if it is known; `detail` describes it.
+ * The TLS handshake failed, or didn't authenticate the peer. `detail` describes what happened, and `problem` is a code
+ * for it if the cause is known.
  *
  * @category errors
  * @since 0.1.0
@@ -184,16 +212,16 @@ const answers: ReadonlyArray<readonly [statuses: (status: number) => boolean, re
   [(status) => status === 502 || status === 503 || status === 504, "http_gateway"]
 ]
 
-/** The server answered the WebSocket request with another HTTP status than 101. @category errors @since 0.1.0 */
+/** The server answered the WebSocket request with an HTTP status other than 101. @category errors @since 0.1.0 */
 export class UpgradeRefused extends TaggedError<UpgradeRefused>("@gc/core/UpgradeRefused")("UpgradeRefused", {
   status: Schema.Int
 }) {
-  /** The failure and its remedy. */
+  /** What the status probably means, and how to fix the problem. */
   get explanation(): Reason.Explanation {
     const [, reason = "upgrade_refused"] = answers.find(([fits]) => fits(this.status)) ?? []
     return Reason.explain(reason, `HTTP ${this.status}`)
   }
-  /** What to do about it. */
+  /** How to fix the problem. */
   get remedy(): string {
     return this.explanation.remedy
   }
@@ -202,7 +230,7 @@ export class UpgradeRefused extends TaggedError<UpgradeRefused>("@gc/core/Upgrad
   }
 }
 
-/** No transport of this node dials the protocol of the address. @category errors @since 0.1.0 */
+/** None of this node's transports supports the protocol of the address. @category errors @since 0.1.0 */
 export class ProtocolUnsupported extends TaggedError<ProtocolUnsupported>("@gc/core/ProtocolUnsupported")(
   "ProtocolUnsupported",
   {
@@ -210,12 +238,13 @@ export class ProtocolUnsupported extends TaggedError<ProtocolUnsupported>("@gc/c
   }
 ) {
   override get message(): string {
-    return Reason.sentence("no_transport", `it has ${this.supported.join(", ") || "none"}`)
+    return Reason.sentence("no_transport", `supported protocols: ${this.supported.join(", ") || "none"}`)
   }
 }
 
 /**
- * Any other failure, with its cause. `taken`: the connection was accepted, but another service answered.
+ * A failure that none of the other reasons covers. `cause` holds the original error. If `taken` is set, the connection
+ * was accepted, but by a different service.
  *
  * @category errors
  * @since 0.1.0
@@ -230,7 +259,7 @@ export class TransportFailed extends TaggedError<TransportFailed>("@gc/core/Tran
   }
 }
 
-/** Every reason of a `TransportError`. @category errors @since 0.1.0 */
+/** The schema of all the reasons that a `TransportError` can have. @category errors @since 0.1.0 */
 export const TransportReason = Schema.Union([
   AddressInUse,
   AddressUnavailable,
@@ -250,11 +279,11 @@ export const TransportReason = Schema.Union([
   TransportFailed
 ])
 
-/** Every reason of a `TransportError`. @category errors @since 0.1.0 */
+/** Any of the reasons that a `TransportError` can have. @category errors @since 0.1.0 */
 export type TransportReason = typeof TransportReason.Type
 
 /**
- * The error of a transport, with its name, the address and the reason.
+ * A transport or one of its connections failed. `transport` and `address` say where, and `reason` says why.
  *
  * @category errors
  * @since 0.1.0

@@ -64,11 +64,14 @@ describe("Address", () => {
   )
 
   it.each([
-    ["tcp://rosa", `"tcp://rosa" has no port`],
-    ["rosa:4370", `"rosa:4370" is not protocol://host:port, with an IPv6 host in brackets`],
-    ["tcp://rosa:70000", `"tcp://rosa:70000": a port is 0..65535`],
-    ["tcp://b@rosa:4370", `"tcp://b@rosa:4370" has a user in it: an address is protocol://host:port`],
-    ["tcp://rosa:4370/path", `"tcp://rosa:4370/path": a tcp address ends with its port`]
+    ["tcp://rosa", `"tcp://rosa" is missing a port`],
+    ["rosa:4370", `"rosa:4370" does not have the form protocol://host:port (put an IPv6 host in brackets)`],
+    ["tcp://rosa:70000", `"tcp://rosa:70000" has an invalid port: expected an integer from 0 to 65535`],
+    [
+      "tcp://b@rosa:4370",
+      `"tcp://b@rosa:4370" contains a user name, but an address must have the form protocol://host:port`
+    ],
+    ["tcp://rosa:4370/path", `"tcp://rosa:4370/path" has a path, but a tcp address must end with its port`]
   ])("parse fails for %s with the reason", (text, reason) => {
     assert.deepStrictEqual(Address.parse(text), Result.fail(reason))
     assert.throws(() => Address.parseUnsafe(text), reason)
@@ -77,7 +80,7 @@ describe("Address", () => {
   it.effect("FromString fails with the reason of parse", () =>
     Effect.gen(function* () {
       const error = yield* Effect.flip(Schema.decodeEffect(Address.FromString)("tcp://rosa"))
-      assert.include(error.message, `"tcp://rosa" has no port`)
+      assert.include(error.message, `"tcp://rosa" is missing a port`)
     })
   )
 
@@ -93,7 +96,7 @@ describe("Address", () => {
   )
 
   it("make throws for invalid parts", () => {
-    assert.throws(() => Address.make("tcp", "rosa", 65_536), "a port is 0..65535")
+    assert.throws(() => Address.make("tcp", "rosa", 65_536), "has an invalid port")
     assert.throws(() => Address.make("tcp", "ro sa", 1))
     assert.throws(() => Address.make("tcp", "rosa", 1, "/gc"))
   })

@@ -120,7 +120,7 @@ describe("environment variables", () => {
       const inline = yield* readSome(JSON.stringify(minimal), { env: { GC_COOKIE_FILE: path } })
       assert.deepStrictEqual([inline.options.cookie, inline.options.cookieFile], [undefined, path])
       assert.deepStrictEqual(yield* problems(undefined, { env: { ...whole, GC_COOKIE_FILE: path } }), [
-        "GC_COOKIE_FILE is given together with GC_COOKIE: expected only one of them"
+        "GC_COOKIE_FILE is set together with GC_COOKIE: expected only one of the two"
       ])
     })
   )
@@ -157,7 +157,7 @@ describe("environment variables", () => {
       assert.deepStrictEqual(
         found.map((problem) => problem.replace(/: expected .*?(; did.*)?$/, "$1")),
         [
-          "GC_METADATA is not JSON",
+          "GC_METADATA is not valid JSON",
           "GC_CLUSTER is missing",
           'GC_NODE_NAME is "a"',
           "GC_COOKIE is a string",
@@ -211,12 +211,12 @@ describe("environment variables", () => {
         GC_HEAP: "of another program"
       }
       assert.deepStrictEqual((yield* readSome(undefined, { env })).warnings.toSorted(), [
-        "the variable GC_CLUSTR is not used; did you mean GC_CLUSTER?",
-        "the variable GC_DISCOVERY_CONSUL_PORT is not used",
-        "the variable GC_DISCOVERY_KUBERNETES_NAMESPACE is not used",
-        "the variable GC_METADATA_ROLE is not used; did you mean GC_METADATA?",
-        "the variable GC_NODE is not used; did you mean GC_NODE_NAME?",
-        "the variable GC_TRANSPORT_TCP_PROT is not used; did you mean GC_TRANSPORT_TCP_PORT?"
+        "the environment variable GC_CLUSTR has no effect; did you mean GC_CLUSTER?",
+        "the environment variable GC_DISCOVERY_CONSUL_PORT has no effect",
+        "the environment variable GC_DISCOVERY_KUBERNETES_NAMESPACE has no effect",
+        "the environment variable GC_METADATA_ROLE has no effect; did you mean GC_METADATA?",
+        "the environment variable GC_NODE has no effect; did you mean GC_NODE_NAME?",
+        "the environment variable GC_TRANSPORT_TCP_PROT has no effect; did you mean GC_TRANSPORT_TCP_PORT?"
       ])
       const { GC_CLUSTER: _cluster, ...rest } = whole
       const said = yield* problems(undefined, { env: { ...rest, GC_CLUSTR: "x" } })

@@ -143,7 +143,7 @@ describe("a configuration file", () => {
         "transport is missing: expected one of other, third"
       ])
       assert.deepStrictEqual(yield* problems(text, { plugins: {} }), [
-        "transport is missing: expected a transport of this program, which has none"
+        "transport is missing: expected a transport that your app provides, but it provides none"
       ])
     })
   )
@@ -178,15 +178,15 @@ describe("a configuration file", () => {
         Effect.map(Effect.flip(inEnvironment({})(Configuration.read(path, plugins))), (error) => error.message)
       assert.strictEqual(
         yield* message(join(place, "gc.d")),
-        `${join(place, "gc.d")} cannot be read (it is a directory): give a file of at most 1 MiB that this process can read`
+        `${join(place, "gc.d")} cannot be read (it is a directory); use a file of at most 1 MiB that this process is allowed to read`
       )
       const large = file(join(place, "large.json"), `{}${" ".repeat(1024 * 1024)}`)
-      assert.include(yield* message(large), "it has more than 1048576 bytes")
+      assert.include(yield* message(large), "it is larger than 1048576 bytes")
       const full = file(join(place, "full.json"), `{}${" ".repeat(1024 * 1024 - 2)}`)
       assert.isTrue(Option.isNone(yield* inEnvironment({})(Configuration.read(full, plugins))))
       assert.include(
         yield* message(file(join(place, "latin.json"), Uint8Array.of(0x22, 0xe4, 0x22))),
-        "it is not UTF-8"
+        "it is not encoded as UTF-8"
       )
       assert.include(yield* message(join(full, "below.json")), "ENOTDIR")
     })
@@ -198,17 +198,20 @@ describe("a configuration file", () => {
         Effect.map(Effect.flip(read(text)), (error) => error.message.replace(/^.*gc\.json:/, ""))
       const broken: ReadonlyArray<readonly [string, string]> = [
         [`{\n  "cookie": ${secretText}\n}`, "2:13 is not valid JSON: expected a string in double quotes"],
-        [`{\n  "cookie": "${secretText}\n}`, "2:13 is not valid JSON: the string is not closed on its line"],
+        [
+          `{\n  "cookie": "${secretText}\n}`,
+          "2:13 is not valid JSON: this string is missing its closing quote on the same line"
+        ],
         [`{ "cookie" "${secretText}" }`, '1:12 is not valid JSON: expected ":" after the key'],
         [`{ cookie: "${secretText}" }`, '1:3 is not valid JSON: expected a key in double quotes, or "}"'],
         [`{ "cookie": "${secretText}" "node": 1 }`, '1:44 is not valid JSON: expected "," or "}"'],
-        [`{ "cookie": "\\x${secretText}" }`, "1:13 is not valid JSON: the string has a control character"],
+        [`{ "cookie": "\\x${secretText}" }`, "1:13 is not valid JSON: this string contains a control character"],
         [`{ "cluster": 'orders' }`, "1:14 is not valid JSON: expected a string in double quotes"],
         [`{ "maxMembers": 012 }`, "1:17 is not valid JSON: expected a string in double quotes"],
         [`{} ${secretText}`, "1:4 is not valid JSON: expected the end of the file"],
-        [`{ /* ${secretText} }`, "1:3 is not valid JSON: the comment is not closed"],
-        [`["${secretText}"]`, "1:1 is not valid JSON: expected one object"],
-        [`"${secretText}"`, "1:1 is not valid JSON: expected one object"],
+        [`{ /* ${secretText} }`, "1:3 is not valid JSON: this comment is never closed"],
+        [`["${secretText}"]`, "1:1 is not valid JSON: expected a single object"],
+        [`"${secretText}"`, "1:1 is not valid JSON: expected a single object"],
         [`${"[".repeat(100_000)}`, "1:66 is not valid JSON: objects and lists are nested more than 64 levels deep"]
       ]
       for (const [text, expected] of broken) {
@@ -225,8 +228,8 @@ describe("a configuration file", () => {
       assert.lengthOf((yield* readSome(trailing)).discoveries, 1)
       const twice = `{ "cluster": "orders",\n"transport": { "tcp": { "port": 1,\n\n"port": 2 } },\n"cluster": "orders" }`
       assert.deepStrictEqual(yield* problems(twice), [
-        "transport.tcp.port is given twice (again in line 4): expected each key once in an object",
-        "cluster is given twice (again in line 5): expected each key once in an object"
+        "transport.tcp.port is set twice (the second time on line 4): expected each key to appear only once in an object",
+        "cluster is set twice (the second time on line 5): expected each key to appear only once in an object"
       ])
     })
   )
@@ -252,12 +255,15 @@ describe("the cookieFile of a configuration", () => {
       const text = JSON.stringify({ cluster: "orders", cookieFile: path })
       file(path, `${secretText}\n`, 0o644)
       assert.deepStrictEqual(yield* problems(text), [
-        `cookieFile is "${path}", a file that other users can read (mode 0644): expected a file that only its owner can read: run chmod 600 ${path}, and replace the secret if others may have read it`
+        `cookieFile is "${path}", a file that other users can read (mode 0644): expected a file that only its owner can read; run chmod 600 ${path}, and replace the secret if someone else may have seen it`
       ])
       file(path, "short", 0o600)
       const [wrong, ...others] = yield* problems(text)
       assert.deepStrictEqual(others, [])
-      assert.include(wrong, `cookieFile is "${path}", which has no valid cookie: expected a file with "hex:"`)
+      assert.include(
+        wrong,
+        `cookieFile is "${path}", which does not contain a valid cookie: expected a file that contains "hex:"`
+      )
       assert.notInclude(wrong, "short")
     })
   )
@@ -269,7 +275,7 @@ describe("the cookieFile of a configuration", () => {
       assert.deepStrictEqual(others, [])
       assert.match(
         warning!,
-        /^other users can read \/.*gc\.json \(mode 0644\), which has a cookie: run chmod 600 \/.*gc\.json, or /
+        /^\/.*gc\.json contains a cookie, but other users can read it \(mode 0644\); run chmod 600 \/.*gc\.json, or /
       )
       assert.notInclude(warning, minimal.cookie)
       assert.deepStrictEqual((yield* readSome(text, { mode: 0o600 })).warnings, [])

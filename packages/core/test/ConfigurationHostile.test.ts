@@ -99,7 +99,10 @@ describe("an option of a third-party plugin", () => {
       const text = JSON.stringify({ ...minimal, discovery: { own: { a: "b" } } })
       const exit = yield* Effect.exit(read(text, { plugins: own(schema) }))
       assert(Exit.isFailure(exit))
-      assert.include(Cause.pretty(exit.cause), "the schema of the plugin discovery.own must neither throw nor wait")
+      assert.include(
+        Cause.pretty(exit.cause),
+        "the schema of the discovery.own plugin must be synchronous and must not throw"
+      )
     })
   )
 
@@ -121,7 +124,7 @@ describe("an option of a third-party plugin", () => {
       assert.deepStrictEqual(lines, [])
       yield* TestClock.adjust("1 hour")
       assert.deepStrictEqual(lines, [
-        "the node has not started after 10 seconds: one of transport.tcp, discovery.own is still waiting"
+        "the node has not started after 10 seconds, because it is still waiting for one of these: transport.tcp, discovery.own"
       ])
       yield* Fiber.interrupt(fiber)
       assert.strictEqual(closed, 1)
@@ -132,7 +135,7 @@ describe("an option of a third-party plugin", () => {
     Effect.gen(function* () {
       const twice = { discovery: [listPlugin, registryPlugin, listPlugin], transport: [tcpPlugin] }
       assert.deepStrictEqual(yield* problems(JSON.stringify(minimal), { plugins: twice }), [
-        "discovery.static is the key of two plugins: expected one plugin with this key"
+        "discovery.static is used by two plugins: expected only one plugin with this key"
       ])
     })
   )
@@ -172,7 +175,7 @@ describe("a file", () => {
         const { message, reason } = yield* Effect.flip(read(JSON.stringify(text)))
         assert(reason._tag === "ValuesInvalid")
         assert.lengthOf(reason.problems, 100)
-        assert.include(message, "has more than 100 wrong options:")
+        assert.include(message, "has more than 100 invalid options:")
       }
     })
   )

@@ -47,7 +47,7 @@ describe("an object as the configuration", () => {
   it.effect("fails with the keys of wrong and missing options", () =>
     Effect.gen(function* () {
       const said = yield* message({ cluster: undefined, discovery: { registry: { port: 0 } }, nod: "a@127.0.0.1" })
-      assert.match(said, /^the configuration has 4 wrong options:$/m)
+      assert.match(said, /^the configuration has 4 invalid options:$/m)
       assert.match(said, /^ {2}option "cluster" is missing: expected /m)
       assert.match(said, /^ {2}option "discovery\.registry\.port" is 0: expected /m)
       assert.match(said, /^ {2}option "discovery\.registry\.url" is missing: expected /m)
@@ -62,7 +62,7 @@ describe("an object as the configuration", () => {
       own["metadata"] = own
       assert.match(
         yield* message(own),
-        /metadata\.metadata.* is nested more than 64 levels deep: expected an object without cycles/
+        /metadata\.metadata.* is nested more than 64 levels deep: expected an object without circular references/
       )
       assert.match(
         yield* message([minimal]),

@@ -98,9 +98,9 @@ describe("the reference of the configuration file", () => {
     assert.deepStrictEqual(row("cluster"), {
       key: "cluster",
       environment: "GC_CLUSTER",
-      expected: "1-64 bytes of UTF-8 without NUL",
+      expected: "1 to 64 bytes of UTF-8 without NUL characters",
       default: undefined,
-      description: "The cluster's name: nodes of different clusters never connect.",
+      description: "The name of the cluster. Nodes only connect to each other if they have the same cluster name.",
       required: true
     })
     assert.deepStrictEqual(row("discovery.registry.every"), {

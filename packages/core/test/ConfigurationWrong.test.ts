@@ -18,7 +18,8 @@ import { fileOptions } from "../src/internal/options/clusterOptions.ts"
 const duration = 'a duration such as "5 seconds", or a number of milliseconds'
 const mode = '"psk", "mtls" or "plain"'
 const cookie = '"hex:" and 64 hexadecimal digits, or a passphrase of at least 16 characters'
-const texts = '{ key: "text" }, keys of 1-64 letters, digits, "_", "." or "-", at most 4096 bytes'
+const texts =
+  'an object of strings with at most 4096 bytes in total, whose keys consist of 1 to 64 letters, digits, "_", "." or "-"'
 const backoff = '"never", or { initial, factor, max }'
 const removed = '"keep", "disconnect", or { "disconnectAfter": "30 seconds" }'
 const figures = '"lan", "quick", "lossy", "wan", "test", "erlang", or { heartbeat, suspectAfter, downAfter }'
@@ -28,12 +29,15 @@ const known = `one of $schema, ${Object.keys(fileOptions.fields).join(", ")}, tr
 /** A change of a valid file, and the problem that it causes. */
 const cases: ReadonlyArray<readonly [object, string]> = [
   [{ $schema: 5 }, "$schema is a number: expected a string"],
-  [{ cluster: "" }, 'cluster is "": expected 1-64 bytes of UTF-8 without NUL (the cluster name is empty)'],
-  [{ cluster: 5 }, "cluster is 5: expected 1-64 bytes of UTF-8 without NUL"],
-  [{ cluster: null }, "cluster is null: expected 1-64 bytes of UTF-8 without NUL"],
+  [
+    { cluster: "" },
+    'cluster is "": expected 1 to 64 bytes of UTF-8 without NUL characters (the cluster name is empty)'
+  ],
+  [{ cluster: 5 }, "cluster is 5: expected 1 to 64 bytes of UTF-8 without NUL characters"],
+  [{ cluster: null }, "cluster is null: expected 1 to 64 bytes of UTF-8 without NUL characters"],
   [
     { node: "a" },
-    'node is "a": expected basename@host, for example a@10.0.0.7 ("a" is not basename@host with exactly one "@")'
+    'node is "a": expected basename@host, for example a@10.0.0.7 ("a" must have the form basename@host, with exactly one "@")'
   ],
   [{ node: ["a@b"] }, "node is a list of 1: expected basename@host, for example a@10.0.0.7"],
   [{ cookie: "short" }, `cookie is a string: expected ${cookie}; or a list of one or two { label, cookie }`],
@@ -43,7 +47,7 @@ const cases: ReadonlyArray<readonly [object, string]> = [
   [{ cookie: [{ label: "a", cookie: "short" }] }, `cookie.0.cookie is a string: expected ${cookie}`],
   [
     { cookie: [{ label: "a b", cookie: minimal.cookie }] },
-    "cookie is a list of 1: expected a label of 1-64 printable ASCII characters"
+    "cookie is a list of 1: expected a label of 1 to 64 printable ASCII characters"
   ],
   [{ cookie: undefined, cookieFile: 5 }, "cookieFile is 5: expected the path of a file"],
   [{ security: "tls" }, `security is "tls": expected ${mode}`],
@@ -53,17 +57,17 @@ const cases: ReadonlyArray<readonly [object, string]> = [
   [{ refresh_interval_ms: -1 }, 'refresh_interval_ms is -1: expected a number of milliseconds, or "infinity"'],
   [
     { refresh_interval_ms: 5000, refreshInterval: 5000 },
-    "refresh_interval_ms is given together with refreshInterval: expected only one of them"
+    "refresh_interval_ms is set together with refreshInterval: expected only one of the two"
   ],
   [{ reconnect: "always" }, `reconnect is "always": expected ${backoff}`],
   [
     { reconnect: { initial: "infinity" } },
-    'reconnect.initial is "infinity": expected a finite duration, or reconnect: "never" to dial each peer once'
+    'reconnect.initial is "infinity": expected a finite duration, or reconnect: "never" to try each peer only once'
   ],
   [{ reconnect: { factor: 20 } }, "reconnect.factor is 20: expected a number from 1 to 10"],
   [
     { reconnect: { max: 1 } },
-    "reconnect.max is 1: expected a finite duration, at least reconnect.initial, which is at least 1 millisecond"
+    "reconnect.max is 1: expected a finite duration that is no shorter than reconnect.initial, which in turn must be at least 1 millisecond"
   ],
   [{ reconnect: { maximum: 1 } }, "reconnect.maximum is unknown: expected one of initial, factor, max"],
   [{ onRemoved: "drop" }, `onRemoved is "drop": expected ${removed}`],
@@ -73,11 +77,11 @@ const cases: ReadonlyArray<readonly [object, string]> = [
   [{ metadata: { role: 5 } }, "metadata.role is 5: expected a string"],
   [
     { metadata: { "a b": "x" } },
-    `metadata is an object: expected ${texts} (the metadata key "a b" is not 1-64 letters, digits, "_", "." or "-")`
+    `metadata is an object: expected ${texts} (the metadata key "a b" must consist of 1 to 64 letters, digits, "_", "." or "-")`
   ],
   [
     { metadata: "x" },
-    'metadata is a string: expected { "key": "text" }, keys of 1-64 letters, digits, "_", "." or "-"'
+    'metadata is a string: expected an object of strings whose keys consist of 1 to 64 letters, digits, "_", "." or "-"'
   ],
   [{ peerExchange: 1 }, "peerExchange is 1: expected true or false"],
   [{ maxPendingPerHost: 0 }, `maxPendingPerHost is 0: expected ${positive}`],
@@ -90,7 +94,7 @@ const cases: ReadonlyArray<readonly [object, string]> = [
   [{ transport: { tpc: {} } }, 'transport.tpc is unknown: expected one of tcp; did you mean "transport.tcp"?'],
   [
     { transport: { tcp: true } },
-    "transport.tcp is a boolean: expected an object with its options; {} for the defaults"
+    "transport.tcp is a boolean: expected an object of options, or {} to use the defaults"
   ],
   [{ transport: { tcp: { port: 70_000 } } }, "transport.tcp.port is 70000: expected an integer from 0 to 65535"],
   [{ transport: { tcp: { security: "ssl" } } }, `transport.tcp.security is "ssl": expected ${mode}`],

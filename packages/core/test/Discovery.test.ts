@@ -62,7 +62,7 @@ describe("make", () => {
       const error = yield* Effect.flip(collect(scripted("mine", [[0, does]])))
       assert.strictEqual(error.source, "mine")
       assert.strictEqual(error.reason._tag, "SourceBroken")
-      assert.strictEqual(error.message, `discovery mine: the source is broken: ${says}`)
+      assert.strictEqual(error.message, `discovery mine: the source stopped working: ${says}`)
     })
   )
 
@@ -127,7 +127,7 @@ describe("filter", () => {
           throw new Error("a bug")
         })
       )
-      assert.deepStrictEqual(lines, ["0 a: ! discovery a: the source is broken: a bug", "0 b: nobody"])
+      assert.deepStrictEqual(lines, ["0 a: ! discovery a: the source stopped working: a bug", "0 b: nobody"])
     })
   )
 })

@@ -58,8 +58,8 @@ describe("merge", () => {
 
   it.effect.each([
     { breaks: "breaks", says: "discovery a: no answer" },
-    { breaks: "dies", says: "discovery a: the source is broken: a bug" },
-    { breaks: "interrupts itself", says: "discovery a: the source is broken: it interrupted itself" }
+    { breaks: "dies", says: "discovery a: the source stopped working: a bug" },
+    { breaks: "interrupts itself", says: "discovery a: the source stopped working: it interrupted itself" }
   ] as const)("restarts a source that $breaks, without ending the others", ({ breaks, says }) =>
     Effect.gen(function* () {
       const a = scripted("a", [[0, breaks]], [[0, ["b@rosa"]]])
@@ -80,7 +80,7 @@ describe("merge", () => {
       }
       const { lines } = yield* record(Discovery.merge(a, scripted("b", [[100, ["c@rosa"]]])))
       yield* TestClock.adjust(100)
-      assert.deepStrictEqual(lines, ["0 a: ! discovery a: the source is broken: a bug", "100 b: c@rosa"])
+      assert.deepStrictEqual(lines, ["0 a: ! discovery a: the source stopped working: a bug", "100 b: c@rosa"])
     })
   )
 

@@ -138,7 +138,7 @@ describe("options", () => {
     [{ url: "u", prot: 1 }, 'option "prot" is unknown: expected one of url, even, port,'],
     [{ url: "u", strict: true }, 'option "tags" is undefined: expected tags where strict is true'],
     [{ url: "u", servers: ["a", "b"] }, 'option "servers" is 2: expected at most 1'],
-    [null, 'option "options" is null: expected an object with its options'],
+    [null, 'option "options" is null: expected an object of options'],
     [["u"], 'option "options" is ["u"]: expected an object']
   ])("%j are refused with the key, the value and the expected value", (given, says) => {
     assert.include(sentenceOf(given), says)
@@ -165,7 +165,7 @@ describe("options", () => {
     (token) => {
       assert.strictEqual(
         sentenceOf({ url: "u", token }),
-        'option "token" is wrong: expected a Redacted string that is not empty'
+        'option "token" is wrong: expected a non-empty Redacted string'
       )
       assert.strictEqual(sentenceOf({ url: "u", login: secretText }), 'option "login" is a string: expected { word }')
       assert.strictEqual(
@@ -268,7 +268,7 @@ describe("the entry of a configuration", () => {
     const { value } = Field
     const clock = value<Date>()({ description: "Now.", expected: "a date", type: "Date", read: () => Result.fail("") })
     const plugin = Plugin.discovery({ key: "own", options: Field.struct({ clock }), layer: listPlugin.layer })
-    assert.throws(() => plugin.schema, 'option "clock" is required, but a file cannot have it')
+    assert.throws(() => plugin.schema, 'option "clock" is required, but cannot be set in a configuration file')
   })
 })
 

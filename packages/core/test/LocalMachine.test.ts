@@ -43,7 +43,7 @@ describe("LocalMachine", () => {
     assert.deepStrictEqual(LocalMachine.home(), Option.none())
     lacks("homedir")
     assert.deepStrictEqual(LocalMachine.home(), Option.none())
-    const detail = "this user has no home directory, and HOME is not set"
+    const detail = "HOME is not set, and this user has no home directory"
     assert.deepStrictEqual(readSecret(absolute("~/.gc.cookie")), { _tag: "Failed", detail })
   })
 
@@ -56,7 +56,10 @@ describe("LocalMachine", () => {
 
   it("describes the shortage that made a system call fail", () => {
     const failed = (code: string, syscall = "open") => Object.assign(new Error(`${code}: failed`), { code, syscall })
-    assert.match(Option.getOrThrow(LocalMachine.shortage(failed("EMFILE"))), /free file descriptor \(EMFILE\): raise/)
+    assert.match(
+      Option.getOrThrow(LocalMachine.shortage(failed("EMFILE"))),
+      /run out of file descriptors \(EMFILE\): raise/
+    )
     assert.match(Option.getOrThrow(LocalMachine.shortage(failed("EROFS"))), /read-only/)
     assert.match(Option.getOrThrow(LocalMachine.shortage(failed("ENOENT", "uv_cwd"))), /working directory/)
     assert.match(Option.getOrThrow(LocalMachine.shortage({ code: "EADDRNOTAVAIL" }, "connect")), /no free port/)
@@ -108,6 +111,6 @@ describe("LocalMachine", () => {
     })
     const lines = stdout.trimEnd().split("\n")
     assert.deepStrictEqual(lines.slice(0, 10), Array(10).fill('{"_id":"Option","_tag":"None"}'), stderr)
-    assert.match(lines[10] ?? "", /no free file descriptor \(EMFILE\)/)
+    assert.match(lines[10] ?? "", /run out of file descriptors \(EMFILE\)/)
   })
 })

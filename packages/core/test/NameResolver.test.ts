@@ -41,7 +41,10 @@ describe("NameResolver", () => {
     Effect.gen(function* () {
       const error = yield* Effect.flip(NameResolver.fromHost(70_000).resolve(name, ["tcp"]))
       assert.strictEqual(error._tag, "NameResolveError")
-      assert.strictEqual(error.message, `no address for b@rosa: "tcp://rosa:70000": a port is 0..65535`)
+      assert.strictEqual(
+        error.message,
+        `cannot find an address for b@rosa: "tcp://rosa:70000" has an invalid port: expected an integer from 0 to 65535`
+      )
       const long = NodeName.make(`a@${"h".repeat(253)}`)
       assert.strictEqual((yield* Effect.flip(resolve(long, ["tcp"]))).name, long)
     })

@@ -43,14 +43,14 @@ describe("NodeName", () => {
   )
 
   it.each([
-    ["rosa", `"rosa" is not basename@host with exactly one "@"`],
-    ["a@b@c", `"a@b@c" is not basename@host with exactly one "@"`],
-    ["@rosa", `"@rosa" has nothing before the "@"`],
+    ["rosa", `"rosa" must have the form basename@host, with exactly one "@"`],
+    ["a@b@c", `"a@b@c" must have the form basename@host, with exactly one "@"`],
+    ["@rosa", `"@rosa" is missing the basename before the "@"`],
     ["a@", `"a@": the host is empty`],
-    ["a b@rosa", "a node name is printable ASCII without blanks"],
-    ["ä@rosa", "a node name is printable ASCII without blanks"],
-    ["a@127.1", `"a@127.1": "127.1" is not an IPv4 address`],
-    [`${"a".repeat(251)}@rosa`, "a node name has at most 255 bytes, not 256"]
+    ["a b@rosa", "a node name can only contain printable ASCII characters, and no spaces"],
+    ["ä@rosa", "a node name can only contain printable ASCII characters, and no spaces"],
+    ["a@127.1", `"a@127.1": "127.1" is not a valid IPv4 address`],
+    [`${"a".repeat(251)}@rosa`, "a node name can be at most 255 bytes long, but this one has 256"]
   ])("refuses %s with the reason", (text, reason) => {
     assert.deepStrictEqual(NodeName.parse(text), Result.fail(reason))
     assert.throws(() => NodeName.make(text), reason)
@@ -59,9 +59,9 @@ describe("NodeName", () => {
   it.effect("the schema accepts only the canonical form, and names it in the error", () =>
     Effect.gen(function* () {
       const error = yield* Effect.flip(Schema.decodeEffect(NodeName.NodeName)("a@Rosa"))
-      assert.include(error.message, `the canonical form of this node name is "a@rosa"`)
+      assert.include(error.message, `expected the node name in its canonical form, "a@rosa"`)
       const refused = yield* Effect.flip(Schema.decodeEffect(NodeName.NodeName)("rosa"))
-      assert.include(refused.message, `"rosa" is not basename@host`)
+      assert.include(refused.message, `"rosa" must have the form basename@host`)
     })
   )
 

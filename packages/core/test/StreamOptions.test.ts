@@ -90,7 +90,7 @@ describe("the option advertise with a network", () => {
 
   it("is refused if the network is invalid", () => {
     const said = Result.getOrUndefined(Result.flip(StreamOptions.resolve({ advertise: "10.0.0.0/33" })))
-    assert.include(said, 'not a network such as "10.20.0.0/16"')
+    assert.include(said, 'this is not a valid network such as "10.20.0.0/16"')
   })
 })
 
@@ -131,16 +131,19 @@ describe("the options that hold an address", () => {
   })
 
   const inBoth = [
-    ...["$POD_IP", "${POD_IP}", "$(POD_IP)", "%IP%", "{{ GetPrivateIP }}", "<ip>"].map((text) => [text, "expands no"]),
+    ...["$POD_IP", "${POD_IP}", "$(POD_IP)", "%IP%", "{{ GetPrivateIP }}", "<ip>"].map((text) => [
+      text,
+      "does not expand"
+    ]),
     ...["undefined", "null", "_site_"].map((text) => [text, "a placeholder"]),
-    ["eth77", "no such interface is up, only "],
+    ["eth77", "no interface with this name is up, only "],
     ["10.0.0.7,10.0.0.8", "a list"],
     ["https://rosa/", "a URL"]
   ]
 
   it.each([
     ...inBoth.flatMap((row) => ["host", "advertise"].map((option) => [option, ...row])),
-    ["host", "rosa:4370", "the port belongs in the option port"],
+    ["host", "rosa:4370", "set the port with the port option instead"],
     ["host", "*", 'write "::" or "0.0.0.0"'],
     ["host", "203.0.113.0/24", "this machine has no address in that network"],
     ["advertise", "0.0.0.0:4370", "leave the option out"],

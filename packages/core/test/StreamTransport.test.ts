@@ -88,7 +88,10 @@ describe("a transport without makers for TLS", () => {
         for (const use of [transport.listen({ ...psk, mode }), transport.dial(address, { ...psk, mode })]) {
           const reason = yield* reasonOf<unknown>(use)
           assert(reason._tag === "SecurityFailed")
-          assert.strictEqual(reason.detail, `test has no ${mode} mode: set its security to "plain"`)
+          assert.strictEqual(
+            reason.detail,
+            `test does not support the ${mode} mode; set its security option to "plain"`
+          )
         }
       }
     })
@@ -214,7 +217,10 @@ describe("a transport with its own bind", () => {
       yield* Effect.scoped(roundTrip(transport, plain))
       const reason = yield* reasonOf(transport.listen(psk))
       assert(reason._tag === "SecurityFailed")
-      assert.strictEqual(reason.detail, 'a Unix socket has no psk mode: set its security to "plain"')
+      assert.strictEqual(
+        reason.detail,
+        'a Unix socket does not support the psk mode; set its security option to "plain"'
+      )
     })
   )
 })

@@ -39,7 +39,10 @@ describe("an error with nested reasons", () => {
       const console: Console.Console = { ...globalThis.console, log: write, error: write }
       return Effect.gen(function* () {
         yield* log
-        assert.include(text, `the node cannot listen: tcp tcp://rosa:4370: ${Reason.explain("port_taken").detail}`)
+        assert.include(
+          text,
+          `cannot listen for connections: tcp tcp://rosa:4370: ${Reason.explain("port_taken").detail}`
+        )
         assert.notInclude(text, "[Object]")
       }).pipe(Effect.provide(Logger.layer([logger])), Effect.provideService(Console.Console, console))
     })

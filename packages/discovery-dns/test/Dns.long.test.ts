@@ -80,7 +80,7 @@ describe("A and AAAA records", () => {
       const { address } = yield* serving([a("web.shop", "0.0.0.0"), a("web.shop", "10.0.0.1")])
       const error = yield* Effect.flip(findPeers({ domain: "web.shop", servers: [address] }))
       assert.strictEqual((error as Discovery.DiscoveryError).reason._tag, "EntryInvalid")
-      assert.include(error.message, '"tcp://0.0.0.0:4370" is not a peer')
+      assert.include(error.message, '"tcp://0.0.0.0:4370" is not a valid peer')
     })
   )
 

@@ -74,7 +74,7 @@ describe("an epmd", () => {
       const port = yield* freePort
       const error = yield* Effect.flip(Client.names(host, { port }))
       assert.strictEqual(codeOf(error), "Unreachable ECONNREFUSED")
-      assert.include(error.message, `epmd at 127.0.0.1:${port}: nothing listens there`)
+      assert.include(error.message, `epmd at 127.0.0.1:${port}: no epmd is running there`)
     })
   )
 

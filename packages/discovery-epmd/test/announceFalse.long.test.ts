@@ -35,7 +35,7 @@ describe("a node with `announce: false`", () => {
       const port = yield* freePort
       const lookups = yield* run(yield* Epmd.make({ port }), listening)
       yield* until("five lookups", () => lookups.length >= 5)
-      assert.isTrue(lookups.every((lookup) => lookup.includes(`epmd at 127.0.0.1:${port}: nothing listens there`)))
+      assert.isTrue(lookups.every((lookup) => lookup.includes(`epmd at 127.0.0.1:${port}: no epmd is running there`)))
       const error = yield* Effect.flip(Client.names("127.0.0.1", { port }))
       assert.strictEqual(codeOf(error), "Unreachable ECONNREFUSED")
     })

@@ -168,7 +168,10 @@ describe("a lookup", () => {
       const lookups = yield* run(source, context)
       yield* until("lookups at both", () => lookups.length >= 6 && new Set(lookups).size === 2)
       const [down, up] = [...new Set(lookups)].toSorted((left) => (left.startsWith("failed") ? -1 : 1))
-      assert.match(down ?? "", /^failed: discovery epmd:127\.0\.0\.2: epmd at 127\.0\.0\.2:\d+: nothing listens there/)
+      assert.match(
+        down ?? "",
+        /^failed: discovery epmd:127\.0\.0\.2: epmd at 127\.0\.0\.2:\d+: no epmd is running there/
+      )
       assert.strictEqual(up, "b@rosa at tcp://127.0.0.1:5002")
     })
   )

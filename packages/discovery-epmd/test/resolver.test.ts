@@ -40,7 +40,7 @@ describe("a name without a port", () => {
       const port = yield* epmdWith("")
       assert.strictEqual(
         yield* messageOf({ port }, NodeName.make("b@127.0.0.1")),
-        `no address for b@127.0.0.1: the epmd at 127.0.0.1:${port} does not know "b": check that this node is running and registered`
+        `cannot find an address for b@127.0.0.1: the epmd at 127.0.0.1:${port} does not know "b": check that this node is running and registered`
       )
     })
   )
@@ -61,7 +61,9 @@ describe("a name without a port", () => {
       const port = yield* freePort
       const message = yield* messageOf({ port })
       assert.isTrue(
-        message.startsWith(`no address for a@127.0.0.1: epmd at 127.0.0.1:${port}: nothing listens`),
+        message.startsWith(
+          `cannot find an address for a@127.0.0.1: epmd at 127.0.0.1:${port}: no epmd is running there`
+        ),
         message
       )
       assert.isTrue(message.endsWith("or list the node with its port, such as a@127.0.0.1:4370"), message)

@@ -27,7 +27,7 @@ describe("a program without type checks", () => {
       for (const entry of [...entries, { address: { ...address, host: 42 } }, { address, name: null }]) {
         const error = yield* errorOf([entry])
         assert.strictEqual(error.reason._tag, "EntryInvalid")
-        assert.include(error.message, "is not a peer: expected a")
+        assert.include(error.message, "is not a valid peer: expected a")
       }
       for (const list of [undefined, null, 42, "b@rosa", {}]) {
         assert.include((yield* errorOf(list)).message, "expected a list of nodes")

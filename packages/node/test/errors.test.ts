@@ -28,13 +28,13 @@ describe("the error of a call", () => {
       "transferred bytes",
       (node) => node.bytes("files").broadcast(transferred()),
       "EncodeFailed",
-      "send a copy (slice)"
+      "send a copy made with slice()"
     ],
     [
       "members that do not join",
       (node) => node.awaitMembers(2, { timeout: 50 }),
       "AwaitTimeout",
-      'find the step that fails with "gcluster doctor"'
+      'run "gcluster doctor" to find the step that fails'
     ]
   ])("about %s names only functions that the program has", async (_, call, code, remedy) => {
     const error = await failureOf(call(await joinTest(settings("a"))))

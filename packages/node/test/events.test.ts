@@ -88,7 +88,7 @@ describe("the events of a cluster", () => {
     const error = (timeout: string | number) => failureOf(a.awaitMembers(["b@127.0.0.1"], { timeout }))
     const late = await error(10)
     assert.strictEqual(late.code, "AwaitTimeout")
-    assert.match(late.message, /^b@127\.0\.0\.1 did not join within 10 ms \(present: a@127\.0\.0\.1\)/)
+    assert.match(late.message, /^b@127\.0\.0\.1 did not join within 10 ms \(current members: a@127\.0\.0\.1\)/)
     assert.match((await error("soon")).message, /^option "timeout" is "soon": expected a duration/)
     const number = await failureOf(a.awaitMembers(2, 100 as never))
     assert.match(number.message, /^option "options" is 100: expected an object/)

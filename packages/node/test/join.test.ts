@@ -61,15 +61,14 @@ describe("join", () => {
     const cluster = await join(undefined, options)
     assert.deepStrictEqual(cluster.self.addresses, [])
     await cluster.leave()
-    const text =
-      "no cluster is started, this node is alone: no configuration file is given, and no variable such as GC_CLUSTER is set"
+    const text = "running without a cluster, because no configuration file was specified and no GC_* variables are set"
     assert.deepInclude(lines, { level: "warn", message: text })
   })
 
   it("logs a warning without a discovery", async () => {
     const { discovery: _, ...alone } = settings("a")
     const { warnings } = await joinTest(alone)
-    assert.match(warnings.join(), /^no discovery is configured: .* Add one to "discovery", such as { "epmd": {} }/)
+    assert.match(warnings.join(), /^no discovery is configured, .* add one under "discovery", such as { "epmd": {} }/)
   })
 
   it("lists all wrong values, and the known discoveries for an unknown one", async () => {

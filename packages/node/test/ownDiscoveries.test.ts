@@ -92,7 +92,7 @@ describe("a discovery of the program", () => {
         yield { nodes: [] }
         await new Promise((resolve) => setImmediate(resolve))
       },
-      /^discovery registry: .* is not a peer: expected a list of nodes/
+      /^discovery registry: .* is not a valid peer: expected a list of nodes/
     ],
     ["ends without a result", async function* () {}, /^discovery registry: looks has ended without a result: yield /],
     ["returns a promise", async () => [], /looks must return an async iterable: write it as async \*looks/]

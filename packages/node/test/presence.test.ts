@@ -141,7 +141,7 @@ describe("a presence", { timeout: 60_000 }, () => {
     short.update(long)
     const refused = all.filter(({ error }) => error !== undefined)
     expect(texts.entries).toHaveLength(301 - refused.length)
-    for (const each of [short, refused[0]]) expect(each?.error).toEqual(failure("PresenceFull", "at most 1048576"))
+    for (const each of [short, refused[0]]) expect(each?.error).toEqual(failure("PresenceFull", "the limit is 1048576"))
     expect(texts.get("short")[0]?.value).toBe("")
     expect(a.warnings).toEqual([expect.stringContaining('refused an entry of the presence texts, key "261"')])
     for (const each of all.slice(0, -1)) each.end()
@@ -185,7 +185,7 @@ describe("wrong use of a presence", () => {
   const later = schemaOf(() => Promise.reject(new Error("later")))
 
   it.for<[string, (a: Cluster) => unknown, string, string]>([
-    ["a name with a blank", (a) => a.presence("a b"), "OptionInvalid", '"a b": expected a string of 1-55'],
+    ["a name with a blank", (a) => a.presence("a b"), "OptionInvalid", '"a b": expected a string of 1 to 55'],
     ["a schema that is none", (a) => a.presence("x", { schema: {} as never }), "OptionInvalid", "standardschema.dev"],
     [
       "a second schema",
@@ -193,7 +193,7 @@ describe("wrong use of a presence", () => {
       "ChannelUnavailable",
       "another schema"
     ],
-    ["a missing key", (a) => a.presence("x").publish(undefined as never), "EntryInvalid", "a string of 1-256"],
+    ["a missing key", (a) => a.presence("x").publish(undefined as never), "EntryInvalid", "a string of 1 to 256"],
     ["a Set as value", (a) => a.presence("x").publish("k", new Set([1])), "EntryInvalid", "an instance of Set"],
     ["a mismatch", (a) => a.presence("x", { schema: moment }).publish("k"), "EntryInvalid", "expected milliseconds"],
     [

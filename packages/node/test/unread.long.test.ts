@@ -25,7 +25,7 @@ describe("messages that no loop reads", () => {
       assert.strictEqual((await a.bytes("files").broadcast(new Uint8Array(size))).length, 3)
     }
     assert.deepStrictEqual(await Promise.all([heardByC, heardByD]), [size, messages])
-    assert.match(b.warnings.join("\n"), /dropped messages for a channel that is not open on this node/)
+    assert.match(b.warnings.join("\n"), /dropped incoming messages, because their channel is not open on this node/)
     assert.match(c.warnings.join("\n"), /dropped \d+ messages that no loop has read within 5 s/)
   })
 })

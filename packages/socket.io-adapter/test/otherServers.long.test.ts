@@ -110,7 +110,7 @@ describe("serverSideEmitWithAck", () => {
     assert.instanceOf(outcome, Error)
     assert.match(
       outcome.message,
-      /^channel socket\.io to \d@127\.0\.0\.1: a message of 2\d{4} bytes exceeds maxMessageSize, 10000: split it/
+      /^channel socket\.io to \d@127\.0\.0\.1: cannot send a message of 2\d{4} bytes, because maxMessageSize maxMessageSize, 10000: split it/
     )
     assert.deepStrictEqual((outcome as Error & { responses?: unknown }).responses, [])
   })
@@ -123,7 +123,7 @@ describe("serverSideEmitWithAck", () => {
     const [{ message }] = await warned
     assert.match(
       message,
-      /^a message or reply was not sent: channel socket\.io to 0@127\.0\.0\.1: a message of 2\d{4} bytes exceeds/
+      /^a message or reply was not sent: channel socket\.io to 0@127\.0\.0\.1: cannot send a message of 2\d{4} bytes, because maxMessageSize/
     )
   })
 })

@@ -47,14 +47,14 @@ describe("dialing wss:// in plain mode", () => {
       node("node-a"),
       "other-ca",
       "127.0.0.1",
-      /no authority that is trusted here has issued the peer's certificate .* the root of the other \(ca, caFile\)/
+      /the peer's certificate was not issued by an authority that this node trusts .* root certificate to this node's ca or caFile option/
     ],
     [
       "has expired",
       node("expired"),
       "ca",
       "127.0.0.1",
-      /the certificate has expired \(CERT_HAS_EXPIRED\); issue a new one/
+      /the certificate has expired \(CERT_HAS_EXPIRED\); issue a new certificate/
     ],
     [
       "is for other names",

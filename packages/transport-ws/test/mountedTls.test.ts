@@ -92,7 +92,7 @@ describe("the program's own https server", () => {
         [{ server: bare }, psk, /"psk" does not work with the option server/],
         [{ server: secure }, psk, /"psk" does not work with the option server/],
         [{ server: bare, tls: material("node-a") }, mtls, /needs an https server/],
-        [{ server: secure }, mtls, /needs options\.tls/]
+        [{ server: secure }, mtls, /needs certificates; set options\.tls/]
       ] as const) {
         const reason = yield* reasonOf(Ws.make(options).listen(security))
         assert(reason._tag === "SecurityFailed")
@@ -136,7 +136,7 @@ describe("invalid options", () => {
       for (const security of [plain, mtls]) {
         const reason = yield* reasonOf(Ws.make({ ...local, tls }).listen(security))
         assert(reason._tag === "SecurityFailed")
-        assert.include(reason.detail, "options.tls is not usable")
+        assert.include(reason.detail, "cannot use options.tls")
       }
     })
   )

@@ -52,7 +52,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(
       page,
       "#problems",
-      /^web-4 is down: the link closed, and nothing listens at the address\.\n+Start the node again;.*\n+.*next try \d\d:/
+      /^web-4 is down: the link closed, and nothing is listening at the node's address\.\n+Check the node's log to see why it exited, and start it again\.\n+.*next try \d\d:/
     )
     await shoot(page, "one-killed")
 
@@ -151,7 +151,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(
       page,
       "#problems",
-      /^a and b do not see each other: when (a dials b|b dials a), nothing listens on this port\.\n/
+      /^a and b do not see each other: when (a dials b|b dials a), nothing is listening on this port\.\n/
     )
   })
 })

@@ -39,18 +39,16 @@ describe("a program without a configuration", () => {
     Effect.gen(function* () {
       const home = yield* emptyHome
       const starts: ReadonlyArray<readonly [string | undefined, string]> = [
-        [undefined, "gc.json does not exist, and no variable such as GC_CLUSTER is set"],
-        ["", "gc.json is empty, and no variable such as GC_CLUSTER is set"],
-        ["// later", "gc.json is empty, and no variable such as GC_CLUSTER is set"],
-        ["{}", "gc.json has no keys, and no variable such as GC_CLUSTER is set"]
+        [undefined, "gc.json does not exist and no GC_* variables are set"],
+        ["", "gc.json is empty and no GC_* variables are set"],
+        ["// later", "gc.json is empty and no GC_* variables are set"],
+        ["{}", "gc.json contains no settings and no GC_* variables are set"]
       ]
       for (const [content, reason] of starts) {
         const machine = yield* makeMachine()
         const path = content === undefined ? join(machine.folder, "gc.json") : machine.write("gc.json", content)
         const { cluster, stop } = yield* machine.boot(Cluster.layerFile(path, machine.plugins))
-        assert.deepStrictEqual(machine.lines, [
-          `Warn no cluster is started, this node is alone: ${machine.folder}/${reason}`
-        ])
+        assert.deepStrictEqual(machine.lines, [`Warn running without a cluster, because ${machine.folder}/${reason}`])
         assert.deepStrictEqual([machine.modes, machine.happened, machine.lookups()], [[], [], 0])
         assert.deepStrictEqual(readdirSync(machine.folder), content === undefined ? [] : ["gc.json"])
         assert.strictEqual(cluster.self.name, "nonode@nohost")
@@ -66,7 +64,7 @@ describe("a program without a configuration", () => {
       const machine = yield* makeMachine()
       yield* machine.boot(Cluster.layerEnvironment(machine.plugins), { GC_CLUSTER: "", HOME: "/" })
       assert.deepStrictEqual(machine.lines, [
-        "Warn no cluster is started, this node is alone: no configuration file is given, and no variable such as GC_CLUSTER is set"
+        "Warn running without a cluster, because no configuration file was specified and no GC_* variables are set"
       ])
     })
   )
@@ -92,10 +90,10 @@ describe("a program without a configuration", () => {
       const connect = yield* Effect.flip(cluster.connect(peerAt("a")))
       assert.include(
         connect.message,
-        "cannot connect to memory://a:4370: no cluster is configured: no configuration file is given"
+        "cannot connect to memory://a:4370: no cluster is configured, because no configuration file was specified"
       )
       const noPeer = yield* Effect.flip(cluster.connect("a" as never))
-      assert.strictEqual(noPeer.message, 'cannot connect to "a": "a" is not a peer')
+      assert.strictEqual(noPeer.message, 'cannot connect to "a": "a" is not a valid peer')
       const diagnosis = yield* cluster.diagnose(peerAt("a"))
       assert.isFalse(diagnosis.ok)
       assert.include(diagnosis.steps[0]!.detail, "no cluster is configured")

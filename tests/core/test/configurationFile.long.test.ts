@@ -166,7 +166,7 @@ describe("a program that starts from a configuration file", () => {
       const machine = yield* makeMachine()
       const wrong = yield* Effect.flip(machine.start(fileOf("a", [], { detector: "lann", maxMembers: 0 })))
       assert.strictEqual(wrong._tag, "ConfigurationError")
-      assert.include(wrong.message, 'gc.json has 2 wrong options:\n  option "detector" is "lann"')
+      assert.include(wrong.message, 'gc.json has 2 invalid options:\n  option "detector" is "lann"')
       const broken = yield* Effect.flip(machine.start(fileOf("a", ["broken"])))
       assert.strictEqual(broken.message, "discovery discovery.phonebook: a page is missing")
       assert.deepStrictEqual(machine.modes, [])
@@ -185,7 +185,7 @@ describe("a program that starts from a configuration file", () => {
       })
       const warnings = machine.lines.filter((line) => line.startsWith("Warn"))
       assert.deepStrictEqual(warnings, [
-        "Warn the variable GC_TRANSPORT_MEMORY_PROT is not used; did you mean GC_TRANSPORT_MEMORY_PORT?"
+        "Warn the environment variable GC_TRANSPORT_MEMORY_PROT has no effect; did you mean GC_TRANSPORT_MEMORY_PORT?"
       ])
     })
   )

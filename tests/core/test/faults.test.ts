@@ -100,7 +100,7 @@ describe("a cluster continues, and logs the error, after", () => {
         const nodes = [yield* world.start("a", { peers }), yield* world.start("b")]
         yield* until("a link", allSee(nodes, ["a", "b"]))
         assert.isTrue(has("Warn", "a bug"))
-        assert.isTrue(has("Info", "discovery works again"))
+        assert.isTrue(has("Info", "discovery is working again"))
       })
     )
   )

@@ -306,7 +306,7 @@ describe("a job on one node", () => {
       const [a] = nodes
       const why = (name: string, options?: object) =>
         Effect.map(Effect.flip(on(a, Leader.run(name, Effect.never, options))), ({ message }) => message)
-      const aName = 'expected a string of 1-57 letters, digits, "_", "." or "-"'
+      const aName = 'expected a string of 1 to 57 letters, digits, "_", "." or "-"'
       assert.strictEqual(yield* why(""), `option "name" is "": ${aName}`)
       assert.strictEqual(yield* why("the report"), `option "name" is "the report": ${aName}`)
       assert.include(yield* why("x".repeat(58)), aName)
@@ -319,7 +319,7 @@ describe("a job on one node", () => {
       assert.include(yield* why("report", { members: 2 }), 'option "members" is unknown')
       yield* watched().take(a)
       yield* TestClock.adjust("1 second")
-      assert.include(yield* why("report"), "expected a name that no other job on this node has")
+      assert.include(yield* why("report"), "expected a name that no other job on this node is using")
     })
   )
 })
@@ -489,7 +489,10 @@ describe("a schedule", () => {
       const logger = Logger.make<unknown, void>(({ message }) => void warnings.push(String(message)))
       yield* Effect.forkScoped(Effect.withLogger(on(nodes[0], schedule), logger))
       yield* TestClock.adjust("10 seconds")
-      assert.match(warnings.join(), /^the last run of report is in the future, 1970-02-11T16:00:00.000Z, so none/)
+      assert.match(
+        warnings.join(),
+        /^no run of report is due, because its last run is in the future \(1970-02-11T16:00:00.000Z\)/
+      )
       last = 0
       yield* TestClock.adjust("1 minute")
       assert.deepStrictEqual([last, warnings.length], [60_000, 1])
@@ -512,14 +515,14 @@ describe("a schedule", () => {
         )
       }
       assert.include(yield* why({ cron: "nightly" }), 'option "cron" is "nightly": expected a cron expression')
-      assert.include(yield* why({ cron: "0 0 30 2 *" }), "of a date that exists")
+      assert.include(yield* why({ cron: "0 0 30 2 *" }), "that matches a real date")
       assert.include(yield* why({ timeZone: "Mars" }), 'option "timeZone" is "Mars": expected a time zone')
       assert.include(yield* why({ lastRun: undefined }), 'option "lastRun" is undefined: expected an effect')
       assert.include(
         yield* why({ lastRun: Effect.succeed("1970") }),
-        'option "lastRun" is "1970": expected that it returns a Date'
+        'option "lastRun" is "1970": expected it to return a Date'
       )
-      assert.include(yield* why({ lastRun: Effect.succeed(NaN) }), "expected that it returns a Date")
+      assert.include(yield* why({ lastRun: Effect.succeed(NaN) }), "expected it to return a Date")
     })
   )
 })

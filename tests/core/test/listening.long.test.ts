@@ -83,7 +83,7 @@ describe("a broken listener", () => {
           1
         )
         assert.lengthOf(
-          logs.filter((line) => line.startsWith("Info listening again")),
+          logs.filter((line) => line.startsWith("Info reopened the listener")),
           1
         )
         assert.strictEqual(yield* counted, 1)
@@ -159,7 +159,7 @@ describe("a broken listener", () => {
       yield* Effect.acquireRelease(replace(used), () => replace(openSync))
       yield* TestClock.adjust("30 seconds")
       assert.lengthOf(lines(), 1)
-      assert.include(lines()[0], "this process has no free file descriptor (EMFILE): raise its limit")
+      assert.include(lines()[0], "this process has run out of file descriptors (EMFILE): raise the limit")
     }).pipe(Effect.provide(Logger.layer([logger])))
   })
 

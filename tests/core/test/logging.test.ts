@@ -65,13 +65,13 @@ describe("the log of a node has", () => {
 
       assert.deepStrictEqual(yield* logged(60), ["is up"])
       yield* network.blackhole(["a", "b"])
-      const suspected = "is suspected: its link is lost or silent"
+      const suspected = "is suspected, because its link has broken or gone silent"
       assert.deepStrictEqual(yield* logged(20), [
         suspected,
-        "is unreachable from this node; other members still reach it"
+        "is unreachable from this node, but other members can still reach it"
       ])
       yield* network.heal
-      assert.deepStrictEqual(yield* logged(60), ["is back: this node reaches it again"])
+      assert.deepStrictEqual(yield* logged(60), ["is reachable from this node again"])
       yield* network.partition([["a"], ["b", "c"]])
       assert.deepStrictEqual(yield* logged(20), [suspected, `is down: ${Reason.explain("timeout").detail}`])
       yield* network.heal
@@ -92,7 +92,7 @@ describe("the log of a node has", () => {
       yield* TestClock.adjust("3 minutes")
       const lines = a.news().map(({ text }) => text)
       assert.isAtMost(lines.length, 40)
-      assert.match(lines.join("\n"), /b@b is .*; \d+ changes since the last line/)
+      assert.match(lines.join("\n"), /b@b is .*; its state has changed \d+ times since it was last logged/)
       yield* TestClock.adjust("2 minutes")
       const [last] = [...lines, ...a.news().map(({ text }) => text)].slice(-1)
       assert.match(last ?? "", /^b@b is (up|back)/)
@@ -112,7 +112,7 @@ describe("the log of a node has", () => {
       const first = a.news()
       assert.sameMembers(
         first.map(({ detail }) => detail),
-        [unknownHost, "no address for x@rosa: the name server says SERVFAIL"]
+        [unknownHost, "cannot find an address for x@rosa: the name server says SERVFAIL"]
       )
       assert.isTrue(first.every(({ level }) => level === "Warn"))
       yield* TestClock.adjust("1 hour")
@@ -147,14 +147,14 @@ describe("the log of a node has", () => {
       assert.deepStrictEqual(yield* logged(1), [])
       lookup = failing("no route")
       assert.deepStrictEqual(yield* logged(10), [
-        "Warn discovery list: no route; gc keeps the last peers of this source"
+        "Warn discovery list: no route; gc keeps using the last peers that this source found"
       ])
       lookup = failing("no such name")
       assert.deepStrictEqual(yield* logged(10), [
-        "Warn discovery list: no such name; gc keeps the last peers of this source"
+        "Warn discovery list: no such name; gc keeps using the last peers that this source found"
       ])
       lookup = () => Effect.succeed([])
-      assert.deepStrictEqual(yield* logged(1), ["Info discovery works again"])
+      assert.deepStrictEqual(yield* logged(1), ["Info discovery is working again"])
       let lookups = 0
       lookup = () => (lookups++ % 2 === 0 ? failing(`answer ${lookups} is wrong`)() : Effect.succeed([]))
       assert.isAtMost((yield* logged(10)).length, 20)

@@ -32,16 +32,16 @@ const cyclic: Record<string, unknown> = {}
 cyclic["self"] = cyclic
 
 const wrong: ReadonlyArray<readonly [options: object, key: string, value: string, expected: string]> = [
-  [{ cluster: undefined }, "cluster", "undefined", "1-64 bytes of UTF-8"],
-  [{ cluster: 42 }, "cluster", "42", "1-64 bytes of UTF-8"],
+  [{ cluster: undefined }, "cluster", "undefined", "1 to 64 bytes of UTF-8"],
+  [{ cluster: 42 }, "cluster", "42", "1 to 64 bytes of UTF-8"],
   [{ node: 42 }, "node", "42", "basename@host, for example a@10.0.0.7"],
   [{ node: null }, "node", "null", "basename@host, for example a@10.0.0.7"],
   [{ cookie: 42 }, "cookie", "a number", "a string"],
   [{ cookie: null }, "cookie", "null", "a string"],
-  [{ cookie: ["hunter2"] }, "cookie", "a list with a string in it", "{ label, cookie }"],
+  [{ cookie: ["hunter2"] }, "cookie", "a list that contains a string", "{ label, cookie }"],
   [{ cookie: [{ label: "a" }] }, "cookie", "undefined", "environment variable"],
   [{ cookie: [{ label: "a", cookie: 42 }] }, "cookie", "a number", "a string"],
-  [{ cookie: [{ label: 42, cookie }] }, "cookie", "labelled 42", "a label of 1-64"],
+  [{ cookie: [{ label: 42, cookie }] }, "cookie", "labelled 42", "a label of 1 to 64"],
   [{ cookie: { label: "a", cookie: "hunter2" } }, "cookie", "an object", "a list of one or two"],
   [{ cookie: Redacted.make(undefined) }, "cookie", "Redacted, undefined", "environment variable"],
   [{ cookie: undefined, cookieFile: 42 }, "cookieFile", "42", "the path of a file"],
@@ -67,7 +67,7 @@ const wrong: ReadonlyArray<readonly [options: object, key: string, value: string
   [{ metadata: ["a"] }, "metadata", '["a"]', "{ key:"],
   [{ metadata: 5 }, "metadata", "5", "{ key:"],
   [{ metadata: new Map([["a", "b"]]) }, "metadata", "{}", "{ key:"],
-  [{ metadata: { a: 5n } }, "metadata", '{"a":"5"}', "is not a text"],
+  [{ metadata: { a: 5n } }, "metadata", '{"a":"5"}', "must be a well-formed string"],
   [{ appVersion: 42 }, "appVersion", "42", "at most 64 bytes"],
   [{ appVersion: "\ud800" }, "appVersion", '"\\ud800"', "at most 64 bytes"],
   [{ appVersion: "1\n2" }, "appVersion", '"1\\n2"', "without control characters"],
@@ -119,10 +119,14 @@ describe("admit", () => {
     throw new Error("no list of nodes")
   }
   for (const [kind, admit, said] of [
-    ["a promise of false", async () => false, "must return true or false, and no promise"],
-    ["a promise that is rejected", async () => thrown(), "must return true or false, and no promise"],
-    ["a text", () => "yes", "must return true or false"],
-    ["an error", thrown, "the option admit threw"]
+    ["a promise of false", async () => false, "did not return true or false; make it return a boolean, not a promise"],
+    [
+      "a promise that is rejected",
+      async () => thrown(),
+      "did not return true or false; make it return a boolean, not a promise"
+    ],
+    ["a text", () => "yes", "did not return true or false"],
+    ["an error", thrown, "the admit option threw"]
   ] as const) {
     it.effect(`that returns ${kind} refuses all nodes, with one warning a minute`, () => {
       const logs: Array<string> = []
@@ -155,7 +159,7 @@ describe("a wrong call in a program without type checks", () => {
       for (const peer of noPeers) {
         const diagnosis = yield* cluster.diagnose(peer as Peer.Peer)
         assert.isFalse(diagnosis.ok)
-        assert.include(diagnosis.steps[0]?.detail, "is not a peer")
+        assert.include(diagnosis.steps[0]?.detail, "is not a valid peer")
         assert.include(diagnosis.steps[0]?.remedy, "Peer.fromName")
         assert.include((yield* Effect.flip(cluster.connect(peer as Peer.Peer))).message, "Peer.fromName")
       }
@@ -189,7 +193,7 @@ describe("a wrong call in a program without type checks", () => {
       for (const name of [42, undefined, "\ud800", Symbol("x")]) {
         const { reason } = yield* Effect.flip(openChannel(name as never))
         assert.strictEqual(reason._tag, "ChannelUnavailable")
-        assert.include(reason.message, "a well-formed string of 1-")
+        assert.include(reason.message, "a well-formed string of 1 to ")
       }
     })
   )
@@ -214,7 +218,7 @@ describe("a wrong call in a program without type checks", () => {
         }
       }
       const nobody = yield* Effect.flip(channel.send(42 as never, new Uint8Array(1)))
-      assert.include(nobody.message, "channel c to 42: invalid node name (it is not a string)")
+      assert.include(nobody.message, "channel c to 42: the node name is invalid (it is not a string)")
     })
   )
 })

@@ -334,7 +334,7 @@ describe("the schema of a presence", () => {
       for (const value of [2, "three", "four", 5]) yield* Effect.andThen(entry.update(value), soon)
       assert.deepStrictEqual(lines, ["+b:good=1", "+b:odd=2", "-b:odd=2", "+b:odd=5"])
       assert.deepStrictEqual(a.warnings, [
-        "skipped an entry of b@b that does not match the schema of the presence x: use the same schema on all nodes"
+        "skipped an entry from b@b, because it does not match the schema of the presence x; use the same schema on all nodes"
       ])
     })
   )

@@ -23,7 +23,7 @@ describe("opening a presence", () => {
     Effect.gen(function* () {
       const a = yield* alone
       for (const name of ["", "a b", "n".repeat(56), 5 as never]) {
-        assert.match(yield* messageOf(openTexts(a, name)), /option "name" is .*: expected a string of 1-55 letters/)
+        assert.match(yield* messageOf(openTexts(a, name)), /option "name" is .*: expected a string of 1 to 55 letters/)
       }
       yield* openTexts(a, "n".repeat(55))
       assert.include(yield* messageOf(openTexts(a, "n".repeat(55))), "already open on this node")
@@ -33,7 +33,7 @@ describe("opening a presence", () => {
   it.effect("is the only way to read its channel", () =>
     Effect.gen(function* () {
       const { cluster } = yield* alone
-      assert.include(yield* messageOf(cluster.openChannel("gc/presence/x")), "gc uses this channel for a presence")
+      assert.include(yield* messageOf(cluster.openChannel("gc/presence/x")), "gc reserves this channel for a presence")
     })
   )
 
@@ -60,12 +60,12 @@ describe("publishing an entry", () => {
     Effect.gen(function* () {
       const texts = yield* openTexts(yield* alone)
       for (const key of ["", "k".repeat(257), undefined as never]) {
-        assert.include(yield* messageOf(texts.publish(key, "")), "expected a key that is a string of 1-256 characters")
+        assert.include(yield* messageOf(texts.publish(key, "")), "the key must be a string of 1 to 256 characters")
       }
       const entry = yield* held(texts.publish("k", "x".repeat(4_090)))
       assert.strictEqual(
         yield* messageOf(entry.it.update("x".repeat(4_091))),
-        'presence x, key "k": key and value have 4097 characters as JSON: expected at most 4096'
+        'presence x, key "k": the key and value are 4097 characters long as JSON, but the limit is 4096'
       )
       assert.match(yield* messageOf(texts.publish("k", 5 as never)), /does not match the schema: Expected string/)
       assert.lengthOf((yield* texts.get("k"))[0]?.value ?? "", 4_090)
@@ -84,7 +84,7 @@ describe("publishing an entry", () => {
       assert(reason._tag === "PresenceFull")
       const room = 12_000 - (reason.bytes - reason.limit)
       const last = yield* texts.publish("end", "x".repeat(room))
-      assert.include(yield* messageOf(last.update("x".repeat(room + 1))), "1048577 bytes: expected at most 1048576")
+      assert.include(yield* messageOf(last.update("x".repeat(room + 1))), "1048577 bytes, but the limit is 1048576")
       const reader = yield* openTexts(b)
       yield* until(
         "b has all",
@@ -117,9 +117,9 @@ describe("a reader", () => {
   const many = (prefix: string) => Array.from({ length: 150 }, (_, key) => [prefix + key, "x".repeat(4_000)]).flat()
 
   it.effect.each<readonly [string, unknown, string]>([
-    ["exceed 1 MiB together", [many("more")], "expected at most 1048576"],
-    ["have a value that is too long", [["k", "x".repeat(4_091)]], "expected at most 4096"],
-    ["have a key that is too long", [["k".repeat(257), ""]], "keys of 1-256 characters"],
+    ["exceed 1 MiB together", [many("more")], "the limit is 1048576"],
+    ["have a value that is too long", [["k", "x".repeat(4_091)]], "the limit is 4096"],
+    ["have a key that is too long", [["k".repeat(257), ""]], "keys of 1 to 256 characters"],
     ["are malformed", { k: "" }, "expected a list"]
   ])("drops the entries of a member until its next whole map if they %s", (row) =>
     Effect.gen(function* () {
@@ -130,7 +130,7 @@ describe("a reader", () => {
       assert.strictEqual(yield* send(2, 3, [["k", ""]]), 0)
       assert.strictEqual(yield* send(0, 4, [["k", ""]]), 1)
       assert.lengthOf(b.warnings, 1)
-      assert.include(b.warnings[0], "dropped the entries of a@a in the presence x")
+      assert.include(b.warnings[0], "dropped the entries from a@a in the presence x")
       assert.include(b.warnings[0], reason)
       assert.notInclude(eventsAbout(b, "a"), "Suspected")
     })

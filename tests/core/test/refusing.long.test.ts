@@ -92,7 +92,7 @@ describe("a healthy cluster is not affected by", () => {
         yield* TestClock.adjust("2 minutes")
         yield* assertUnaffected
         assert.isAtLeast(yield* counted("a", "handshakes_failed"), 1)
-        assert.isTrue(logs.some((line) => line.includes("belongs to another cluster")))
+        assert.isTrue(logs.some((line) => line.includes("belongs to a different cluster")))
         const error = yield* refusal(outsider, "a")
         assert.strictEqual(error.reason, "cluster_mismatch")
       })

@@ -97,8 +97,8 @@ describe("send", () => {
           const error = yield* Effect.flip(send(text))
           assert.strictEqual(error.reason._tag, "NotConnected")
           const to = text === "" ? "" : ` to ${text}`
-          assert.include(error.message, `channel ${name.trim()}${to}: invalid node name (`)
-          assert.include(error.message, "): give the name of a member, such as a@a")
+          assert.include(error.message, `channel ${name.trim()}${to}: the node name is invalid (`)
+          assert.include(error.message, "); pass the name of a member, such as a@a")
         }
         const missing = yield* Effect.flip(send("z@z"))
         assert.notInclude(missing.message, "no node's name", "a name that no member has is still one")

@@ -68,7 +68,7 @@ describe("a channel for each job, to a node that never frees channel numbers", (
       assert.isAtLeast(took, 4_900)
       assert.match(
         (yield* Fiber.join(failing)).message,
-        /1024 channels to this node have been used, .*: update gc on that node/
+        /1024 channels on the link to that node have been used, .*; upgrade gc on that node/
       )
       yield* Effect.scoped(job(node, old, 7))
     })

@@ -55,7 +55,7 @@ export const diagnoses = (subject: TransportUnderTest): void => {
         yield* a.connect(at(b.self))
         const diagnosis = yield* a.diagnose(at(b.self))
         assert.strictEqual(verdict(diagnosis), "admit ok")
-        assert.match(diagnosis.steps.at(-1)!.detail, /connected to this node already/)
+        assert.match(diagnosis.steps.at(-1)!.detail, /already has a link to this node/)
         assert.lengthOf(yield* a.members, 2)
       })
     )

@@ -66,7 +66,7 @@ export const certificates = (subject: TransportUnderTest): void => {
       Effect.gen(function* () {
         const tls = { ...material("node-a"), ca: [fixture("ca.pem"), fixture("node-a.key")] }
         const reason = yield* reasonOf(subject.make({ ...local, tls }).listen(mtls))
-        assert.include(reason.message, "ca contains a string without certificates in PEM form")
+        assert.include(reason.message, "an entry in ca contains no PEM certificates")
       })
     )
 
@@ -121,7 +121,7 @@ export const certificates = (subject: TransportUnderTest): void => {
         const byCertificate = yield* subject.make(node("node-a")).listen(mtls)
         const reason = yield* reasonOf(subject.make(local).dial(addressOf(byCertificate), psk))
         assert(reason._tag === "SecurityFailed")
-        assert.match(reason.detail, /shows a certificate/)
+        assert.match(reason.detail, /presented a certificate/)
         assert.strictEqual(reason.problem, "certificate_shown")
       }).pipe(quietly)
     )
@@ -142,10 +142,13 @@ export const certificates = (subject: TransportUnderTest): void => {
       Effect.gen(function* () {
         const listener = yield* subject.make(node("node-a")).listen(mtls)
         const wrong: ReadonlyArray<readonly [StreamOptions, RegExp]> = [
-          [local, /needs options\.tls/],
-          [{ ...local, tls: { ...material("node-a"), cert: "no certificate" } }, /options\.tls is not usable/],
-          [{ ...local, tls: { ...material("node-a"), key: Redacted.make(fixture("node-b.key")) } }, /not usable/],
-          [{ ...local, tls: { ...material("node-a"), key: Redacted.make("no key") } }, /not usable/]
+          [local, /needs certificates; set options\.tls/],
+          [{ ...local, tls: { ...material("node-a"), cert: "no certificate" } }, /cannot use options\.tls/],
+          [
+            { ...local, tls: { ...material("node-a"), key: Redacted.make(fixture("node-b.key")) } },
+            /cannot use options\.tls/
+          ],
+          [{ ...local, tls: { ...material("node-a"), key: Redacted.make("no key") } }, /cannot use options\.tls/]
         ]
         for (const [options, expected] of wrong) {
           const transport = subject.make(options)

@@ -157,7 +157,7 @@ export const observers = (subject: TransportUnderTest): void => {
         process.env["HOME"] = home
         const error = yield* Effect.flip(observer(subject, { cookie: undefined }))
         process.env["HOME"] = before
-        assert.match(error.message, /the cookie file cannot be read \(.*\.gc\.cookie/)
+        assert.match(error.message, /cannot read the cookie file \(.*\.gc\.cookie/)
         assert.isFalse(existsSync(`${home}/.gc.cookie`))
         rmSync(home, { recursive: true })
       })

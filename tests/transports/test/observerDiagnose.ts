@@ -179,7 +179,7 @@ export const observerDiagnoses = (subject: TransportUnderTest): void => {
       from: [mtls, tls("node-b")],
       step: "admit",
       reason: "certificate_name",
-      detail: /it names/,
+      detail: /it is valid for/,
       row: "certificate_name",
       known: true
     }
@@ -263,7 +263,7 @@ export const observerDiagnoses = (subject: TransportUnderTest): void => {
           assert.deepStrictEqual([refused.step, refused.reason], ["connect", "refused"])
           const another = failing(yield* watcher.diagnose(here(web)))
           const [reason, detail] = !subject.asks
-            ? ["no_gc_node", /it begins with "HTTP"/]
+            ? ["no_gc_node", /its reply starts with "HTTP"/]
             : watcher === open
               ? ["upgrade_refused", /HTTP 400/]
               : ["no_gc_node", /WRONG_VERSION_NUMBER/]

@@ -81,7 +81,7 @@ export const preSharedKeys = (subject: TransportUnderTest): void => {
             assert.include(reason.detail, said)
             yield* until(() => log.length > index)
             assert.include(log[index], said)
-            assert.match(log[index] ?? "", /refused a connection from 127\.0\.0\.1: .*; further ones/)
+            assert.match(log[index] ?? "", /refused a connection from 127\.0\.0\.1: .*; if this happens again/)
             assert.strictEqual(reason.problem, problem)
             assert.notInclude(JSON.stringify(reason), "8,8,8")
           }
@@ -140,7 +140,7 @@ export const preSharedKeys = (subject: TransportUnderTest): void => {
         for (const address of [yield* impostor(certificate), yield* impostor({ ...certificate, requestCert: true })]) {
           const reason = yield* reasonOf(transport.dial(address, psk))
           assert(reason._tag === "SecurityFailed")
-          assert.match(reason.detail, /shows a certificate/)
+          assert.match(reason.detail, /presented a certificate/)
           assert.strictEqual(reason.problem, "certificate_shown")
         }
       })

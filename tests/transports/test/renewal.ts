@@ -72,7 +72,9 @@ export const renewal = (subject: TransportUnderTest): void => {
           assert.deepStrictEqual(proof._tag === "Mtls" && proof.names.dns, ["b.test"])
           yield* open.send([Uint8Array.of(7)])
           assert.deepStrictEqual([...(yield* accepted.receive)[0]], [7])
-          assert.deepStrictEqual(lines, [`transport.${subject.name}.tls: new connections use the changed files`])
+          assert.deepStrictEqual(lines, [
+            `transport.${subject.name}.tls: the files have changed, and new connections will use them`
+          ])
         })
       )
     )
@@ -107,9 +109,17 @@ export const renewal = (subject: TransportUnderTest): void => {
     )
 
     it.effect.each<readonly [what: string, contents: Record<string, string>, says: RegExp]>([
-      ["the key of another certificate", { "node.key": fixture("node-b.key") }, /the private key of the certificate/],
-      ["an empty file", { "ca.pem": "" }, /expected a file with certificates/],
-      ["half a chain", { ...nodeFiles("chained"), "node.pem": chained.slice(0, -99) }, /ends within a PEM block/],
+      [
+        "the key of another certificate",
+        { "node.key": fixture("node-b.key") },
+        /the private key that matches the certificate/
+      ],
+      ["an empty file", { "ca.pem": "" }, /expected a file that contains certificates/],
+      [
+        "half a chain",
+        { ...nodeFiles("chained"), "node.pem": chained.slice(0, -99) },
+        /is cut off in the middle of a PEM block/
+      ],
       ["an expired certificate", nodeFiles("expired"), /has expired \("CN=expired"/],
       ["a certificate that is not valid yet", nodeFiles("future", "root"), /not valid yet \("CN=future"/]
     ])("with %s are logged once, and the last good ones stay until the next renewal", ([, contents, says]) =>
@@ -120,7 +130,10 @@ export const renewal = (subject: TransportUnderTest): void => {
           yield* TestClock.adjust("20 seconds")
           assert.deepStrictEqual(yield* namesAt(address, transport), ["a.test", "localhost"])
           assert.lengthOf(lines, 1)
-          assert.match(lines[0] ?? "", /tls: the last good files stay in use: [^\n]*$/)
+          assert.match(
+            lines[0] ?? "",
+            /tls: still using the last good files, because the new ones cannot be used: [^\n]*$/
+          )
           assert.match(lines[0] ?? "", says)
           write(folder, nodeFiles("node-b"))
           yield* renewed
@@ -146,7 +159,11 @@ export const renewal = (subject: TransportUnderTest): void => {
             assert.deepStrictEqual(yield* namesAt(address, transport), ["b.test"])
           }
           assert.lengthOf(lines, 2)
-          for (const line of lines) assert.include(line, "keeps its last certificate: options.tls is not usable")
+          for (const line of lines)
+            assert.include(
+              line,
+              "still using the previous certificate, because the new one cannot be used: cannot use options.tls"
+            )
         })
       )
     )
@@ -158,9 +175,17 @@ export const renewal = (subject: TransportUnderTest): void => {
       ["has expired", material("expired"), /has expired \("CN=expired", on 2024-01-02/],
       ["is not valid yet", material("future", "root"), /not valid yet \("CN=future", from 2120-01-01/],
       ["is for servers only", material("server-only", "root"), /"CN=server-only", without clientAuth/],
-      ["is of another authority", material("foreign"), /no root .*"CN=foreign", issued by "CN=other-ca"/],
-      ["lacks its intermediate", root, /no root .*"CN=chained", issued by "CN=middle"/],
-      ["has an intermediate for a root", material("chained", "middle"), /no root .*"CN=middle", issued by "CN=root"/]
+      [
+        "is of another authority",
+        material("foreign"),
+        /not issued by any of the root .*"CN=foreign", issued by "CN=other-ca"/
+      ],
+      ["lacks its intermediate", root, /not issued by any of the root .*"CN=chained", issued by "CN=middle"/],
+      [
+        "has an intermediate for a root",
+        material("chained", "middle"),
+        /not issued by any of the root .*"CN=middle", issued by "CN=root"/
+      ]
     ])("because it %s is logged once when the node listens", ([, own, says]) =>
       withLog(
         Effect.fnUntraced(function* (lines) {
@@ -186,7 +211,7 @@ export const renewal = (subject: TransportUnderTest): void => {
           }
           const warnings = lines.filter((line) => line.includes("peers will refuse"))
           assert.lengthOf(warnings, 1)
-          assert.match(warnings[0] ?? "", /for another host .*DNS:a\.test.*not a@c\.test/)
+          assert.match(warnings[0] ?? "", /for a different host .*DNS:a\.test.*not for a@c\.test/)
         })
       )
     )

@@ -72,7 +72,7 @@ export const tlsFiles = (subject: TransportUnderTest): void => {
       Effect.gen(function* () {
         const { warnings } = yield* configured(subject, { port: 0, tls: files }, nodeFiles("node-a"))
         assert.deepStrictEqual(warnings, [
-          `transport.${subject.name}.tls is not used, because security is "psk": remove it, or set security to "mtls"`
+          `transport.${subject.name}.tls has no effect, because security is "psk"; remove it, or set security to "mtls"`
         ])
         const used = yield* configured(subject, { port: 0, tls: files, security: "mtls" }, nodeFiles("node-a"))
         assert.deepStrictEqual(used.warnings, [])
@@ -83,11 +83,11 @@ export const tlsFiles = (subject: TransportUnderTest): void => {
     const encrypted = createPrivateKey(pem["node.key"])
       .export({ type: "pkcs8", format: "pem", cipher: "aes-256-cbc", passphrase: "hunter2" })
       .toString()
-    const noCertificate = /certFile is ".*node\.pem": expected a file with a certificate in PEM form$/
+    const noCertificate = /certFile is ".*node\.pem": expected a file that contains a certificate in PEM format$/
     const damaged = "-----BEGIN CERTIFICATE-----\nhunter2\n-----END CERTIFICATE-----"
-    const noKey = /keyFile is ".*node\.key": expected a file with a private key in PEM form that is not encrypted$/
-    const other = /keyFile is ".*node\.key": expected the private key of the certificate in .*node\.pem$/
-    const noRoots = /caFile is ".*ca\.pem": expected a file with certificates in PEM form$/
+    const noKey = /keyFile is ".*node\.key": expected a file that contains an unencrypted private key in PEM format$/
+    const other = /keyFile is ".*node\.key": expected the private key that matches the certificate in .*node\.pem$/
+    const noRoots = /caFile is ".*ca\.pem": expected a file that contains certificates in PEM format$/
 
     it.effect.each<readonly [what: string, beside: Record<string, string>, says: RegExp, tls?: object]>([
       ["with text in place of the certificate", { "node.pem": "hunter2" }, noCertificate],

@@ -84,7 +84,7 @@ export const transferring = (subject: TransportUnderTest): void => {
               [],
               "no message is missing whose memory was kept"
             )
-            if (missing.length > 0) assert.include(lines.join(), "its memory was transferred")
+            if (missing.length > 0) assert.include(lines.join(), "memory was transferred")
           })
           return keep(check)
         })
@@ -108,8 +108,8 @@ export const transferring = (subject: TransportUnderTest): void => {
         assert.lengthOf(others, 0)
         assert.strictEqual(Buffer.compare(first.message, messageOf(2, 500)), 0)
         yield* Fiber.join(next)
-        assert.include(String(yield* Fiber.join(waiting)), "send a copy (slice)")
-        assert.include(lines.join(), "a message was only sent in part")
+        assert.include(String(yield* Fiber.join(waiting)), "send a copy made with slice()")
+        assert.include(lines.join(), "a message was only partly sent")
       })
       return keep(check)
     })
@@ -125,7 +125,7 @@ export const transferring = (subject: TransportUnderTest): void => {
         gone.buffer.transfer()
         for (const node of [to, a.cluster.self.name]) {
           const { message } = yield* Effect.flip(outgoing.send(node, gone))
-          assert.include(message, "send a copy (slice)")
+          assert.include(message, "send a copy made with slice()")
         }
         yield* outgoing.send(to, messageOf(3))
         const came: Array<number> = []

@@ -73,7 +73,7 @@ export const countMessages = (runs: ReadonlyArray<Container>): Messages => {
     const line = run.lines.findLast(isCounts)
     if (line === undefined) return []
     const log = logOf(run)
-    const gaps = log.flatMap(({ fields, message }) => (message.includes("may be lost") ? [fields["peer"]] : []))
+    const gaps = log.flatMap(({ fields, message }) => (message.includes("may have been lost") ? [fields["peer"]] : []))
     return { run, name: log[0]?.fields["node"], gaps, ...(JSON.parse(line) as { readonly counts: Counts }).counts }
   })
   const total = { arrived: 0, inGaps: 0, skipped: 0, cutOff: 0 }

@@ -30,7 +30,7 @@ export const createSecret = (path: string, text: string, suffix: string): Secret
     return { _tag: "Read", bytes: new TextEncoder().encode(text) }
   } catch (error) {
     if (LocalMachine.errorCode(error) === "EEXIST") return readSecret(path)
-    return { _tag: "Failed", detail: `it does not exist, and cannot be created: ${detailOf(error)}` }
+    return { _tag: "Failed", detail: `it does not exist and cannot be created: ${detailOf(error)}` }
   } finally {
     rmSync(draft, { force: true })
   }
@@ -78,7 +78,7 @@ const openFlags = constants.O_RDONLY | (process.platform === "win32" ? 0 : const
 export const readBounded = (given: string): BoundedFile => {
   try {
     const path = absolute(given)
-    if (isInHome(path)) return { _tag: "Failed", detail: "this user has no home directory, and HOME is not set" }
+    if (isInHome(path)) return { _tag: "Failed", detail: "HOME is not set, and this user has no home directory" }
     const file = openSync(path, openFlags)
     try {
       const status = fstatSync(file)
@@ -86,7 +86,7 @@ export const readBounded = (given: string): BoundedFile => {
       if (!status.isFile()) return { _tag: "Failed", detail: "it is a pipe or a device" }
       const bytes = readUpTo(file, maxFileBytes + 1)
       return bytes.length > maxFileBytes
-        ? { _tag: "Failed", detail: `it has more than ${maxFileBytes} bytes` }
+        ? { _tag: "Failed", detail: `it is larger than ${maxFileBytes} bytes` }
         : { _tag: "Read", bytes, mode: status.mode & 0o777 }
     } finally {
       closeSync(file)

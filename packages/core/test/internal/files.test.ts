@@ -44,7 +44,7 @@ describe("a secret file", () => {
     for (const path of [pipe, "/dev/zero"])
       assert.deepStrictEqual([readSecret(path), readBounded(path)], [failed, failed])
     const long = fileWith("long", "a".repeat(1024 * 1024 + 1))
-    assert.deepStrictEqual(readSecret(long), { _tag: "Failed", detail: "it has more than 1048576 bytes" })
+    assert.deepStrictEqual(readSecret(long), { _tag: "Failed", detail: "it is larger than 1048576 bytes" })
   })
 
   it("is created for its owner only, and leaves no draft behind", () => {
@@ -64,7 +64,7 @@ describe("a secret file", () => {
   it("cannot be created in a missing folder", () => {
     assert.deepStrictEqual(createSecret(join(folder, "no", "file"), "secret", "1"), {
       _tag: "Failed",
-      detail: "it does not exist, and cannot be created: ENOENT"
+      detail: "it does not exist and cannot be created: ENOENT"
     })
   })
 })

@@ -63,7 +63,7 @@ describe("the text of a cookie", () => {
     const text = '"fourteen chars"'
     const read = parseCookieText(text)
     assert.deepStrictEqual(read.ok && read.value.cookie, { _tag: "Passphrase", text })
-    assert.include(read.ok && read.value.warning, "too short without the blanks or quotes")
+    assert.include(read.ok && read.value.warning, "it would be too short without them")
     assert.isFalse(parseCookieText("fifteen chars.!").ok)
   })
 
@@ -76,7 +76,7 @@ describe("the text of a cookie", () => {
       `'" '`.repeat(8),
       "\ufeff".repeat(16)
     ]) {
-      assert.deepInclude(parseCookieText(text), { ok: false, reason: "it has only blanks and quotes" })
+      assert.deepInclude(parseCookieText(text), { ok: false, reason: "it contains nothing but whitespace and quotes" })
       assert.isFalse(parseCookieFile(Buffer.from(text))?.ok, JSON.stringify(text))
     }
   })
@@ -113,7 +113,7 @@ describe("the text of a cookie", () => {
 
   it("is accepted with a warning if it has lost letters", () => {
     const read = parseCookieText("zw\ufffdlf gro\ufffde V\ufffdgel")
-    assert.include(read.ok && read.value.warning, "it can be guessed")
+    assert.include(read.ok && read.value.warning, "may be easy to guess")
   })
 
   it("is converted by a command that a shell can run unchanged", () => {

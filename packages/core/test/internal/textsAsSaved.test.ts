@@ -68,7 +68,7 @@ describe("a string has the same meaning", () => {
         yield* readSome(undefined, { env: { GC_CLUSTER: "orders " } })
       ]) {
         assert.lengthOf(found.warnings, 1)
-        assert.include(found.warnings[0], '"orders", without the blanks or quotes around it')
+        assert.include(found.warnings[0], 'has whitespace or quotes around it, so this node reads it as "orders"')
       }
     })
   )

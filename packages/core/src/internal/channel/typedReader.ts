@@ -8,8 +8,7 @@ import { messageSourceOf } from "./messageSource.ts"
 /** One warning is logged for this many messages that do not decode. */
 const warnEvery = 1_000
 
-const skippedWarning =
-  "skipped a message that does not match the schema of the channel: use the same schema on all nodes"
+const skippedWarning = "skipped a message that does not match the channel's schema; use the same schema on all nodes"
 
 /** Decodes the messages of a channel of bytes when a consumer reads them. Invalid ones are counted, logged and skipped. */
 export const typedMessages = <A>(

@@ -102,7 +102,7 @@ const schemaOfField = (field: Field, fileForm?: Decoder): Decoder | undefined =>
 
 const schemaOfItem = (item: Field): Decoder => {
   const schema = schemaOfField(item)
-  if (schema === undefined) throw new Error("a file cannot have the items of this list")
+  if (schema === undefined) throw new Error("the items of this list cannot be written in a configuration file")
   return schema
 }
 
@@ -125,7 +125,7 @@ export const schemasOf = <F extends Fields>({ fields }: Struct<F>, fileForms: Fi
       const isOptional = "default" in field.about || "otherwise" in field.about
       if (schema !== undefined) return [[key, isOptional ? Schema.optionalKey(schema) : schema]]
       if (isOptional) return []
-      throw new Error(`option "${key}" is required, but a file cannot have it`)
+      throw new Error(`option "${key}" is required, but cannot be set in a configuration file`)
     })
   ) as Schemas<F>
 

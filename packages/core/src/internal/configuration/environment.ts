@@ -48,7 +48,7 @@ const parseJson = (text: string): { readonly value: unknown } | undefined => {
 /** Whether a value is not trimmed: secrets and the name of the cluster, because nodes of the first version do not trim them. */
 const isVerbatim = ({ ast, path }: Variable): boolean => holdsSecret(ast) || path.join() === "cluster"
 
-/** The start of a list that begins with an IPv6 address in brackets, such as `[::1]:4370,rosa:4370`. JSON has no colon there. */
+/** The start of a list that begins with an IPv6 address in brackets, such as `[::1]:4370,web-1:4370`. JSON has no colon there. */
 const bracketedAddress = /^\[[\da-f]*:[\da-f:.]*(?:%[^\]]+)?\]/i
 
 /** Converts the text of a variable to the type that the schema expects. Other texts remain strings, which the schema refuses. */
@@ -80,7 +80,7 @@ export interface Environment {
 }
 
 const unreadable = (path: string, { message }: ConfigProvider.SourceError): ConfigurationError => {
-  const remedy = "check the source of its ConfigProvider"
+  const remedy = "check the source that the ConfigProvider reads from"
   return new ConfigurationError({ reason: new FileUnreadable({ path, detail: message, remedy }) })
 }
 
@@ -102,7 +102,8 @@ export const readEnvironment = (variables: ReadonlyArray<Variable>): Effect.Effe
       if (text === undefined) continue
       const read = valueOf(variable.ast, isVerbatim(variable) ? text : trimText(text))
       if (read !== undefined) values.push({ variable, value: read.value })
-      else problems.push({ key: variable.name, value: "not JSON", expected: `${expectedOf(variable.ast)}, as JSON` })
+      else
+        problems.push({ key: variable.name, value: "not valid JSON", expected: `${expectedOf(variable.ast)}, as JSON` })
     }
     return { values, problems }
   })
@@ -169,7 +170,7 @@ export const unknownVariables = (
   })
 
 export const warningOf = ({ meant, name }: UnknownVariable): string =>
-  `the variable ${name} is not used${meant === undefined ? "" : `; did you mean ${meant}?`}`
+  `the environment variable ${name} has no effect${meant === undefined ? "" : `; did you mean ${meant}?`}`
 
 /** Returns the problem of an unknown variable, for an error that exists anyway: the variable may be why an option is missing. */
 export const problemOf = ({ meant, name }: UnknownVariable): ReadonlyArray<Problem> =>

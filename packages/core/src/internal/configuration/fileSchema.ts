@@ -22,14 +22,14 @@ const cookieText = (description: string) =>
 /** The options that have another form in the file than in programs. */
 const fileForms = {
   cookie: Schema.Union([
-    cookieText("One cookie."),
+    cookieText("A single cookie that all nodes share."),
     Schema.Array(
       Schema.Struct({
         label: text({
-          description: "The label of the cookie, the same on all nodes.",
-          expected: "1-64 printable ASCII characters"
+          description: "A label that identifies the cookie. Use the same label on all nodes.",
+          expected: "1 to 64 printable ASCII characters"
         }),
-        cookie: cookieText("The cookie with this label.")
+        cookie: cookieText("The cookie that the label stands for.")
       })
     )
   ]),
@@ -56,10 +56,11 @@ export const entryKeys = (group: Group): ReadonlyArray<string> =>
   group === "transport" ? ["package", "security"] : ["package"]
 
 export const groupDescriptions: Readonly<Record<Group, string>> = {
-  transport: "The transports of the node, by key. Each opens a listener. Default: tcp.",
-  discovery: "The discoveries of the node, by key. It connects to the peers of all of them. Default: none.",
+  transport: "The transports that the node uses, keyed by name. Each one opens its own listener. Default: tcp.",
+  discovery:
+    "The discoveries that the node uses, keyed by name. The node connects to the peers that any of them find. Default: none.",
   resolver:
-    "The resolver for peers that are known by name only, one entry. Default: the host of the name, with port 4370."
+    "How to find the address of a peer when only its name is known. You can set one resolver at most. Default: the host in the node name, with port 4370."
 }
 
 /** A path in the file, and the schema of its value. */

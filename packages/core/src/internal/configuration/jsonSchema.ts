@@ -100,7 +100,7 @@ const groupOf = (group: Group, plugins: Plugins, entries: Json, own: Json): Json
   ),
   additionalProperties: {
     type: "object",
-    description: "The options of a plugin from the package that the entry names.",
+    description: "The options for a plugin from another package. Name that package in the entry.",
     properties: Object.fromEntries(entryKeys(group).map((key) => [key, own[key]])),
     required: ["package"]
   },
@@ -142,7 +142,10 @@ export const jsonSchemaOf = (plugins: Plugins): Json => {
     title: "The configuration of a gc node",
     ...options,
     properties: {
-      $schema: { type: "string", description: "The path or URL of this schema." },
+      $schema: {
+        type: "string",
+        description: "The path or URL of this JSON Schema, which editors use for completion and validation."
+      },
       ...propertiesOf(options),
       ...Object.fromEntries(groups.map((group) => [group, groupOf(group, plugins, found, own)]))
     },

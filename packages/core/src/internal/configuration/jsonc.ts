@@ -65,7 +65,7 @@ class Parser {
     const blank = /(?:[ \t\r\n]+|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y
     blank.lastIndex = this.#at
     this.#at += blank.exec(this.#text)?.[0].length ?? 0
-    if (this.#text.startsWith("/*", this.#at)) this.#fail("the comment is not closed")
+    if (this.#text.startsWith("/*", this.#at)) this.#fail("this comment is never closed")
   }
 
   #take(token: string): boolean {
@@ -95,12 +95,13 @@ class Parser {
     const string = /"(?:[^"\\\n]|\\.)*/y
     string.lastIndex = start
     const found = string.exec(this.#text)?.[0] ?? ""
-    if (this.#text[start + found.length] !== '"') this.#fail("the string is not closed on its line", start)
+    if (this.#text[start + found.length] !== '"')
+      this.#fail("this string is missing its closing quote on the same line", start)
     this.#at = start + found.length + 1
     try {
       return JSON.parse(`${found}"`) as string
     } catch {
-      return this.#fail("the string has a control character or an invalid escape", start)
+      return this.#fail("this string contains a control character or an invalid escape sequence", start)
     }
   }
 

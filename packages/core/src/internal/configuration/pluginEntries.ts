@@ -31,14 +31,14 @@ const example: Readonly<Record<Group, string>> = {
   resolver: '{ "epmd": {} }'
 }
 
-const anEntry = "an object with its options; {} for the defaults"
+const anEntry = "an object of options, or {} to use the defaults"
 
 /** Decodes an entry. If the schema throws, the error names the plugin. */
 const decodeSettings = (group: Group, { key, schema }: AnyPlugin, given: Tree) => {
   try {
     return Schema.decodeUnknownResult(schema, strictly)(given)
   } catch (cause) {
-    throw new Error(`the schema of the plugin ${group}.${key} must neither throw nor wait`, { cause })
+    throw new Error(`the schema of the ${group}.${key} plugin must be synchronous and must not throw`, { cause })
   }
 }
 
@@ -73,7 +73,7 @@ const decodeEntry = <Plugin extends AnyPlugin>(
 }
 
 const noneOf = (group: Group, known: ReadonlyArray<string>): string =>
-  known.length === 0 ? `${nouns[group]} of this program, which has none` : `one of ${known.join(", ")}`
+  known.length === 0 ? `${nouns[group]} that your app provides, but it provides none` : `one of ${known.join(", ")}`
 
 const decodeGroup = <Plugin extends AnyPlugin>(
   tree: Tree,
@@ -88,8 +88,8 @@ const decodeGroup = <Plugin extends AnyPlugin>(
   if (duplicate !== undefined) {
     problems.push({
       key: `${group}.${duplicate}`,
-      value: "the key of two plugins",
-      expected: "one plugin with this key"
+      value: "used by two plugins",
+      expected: "only one plugin with this key"
     })
   }
   if (entries === undefined) return []
@@ -142,7 +142,7 @@ const resolverOf = (tree: Tree, plugins: ReadonlyArray<ResolverPlugin>, findings
   const decoded = decodeGroup(tree, "resolver", plugins, findings)
   if (decoded.length > 1) {
     const keys = decoded.map(({ plugin }) => plugin.key).join(", ")
-    findings.problems.push({ key: findings.locate(["resolver"]), value: keys, expected: "one entry" })
+    findings.problems.push({ key: findings.locate(["resolver"]), value: keys, expected: "only one entry" })
   }
   return decoded
 }

@@ -123,6 +123,6 @@ export const problemsOf = (
 export const unknownKey = (path: Path, known: ReadonlyArray<string>, locate: Locate): Problem => {
   const prefix = path.length > 1 ? `${locate(path.slice(0, -1))}.` : ""
   const unknown = OptionKeys.unknown({ [String(path.at(-1))]: true }, known, prefix)
-  const expected = known.length === 0 ? "no option here" : (unknown?.expected ?? "another option")
+  const expected = known.length === 0 ? "no options here" : (unknown?.expected ?? "a different option")
   return { key: locate(path).slice(0, 200), value: unknownOption, expected }
 }

@@ -12,7 +12,7 @@ export const modeText = (mode: number): string => `0${mode.toString(8).padStart(
 export const exposed = (key: string, path: string, mode: number): Problem => ({
   key,
   value: `${JSON.stringify(path)}, a file that other users can read (mode ${modeText(mode)})`,
-  expected: `a file that only its owner can read: run chmod 600 ${path}, and replace the secret if others may have read it`
+  expected: `a file that only its owner can read; run chmod 600 ${path}, and replace the secret if someone else may have seen it`
 })
 
 /** The problem of a file that cannot be read. */

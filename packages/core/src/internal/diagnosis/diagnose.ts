@@ -133,7 +133,10 @@ const withOtherMode = Effect.fnUntraced(function* (
   const before = steps.slice(0, -1)
   const step = last.step === "connect" ? "secure" : last.step
   if (mode !== undefined) {
-    return [...before, broken(step, "mode_mismatch", `this one ${context.security.mode}, the peer ${mode}`)]
+    return [
+      ...before,
+      broken(step, "mode_mismatch", `this node uses ${context.security.mode} and the peer uses ${mode}`)
+    ]
   }
   if (firstBytes !== undefined) return [...before, broken(step, "no_gc_node", firstBytes)]
   return connected && last.step === "connect" ? [...before, connectDone, noAnswer(step)] : steps
@@ -162,7 +165,7 @@ const shakeHands = Effect.fnUntraced(function* (
         nonce: context.nonce(),
         onChallenge: () => {
           challenged = true
-          steps.push(done("hello", "it is a gc node of this cluster"))
+          steps.push(done("hello", "the peer is a gc node in this cluster"))
         },
         decide: (found) =>
           Effect.sync(() => {
@@ -207,5 +210,5 @@ const certificateStep = (connection: Connection, name: string): DiagnosisStep | 
   const { proof } = connection
   if (proof._tag !== "Mtls" || certifies(proof.names, name)) return undefined
   const names = [...proof.names.dns, ...proof.names.ip, ...proof.names.uri].join(" ")
-  return broken("admit", "certificate_name", `it names ${names}, not ${name}`)
+  return broken("admit", "certificate_name", `it is valid for ${names}, but not for ${name}`)
 }

@@ -47,7 +47,7 @@ export const dialFailed = (
     case "ConnectTimeout":
       return reason.taken === true
         ? [connectDone, noAnswer("secure")]
-        : [broken("connect", "no_answer", `nothing within ${reason.millis} ms`)]
+        : [broken("connect", "no_answer", `no response within ${reason.millis} ms`)]
     case "SecurityFailed":
       return [connectDone, tlsFailed(mode, reason)]
     case "UpgradeRefused":
@@ -63,7 +63,7 @@ export const dialFailed = (
     case "ProtocolUnsupported":
       return mode === "plain" && (protocol === "tls" || protocol === "wss")
         ? [broken("secure", "tls_expected")]
-        : [broken("connect", "no_transport", `it has ${reason.supported.join(", ") || "none"}`)]
+        : [broken("connect", "no_transport", `supported protocols: ${reason.supported.join(", ") || "none"}`)]
     case "TransportFailed":
       if (reason.taken === true) return [connectDone, brokenBy("secure", "no_gc_node", error)]
   }
@@ -97,11 +97,11 @@ const speaksTls = (length: number): boolean => length >>> 16 === 0x1503 || lengt
 export const firstText = (length: number): string | undefined => {
   const bytes = [24, 16, 8, 0].map((shift) => (length >>> shift) & 0xff)
   if (!bytes.every((byte) => byte >= 0x20 && byte < 0x7f)) return undefined
-  return `it begins with ${JSON.stringify(String.fromCharCode(...bytes))}`
+  return `its reply starts with ${JSON.stringify(String.fromCharCode(...bytes))}`
 }
 
 /** The step at which the peer sent nothing within the timeout. */
-export const noAnswer = (step: StepName): DiagnosisStep => broken(step, "hangs", "nothing within 5 s")
+export const noAnswer = (step: StepName): DiagnosisStep => broken(step, "hangs", "no response within 5 s")
 
 /**
  * The reason behind the code of a refusal. `challenged`: the peer has answered HELLO with CHALLENGE. Then the labels of the cookies and the
@@ -119,7 +119,7 @@ export const rejection = (code: number, challenged: boolean): DiagnosisStep => {
 
 /** The step at which the authenticated peer `name` admitted or refused this node or observer. */
 export const admission = (code: number, name: string, observer: boolean): DiagnosisStep => {
-  if (code === codes.already_connected) return done("admit", `${name} is connected to this node already`)
+  if (code === codes.already_connected) return done("admit", `${name} already has a link to this node`)
   if (code === codes.name_mismatch) return broken("admit", "another_node", name)
   if (code === codes.too_many_peers && observer) return broken("admit", "too_many_observers")
   return broken("admit", codeName(code) ?? "unknown", codeName(code) ?? String(code))

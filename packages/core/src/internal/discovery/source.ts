@@ -35,7 +35,7 @@ export const renamed = (source: Source, name: string): Source => {
 }
 
 const sourceBroken = (detail: string, cause: unknown): DiscoveryReason =>
-  new SourceBroken({ detail: `the source is broken: ${detail}`, cause })
+  new SourceBroken({ detail: `the source stopped working: ${detail}`, cause })
 
 const isReason = Schema.is(DiscoveryReason)
 

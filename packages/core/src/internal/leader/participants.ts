@@ -22,12 +22,12 @@ export const reserveKey = (name: unknown, self: LocalNode): Effect.Effect<string
   const key = jobPrefix + String(name)
   const refuse = (expected: string) => Effect.fail(new OptionInvalid({ key: "name", value: show(name), expected }))
   if (typeof name !== "string" || name === "" || metadataProblem({ [key]: "" }) !== undefined) {
-    return refuse('a string of 1-57 letters, digits, "_", "." or "-"')
+    return refuse('a string of 1 to 57 letters, digits, "_", "." or "-"')
   }
   const keys = reserved.get(self) ?? new Set()
   reserved.set(self, keys)
   const reserve = Effect.suspend(() => {
-    if (keys.has(key)) return refuse("a name that no other job on this node has")
+    if (keys.has(key)) return refuse("a name that no other job on this node is using")
     keys.add(key)
     return Effect.succeed(key)
   })

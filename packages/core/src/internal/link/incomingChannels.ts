@@ -160,8 +160,8 @@ export class IncomingChannels {
     const id = ((bytes[start + 1] as number) << 8) | (bytes[start + 2] as number)
     const flags = bytes[start + 3] as number
     const receiving = this.#last?.id === id ? this.#last : this.#channels.get(id)
-    if (receiving === undefined) return "it sent data for an unknown channel"
-    if (flags > 1) return "it sent data with unknown flags"
+    if (receiving === undefined) return "the peer sent data for an unknown channel"
+    if (flags > 1) return "the peer sent data with unknown flags"
     this.#last = receiving
     this.#hasReceived = true
     const { window } = receiving

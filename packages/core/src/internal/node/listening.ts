@@ -40,7 +40,7 @@ export const listen = (
 
 /** Accepts connections until the listener fails, and returns the reason. */
 const acceptUntilFailure = (accepting: Effect.Effect<void, TransportError>): Effect.Effect<string> =>
-  Effect.as(accepting, "it ended").pipe(
+  Effect.as(accepting, "it stopped accepting connections").pipe(
     Effect.catchCause((cause) =>
       Cause.hasInterruptsOnly(cause) ? Effect.failCause(cause as Cause.Cause<never>) : Effect.succeed(detailOf(cause))
     )
@@ -78,17 +78,23 @@ export const keepListening = Effect.fnUntraced(function* (
     const since = engine.now()
     const detail = yield* acceptUntilFailure(accept(listener))
     metrics.add("listener_broken")
-    const text = "peers cannot dial this node until gc has reopened it; existing links stay"
+    const text = "existing links stay open, but peers cannot connect to this node until gc has reopened the listener"
     log.write("Error", `the listener failed: ${detail}; ${text}`, {})
     yield* Scope.close(scope, Exit.void)
     if (engine.now() - since >= healthyAfter) delays = yield* Schedule.toStepWithSleep(backoff)
     const again = Effect.andThen(delay, Effect.catchDefect(open, Effect.fail)).pipe(
       Effect.tapError((error) =>
-        Effect.sync(() => log.write("Debug", "cannot reopen the listener yet", { detail: detailOf(Cause.fail(error)) }))
+        Effect.sync(() =>
+          log.write("Debug", "cannot reopen the listener yet, but gc will keep trying", {
+            detail: detailOf(Cause.fail(error))
+          })
+        )
       )
     )
     ;({ listener, scope } = yield* Effect.eventually(again))
     onReopened(listener)
-    log.write("Info", "listening again", { addresses: listener.addresses.map(Address.format).join(" ") })
+    log.write("Info", "reopened the listener, so peers can connect again", {
+      addresses: listener.addresses.map(Address.format).join(" ")
+    })
   }
 })

@@ -12,7 +12,8 @@ export const detailOf = (cause: Cause.Cause<unknown>): string => errorMessage(Ca
 export const logEnd = (engine: Engine, text: string, cause: Cause.Cause<unknown>, link: Link): void => {
   if (Cause.hasInterruptsOnly(cause)) return
   const fields = { peer: link.name, remote: link.connection.remote }
-  if (Cause.hasDies(cause)) return engine.log.write("Error", `${text} by a defect: ${Cause.pretty(cause)}`, fields)
+  if (Cause.hasDies(cause))
+    return engine.log.write("Error", `${text} with an unexpected error: ${Cause.pretty(cause)}`, fields)
   const line = `${text}: ${detailOf(cause)}`
   const error = Cause.squash(cause)
   if (isChangedBytes(error)) engine.log.warn(`changed ${link.name}`, line, fields)

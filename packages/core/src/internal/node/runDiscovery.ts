@@ -31,7 +31,7 @@ export const runDiscovery = (
       const fields = { source: lookup.source, kept: counts.get(lookup.source) ?? 0 }
       const isLogged = engine.log.warn(
         `look ${lookup.source}`,
-        `${message}; gc keeps the last peers of this source`,
+        `${message}; gc keeps using the last peers that this source found`,
         fields
       )
       if (isLogged) failing.set(lookup.source, message)
@@ -49,7 +49,7 @@ export const runDiscovery = (
     })
     const addresses = lookup.peers.flatMap(({ address }) => (address === undefined ? [] : [address]))
     if (names.list(lookup.source, addresses)) engine.parts.fork(names.lookUpAll)
-    if (failing.delete(lookup.source)) engine.log.write("Info", "discovery works again", { source: lookup.source })
+    if (failing.delete(lookup.source)) engine.log.write("Info", "discovery is working again", { source: lookup.source })
   }
   return merge(discovery)
     .looks(context)
@@ -59,7 +59,7 @@ export const runDiscovery = (
       Effect.andThen(Effect.never),
       Effect.raceFirst(names.run),
       Effect.provideService(RefreshInterval, Duration.millis(refreshInterval)),
-      Effect.catch((error) => Effect.logError(`discovery ended: ${error.message}`)),
+      Effect.catch((error) => Effect.logError(`discovery has stopped: ${error.message}`)),
       Effect.annotateLogs({ cluster: context.self.cluster, node: context.self.name })
     )
 }

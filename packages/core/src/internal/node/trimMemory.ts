@@ -28,7 +28,7 @@ export const trimMemory = Effect.fnUntraced(function* (countMembers: () => numbe
   isTrimmed = true
   yield* Effect.try(collect).pipe(
     Effect.catch(({ cause }) =>
-      Effect.logInfo(`option "trimMemory" has no effect, because it needs node:inspector: ${String(cause)}`)
+      Effect.logInfo(`option "trimMemory" has no effect, because node:inspector is not available: ${String(cause)}`)
     )
   )
 })

@@ -40,7 +40,7 @@ export const askNode = <A>(
     if ((link.node.capabilities & capability) === 0n) return yield* notConnected(subject, "capability_missing")
     const text = yield* Effect.timeoutOrElse(answer(link, subject, question), {
       duration: answerTimeout,
-      orElse: () => Effect.fail(failed(subject, Reason.sentence("hangs", `nothing within ${answerTimeout} ms`)))
+      orElse: () => Effect.fail(failed(subject, Reason.sentence("hangs", `no response within ${answerTimeout} ms`)))
     })
     return decode(text) ?? (yield* notConnected(subject, "malformed"))
   }).pipe(Effect.scoped)
@@ -49,7 +49,7 @@ export const askNode = <A>(
 const answer = Effect.fnUntraced(function* ({ connection, rest }: NodeLink, subject: string, question: string) {
   connection.limitFrames(maxLinkFrame)
   const ended = (error: { readonly reason: { readonly message: string } }) =>
-    failed(subject, `the link ended: ${error.reason.message}`)
+    failed(subject, `the link closed: ${error.reason.message}`)
   yield* Effect.mapError(connection.send([encodeLinkFrame({ _tag: "Inquire", question })]), ended)
   for (let frames = rest; ; frames = yield* Effect.mapError(connection.receive, ended)) {
     for (const bytes of frames) {

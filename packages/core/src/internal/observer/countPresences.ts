@@ -38,7 +38,7 @@ export const countPresences = Effect.fnUntraced(function* (
     const answer = yield* Effect.result(Effect.firstSuccessOf(peers.map((peer) => ask(peer, inquiry))))
     queried.set(
       name,
-      `${name}: ${Result.isFailure(answer) ? answer.failure.detail : "this presence is not open there"}`
+      `${name}: ${Result.isFailure(answer) ? answer.failure.detail : "the presence is not open on that node"}`
     )
     if (Result.isFailure(answer)) return void failed++
     for (const counts of answer.success)
@@ -48,7 +48,7 @@ export const countPresences = Effect.fnUntraced(function* (
   const rankOf = ({ name, state }: Member): number => (state === "alive" ? 0 : 2) + (reached?.has(name) ? 0 : 1)
   const statuses: Array<PresenceStatus> = []
   for (const [name, participants] of presences) {
-    let failure = "too many other nodes were queried: count this presence by its name"
+    let failure = "the limit on the number of nodes to ask has been reached; query this presence by its name instead"
     for (const member of participants.toSorted((one, other) => rankOf(one) - rankOf(other))) {
       if (answers.has(name)) break
       if (!queried.has(member.name) && queried.size < maxQueried && failed < maxFailed) yield* query(member)

@@ -18,10 +18,10 @@ const isSame = (one: Cookie, other: Cookie): boolean =>
   one._tag === "Passphrase" && other._tag === "Passphrase" ? one.text === other.text : one._tag === other._tag
 
 const paddedWarning =
-  "the cookie is too short without the blanks or quotes around it, so they are part of it: nodes whose cookie lacks them cannot connect; replace it by a longer one"
+  "the whitespace or quotes around the cookie are treated as part of it, because it would be too short without them; nodes whose cookie lacks them cannot connect, so replace it with a longer cookie"
 
 const lostLettersWarning =
-  "letters of the cookie were lost in a conversion (it has U+FFFD in their place), so that it can be guessed: give it in UTF-8, or replace it"
+  "the cookie may be easy to guess, because an encoding error has replaced some of its characters with U+FFFD; provide it as UTF-8, or replace it"
 
 /**
  * Parses the text of a cookie, trimmed. A cookie that is long enough only with its padding keeps it, as in the first version. `written` is
@@ -29,7 +29,7 @@ const lostLettersWarning =
  */
 export const parseCookieText = (text: string, written = text): Parsed<CookieOfText> => {
   const trimmed = trimText(text)
-  if (/^[\s"']*$/.test(trimmed)) return refused("it has only blanks and quotes")
+  if (/^[\s"']*$/.test(trimmed)) return refused("it contains nothing but whitespace and quotes")
   const cookie = parseCookie(trimmed)
   const asWritten = parseCookie(written)
   if (!cookie.ok) return asWritten.ok ? parsed({ cookie: asWritten.value, warning: paddedWarning }) : cookie
@@ -42,7 +42,7 @@ export const parseCookieText = (text: string, written = text): Parsed<CookieOfTe
 }
 
 const utf16Warning =
-  "the cookie file is in UTF-16, and the cookie has letters beyond ASCII: nodes of an older version lose them, and cannot connect; save it as UTF-8"
+  "the cookie file is encoded as UTF-16 and contains non-ASCII characters, which older releases misread, so nodes that run them cannot connect; save the file as UTF-8"
 
 /** Parses the content of a cookie file. Returns `undefined` if it is neither UTF-8 nor UTF-16. */
 export const parseCookieFile = (bytes: Uint8Array): Parsed<CookieOfText> | undefined => {

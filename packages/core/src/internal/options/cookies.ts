@@ -32,20 +32,20 @@ const readOne = (given: unknown): Read<CookieOfText> => {
   const text = isRedacted ? revealed(given) : given
   const kind = `${isRedacted ? "Redacted, " : ""}${kindOf(text)}`
   if (text === undefined || text === null || text === "") {
-    return refuse(kind, "a string; is the environment variable that it comes from set?")
+    return refuse(kind, "a string; if it comes from an environment variable, check that the variable is set")
   }
-  if (typeof text !== "string") return refuse(kind, "a string, or a Redacted string")
+  if (typeof text !== "string") return refuse(kind, "a string or a Redacted string")
   const cookie = parseCookieText(text)
   return cookie.ok ? Result.succeed(cookie.value) : refuse("<redacted>", `${aCookie} (${cookie.reason})`)
 }
 
 const readLabelled = (given: unknown): Read<Labelled> => {
-  if (!isRecord(given)) return refuse(`a list with ${kindOf(given)} in it`, oneOrTwo)
+  if (!isRecord(given)) return refuse(`a list that contains ${kindOf(given)}`, oneOrTwo)
   const unknown = OptionKeys.unknown(given, ["label", "cookie"])
   if (unknown !== undefined) return Result.fail({ ...unknown, value: unknownOption })
   const { label } = given
   if (typeof label !== "string" || !/^[\x21-\x7e]{1,64}$/.test(label)) {
-    return refuse(`labelled ${show(label)}`, "a label of 1-64 printable ASCII characters")
+    return refuse(`labelled ${show(label)}`, "a label of 1 to 64 printable ASCII characters")
   }
   return Result.map(readOne(given["cookie"]), (cookie) => ({ label, ...cookie }))
 }
@@ -74,7 +74,7 @@ export const cookieFromFile = Effect.fnUntraced(function* (given: string | undef
     const entropy = yield* Entropy
     file = createSecret(path, `hex:${toHex(entropy.bytes(32))}`, toHex(entropy.bytes(8)))
     if (file._tag === "Read")
-      yield* Effect.logInfo(`created the cookie file ${path}: nodes with the same cookie can connect`)
+      yield* Effect.logInfo(`created the cookie file ${path}; any node that has the same cookie can connect`)
   }
   switch (file._tag) {
     case "Read": {

@@ -1,6 +1,6 @@
 /**
- * Removes what an editor, a shell, Docker or Windows adds around a string: a byte-order mark, blanks, line ends and a pair of quotes. It
- * is idempotent, so several readers may apply it.
+ * Strips the characters that an editor, a shell, Docker or Windows may add around a string: a byte-order mark,
+ * whitespace, line endings and a pair of quotes. It is safe to apply more than once.
  */
 export const trimText = (text: string): string => {
   const trimmed = text.trim()
@@ -31,5 +31,5 @@ const quoted = (path: string): string =>
 /** The command that converts a secret file to UTF-8, so that only its owner can read the new file. */
 export const howToConvert = (path: string): string => {
   const [from, to] = [quoted(path), quoted(`${path}.utf8`)]
-  return `it is not UTF-8: run (umask 077; iconv -f WINDOWS-1252 -t UTF-8 ${from} > ${to} && mv ${to} ${from}), with the encoding of the file`
+  return `it is not encoded as UTF-8; to convert it, run (umask 077; iconv -f WINDOWS-1252 -t UTF-8 ${from} > ${to} && mv ${to} ${from}), replacing WINDOWS-1252 with the file's actual encoding`
 }

@@ -11,15 +11,15 @@ export const observerOptions = Field.struct({
   cookieFile: Field.nullAsAbsent(
     Field.text({
       description: cookieFile.about.description,
-      otherwise: "`~/.gc.cookie`, which an observer never creates",
+      otherwise: "`~/.gc.cookie`, although an observer never creates that file",
       expected: cookieFile.expected
     })
   ),
   security,
   allowPlaintext,
   name: Field.text({
-    description: "The name of the observer in the logs of nodes.",
-    otherwise: "`observer-` and 8 hex digits, at the first address of this machine",
+    description: "The name that the observer appears under in the logs of the nodes.",
+    otherwise: "`observer-` followed by 8 hex digits, at this machine's first address",
     expected: "basename@host, for example watch@10.0.0.7",
     read: NodeName.parse
   })

@@ -40,7 +40,7 @@ export const valueCodec = <A, I>(schema: Schema.Codec<A, I>): ValueCodec<A> => {
   return {
     decode,
     encode: (key, given) => {
-      if (!isKey(key)) return `expected a key that is a string of 1-${maxKeyLength} characters`
+      if (!isKey(key)) return `the key must be a string of 1 to ${maxKeyLength} characters`
       const json = attempt(() => toJson(given))
       if (json instanceof Mismatch) return refuse(json)
       const value = decode(JSON.parse(json))

@@ -6,8 +6,8 @@ import { ownAddressesBy } from "../ownAddresses.ts"
 import { type Advertise, selectorOf } from "./hostOptions.ts"
 
 /**
- * Returns the host to listen on, or `undefined` for every address, IPv6 and IPv4. In plain mode it is `127.0.0.1`
- * unless `host` or `allowPlaintext` is set.
+ * Returns the host to listen on, where `undefined` means every IPv6 and IPv4 address. In plain mode, it returns
+ * `127.0.0.1` unless `host` or `allowPlaintext` is set.
  *
  * @category options
  * @since 0.2.0
@@ -18,7 +18,12 @@ export const listenHost = (
   security: LinkSecurity
 ): string | undefined => settings.host ?? (mode === "plain" && !security.allowPlaintext ? "127.0.0.1" : undefined)
 
-/** `listenHost` for servers that need a host: `0.0.0.0` in place of `undefined`. @category options @since 0.1.0 */
+/**
+ * Works like `listenHost`, but returns `0.0.0.0` instead of `undefined`. Use it for servers that always need a host.
+ *
+ * @category options
+ * @since 0.1.0
+ */
 export const bindHost = (
   settings: { readonly host: string | undefined },
   mode: SecurityMode,
@@ -28,10 +33,12 @@ export const bindHost = (
 const loopbackOf = (bound: string): string => (bound.includes(":") ? "::1" : "127.0.0.1")
 
 /**
- * Returns the function that reads the addresses to advertise: that of the option `advertise`, or of the bound host. For
- * a network, an interface or an unspecified host these are the present addresses of this machine, the last ones while it has none, or
- * loopback if it never had any. The
- * function returns the same array until they change.
+ * Returns a function that gives you the addresses to advertise. They come from the `advertise` option if it is set, and
+ * otherwise from the host that the server is bound to.
+ *
+ * For a network, an interface or a wildcard host, the function returns the machine's current addresses. If the machine
+ * has none at the moment, it returns the last ones that it had, or loopback if it never had any. As long as the
+ * addresses don't change, you get the same array back.
  *
  * @category options
  * @since 0.2.0
@@ -72,7 +79,7 @@ export const loopbackWarning = (
   bound: string
 ): string | undefined => {
   if (host !== undefined && !isLoopback(host) && isLoopback(bound)) {
-    return Reason.sentence("loopback_name", `${host} is ${bound}`)
+    return Reason.sentence("loopback_name", `${host} resolves to ${bound}`)
   }
   const selector = advertise && selectorOf(advertise.host)
   return selector !== undefined && ownAddressesBy(selector)().length === 0
@@ -80,7 +87,7 @@ export const loopbackWarning = (
     : undefined
 }
 
-/** The first address of `advertising`. @category options @since 0.1.0 */
+/** Returns just the first of the addresses from `advertising`. @category options @since 0.1.0 */
 export const advertised = (
   settings: { readonly advertise: Advertise | undefined },
   protocol: string,

@@ -10,21 +10,21 @@ import type { Wire } from "./wire.ts"
  */
 const leastHello = 128
 
-/** The part of an incoming socket that the backlog uses. @category models @since 0.1.0 */
+/** The properties that a `Backlog` needs from an incoming socket. @category models @since 0.1.0 */
 export interface Incoming {
   readonly remoteAddress?: string | undefined
   readonly bytesRead: number
   destroy(): unknown
 }
 
-/** An incoming connection that `accept` has not returned yet. It gets its `wire` when its handshake is done. */
+/** An incoming connection that `accept` hasn't returned yet. Its `wire` is set once its handshake has finished. */
 export class Pending implements Unproven {
   readonly host: string | undefined
   socket: Incoming
-  /** The reason to count if the connection closes during its handshake. */
+  /** The reason to record in the metrics if the connection closes during its handshake. */
   reason: DropReason = "handshake"
   wire: Wire | undefined
-  /** The sequence number of its last activity, among the activities of all connections. */
+  /** When the connection was last active, as a sequence number that all connections in the backlog share. */
   heardAt: number
 
   constructor(socket: Incoming, heardAt: number) {
@@ -40,8 +40,8 @@ export class Pending implements Unproven {
 }
 
 /**
- * At most `max` incoming connections that are in their handshake or waiting for `accept`. When one more arrives, an
- * older one is closed: `makesRoom` of `@gc/core/Pending` selects it.
+ * Holds up to `max` incoming connections that are still in their handshake or are waiting for `accept`. If another one
+ * arrives when the backlog is full, an older one is closed, as chosen by `makesRoom` from `@gc/core/Pending`.
  */
 export class Backlog {
   readonly #drop: (reason: DropReason) => void
@@ -60,7 +60,7 @@ export class Backlog {
     return this.#closed
   }
 
-  /** Adds a connection at the start of its handshake. */
+  /** Adds a connection whose handshake is about to start. */
   add(socket: Incoming): Pending {
     const pending = new Pending(socket, this.#heard++)
     const leaving = this.#pending.add(pending)
@@ -71,12 +71,12 @@ export class Backlog {
     return pending
   }
 
-  /** Records that the connection has sent bytes. */
+  /** Records that bytes have just arrived on a connection. */
   heard(pending: Pending): void {
     pending.heardAt = this.#heard++
   }
 
-  /** Makes the connection available to `take`, unless it has been dropped. */
+  /** Marks a connection as ready, so that `take` can return it. It has no effect if the connection has been dropped. */
   ready(pending: Pending, socket: Incoming, wire: Wire): void {
     if (!this.#pending.has(pending)) return
     pending.socket = socket
@@ -86,12 +86,17 @@ export class Backlog {
     this.#changed.openUnsafe()
   }
 
-  /** Closes the connection and counts the reason, unless it has been taken or dropped. */
+  /**
+   * Closes a connection and records the reason in the metrics. It has no effect if the connection has already been
+   * taken or dropped.
+   */
   drop(pending: Pending, reason: DropReason): void {
     if (this.remove(pending)) this.#drop(reason)
   }
 
-  /** Closes the connection without counting it. Returns false if it has been taken or dropped. */
+  /**
+   * Closes a connection without recording it in the metrics. Returns `false` if it has already been taken or dropped.
+   */
   remove(pending: Pending): boolean {
     if (!this.#pending.delete(pending)) return false
     this.#discard(pending)
@@ -103,7 +108,7 @@ export class Backlog {
     pending.socket.destroy()
   }
 
-  /** Removes and returns the connection that became ready first. */
+  /** Removes and returns the connection that has been ready the longest, if there is one. */
   take(): Wire | undefined {
     const [pending] = this.#ready
     if (pending === undefined) return undefined
@@ -112,7 +117,7 @@ export class Backlog {
     return pending.wire
   }
 
-  /** Completes when `take` may return a connection, or when the backlog is closed. */
+  /** Waits until it is worth calling `take` again, or until the backlog is closed. */
   readonly changed: Effect.Effect<void> = Effect.suspend(() => {
     if (!this.#closed && this.#ready.size === 0) this.#changed.closeUnsafe()
     return this.#changed.await

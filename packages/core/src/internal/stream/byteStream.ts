@@ -1,16 +1,17 @@
 import * as Option from "effect/Option"
 
 /**
- * The byte stream under a `Wire`. Sockets of `node:net` and `node:tls` are byte streams. `end` writes the remaining
- * bytes and then closes this side. `write` calls `done` once the bytes have left this process.
+ * The stream of bytes that a `Wire` runs over. Sockets from `node:net` and `node:tls` already fit this interface. `end`
+ * must write any remaining bytes and then close this side of the stream. `write` must call `done` once the bytes have
+ * left the process.
  *
  * @category models
  * @since 0.1.0
  */
 export interface ByteStream {
-  /** Whether `write` copies its bytes. Small frames are then gathered into larger writes. */
+  /** Set this if `write` copies the bytes that it is given. Small frames are then combined into larger writes. */
   readonly copies?: boolean
-  /** The number of written bytes that have not left the process. An encrypted stream keeps copies of them. */
+  /** How many written bytes haven't left the process yet. An encrypted stream holds copies of them. */
   readonly writableLength?: number
   readonly encrypted?: boolean
   readonly closed: boolean
@@ -28,18 +29,18 @@ export interface ByteStream {
   once(event: "close", listener: () => void): unknown
 }
 
-/** The peer of a socket, for errors, logs and limits. @category models @since 0.1.0 */
+/** Identifies the other end of a socket, for use in errors, logs and limits. @category models @since 0.1.0 */
 export interface Remote {
-  /** The name of the transport, for errors. */
+  /** The transport's name, as it appears in errors. */
   readonly transport: string
-  /** The address for errors and logs, such as `tcp://127.0.0.1:52114`. */
+  /** The address as it appears in errors and logs, such as `tcp://127.0.0.1:52114`. */
   readonly text: string
   readonly host: Option.Option<string>
 }
 
 const unmapped = (host: string): string => host.replace(/^::ffff:(?=\d+\.\d+\.\d+\.\d+$)/i, "")
 
-/** Returns the peer of a connected socket. @category constructors @since 0.1.0 */
+/** Describes the other end of a connected socket. @category constructors @since 0.1.0 */
 export const remoteOf = (
   transport: string,
   protocol: string,

@@ -6,7 +6,12 @@ import { readCertificates } from "./certificates.ts"
 import { pemText } from "./pem.ts"
 import { certificateNames, pemsOf, type TlsMaterial } from "./tlsModes.ts"
 
-/** A reason why peers refuse a certificate, for `Reason.explain`. @category models @since 0.2.0 */
+/**
+ * A problem that will make peers reject a certificate. Pass its `reason` and `seen` to `Reason.explain`.
+ *
+ * @category models
+ * @since 0.2.0
+ */
 export interface CertificateProblem {
   readonly reason:
     | "certificate_expired"
@@ -14,7 +19,7 @@ export interface CertificateProblem {
     | "certificate_foreign"
     | "certificate_usage"
     | "certificate_name"
-  /** The part of `tls` that has the problem. */
+  /** Which part of the `tls` option the problem is in. */
   readonly part: "cert" | "ca"
   readonly seen: string
 }
@@ -34,8 +39,11 @@ const isRoot = (certificate: X509Certificate, roots: ReadonlyArray<X509Certifica
   certificate.subject === certificate.issuer && roots.some((root) => root.raw.equals(certificate.raw))
 
 /**
- * Checks a certificate as a peer with the same `ca` will in `mtls` mode: the dates and purposes of its chain, and its
- * authority, and its names if `node` is given. `now` is in milliseconds since 1970. A `cert` without a certificate has no problems of this kind.
+ * Finds the problems that would make a peer with the same `ca` reject a certificate in `mtls` mode. It checks the dates
+ * and key usages of the whole chain, and who issued it. If you pass `node`, it also checks that the certificate is
+ * valid for that name.
+ *
+ * `now` is in milliseconds since 1970. If `cert` contains no certificate at all, no problems are reported.
  *
  * @category conversions
  * @since 0.2.0
@@ -68,7 +76,11 @@ export const certificateProblems = (
   }
   const names = leaf?.subjectAltName ?? ""
   if (leaf !== undefined && node !== undefined && !certifies(certificateNames(names), node)) {
-    problems.push({ reason: "certificate_name", part: "cert", seen: `it names ${quoted(names)}, not ${node}` })
+    problems.push({
+      reason: "certificate_name",
+      part: "cert",
+      seen: `it is valid for ${quoted(names)}, but not for ${node}`
+    })
   }
   return problems
 }
@@ -97,7 +109,7 @@ export const warnOfProblems = Effect.fnUntraced(function* (
   )
   for (const { part, reason, seen } of problems) {
     if (before.includes(seen)) continue
-    const text = `${where(part)}: peers will refuse this node: ${Reason.sentence(reason, seen)}`
+    const text = `${where(part)}: peers will refuse this node, because ${Reason.sentence(reason, seen)}`
     yield* Effect.annotateLogs(Effect.logWarning(text), { reason })
   }
 })

@@ -6,7 +6,7 @@ import { ConnectTimeout } from "../../TransportError.ts"
 import { openReason } from "./errors.ts"
 import type { Wire } from "./wire.ts"
 
-/** The part of a dialed socket that `dialed` uses. @category models @since 0.1.0 */
+/** The properties that `dialed` needs from an outgoing socket. @category models @since 0.1.0 */
 export interface DialedSocket {
   readonly connecting: boolean
   readonly closed: boolean
@@ -33,8 +33,8 @@ const destroy = (socket: DialedSocket): Effect.Effect<void> =>
   })
 
 /**
- * Dials: `connect` creates the socket, and `opened` waits until it carries frames, which may take `timeout`. The
- * connection closes with the scope. A dial that fails or is interrupted leaves no socket open.
+ * Opens an outgoing connection, which closes with the scope. `connect` creates the socket, and `opened` then has up to
+ * `timeout` to get it ready for frames. If the attempt fails or is interrupted, the socket is closed.
  *
  * @category constructors
  * @since 0.1.0

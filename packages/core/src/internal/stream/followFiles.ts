@@ -12,14 +12,15 @@ import { pemText } from "./pem.ts"
 const isCutOff = (pem: string): boolean => pem.lastIndexOf("-----BEGIN") > pem.lastIndexOf("-----END")
 
 /**
- * Loads PEM files into an object, and updates its properties after each change, until the scope of the caller closes.
- * Without a scope it loads them once.
+ * Loads PEM files into an object, and updates the object's properties whenever the files change, until the caller's
+ * scope closes. If there is no scope, the files are only loaded once.
  *
  * **Details**
  *
- * - The files are read by their paths every 2 seconds, so replaced files and swapped symbolic links are noticed.
- * - A change counts once two reads in a row agree, because a renewal writes one file after the other.
- * - Files that cannot be used change nothing. The reason is logged once.
+ * - The files are read again every 2 seconds. They are opened by path each time, so replacing a file or swapping a
+ *   symbolic link is noticed too.
+ * - A change only takes effect once two reads in a row agree, because a renewal writes the files one after another.
+ * - If the new files can't be used, the object stays as it is and the reason is logged once.
  *
  * @category utils
  * @since 0.2.0
@@ -57,9 +58,15 @@ export const followFiles = Effect.fnUntraced(function* <A extends object>(option
     if (last !== before || last === used) return
     const cutOff = paths[texts.findIndex(isCutOff)]
     const problem =
-      cutOff === undefined ? yield* renew : `${files.resolve(cutOff)} ends within a PEM block: write it again`
-    if (problem === undefined) yield* Effect.logInfo(`${key}: new connections use the changed files`)
-    else if (problem !== warning) yield* Effect.logWarning(`${key}: the last good files stay in use: ${problem}`)
+      cutOff === undefined
+        ? yield* renew
+        : `${files.resolve(cutOff)} is cut off in the middle of a PEM block; write the file again`
+    if (problem === undefined)
+      yield* Effect.logInfo(`${key}: the files have changed, and new connections will use them`)
+    else if (problem !== warning)
+      yield* Effect.logWarning(
+        `${key}: still using the last good files, because the new ones cannot be used: ${problem}`
+      )
     used = problem === undefined ? last : undefined
     warning = problem
   })

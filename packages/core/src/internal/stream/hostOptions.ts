@@ -5,15 +5,15 @@ import { networkOf } from "../networks.ts"
 import { ownAddressesBy, ownDevices, type Selector } from "../ownAddresses.ts"
 
 /**
- * The address that other nodes dial. A part that is `undefined` is that of the listener.
+ * The address that other nodes should connect to. Any part that is `undefined` is taken from the listener.
  *
  * @category models
  * @since 0.1.0
  */
 export interface Advertise {
   /**
-   * A host, or `auto` for the default. A network such as `10.20.0.0/16` selects the addresses of this machine in it, and
-   * `%eth0` those of an interface.
+   * A host, or `auto` for the default. A network such as `10.20.0.0/16` selects this machine's addresses in that
+   * network, and `%eth0` selects the addresses of that interface.
    */
   readonly host: string
   readonly port: number | undefined
@@ -34,18 +34,18 @@ const isOwnName = (name: string): boolean => name === hostname().toLowerCase()
 const isDevice = (text: string): boolean =>
   !/^(\d+\.){3}\d|^\[|::/.test(text) && ownDevices().includes(text.toLowerCase()) && !isOwnName(text.toLowerCase())
 
-const asName = "end a host name with a dot to keep it as it is"
+const asName = "if you mean a host name, add a dot at the end"
 
 /** Common mistakes in place of a host, with the reason. The first match counts. */
 const mistakes: ReadonlyArray<readonly [pattern: RegExp, reason: string]> = [
-  [/\$|^%.*%$|\{\{|^<.*>$/, "gc expands no variables or templates: write the value itself"],
+  [/\$|^%.*%$|\{\{|^<.*>$/, "gc does not expand variables or templates, so write the value itself"],
   [
     /^(undefined|null|nil|none|true|false|_\w+_)$/i,
-    `a placeholder: write the value, or leave the option out; ${asName}`
+    `this looks like a placeholder, so write the real value or leave the option out; ${asName}`
   ],
-  [/[,;]/, "a list: write one value"],
-  [/:\/\//, "a URL: write its host"],
-  [/\//, 'not a network such as "10.20.0.0/16"']
+  [/[,;]/, "this is a list, but only one value is allowed"],
+  [/:\/\//, "this is a URL, so write just its host"],
+  [/\//, 'this is not a valid network such as "10.20.0.0/16"']
 ]
 
 /** The names that Linux, macOS and VPNs give to interfaces, and that hosts hardly have. */
@@ -59,9 +59,9 @@ const readPlace = (text: string): Result.Result<string, string> => {
   if (mistake !== undefined) return Result.fail(mistake)
   const bracketed = text.includes(":") && !text.startsWith("[") ? `[${text}]` : text
   const host = Result.getOrUndefined(Address.parse(`tcp://${bracketed}:1`))?.host
-  if (host === undefined) return Result.fail("not a host")
+  if (host === undefined) return Result.fail("this is not a valid host")
   return deviceName.test(host) && !isOwnName(host)
-    ? Result.fail(`no such interface is up, only ${ownDevices().join(", ") || "hidden ones"}; ${asName}`)
+    ? Result.fail(`no interface with this name is up, only ${ownDevices().join(", ") || "hidden ones"}; ${asName}`)
     : Result.succeed(host)
 }
 
@@ -76,8 +76,8 @@ const every = /^(\*|any|all)$/i
 /** Reads the option `host` into a host, or `undefined` for the default. A network or an interface gives its first address. */
 export const readHost = (text: string): Result.Result<string | undefined, string> => {
   if (automatic.test(text)) return Result.succeed(undefined)
-  if (every.test(text)) return Result.fail('write "::" or "0.0.0.0" for every address')
-  if (!isDevice(text) && withPort.test(text)) return Result.fail("the port belongs in the option port")
+  if (every.test(text)) return Result.fail('to listen on every address, write "::" or "0.0.0.0"')
+  if (!isDevice(text) && withPort.test(text)) return Result.fail("set the port with the port option instead")
   return Result.flatMap(readPlace(text), (place) => {
     const selector = selectorOf(place)
     const host = selector === undefined ? place : ownAddressesBy(selector)()[0]
@@ -86,8 +86,9 @@ export const readHost = (text: string): Result.Result<string | undefined, string
 }
 
 /**
- * Reads a host, an interface of this machine, a network or `auto`, each with or without a port: `rosa`, `eth0:4371`,
- * `[::1]:4371`, `::1`, `10.20.0.0/16`. `tcp://` or `tls://` may precede it. Fails with the reason.
+ * Parses the `advertise` option. It accepts a host, one of this machine's interfaces, a network or `auto`, each with an
+ * optional port. Examples are `web-1`, `eth0:4371`, `[::1]:4371`, `::1` and `10.20.0.0/16`. A leading `tcp://` or
+ * `tls://` is allowed. If the value is invalid, the failure explains why.
  *
  * @category options
  * @since 0.1.0
@@ -100,10 +101,12 @@ export const readAdvertise = (given: string): Result.Result<Advertise, string> =
   const port = digits === undefined ? undefined : Number(digits)
   if (port !== undefined && (port < 1 || port > 65_535)) return Result.fail("the port must be from 1 to 65535")
   if (automatic.test(place) || every.test(place)) return Result.succeed({ host: "auto", port })
-  if (place === "" && port !== undefined) return Result.fail(`write "auto:${port}" for another port only`)
+  if (place === "" && port !== undefined) return Result.fail(`to change only the port, write "auto:${port}"`)
   return Result.flatMap(readPlace(place), (host) =>
     Address.isUnspecified(host)
-      ? Result.fail("an unspecified address cannot be dialed: leave the option out for the addresses of this machine")
+      ? Result.fail(
+          "other nodes cannot connect to a wildcard address; leave the option out to advertise this machine's own addresses"
+        )
       : Result.succeed({ host, port })
   )
 }

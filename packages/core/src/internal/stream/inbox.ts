@@ -174,7 +174,7 @@ export class Inbox {
     this.#socket.pause()
     return next._tag === "TooLarge"
       ? new Transport.FrameTooLarge({ declared: next.length, limit: next.max })
-      : new Transport.FrameMalformed({ detail: "a frame of length 0, which has no type" })
+      : new Transport.FrameMalformed({ detail: "the frame has a length of 0, so it has no type" })
   }
 
   #next(): ReturnType<FrameDecoder["next"]> {

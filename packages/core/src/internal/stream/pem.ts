@@ -22,8 +22,9 @@ const rewrite = (whole: string, label: string, body: string): string => {
 }
 
 /**
- * Returns the text of certificates or a key in PEM form, with the lines that OpenSSL expects. OpenSSL silently ignores
- * a block behind a byte-order mark, behind blanks, or in the last line of another block, where files were joined.
+ * Normalises PEM certificates or a PEM key into the line layout that OpenSSL expects. Without this, OpenSSL silently
+ * ignores a block that follows a byte-order mark or whitespace, or that starts on the last line of another block
+ * because two files were concatenated.
  *
  * @category conversions
  * @since 0.1.0

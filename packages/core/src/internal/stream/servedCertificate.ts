@@ -38,7 +38,9 @@ export const followCertificate = Effect.fnUntraced(function* (options: {
         Result.try({ try: () => server.setSecureContext?.(mode.server), catch: unusable })
       )
       if (Result.isFailure(replaced)) {
-        return yield* Effect.logWarning(`${address}: keeps its last certificate: ${replaced.failure}`)
+        return yield* Effect.logWarning(
+          `${address}: still using the previous certificate, because the new one cannot be used: ${replaced.failure}`
+        )
       }
       served = tried
     } else if (Math.abs(now - checkedAt) < checkInterval) return

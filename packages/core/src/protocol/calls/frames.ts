@@ -31,7 +31,7 @@ export const toCaller = {
 /** The reasons of a refusal. The index is the code. */
 export const refusals = ["notServed", "busy", "stopped", "unsendable", "unreadable"] as const
 
-/** The reason why a server sends no answer. */
+/** The reason that a server gives for not answering a call. */
 export type Refusal = (typeof refusals)[number]
 
 /** The states of calls that are not in progress, in a tally. */
@@ -48,7 +48,9 @@ export const incarnationOf = (instance: string): Incarnation => ({
   low: Number.parseInt(instance.slice(8, 16), 16)
 })
 
-/** A payload: a string is sent as UTF-8, and a pair as one piece. */
+/**
+ * The payload of a request or an answer. A string is sent as UTF-8, and the two halves of a pair are sent as one piece.
+ */
 export type Body = string | Uint8Array | readonly [head: Uint8Array, payload: Uint8Array]
 
 export const headLength = 13
@@ -122,7 +124,7 @@ export const pairsOf = (frame: Uint8Array): ReadonlyArray<Pair> | undefined => {
 
 /** Describes a frame that cannot be read. */
 export const unreadable = (frame: Uint8Array): string =>
-  `a frame of kind ${frame[0] ?? "none"} with ${frame.length} bytes is unknown or incomplete`
+  `received an unknown or incomplete frame (kind ${frame[0] ?? "none"}, ${frame.length} bytes)`
 
 /** Whether a number comes after another one. Numbers wrap around at 2³². */
 export const isLater = (number: number, than: number): boolean => ((number - than) | 0) > 0

@@ -15,7 +15,7 @@ export class ChangedBytes extends Error {
   override readonly name = "ChangedBytes"
   constructor() {
     super(
-      "the memory of a message was transferred or resized while it was written, so the peer may have received wrong bytes: send a copy (slice) of memory that you transfer"
+      "a message's memory was transferred or resized while it was being written, so the peer may have received the wrong bytes; if you transfer memory, send a copy made with slice()"
     )
   }
 }

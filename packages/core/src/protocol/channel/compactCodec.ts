@@ -53,7 +53,7 @@ export const compactCodec = (layout: Layout): CompactCodec => {
     },
     decode: (message) => {
       if (!isCompact(message) || message.length < headLength || u32At(message, 1) !== number)
-        throw new MalformedError("a message of another layout")
+        throw new MalformedError("the message was encoded with a different layout")
       const reader = new ValueReader(message, headLength)
       const value = read(reader)
       reader.end()
@@ -181,7 +181,7 @@ const union = (members: ReadonlyArray<ValueCodec>): ValueCodec => ({
   },
   read: (reader) => {
     const member = members[reader.varint()]
-    if (member === undefined) throw new MalformedError("a union has no such member")
+    if (member === undefined) throw new MalformedError("the message refers to a union member that does not exist")
     return member.read(reader)
   }
 })

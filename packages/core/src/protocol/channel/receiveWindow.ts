@@ -166,10 +166,10 @@ export class ReceiveWindow {
   receive(bytes: Uint8Array, start: number, end: number, more: boolean, lent?: ArrayBufferLike): Received {
     const length = end - start
     const cost = length + frameCost
-    if (cost > this.#outstanding) return "data beyond the credit"
+    if (cost > this.#outstanding) return "the peer sent more data than its credit allows"
     const before = this.#size
     const { maxMessageSize } = this.#budget
-    if (before + length > maxMessageSize) return `a message of more than ${maxMessageSize} bytes`
+    if (before + length > maxMessageSize) return `the peer sent a message of more than ${maxMessageSize} bytes`
     this.#outstanding -= cost
     this.#owed += cost
     if (more || before > 0) {

@@ -34,25 +34,27 @@ export class ValueReader {
 
   /** Throws if bytes follow the value. */
   end(): void {
-    if (this.#at !== this.#bytes.length) throw new MalformedError(`${this.#bytes.length - this.#at} bytes too many`)
+    if (this.#at !== this.#bytes.length)
+      throw new MalformedError(`found ${this.#bytes.length - this.#at} extra bytes at the end`)
   }
 
   /** Counts an array or a struct. Throws beyond the maximum. */
   begins(): void {
-    if (++this.#objects > maxObjects) throw new MalformedError(`more than ${maxObjects} arrays and structs`)
+    if (++this.#objects > maxObjects)
+      throw new MalformedError(`the message contains more than ${maxObjects} arrays and structs`)
   }
 
   /** A byte with the value 0 or 1. */
   flag(): boolean {
     const value = this.#u8()
-    if (value > 1) throw new MalformedError(`${value} is not a flag`)
+    if (value > 1) throw new MalformedError(`expected a flag of 0 or 1, but got ${value}`)
     return value === 1
   }
 
   /** Throws for any byte except 0. */
   zero(): void {
     const value = this.#u8()
-    if (value !== 0) throw new MalformedError(`${value} in the place of a literal`)
+    if (value !== 0) throw new MalformedError(`expected 0 for a literal, but got ${value}`)
   }
 
   /** An unsigned integer of 32 bits, as written by `ValueWriter`. */
@@ -66,7 +68,7 @@ export class ValueReader {
       value |= (byte & 0x7f) << shift
       if (byte < 0x80) return value >>> 0
     }
-    throw new MalformedError("an integer of more than 32 bits")
+    throw new MalformedError("an integer is longer than 32 bits")
   }
 
   /** The number of values that follow. Each has at least one byte. */
@@ -94,19 +96,19 @@ export class ValueReader {
     try {
       return utf8Decoder.decode(this.#bytes.subarray(from, this.#at))
     } catch {
-      throw new MalformedError("a text is not valid UTF-8")
+      throw new MalformedError("a string is not valid UTF-8")
     }
   }
 
   #u8(): number {
     const value = this.#bytes[this.#at]
-    if (value === undefined) throw new MalformedError("bytes are missing")
+    if (value === undefined) throw new MalformedError("the data ends too early")
     this.#at++
     return value
   }
 
   #require(bytes: number): void {
     const missing = bytes - (this.#bytes.length - this.#at)
-    if (missing > 0) throw new MalformedError(`${missing} bytes missing`)
+    if (missing > 0) throw new MalformedError(`the data ends ${missing} bytes too early`)
   }
 }

@@ -1,7 +1,7 @@
 import { isSameHost } from "../wire/hosts.ts"
 import { hostOf, isSameName } from "../wire/names.ts"
 
-/** The subject alternative names of a peer's certificate. */
+/** The subject alternative names in a peer's certificate, grouped by type. */
 export interface CertificateNames {
   readonly dns: ReadonlyArray<string>
   readonly ip: ReadonlyArray<string>

@@ -31,7 +31,7 @@ const modeNames = ["plain", "psk", "mtls"]
 
 /** The reason to refuse a peer of another mode. */
 export const modeMismatch = (theirs: number, ours: Mode): string =>
-  `the peer has the security mode ${modeNames[theirs] ?? theirs}, and this node ${modeNames[ours]}`
+  `the peer uses the security mode ${modeNames[theirs] ?? theirs}, but this node uses ${modeNames[ours]}`
 
 /** The version of the protocol that this code speaks. */
 export const protocolVersion = 1
@@ -59,7 +59,7 @@ const rejectCode: Field<RejectCode> = {
   write: u16.write,
   read: (reader) => {
     const code = u16.read(reader)
-    if (!isRejectCode(code)) throw new MalformedError(`REJECT with code ${code}`)
+    if (!isRejectCode(code)) throw new MalformedError(`REJECT has the invalid code ${code}`)
     return code
   }
 }
@@ -92,15 +92,16 @@ const handshakeFrame = union(frames)
 /** Encodes a frame. Throws a `RangeError` for a value out of bounds. */
 export const encodeHandshakeFrame = (frame: AnyOf<Frames>): Frame => {
   const encoded = encode(handshakeFrame, frame)
-  if (encoded.length > maxHandshakeFrame) throw new RangeError(`a handshake frame of ${encoded.length} bytes`)
+  if (encoded.length > maxHandshakeFrame)
+    throw new RangeError(`a handshake frame of ${encoded.length} bytes is too large`)
   return encoded
 }
 
 /** The reason why a frame cannot be the one that is due, if there is one. */
 export const frameProblem = (frame: Frame, tag: keyof Frames): string | undefined => {
-  if (frame.length > maxHandshakeFrame) return `a handshake frame of ${frame.length} bytes`
+  if (frame.length > maxHandshakeFrame) return `a handshake frame of ${frame.length} bytes is too large`
   const [type] = frames[tag]
-  return frame[0] === type ? undefined : `a frame of type ${frame[0]} where ${type} was due`
+  return frame[0] === type ? undefined : `expected a frame of type ${type}, but got type ${frame[0]}`
 }
 
 /**
@@ -123,6 +124,6 @@ export const decodeHelloVersions = (frame: Frame): Parsed<{ readonly verMin: num
   if (problem !== undefined) return refused(problem)
   const start = parsing(() => helloStart.read(new ByteReader(frame)))
   if (!start.ok) return start
-  if (start.value.magic !== helloMagic) return refused("HELLO does not begin with GCH1")
-  return start.value.verMin > start.value.verMax ? refused("HELLO offers no version") : start
+  if (start.value.magic !== helloMagic) return refused("HELLO does not start with GCH1")
+  return start.value.verMin > start.value.verMax ? refused("HELLO does not offer any version") : start
 }

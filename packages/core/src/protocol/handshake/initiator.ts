@@ -140,15 +140,15 @@ const receiveWelcome = (state: AwaitingWelcome, frame: Frame): InitiatorStep => 
   const problem = frameProblem(frame, "Welcome")
   if (problem !== undefined) return failed(codes.malformed, problem)
   if (!isSealed(state.keys.responder, "gch1 welcome", state.th3, frame)) {
-    return failed(codes.auth_failed, "the MAC of WELCOME is wrong")
+    return failed(codes.auth_failed, "WELCOME has an invalid MAC")
   }
   const welcome = decodeHandshakeFrame("Welcome", frame)
   if (!welcome.ok) return failed(codes.malformed, welcome.reason)
   const identity = decodeIdentity(welcome.value.identity)
   if (!identity.ok) return failed(codes.malformed, identity.reason)
   const peer = identity.value
-  if (peer.dialed !== undefined) return failed(codes.malformed, "WELCOME has a dialed name")
-  if (peer.attempt !== 0) return failed(codes.malformed, "WELCOME has an attempt")
+  if (peer.dialed !== undefined) return failed(codes.malformed, "WELCOME must not contain a dialled name")
+  if (peer.attempt !== 0) return failed(codes.malformed, "WELCOME must not contain an attempt number")
   const { decision: code, retryAfterMs } = welcome.value
   if (code === accepted) {
     return { _tag: "Welcomed", state: { _tag: "Deciding", keys: state.keys, th4: hashNext(state.th3, frame) }, peer }

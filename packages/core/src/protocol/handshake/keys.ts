@@ -39,14 +39,14 @@ export const parseCookie = (text: string): Parsed<Cookie> => {
     const bytes = fromHex(text.slice(4))
     return bytes?.length === keyLength
       ? parsed({ _tag: "Raw", bytes })
-      : refused('a cookie that begins with "hex:" goes on with exactly 64 hexadecimal digits')
+      : refused('a cookie that starts with "hex:" must continue with exactly 64 hexadecimal digits')
   }
   if (!isWellFormed(text)) return refused("a cookie must be well-formed Unicode")
   const passphrase = text.normalize("NFC")
   const length = Array.from(passphrase).length
   return length < minPassphraseLength
     ? refused(
-        `a cookie is "hex:" and 64 hexadecimal digits, or at least ${minPassphraseLength} characters, not ${length}`
+        `a cookie must be "hex:" and 64 hexadecimal digits, or at least ${minPassphraseLength} characters long, but this one has ${length}`
       )
     : parsed({ _tag: "Passphrase", text: passphrase })
 }
@@ -78,7 +78,8 @@ export const deriveKey = (root: Uint8Array, info: string): Uint8Array => hkdf(ro
  * (`EXPORTER-gch1-key`, empty context), so the keys belong to a single connection.
  */
 export const deriveKeys = (root: Uint8Array): Keys => {
-  if (root.length !== keyLength) throw new RangeError(`a root key has ${keyLength} bytes, not ${root.length}`)
+  if (root.length !== keyLength)
+    throw new RangeError(`a root key must be ${keyLength} bytes long, but this one has ${root.length}`)
   return {
     root,
     initiator: deriveKey(root, "gch1 i->r auth"),

@@ -115,7 +115,7 @@ export const receive = (state: ResponderState, frame: Frame): ResponderStep => {
       return receiveReady(state, frame)
     case "Deciding":
     case "Closed":
-      return failed(codes.malformed, `a frame of type ${frame[0]} where none was due`)
+      return failed(codes.malformed, `received an unexpected frame of type ${frame[0]}`)
   }
 }
 
@@ -128,23 +128,24 @@ const receiveHello = (state: AwaitingHello, frame: Frame): ResponderStep => {
   if (!versions.ok) return rejecting(codes.malformed, versions.reason)
   const { verMax, verMin } = versions.value
   if (protocolVersion < verMin || protocolVersion > verMax) {
-    return rejecting(codes.version_unsupported, `the peer speaks versions ${verMin} to ${verMax}`)
+    return rejecting(codes.version_unsupported, `the peer only supports versions ${verMin} to ${verMax}`)
   }
   const decoded = decodeHandshakeFrame("Hello", frame)
   if (!decoded.ok) return rejecting(codes.malformed, decoded.reason)
   const hello = decoded.value
   const { config, nonce } = state
   if (!hello.suites.includes(suiteHmacSha256)) {
-    return rejecting(codes.version_unsupported, `the peer offers suites ${hello.suites.join(", ")}`)
+    return rejecting(codes.version_unsupported, `the peer only offers suites ${hello.suites.join(", ")}`)
   }
   if (!constantTimeEqual(hello.clusterTag, clusterTag(config.cluster))) {
-    return rejecting(codes.cluster_mismatch, "the peer belongs to another cluster")
+    return rejecting(codes.cluster_mismatch, "the peer belongs to a different cluster")
   }
   if (hello.mode !== config.mode) {
     return rejecting(codes.auth_failed, modeMismatch(hello.mode, config.mode))
   }
   const entry = config.keyring.find((candidate) => candidate.label === hello.label)
-  if (entry === undefined) return rejecting(codes.auth_failed, `no cookie is labelled "${hello.label}" here`)
+  if (entry === undefined)
+    return rejecting(codes.auth_failed, `this node has no cookie with the label "${hello.label}"`)
   const challenge = encodeHandshakeFrame({
     _tag: "Challenge",
     version: protocolVersion,
@@ -160,7 +161,7 @@ const receiveAuth = (state: AwaitingAuth, frame: Frame): ResponderStep => {
   const problem = frameProblem(frame, "Auth")
   if (problem !== undefined) return rejecting(codes.malformed, problem)
   if (!isSealed(state.entry.keys.initiator, "gch1 auth", state.th2, frame)) {
-    return rejecting(codes.auth_failed, "the MAC of AUTH is wrong")
+    return rejecting(codes.auth_failed, "AUTH has an invalid MAC")
   }
   const auth = decodeHandshakeFrame("Auth", frame)
   if (!auth.ok) return rejecting(codes.malformed, auth.reason)
@@ -202,7 +203,7 @@ const receiveReady = (state: AwaitingReady, frame: Frame): ResponderStep => {
   if (problem !== undefined) return failed(codes.malformed, problem)
   const { entry, peer, th4 } = state
   if (!isSealed(entry.keys.ready, "gch1 ready", th4, frame)) {
-    return failed(codes.auth_failed, "the MAC of READY is wrong")
+    return failed(codes.auth_failed, "READY has an invalid MAC")
   }
   const decoded = decodeHandshakeFrame("Ready", frame)
   if (!decoded.ok) return failed(codes.malformed, decoded.reason)

@@ -48,19 +48,19 @@ export interface Refused {
 /** Throws a `RangeError` if a configuration is impossible. That is an error of the caller, never of the peer. */
 export const assertConfig = (config: HandshakeConfig): void => {
   const { channelBinding, keyring, mode } = config
-  if (channelBinding.length !== keyLength) throw new RangeError(`a channel binding has ${keyLength} bytes`)
+  if (channelBinding.length !== keyLength) throw new RangeError(`a channel binding must be ${keyLength} bytes long`)
   if (channelBinding.every((byte) => byte === 0) !== (mode === 0)) {
-    throw new RangeError("a channel binding is all zeros exactly in mode 0")
+    throw new RangeError("a channel binding must be all zeros in mode 0, and only in that mode")
   }
   const labels = new Set(keyring.map((entry) => entry.label))
   if (keyring.length < 1 || keyring.length > 2 || labels.size !== keyring.length) {
-    throw new RangeError("a keyring has one or two entries with different labels")
+    throw new RangeError("a keyring must have one entry, or two entries with different labels")
   }
 }
 
 /** Throws a `RangeError` if a nonce does not have 32 bytes. */
 export const assertNonce = (nonce: Uint8Array): void => {
-  if (nonce.length !== keyLength) throw new RangeError(`a nonce has ${keyLength} bytes`)
+  if (nonce.length !== keyLength) throw new RangeError(`a nonce must be ${keyLength} bytes long`)
 }
 
 /** TH2 = H(H(HELLO) ‖ CHALLENGE ‖ CB). */

@@ -1,43 +1,50 @@
 import { isLoopback, networkOf, siteOf } from "../wire/hosts.ts"
 
-/** A connection that is not authenticated yet, with the facts that decide whether it makes room for another one. */
+/**
+ * A connection that hasn't authenticated yet. Its properties decide whether it is closed to make room for a new one.
+ */
 export interface Unproven {
-  /** The host of the peer, if known. */
+  /** The peer's host, if it is known. */
   readonly host: string | undefined
-  /** The number of steps that it has completed: 0 until its first message is complete and valid. */
+  /**
+   * How many steps of the handshake the connection has completed. It stays at 0 until the first complete and valid
+   * message has arrived.
+   */
   readonly progress: number
-  /** When its last byte arrived, by a monotonic clock. */
+  /** When the last byte arrived on the connection, according to a monotonic clock. */
   readonly heardAt: number
 }
 
 /**
- * The connection that makes room for a new one when the limit is reached (GC/1 section 2.7); `undefined` if there is
- * none. It comes from the network with the most connections. Of these it has the least progress, and of those it has
- * been silent for longest.
+ * Chooses which connection to close when the limit is reached and a new one arrives, as specified in section 2.7 of the
+ * GC/1 protocol. It looks at the network with the most connections, and picks the connection that has made the least
+ * progress. If there is a tie, it picks the one that has been silent the longest. It returns `undefined` if there are
+ * no connections.
  *
  * **Details**
  *
- * By silence alone, a flood would displace every slower connection. 500 sockets that reconnect as soon as they are
- * closed replace all 64 connections every 20 ms, which is less than a round trip between two cities. A network is one
- * IPv4 address or a /64 of IPv6. The /48 with the most connections comes first, because an ordinary customer may have
- * 256 of its /64s.
+ * Going by silence alone would let a flood push out every slower connection. A few hundred sockets that reconnect as
+ * soon as they are closed can replace all 64 connections in less than one round trip between two cities.
+ *
+ * A network is a single IPv4 address or an IPv6 /64. For IPv6, the /48 with the most connections is chosen first,
+ * because an ordinary customer can have 256 of its /64s.
  */
 export const makesRoom = <U extends Unproven>(waiting: Iterable<U>): U | undefined => {
   const [first, ...others] = largestGroup(largestGroup([...waiting], "site"), "network")
   return first === undefined ? undefined : others.reduce(leastAdvanced, first)
 }
 
-/** The limits of `UnprovenConnections`. */
+/** The limits that `UnprovenConnections` enforces. */
 export interface UnprovenLimits {
-  /** The maximum number of connections. Default: 64 (GC/1 section 2.7). */
+  /** How many connections can be waiting in total. Default: 64, as in section 2.7 of the GC/1 protocol. */
   readonly max?: number | undefined
-  /** The maximum number of connections from one host, except loopback. Default: unlimited, within `max`. */
+  /** How many connections can be waiting from a single host. Loopback is exempt. Default: no limit other than `max`. */
   readonly maxPerHost?: number | undefined
 }
 
 /**
- * The connections that are not authenticated yet. Their number is limited: an existing one makes room for a new one,
- * never the reverse.
+ * A bounded set of connections that haven't authenticated yet. When the set is full, a new connection always replaces
+ * an existing one instead of being turned away.
  */
 export class UnprovenConnections<U extends Unproven> implements Iterable<U> {
   readonly #all = new Set<U>()
@@ -49,12 +56,12 @@ export class UnprovenConnections<U extends Unproven> implements Iterable<U> {
     this.#maxPerHost = maxPerHost
   }
 
-  /** Whether the next connection replaces an existing one. */
+  /** `true` if adding another connection would replace an existing one. */
   get isFull(): boolean {
     return this.#all.size >= this.#max
   }
 
-  /** Whether a host has reached its maximum: refuse its next connection. */
+  /** Checks whether a host has reached its limit. If it has, refuse its next connection. */
   isCrowded(host: string | undefined): boolean {
     if (host === undefined || this.#all.size < this.#maxPerHost || isLoopback(host)) return false
     let same = 0
@@ -62,12 +69,12 @@ export class UnprovenConnections<U extends Unproven> implements Iterable<U> {
     return same >= this.#maxPerHost
   }
 
-  /** Whether a connection is still in the set. */
+  /** Checks whether a connection is still in the set. */
   has(connection: U): boolean {
     return this.#all.has(connection)
   }
 
-  /** Adds a connection. Returns the connection that it replaces, which the caller has to close. */
+  /** Adds a connection. If that replaces another connection, the replaced one is returned, and you have to close it. */
   add(connection: U): U | undefined {
     const leaving = this.isFull ? makesRoom(this.#all) : undefined
     if (leaving !== undefined) this.#all.delete(leaving)
@@ -75,7 +82,7 @@ export class UnprovenConnections<U extends Unproven> implements Iterable<U> {
     return leaving
   }
 
-  /** Removes a connection that is authenticated or has ended. Returns false if it was not in the set. */
+  /** Removes a connection that has authenticated or closed. Returns `false` if it wasn't in the set. */
   delete(connection: U): boolean {
     return this.#all.delete(connection)
   }

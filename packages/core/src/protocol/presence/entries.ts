@@ -29,7 +29,7 @@ export const measure = <A>(key: string, json: string, value: A): Value<A> | stri
   const quoted = JSON.stringify(key)
   const length = quoted.length + 1 + json.length
   if (length <= maxEntryLength) return { json, bytes: utf8Length(quoted) + utf8Length(json) + 2, value }
-  return `key and value have ${length} characters as JSON: expected at most ${maxEntryLength}`
+  return `the key and value are ${length} characters long as JSON, but the limit is ${maxEntryLength}`
 }
 
 /** Called after an entry has changed, with its previous value. */

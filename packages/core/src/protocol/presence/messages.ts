@@ -41,7 +41,7 @@ const readChanges = (json: string): Message["changes"] | string => {
   }
   const changes = new Map<string, Value<unknown> | undefined>()
   const isNew = (key: unknown): key is string => isKey(key) && !changes.has(key)
-  const wrongKey = `expected different keys of 1-${maxKeyLength} characters`
+  const wrongKey = `expected unique keys of 1 to ${maxKeyLength} characters`
   for (let index = 0; index < set.length; index += 2) {
     const key: unknown = set[index]
     if (!isNew(key)) return wrongKey
@@ -60,16 +60,16 @@ const readChanges = (json: string): Message["changes"] | string => {
 export const decodeMessage = (bytes: Uint8Array): Parsed<Message> => {
   const { buffer, byteOffset, length } = bytes
   if (length < headBytes || length > maxMessageBytes) {
-    return refused(`a message has ${length} bytes: expected ${headBytes} to ${maxMessageBytes}`)
+    return refused(`a message is ${length} bytes long, but must be between ${headBytes} and ${maxMessageBytes}`)
   }
   const head = Buffer.from(buffer, byteOffset, headBytes)
   const from = head.readUIntBE(4, 6)
   const to = head.readUIntBE(10, 6)
-  if (to <= from) return refused(`a message leads from state ${from} to ${to}: expected a later one`)
+  if (to <= from) return refused(`a message goes from state ${from} to state ${to}, but must lead to a later state`)
   try {
     const changes = readChanges(decoder.decode(bytes.subarray(headBytes)))
     return typeof changes === "string" ? refused(changes) : parsed({ session: head.readUInt32BE(0), from, to, changes })
   } catch {
-    return refused("a message is not JSON in UTF-8, or is nested too deeply")
+    return refused("a message is not valid UTF-8 encoded JSON, or is nested too deeply")
   }
 }

@@ -33,7 +33,8 @@ export class Replica<A> {
     const { entries } = this
     let size = isWhole ? mapOverhead : entries.bytes
     for (const [key, next] of changes) size += isWhole ? (next?.bytes ?? 0) : entries.growth(key, next)
-    if (size > maxMessageBytes) return this.#refuse(`they have ${size} bytes: expected at most ${maxMessageBytes}`)
+    if (size > maxMessageBytes)
+      return this.#refuse(`the entries take up ${size} bytes, but the limit is ${maxMessageBytes}`)
     if (isWhole) for (const key of entries.values.keys()) if (!changes.has(key)) entries.set(key, undefined)
     for (const [key, next] of changes) {
       if (next?.json === entries.values.get(key)?.json) continue

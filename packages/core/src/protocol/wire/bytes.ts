@@ -82,7 +82,7 @@ export const fromHex = (text: string): Uint8Array | undefined => {
 /** Writes an unsigned integer of 32 bits. Throws a `RangeError` for any other value. */
 export const putU32 = (bytes: Uint8Array, at: number, value: number): void => {
   if (!Number.isInteger(value) || value < 0 || value > 0xffff_ffff)
-    throw new RangeError(`${value} is not within 32 bits`)
+    throw new RangeError(`${value} does not fit in 32 bits`)
   bytes[at] = value >>> 24
   bytes[at + 1] = value >>> 16
   bytes[at + 2] = value >>> 8
@@ -138,7 +138,7 @@ export class ByteWriter {
   }
 
   u64(value: bigint): this {
-    if (value < 0n || value > 0xffff_ffff_ffff_ffffn) throw new RangeError(`${value} does not fit 64 bits`)
+    if (value < 0n || value > 0xffff_ffff_ffff_ffffn) throw new RangeError(`${value} does not fit in 64 bits`)
     const at = this.#reserve(8, 0, 0)
     this.#view.setBigUint64(at, value)
     return this
@@ -165,7 +165,8 @@ export class ByteWriter {
     const at = this.#reserve(size, 0, 0)
     write(this)
     const length = this.#length - at - size
-    if (length >= 256 ** size) throw new RangeError(`${length} bytes are too many behind a length of ${size} bytes`)
+    if (length >= 256 ** size)
+      throw new RangeError(`a length of ${length} bytes does not fit in a prefix of ${size} bytes`)
     if (size === 1) this.#view.setUint8(at, length)
     else this.#view.setUint16(at, length)
     return this
@@ -177,7 +178,8 @@ export class ByteWriter {
   }
 
   #reserve(size: number, value: number, max: number): number {
-    if (!Number.isInteger(value) || value < 0 || value > max) throw new RangeError(`${value} is not within 0..${max}`)
+    if (!Number.isInteger(value) || value < 0 || value > max)
+      throw new RangeError(`expected an integer from 0 to ${max}, but got ${value}`)
     const at = this.#length
     this.#length += size
     if (this.#length > this.#bytes.length) {
@@ -223,7 +225,7 @@ export class ByteReader {
 
   /** Runs `read` on the next `length` bytes, and throws if it leaves any of them. */
   part<A>(length: number, read: (reader: ByteReader) => A): A {
-    if (length > this.remaining) throw new MalformedError(`${length - this.remaining} bytes missing`)
+    if (length > this.remaining) throw new MalformedError(`the data ends ${length - this.remaining} bytes too early`)
     const end = this.#end
     this.#end = this.#offset + length
     const value = read(this)
@@ -251,7 +253,7 @@ export class ByteReader {
   /** A u64 that a JavaScript number represents exactly, at most 2^53−1. */
   safeU64(): number {
     const value = this.u64()
-    if (value > BigInt(Number.MAX_SAFE_INTEGER)) throw new MalformedError("an integer is above 2^53-1")
+    if (value > BigInt(Number.MAX_SAFE_INTEGER)) throw new MalformedError("an integer is larger than 2^53-1")
     return Number(value)
   }
 
@@ -267,7 +269,7 @@ export class ByteReader {
       return utf8Decoder.decode(this.bytes(length))
     } catch (error) {
       if (error instanceof MalformedError) throw error
-      throw new MalformedError("a text is not valid UTF-8")
+      throw new MalformedError("a string is not valid UTF-8")
     }
   }
 
@@ -276,18 +278,18 @@ export class ByteReader {
     const bytes = this.bytes(length)
     for (let index = 0; index < bytes.length; index++) {
       const byte = bytes[index] as number
-      if (byte < 0x21 || byte > 0x7e) throw new MalformedError("a text is not printable ASCII")
+      if (byte < 0x21 || byte > 0x7e) throw new MalformedError("a string is not printable ASCII")
     }
     return latin1(bytes)
   }
 
   /** Throws if unread bytes are left. */
   end(): void {
-    if (this.remaining > 0) throw new MalformedError(`${this.remaining} bytes too many`)
+    if (this.remaining > 0) throw new MalformedError(`found ${this.remaining} extra bytes at the end`)
   }
 
   #take(length: number): number {
-    if (length > this.remaining) throw new MalformedError(`${length - this.remaining} bytes missing`)
+    if (length > this.remaining) throw new MalformedError(`the data ends ${length - this.remaining} bytes too early`)
     const at = this.#offset
     this.#offset += length
     return at

@@ -34,7 +34,7 @@ export const flag: Field<boolean> = {
   write: (writer, value) => writer.u8(value ? 1 : 0),
   read: (reader) => {
     const value = reader.u8()
-    if (value > 1) throw new MalformedError(`${value} is not a flag`)
+    if (value > 1) throw new MalformedError(`expected a flag of 0 or 1, but got ${value}`)
     return value === 1
   }
 }
@@ -45,7 +45,7 @@ export const oneOf = <Word extends string>(words: ReadonlyArray<Word>, first = 0
   read: (reader) => {
     const index = reader.u8() - first
     const word = words[index]
-    if (word === undefined) throw new MalformedError(`${index + first} is none of ${words.join(", ")}`)
+    if (word === undefined) throw new MalformedError(`${index + first} does not stand for any of ${words.join(", ")}`)
     return word
   }
 })
@@ -53,7 +53,7 @@ export const oneOf = <Word extends string>(words: ReadonlyArray<Word>, first = 0
 /** A fixed number of bytes. All byte fields are read as views, not as copies. */
 export const bytes = (length: number): Field<Uint8Array> => ({
   write: (writer, value) => {
-    if (value.length !== length) throw new RangeError(`expected ${length} bytes, not ${value.length}`)
+    if (value.length !== length) throw new RangeError(`expected ${length} bytes, but got ${value.length}`)
     writer.bytes(value)
   },
   read: (reader) => reader.bytes(length)
@@ -101,7 +101,7 @@ const stringOf =
   (encoding: "ascii" | "utf8") =>
   ({ max, min = 0, what }: StringBounds): Field<string> => {
     const problem = (length: number): string | undefined =>
-      length >= min && length <= max ? undefined : `${what} has ${min} to ${max} bytes, not ${length}`
+      length >= min && length <= max ? undefined : `${what} must be ${min} to ${max} bytes long, but has ${length}`
     return {
       write: (writer, value) => {
         const encoded = utf8(value)
@@ -135,7 +135,7 @@ export const list = <A>(
   { count, max, what }: { readonly count?: Field<number>; readonly max: number; readonly what: string }
 ): Field<ReadonlyArray<A>> => ({
   write: (writer, values) => {
-    if (values.length > max) throw new RangeError(`${what} has at most ${max} entries, not ${values.length}`)
+    if (values.length > max) throw new RangeError(`${what} can have at most ${max} entries, but has ${values.length}`)
     count?.write(writer, values.length)
     for (const value of values) item.write(writer, value)
   },

@@ -1,15 +1,18 @@
 import { uninitialized } from "./bytes.ts"
 import { type Frame, maxLinkFrame } from "./frames.ts"
 
-/** The stream announces a frame that exceeds the limit of this call. No byte of its body was copied. */
+/** The stream has announced a frame that is longer than the limit you passed. None of its body has been copied. */
 export interface TooLarge {
   readonly _tag: "TooLarge"
-  /** The announced length, in bytes. */
+  /** The length that was announced, in bytes. */
   readonly length: number
   readonly max: number
 }
 
-/** The stream announces a frame of length 0. Frames of GC/1 have a type, so the decoder returns this from now on. */
+/**
+ * The stream has announced a frame of length 0, which is invalid because every GC/1 frame has a type. The decoder keeps
+ * returning this result from then on.
+ */
 export interface EmptyFrame {
   readonly _tag: "EmptyFrame"
 }
@@ -40,19 +43,23 @@ export const frameLengthAt = (chunk: Uint8Array, at: number, max: number): numbe
 }
 
 /**
- * Splits a stream of bytes into frames (`length u32 | type u8 | body`), and removes the prefixes.
+ * Splits a stream of bytes into frames of the form `length u32 | type u8 | body`, and strips their length prefixes.
  *
  * **Details**
  *
- * Each `next` checks the announced length before it copies any of the body, so the limit can rise when a link is
- * authenticated. A frame that is complete in one chunk is returned as a view of it. Any other frame is copied into a
- * buffer of its own, which grows with the bytes that arrive, not with the announced length. Its `byteOffset` is 0,
- * which never holds for a view. The decoder keeps no chunk after `next` or `peek` has returned `undefined`, or after
- * `each` has returned at the end of the input.
+ * Each call to `next` checks the announced length before it copies any of the body, so you can raise the limit once a
+ * link has authenticated.
+ *
+ * If a frame lies entirely within one chunk, you get a view into that chunk. Any other frame is copied into its own
+ * buffer, which grows as the bytes arrive instead of being allocated from the announced length. A copied frame always
+ * has a `byteOffset` of 0, while a view never does.
+ *
+ * The decoder holds on to no chunks once `next` or `peek` has returned `undefined`, or once `each` has reached the end
+ * of the input.
  *
  * **Gotchas**
  *
- * A frame may be a view of a chunk: process it before you reuse the memory of the chunk.
+ * Because a frame may be a view into a chunk, process the frame before you reuse the chunk's memory.
  */
 export class FrameDecoder {
   #chunks: Array<Uint8Array> = []
@@ -68,13 +75,16 @@ export class FrameDecoder {
   #gathered = new Uint8Array(0)
   #gatheredLength = 0
 
-  /** The number of bytes that have arrived and are not returned as frames yet, prefixes included. */
+  /** How many bytes have arrived but haven't been returned as frames yet, including length prefixes. */
   get buffered(): number {
     const ahead = this.#peeked === undefined ? 0 : prefixLength + this.#peeked.length
     return ahead + this.#unread + this.#prefixRead + this.#gatheredLength
   }
 
-  /** Adds the next bytes of the stream. The chunk is not copied: do not change it until its frames are processed. */
+  /**
+   * Adds the next bytes from the stream. The chunk isn't copied, so don't modify it until you have processed its
+   * frames.
+   */
   push(chunk: Uint8Array): void {
     if (chunk.length === 0) return
     this.#chunks.push(chunk)
@@ -82,8 +92,8 @@ export class FrameDecoder {
   }
 
   /**
-   * The next complete frame, or `undefined` if more bytes are needed. `max` is the longest frame in bytes, without the
-   * prefix.
+   * Returns the next complete frame, or `undefined` if more bytes are needed. `max` is the length of the longest frame
+   * to accept, in bytes, not counting the prefix.
    */
   next(max: number): Frame | TooLarge | EmptyFrame | undefined {
     const ahead = this.#takePeeked()
@@ -96,7 +106,10 @@ export class FrameDecoder {
     return new Uint8Array(chunk.buffer, chunk.byteOffset + start, length)
   }
 
-  /** Returns what `next` would return, except `true` for a complete frame. */
+  /**
+   * Looks at the next frame without consuming it. It returns `true` if the frame is complete, and otherwise whatever
+   * `next` would return.
+   */
   peek(max: number): true | TooLarge | EmptyFrame | undefined {
     if (this.#peeked !== undefined || this.#lengthInChunk(max) > 0) return true
     const next = this.#assembled(max)
@@ -106,9 +119,12 @@ export class FrameDecoder {
   }
 
   /**
-   * Calls `show` for each complete frame, without allocating memory: the frame is in `bytes`, from `start` to `end`. In
-   * a chunk, its prefix comes directly before it; any other frame fills `bytes`. `show` returns the end of the last
-   * frame that it has processed, which may include frames that follow in the chunk. It must not throw.
+   * Calls `show` for each complete frame, without allocating memory. The frame is the range from `start` to `end` in
+   * `bytes`. If `bytes` is a chunk, the frame's prefix comes directly before that range. Otherwise, the frame fills all
+   * of `bytes`.
+   *
+   * `show` may also process the frames that follow in the same chunk, and returns the end of the last frame that it has
+   * processed. It must not throw.
    */
   each(max: number, show: ShowFrame): void {
     let gathered = this.#takePeeked()

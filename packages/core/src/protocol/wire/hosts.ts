@@ -52,7 +52,7 @@ const ipv6 = (text: string): ReadonlyArray<number> | undefined => {
 
 const parseIpv6 = (text: string): Parsed<string> => {
   const [address = "", zone, ...rest] = text.split("%")
-  if (ipv6(address) === undefined) return refused(`"${text}" is not an IPv6 address`)
+  if (ipv6(address) === undefined) return refused(`"${text}" is not a valid IPv6 address`)
   if (zone === undefined) return parsed(address.toLowerCase())
   // A node name would lose a dot at the end of the zone.
   if (rest.length > 0 || !/^[\w.~-]*[\w~-]$/.test(zone)) return refused(`"${text}" has a malformed zone`)
@@ -72,13 +72,13 @@ export const parseHost = (text: string): Parsed<string> => {
   if (text.startsWith("[")) {
     return text.endsWith("]")
       ? parseIpv6(text.slice(1, -1))
-      : refused(text.includes("]:") ? `"${text}" has a port` : `the bracket in "${text}" is not closed`)
+      : refused(text.includes("]:") ? `"${text}" must not include a port` : `"${text}" is missing its closing bracket`)
   }
   if (text.includes(":")) return parseIpv6(text)
   const host = text.toLowerCase()
-  if (!hostName.test(host)) return refused(`"${text}" is not a host name or an IP address`)
+  if (!hostName.test(host)) return refused(`"${text}" is not a valid host name or IP address`)
   if (endsInNumber.test(host) && !isDigitsOnly(host) && ipv4Bytes(host) === undefined)
-    return refused(`"${text}" is not an IPv4 address`)
+    return refused(`"${text}" is not a valid IPv4 address`)
   return parsed(host)
 }
 

@@ -34,11 +34,14 @@ export const metadataProblem = (metadata: Metadata): string | undefined => {
   let length = 2
   for (const [key, value] of Object.entries(metadata)) {
     if (!keySyntax.test(key))
-      return `the metadata key ${JSON.stringify(key)} is not 1-64 letters, digits, "_", "." or "-"`
-    if (typeof value !== "string" || !isWellFormed(value)) return `the metadata value of "${key}" is not a text`
+      return `the metadata key ${JSON.stringify(key)} must consist of 1 to 64 letters, digits, "_", "." or "-"`
+    if (typeof value !== "string" || !isWellFormed(value))
+      return `the metadata value for "${key}" must be a well-formed string`
     length += 3 + key.length + utf8(value).length
   }
-  return length > maxMetadataBytes ? `metadata has at most ${maxMetadataBytes} bytes encoded, not ${length}` : undefined
+  return length > maxMetadataBytes
+    ? `the metadata takes up ${length} bytes when encoded, but the limit is ${maxMetadataBytes}`
+    : undefined
 }
 
 /**
@@ -53,13 +56,14 @@ export const encodeMetadata = (metadata: Metadata): Uint8Array => {
 
 /** Reads metadata up to the end. Throws a `MalformedError`. */
 export const readMetadata = (reader: ByteReader): Metadata => {
-  if (reader.remaining > maxMetadataBytes) throw new MalformedError(`metadata has more than ${maxMetadataBytes} bytes`)
+  if (reader.remaining > maxMetadataBytes)
+    throw new MalformedError(`the metadata is larger than ${maxMetadataBytes} bytes`)
   const metadata: Record<string, string> = Object.create(null)
   const count = reader.u16()
   for (let index = 0; index < count; index++) {
     const key = reader.utf8(reader.u8())
     if (!keySyntax.test(key)) throw new MalformedError("a metadata key is malformed")
-    if (key in metadata) throw new MalformedError("a metadata key comes twice")
+    if (key in metadata) throw new MalformedError("a metadata key appears twice")
     metadata[key] = reader.utf8(reader.u16())
   }
   reader.end()

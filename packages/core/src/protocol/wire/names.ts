@@ -22,19 +22,20 @@ const printable = /^[\x21-\x7e]*$/
  * Parses a node name, `basename@host` (GC/1 section 1): printable ASCII, at most 255 bytes, exactly one `@`, no empty
  * part.
  *
- * The canonical name has its host in lower case without a dot at its end, and an IPv6 host in brackets: `A@Rosa.`
- * becomes `A@rosa`, and `a@::1` becomes `a@[::1]`.
+ * The canonical name has its host in lower case without a dot at its end, and an IPv6 host in brackets: `A@Web-1.`
+ * becomes `A@web-1`, and `a@::1` becomes `a@[::1]`.
  */
 export const parseNodeName = (text: string): Parsed<NodeNameParts> => {
-  if (!printable.test(text)) return refused("a node name is printable ASCII without blanks")
+  if (!printable.test(text)) return refused("a node name can only contain printable ASCII characters, and no spaces")
   const [basename = "", hostText, ...rest] = text.split("@")
-  if (hostText === undefined || rest.length > 0) return refused(`"${text}" is not basename@host with exactly one "@"`)
-  if (basename === "") return refused(`"${text}" has nothing before the "@"`)
+  if (hostText === undefined || rest.length > 0)
+    return refused(`"${text}" must have the form basename@host, with exactly one "@"`)
+  if (basename === "") return refused(`"${text}" is missing the basename before the "@"`)
   const host = parseHost(hostText)
   if (!host.ok) return refused(`"${text}": ${host.reason}`)
   const name = `${basename}@${bracketed(relative(host.value))}`
   if (name.length > maxNodeNameBytes)
-    return refused(`a node name has at most ${maxNodeNameBytes} bytes, not ${name.length}`)
+    return refused(`a node name can be at most ${maxNodeNameBytes} bytes long, but this one has ${name.length}`)
   return parsed({ name, basename, host: relative(host.value) })
 }
 
@@ -50,7 +51,7 @@ export const isSameName = (left: string, right: string): boolean =>
 
 /**
  * Whether a string is a node name on the wire. It must be canonical; a dot at its end is accepted, because release
- * `2452f11` sends names with it.
+ * 0.0.1 sends names with it.
  */
 export const isNodeName = (text: string): boolean => {
   const name = canonicalName(text)
@@ -72,7 +73,7 @@ export const parseClusterName = (text: string): Parsed<string> => {
   const length = utf8(cluster).length
   if (length === 0) return refused("the cluster name is empty")
   if (length > maxClusterNameBytes)
-    return refused(`a cluster name has at most ${maxClusterNameBytes} bytes, not ${length}`)
-  if (cluster.includes("\0")) return refused("a cluster name must not contain NUL")
+    return refused(`a cluster name can be at most ${maxClusterNameBytes} bytes long, but this one has ${length}`)
+  if (cluster.includes("\0")) return refused("a cluster name must not contain a NUL character")
   return parsed(cluster)
 }

@@ -57,7 +57,7 @@ const entry: Field<PeerEntry> = struct({
   name,
   instance: hex(16),
   generation: u64,
-  addresses: list(address, { what: "the list of a peer's addresses", count: u8, max: maxAddresses })
+  addresses: list(address, { what: "a peer's list of addresses", count: u8, max: maxAddresses })
 })
 
 /** The maximum number of entries in `decoded`. */

@@ -30,7 +30,7 @@ export const record = <A extends object>(fields: RecordFields<A>): Field<A> => {
   const readOne = (reader: ByteReader, seen: Set<number>, value: Record<string, unknown>): void => {
     const type = reader.u8()
     const length = reader.u16()
-    if (seen.has(type)) throw new MalformedError(`field ${type} comes twice`)
+    if (seen.has(type)) throw new MalformedError(`field ${type} appears twice`)
     seen.add(type)
     const row = byType.get(type)
     if (row !== undefined) value[row.name] = reader.part(length, row.field.read)

@@ -39,6 +39,6 @@ describe("trimMemory", { timeout: 60_000 }, () => {
 
   it("logs the cause if the process may not use the inspector", async () => {
     const output = await run("", "--permission", "--allow-fs-read=*")
-    assert.match(output, /option "trimMemory" has no effect, because it needs node:inspector: .*restricted/)
+    assert.match(output, /option "trimMemory" has no effect, because node:inspector is not available: .*restricted/)
   })
 })

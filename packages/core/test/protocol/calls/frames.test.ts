@@ -114,16 +114,16 @@ describe("a frame of a server", () => {
   it.for([frame("00"), frame("02"), frame("02", "05"), frame("05", "0000000000000000")])(
     "%s fails its call as unreadable",
     (hex) => {
-      const problem = `a frame of kind ${Number(hex.slice(0, 2))} with ${hex.length / 2} bytes is unknown or incomplete`
+      const problem = `received an unknown or incomplete frame (kind ${Number(hex.slice(0, 2))}, ${hex.length / 2} bytes)`
       expect(read(hex)).toEqual({ seen: ["unreadable", 7, problem], problem })
     }
   )
 
   it.for([
-    ["", "kind none with 0 bytes"],
-    [frame("04").slice(0, -2), "kind 4 with 12 bytes"],
-    [frame("03", "00000001"), "kind 3 with 17 bytes"]
+    ["", "kind none, 0 bytes"],
+    [frame("04").slice(0, -2), "kind 4, 12 bytes"],
+    [frame("03", "00000001"), "kind 3, 17 bytes"]
   ] as const)("%j is reported, and fails no call", ([hex, what]) => {
-    expect(read(hex)).toEqual({ seen: [], problem: `a frame of ${what} is unknown or incomplete` })
+    expect(read(hex)).toEqual({ seen: [], problem: `received an unknown or incomplete frame (${what})` })
   })
 })

@@ -102,7 +102,7 @@ describe("a compact message", () => {
 
   it("is refused if it has another layout or is cut", () => {
     const message = compactCodec(n).encode(1) ?? assert.fail()
-    assert.throws(() => compactCodec(s).decode(message), "another layout")
+    assert.throws(() => compactCodec(s).decode(message), "a different layout")
     for (let length = 0; length < message.length; length++)
       assert.throws(() => compactCodec(n).decode(message.subarray(0, length)), MalformedError)
   })

@@ -37,6 +37,6 @@ describe("a compact message with too many arrays and structs", () => {
   it("is not read", () => {
     const reader = new ValueReader(new Uint8Array(0), 0)
     for (let count = 0; count < maxObjects; count++) reader.begins()
-    expect(() => reader.begins()).toThrow(`more than ${maxObjects} arrays and structs`)
+    expect(() => reader.begins()).toThrow(`the message contains more than ${maxObjects} arrays and structs`)
   })
 })

@@ -262,10 +262,13 @@ describe("the receiving half of a channel", () => {
 
   it("reports data beyond the credit, and a message that is too large, as violations", () => {
     const greedy = receiveWindow()
-    assert.strictEqual(greedy.take(new Uint8Array(initialWindow), false), "data beyond the credit")
+    assert.strictEqual(
+      greedy.take(new Uint8Array(initialWindow), false),
+      "the peer sent more data than its credit allows"
+    )
     const large = receiveWindow(100)
     assert.isUndefined(large.take(new Uint8Array(60), true))
-    assert.strictEqual(large.take(new Uint8Array(41), true), "a message of more than 100 bytes")
+    assert.strictEqual(large.take(new Uint8Array(41), true), "the peer sent a message of more than 100 bytes")
   })
 
   it("keeps no more memory alive than a message needs", () => {

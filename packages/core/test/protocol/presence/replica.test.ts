@@ -23,7 +23,7 @@ describe("a replica", () => {
   it("loses its entries with a malformed message, and then accepts only a whole map", () => {
     const { change, keys, read, replica } = makeReplica()
     expect([replica.isAwaited, change(0, { a: 1 }), replica.isAwaited]).toEqual([true, undefined, false])
-    expect(read(new Uint8Array(1))).toBe("a message has 1 bytes: expected 16 to 1048576")
+    expect(read(new Uint8Array(1))).toBe("a message is 1 bytes long, but must be between 16 and 1048576")
     change(1, { b: 1 })
     expect([keys(), replica.isAwaited, replica.isKnown]).toEqual([[], false, false])
     change(0, { c: 1, gone: undefined })
@@ -36,7 +36,7 @@ describe("a replica", () => {
     change(0, Object.fromEntries(Array.from({ length: 261 }, (_, index) => [`k${index}`, 4_000])))
     const room = maxMessageBytes - replica.entries.bytes - '"z","",'.length
     expect([change(1, { z: room }), replica.entries.bytes]).toEqual([undefined, maxMessageBytes])
-    expect(change(2, { z: room + 1 })).toBe("they have 1048577 bytes: expected at most 1048576")
+    expect(change(2, { z: room + 1 })).toBe("the entries take up 1048577 bytes, but the limit is 1048576")
     expect(keys()).toEqual([])
   })
 })
