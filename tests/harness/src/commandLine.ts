@@ -37,7 +37,7 @@ export const commandLine =
 
 /** Parses the integer that a flag was given. */
 export const integer = (flag: string, value: string, min: number, max: number): number => {
-  const number = Number(value)
+  const number = value.trim() === "" ? Number.NaN : Number(value)
   if (Number.isInteger(number) && number >= min && number <= max) return number
   throw new WrongOption(`option "--${flag}" is ${value || "empty"}: expected an integer from ${min} to ${max}`)
 }

@@ -5,12 +5,13 @@
  * It prints a table of measurements and their bounds (GC/1 section 8), and the command that repeats each seed that
  * missed one. The exit code is 0 if all bounds were met, 1 if one was missed, and 2 for an invalid argument.
  */
+import { begin } from "@gc/harness/commandLine"
 import { detectorTable } from "./detectorTable.ts"
 import { costOf, minutes } from "./estimate.ts"
 import { catchMutants } from "./hunt.ts"
 import { mutantOf } from "./mutants.ts"
 import { mutate } from "./mutate.ts"
-import { type Options, parse, usage, WrongArgument } from "./options.ts"
+import { type Options, readArguments, usage } from "./options.ts"
 import { type Job, runJobs } from "./pool.ts"
 import { complaints, hours, isMet, type Row, summarize, table } from "./report.ts"
 import type { Outcome, Scenario } from "./run.ts"
@@ -84,19 +85,6 @@ const simulate = async (options: Options): Promise<boolean> => {
   return rows.every(isMet)
 }
 
-const main = async (args: ReadonlyArray<string>): Promise<number> => {
-  const options = parse(args)
-  if (options.help) {
-    process.stdout.write(`${usage}\n`)
-    return 0
-  }
-  return (options.mutants ? await catchMutants(say) : await simulate(options)) ? 0 : 1
-}
-
-try {
-  process.exitCode = await main(process.argv.slice(2))
-} catch (error) {
-  if (!(error instanceof WrongArgument)) throw error
-  say(error.message)
-  process.exitCode = 2
-}
+await begin(readArguments(process.argv.slice(2).filter((each) => each !== "--")), usage, async (options) => {
+  process.exitCode = (options.mutants ? await catchMutants(say) : await simulate(options)) ? 0 : 1
+})

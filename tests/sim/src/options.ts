@@ -1,4 +1,4 @@
-import { parseArgs } from "node:util"
+import { chosen, commandLine, integer, WrongOption } from "@gc/harness/commandLine"
 import { comparedScenarios } from "./detectorTable.ts"
 import { mutants } from "./mutants.ts"
 import { scenarios } from "./scenarios/index.ts"
@@ -17,7 +17,6 @@ export interface Options {
   readonly detectors: boolean
   readonly threads: number
   readonly json: boolean
-  readonly help: boolean
 }
 
 const names = scenarios.map(({ name }) => name)
@@ -32,104 +31,60 @@ export const usage = `npm run sim -- [options]
   --mutants             checks that every mutant is caught
   --detectors           compares the failure detectors in a table
   --threads 2           the number of worker threads
-  --json                the measurements as JSON`
+  --json                the measurements as JSON
+`
 
-/** An invalid argument. The message has one line, with the flag and the values that it accepts. */
-export class WrongArgument extends Error {}
+const exclusions = [
+  ["short", "long"],
+  ["seed", "seeds"],
+  ["detectors", "scenario"],
+  ["detectors", "mutants"],
+  ...(["scenario", "n", "seed", "seeds", "mutant"] as const).map((other) => ["mutants", other] as const)
+] as const
 
-const flags = {
-  short: { type: "boolean" },
-  long: { type: "boolean" },
-  scenario: { type: "string" },
-  n: { type: "string" },
-  seeds: { type: "string" },
-  seed: { type: "string" },
-  mutant: { type: "string" },
-  mutants: { type: "boolean" },
-  detectors: { type: "boolean" },
-  threads: { type: "string" },
-  json: { type: "boolean" },
-  help: { type: "boolean" }
-} as const
+/** The values of a flag that accepts a list, without repetitions. */
+const split = (values: ReadonlyArray<string>): ReadonlyArray<string> => [
+  ...new Set(values.flatMap((value) => value.split(",")))
+]
 
-type Given = Readonly<Record<string, string | boolean | undefined>>
+const optionalInteger = (flag: string, value: string | undefined, min: number, max: number): number | undefined =>
+  value === undefined ? undefined : integer(flag, value, min, max)
 
-const wrong = (problem: string): never => {
-  throw new WrongArgument(`npm run sim: ${problem}`)
-}
-
-/** Parses the arguments. Throws `WrongArgument`. */
-export const parse = (args: ReadonlyArray<string>): Options => {
-  const given = read(args)
-  const { json = false, help = false, mutants: all = false, long = false, short = false } = given
-  exclude(given, "short", "long")
-  exclude(given, "seed", "seeds")
-  for (const other of ["scenario", "mutants"]) exclude(given, "detectors", other)
-  const detectors = given["detectors"] === true
-  if (all === true) for (const other of ["scenario", "n", "seed", "seeds", "mutant"]) exclude(given, "mutants", other)
-  return {
-    plan: long === true ? "long" : short === true ? "short" : "default",
-    scenarios:
-      given["scenario"] === undefined ? (detectors ? comparedScenarios : names) : listed(given, "scenario", names),
-    sizes: given["n"] === undefined ? undefined : split(given, "n").map((text) => whole("n", text, 2, 1_000)),
-    seeds: number(given, "seeds", 1, 1_000_000),
-    seed: number(given, "seed", 0, 4_294_967_295),
-    mutant: given["mutant"] === undefined ? undefined : oneOf("mutant", String(given["mutant"]), mutantNames),
-    mutants: all === true,
-    detectors,
-    threads: number(given, "threads", 1, 64) ?? 2,
-    json: json === true,
-    help: help === true
-  }
-}
-
-const mutantNames = mutants.map(({ name }) => name)
-
-const read = (args: ReadonlyArray<string>): Given => {
-  const { tokens } = parseArgs({
-    args: args.filter((each) => each !== "--"),
-    options: flags,
-    strict: false,
-    allowPositionals: true,
-    tokens: true
-  })
-  const given: Record<string, string | boolean> = {}
-  for (const token of tokens) {
-    if (token.kind === "option-terminator") continue
-    if (token.kind === "positional") return wrong(`"${token.value}" is not an option; --help lists them`)
-    const { name, rawName, value } = token
-    if (!Object.hasOwn(flags, name) || rawName !== `--${name}`)
-      return wrong(`there is no option ${rawName}; --help lists them`)
-    const { type } = flags[name as keyof typeof flags]
-    if (name in given) return wrong(`--${name} is given twice: give it once, with commas between several values`)
-    if (type === "boolean" && value !== undefined) return wrong(`--${name} takes no value: remove "${value}"`)
-    if (type === "string" && (value === undefined || value === "" || value.startsWith("--"))) {
-      return wrong(`--${name} needs a value; --help shows which`)
+export const readArguments = commandLine(
+  "sim",
+  {
+    short: { type: "boolean" },
+    long: { type: "boolean" },
+    scenario: { type: "string", multiple: true },
+    n: { type: "string", multiple: true },
+    seeds: { type: "string" },
+    seed: { type: "string" },
+    mutant: { type: "string" },
+    mutants: { type: "boolean" },
+    detectors: { type: "boolean" },
+    threads: { type: "string", default: "2" },
+    json: { type: "boolean", default: false }
+  },
+  (given): Options => {
+    for (const [one, other] of exclusions) {
+      if (given[one] !== undefined && given[other] !== undefined)
+        throw new WrongOption(`--${one} and --${other} exclude each other`)
     }
-    given[name] = value ?? true
+    const { detectors = false, long = false, mutant, n, scenario, short = false } = given
+    const [first, second] = mutant === undefined ? [] : chosen("mutant", [mutant], mutants)
+    if (second !== undefined) throw new WrongOption(`option "--mutant" is ${mutant}: expected one name`)
+    const unlessNamed = detectors ? comparedScenarios : names
+    return {
+      plan: long ? "long" : short ? "short" : "default",
+      scenarios: scenario === undefined ? unlessNamed : chosen("scenario", scenario, scenarios).map(({ name }) => name),
+      sizes: n === undefined ? undefined : split(n).map((text) => integer("n", text, 2, 1_000)),
+      seeds: optionalInteger("seeds", given.seeds, 1, 1_000_000),
+      seed: optionalInteger("seed", given.seed, 0, 4_294_967_295),
+      mutant: first?.name,
+      mutants: given.mutants ?? false,
+      detectors,
+      threads: integer("threads", given.threads, 1, 64),
+      json: given.json
+    }
   }
-  return given
-}
-
-const exclude = (given: Given, one: string, other: string): void => {
-  if (given[one] !== undefined && given[other] !== undefined)
-    wrong(`--${one} and --${other} exclude each other: remove one`)
-}
-
-const split = (given: Given, flag: string): ReadonlyArray<string> => [...new Set(String(given[flag]).split(","))]
-
-const listed = (given: Given, flag: string, all: ReadonlyArray<string>): ReadonlyArray<string> =>
-  split(given, flag).map((text) => oneOf(flag, text, all))
-
-const oneOf = (flag: string, text: string, all: ReadonlyArray<string>): string =>
-  all.includes(text) ? text : wrong(`--${flag} does not accept "${text}": expected one of ${all.join(", ")}`)
-
-const number = (given: Given, flag: string, least: number, most: number): number | undefined =>
-  given[flag] === undefined ? undefined : whole(flag, String(given[flag]), least, most)
-
-const whole = (flag: string, text: string, least: number, most: number): number => {
-  const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN
-  return value >= least && value <= most
-    ? value
-    : wrong(`--${flag} expects an integer from ${least} to ${most}, not "${text}"`)
-}
+)

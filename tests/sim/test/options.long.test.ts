@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import { describe, expect, it } from "vitest"
-import { parse } from "../src/options.ts"
+import { readArguments } from "../src/options.ts"
 
 const main = fileURLToPath(new URL("../src/main.ts", import.meta.url))
 
@@ -12,45 +12,48 @@ const run = (args: ReadonlyArray<string>) =>
     )
   })
 
-describe("parse", () => {
+describe("readArguments", () => {
   it.each([
-    [["--scenario", "bogus"], /--scenario .*"bogus".* kill, /],
-    [["--scenario", "kill,,start"], /--scenario/],
-    [["--seeds", "abc"], /--seeds expects an integer from 1 to 1000000, not "abc"/],
+    [["--scenario", "bogus"], /no scenario "bogus".* kill, /],
+    [["--scenario", "kill,,start"], /no scenario ""/],
+    [["--seeds", "abc"], /"--seeds" is abc: expected an integer from 1 to 1000000/],
     [["--seeds", "0"], /--seeds/],
-    [["--seed", "1.5"], /--seed expects an integer/],
+    [["--seed", "1.5"], /"--seed" is 1.5: expected an integer/],
     [["--seed", "-1"], /--seed/],
-    [["--n", "0"], /--n expects an integer from 2 to 1000, not "0"/],
-    [["--n", "10,many"], /--n .*"many"/],
-    [["--n"], /--n needs a value/],
-    [["--n", "--json"], /--n needs a value/],
+    [["--seed="], /"--seed" is empty/],
+    [["--n", "0"], /"--n" is 0: expected an integer from 2 to 1000/],
+    [["--n", "10,many"], /"--n" is many/],
+    [["--n"], /--n .*missing/],
+    [["--n", "--json"], /--n.* ambiguous/],
     [["--threads", "0"], /--threads/],
-    [["--bogus"], /no option --bogus; --help/],
-    [["--bogus=1"], /no option --bogus; --help/],
-    [["-x"], /no option -x; --help/],
-    [["kill"], /"kill" is not an option; --help/],
-    [["--mutant", "bogus"], /--mutant .*"bogus".* first-wins, /],
-    [["--json=yes"], /--json takes no value/],
+    [["--bogus"], /Unknown option '--bogus'.*--help/],
+    [["--bogus=1"], /Unknown option '--bogus'.*--help/],
+    [["-x"], /Unknown option '-x'.*--help/],
+    [["kill"], /Unexpected argument 'kill'.*--help/],
+    [["--mutant", "bogus"], /no mutant "bogus".* first-wins, /],
+    [["--json=yes"], /--json.* does not take an argument/],
     [["--short", "--long"], /--short and --long exclude each other/],
     [["--seed", "1", "--seeds", "2"], /--seed and --seeds exclude each other/],
-    [["--mutants", "--n", "10"], /--mutants and --n exclude each other/],
-    [["--n", "10", "--n", "50"], /--n is given twice/]
-  ] as const)("refuses %j in one line", (args, message) => {
-    expect(() => parse(args)).toThrow(message)
-    expect(() => parse(args)).not.toThrow(/\n/)
+    [["--mutants", "--n", "10"], /--mutants and --n exclude each other/]
+  ] as const)("rejects %j in one line", (args, message) => {
+    expect(readArguments(args)).toStrictEqual({ _tag: "Wrong", message: expect.stringMatching(message) })
+    expect(readArguments(args)).toMatchObject({ message: expect.not.stringContaining("\n") })
   })
 
   it("accepts valid arguments", () => {
-    expect(parse(["--", "--long", "--scenario", "kill,half", "--n=10,50", "--seeds", "5", "--json"])).toMatchObject({
-      plan: "long",
-      scenarios: ["kill", "half"],
-      sizes: [10, 50],
-      seeds: 5,
-      seed: undefined,
-      threads: 2,
-      json: true
+    const args = ["--long", "--scenario", "kill,half", "--n=10,50", "--n", "100", "--seeds", "5", "--json"]
+    expect(readArguments(args)).toMatchObject({
+      options: {
+        plan: "long",
+        scenarios: ["kill", "half"],
+        sizes: [10, 50, 100],
+        seeds: 5,
+        seed: undefined,
+        threads: 2,
+        json: true
+      }
     })
-    expect(parse([])).toMatchObject({ plan: "default", sizes: undefined, mutants: false })
+    expect(readArguments([])).toMatchObject({ options: { plan: "default", sizes: undefined, mutants: false } })
   })
 })
 
@@ -60,7 +63,7 @@ describe("the program", () => {
     async (...args) => {
       const { code, stderr, stdout } = await run(args.filter((each) => each !== undefined))
       expect([code, stdout]).toEqual([2, ""])
-      expect(stderr).toMatch(new RegExp(`^npm run sim: .*${args[0]}.*\\n$`))
+      expect(stderr).toMatch(new RegExp(`^sim: .*${args[0].slice(2)}.*\\n$`))
     },
     60_000
   )
