@@ -6,6 +6,7 @@ import { subjects as clusters } from "./cluster/subjects.ts"
 import { subjects } from "./links/subjects.ts"
 import { defaultRounds } from "./rounds.ts"
 import { sections } from "./sections.ts"
+import { subjects as adapters } from "./socketIo.ts"
 
 export interface Options {
   readonly only: ReadonlyArray<string>
@@ -33,7 +34,7 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
   --contestants C   measure only these contestants
   --nodes N         the numbers of nodes for formation, growth, large and large-one, from 2 to 300
   --sizes BYTES     the sizes of messages for links, which then measures one way only
-  --cpu-prof DIR    write a CPU profile of each process of links, and of each step of large and large-one, to DIR
+  --cpu-prof DIR    write CPU profiles of the processes of links, large, large-one and socket.io to DIR
   --help            print this
 
 sections:
@@ -48,6 +49,9 @@ contestants of calls:
 contestants of formation, detection and growth:
   ${clusters.map(({ name }) => name).join(", ")}
 
+contestants of socket.io:
+  ${adapters.map(({ name }) => name).join(", ")}
+
 The exit code is 0 on success, 1 if a section fails or a full run misses a required target, and 2 for a wrong option.
 Ctrl-C ends all processes.
 `
@@ -55,7 +59,9 @@ Ctrl-C ends all processes.
 const names = (some: ReadonlyArray<{ readonly name: string }>) => some.map(({ name }) => name)
 
 /** Each subject once: some take part in several sections. */
-const allSubjects = [...new Map([...subjects, ...callers, ...clusters].map((one) => [one.name, one])).values()]
+const allSubjects = [
+  ...new Map([...subjects, ...callers, ...clusters, ...adapters].map((one) => [one.name, one])).values()
+]
 
 const integers = (flag: string, values: ReadonlyArray<string>, min: number, max: number) =>
   values.flatMap((value) => value.split(",")).map((value) => integer(flag, value, min, max))

@@ -61,3 +61,16 @@ export const stepUnits = {
   memory: "MiB resident",
   linkEnd: "KiB per link end"
 } as const
+
+export const broadcastLabel = (bytes: number): string => `broadcasts of ${bytes.toLocaleString("en-US")} B`
+
+/** The figures of broadcasts with socket.io, in the order of the report. */
+export const broadcastUnits = {
+  rate: "per second",
+  servers: "µs of CPU, servers",
+  sender: "µs of CPU, sender",
+  clients: "µs of CPU, clients",
+  cpus: "CPUs in use",
+  p50: "delay p50, ms",
+  p99: "delay p99, ms"
+} as const

@@ -54,7 +54,7 @@ export interface RunContext {
   readonly nodes?: ReadonlyArray<number>
   /** The sizes of messages to measure, in bytes. */
   readonly sizes?: ReadonlyArray<number>
-  /** A folder for CPU profiles of the processes of links and of large clusters. */
+  /** A folder for CPU profiles of the processes of the sections that support it. */
   readonly cpuProf?: string
   readonly quick: boolean
   readonly rounds: number

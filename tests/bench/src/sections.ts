@@ -9,6 +9,7 @@ import { links } from "./links/links.ts"
 import { memory } from "./links/memory.ts"
 import { presence } from "./presence.ts"
 import type { RunSection } from "./section.ts"
+import { socketIo } from "./socketIo.ts"
 
 export interface NamedSection {
   readonly name: string
@@ -42,5 +43,6 @@ export const sections: ReadonlyArray<NamedSection> = [
     run: largeOne
   },
   { name: "presence", about: "50 members with 2,000 entries each: memory, changes and a kill", run: presence },
+  { name: "socket.io", about: "broadcasts between three servers, over gc and over Redis", run: socketIo },
   { name: "import", about: "the import of @gc/core, compared with the modules of Effect that it uses", run: imports }
 ]

@@ -1,6 +1,8 @@
 /** Starts processes that answer orders with `roles/orders.ts`, and asks them. */
 import { node } from "@gc/harness/Child"
 import { type AnswerTo, Worker } from "@gc/harness/Worker"
+import { mkdirSync } from "node:fs"
+import { resolve } from "node:path"
 
 interface Named {
   readonly order: string
@@ -23,6 +25,17 @@ export const askAll = <Order extends Named, Answers extends object, const O exte
   processes: ReadonlyArray<Worker<Order, Answers>>,
   order: O
 ): Promise<ReadonlyArray<AnswerTo<O, Answers>>> => Promise.all(processes.map((each) => ask(each, order)))
+
+/** Stops the profiles of processes, and saves them in a folder. The names of the files consist of the title and a number. */
+export const saveProfiles = async (
+  processes: ReadonlyArray<{ ask(order: { order: "saveProfile"; file: string }, within: number): Promise<unknown> }>,
+  folder: string,
+  title: string
+): Promise<void> => {
+  mkdirSync(folder, { recursive: true })
+  const fileOf = (index: number): string => resolve(folder, `${title.replaceAll(/\W+/g, "-")}-${index}.cpuprofile`)
+  await Promise.all(processes.map((each, index) => each.ask({ order: "saveProfile", file: fileOf(index) }, timeout)))
+}
 
 /** Passes `use` a function that starts a process of the program. All of them are killed afterwards, or when the signal aborts. */
 export const withWorkers = async <Order extends Named, Answers extends object, A>(

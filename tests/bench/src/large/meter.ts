@@ -1,13 +1,12 @@
 /** Measures what each step in the life of a cluster costs. */
 import { sum } from "@gc/harness/statistics"
 import type { Worker } from "@gc/harness/Worker"
-import { existsSync, mkdirSync, readFileSync } from "node:fs"
-import { resolve } from "node:path"
+import { existsSync, readFileSync } from "node:fs"
 import { setTimeout } from "node:timers/promises"
 import { now } from "../clock.ts"
 import { gcTiming } from "../cluster/idle.ts"
 import type { Answers, Order } from "../cluster/roles/large.ts"
-import { ask, askAll } from "../cluster/workers.ts"
+import { ask, askAll, saveProfiles } from "../cluster/workers.ts"
 import { stepLabel, steps, stepUnits } from "../labels.ts"
 import type { Samples } from "../samples.ts"
 import type { RunContext } from "../section.ts"
@@ -168,18 +167,8 @@ export class Meter {
     progress(
       `  ${name}: ${outcome}, CPU ${growthOf(used, "cpuSeconds").toFixed(1)} s, ${growthOf(used, "suspected")} suspected`
     )
-    if (cpuProf !== undefined) await this.#saveProfiles(cpuProf, name, processes)
+    if (cpuProf !== undefined) await saveProfiles(processes, cpuProf, `${this.#subject} ${this.#cluster} ${name}`)
     return isFinished
-  }
-
-  async #saveProfiles(folder: string, step: string, processes: ReadonlyArray<Process>): Promise<void> {
-    mkdirSync(folder, { recursive: true })
-    const prefix = `${this.#subject} ${this.#cluster} ${step}`.replaceAll(/\W+/g, "-")
-    await Promise.all(
-      processes.map((each, index) =>
-        ask(each, { order: "saveProfile", file: resolve(folder, `${prefix}-${index}.cpuprofile`) })
-      )
-    )
   }
 
   #sleep(millis: number): Promise<void> {

@@ -1,10 +1,8 @@
 /** A process with some nodes of a large cluster. They use `@gc/node` with its default settings, and therefore TLS. */
 import { type Cluster, join, type Leader, type Presence } from "@gc/node"
-import { writeFile } from "node:fs/promises"
-import { Session } from "node:inspector/promises"
 import { setTimeout } from "node:timers/promises"
 import { now } from "../../clock.ts"
-import { type AnswersOf, type OrderOf, serveOrders } from "./orders.ts"
+import { type AnswersOf, type OrderOf, profileOrders, serveOrders } from "./orders.ts"
 import type { Slot } from "./role.ts"
 
 const host = "127.0.0.1"
@@ -26,8 +24,6 @@ const counts = { suspected: 0, down: 0, leaders: 0 }
 
 /** The instances of the members that the benchmark kills. A node that restarts keeps its name, but has a new instance. */
 const doomed = new Set<string>()
-
-const profiler = new Session()
 
 interface Start {
   readonly slots: ReadonlyArray<Slot>
@@ -116,18 +112,7 @@ const orders = {
     const linkEnds = nodes.reduce((total, { cluster }) => total + cluster.members.length - 1, 0)
     return { ...counts, cpuSeconds: (user + system) / 1e6, rssBytes: process.memoryUsage.rss(), linkEnds }
   },
-  startProfile: async () => {
-    profiler.connect()
-    await profiler.post("Profiler.enable")
-    await profiler.post("Profiler.start")
-    return true
-  },
-  saveProfile: async ({ file }: { file: string }) => {
-    const { profile } = await profiler.post("Profiler.stop")
-    profiler.disconnect()
-    await writeFile(file, JSON.stringify(profile))
-    return true
-  }
+  ...profileOrders
 }
 
 export type Order = OrderOf<typeof orders>

@@ -1,0 +1,13 @@
+import { describe, expect, it } from "vitest"
+import { broadcastUnits } from "../src/labels.ts"
+import { socketIo } from "../src/socketIo.ts"
+
+describe("the section about socket.io", () => {
+  it("measures broadcasts between three servers", { timeout: 120_000 }, async () => {
+    const { signal } = new AbortController()
+    const context = { published: false, subjects: ["gc-adapter"], quick: true, rounds: 1, progress: () => {}, signal }
+    const { measurements } = await socketIo(context)
+    expect(measurements.map(({ unit }) => unit)).toStrictEqual(Object.values(broadcastUnits))
+    expect(measurements.filter(({ samples }) => !samples.every((sample) => sample > 0))).toStrictEqual([])
+  })
+})
