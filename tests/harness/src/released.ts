@@ -7,14 +7,30 @@ import { promisify } from "node:util"
 
 /** Every release whose nodes must work with those of this commit. `frames` is its module that lists the types of frames. */
 export const releases = {
-  "2452f11": { commit: "2452f11bf385e61ac61a08cb89bd6300d999b236", frames: "core/src/protocol/frames.ts" },
-  cf2a487: { commit: "cf2a4879d977537b6adc6369db008f2c68671786", frames: "core/src/protocol/wire/frames.ts" }
+  "2452f11": {
+    version: "0.0.1",
+    commit: "2452f11bf385e61ac61a08cb89bd6300d999b236",
+    frames: "core/src/protocol/frames.ts"
+  },
+  cf2a487: {
+    version: "0.0.2",
+    commit: "cf2a4879d977537b6adc6369db008f2c68671786",
+    frames: "core/src/protocol/wire/frames.ts"
+  },
+  "7130eaee": {
+    version: "0.0.3",
+    commit: "7130eaee8a442cf226800d417047f0c5a8432718",
+    frames: "core/src/protocol/wire/frames.ts"
+  }
 } as const
 
 /** A release, named after its commit. */
 export type Release = keyof typeof releases
 
 export const releaseNames = Object.keys(releases) as ReadonlyArray<Release>
+
+/** The name of a release in output, such as `0.0.2`. */
+export const versionOf = (release: Release): string => releases[release].version
 
 const root = fileURLToPath(new URL("../../../", import.meta.url))
 const cache = fileURLToPath(new URL("../.released/", import.meta.url))
@@ -30,7 +46,9 @@ const unpack = async (release: Release, folder: string): Promise<void> => {
     await run("git", ["-C", root, "archive", `--output=${archive}`, releases[release].commit, "packages"])
   } catch (error) {
     const remedy = "fetch the whole history with git fetch --unshallow"
-    throw new Error(`cannot read the packages of ${release}: ${(error as Error).message}: ${remedy}`, { cause: error })
+    throw new Error(`cannot read the packages of ${versionOf(release)}: ${(error as Error).message}: ${remedy}`, {
+      cause: error
+    })
   }
   await run("tar", ["-xf", archive, "-C", folder])
   rmSync(archive)

@@ -5,7 +5,7 @@ import { scenarios } from "./scenarios/all.ts"
 import type { Scenario } from "./scenarios/scenario.ts"
 
 export interface Options {
-  readonly nodes: number
+  readonly nodes: number | undefined
   readonly json: boolean
   readonly minutes: number
   readonly seed: number
@@ -17,7 +17,7 @@ export const help = `Runs clusters of real processes, injects faults, and measur
 
   npm run processes -- [--nodes N] [--only SCENARIO[,SCENARIO]] [--json]
 
-  --nodes N   the number of processes, from 4 to 30 (default: 10)
+  --nodes N   the number of processes, from 4 to 30 (default: 10, or 20 for upgrade-seed and nemesis)
   --only S    run only these scenarios
   --json      print one JSON object instead of a table
   --help      print this
@@ -39,7 +39,7 @@ a second Ctrl-C ends them at once.
 export const readArguments = commandLine(
   "processes",
   {
-    nodes: { type: "string", default: "10" },
+    nodes: { type: "string" },
     only: { type: "string", multiple: true, default: [] },
     json: { type: "boolean", default: false },
     minutes: { type: "string", default: "1" },
@@ -47,7 +47,7 @@ export const readArguments = commandLine(
     logs: { type: "string" }
   },
   ({ json, logs, minutes, nodes, only, seed }): Options => ({
-    nodes: integer("nodes", nodes, 4, 30),
+    nodes: nodes === undefined ? undefined : integer("nodes", nodes, 4, 30),
     json,
     minutes: integer("minutes", minutes, 1, 1_440),
     seed: integer("seed", seed, 0, 2 ** 32),

@@ -6,6 +6,8 @@ import { isOk, machine, type Outcome } from "./report/outcome.ts"
 import { table } from "./report/table.ts"
 import type { Scenario, RunContext } from "./scenarios/scenario.ts"
 
+const defaultNodes = 10
+
 const progress = (text: string): void => void process.stderr.write(`${text}\n`)
 
 const runScenario = Effect.fnUntraced(function* ({ about, name, namespaces, run }: Scenario, context: RunContext) {
@@ -20,9 +22,11 @@ const runScenario = Effect.fnUntraced(function* ({ about, name, namespaces, run 
 
 const runAll = Effect.fnUntraced(function* ({ chosen, json, nodes, ...rest }: Options) {
   const outcomes: Array<Outcome> = []
-  for (const scenario of chosen) outcomes.push(yield* runScenario(scenario, { ...rest, nodes, progress }))
+  for (const scenario of chosen) {
+    outcomes.push(yield* runScenario(scenario, { ...rest, nodes: nodes ?? scenario.nodes ?? defaultNodes, progress }))
+  }
   const ok = isOk(outcomes)
-  const report = { ok, nodes, machine: machine(), outcomes }
+  const report = { ok, nodes: nodes ?? chosen[0]?.nodes ?? defaultNodes, machine: machine(), outcomes }
   process.stdout.write(json ? `${JSON.stringify(report, undefined, 2)}\n` : table(outcomes, report.machine))
   return ok
 })

@@ -6,11 +6,12 @@ import { assert, describe, it } from "@effect/vitest"
 import { unavailable } from "@gc/harness/network"
 import * as Effect from "effect/Effect"
 import { pairs } from "../src/harness/histories.ts"
-import { movable, renumberOne } from "../src/scenarios/renumber.ts"
-import { upgradeAll } from "../src/scenarios/upgrade.ts"
+import { labelOf, movable, renumberOne } from "../src/scenarios/renumber.ts"
+import { upgradeAll, upgradeBySeed } from "../src/scenarios/upgrade.ts"
 import { assertHistories } from "./assertions.ts"
 
-const nodes = 4
+/** When half of them are upgraded, the rest still include a node of each release. */
+const nodes = 6
 
 describe("a cluster of released nodes and nodes of this commit", () => {
   it.live("is upgraded node by node without a lost link, broadcast or false event", () =>
@@ -22,12 +23,20 @@ describe("a cluster of released nodes and nodes of this commit", () => {
     })
   )
 
+  it.live("is upgraded node by node when discovery lists only one seed", () =>
+    Effect.gen(function* () {
+      const { fleet, old } = yield* upgradeBySeed(4, () => {})
+      assertHistories(old, /^Up Left$/)
+      assertHistories(pairs(fleet.joined, fleet.live), /^(Up)?$/)
+    })
+  )
+
   for (const which of movable) {
-    it.live(`has a full mesh again after the address of one ${which} node has changed`, (context) =>
+    it.live(`has a full mesh again after the address of one ${labelOf(which)} node has changed`, (context) =>
       Effect.gen(function* () {
         const reason = yield* unavailable
         if (reason !== undefined) return context.skip(reason)
-        const { among, took } = yield* renumberOne(nodes, which, () => {})
+        const { among, took } = yield* renumberOne(5, which, () => {})
         assert.lengthOf(took, 1)
         assertHistories(among, /^Up$/)
       })

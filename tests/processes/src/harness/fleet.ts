@@ -18,6 +18,8 @@ export class NodeFleet extends Fleet<NodeProcess> {
   job: Configuration["job"]
   /** The detector of all nodes that join from now on. */
   detector: Configuration["detector"]
+  /** The nodes in the static list of all nodes that join from now on. Default: all. */
+  listed: ReadonlyArray<Slot> = this.slots
   readonly #source: Source | undefined
 
   constructor(slots: ReadonlyArray<Slot>, source?: Source) {
@@ -34,7 +36,7 @@ export class NodeFleet extends Fleet<NodeProcess> {
 
   /**
    * Makes a prepared process the node of a slot. With a `source`, of the fleet or given here, the node uses that alone. Otherwise it has
-   * a static list of all others, and peer exchange.
+   * a static list of the others in `listed`, and peer exchange.
    */
   join(member: NodeProcess, slot: Slot, source = this.#source): void {
     this.joined.push(member)
@@ -42,7 +44,7 @@ export class NodeFleet extends Fleet<NodeProcess> {
       cluster: "processes",
       cookie: this.cookie,
       nodes: [{ name: slot.name, port: slot.port, ...(slot.everywhere !== true && { host: slot.host }) }],
-      source: source ?? { by: "static", peers: this.slots.filter((each) => each !== slot).map(peerOf) },
+      source: source ?? { by: "static", peers: this.listed.filter((each) => each !== slot).map(peerOf) },
       peerExchange: source === undefined,
       events: true,
       ...(this.detector !== undefined && { detector: this.detector }),

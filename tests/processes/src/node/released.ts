@@ -3,7 +3,7 @@
  * does not know.
  */
 import type { Connection } from "@gc/core/Transport"
-import { folderOf, type Release, releases } from "@gc/harness/released"
+import { folderOf, type Release, releases, versionOf } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { registerHooks } from "node:module"
 import { join } from "node:path"
@@ -47,7 +47,7 @@ const checked =
         const misread = misreadFrame(frame, node)
         return misread === undefined
           ? Effect.void
-          : report({ event: "failed", message: `a node of ${release} received a frame ${misread}` })
+          : report({ event: "failed", message: `a node of ${versionOf(release)} received a frame ${misread}` })
       })
     )
   })

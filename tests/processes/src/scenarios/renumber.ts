@@ -1,6 +1,6 @@
 import { now } from "@gc/harness/clock"
 import { makeNetwork } from "@gc/harness/network"
-import { type Release, releaseNames } from "@gc/harness/released"
+import { type Release, releaseNames, versionOf } from "@gc/harness/released"
 import type { Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { makeFleet } from "../harness/fleet.ts"
@@ -18,8 +18,10 @@ const unused = ({ host }: Slot, step: number): string =>
 /** The nodes whose address can change: one of this commit (`upgraded`), or one of a release. */
 export const movable = ["upgraded", ...releaseNames] as const
 
+export const labelOf = (which: "upgraded" | Release): string => (which === "upgraded" ? which : versionOf(which))
+
 /**
- * Changes the address of one node, in a cluster where half of the nodes are released ones. A node of this commit first gets a second
+ * Changes the address of one node, in a cluster where half of the nodes, and at least one for each release, are released ones. A node of this commit first gets a second
  * address, and announces it to the others of this commit over its links. Returns the time until the node has new links to all others,
  * and the pairs of the other nodes.
  */
@@ -30,7 +32,7 @@ export const renumberOne = Effect.fnUntraced(function* (
 ) {
   const network = yield* makeNetwork(nodes)
   const fleet = yield* makeFleet(network.slots.map((each): Slot => ({ ...each, everywhere: true })))
-  const half = Math.floor(nodes / 2)
+  const half = Math.max(releaseNames.length, Math.floor(nodes / 2))
   yield* startReleased(fleet, fleet.slots.slice(0, half))
   yield* fleet.startAt(fleet.slots.slice(half))
   yield* fleet.mesh
@@ -59,7 +61,7 @@ export const renumberOne = Effect.fnUntraced(function* (
 /** Changes addresses of nodes, in a cluster of this commit and the releases. */
 export const renumber: Scenario = {
   name: "renumber",
-  about: `changes the address of a node, in a cluster of this commit, ${releaseNames.join(" and ")}`,
+  about: `changes the address of a node, in a cluster of this commit and all releases`,
   namespaces: true,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
     const passes = yield* Effect.forEach(movable, (which) =>
@@ -67,7 +69,7 @@ export const renumber: Scenario = {
     )
     return [
       ...passes.map(({ took, which }) =>
-        times(`${which} node: new address, until its last new link`, took, 1, { max: 40_000 })
+        times(`${labelOf(which)} node: new address, until its last new link`, took, 1, { max: 40_000 })
       ),
       unexpected(
         "other nodes: unexpected events",

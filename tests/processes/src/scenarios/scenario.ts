@@ -19,6 +19,8 @@ export interface RunContext {
 export interface Scenario {
   readonly name: string
   readonly about: string
+  /** The number of nodes unless `--nodes` is given. Default: 10. */
+  readonly nodes?: number
   /** Whether it needs network namespaces. */
   readonly namespaces?: true
   readonly run: (stage: RunContext) => Effect.Effect<ReadonlyArray<Row>, HarnessError, Scope.Scope>

@@ -1,4 +1,4 @@
-import { releaseNames, unpackReleased } from "@gc/harness/released"
+import { type Release, releaseNames, unpackReleased, versionOf } from "@gc/harness/released"
 import { HarnessError, loopbackSlots, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
@@ -19,11 +19,11 @@ const digits = "482915730264"
 const settleMillis = 6_000
 
 /** Starts released nodes at these slots, of each release in turn. */
-export const startReleased = (fleet: NodeFleet, slots: ReadonlyArray<Slot>) =>
+export const startReleased = (fleet: NodeFleet, slots: ReadonlyArray<Slot>, releases = releaseNames) =>
   Effect.forEach(
-    releaseNames,
+    releases,
     (release, first) => {
-      const own = slots.filter((_, index) => index % releaseNames.length === first)
+      const own = slots.filter((_, index) => index % releases.length === first)
       const unpacked = Effect.tryPromise({
         try: () => unpackReleased(release),
         catch: (error) => new HarnessError({ what: (error as Error).message })
@@ -85,13 +85,53 @@ export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: 
 /** Upgrades a running cluster from the releases to this commit. */
 export const upgrade: Scenario = {
   name: "upgrade",
-  about: `restarts nodes of ${releaseNames.join(" and ")} one after the other as nodes of this commit, under broadcasts of all`,
+  about: `restarts nodes of ${releaseNames.map(versionOf).join(", ")} one after the other as nodes of this commit, under broadcasts of all`,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
     const { fleet, lost, next, old, ups } = yield* upgradeAll(nodes, progress)
     return [
       times("new incarnation listens, until Up", ups, next.length, { p99: 1_500 }),
       unexpected("old incarnation: histories other than Left", old, /^Up Left$/),
       amount("links lost between nodes of different commits", lost, "", 0),
+      unexpected("live nodes: unexpected events", pairs(fleet.joined, fleet.live), /^(Up)?$/)
+    ]
+  })
+}
+
+const latest = releaseNames.at(-1) as Release
+
+/**
+ * Upgrades a cluster of the latest release one by one. Discovery lists only the first node, so the others depend on peer exchange. The
+ * seed is upgraded halfway, after all nodes have broadcast, so that new nodes join through a seed of each version.
+ */
+export const upgradeBySeed = Effect.fnUntraced(function* (nodes: number, progress: (text: string) => void) {
+  const fleet = yield* makeFleet(yield* loopbackSlots(nodes))
+  const [seed, ...others] = fleet.slots as [Slot, ...Array<Slot>]
+  fleet.listed = [seed]
+  yield* startReleased(fleet, fleet.slots, [latest])
+  yield* fleet.mesh
+  const half = Math.floor(nodes / 2)
+  const first = yield* restartAll(fleet, "Left", progress, others.slice(0, half))
+  yield* fleet.openChannels(1)
+  yield* fleet.broadcast("hello")
+  const second = yield* restartAll(fleet, "Left", progress, [seed, ...others.slice(half)])
+  return {
+    fleet,
+    old: [...first.old, ...second.old],
+    next: [...first.next, ...second.next],
+    ups: [...first.ups, ...second.ups]
+  }
+})
+
+/** Upgrades a cluster that is large enough for the ring, and whose nodes find each other by a seed. */
+export const upgradeSeed: Scenario = {
+  name: "upgrade-seed",
+  about: `restarts 20 nodes of ${versionOf(latest)} that know only one seed as nodes of this commit, one after the other`,
+  nodes: 20,
+  run: Effect.fnUntraced(function* ({ nodes, progress }) {
+    const { fleet, next, old, ups } = yield* upgradeBySeed(nodes, progress)
+    return [
+      times("new incarnation listens, until Up", ups, next.length, {}),
+      unexpected("old incarnation: histories other than Left", old, /^Up Left$/),
       unexpected("live nodes: unexpected events", pairs(fleet.joined, fleet.live), /^(Up)?$/)
     ]
   })
