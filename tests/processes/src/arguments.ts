@@ -22,7 +22,7 @@ export const help = `Runs clusters of real processes, injects faults, and measur
   --json      print one JSON object instead of a table
   --help      print this
 
-For nemesis:
+For nemesis, which runs at least 8 nodes:
 
   --minutes N   how long it injects faults (default: 1)
   --seed N      chooses the faults (default: a random one)

@@ -104,6 +104,14 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
   "a second recovery": recovery(2),
   "Down of a killed process": [killed(b), down(a, b, "closed")],
   "Down of a process that reports its pause later": [6_000, down(a, b), ...pause(b, 7_000)],
+  "Down of a process that is starved in consecutive pulses": [...pause(b, 3_000), ...pause(b, 3_000), down(a, b)],
+  "Down after a short pause that a release sees": [
+    { is: "started", by: "n9.9", isRelease: true },
+    ...pause(b, 4_000),
+    down("n9.9", b),
+    1,
+    { is: "pulse", by: "n9.9", lag: 0 }
+  ],
   "Down across a partition": [fault("partition", "n1"), 6_000, down(a, b)],
   "Down across one cut link while the witness stands still": [fault("cut", "n1", "n2"), ...pause(c, 6_000), down(a, b)],
   "a second job during a partition": [fault("partition", "n1"), 6_000, runs(b, "job")],
@@ -144,6 +152,16 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   ],
   "Down long after a pause": [/^members/, [...pause(b, 7_000), 30_000, down(a, b)]],
   "Down by an observer after its SIGSTOP": [/^members/, [fault("stop", "n1"), ...pause(a, 9_000), down(a, b)]],
+  "Down after a short pause": [/^members/, [...pause(b, 4_000), down(a, b)]],
+  "Down after short pauses that overlap": [
+    /^members/,
+    [4_000, ...each((by) => ({ is: "pulse", by, lag: 4_000 })), down(a, b)]
+  ],
+  "Down after two short pauses": [/^members/, [...pause(b, 3_000), 1_000, ...pulses, ...pause(b, 3_000), down(a, b)]],
+  "Down after a partition of 3 s while another process pauses": [
+    /^members/,
+    [fault("partition", "n1"), ...pause(c, 3_000), { is: "healed" }, down(a, b)]
+  ],
   "Down(closed) of a live process": [/^members/, [fault("partition", "n1"), down(a, b, "closed")]],
   "Down in place of Left": [/was leaving/, [{ is: "signal", by: b, signal: "SIGTERM" }, down(a, b, "closed")]],
   "Left of a process that stays": [/saw Left/, [{ is: "seen", by: a, peer: b, tag: "Left" }]],
@@ -227,7 +245,7 @@ describe("the checker of nemesis", () => {
 })
 
 describe("the plan of nemesis", () => {
-  const roundsOf = (seed: number) => Effect.replicateEffect(makePlan(seed), faultKinds.length)
+  const roundsOf = (seed: number) => Effect.replicateEffect(makePlan(seed, 20), faultKinds.length)
 
   it.effect("depends only on the seed, and has each kind of fault", () =>
     Effect.gen(function* () {

@@ -4,7 +4,7 @@ import type { HarnessError, Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import type { Write } from "./history.ts"
 import type { Fault } from "./plan.ts"
-import { releaseSlot, type Site } from "./site.ts"
+import type { Site } from "./site.ts"
 
 type Step = Effect.Effect<unknown, HarnessError>
 
@@ -18,8 +18,11 @@ interface Steps {
 
 const hour = 3_600_000
 
+/** A pause that the detector must bear, in milliseconds. */
+const shortPause = 4_000
+
 const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
-  const { database, disk, hosts, network } = site
+  const { database, disk, hosts, network, releaseSlot } = site
   const [victim = 0, other = 0] = order
   const slot = (index: number) => network.slots[index] as Slot
   const pick = <A>(...variants: ReadonlyArray<A>) => variants[variant % variants.length] as A
@@ -29,19 +32,39 @@ const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
     const begin = Effect.sync(() => (ended = site.end(index, signal)))
     return { slots: [index], how: signal, begin, end: Effect.suspend(() => ended) }
   }
+  const stop = (index: number): Step =>
+    Effect.sync(() => {
+      site.stopped.add(index)
+      site.live.get(index)?.signal("SIGSTOP")
+    })
+  const resume = (index: number): Step =>
+    Effect.sync(() => {
+      site.stopped.delete(index)
+      site.live.get(index)?.signal("SIGCONT")
+    })
   switch (kind) {
     case "kill":
       return ending(victim, "SIGKILL")
     case "term":
       return ending(victim, "SIGTERM")
-    case "stop": {
-      const signal = (name: NodeJS.Signals) => Effect.sync(() => site.live.get(victim)?.signal(name))
-      return { slots: [victim], begin: signal("SIGSTOP"), end: signal("SIGCONT") }
+    case "stop":
+      return { slots: [victim], begin: stop(victim), end: resume(victim) }
+    case "pauses": {
+      // The pauses overlap. Each is short enough that its node must not be declared down, even while its watchers pause.
+      const paused = order.filter((index) => !site.stopped.has(index)).slice(0, pick(2, 4, order.length >> 1))
+      const pause = (index: number, place: number) =>
+        Effect.all([
+          Effect.sleep((place * 3_000) / paused.length),
+          stop(index),
+          Effect.sleep(shortPause),
+          resume(index)
+        ])
+      return { slots: paused, begin: Effect.forEach(paused, pause, { concurrency: "unbounded" }), end: Effect.void }
     }
     case "isolate":
       return { slots: [victim], begin: network.cut(slot(victim)), end: heal }
     case "partition": {
-      const side = order.slice(0, pick(2, 3, 4))
+      const side = order.slice(0, pick(2, 3, order.length >> 1))
       const rest = [...order.slice(side.length), releaseSlot]
       return { slots: side, begin: network.part(side.map(slot), rest.map(slot)), end: heal }
     }
@@ -76,7 +99,7 @@ const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
       const [how, listed] = pick<readonly [string, ReadonlyArray<string>]>(
         ["no such domain", []],
         ["one node", [slot(victim).host]],
-        ["addresses without nodes", hosts.map((host) => `${host}1`)]
+        ["addresses without nodes", hosts.map((host) => host.replace(/\d+$/, (last) => `${Number(last) + 100}`))]
       )
       return { slots: [], how, begin: site.list(listed), end: site.list(hosts) }
     }

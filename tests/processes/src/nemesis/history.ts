@@ -7,6 +7,7 @@ export const faultKinds = [
   "kill",
   "term",
   "stop",
+  "pauses",
   "isolate",
   "partition",
   "cut",
@@ -45,7 +46,8 @@ export interface Usage {
 export type Fact =
   // Of the harness:
   | { readonly is: "plan"; readonly seed: number; readonly minutes: number }
-  | { readonly is: "started"; readonly by: Id; readonly isRelease: boolean }
+  /** A plain node is of this build, but is only a member, like a node of a release. */
+  | { readonly is: "started"; readonly by: Id; readonly isRelease: boolean; readonly isPlain?: boolean }
   | { readonly is: "signal"; readonly by: Id; readonly signal: "SIGKILL" | "SIGTERM" }
   | { readonly is: "ended"; readonly by: Id; readonly how: string }
   | { readonly is: "fault"; readonly kind: FaultKind; readonly seats: ReadonlyArray<string>; readonly how?: string }

@@ -8,14 +8,20 @@ import type { RunContext } from "../scenarios/scenario.ts"
 import { Checker } from "./checker/checker.ts"
 import { inject } from "./faults.ts"
 import { readerOf, writerOf } from "./history.ts"
-import { makePlan } from "./plan.ts"
+import { fullNodes, makePlan } from "./plan.ts"
 import { rowsOf } from "./rows.ts"
 import { makeSite } from "./site.ts"
 
-/** The time that the cluster has to recover, in milliseconds. On a busy machine, eight processes need minutes to load. */
+/** The time that the cluster has to recover, in milliseconds. On a busy machine, the processes need minutes to load. */
 const recoveryTimeout = 300_000
 
-export const runNemesis = Effect.fnUntraced(function* ({ logs, minutes = 1, progress, seed = 1 }: RunContext) {
+export const runNemesis = Effect.fnUntraced(function* ({
+  logs,
+  minutes = 1,
+  nodes: wanted,
+  progress,
+  seed = 1
+}: RunContext) {
   const folder = logs ?? mkdtempSync(join(tmpdir(), "gc-nemesis-"))
   const history = join(folder, "history.jsonl")
   mkdirSync(folder, { recursive: true })
@@ -25,8 +31,9 @@ export const runNemesis = Effect.fnUntraced(function* ({ logs, minutes = 1, prog
   const checker = new Checker((violation) => progress(`VIOLATION ${violation}`))
   const read = readerOf(history, (line) => checker.read(line))
   write({ is: "plan", seed, minutes })
-  const site = yield* makeSite(folder, history, write)
-  const nextRound = makePlan(seed)
+  const nodes = Math.max(fullNodes, wanted)
+  const site = yield* makeSite(nodes, folder, history, write)
+  const nextRound = makePlan(seed, nodes)
 
   const recover = Effect.fnUntraced(function* (after: string) {
     yield* site.fill

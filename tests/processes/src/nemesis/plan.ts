@@ -3,7 +3,8 @@ import * as Effect from "effect/Effect"
 import * as Random from "effect/Random"
 import { type FaultKind, faultKinds } from "./history.ts"
 
-export const nodes = 8
+/** The first slots run everything on top of gc. The others run plain nodes, which make the cluster large enough for the ring. */
+export const fullNodes = 8
 
 /** The first slots are never killed, so that a leak has the whole run to show. */
 const elders = 2
@@ -26,10 +27,9 @@ export interface Round {
   readonly restartsEarly: boolean
 }
 
-const indexes = Array.from({ length: nodes }, (_, index) => index)
-
 /** Makes an effect that draws the next round. The kinds come from a shuffled deck, so that each has its turn. */
-export const makePlan = (seed: number): Effect.Effect<Round> => {
+export const makePlan = (seed: number, nodes: number): Effect.Effect<Round> => {
+  const indexes = Array.from({ length: nodes }, (_, index) => index)
   const deck: Array<FaultKind> = []
   let round = 0
   const draw = Effect.gen(function* () {
@@ -39,7 +39,11 @@ export const makePlan = (seed: number): Effect.Effect<Round> => {
     for (const kind of kinds) {
       const slots = yield* Random.shuffle(indexes)
       const first = kind === "kill" || kind === "term" ? elders : 0
-      const victim = slots.find((slot) => slot >= first && faults.every(({ order }) => order[0] !== slot)) as number
+      // Most victims are full nodes, because more can go wrong there.
+      const limit = (yield* Random.nextBoolean) ? fullNodes : nodes
+      const victim = slots.find(
+        (slot) => slot >= first && slot < limit && faults.every(({ order }) => order[0] !== slot)
+      ) as number
       faults.push({
         kind,
         order: [victim, ...slots.filter((slot) => slot !== victim)],

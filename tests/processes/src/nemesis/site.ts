@@ -14,12 +14,9 @@ import { startClient } from "./client.ts"
 import { makeDisk } from "./disk.ts"
 import { runInterval, type Write } from "./history.ts"
 import type { Order, Role } from "./node/role.ts"
-import { nodes } from "./plan.ts"
+import { fullNodes } from "./plan.ts"
 
 const domain = "nodes.test"
-
-/** The index of the slot of the released node. */
-export const releaseSlot = nodes
 
 /** The time that a process has to end after SIGTERM, in milliseconds. Without its database it takes 30 seconds. */
 const endTimeout = 180_000
@@ -60,10 +57,12 @@ const serveTables = Effect.fnUntraced(function* (tables: string) {
   return server
 })
 
-export const makeSite = Effect.fnUntraced(function* (logs: string, history: string, write: Write) {
+export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string, history: string, write: Write) {
   yield* Effect.promise(() => unpackReleased("cf2a487"))
   const network = yield* makeNetwork(nodes + 2)
   const slots = network.slots.slice(0, nodes)
+  /** The index of the slot of the released node. */
+  const releaseSlot = nodes
   const nameSlot = network.slots.at(-1) as Slot
   const hosts = slots.map(({ host }) => host)
   const disk = yield* makeDisk(logs)
@@ -85,16 +84,19 @@ export const makeSite = Effect.fnUntraced(function* (logs: string, history: stri
     const { host, name, port, prefix } = network.slots[index] as Slot
     const id = `n${index + 1}.${++started}`
     const isRelease = index === releaseSlot
+    const isPlain = !isRelease && index >= fullNodes
     const role: Role = { ...shared, id, name, host, port, web: join(sockets, id) }
-    const program = fileURLToPath(new URL(isRelease ? "node/released.ts" : "node/node.ts", import.meta.url))
+    const program = fileURLToPath(
+      new URL(`node/${isRelease ? "released" : isPlain ? "plain" : "node"}.ts`, import.meta.url)
+    )
     const logged = ["sh", "-c", 'exec "$@" >>"$0"', join(disk.path, `n${index + 1}.log`)]
-    write({ is: "started", by: id, isRelease })
+    write({ is: "started", by: id, isRelease, isPlain })
     const child = new Child(
       [...prefix, ...logged, process.execPath, "--no-warnings", "--expose-gc", program, JSON.stringify(role)],
       { name: id, ownGroup: true }
     )
     live.set(index, child)
-    const stopClient = isRelease ? undefined : startClient(id, role.web, write)
+    const stopClient = isRelease || isPlain ? undefined : startClient(id, role.web, write)
     void child.ended.then(({ code, signal, stderr }) => {
       stopClient?.()
       live.delete(index)
@@ -120,6 +122,9 @@ export const makeSite = Effect.fnUntraced(function* (logs: string, history: stri
     database,
     list,
     live,
+    releaseSlot,
+    /** The indexes of the slots whose process a fault has stopped. */
+    stopped: new Set<number>(),
     launch,
     end,
     endAll,

@@ -3,13 +3,20 @@ import type { Id } from "../history.ts"
 import { aftermath, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
 import type { World } from "./world.ts"
 
+/**
+ * A shorter pause must never cause a `Down`, whatever happens to the other nodes. It is `downAfter` minus 1.5 heartbeats, less the 100 ms
+ * by which a process may underestimate its pause.
+ */
+const bearablePause = 4_400
+
 /** Whether something happened that makes a process look dead to another. */
 const lookedDead = (world: World, observer: Id, subject: Id, at: number): boolean => {
   // An observer postpones its verdict by its own pauses.
   const from = at - aftermath - world.lag(observer, at - 4 * aftermath, at)
-  if (world.lag(subject, from, at) >= longPause) return true
-  // An observer must cope with SIGSTOP. A busy machine may leave it too little time for handshakes.
-  if (world.lag(observer, from, at, "without SIGSTOP") >= longPause) return true
+  if (world.longestPause(subject, from, at) >= bearablePause) return true
+  // The detector of the release does not keep that promise, and a busy machine may leave it too little time for handshakes.
+  const lags = [world.lag(subject, from, at), world.lag(observer, from, at, "without SIGSTOP")]
+  if (world.processes.get(observer)?.isRelease === true && Math.max(...lags) >= longPause) return true
   return canSeparate(world, [observer, subject], from, at)
 }
 

@@ -6,9 +6,9 @@ export const messages =
   (over: Medium) =>
   ({ check, count, world }: Court): Rule => {
     const stateOf = perProcess(world, () => ({ sent: 0, sentWhenHealed: 0, heard: new Map<Id, number>() }))
-    // cf2a487 can keep a link that it has marked as replaced, and writes no message on it. No peer can notice that.
+    // 0.0.2 can keep a link that it has marked as replaced, and writes no message on it. No peer can notice that.
     const unsentOf = perProcess(world, () => ({ slots: [] as ReadonlyArray<string> }))
-    const takesPart = ({ isRelease }: { readonly isRelease: boolean }) => over === "channel" || !isRelease
+    const takesPart = ({ isFull }: { readonly isFull: boolean }) => over === "channel" || isFull
     return {
       read: (line) => {
         if (line.is === "sent" && line.over === over) stateOf(line.by).sent = line.n

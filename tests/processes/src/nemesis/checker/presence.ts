@@ -29,13 +29,10 @@ export const presence = ({ check, count, world }: Court): Rule => {
         check(stateOf(owner).published.lastIndexOf(state) >= 0, line.at, violation)
       }
     },
-    lacksAt: ({ id, isRelease }) => {
-      if (isRelease) return []
+    lacksAt: ({ id, isFull }) => {
+      if (!isFull) return []
       const { sees } = stateOf(id)
-      const owners = new Set([
-        ...world.live.filter((each) => !each.isRelease).map((each) => each.id),
-        ...Object.keys(sees)
-      ])
+      const owners = new Set([...world.live.filter((each) => each.isFull).map((each) => each.id), ...Object.keys(sees)])
       return [...owners]
         .filter((owner) => world.isDead(owner) || !stateOf(owner).fresh.includes(sees[owner] ?? "none"))
         .map((owner) => `the presence of ${owner}`)

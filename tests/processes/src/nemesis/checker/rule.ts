@@ -14,14 +14,14 @@ const bearableOutage = 3_000
 export const canSeparate = (world: World, pair: readonly [Id, Id], from: number, to: number): boolean => {
   const faults = world.networkFaults(from, to)
   // Witnesses make up for one bad link, and retransmissions for a short outage, unless they have trouble themselves.
-  const haveTrouble =
-    faults.length > 1 || [...world.processes.keys()].some((id) => world.lag(id, from, to) >= longPause)
+  const haveTrouble = (ids: Iterable<Id>): boolean =>
+    faults.length > 1 || [...ids].some((id) => world.lag(id, from, to) >= longPause)
   return faults.some((fault) => {
     const { kind, seats } = fault
     const hits = pair.filter((id) => seats.includes(slotOf(id))).length
-    if (kind === "cut" || kind === "one-way") return haveTrouble && hits === 2
+    if (kind === "cut" || kind === "one-way") return hits === 2 && haveTrouble(world.processes.keys())
     const isLong = Math.min(fault.to, to) - fault.from > bearableOutage
-    return (kind === "isolate" || kind === "partition") && hits === 1 && (isLong || haveTrouble)
+    return (kind === "isolate" || kind === "partition") && hits === 1 && (isLong || haveTrouble(pair))
   })
 }
 

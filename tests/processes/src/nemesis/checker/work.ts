@@ -34,7 +34,7 @@ const divisionOf = (world: World, [one, other]: readonly [Id, Id], since: number
 const checkDivided = ({ checkLater, world }: Court, pair: [Id, Id], since: number, at: number, violation: string) => {
   const [by, before] = pair
   const leaves = pair.some((id) => world.isDead(id) || world.processes.get(id)?.signal !== undefined)
-  const rivals = by === before ? world.live.filter(({ id, isRelease }) => id !== by && !isRelease) : [{ id: before }]
+  const rivals = by === before ? world.live.filter(({ id, isFull }) => id !== by && isFull) : [{ id: before }]
   const divisions = rivals.map(({ id }) => divisionOf(world, [by, id], since, at))
   checkLater(() => leaves || divisions.some((isDivided) => isDivided()), at, violation)
 }

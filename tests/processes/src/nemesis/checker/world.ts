@@ -17,6 +17,8 @@ export interface Fault extends Span {
 export interface Process {
   readonly id: Id
   readonly isRelease: boolean
+  /** Whether it runs calls, presence, socket.io, the job and entities. */
+  readonly isFull: boolean
   signal?: "SIGKILL" | "SIGTERM"
   endedAt?: number
   pulsedAt: number
@@ -52,6 +54,18 @@ export class World {
       .reduce((sum, { millis }) => sum + millis, 0)
   }
 
+  /** The longest pause of a process that touches a span. Lags in consecutive pulses count as one pause. */
+  longestPause(id: Id, from: number, to: number): number {
+    let [longest, current, endedAt] = [0, 0, -Infinity]
+    for (const lag of this.processes.get(id)?.lags ?? []) {
+      if (lag.to < from || lag.from > to) continue
+      current = (lag.from === endedAt ? current : 0) + lag.millis
+      endedAt = lag.to
+      longest = Math.max(longest, current)
+    }
+    return longest
+  }
+
   /** The last span in which a peer was missing from the members of an observer. */
   absence(observer: Id, peer: Id): Span {
     return this.processes.get(observer)?.absences.get(peer) ?? { from: -Infinity, to: Infinity }
@@ -75,9 +89,9 @@ export class World {
     if (line.is === "fault") this.#faults = [...this.#faults, { ...line, from: at, to: Infinity }]
     if (line.is === "healed") this.#heal(at)
     if (line.is === "started") {
-      const { by: id, isRelease } = line
+      const { by: id, isPlain = false, isRelease } = line
       const views = { alive: new Map(), members: new Set<Id>(), absences: new Map() }
-      this.processes.set(id, { id, isRelease, pulsedAt: at, lags: [], ...views })
+      this.processes.set(id, { id, isRelease, isFull: !isRelease && !isPlain, pulsedAt: at, lags: [], ...views })
     }
     const process = "by" in line ? this.processes.get(line.by) : undefined
     if (process === undefined) return
@@ -105,7 +119,7 @@ export class World {
     process.pulsedAt = to
     if (millis <= 0) return
     const isBySignal = this.faults(from, to).some(
-      ({ kind, seats }) => kind === "stop" && seats[0] === slotOf(process.id)
+      ({ kind, seats }) => (kind === "stop" || kind === "pauses") && seats.includes(slotOf(process.id))
     )
     process.lags.push({ from, to, millis, isBySignal: isBySignal && millis >= pulseInterval })
   }

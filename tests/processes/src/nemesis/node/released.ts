@@ -1,4 +1,4 @@
-/** The program of a node of cf2a487. */
+/** The program of a node of 0.0.2. */
 import { folderOf } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
