@@ -1,4 +1,4 @@
-/** The variables that this program had in the releases 2452f11 and cf2a487. Their manifests keep working. */
+/** The variables that this program had in the releases 0.0.1 and 0.0.2. Their manifests keep working. */
 
 type Environment = Readonly<Record<string, string | undefined>>
 

@@ -9,7 +9,7 @@ export const subjects: ReadonlyArray<Subject> = [
   { name: "gc-node", pair: "gc-node", about: "@gc/node over plain TCP: promises and JSON", calls: true },
   { name: "gc-node-psk", pair: "gc-node-psk", about: "the same with the default security, TLS", calls: true },
   {
-    name: "rpc-cf2a487",
+    name: "rpc-0.0.2",
     pair: "released-rpc",
     about: "@gc/rpc of that release",
     calls: true,
