@@ -1,6 +1,6 @@
 import { now } from "@gc/harness/clock"
 import { makeNetwork } from "@gc/harness/network"
-import { type Release, releaseNames, versionOf } from "@gc/harness/released"
+import { allReleases, type Release, versionOf } from "@gc/harness/released"
 import type { Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { makeFleet } from "../harness/fleet.ts"
@@ -16,7 +16,7 @@ const unused = ({ host }: Slot, step: number): string =>
   host.replace(/\d+$/, (last) => String(Number(last) + 50 * step))
 
 /** The nodes whose address can change: one of this commit (`upgraded`), or one of a release. */
-export const movable = ["upgraded", ...releaseNames] as const
+export const movable = ["upgraded", ...allReleases] as const
 
 export const labelOf = (which: "upgraded" | Release): string => (which === "upgraded" ? which : versionOf(which))
 
@@ -32,12 +32,12 @@ export const renumberOne = Effect.fnUntraced(function* (
 ) {
   const network = yield* makeNetwork(nodes)
   const fleet = yield* makeFleet(network.slots.map((each): Slot => ({ ...each, everywhere: true })))
-  const half = Math.max(releaseNames.length, Math.floor(nodes / 2))
+  const half = Math.max(allReleases.length, Math.floor(nodes / 2))
   yield* startReleased(fleet, fleet.slots.slice(0, half))
   yield* fleet.startAt(fleet.slots.slice(half))
   yield* fleet.mesh
   const { live } = fleet
-  const moved = live[which === "upgraded" ? half : releaseNames.indexOf(which)] as NodeProcess
+  const moved = live[which === "upgraded" ? half : allReleases.indexOf(which)] as NodeProcess
   const slot = slotOf(fleet, moved)
   if (which === "upgraded") {
     progress(`a second address for ${moved.name}`)

@@ -1,4 +1,4 @@
-import { type Release, releaseNames, unpackReleased, versionOf } from "@gc/harness/released"
+import { allReleases, type Release, unpackReleased, versionOf } from "@gc/harness/released"
 import { HarnessError, loopbackSlots, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
@@ -19,7 +19,7 @@ const digits = "482915730264"
 const settleMillis = 6_000
 
 /** Starts released nodes at these slots, of each release in turn. */
-export const startReleased = (fleet: NodeFleet, slots: ReadonlyArray<Slot>, releases = releaseNames) =>
+export const startReleased = (fleet: NodeFleet, slots: ReadonlyArray<Slot>, releases = allReleases) =>
   Effect.forEach(
     releases,
     (release, first) => {
@@ -85,7 +85,7 @@ export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: 
 /** Upgrades a running cluster from the releases to this commit. */
 export const upgrade: Scenario = {
   name: "upgrade",
-  about: `restarts nodes of ${releaseNames.map(versionOf).join(", ")} one after the other as nodes of this commit, under broadcasts of all`,
+  about: `restarts nodes of ${allReleases.map(versionOf).join(", ")} one after the other as nodes of this commit, under broadcasts of all`,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
     const { fleet, lost, next, old, ups } = yield* upgradeAll(nodes, progress)
     return [
@@ -97,7 +97,7 @@ export const upgrade: Scenario = {
   })
 }
 
-const latest = releaseNames.at(-1) as Release
+const latest = allReleases.at(-1) as Release
 
 /**
  * Upgrades a cluster of the latest release one by one. Discovery lists only the first node, so the others depend on peer exchange. The
