@@ -33,7 +33,7 @@ export const deploy = Effect.fnUntraced(function* (database: "sqlite" | "postgre
     const seeds = Array.from(servers, ({ address }) => address)
     const env = {
       PORT: "0",
-      DATAFleet_URL: url,
+      DATABASE_URL: url,
       GC_CLUSTER: "auctions",
       GC_NODE_NAME: `${name}@127.0.0.1`,
       GC_COOKIE: `hex:${"0123456789abcdef".repeat(4)}`,

@@ -50,7 +50,7 @@ const serveTables = Effect.fnUntraced(function* (tables: string) {
   handOver(tables)
   yield* server.query(
     `CREATE TABLESPACE small LOCATION '${tables}'`,
-    "ALTER DATAFleet postgres SET default_tablespace = small",
+    "ALTER DATABASE postgres SET default_tablespace = small",
     "CREATE TABLE runs (due float8 PRIMARY KEY) TABLESPACE small",
     `INSERT INTO runs VALUES (${Date.now() - (Date.now() % runInterval)})`
   )

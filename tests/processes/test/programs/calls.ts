@@ -1,5 +1,5 @@
 /**
- * A node that serves a group and runs entities: `node calls.ts NAME DATAFleet [SEED]`. When its peer is there, it calls that and prints the
+ * A node that serves a group and runs entities: `node calls.ts NAME DATABASE [SEED]`. When its peer is there, it calls that and prints the
  * results. The line `pay` on stdin starts a call that takes a second.
  */
 import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
