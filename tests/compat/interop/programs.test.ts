@@ -1,13 +1,11 @@
 import { assert, it } from "@effect/vitest"
 import { postgres } from "@gc/harness/postgres"
 import * as Effect from "effect/Effect"
+import { timeout } from "../test/support/command.ts"
 import { program, redis } from "./stored.ts"
 
-/** Milliseconds for a program that makes many nodes, on a busy machine. */
-const timeout = 180_000
-
 it.live(
-  "a program written against cf2a487 runs, with PostgreSQL and Redis",
+  "a program written against 0.0.2 runs, with PostgreSQL and Redis",
   () =>
     Effect.gen(function* () {
       const env = {

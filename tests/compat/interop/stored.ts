@@ -1,9 +1,9 @@
 /** Data that nodes stored in a server, and the nodes of `src/` that go on with it. */
-import { node } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { execFileSync } from "node:child_process"
+import { command } from "../test/support/command.ts"
 
 const folderOfData = new URL("../data/", import.meta.url)
 
@@ -34,6 +34,5 @@ export const program = Effect.fnUntraced(function* (
   args: ReadonlyArray<string> = [],
   env: Readonly<Record<string, string>> = {}
 ) {
-  const file = new URL(`../src/${name}.ts`, import.meta.url)
-  return yield* start(node(file, ...args), { name, env: { ...env, HOME: yield* folder } })
+  return yield* start(command(name, ...args), { name, env: { ...env, HOME: yield* folder } })
 })

@@ -3,10 +3,16 @@ import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, it } from "vitest"
+import { command, timeout } from "./support/command.ts"
 
-it("a program written against the released API runs", async ({ onTestFinished }) => {
+const passed = { code: 0, signal: null, stdout: "compat ok\n", stderr: "" }
+
+it("a program written against 0.0.1 runs", { timeout }, async ({ onTestFinished }) => {
   const home = mkdtempSync(join(tmpdir(), "gc-compat-"))
   onTestFinished(() => rmSync(home, { recursive: true, force: true }))
-  const program = new Child(node(new URL("../src/main.ts", import.meta.url)), { env: { HOME: home } })
-  assert.deepStrictEqual(await program.ended, { code: 0, signal: null, stdout: "compat ok\n", stderr: "" })
+  assert.deepStrictEqual(await new Child(command("main"), { env: { HOME: home } }).ended, passed)
+})
+
+it("the packages still have every released command, entry point and name", { timeout }, async () => {
+  assert.deepStrictEqual(await new Child(node(new URL("support/exports.ts", import.meta.url))).ended, passed)
 })
