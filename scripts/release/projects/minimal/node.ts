@@ -31,7 +31,8 @@ const program = Effect.gen(function* () {
   yield* Effect.forkChild(
     Stream.runForEach(chat.messages, ({ from, message }) => print({ event: "heard", from, text: message.text }))
   )
-  yield* cluster.awaitMembers(3)
+  // The other processes start only now, which can take long on a busy machine.
+  yield* cluster.awaitMembers(3, { timeout: "10 minutes" })
   const members = yield* cluster.members
   yield* print({ event: "formed", members: members.map((member) => member.name).toSorted() })
   yield* chat.broadcast({ text: `hello from ${cluster.self.name}` })
