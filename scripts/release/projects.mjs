@@ -62,6 +62,22 @@ export const writeTypeCheck = (folder, entries) => {
   })
 }
 
+/** Writes a strict tsconfig.json for sources that Node runs directly. */
+export const writeNodeConfig = (folder, { include, ...options }) =>
+  writeJson(join(folder, "tsconfig.json"), {
+    compilerOptions: {
+      target: "es2024",
+      lib: ["es2024"],
+      module: "nodenext",
+      strict: true,
+      exactOptionalPropertyTypes: true,
+      allowImportingTsExtensions: true,
+      noEmit: true,
+      ...options
+    },
+    include
+  })
+
 /** Compiles the project with a compiler outside of it, and returns the version of the compiler. */
 export const compile = async (folder, compiler, env) => {
   await run("node", [compiler, "-p", "."], { cwd: folder, env, seconds: 120 })

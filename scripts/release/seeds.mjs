@@ -18,13 +18,15 @@ const locate = (folder, name) => {
   throw new Error(`${name} is not installed, but ${folder} needs it`)
 }
 
+/** An old version of Node's types that apps still have, and the package that it depends on. */
+export const oldNodeTypes = "@types/node@18"
+const oldTypes = [oldNodeTypes, "undici-types@~5.26.4"]
+
 const isOptional = (manifest, name) => manifest.peerDependenciesMeta?.[name]?.optional === true
 
-/** The dependencies and peers of a package, except optional ones. Programs in TypeScript have the types of Node. */
+/** The dependencies and peers of a package, except optional ones. */
 const requirementsOf = (manifest) =>
-  Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }).filter(
-    (name) => name === "@types/node" || !isOptional(manifest, name)
-  )
+  Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }).filter((name) => !isOptional(manifest, name))
 
 /** The folders of all direct and indirect external dependencies of these packages, by `name@version`. */
 const externalPackages = (dependents) => {
@@ -45,10 +47,17 @@ const externalPackages = (dependents) => {
   return found
 }
 
+/** The manifest in a tarball. Its top folder is usually `package`, but has another name in the packages of `@types`. */
+const manifestIn = (tarball) => {
+  const tar = (...args) => execFileSync("tar", args, { encoding: "utf8" })
+  const [top] = tar("-tzf", tarball).split("/", 1)
+  return JSON.parse(tar("-xzOf", tarball, `${top}/package.json`))
+}
+
 /** Publishes a tarball like `npm publish`, whose start alone takes longer. */
 const publish = async (tarball, tag, url) => {
   const data = readFileSync(tarball)
-  const manifest = JSON.parse(execFileSync("tar", ["-xzOf", tarball, "package/package.json"], { encoding: "utf8" }))
+  const manifest = manifestIn(tarball)
   const { name, version } = manifest
   const file = `${name}-${version}.tgz`
   const digest = (algorithm, encoding) => createHash(algorithm).update(data).digest(encoding)
@@ -70,7 +79,7 @@ const publish = async (tarball, tag, url) => {
     method: "PUT",
     headers: { "content-type": "application/json", authorization: "Bearer anybody" },
     body: JSON.stringify(body),
-    signal: AbortSignal.timeout(60_000)
+    signal: AbortSignal.timeout(600_000)
   })
   if (!answer.ok) {
     throw new Error(`cannot publish ${name}@${version} to the registry on loopback: ${await answer.text()}`)
@@ -78,17 +87,19 @@ const publish = async (tarball, tag, url) => {
 }
 
 /** Downloads the newest version in a range from the usual registry. */
-const download = async ({ folder, name, range, env }) => {
+const download = async ({ folder, spec, env }) => {
   mkdirSync(folder, { recursive: true })
-  await run("npm", ["pack", `${name}@${range}`], { cwd: folder, env, seconds: 120 })
-  const [file] = readdirSync(folder)
-  return { id: `${name}@${file.slice(name.length + 1, -".tgz".length)}`, tarball: join(folder, file) }
+  await run("npm", ["pack", spec], { cwd: folder, env, seconds: 120 })
+  const tarball = join(folder, readdirSync(folder)[0])
+  const { name, version } = manifestIn(tarball)
+  return { id: `${name}@${version}`, tarball }
 }
 
 /**
- * Publishes the dependencies to the registry at `url`, with the oldest and the newest effect that core allows, and those of the `programs`
- * in these folders. Returns the `name@version` of those of the packages, the newest effect first. `env` is an environment with the usual
- * registry.
+ * Publishes the dependencies to the registry at `url`, with the oldest and the newest effect that core allows, `oldNodeTypes`, and the
+ * dependencies of the `programs` in these folders.
+ *
+ * Returns the `name@version` of the packages' dependencies, the newest effect first. `env` is an environment with the usual registry.
  */
 export const seed = async ({ folder, programs, url, env }) => {
   const required = externalPackages(packages())
@@ -107,13 +118,12 @@ export const seed = async ({ folder, programs, url, env }) => {
   }
   const ids = all.map(([id]) => id)
   const { effect: range } = read(join(root, "packages", "core")).peerDependencies
-  const oldest = await download({
-    folder: join(folder, "oldest"),
-    name: "effect",
-    range: range.replace("^", ""),
-    env
-  })
-  const newest = await download({ folder: join(folder, "newest"), name: "effect", range, env })
+  const oldest = await download({ folder: join(folder, "oldest"), spec: `effect@${range.replace("^", "")}`, env })
+  const newest = await download({ folder: join(folder, "newest"), spec: `effect@${range}`, env })
+  for (const [index, spec] of oldTypes.entries()) {
+    const { tarball } = await download({ folder: join(folder, `types-${index}`), spec, env })
+    await publish(tarball, "oldest", url)
+  }
   if (!ids.includes(oldest.id)) await publish(oldest.tarball, "oldest", url)
   if (!ids.includes(newest.id)) await publish(newest.tarball, "latest", url)
   const external = [...required.keys()].filter((id) => !id.startsWith("effect@")).sort((a, b) => (a < b ? -1 : 1))
