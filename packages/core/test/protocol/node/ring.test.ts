@@ -1,28 +1,9 @@
 import { describe, expect, it } from "vitest"
 import { capabilities } from "../../../src/protocol/wire/identity.ts"
 import { accepted } from "../../../src/protocol/handshake/decisions.ts"
-import { Bench, peer } from "./bench.ts"
-
-interface Neighbour {
-  readonly name: string
-  readonly instance: string
-  readonly link: number
-}
-
-/** Neighbours in the order of the ring, with `before` of them before the node itself. */
-const inRing = (before: number, after: number, able: bigint = capabilities.ring) => {
-  const node = new Bench({ capabilities: capabilities.ring })
-  const own = BigInt(`0x${node.state.self.instance}`)
-  const neighbours = Array.from({ length: before + after }, (_, index): Neighbour => {
-    const offset = index < before ? index - before : index - before + 1
-    const instance = (own + BigInt(offset)).toString(16).padStart(32, "0")
-    const name = `p${String(index).padStart(2, "0")}@host`
-    return { name, instance, link: node.accept(peer(name, { instance, capabilities: able })) }
-  })
-  node.passHearing(10_000, ...neighbours.map(({ link }) => link))
-  node.outputs = []
-  return { node, neighbours }
-}
+import { addressOf, Bench, peer } from "./bench.ts"
+import { inRing, type Neighbour } from "./inRing.ts"
+import { dialTo, sendMeta } from "./steps.ts"
 
 const heartbeatsOn = (node: Bench, link: number): number =>
   node.sent(link).filter(({ _tag }) => _tag === "Heartbeat").length
@@ -100,6 +81,17 @@ describe("silence in the ring", () => {
     expect(probed(node, neighbours)).toEqual([used!.name])
   })
 
+  it("causes no early probe if only a control frame was sent", () => {
+    const { neighbours, node } = inRing(10, 10)
+    const idle = neighbours[16]!
+    const others = linksOf(neighbours.filter((each) => each !== idle))
+    node.passHearing(1_500, ...others)
+    node.feed({ _tag: "UpdateMetadata", metadata: { role: "web" } })
+    expect(node.sent(idle.link)).toMatchObject([{ _tag: "Meta" }])
+    node.passHearing(7_000, ...others)
+    expect(probed(node, neighbours)).toEqual([])
+  })
+
   it("of a watched member counts as one suspicion", () => {
     const { neighbours, node } = inRing(10, 10)
     node.passHearing(4_000, ...linksOf(neighbours.toSpliced(10, 1)))
@@ -116,6 +108,19 @@ describe("silence in the ring", () => {
     }
     node.heartbeat(silent.link)
     expect([probedAfter(9_999), probedAfter(1)]).toEqual([[], [silent.name]])
+  })
+
+  it("causes that probe an idle tick sooner if this node has dialed the link", () => {
+    const { neighbours, node } = inRing(10, 10)
+    const from = peer("q@host", { instance: "f".repeat(32), capabilities: capabilities.ring })
+    const { link } = node.welcome(dialTo(node, { name: from.name, address: addressOf(from.name) }), from)
+    sendMeta(node, link)
+    const probedAfter = (ms: number) => {
+      node.passHearing(ms, ...linksOf(neighbours))
+      node.feed({ _tag: "InputDrained", activity: [] })
+      return probed(node, [{ ...from, link }])
+    }
+    expect([probedAfter(8_999), probedAfter(1)]).toEqual([[], ["q@host"]])
   })
 
   it("of a watched member leaves it the whole time to answer an earlier probe", () => {

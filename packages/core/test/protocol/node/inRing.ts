@@ -1,0 +1,23 @@
+import { capabilities } from "../../../src/protocol/wire/identity.ts"
+import { Bench, peer } from "./bench.ts"
+
+export interface Neighbour {
+  readonly name: string
+  readonly instance: string
+  readonly link: number
+}
+
+/** Neighbours in the order of the ring, with `before` of them before the node itself. */
+export const inRing = (before: number, after: number, able: bigint = capabilities.ring) => {
+  const node = new Bench({ capabilities: capabilities.ring })
+  const own = BigInt(`0x${node.state.self.instance}`)
+  const neighbours = Array.from({ length: before + after }, (_, index): Neighbour => {
+    const offset = index < before ? index - before : index - before + 1
+    const instance = (own + BigInt(offset)).toString(16).padStart(32, "0")
+    const name = `p${String(index).padStart(2, "0")}@host`
+    return { name, instance, link: node.accept(peer(name, { instance, capabilities: able })) }
+  })
+  node.passHearing(10_000, ...neighbours.map(({ link }) => link))
+  node.outputs = []
+  return { node, neighbours }
+}

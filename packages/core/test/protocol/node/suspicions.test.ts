@@ -1,0 +1,166 @@
+import { describe, expect, it } from "vitest"
+import { capabilities } from "../../../src/protocol/wire/identity.ts"
+import { type Bench, peer } from "./bench.ts"
+import { inRing, type Neighbour } from "./inRing.ts"
+import { linkUp } from "./steps.ts"
+
+/** In `inRing(10, n)`, the node watches the neighbours with these indexes. */
+const watched = [10, 11, 12, 13]
+
+/**
+ * Lets time pass. All neighbours except the `silent` ones answer probes, and those that are `beating` send heartbeats.
+ * Returns the indexes of the probed neighbours, and each CHECK.
+ */
+const run = (
+  { neighbours, node }: { readonly node: Bench; readonly neighbours: ReadonlyArray<Neighbour> },
+  millis: number,
+  silent: ReadonlyArray<number>,
+  beating: ReadonlyArray<number> = watched
+) => {
+  const probed = new Set<number>()
+  const checks: Array<{ readonly about: number; readonly to: number; readonly after: number }> = []
+  for (let after = 0; after <= millis; after += 50) {
+    if (after > 0) node.pass(50)
+    for (const { frame, link } of node.take("Send")) {
+      const to = neighbours.findIndex((each) => each.link === link)
+      if (frame._tag === "Check") {
+        checks.push({ about: neighbours.findIndex(({ instance }) => instance === frame.instance), to, after })
+      }
+      if (frame._tag !== "Heartbeat" || !frame.ackRequested) continue
+      probed.add(to)
+      if (!silent.includes(to)) node.frame(link, { _tag: "HeartbeatAck", seq: frame.seq })
+    }
+    if (after % 500 > 0) continue
+    for (const index of beating) if (!silent.includes(index)) node.heartbeat(neighbours[index]!.link)
+  }
+  const reported = [...new Set(checks.map(({ about }) => about))].toSorted((a, b) => a - b)
+  return { probed: [...probed].toSorted((a, b) => a - b), checks, reported }
+}
+
+/** A ring in which every neighbour has just sent a byte. */
+const heardFromAll = (size = 20) => {
+  const ring = inRing(10, size - 10)
+  for (const { link } of ring.neighbours) ring.node.heartbeat(link)
+  return ring
+}
+
+/** The first neighbour sends CHECK about these ones. */
+const askAbout = ({ neighbours, node }: ReturnType<typeof inRing>, indexes: ReadonlyArray<number>): void => {
+  for (const index of indexes) {
+    node.frame(neighbours[0]!.link, { _tag: "Check", nonce: index, instance: neighbours[index]!.instance })
+  }
+}
+
+describe("doubted members", () => {
+  it.for([
+    ["three that this node watches", [10, 11, 12]],
+    ["four that it does not watch", [14, 15, 16, 17]],
+    ["four, of which it watches three", [11, 12, 13, 14]]
+  ] as const)("cause no probe of others if they are %s", ([, doubted]) => {
+    const ring = heardFromAll()
+    run(ring, 2_000, [])
+    askAbout(ring, doubted)
+    expect(run(ring, 2_500, doubted).probed).toEqual(doubted)
+  })
+
+  it("cause a prompt probe of every idle member if they are the four that this node watches", () => {
+    const ring = heardFromAll()
+    run(ring, 2_000, [])
+    askAbout(ring, watched)
+    // The neighbour that has asked is not idle.
+    expect(run(ring, 50, watched).probed).toEqual([...ring.neighbours.keys()].slice(1))
+  })
+
+  it("cause no further probes once one of those four has answered", () => {
+    const ring = heardFromAll()
+    askAbout(ring, watched)
+    run(ring, 2_000, watched)
+    expect(run(ring, 3_000, [11, 12, 13]).probed).toEqual([])
+  })
+
+  it("are probed once, however many nodes ask", () => {
+    const ring = heardFromAll()
+    askAbout(ring, [16, 16, 16])
+    expect(ring.node.sent(ring.neighbours[16]!.link)).toMatchObject([{ _tag: "Heartbeat", ackRequested: true }])
+  })
+
+  it("do not include the next incarnation of a member that is asked about", () => {
+    const ring = heardFromAll()
+    const { link, name } = ring.neighbours[16]!
+    ring.node.close(link)
+    const next = linkUp(ring.node, peer(name, { life: 2, capabilities: capabilities.ring }))
+    ring.node.outputs = []
+    askAbout(ring, [16])
+    expect(ring.node.sent(next)).toEqual([])
+  })
+})
+
+describe("a watcher", () => {
+  it("reports an overdue member once to each other member", () => {
+    const { checks } = run(heardFromAll(), 3_000, [10])
+    expect(checks.map(({ to }) => to)).toEqual(Array.from({ length: 20 }, (_, index) => index).toSpliced(10, 1))
+    expect(checks[0]).toMatchObject({ about: 10, after: 1_500 })
+  })
+
+  it("does not report a member that another node has asked about", () => {
+    const ring = heardFromAll()
+    run(ring, 1_400, [10])
+    askAbout(ring, [10])
+    expect(run(ring, 1_500, [10]).checks).toEqual([])
+  })
+
+  it("does not report an overdue member that it only sends data to", () => {
+    const ring = heardFromAll()
+    run(ring, 1_500, [16])
+    ring.node.feed({ _tag: "Wake", activity: [{ link: ring.neighbours[16]!.link, heardAt: 0, sentAt: ring.node.now }] })
+    expect(run(ring, 1_900, [16])).toMatchObject({ probed: [16], checks: [] })
+  })
+
+  it("does not report an idle member that it has just begun to watch, if that member answers", () => {
+    const ring = heardFromAll()
+    run(ring, 5_000, [])
+    ring.node.frame(ring.neighbours[10]!.link, { _tag: "Leave", generation: 0 })
+    expect(run(ring, 4_500, [10])).toMatchObject({ probed: [14], checks: [] })
+    expect(ring.node.events()).toEqual(["Left p10@host"])
+  })
+
+  it("also reports the members that have lost all their watchers, and none that answers", () => {
+    const dead = [...watched, 14, 15]
+    expect(run(heardFromAll(), 2_500, dead).reported).toEqual(dead)
+  })
+
+  it("that is cut off from idle members sends each of them at most four CHECKs", () => {
+    const ring = heardFromAll(60)
+    const { checks, probed } = run(ring, 3_000, [...ring.neighbours.keys()])
+    expect(probed).toHaveLength(60)
+    expect(checks.length).toBeLessThanOrEqual(4 * 60)
+  })
+})
+
+describe("a watcher that has paused", () => {
+  /** The silence of a member at which it is reported. Each pause is followed by `gap` milliseconds without one. */
+  const reportedAfter = (pauses: ReadonlyArray<number>, gap = 100): number => {
+    const ring = heardFromAll()
+    const { neighbours, node } = ring
+    for (const pause of pauses) {
+      // After a step just before the timer is due, the node takes the lateness of that timer for the pause.
+      node.pass(node.state.wakeAt - node.now - 1)
+      node.heartbeat(neighbours[0]!.link)
+      node.pause(1 + pause)
+      node.feed({ _tag: "InputDrained", activity: [] })
+      run(ring, gap, [])
+    }
+    node.heartbeat(neighbours[10]!.link)
+    // The silence starts at one heartbeat with the probe, which is sent after 1.25 heartbeats.
+    return run(ring, 4_000, [10]).checks[0]!.after - 250
+  }
+
+  it.for([
+    ["the length of the pause", [400], 100, 1_650],
+    ["the lengths of pauses that followed each other", [400, 600], 100, 2_250],
+    ["no more than until S", [1_000, 1_000, 1_000], 100, 3_000],
+    ["nothing once the pause was D ago", [400], 6_000, 1_250]
+  ] as const)("delays its report by %s", ([, pauses, gap, silence]) => {
+    expect(reportedAfter(pauses, gap)).toBe(silence)
+  })
+})
