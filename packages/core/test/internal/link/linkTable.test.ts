@@ -8,6 +8,7 @@ import { LinkTable } from "../../../src/internal/link/linkTable.ts"
 import { frameCost } from "../../../src/protocol/channel/sendWindow.ts"
 import type { Outbound, Outcome } from "../../../src/internal/link/outgoingChannels.ts"
 import type { Identity } from "../../../src/protocol/wire/identity.ts"
+import { decodeLinkFrame, type LinkFrame } from "../../../src/protocol/wire/linkFrames.ts"
 import type { Connection } from "../../../src/Transport.ts"
 
 const connection: Connection = {
@@ -204,6 +205,64 @@ describe("a link that ends during its handshake", () => {
       table.drop(early ?? handshaking(table))
       table.onReady(next())
       assert.deepStrictEqual(gaps, [peer.name])
+    })
+  )
+})
+
+describe("changes of metadata in one turn", () => {
+  const meta = (version: number): LinkFrame => ({ _tag: "Meta", version, metadata: {} })
+
+  /** Returns the frames that `act` makes one of `size` links write: the version of each META, and the tags of others. */
+  const writtenBy = Effect.fnUntraced(function* (size: number, act: (table: LinkTable, link: Link) => void) {
+    const { table } = yield* emptyTable
+    const written: Array<number | string> = []
+    const send: Connection["send"] = (batch) =>
+      Effect.sync(() => {
+        for (const bytes of batch) {
+          const frame = bytes instanceof Uint8Array ? decodeLinkFrame(bytes) : undefined
+          written.push(
+            frame?.ok !== true ? "Data" : frame.value._tag === "Meta" ? frame.value.version : frame.value._tag
+          )
+        }
+      })
+    const [link] = Array.from({ length: size }, (_, index) => {
+      const each = table.make({ ...connection, send })
+      table.admit(each.id, { ...peer, name: `p${index}@host` })
+      table.makeCurrent(each.id)
+      return each
+    }) as [Link]
+    act(table, link)
+    yield* Effect.forkChild(link.writer, { startImmediately: true })
+    return written
+  })
+
+  it.effect.each([
+    [15, [1, 2, 3]],
+    [16, [3]]
+  ] as const)("are sent over one of %i links as the versions %j", ([size, versions]) =>
+    Effect.gen(function* () {
+      const written = yield* writtenBy(size, (table, { id }) => {
+        for (const version of [1, 2, 3]) table.sendControl(id, meta(version))
+      })
+      assert.deepStrictEqual(written, [...versions])
+    })
+  )
+
+  it.effect("are not overtaken by an ACK or a message that follows one of them", () =>
+    Effect.gen(function* () {
+      const written = yield* writtenBy(16, (table, link) => {
+        table.sendControl(link.id, meta(1))
+        table.sendControl(link.id, { _tag: "HeartbeatAck", seq: 1 })
+        table.sendControl(link.id, meta(2))
+        link.send("orders", {
+          messages: [new Uint8Array(1)],
+          cost: 1 + frameCost,
+          settle: undefined,
+          cancel: undefined
+        })
+        table.sendControl(link.id, meta(3))
+      })
+      assert.deepStrictEqual(written, [1, "HeartbeatAck", 3, "Channel", "Data"])
     })
   )
 })
