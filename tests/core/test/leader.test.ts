@@ -105,6 +105,21 @@ describe("a job on one node", () => {
     })
   )
 
+  it.effect("does not start before a member that has not confirmed its metadata is down", () =>
+    Effect.gen(function* () {
+      const { nodes, world } = yield* three()
+      const { running, take } = watched()
+      yield* world.network.pause("c")
+      yield* take(nodes[0])
+      yield* TestClock.adjust("4 seconds")
+      const whileMember = [...running]
+      yield* until("c is down", allSee([nodes[0]], ["a", "b"]))
+      yield* TestClock.adjust("20 millis")
+      yield* world.network.resume("c")
+      assert.deepStrictEqual([whileMember, [...running]], [[], ["a"]])
+    })
+  )
+
   it.effect("follows a test clock of its own, which its node does not use", () =>
     Effect.gen(function* () {
       const { nodes } = yield* three()

@@ -134,8 +134,10 @@ export const makeWorld = Effect.fnUntraced(function* (options: Omit<SimulatedNet
   /** The number of dials, to all hosts or to one. */
   const dials = (host?: string): number => counts.get(host === undefined ? "dialing" : `dialing ${host}`) ?? 0
   const connections = (): number => counts.get("connected") ?? 0
+  /** The number of writes to all connections. */
+  const writes = (): number => counts.get("sent") ?? 0
 
-  return { network, log, wallOffsets, start, startAll, kill, dials, connections }
+  return { network, log, wallOffsets, start, startAll, kill, dials, connections, writes }
 })
 
 /** The names of a node's members, without hosts. */
