@@ -1,0 +1,25 @@
+/** Reads and writes Markdown tables of figures. A table is a list of rows, the first of which contains the titles. */
+
+/** The tables in a text. */
+export const tablesIn = (text) =>
+  (text.match(/^(?:\|.*\|(?:\n|$))+/gm) ?? []).map((table) =>
+    table
+      .trim()
+      .split("\n")
+      .filter((_, index) => index !== 1)
+      .map((line) =>
+        line
+          .split("|")
+          .slice(1, -1)
+          .map((cell) => cell.trim())
+      )
+  )
+
+/** Formats a table. The first `labels` columns are aligned left, and the figures right. */
+export const markdown = ([titles, ...rows], labels = 1) =>
+  [
+    "<!-- oxfmt-ignore -->",
+    ...[titles, titles.map((_, index) => (index < labels ? "-" : "-:")), ...rows].map((cells) =>
+      `| ${cells.join(" | ")} |`.replaceAll(/ {2,}/g, " ")
+    )
+  ].join("\n")
