@@ -1,4 +1,4 @@
-/** The mistakes that the AGENTS.md of the packages warn of. Each row has a test for the packages that it concerns. */
+/** The mistakes that each package's AGENTS.md warns about. A row starts with a function that selects the packages it applies to. */
 import { isOneBuild } from "../sources.mjs"
 
 const named =
@@ -11,81 +11,118 @@ const isDiscovery = ({ name }) => name.startsWith("@gc/discovery-")
 const isTransport = ({ name }) => name.startsWith("@gc/transport-")
 
 export const mistakes = [
-  [usesEffect, "This is Effect 4. Code for Effect 3, or with `@effect/platform` and `@effect/rpc`, does not compile."],
-  [usesEffect, "A program without Effect needs only `@gc/node`."],
+  [
+    usesEffect,
+    "Write Effect 4. Code for Effect 3 doesn't compile, and neither do imports from `@effect/platform` or `@effect/rpc`."
+  ],
+  [usesEffect, "If the app doesn't use Effect, use `@gc/node` instead of this package."],
   [
     named("core", "transport-tcp", "transport-ws"),
-    "All nodes need the same `cluster` and cookie. Each machine creates its own `~/.gc.cookie`, so copy it, or pass `cookie`. `Cluster.layer` ignores `GC_COOKIE`; `Cluster.layerEnvironment` reads it."
+    "Give all nodes the same `cluster` and cookie. Each machine creates its own `~/.gc.cookie`, so copy that file to the others, or pass the `cookie` option. `Cluster.layer` ignores `GC_COOKIE`; use `Cluster.layerEnvironment` to read it."
   ],
   [
     named("node", "cli"),
-    "All nodes need the same `cluster` and cookie. Each machine creates its own `~/.gc.cookie`, so set `GC_COOKIE` on several."
+    "Give all nodes the same `cluster` and cookie. Each machine creates its own `~/.gc.cookie`, so set `GC_COOKIE` when you run on more than one."
   ],
   [
     named("core", "node"),
-    "Messages arrive at most once, and only at present members. Use a call if you need an answer."
+    "Don't assume that a message arrives. It is delivered at most once, and only to nodes that are members at that moment. Use a call if you need an answer."
   ],
   [
     named("core", "node"),
-    "During a partition, each side has a leader. Work that must never be doubled needs a database."
+    "Don't use a leader as a lock. If the network splits, each side elects its own. Protect work that must never run twice with a lock in a database."
   ],
-  [named("core"), "Start the program with `Program.run`, which leaves the cluster on a signal."],
-  [named("core"), "Provide one `Cluster` layer to the whole program: each one that is built is another node."],
-  [named("node"), "Call `join` once in a process, and share its result: each call is another node."],
+  [named("core"), "Start the app with `Program.run`, which leaves the cluster when the process receives a signal."],
+  [
+    named("core"),
+    "Provide one `Cluster` layer to the whole app. Every time the layer is built, it starts another node."
+  ],
+  [named("node"), "Call `join` once per process and share the result. Every call starts another node."],
   [
     named("node"),
-    "Catch the errors of `send` and `broadcast` even if you do not wait: unhandled, they end the process."
+    "Catch the errors of `send` and `broadcast`, even if you don't await them. An unhandled rejection exits the process."
   ],
-  [named("node"), "Messages and calls are JSON. A Date arrives as a string, and a Map is refused."],
   [
     named("node"),
-    "There is no event `error`. A program with its own listener for SIGTERM calls `cluster.leave()` in it."
+    "Send only what JSON can represent, in both messages and calls. A `Date` arrives as a string, and a `Map` is rejected."
   ],
-  [named("cli"), "Do not parse the tables: use `--json`. If nodes do not connect, run `gcluster doctor` first."],
+  [named("node"), "Don't listen for an `error` event, because there is none."],
+  [named("node"), "If the app has its own SIGTERM handler, call `cluster.leave()` in it."],
+  [named("cli"), "Use `--json` instead of parsing the tables. If nodes don't connect, run `gcluster doctor` first."],
   [
     isDiscovery,
-    "Of two discovery layers in `Layer.provide`, only one is used. Combine them with `Discovery.layerMerge`."
+    "To use two discoveries, combine them with `Discovery.layerMerge`. If you pass both to `Layer.provide`, only one is used."
   ],
-  [isDiscovery, "Discovery only names the peers to dial. Read `members` of the cluster to learn which are alive."],
+  [
+    isDiscovery,
+    "Read the cluster's `members` to learn which nodes are alive. A discovery only lists the peers to connect to."
+  ],
   [
     named("discovery-dns"),
-    "A and AAAA records have no port, so all nodes listen on the same one. In Kubernetes, use a headless Service."
+    "With A and AAAA records, have all nodes listen on the same port, because these records don't contain one. On Kubernetes, use a headless Service."
   ],
-  [named("discovery-epmd"), "Without `hosts`, it finds only the nodes of this machine."],
-  [named("discovery-gossip"), "Most cloud networks drop multicast. Use DNS, PostgreSQL or Redis there."],
+  [
+    named("discovery-epmd"),
+    "Set `hosts` to find nodes on other machines. Without it, this discovery only finds the nodes on the local machine."
+  ],
+  [
+    named("discovery-gossip"),
+    "Don't use gossip in the cloud, where most networks drop multicast. Use DNS, PostgreSQL or Redis there."
+  ],
   [
     named("discovery-postgres"),
-    "The first node creates the table. If its user may not, run `Postgres.migration()` as one who may, and grant the rights in the README."
+    "The first node creates the table. If its database user isn't allowed to, run `Postgres.migration()` as a user who is, and grant the permissions that the README lists."
   ],
-  [named("discovery-redis"), "Redis Cluster and Sentinel are not supported: name the primary."],
-  [named("discovery-static"), "Listed nodes need fixed ports. With `port: 0`, use epmd, PostgreSQL or Redis."],
-  [isTransport, "Behind NAT or a mapped port, set `advertise` to the address that other nodes dial."],
-  [isTransport, "Several nodes on one machine need different ports. `port: 0` picks a free one."],
-  [named("transport-ws"), "Each node needs its own address. A balancer that picks any node cannot carry links."],
+  [named("discovery-redis"), "Connect directly to the primary. Redis Cluster and Sentinel aren't supported."],
+  [
+    named("discovery-static"),
+    "Give every listed node a fixed port. If you need `port: 0`, use the epmd, PostgreSQL or Redis discovery instead."
+  ],
+  [isTransport, "Behind NAT or a mapped port, set `advertise` to the address that the other nodes should connect to."],
+  [isTransport, "Give each node on a machine a different port, or use `port: 0` to pick a free one."],
+  [
+    named("transport-ws"),
+    "Give each node its own address. Links can't go through a load balancer that picks a node for each connection."
+  ],
   [
     named("rpc"),
-    "After `down`, `lost` or `silent`, the handler may have run. Mark only harmless calls as `Repeatable`."
+    "Mark a call as `Repeatable` only if it is safe to run twice. When a call fails with `down`, `lost` or `silent`, its handler may already have run."
   ],
-  [named("rpc"), "Both ends need the same schemas, and structs in a union need tags."],
-  [named("rpc"), "It cannot call the `serve` of `@gc/node`."],
-  [named("effect-cluster"), "The memory of an entity ends when it moves. Store what must last."],
-  [named("effect-cluster"), "All nodes need the same database, and a SQLite file is only for one machine."],
-  [named("socket.io-adapter"), "`createAdapter` takes the result of `await join()` of `@gc/node`, not a Redis client."],
+  [named("rpc"), "Keep the schemas on both ends compatible, and give each struct in a union a tag."],
   [
-    named("socket.io-adapter"),
-    "Behind a balancer without sticky sessions, call `relaySessions(cluster, io)` on each server."
+    named("rpc"),
+    "Don't use this package to call a function that `@gc/node` serves. The two kinds of call can't reach each other."
   ],
   [
+    named("effect-cluster"),
+    "Store any state that has to last. An entity loses its memory when it moves to another node."
+  ],
+  [
+    named("effect-cluster"),
+    "Give all nodes the same database. A SQLite file only works if they all run on one machine."
+  ],
+  [
     named("socket.io-adapter"),
-    "On SIGTERM, call `io.close()`, then `cluster.leave()`. `server.close()` alone waits for all clients."
+    "Pass `createAdapter` the result of `await join()` from `@gc/node`, not a Redis client."
+  ],
+  [
+    named("socket.io-adapter"),
+    "If the load balancer has no sticky sessions, call `relaySessions(cluster, io)` on every server."
+  ],
+  [
+    named("socket.io-adapter"),
+    "On SIGTERM, call `io.close()` and then `cluster.leave()`. On its own, `server.close()` waits until every client has disconnected."
   ],
   [
     named("testkit"),
-    "The test clock stands still. Advance it with `TestClock.adjust`, or wait for the cluster in `run(effect)`."
+    "The test clock doesn't advance by itself. Move it with `TestClock.adjust`, or wait for the cluster inside `run(effect)`."
   ],
-  [named("testkit"), "For nodes that you create, use a `hex:` cookie: the test clock does not wait for a passphrase."],
+  [
+    named("testkit"),
+    "Give the nodes that you create a `hex:` cookie. gc takes real time to derive a key from a passphrase, and the test clock doesn't wait for that."
+  ],
   [
     named("ui"),
-    "The part of the address after `#` is a secret. Add other host names than loopback to `hosts`, and use HTTPS."
+    "Keep the page's address private, because the part after `#` is a secret. To serve the page beyond loopback, add its host names to `hosts` and use HTTPS."
   ]
 ]
