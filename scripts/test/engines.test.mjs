@@ -28,7 +28,7 @@ it("gcluster rejects an old Node in one sentence, before it loads modules that n
   const oldest = readManifest("packages/cli").engines.node.replace(">=", "")
   expect({ status, stdout }).toEqual({ status: 1, stdout: "" })
   expect(stderr).toBe(
-    `gcluster needs Node.js ${oldest} or newer, but this is ${process.version}: install a newer one.\n`
+    `gcluster needs Node.js ${oldest} or later, but you are running ${process.version}. Upgrade Node.js and try again.\n`
   )
   const [beforeCheck] = readFileSync(program, "utf8").split("\nif (")
   expect(importsOf(beforeCheck)).toEqual(["node:fs"])

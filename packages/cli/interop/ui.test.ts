@@ -75,7 +75,7 @@ describe("gcluster ui", () => {
     await titled(page, healthy)
     await expect
       .poll(() => page.locator("#events").innerText(), { timeout: 10_000 })
-      .toContain("b restarted: version 2.0.0 instead of unnamed")
+      .toContain("b restarted: now running version 2.0.0 instead of an unspecified version")
   })
 
   it("shows a paused process as silent, down, and up again, never as cut off", async () => {
@@ -102,7 +102,7 @@ describe("gcluster ui", () => {
   it("shows two halves that list only their own nodes as two rings", async () => {
     const half = (name: string) => (["a", "b"].includes(name) ? ["a", "b"] : ["c", "d"])
     const { page, ui } = await start(["a", "b", "c", "d"], half)
-    await titled(page, "✕ The cluster is split: 2 and 2 nodes do not see each other")
+    await titled(page, "✕ The cluster is split into groups of 2 and 2 nodes that do not see each other")
     await expect.poll(() => page.locator(".rift").count(), { timeout: 10_000 }).toBe(1)
     expect((await ui.stop("SIGINT")).code).toBe(0)
     await titled(page, "? No updates")

@@ -19,7 +19,8 @@ const rank = (version: string): number => {
 
 if (rank(process.versions.node) < rank(oldest)) {
   process.stderr.write(
-    `gcluster needs Node.js ${oldest} or newer, but this is ${process.version}: install a newer one.\n`
+    `gcluster needs Node.js ${oldest} or later, but you are running ${process.version}. Upgrade Node.js and ` +
+      "try again.\n"
   )
   process.exitCode = 1
 } else {

@@ -83,6 +83,6 @@ describe("gcluster discover", () => {
     assert.strictEqual((await place.run(["discover", "--config", "x.json", "--for", "long"])).code, 2)
     const outcome = await place.run(["discover", "--config", "x.json"])
     assert.strictEqual(outcome.code, 1)
-    assert.match(outcome.stderr, /has no discovery/)
+    assert.match(outcome.stderr, /does not configure a discovery/)
   })
 })

@@ -92,7 +92,7 @@ describe("doctor, with a peer that it does not share its configuration with,", (
         const transport = { tcp: { host: "127.0.0.1", port: yield* freePort } }
         const broken = yield* examined({ transport, ...listing(at(other)) })
         const { detail } = reports(broken, "names", "name_conflict")
-        assert.match(detail, /runs already/)
+        assert.match(detail, /already running/)
         isWell(yield* examined({ transport, node: "d@127.0.0.1", ...listing(at(other)) }), "names")
       })
     ))

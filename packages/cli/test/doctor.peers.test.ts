@@ -38,10 +38,10 @@ describe("the peers that doctor checks", () => {
           report: (finding) => Effect.sync(() => void findings.push(finding))
         })
         assert.deepStrictEqual(walks, { now: 0, most: 8, all: 32 })
-        assert.include(findings[0]?.detail, "it is this node")
+        assert.include(findings[0]?.detail, "this peer is the node itself")
         assert.deepInclude(findings.at(-1), {
           status: "skipped",
-          detail: "8 peers more were not checked: the limit is 32"
+          detail: "skipped another 8 peers, because doctor checks at most 32"
         })
       })
     ))

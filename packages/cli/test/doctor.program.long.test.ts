@@ -22,8 +22,8 @@ describe("gcluster doctor", { timeout: 2 * patience }, () => {
     const before = programs.map(told)
     const running = await place.run(["doctor", "--config", "a.json"])
     assert.strictEqual(running.code, 0, running.stdout)
-    assert.match(running.stdout, /^ok {6}listen +tls:\/\/127\.0\.0\.1:\d+: a@127\.0\.0\.1 already listens there/m)
-    assert.match(running.stdout, /no problem found \(\d+ ok, 0 warnings, 0 skipped\)\n$/, running.stdout)
+    assert.match(running.stdout, /^ok {6}listen +tls:\/\/127\.0\.0\.1:\d+: a@127\.0\.0\.1 is already listening here/m)
+    assert.match(running.stdout, /no problems found \(\d+ ok, 0 warnings, 0 skipped\)\n$/, running.stdout)
     writeFile(place, "c", {
       cluster: "orders",
       node: "c@127.0.0.1",
@@ -51,7 +51,7 @@ describe("gcluster doctor", { timeout: 2 * patience }, () => {
     place.write("gc.json", { cluster: "orders", cookie })
     const { code, stderr, stdout } = await place.run(["doctor"], {}, ["sh", "-c", 'ulimit -n 40 && exec "$0" "$@"'])
     assert.deepStrictEqual([code, stdout], [1, ""])
-    assert.match(stderr, /nothing can be checked: this process has run out of file descriptors \(EMFILE\): raise/)
+    assert.match(stderr, /cannot run the checks: this process has run out of file descriptors \(EMFILE\): raise/)
   })
 
   it("exits with 1 and prints the remedy as text", async () => {
@@ -68,7 +68,7 @@ describe("gcluster doctor", { timeout: 2 * patience }, () => {
       outcome.stdout,
       /^FAILED {2}peer .*\[wrong_cookie\]\n +→ make sure that both nodes have exactly the same cookie/m
     )
-    assert.match(outcome.stdout, /one problem \(/)
+    assert.match(outcome.stdout, /1 problem \(/)
   })
 
   it("does not exit with 0 if the reader of stdout ends early", async () => {

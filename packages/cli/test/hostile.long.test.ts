@@ -81,7 +81,7 @@ describe("a full disk behind stdout", () => {
   it.each(["keygen", "--help", "config check"])("makes %s exit with 1 and print the reason", (command) => {
     const { status, stderr } = redirected(command)
     assert.strictEqual(status, 1, stderr)
-    assert.match(stderr, /gcluster: stdout cannot be written: the disk is full \(ENOSPC\): free up some space$/m)
+    assert.match(stderr, /gcluster: cannot write to stdout: the disk is full \(ENOSPC\): free up some space$/m)
   })
 
   it("does not block the following lines, because space may become free", () => {
@@ -104,12 +104,12 @@ describe("a full disk behind stdout", () => {
     const node = { GC_CLUSTER: "orders", GC_COOKIE: cookie, GC_TRANSPORT_TCP: '{ "host": "127.0.0.1", "port": 0 }' }
     const program = place.start(["start"], node, ["sh", "-c", 'exec "$0" "$@" > /dev/full'])
     await program.until("it complained", () =>
-      /stdout cannot be written: .*; the node keeps running/.test(program.stderr)
+      /cannot write to stdout: .*; the node keeps running/.test(program.stderr)
     )
     program.signal("SIGTERM")
     const { code, stderr } = await program.ended
     assert.strictEqual(code, 0, stderr)
-    assert.lengthOf(stderr.match(/cannot be written/g) ?? [], 1)
+    assert.lengthOf(stderr.match(/cannot write to stdout/g) ?? [], 1)
   })
 })
 

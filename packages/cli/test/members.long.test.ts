@@ -62,7 +62,7 @@ describe("gcluster members", () => {
     const outcome = await place.run(["members", "--config", "a.json"])
     assert.strictEqual(outcome.code, 1)
     assert.strictEqual(outcome.stdout, "")
-    assert.match(outcome.stderr, /no node can be reached:/)
+    assert.match(outcome.stderr, /cannot reach any node:/)
     for (const each of [port, other]) assert.include(outcome.stderr, `127.0.0.1:${each}: connect: nothing is listening`)
     assert.match(outcome.stderr, /gcluster doctor/)
   })
@@ -77,7 +77,7 @@ describe("gcluster members", () => {
     assert.deepInclude(await place.run(via), { code: 2, stdout: "" })
     const nowhere = await place.run(["members", "--cluster", "orders"])
     assert.strictEqual(nowhere.code, 4)
-    assert.match(nowhere.stderr, /--cluster needs a node to connect to: add --via HOST:PORT/)
+    assert.match(nowhere.stderr, /--cluster also needs a node to connect to; add --via HOST:PORT/)
     for (const wrong of ["nowhere", "nowhere:0"]) {
       assert.strictEqual((await place.run(["members", "--via", wrong, "--cluster", "orders"])).code, 2)
     }

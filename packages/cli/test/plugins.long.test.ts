@@ -56,8 +56,8 @@ describe("a plugin of another package", () => {
     })
     const { code, stderr } = await place.run(["config", "check", "etc/gc.json"])
     assert.strictEqual(code, 5)
-    assert.include(stderr, "discovery.registry: the package registry cannot be loaded: beside the file")
-    assert.include(stderr, "discovery.local: the package ./local.mjs cannot be loaded: the local file")
+    assert.include(stderr, "discovery.registry: cannot load the package registry: beside the file")
+    assert.include(stderr, "discovery.local: cannot load the package ./local.mjs: the local file")
     assert.include(stderr, "discovery.gone: ")
   })
 
@@ -102,26 +102,30 @@ describe("a package that cannot be used", () => {
   })
 
   it.each([
-    { what: "has no plugin", code: "export const other = 1", says: 'it has no export "plugin"' },
-    { what: "is a plugin of another key", code: source("another"), says: 'its export "plugin" has the key "another"' },
+    { what: "has no plugin", code: "export const other = 1", says: 'it does not export "plugin"' },
+    { what: "is a plugin of another key", code: source("another"), says: 'its "plugin" export has the key "another"' },
     {
       what: "is a plugin of another kind",
       code: 'export const plugin = { kind: "transport", key: "registry", schema: {}, layer() {} }',
-      says: 'its export "plugin" has the kind "transport"'
+      says: 'its "plugin" export has the kind "transport"'
     },
     {
       what: "has no layer",
       code: 'export const plugin = { kind: "discovery", key: "registry" }',
-      says: "no schema or no layer"
+      says: "is missing a schema or a layer"
     },
-    { what: "throws while it is loaded", code: "throw new Error('no licence')", says: "cannot be loaded: no licence" },
-    { what: "is not JavaScript", code: "export const plugin = (", says: "cannot be loaded: " },
+    {
+      what: "throws while it is loaded",
+      code: "throw new Error('no licence')",
+      says: "cannot load the package registry: no licence"
+    },
+    { what: "is not JavaScript", code: "export const plugin = (", says: "cannot load the package registry: " },
     { what: "lacks a package of its own", code: 'import "nowhere"', says: "Cannot find package 'nowhere'" }
   ])("$what", async ({ code, says }) => {
     place.install("registry", code)
     configured({ registry: { package: "registry" } })
     const said = await refused()
-    assert.include(said, "discovery.registry: the package registry ")
+    assert.match(said, /discovery\.registry: (cannot load )?the package registry[ :]/)
     assert.include(said, says)
   })
 })

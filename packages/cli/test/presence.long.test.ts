@@ -94,14 +94,17 @@ describe("gcluster presence", () => {
     assert.deepStrictEqual(await run(1, "presence", "online", escape), {
       code: 0,
       lines: [],
-      stderr: 'no member has the key "\\u001b[2J\\u009b", as seen by a@127.0.0.1\n'
+      stderr: 'no member has published the key "\\u001b[2J\\u009b", as seen by a@127.0.0.1\n'
     })
   })
 
   it("fails for a name that no member has opened", async () => {
     const { code, lines, stderr } = await run(1, "presence", "onlin", "ann")
     assert.deepStrictEqual([code, lines], [1, []])
-    assert.match(stderr, /no member has opened the presence "onlin".*: run gcluster presence for the names/)
+    assert.match(
+      stderr,
+      /no member has opened the presence "onlin".*; run "gcluster presence" to list the open presences/
+    )
   })
 })
 

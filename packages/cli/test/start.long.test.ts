@@ -114,7 +114,10 @@ describe("a configuration that cannot be started", () => {
   it("that is missing or empty exits with 4 and names the places that were searched", async () => {
     const absent = await place.run(["start"])
     assert.deepInclude(absent, { code: 4, stdout: "" })
-    assert.include(absent.stderr, `there is no file ${place.folder}/gc.json, and no variable such as GC_CLUSTER is set`)
+    assert.include(
+      absent.stderr,
+      `${place.folder}/gc.json does not exist and no environment variable such as GC_CLUSTER is set`
+    )
 
     place.write("empty.json", "{ /* later */ }")
     const empty = await place.run(["start"], { GC_CONFIG: "empty.json" })
@@ -123,7 +126,7 @@ describe("a configuration that cannot be started", () => {
 
     const misspelt = await place.run(["start", "-c", "orders.json"])
     assert.deepInclude(misspelt, { code: 4, stdout: "" })
-    assert.include(misspelt.stderr, `there is no file ${place.folder}/orders.json`)
+    assert.include(misspelt.stderr, `${place.folder}/orders.json does not exist`)
   })
 
   it("that is wrong exits with 3 and lists all problems", async () => {

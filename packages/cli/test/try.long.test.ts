@@ -77,7 +77,7 @@ describe("gcluster try", { timeout: 2 * patience }, () => {
     await place.start(["try", "rosa"]).said("has joined the cluster")
     const second = await place.run(["try", "rosa"])
     assert.strictEqual(second.code, 1)
-    assert.include(second.stderr, "the name rosa is in use on this machine")
+    assert.include(second.stderr, "on this machine already uses the name rosa")
     assert.strictEqual(second.stdout, "")
   })
 
@@ -106,7 +106,7 @@ describe("gcluster try", { timeout: 2 * patience }, () => {
       } else {
         const { code, stderr, stdout } = await program.ended
         assert.deepStrictEqual({ code, stdout }, { code: 1, stdout: "" })
-        assert.include(stderr, "the name a is in use on this machine")
+        assert.include(stderr, "on this machine already uses the name a;")
       }
       await epmd.close()
     }
@@ -125,9 +125,11 @@ describe("gcluster try", { timeout: 2 * patience }, () => {
       )
     )
     a.type("/help")
-    await a.said('sends a line that begins with one "/"')
+    await a.said('sends a line that starts with a single "/"')
     a.type("/foo bar")
-    await a.said("there is no command /foo, only /who and /help; to send this line, begin it with two slashes")
+    await a.said(
+      "unknown command /foo; the commands are /who and /help. To send this line as a message, start it with two slashes."
+    )
     a.type("//foo bar")
     await b.said("a> /foo bar")
     b.type("/who")

@@ -56,7 +56,7 @@ describe("wrong usage", () => {
     { args: ["config", "chekc"], says: 'Unknown subcommand "chekc"', meant: "check" },
     { args: ["start", "--confg", "x"], says: "Unrecognized flag: --confg", meant: "--config" },
     { args: ["try", "a", "b"], says: "Unexpected", meant: "gcluster try --help" },
-    { args: ["try", "a b"], says: '"a b" is not a node name', meant: "letters" }
+    { args: ["try", "a b"], says: '"a b" is not a valid node name', meant: "letters" }
   ])("$args exits with 2, and prints the problem and a suggestion to stderr", async ({ args, meant, says }) => {
     const { code, stderr, stdout } = await place.run(args)
     assert.deepStrictEqual({ code, stdout }, { code: 2, stdout: "" })

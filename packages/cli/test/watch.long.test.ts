@@ -40,7 +40,7 @@ describe("gcluster watch", { timeout: 2 * patience }, () => {
       watch.events.findLast(({ event, node }) => event === "synced" && node !== first)
     )
     await watch.event("down", first)
-    assert.include(watch.stderr, `the link to ${first} ended: connecting to another node`)
+    assert.include(watch.stderr, `lost the link to ${first}; connecting to another node`)
     assert.include([goes.node, stays.node], next.node)
     for (const [{ node }, count] of [
       [asked, 1],
@@ -69,7 +69,7 @@ describe("gcluster watch", { timeout: 2 * patience }, () => {
     const { reason } = await watch.event("lost", "a@127.0.0.1")
     assert.strictEqual(reason, Reason.sentence("watch_left"))
     assert.deepStrictEqual(told(watch).slice(-2), ["left a@127.0.0.1", "lost a@127.0.0.1"])
-    await watch.until("a word on stderr", () => /trying again in/.test(watch.stderr))
+    await watch.until("a word on stderr", () => /retrying in/.test(watch.stderr))
     place.start(["start", "--config", "a.json", "--json"])
     await watch.until("a second time", () => told(watch).filter((each) => each === "up a@127.0.0.1").length === 2)
     watch.signal("SIGTERM")
@@ -86,6 +86,6 @@ describe("gcluster watch", { timeout: 2 * patience }, () => {
     await programs[0]?.ended
     const outcome = await place.run(["watch", "--config", "a.json"])
     assert.strictEqual(outcome.code, 1)
-    assert.match(outcome.stderr, /no node can be reached/)
+    assert.match(outcome.stderr, /cannot reach any node/)
   })
 })

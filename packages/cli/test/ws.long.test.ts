@@ -23,7 +23,7 @@ describe("a node over WebSocket", { timeout: 2 * patience }, () => {
     const asked = await place.run(["members", ...via])
     assert.match(asked.stdout, /a@127\.0\.0\.1 +alive +wss:/, asked.stderr)
     const doctor = await place.run(["doctor", "--config", "a.json"])
-    assert.match(doctor.stdout, /a@127\.0\.0\.1 already listens there/)
+    assert.match(doctor.stdout, /a@127\.0\.0\.1 is already listening here/)
     assert.match(doctor.stdout, /ok +advertise +wss:/)
   })
 })

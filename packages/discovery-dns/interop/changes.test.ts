@@ -131,7 +131,7 @@ describe.each(labs)("$name", ({ open }) => {
       yield* lookups.until("failure")
       report(lab, "the server stops", "a failure: unreachable (ECONNREFUSED)", stoppedAt)
       const error = lookups.all.flatMap((lookup) => (lookup._tag === "Unknown" ? [lookup.error.message] : []))
-      assert.include(error.at(-1), `${lab.address} is unreachable (ECONNREFUSED)`)
+      assert.include(error.at(-1), `cannot reach ${lab.address} (ECONNREFUSED)`)
       const restartedAt = performance.now()
       yield* lab.restart
       yield* lookups.until(peers(before))

@@ -98,7 +98,7 @@ describe("A and AAAA records", () => {
       )
       const options = { servers: [server.address], lookupTimeout: "5 seconds" } as const
       const error = yield* Effect.flip(findPeers({ ...options, domain: ["a.shop", "b.shop"] }))
-      assert.include(error.message, "found 4098 peers, more than the maximum of 4096")
+      assert.include(error.message, "found 4098 peers, but the limit is 4096")
       assert.lengthOf(yield* findPeers({ ...options, domain: "a.shop" }), 2049)
     })
   )
@@ -115,8 +115,8 @@ describe("an empty set of peers", () => {
 
 describe("a lookup", () => {
   it.live.each([
-    ["type", (query: Parameters<Handler>[0]) => query.type === "AAAA", "looking up web.shop (AAAA) failed: SERVFAIL"],
-    ["domain", (query: Parameters<Handler>[0]) => query.name === "b.shop", "looking up b.shop (A) failed: SERVFAIL"]
+    ["type", (query: Parameters<Handler>[0]) => query.type === "AAAA", "cannot look up web.shop (AAAA): SERVFAIL"],
+    ["domain", (query: Parameters<Handler>[0]) => query.name === "b.shop", "cannot look up b.shop (A): SERVFAIL"]
   ] as const)("fails if one %s fails, and the error contains it", ([, fails, says]) =>
     Effect.gen(function* () {
       const server = yield* dnsServer((query) =>
@@ -139,8 +139,7 @@ describe("a lookup", () => {
       const domain = ["a.shop.", "b.shop.", "c.shop.", "d.shop.", "e.shop.", "f.shop."]
       const { code, message } = yield* Effect.flip(findPeers({ domain, type: "A", servers: [server.address] }))
       assert.strictEqual(code, "dns_refused")
-      for (const each of domain.slice(0, 4))
-        assert.include(message, `looking up ${each.slice(0, -1)} (A) failed: REFUSED`)
+      for (const each of domain.slice(0, 4)) assert.include(message, `cannot look up ${each.slice(0, -1)} (A): REFUSED`)
       assert.include(message, "; and 2 more")
     })
   )
@@ -152,7 +151,7 @@ describe("a lookup", () => {
         findPeers({ domain: "web.shop", servers: [server.address], lookupTimeout: "1 second" })
       )
       assert.strictEqual(code, "no_answer")
-      assert.include(message, `looking up web.shop (A, AAAA) failed: no response from ${server.address} within 1000 ms`)
+      assert.include(message, `cannot look up web.shop (A, AAAA): no response from ${server.address} within 1000 ms`)
     })
   )
 })

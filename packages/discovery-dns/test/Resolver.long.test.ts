@@ -93,7 +93,7 @@ describe("a datagram that does not answer the question", () => {
       server.handle = (query) => [{ bytes: spoil(message(query, { answers: [forged] })) }]
       const reason = yield* reasonOf(resolver.resolve("web.shop", "A", { timeout: "1 second" }))
       assert.deepInclude(reason, { _tag: "NoAnswer", servers: [server.address] })
-      assert.include(reason.message, "datagrams that did not answer the question")
+      assert.include(reason.message, "datagrams that did not match the query")
     })
   )
 
@@ -128,12 +128,12 @@ describe("a response that does not fit in a datagram", () => {
   )
 
   it.live.each([
-    ["ends too early", (bytes: Buffer) => ({ bytes, cutAt: 1000 }), "ended after 1000 bytes of the response"],
+    ["ends too early", (bytes: Buffer) => ({ bytes, cutAt: 1000 }), "closed after 1000 bytes of the response"],
     ["ends within its length", (bytes: Buffer) => ({ bytes, cutAt: 1 }), "after 1 bytes"],
     [
       "has another id",
       (bytes: Buffer) => ({ bytes: Buffer.concat([Buffer.from([bytes[0]! ^ 1]), bytes.subarray(1)]) }),
-      "invalid response over TCP (id)"
+      "the response over TCP is invalid (id)"
     ]
   ] as const)("fails if the response over TCP %s, and is never used in part", ([, spoil, says]) =>
     Effect.gen(function* () {
@@ -275,7 +275,7 @@ describe("a server that responds with an error", () => {
       const server = yield* dnsServer(failing(rcode))
       const error = yield* Effect.flip((yield* using([server.address])).resolve("_gc._tcp.web.shop", "SRV"))
       assert.deepInclude(error.reason, { _tag: "ServerFailure", server: server.address, rcode: text })
-      assert.include(error.message, `looking up _gc._tcp.web.shop (SRV) failed: ${text} from ${server.address}: `)
+      assert.include(error.message, `cannot look up _gc._tcp.web.shop (SRV): ${text} from ${server.address}: `)
     })
   )
 

@@ -16,8 +16,8 @@ describe("options", () => {
     [{ domain: [] }, "domain", "1 to 64 domains"],
     [{ domain: "" }, "domain", "at least one label"],
     [{ domain: "a b" }, "domain", "letters, digits"],
-    [{ domain: ["web", "1.2.3"] }, "domain", "it is not an IPv4 address"],
-    [{ domain: "0.0.0.0" }, "domain", "an unspecified address cannot be dialed"],
+    [{ domain: ["web", "1.2.3"] }, "domain", "it is not a valid IPv4 address"],
+    [{ domain: "0.0.0.0" }, "domain", "nodes cannot connect to an unspecified address"],
     [{ domain: "web", type: "MX" }, "type", '"A", "AAAA", "SRV"'],
     [{ domain: "web", type: [] }, "type", '"A", "AAAA", "SRV"'],
     [{ domain: "web", hostType: "name" }, "hostType", '"ip" or "hostname"'],
@@ -73,7 +73,10 @@ describe("options", () => {
       yield* built({ GC_DNS: "web.shop", GC_DNS_INTERVAL: "5 seconds" })
       assert.strictEqual((yield* Effect.flip(built({ GC_DNS: "web", GC_DNS_INTERVAL: "soon" })))._tag, "ConfigError")
       const error = yield* Effect.flip(built({ GC_DNS: "a..b", GC_DNS_INTERVAL: "5 seconds" }))
-      assert.include(error.message, 'option "domain" is "a..b": expected a domain (a name has no empty label)')
+      assert.include(
+        error.message,
+        'option "domain" is "a..b": expected a domain (a name cannot contain an empty label)'
+      )
     })
   )
 })

@@ -80,10 +80,10 @@ describe("discovery.dns in a configuration file", () => {
     [
       { domain: ["web", "a..b", "0.0.0.0", 7, "1.2.3"] },
       [
-        'domain.1 is "a..b": expected a domain, such as "web.internal" (a name has no empty label)',
-        'domain.2 is "0.0.0.0": expected a domain, such as "web.internal" (an unspecified address cannot be dialed)',
+        'domain.1 is "a..b": expected a domain, such as "web.internal" (a name cannot contain an empty label)',
+        'domain.2 is "0.0.0.0": expected a domain, such as "web.internal" (nodes cannot connect to an unspecified address)',
         'domain.3 is 7: expected a domain, such as "web.internal"',
-        'domain.4 is "1.2.3": expected a domain, such as "web.internal" (it is not an IPv4 address)'
+        'domain.4 is "1.2.3": expected a domain, such as "web.internal" (it is not a valid IPv4 address)'
       ]
     ],
     [{ domian: "web" }, ["domian is unknown: expected one of domain, type,", "domain is missing: expected"]],
@@ -112,7 +112,7 @@ describe("discovery.dns in a configuration file", () => {
         'hostType is "name": expected "ip" or "hostname"',
         'basename is "a@b": expected the part before the "@"',
         "port is 0: expected an integer from 1 to 65535",
-        'protocol is "t c p": expected a protocol that the transport dials',
+        'protocol is "t c p": expected a protocol that your transport supports',
         'refreshInterval is 0: expected a positive duration such as "5 seconds", or "Infinity"',
         'respectTtl is "no": expected true or false',
         'servers.0 is "dns.example": expected an IP address with or without a port',

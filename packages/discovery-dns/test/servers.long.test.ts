@@ -166,8 +166,8 @@ describe("search domains", () => {
       )
       const resolver = yield* using([server.address], { search, ndots: 5 })
       const error = yield* Effect.flip(resolver.resolve("web", "A"))
-      assert.include(error.message, "looking up web.svc.cluster.local (A) failed: SERVFAIL")
-      assert.include(error.message, "search domains apply to web; to look it up as it is, add a trailing dot")
+      assert.include(error.message, "cannot look up web.svc.cluster.local (A): SERVFAIL")
+      assert.include(error.message, "a search domain was appended to web; add a trailing dot to prevent that")
       server.handle = (query) => (query.name === "web" ? zone([a("web", "10.6.6.6")])(query) : failing(2)(query))
       assert.include((yield* Effect.flip(resolver.resolve("web", "A"))).message, "SERVFAIL")
       assert.strictEqual((yield* resolver.resolve("web.", "A")).asked, "web")
@@ -187,7 +187,7 @@ describe("search domains", () => {
       )
       const resolver = yield* using([server.address], { search, ndots: 5 })
       const error = yield* Effect.flip(resolver.resolveTypes("web", ["A", "AAAA"]))
-      assert.include(error.message, "looking up web.shop.svc.cluster.local (AAAA) failed: SERVFAIL")
+      assert.include(error.message, "cannot look up web.shop.svc.cluster.local (AAAA): SERVFAIL")
     })
   )
 
@@ -263,7 +263,7 @@ describe("the resolvConf file", () => {
       const resolver = yield* Resolver.make({ resolvConf: path, patience: "50 millis", lookupTimeout: "300 millis" })
       const reason = yield* reasonOf(resolver.resolve("web", "A"))
       assert.deepInclude(reason, { _tag: "ConfigurationUnreadable", path, code: "ENOENT" })
-      assert.include(reason.message, 'list the DNS servers in the option "servers"')
+      assert.include(reason.message, 'list your DNS servers in the "servers" option')
       // No server listens at port 53 of this address: the name in the error shows which version of the file was read.
       for (const domain of ["one.example", "two.example"]) {
         FS.writeFileSync(path, `nameserver 127.77.0.1\nsearch ${domain}\noptions ndots:5\n`)

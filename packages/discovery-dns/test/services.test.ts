@@ -98,10 +98,7 @@ describe("SRV records", () => {
       const error = yield* Effect.flip(
         findPeers({ domain: service, type: "SRV", hostType: "ip", servers: [server.address] })
       )
-      assert.include(
-        error.message,
-        `discovery dns: looking up pod-2.web.shop (A) failed: SERVFAIL from ${server.address}`
-      )
+      assert.include(error.message, `discovery dns: cannot look up pod-2.web.shop (A): SERVFAIL from ${server.address}`)
     })
   )
 })

@@ -21,7 +21,7 @@ describe("a refused name without a dot", () => {
   )
 
   it.live("fails with the remedy if systemd-resolved has no search domain to try", () =>
-    Effect.map(lookUp("127.0.0.53", []), (message) => assert.include(message, "write the full name"))
+    Effect.map(lookUp("127.0.0.53", []), (message) => assert.include(message, "use the full name"))
   )
 
   it.live("fails with any other server, which may have records of it", () =>

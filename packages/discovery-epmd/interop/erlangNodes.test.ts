@@ -48,7 +48,7 @@ const withoutEpmd = [
 /** The programs that can serve as epmd on a machine where none was running. */
 const worlds = [
   ["Erlang's epmd, which the first node starts", process.env["PATH"], /started Erlang's epmd on port 4369/, everywhere],
-  ["the first node as epmd", withoutEpmd, /this process serves as epmd on port 4369/, "5001"]
+  ["the first node as epmd", withoutEpmd, /this process is now acting as the epmd server on port 4369/, "5001"]
 ] as const
 
 const startNode = Effect.fnUntraced(function* (

@@ -255,14 +255,14 @@ describe("the registration of a node", () => {
       yield* run(yield* Epmd.make({ port }), context)
       yield* until("the warning", () => lines.length > 0)
       yield* Effect.sleep("700 millis")
-      const warning = `this node is not registered with epmd, and retries: epmd at 127.0.0.1:${port}: the name "a" is already registered: rename this node, or stop the other program`
+      const warning = `cannot register this node with epmd yet, and will keep trying: epmd at 127.0.0.1:${port}: the name "a" is already registered; rename this node, or stop the other program`
       assert.deepStrictEqual(lines, [warning])
       yield* Scope.close(other, Exit.void)
       yield* until("it is registered", () =>
         Effect.map(Client.names(host, { port }), (names) => names[0]?.port === 5_001)
       )
       yield* until("the second message", () => lines.length > 1)
-      assert.deepStrictEqual(lines.slice(1), ["this node is registered with epmd"])
+      assert.deepStrictEqual(lines.slice(1), ["this node is now registered with epmd"])
     }).pipe(Effect.provide(layer))
   })
 

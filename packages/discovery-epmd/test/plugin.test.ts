@@ -85,7 +85,7 @@ describe("discovery.epmd in a configuration file", () => {
       },
       [
         'hosts.1 is "rosa:4369": expected a host such as "127.0.0.1"',
-        'hosts.2 is "0.0.0.0": expected a host that can be queried',
+        'hosts.2 is "0.0.0.0": expected a host that nodes can connect to',
         "port is 0: expected an integer from 1 to 65535",
         'register is "yes": expected true or false',
         "interval is 0: expected a positive duration",

@@ -40,7 +40,7 @@ describe("a name without a port", () => {
       const port = yield* epmdWith("")
       assert.strictEqual(
         yield* messageOf({ port }, NodeName.make("b@127.0.0.1")),
-        `cannot find an address for b@127.0.0.1: the epmd at 127.0.0.1:${port} does not know "b": check that this node is running and registered`
+        `cannot find an address for b@127.0.0.1: "b" is not registered with the epmd at 127.0.0.1:${port}; check that the node is running and registers itself`
       )
     })
   )
@@ -50,9 +50,9 @@ describe("a name without a port", () => {
       const erlang = yield* epmdWith("")
       assert.include(yield* messageOf({ port: erlang }), "is not a gc node")
       const other = yield* epmdWith("gc1 - a@rosa tls://127.0.0.1:5001")
-      assert.include(yield* messageOf({ port: other }), "is a@rosa: use that name")
+      assert.include(yield* messageOf({ port: other }), "is called a@rosa; use that name")
       const web = yield* epmdWith("gc1 - a@127.0.0.1 wss://127.0.0.1:5001/gc")
-      assert.include(yield* messageOf({ port: web }), "it listens with wss, and this node dials tcp, tls")
+      assert.include(yield* messageOf({ port: web }), "the peer listens on wss, but this node only supports tcp, tls")
     })
   )
 
@@ -66,7 +66,7 @@ describe("a name without a port", () => {
         ),
         message
       )
-      assert.isTrue(message.endsWith("or list the node with its port, such as a@127.0.0.1:4370"), message)
+      assert.isTrue(message.endsWith("alternatively, list the node with its port, such as a@127.0.0.1:4370"), message)
       assert.deepStrictEqual(yield* resolve({ port, fallbackPort: 4_370 }), [
         "tcp://127.0.0.1:4370",
         "tls://127.0.0.1:4370"

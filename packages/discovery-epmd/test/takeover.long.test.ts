@@ -6,7 +6,7 @@ import { freePort, namesAt, startNode } from "./processes.ts"
 
 const letters = "a b c d e f g h i j".split(" ")
 
-const serves = (output: string): number => output.split("this process serves as epmd").length - 1
+const serves = (output: string): number => output.split("this process is now acting as the epmd server").length - 1
 
 describe("ten processes without an epmd", () => {
   it.live("are all served by one of them, and by another within 5 s after that ends", () =>

@@ -34,11 +34,11 @@ describe("a node with `announce: false`", () => {
         assert.deepStrictEqual(texts(), [])
         yield* TestClock.adjust("1 second")
         assert.lengthOf(texts(), 1)
-        assert.include(texts()[0], "unknown: discovery gossip: received no beacons for 5 s, and this node only listens")
+        assert.include(texts()[0], "unknown: discovery gossip: received no beacons for 5 s; this node only listens")
         assert.deepStrictEqual(lookups.map(codeOf), ["nobody_heard"])
         assert.include(
           texts()[0],
-          "no node announces itself there, or the network drops multicast to 230.1.1.251 port 45892"
+          "no other node is announcing itself, or the network drops multicast to 230.1.1.251 on port 45892"
         )
         yield* TestClock.adjust("10 minutes")
         assert.lengthOf(texts(), 1)
@@ -53,7 +53,10 @@ describe("a node with `announce: false`", () => {
       const { lookups, receive, texts } = yield* listen()
       receive("stranger")
       yield* TestClock.adjust("6 seconds")
-      assert.include(texts()[0], "received no beacons of this cluster for 5 s, but beacons made with another cookie")
+      assert.include(
+        texts()[0],
+        "received no beacons from this cluster for 5 s, only beacons made with a different cookie"
+      )
       assert.deepStrictEqual(lookups.map(codeOf), ["wrong_cookie"])
     })
   )

@@ -299,8 +299,11 @@ describe("a log line", () => {
       yield* until("the lines", () => lines.filter((line) => line.includes("clock")).length >= 2)
       const clocks = lines.filter((line) => line.includes("clock"))
       assert.lengthOf(clocks, 2)
-      assert.match(clocks[0] ?? "", /ignored a beacon of b@127\.0\.0\.1 that is 40 s behind.*synchronise the clocks/)
-      assert.match(clocks[1] ?? "", /ignored a beacon of c@127\.0\.0\.1 that is 90 s ahead/)
+      assert.match(
+        clocks[0] ?? "",
+        /ignored a beacon from b@127\.0\.0\.1, because its clock is 40 s behind.*synchronise the clocks/
+      )
+      assert.match(clocks[1] ?? "", /ignored a beacon from c@127\.0\.0\.1, because its clock is 90 s ahead/)
       assert.isFalse(
         lines.some((line) => line.includes("d@127.0.0.1")),
         "unauthenticated names are not logged"

@@ -93,7 +93,7 @@ describe("two nodes in separate network namespaces", () => {
       ip("-n", names[0], "link", "set", "lo", "up")
       const one = yield* listen(names[0], quick, "a", 1)
       yield* until("a failed lookup", () => one.lookups.length > 0)
-      assert.include(one.lookups[0], "there is only loopback")
+      assert.include(one.lookups[0], "only loopback is available")
       yield* listen(names[0], quick, "b", 2)
       yield* untilLast(one, b)
       bringUp(names)

@@ -69,7 +69,7 @@ describe("discovery.gossip in a configuration file", () => {
       },
       [
         "port is 0: expected an integer from 1 to 65535",
-        'ifAddr is "eth0": expected an IPv4 or IPv6 address',
+        `ifAddr is "eth0": expected one of this machine's IPv4 or IPv6 addresses`,
         'multicastAddr is "230.1.1": expected an IPv4 or IPv6 address',
         "multicastTtl is 256: expected a whole number from 0 to 255",
         'multicastIf.0 is "": expected the name or address of an interface',
@@ -85,18 +85,18 @@ describe("discovery.gossip in a configuration file", () => {
       [
         "port is 0: expected an integer from 1 to 65535",
         "intervall is unknown: expected one of",
-        "secret is a string: expected a string, only with the format"
+        "secret is a string: expected a string, and only if the format is"
       ]
     ],
     [
       { multicastAddr: "10.0.0.1", lifetime: "10 seconds", format: "libcluster" },
       [
         'multicastAddr is "10.0.0.1": expected a multicast group, 224.0.0.0 to 239.255.255.255 or ff00::/8, unless broadcastOnly',
-        'lifetime is "10 seconds": expected at least 15000 milliseconds, three times the longest interval',
-        'insecure is missing: expected true with the format "libcluster"'
+        'lifetime is "10 seconds": expected at least 15000 milliseconds, which is three times the longest interval',
+        'insecure is missing: expected true, because the "libcluster" format'
       ]
     ],
-    [{ ifAddr: "::" }, ['ifAddr is "::": expected an IPv4 address like the group']],
+    [{ ifAddr: "::" }, ['ifAddr is "::": expected an IPv4 address, to match the multicast group']],
     [
       { broadcastOnly: true, multicastAddr: "230.1.1.251" },
       ['multicastAddr is "230.1.1.251": expected an IPv4 broadcast']
@@ -130,7 +130,10 @@ describe("discovery.gossip in a configuration file", () => {
           TestConfiguration.fromFile(plugins, { discovery: { gossip: { sercet: "hunter2" } } })
         ))
       ].join("\n")
-      assert.include(said, 'discovery.gossip.secret is a string: expected a string, only with the format "libcluster"')
+      assert.include(
+        said,
+        'discovery.gossip.secret is a string: expected a string, and only if the format is "libcluster"'
+      )
       assert.include(said, 'did you mean "discovery.gossip.secret"?')
       assert.notInclude(said, "hunter2")
     })

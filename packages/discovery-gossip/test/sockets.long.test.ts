@@ -27,7 +27,7 @@ describe("the port", () => {
       yield* until("a failed lookup", () => running.lookups.length > 0)
       assert.include(
         textOf(running.lookups[0]),
-        `unknown: discovery gossip: cannot bind UDP port ${group.port} of 0.0.0.0: EADDRINUSE; retrying`
+        `unknown: discovery gossip: cannot bind to UDP port ${group.port} on 0.0.0.0: EADDRINUSE; retrying`
       )
       other.close()
       const peer = yield* run(source, contextOf("b", { port: 2 }))

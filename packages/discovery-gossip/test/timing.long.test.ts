@@ -119,7 +119,7 @@ describe("a network that does not work", () => {
       assert.strictEqual(texts()[0], b)
       assert.match(
         texts()[1] ?? "",
-        /received no beacons for 30 s, not even those of this node.*multicast to 230\.1\.1\.251 port 45892.*broadcastOnly: true/
+        /received no beacons for 30 s, not even this node's own.*multicast to 230\.1\.1\.251 on port 45892.*broadcastOnly: true/
       )
       assert.deepStrictEqual(lookups.map(codeOf), [undefined, "no_multicast"])
       network.returnsBeacons = true
@@ -164,7 +164,7 @@ describe("a network that does not work", () => {
       network.scan = { joined: 0, problems: ["no interface eth7"] }
       yield* TestClock.adjust("1 minute")
       assert.deepStrictEqual(texts(), [
-        "unknown: discovery gossip: no network for 230.1.1.251 (no interface eth7); retrying"
+        "unknown: discovery gossip: no network is available for 230.1.1.251 (the interface eth7 does not exist); retrying"
       ])
       assert.deepStrictEqual(lookups.map(codeOf), ["no_multicast"])
       const gaps = scannedAt.slice(2).map((at, index) => at - scannedAt[index + 1]!)

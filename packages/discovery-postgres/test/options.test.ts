@@ -55,7 +55,10 @@ describe("a wrong option", () => {
     Effect.gen(function* () {
       const sqlite = clientOf("sqlite-node", Statement.makeCompilerSqlite())
       const { message } = yield* Effect.flip(Effect.provide(Postgres.make(), sqlite))
-      assert.include(message, "the SqlClient uses sqlite-node: provide one for PostgreSQL, such as @effect/sql-pg")
+      assert.include(
+        message,
+        "the SqlClient uses sqlite-node; provide a PostgreSQL client instead, such as the one from @effect/sql-pg"
+      )
     })
   )
 
@@ -65,7 +68,7 @@ describe("a wrong option", () => {
       assert.lengthOf(said, 4)
       const text = said.join("\n")
       assert.include(text, "discovery.postgres.url")
-      assert.include(text, "expected a URL such as postgres://user:password@rosa:5432/orders")
+      assert.include(text, "expected a URL such as postgres://user:password@web-1:5432/orders")
       assert.include(text, 'discovery.postgres.table is "": expected the name of a table')
       assert.include(text, "discovery.postgres.lease is 1: expected a duration from 1 second to 1 day")
       assert.include(text, "discovery.postgres.interval is 0: expected a positive duration")
@@ -121,7 +124,7 @@ describe("a configuration file", () => {
     Effect.gen(function* () {
       const { message } = yield* Effect.flip(sourceOf({ GC_DISCOVERY_POSTGRES: "{}", DATABASE_URL: url }))
       for (const text of [message, (yield* problemsOf({ url })).join()]) {
-        assert.include(text, "with exactly one host; for a socket folder, postgres://user@localhost/")
+        assert.include(text, "with exactly one host; for a Unix socket, use postgres://user@localhost/")
         assert.notInclude(text, "hidden")
       }
     })

@@ -18,7 +18,7 @@ const problemsOf = (redis: object) =>
     lines.join("\n")
   )
 
-const expectedUrl = "a Redacted URL such as redis://user:password@rosa:6379/0, or rediss:// for TLS"
+const expectedUrl = "a Redacted URL such as redis://user:password@web-1:6379/0, or rediss:// for TLS"
 
 describe("a wrong option", () => {
   it.effect.each<readonly [options: object, says: string]>([
@@ -44,7 +44,7 @@ describe("a wrong option", () => {
       assert.include(message, `option "url" is wrong: expected ${expectedUrl}`)
       const said = yield* problemsOf({ url })
       assert.include(said, "discovery.redis.url")
-      assert.include(said, "expected a URL such as redis://user:password@rosa:6379/0, or rediss:// for TLS")
+      assert.include(said, "expected a URL such as redis://user:password@web-1:6379/0, or rediss:// for TLS")
       assert.notInclude(message + said, "hidden")
     })
   )

@@ -60,7 +60,7 @@ describe.concurrent("with PostgreSQL", () => {
         )
         assert.match(unreachable.message, /^the database cannot be reached: .*ECONNREFUSED/)
         assert.match(pooler.message, /^PostgreSQL is behind a pooler in transaction mode/)
-        assert.match(connections.message, /^the SQL client opens only one connection/)
+        assert.match(connections.message, /^the SQL client only opens one connection/)
       })
   )
 })

@@ -1,5 +1,5 @@
 /**
- * The error of a node that cannot run entities. Re-exported by `EffectCluster`.
+ * The error that you get when a node can't run entities. You can import it from `EffectCluster`.
  *
  * @since 0.1.0
  */
@@ -7,17 +7,19 @@ import { TaggedError } from "@gc/core/TaggedError"
 import * as Schema from "effect/Schema"
 
 /**
- * The cause of a {@link SetupFailed}.
+ * The schema of the reasons that a {@link SetupFailed} error can have.
  *
  * **Details**
  *
- * - `client`: the program provides no SQL client.
- * - `unreachable`: the database cannot be reached.
- * - `database`: the database does not let its user create tables and write to them.
- * - `connections`: the client opens only one connection, but one is reserved for the locks of shards.
- * - `pooler`: PostgreSQL is behind a pooler in transaction mode, but locks belong to sessions.
- * - `name`: the node's name has more than 238 bytes, the limit of the database column.
- * - `metadata`: the node's metadata has no room for the shard settings.
+ * - `client`: your app doesn't provide a SQL client.
+ * - `unreachable`: the database can't be reached.
+ * - `database`: the database user doesn't have permission to create tables and write to them.
+ * - `connections`: the SQL client only opens one connection. It needs at least two, because one is reserved for the
+ *   shard locks.
+ * - `pooler`: PostgreSQL is behind a connection pooler in transaction mode. That doesn't work, because the shard locks
+ *   belong to a session.
+ * - `name`: the node's name is longer than 238 bytes, so it doesn't fit in its database column.
+ * - `metadata`: there is no room left in the node's metadata for the shard settings.
  *
  * @category errors
  * @since 0.1.0
@@ -32,30 +34,37 @@ export const SetupFailure = Schema.Literals([
   "metadata"
 ])
 
-/** The cause of a {@link SetupFailed}. @category errors @since 0.1.0 */
+/**
+ * Any of the reasons that a {@link SetupFailed} error can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export type SetupFailure = typeof SetupFailure.Type
 
 const texts: { readonly [Reason in SetupFailure]: string } = {
   client:
-    'there is no SQL client: provide one below EffectCluster.layer, such as SqliteClient.layer({ filename: "shop.sqlite" }) of @effect/sql-sqlite-node',
-  unreachable: "the database cannot be reached: start it, or correct its address",
-  database: "the database cannot store entities: allow its user to create tables and write to them",
-  connections: "the SQL client opens only one connection: set maxConnections to 2 or more",
+    "no SQL client was provided; provide one to EffectCluster.layer, such as SqliteClient.layer({ filename: " +
+    '"shop.sqlite" }) from @effect/sql-sqlite-node',
+  unreachable: "the database cannot be reached; check that it is running and that its address is correct",
+  database: "the database cannot store entities; give its user permission to create tables and write to them",
+  connections: "the SQL client only opens one connection; set maxConnections to 2 or more",
   pooler:
-    "PostgreSQL is behind a pooler in transaction mode, which would lose the locks of shards: connect to PostgreSQL itself, or to a pool in session mode",
-  name: "the node's name is too long for the database: use at most 238 bytes",
-  metadata: "the node's metadata has no room for 200 more bytes: shorten it"
+    "PostgreSQL is behind a pooler in transaction mode, which would lose the shard locks; connect to " +
+    "PostgreSQL directly, or use a pooler in session mode",
+  name: "the node's name is too long for the database; shorten it to 238 bytes or fewer",
+  metadata: "the node's metadata has no room for the shard settings; shorten it to leave 200 bytes free"
 }
 
 /**
- * This node cannot run entities.
+ * This node can't run entities, because something is wrong with its setup. Check `reason` to find out what.
  *
  * @category errors
  * @since 0.1.0
  */
 export class SetupFailed extends TaggedError<SetupFailed>("@gc/effect-cluster/SetupFailed")("SetupFailed", {
   reason: SetupFailure,
-  /** More about the cause, such as the error message of the database. */
+  /** Further details about the cause, such as the database's own error message. */
   detail: Schema.optionalKey(Schema.String),
   cause: Schema.optionalKey(Schema.Defect())
 }) {

@@ -31,7 +31,7 @@ describe("a warning about the database", () => {
       const cause = new Error("of the client", { cause: new Error("disk is full") })
       const warnings = yield* warningsOf(Effect.fail(new PersistenceError({ cause })), 121, 1_000)
       assert.lengthOf(warnings, 3)
-      assert.match(warnings[0] ?? "", /^the database fails or does not answer: .*\(disk is full\)$/)
+      assert.match(warnings[0] ?? "", /^the database is failing or not responding; .*\(disk is full\)$/)
     })
   )
 

@@ -25,7 +25,7 @@ describe("EffectCluster.layer", () => {
       const [a] = nodes as [TestNode]
       const lacking = EffectCluster.layer().pipe(Layer.provide(Layer.succeed(Cluster.Cluster, a.cluster)))
       const error = yield* Effect.flip(Layer.build(lacking as Layer.Layer<unknown, EffectCluster.SetupFailed>))
-      assert.match(String(error), /there is no SQL client: provide one below EffectCluster.layer/)
+      assert.match(String(error), /no SQL client was provided; provide one to EffectCluster.layer/)
     })
   )
 
@@ -52,7 +52,7 @@ describe("EffectCluster.layer", () => {
       assert.isAtMost(`${host}:${Number.MAX_SAFE_INTEGER}`.length, 255)
       assert.strictEqual(port, 0x0123456789abc)
       const error = yield* Effect.flip(checkedAddressOf({ ...self, name: nameOf(239) }))
-      assert.match(error.message, /^the node's name is too long .* at most 238 bytes \(239 bytes: a/)
+      assert.match(error.message, /^the node's name is too long .* 238 bytes or fewer \(239 bytes: a/)
     })
   )
 
@@ -64,8 +64,8 @@ describe("EffectCluster.layer", () => {
       yield* sell(c)
       yield* sell(b, { shardingConfig: { shardsPerGroup: 200 } })
       const hasLogged = ({ log }: TestNode, text: string) => log.some((line) => line.startsWith(`Error ${text}`))
-      yield* until(() => hasLogged(a, 'b@b has the shards "200 default", and this node has "300 default"'))
-      yield* until(() => hasLogged(b, 'a@a has the shards "300 default", and this node has "200 default"'))
+      yield* until(() => hasLogged(a, 'b@b uses the shard settings "200 default" but this node uses "300 default"'))
+      yield* until(() => hasLogged(b, 'a@a uses the shard settings "300 default" but this node uses "200 default"'))
       assert.isFalse(hasLogged(a, "c@c"))
     })
   )
@@ -79,7 +79,7 @@ describe("EffectCluster.layer", () => {
       yield* sell(c)
       yield* sell(b, {}, Layer.succeed(SqlClient, other))
       const hasLogged = ({ log }: TestNode, name: string) =>
-        log.some((line) => line.startsWith(`Error ${name} runs entities but is not in this node's database`))
+        log.some((line) => line.startsWith(`Error ${name} runs entities but is not registered in this node's database`))
       yield* until(() => hasLogged(a, "b@b") && hasLogged(b, "a@a"))
       assert.isFalse(hasLogged(a, "c@c"))
     })
@@ -92,9 +92,10 @@ describe("EffectCluster.layer", () => {
       for (const node of nodes) yield* sell(node)
       yield* network.partition([["a", "c"], ["b"]])
       yield* until(() =>
-        b.log.some((line) => /^Error no entities run on this side: .* \((a@a, c@c|c@c, a@a)\)/.test(line))
+        b.log.some((line) => /^Error this node is not running entities, .* \((a@a, c@c|c@c, a@a)\)/.test(line))
       )
-      for (const { log } of [a, c]) assert.isFalse(log.some((line) => line.includes("no entities run on this side")))
+      for (const { log } of [a, c])
+        assert.isFalse(log.some((line) => line.includes("this node is not running entities")))
     })
   )
 })

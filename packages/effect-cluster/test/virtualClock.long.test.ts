@@ -60,7 +60,7 @@ describe("under the test clock", () => {
       yield* one.run(Effect.sleep("10 seconds"))
       for (const log of logs) {
         assert.lengthOf(log, 1)
-        assert.match(log[0] ?? "", /^another process named node@nohost is registered in this database/)
+        assert.match(log[0] ?? "", /^another process called node@nohost is registered in this database/)
       }
     }).pipe(withDatabase)
   )

@@ -47,25 +47,25 @@ describe("a channel", () => {
   })
 
   it.each([
-    [new Map([[1, 2]]), "it, an instance of Map, as {}"],
-    [{ users: [new Set([1])] }, "users.0, an instance of Set, as {}"],
-    [{ failure: new Error("wrong") }, "failure, an instance of Error, without its message"],
-    [Object.assign(new TypeError("wrong"), { code: "E" }), "it, an instance of TypeError, without its message"],
-    [{ results: [{ failure: notFound }] }, "results.0.failure, an instance of Error, without its message"],
-    [Promise.resolve(1), "it, an instance of Promise, as {}"],
-    [{ headers: new Headers({ a: "b" }) }, "headers, an instance of Headers, as {}"],
-    [{ toJSON: () => ({ e: new Error("x") }) }, "e, an instance of Error, without its message"],
-    [{ job: { toJSON: () => [new Map([[1, 2]])] } }, "job.0, an instance of Map, as {}"],
-    [{ at: { toJSON: () => new Date(0) } }, "at, an instance of Date, as {}"],
+    [new Map([[1, 2]]), "would turn this Map into {}"],
+    [{ users: [new Set([1])] }, "would turn this Set into {} (at users.0)"],
+    [{ failure: new Error("wrong") }, "would drop the message of this Error (at failure)"],
+    [Object.assign(new TypeError("wrong"), { code: "E" }), "would drop the message of this TypeError"],
+    [{ results: [{ failure: notFound }] }, "would drop the message of this Error (at results.0.failure)"],
+    [Promise.resolve(1), "would turn this Promise into {}"],
+    [{ headers: new Headers({ a: "b" }) }, "would turn this Headers into {} (at headers)"],
+    [{ toJSON: () => ({ e: new Error("x") }) }, "would drop the message of this Error (at e)"],
+    [{ job: { toJSON: () => [new Map([[1, 2]])] } }, "would turn this Map into {} (at job.0)"],
+    [{ at: { toJSON: () => new Date(0) } }, "would turn this Date into {} (at at)"],
     [
       Object.create(Object.create(null, { [Symbol.toStringTag]: { value: "Handle" } })),
-      "it, an instance of Handle, as {}"
+      "would turn this Handle into {}"
     ]
   ])("refuses %o, which would arrive without its content", async (message, says) => {
     const a = await joinTest(settings("a"))
     const { code, message: text } = await failureOf(a.channel("chat").broadcast(message))
     assert.strictEqual(code, "EncodeFailed")
-    assert.include(text, `JSON writes ${says}: send plain values`)
+    assert.include(text, `JSON ${says}; convert it to a plain JSON value`)
   })
 
   it("delivers values with a toJSON method, and all that JSON writes completely", async () => {
@@ -201,9 +201,9 @@ describe("a channel", () => {
     const { a, b } = await joinPair()
     const jobs = b.channel<number>("jobs")
     assert.strictEqual(b.channel("jobs"), jobs)
-    assert.throws(() => b.bytes("jobs"), /^channel jobs is already open with another schema or as bytes/)
+    assert.throws(() => b.bytes("jobs"), /^channel jobs is already open with a different schema or message format/)
     assert.throws(() => b.channel(""), /^channel /)
-    const noSchema = /^option "schema" is an object: expected a schema of zod, valibot, arktype/
+    const noSchema = /^option "schema" is an object: expected a schema from zod, valibot, arktype/
     assert.throws(() => b.channel("other", { schema: {} as never }), noSchema)
     assert.throws(() => b.channel("other", order as never), /^option "~standard" is unknown: expected .*schema/)
     const loops = [take(jobs, 2), take(jobs, 2)]

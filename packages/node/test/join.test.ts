@@ -91,7 +91,7 @@ describe("join", () => {
     [{ plugin: [] }, 'option "plugin" is unknown: expected one of plugins, .*; did you mean "plugins"?'],
     [{ plugins: {} }, 'option "plugins" is an object: expected a list of plugins'],
     [{ environment: "no" }, 'option "environment" is "no": expected true or false'],
-    [{ log: console }, 'option "log" is an object: expected a function of { level, message }'],
+    [{ log: console }, 'option "log" is an object: expected a function that accepts { level, message }'],
     [{ signal: "SIGTERM" }, 'option "signal" is "SIGTERM": expected an AbortSignal']
   ])("refuses the options %j", async (options, says) => {
     const { code, message } = await failure(settings("a"), options)
@@ -116,10 +116,13 @@ describe("join", () => {
     const named = { ...settings("a"), discovery: { registry: { package: "gc-discovery-registry", url: "" } } }
     const notLoaded = await failure(named)
     assert.strictEqual(notLoaded.code, "PluginUnavailable")
-    assert.match(notLoaded.message, /^discovery\.registry needs the package gc-discovery-registry: .* "plugins"$/)
+    assert.match(
+      notLoaded.message,
+      /^discovery\.registry needs the package gc-discovery-registry; .* "plugins" option$/
+    )
     const { code, message } = await failure(configuration, { plugins: [registry, "gc-discovery-redis"] })
     assert.strictEqual(code, "OptionInvalid")
-    assert.match(message, /^plugins\[1\] is no plugin: expected /)
+    assert.match(message, /^plugins\[1\] is not a plugin: expected /)
   })
 
   it("ends when the signal aborts", async () => {

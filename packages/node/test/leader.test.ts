@@ -125,10 +125,10 @@ describe("schedule", () => {
     await until(() => runs.length >= 3)
     await job.end()
     assert.deepStrictEqual(runs.slice(0, 3), [1_000, 2_000, 3_000])
-    const errors = a.warnings.filter((line) => line.includes("of report"))
+    const errors = a.warnings.filter((line) => / (schedule|run of) report/.test(line))
     assert.lengthOf(errors, 2)
-    assert.match(errors[0] ?? "", /^lastRun of report failed, and is called again in 1 s Error: no database/)
-    assert.match(errors[1] ?? "", /^the run of report at \S+ failed Error: no disk/)
+    assert.match(errors[0] ?? "", /^lastRun failed for the schedule report; calling it again in 1 s Error: no database/)
+    assert.match(errors[1] ?? "", /^the scheduled run of report that was due at \S+ failed Error: no disk/)
     await until(() => !("oldest.report" in a.self.metadata))
   })
 
@@ -136,7 +136,7 @@ describe("schedule", () => {
     const a = await joinTest(settings("a"))
     a.schedule("report", { cron: "* * * * * *", lastRun: () => "yesterday" as never, settle: 0 }, () => {})
     await until(() =>
-      a.warnings.some((line) => /no longer takes part in report: .*"lastRun" is "yesterday"/.test(line))
+      a.warnings.some((line) => /no longer a candidate for report: .*"lastRun" is "yesterday"/.test(line))
     )
     await until(() => !("oldest.report" in a.self.metadata))
   })

@@ -72,7 +72,7 @@ describe("a discovery of the program", () => {
         yield []
         await new Promise(() => {})
       },
-      /^the discovery registry did not end within 2 s: pass its signal to everything that it waits for/
+      /^the discovery registry did not stop within 2 s; pass its signal to everything that it waits for/
     ],
     [
       "fails while it ends",
@@ -84,7 +84,7 @@ describe("a discovery of the program", () => {
           await Promise.reject(new Error("the registry is gone"))
         }
       },
-      /^the discovery registry failed while it ended: the registry is gone/
+      /^the discovery registry failed while it was stopping: the registry is gone/
     ],
     [
       "yields no list",
@@ -94,8 +94,12 @@ describe("a discovery of the program", () => {
       },
       /^discovery registry: .* is not a valid peer: expected a list of nodes/
     ],
-    ["ends without a result", async function* () {}, /^discovery registry: looks has ended without a result: yield /],
-    ["returns a promise", async () => [], /looks must return an async iterable: write it as async \*looks/]
+    [
+      "ends without a result",
+      async function* () {},
+      /^discovery registry: looks\(\) ended without yielding anything; yield /
+    ],
+    ["returns a promise", async () => [], /looks\(\) must return an async iterable; declare it as async \*looks/]
   ])("that %s causes a warning", async (_, looks, warning) => {
     const registry = { kind: "discovery", key: "registry", plain: 1, looks } as DiscoverySource
     const node = await joinTest({ ...settings("a"), discovery: { registry: {} } } as Configuration, {
@@ -109,8 +113,8 @@ describe("a discovery of the program", () => {
   })
 
   it.each<[plugin: unknown, message: RegExp]>([
-    [undefined, /^plugins\[0\] is no plugin: expected /],
-    [{ kind: "discovery", key: "x", layer: () => {} }, /^plugins\[0\] is no plugin: expected /],
+    [undefined, /^plugins\[0\] is not a plugin: expected /],
+    [{ kind: "discovery", key: "x", layer: () => {} }, /^plugins\[0\] is not a plugin: expected /],
     [{ kind: "discovery", key: "x", plain: 2 }, /^option "plugins\[0\]\.plain" is 2: expected 1, /],
     [{ kind: "transport", key: "x", plain: 1 }, /^option "plugins\[0\]\.kind" is "?transport"?: expected "discovery"$/],
     [{ kind: "discovery", plain: 1 }, /^option "plugins\[0\]\.key" is undefined: expected /],

@@ -143,7 +143,7 @@ describe("a presence", { timeout: 60_000 }, () => {
     expect(texts.entries).toHaveLength(301 - refused.length)
     for (const each of [short, refused[0]]) expect(each?.error).toEqual(failure("PresenceFull", "the limit is 1048576"))
     expect(texts.get("short")[0]?.value).toBe("")
-    expect(a.warnings).toEqual([expect.stringContaining('refused an entry of the presence texts, key "261"')])
+    expect(a.warnings).toEqual([expect.stringContaining('rejected an entry in the presence texts, key "261"')])
     for (const each of all.slice(0, -1)) each.end()
     for (const each of [short, ...refused]) each.update(long)
     expect([texts.entries.map(({ key }) => key), short.error]).toEqual([["short", "299"], undefined])
@@ -191,10 +191,10 @@ describe("wrong use of a presence", () => {
       "a second schema",
       (a) => [a.presence("x"), a.presence("x", { schema: moment })],
       "ChannelUnavailable",
-      "another schema"
+      "a different schema"
     ],
     ["a missing key", (a) => a.presence("x").publish(undefined as never), "EntryInvalid", "a string of 1 to 256"],
-    ["a Set as value", (a) => a.presence("x").publish("k", new Set([1])), "EntryInvalid", "an instance of Set"],
+    ["a Set as value", (a) => a.presence("x").publish("k", new Set([1])), "EntryInvalid", "this Set"],
     ["a mismatch", (a) => a.presence("x", { schema: moment }).publish("k"), "EntryInvalid", "expected milliseconds"],
     [
       "an asynchronous schema",

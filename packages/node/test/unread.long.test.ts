@@ -26,6 +26,6 @@ describe("messages that no loop reads", () => {
     }
     assert.deepStrictEqual(await Promise.all([heardByC, heardByD]), [size, messages])
     assert.match(b.warnings.join("\n"), /dropped incoming messages, because their channel is not open on this node/)
-    assert.match(c.warnings.join("\n"), /dropped \d+ messages that no loop has read within 5 s/)
+    assert.match(c.warnings.join("\n"), /dropped \d+ messages, because nothing read them within 5 s/)
   })
 })

@@ -109,7 +109,7 @@ describe.each(Object.entries(recordings))("the frames of %s", (_, { caller, chan
       assert.isEmpty(events)
       assert.match(
         warnings.join(),
-        /^cannot read a call message from a@a: (its length is wrong|the head of the request is incomplete)/
+        /^cannot read a call message from a@a: (its length is wrong|the request's header is incomplete)/
       )
     })
   )

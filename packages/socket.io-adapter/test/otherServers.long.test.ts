@@ -123,7 +123,7 @@ describe("serverSideEmitWithAck", () => {
     const [{ message }] = await warned
     assert.match(
       message,
-      /^a message or reply was not sent: channel socket\.io to 0@127\.0\.0\.1: cannot send a message of 2\d{4} bytes, because maxMessageSize/
+      /^dropped a message or reply: channel socket\.io to 0@127\.0\.0\.1: cannot send a message of 2\d{4} bytes, because maxMessageSize/
     )
   })
 })
@@ -152,7 +152,7 @@ describe("two servers of socket.io in one process", () => {
     const [cluster] = clusters
     assert.throws(
       () => new Server({ adapter: createAdapter(cluster as never) }),
-      /two servers of socket\.io in this process use the channel "socket\.io": give one of them another channel, createAdapter\(cluster, \{ channel: "admin" \}\)/
+      /two socket\.io servers in this process use the channel "socket\.io"; give one of them a different channel, for example with createAdapter\(cluster, \{ channel: "admin" \}\)/
     )
     const admin = new Server({ adapter: createAdapter(cluster as never, { channel: "admin" }) })
     onTestFinished(() => admin.of("/").adapter.close())

@@ -114,7 +114,7 @@ describe("three servers of socket.io over gc", () => {
       sockets.map(({ at }) => at),
       ["a", "b"]
     )
-    assert.match(a.warnings.join("\n"), /fetchSockets has ended without c@127\.0\.0\.1/)
+    assert.match(a.warnings.join("\n"), /fetchSockets finished without a reply from c@127\.0\.0\.1/)
     const { error, responses } = await askedServers
     assert.match(String(error), /^timeout reached: only 1 responses received out of 2; none from c@127\.0\.0\.1$/)
     assert.deepStrictEqual(responses, ["a heard this"])
@@ -122,7 +122,7 @@ describe("three servers of socket.io over gc", () => {
       await asked,
       clients.slice(0, 2).map(({ socket }) => socket.id ?? "")
     )
-    assert.match(a.warnings.join("\n"), /emitWithAck has ended without c@127\.0\.0\.1/)
+    assert.match(a.warnings.join("\n"), /emitWithAck finished without a reply from c@127\.0\.0\.1/)
   })
 
   it("fetch the sockets of all if the event loop of the caller is blocked for longer than the timeout", async () => {

@@ -1,5 +1,5 @@
 /**
- * Deterministic instances, nonces and seeds, for reproducible simulations.
+ * Makes a node's instance ID, nonces and seeds deterministic, so that you can reproduce a simulation.
  *
  * @since 0.1.0
  */
@@ -8,12 +8,12 @@ import { Entropy } from "@gc/core/Entropy"
 import { seededIntegers } from "./internal/seededRandom.ts"
 
 /**
- * Creates an `Entropy` for `@gc/core`. The same seed gives the same bytes, so each node needs its own: two nodes with one seed would have
- * the same instance.
+ * Creates an `Entropy` service for `@gc/core` that always produces the same bytes for the same seed. Give each node its
+ * own seed, because two nodes with the same seed would get the same instance ID.
  *
  * **Gotchas**
  *
- * The seed reveals every nonce. Use it only in tests.
+ * Only use this in tests. Anyone who knows the seed can predict every nonce.
  *
  * @category constructors
  * @since 0.1.0
@@ -24,7 +24,7 @@ export const make = (seed: string | number): { readonly bytes: (length: number) 
 }
 
 /**
- * `make` as a layer that replaces the `Entropy` of `@gc/core`.
+ * Provides the result of `make` as a layer, replacing the `Entropy` that `@gc/core` normally uses.
  *
  * @category layers
  * @since 0.1.0

@@ -1,9 +1,9 @@
 /**
- * A simulated network in memory, for tests of programs that use a `Transport`. A test can pause or kill hosts, cut connections, and lose
- * or delay packets.
+ * An in-memory network for testing code that uses a `Transport`. Your test can pause or kill hosts, cut connections,
+ * and drop or delay packets.
  *
- * Time is that of Effect's `Clock`, and random numbers depend on the seed. So with `TestClock`, the same seed always gives the same events
- * at the same times.
+ * The network takes its time from Effect's `Clock` and its random numbers from a seed. With `TestClock`, the same seed
+ * therefore always produces the same events at the same times.
  *
  * @since 0.1.0
  */
@@ -19,7 +19,7 @@ import type { NetworkEvent } from "./internal/simulation.ts"
 
 export type {
   /**
-   * An event in a simulated network.
+   * Something that happened in a simulated network.
    *
    * @category models
    * @since 0.1.0
@@ -28,7 +28,7 @@ export type {
 } from "./internal/simulation.ts"
 
 /**
- * The route of a fault: both directions between two hosts, or one direction.
+ * The path that a fault applies to. Use a pair of hosts for both directions, or `{ from, to }` for just one.
  *
  * @category models
  * @since 0.1.0
@@ -36,40 +36,42 @@ export type {
 export type Route = readonly [a: string, b: string] | { readonly from: string; readonly to: string }
 
 /**
- * The options of a simulated network.
+ * The options for a simulated network.
  *
  * @category models
  * @since 0.1.0
  */
 export interface Options {
-  /** The one-way delay between two hosts. Default: none. */
+  /** How long a packet takes to travel one way between two hosts. Default: no delay. */
   readonly latency?: Duration.Input | undefined
-  /** The maximum additional delay, uniformly distributed. Default: none. */
+  /** The maximum random delay that is added to the latency. It is uniformly distributed. Default: none. */
   readonly jitter?: Duration.Input | undefined
-  /** The share of packets that is lost between two hosts, 0..1. Default: 0. */
+  /** The fraction of packets between two hosts that are lost, from 0 to 1. Default: 0. */
   readonly loss?: number | undefined
-  /** The seed of all random numbers. Default: 0. */
+  /** The seed for all the network's random numbers. Default: 0. */
   readonly seed?: string | number | undefined
-  /** The number of unread bytes of a connection at which `send` suspends. Default: 262,144. */
+  /** How many unread bytes a connection can hold before `send` suspends. Default: 262,144. */
   readonly window?: number | undefined
-  /** Called synchronously with every event. Must not throw. */
+  /** A function that is called synchronously for every event. It must not throw. */
   readonly onEvent?: ((event: NetworkEvent) => void) | undefined
 }
 
 /**
- * A simulated network in memory.
+ * An in-memory network whose faults your test controls.
  *
  * **Details**
  *
- * - Connections behave like TCP: complete and in order. A lost packet (1,448 bytes) is sent again after 200 ms and the round trip, then
- *   after twice that time, and so on up to 120 s. Later packets wait for it. After 15 failed retries, the connection is reset (`Reset`,
- *   `ETIMEDOUT`). So after `heal`, data arrives with the next retry.
- * - A dial is repeated after 1 s, 2 s, 4 s and so on, and fails after 127 s (`ConnectTimeout`). An unknown host is `HostUnknown`, a port
- *   without a listener `Refused`.
- * - `send` suspends while `window` bytes are unread. `Connection.proof` is always `Plain`.
- * - Connections within a host have no delay, no loss and no partitions.
+ * - Connections behave like TCP, so data arrives complete and in order. A lost packet (1,448 bytes) is sent again after
+ *   200 ms plus the round-trip time, and that delay doubles with each retry, up to 120 s. Later packets wait for the
+ *   lost one. This means that after `heal`, data only arrives with the next retry.
+ * - After 15 failed retries, the connection is reset (`Reset`, `ETIMEDOUT`).
+ * - A connection attempt is retried after 1 s, 2 s, 4 s and so on, and fails with `ConnectTimeout` after 127 s. It
+ *   fails with `HostUnknown` if the host doesn't exist, and with `Refused` if nothing is listening on the port.
+ * - `send` suspends while the connection holds `window` unread bytes. `Connection.proof` is always `Plain`.
+ * - Connections within one host are never affected by delays, loss or partitions.
  *
- * Each method takes effect at once, but packets in flight still arrive. An unknown host in a call is a defect.
+ * Every method takes effect immediately, but packets that are already in flight still arrive. Passing an unknown host
+ * to a method is a defect.
  *
  * @category services
  * @since 0.1.0
@@ -78,64 +80,82 @@ export class SimulatedNetwork extends Context.Service<
   SimulatedNetwork,
   {
     /**
-     * Returns a transport on a host, and adds that host to the network. Its protocol is `memory`, its addresses are `memory://host:port`.
-     * Several transports on one host are like several processes on one machine. Default host: `host-1`, `host-2`, and so on. Port 0, the
-     * default, picks a free one.
+     * Returns a transport that runs on the given host, and adds that host to the network. The transport uses the
+     * `memory` protocol, with addresses such as `memory://host:port`. Several transports on one host behave like
+     * several processes on one machine.
+     *
+     * If you don't name a host, the network uses `host-1`, `host-2` and so on. The port defaults to 0, which picks a
+     * free one.
      */
     readonly transport: (host?: string, options?: { readonly port?: number | undefined }) => Transport["Service"]
-    /** `transport` as a layer. */
+    /** Provides the result of `transport` as a layer. */
     readonly layer: (host?: string, options?: { readonly port?: number | undefined }) => Layer.Layer<Transport>
     /**
-     * Returns the clock of a host. Provide it as Effect's `Clock` to the programs there. Its timers stop while the host is paused. After
-     * `resume`, the overdue ones fire before anything is received.
+     * Returns a host's clock. Provide it as Effect's `Clock` to the code that runs on that host, so that its timers
+     * stop while the host is paused. After `resume`, overdue timers fire before anything is received.
      */
     readonly clock: (host: string) => Clock.Clock
     /**
-     * Separates groups of hosts by dropping the packets between them. Connections stay open. Hosts in no group form another one. Replaces
-     * the last partition.
+     * Splits the network into groups of hosts, and drops all packets between the groups. Connections stay open. Any
+     * hosts that you don't list form one more group. Each call replaces the previous partition.
      */
     readonly partition: (groups: ReadonlyArray<ReadonlyArray<string>>) => Effect.Effect<void>
-    /** Ends `partition` and all `blackhole`s. Loss and latency stay. */
+    /** Removes the partition and all blackholes. The loss and latency settings stay as they are. */
     readonly heal: Effect.Effect<void>
-    /** Drops every packet on a route, until `reopen` or `heal`. */
+    /** Drops every packet on a route, until you call `reopen` or `heal`. */
     readonly blackhole: (route: Route) => Effect.Effect<void>
-    /** Ends `blackhole` on a route. */
+    /** Removes the blackhole from a route. */
     readonly reopen: (route: Route) => Effect.Effect<void>
-    /** Sets the share of lost packets, 0..1, for a route, or for all routes without their own. */
+    /**
+     * Sets the fraction of packets that are lost on a route, from 0 to 1. Without a route, it applies to all routes
+     * that don't have their own setting.
+     */
     readonly loss: (rate: number, route?: Route) => Effect.Effect<void>
-    /** Sets the delay of packets for a route, or for all routes without their own. Missing values stay the same. */
+    /**
+     * Sets the delay for packets on a route. Without a route, it applies to all routes that don't have their own
+     * setting. Values that you leave out stay as they are.
+     */
     readonly latency: (
       delay: { readonly latency?: Duration.Input | undefined; readonly jitter?: Duration.Input | undefined },
       route?: Route
     ) => Effect.Effect<void>
-    /** Resets every connection between two hosts, at both ends (`Reset`, `ECONNRESET`). New dials succeed. */
+    /**
+     * Resets every connection between two hosts, at both ends (`Reset`, `ECONNRESET`). New connections still succeed.
+     */
     readonly cut: (a: string, b: string) => Effect.Effect<void>
     /**
-     * Stops the programs of a host, like SIGSTOP. Its kernel still accepts connections into the backlog, and bytes until the window is
-     * full. Calls of the transport there suspend. Other fibers and timers continue, unless they use the host's `clock`.
+     * Pauses the processes on a host, as SIGSTOP would. The host's kernel still accepts connections into the backlog,
+     * and accepts bytes until the window is full. Calls to the host's transports suspend. Other fibers and timers keep
+     * running, unless they use the host's `clock`.
      */
     readonly pause: (host: string) => Effect.Effect<void>
-    /** Continues the programs of a host, like SIGCONT. */
+    /** Resumes the processes on a paused host, as SIGCONT would. */
     readonly resume: (host: string) => Effect.Effect<void>
     /**
-     * Kills the programs of a host, like SIGKILL. Its connections and listeners end, dials to it are `Refused`, and calls of the transport
-     * there fail. Peers see `Closed`, or `Reset` if it had unread data. A partition delays that until it ends.
+     * Kills the processes on a host, as SIGKILL would. The host's connections and listeners close, attempts to connect
+     * to it fail with `Refused`, and calls to its transports fail.
+     *
+     * Its peers see `Closed`, or `Reset` if the host had unread data. During a partition, they only find out once the
+     * partition ends.
      */
     readonly kill: (host: string) => Effect.Effect<void>
-    /** Restarts a killed host: its transports can `listen` and `dial` again. */
+    /** Restarts a host that you have killed, so that its transports can `listen` and `dial` again. */
     readonly restart: (host: string) => Effect.Effect<void>
-    /** Drops all packets on a route for `down`, then none for `up`, and repeats that. Returns at the end. */
+    /**
+     * Makes a route flap. It repeatedly drops all packets for the `down` duration, then lets them through for the `up`
+     * duration. The effect completes when the flapping is over.
+     */
     readonly flap: (
       route: Route,
       options: { readonly down: Duration.Input; readonly up: Duration.Input; readonly times: number }
     ) => Effect.Effect<void>
-    /** The last 10,000 events. */
+    /** Returns the 10,000 most recent events. */
     readonly events: Effect.Effect<ReadonlyArray<NetworkEvent>>
   }
 >()("@gc/testkit/SimulatedNetwork") {}
 
 /**
- * Creates a network without hosts. Its connections end when the scope closes.
+ * Creates a network that has no hosts yet. All its connections close when the scope does.
  *
  * **Example** (Two hosts that cannot reach each other)
  *
@@ -153,7 +173,7 @@ export const make = (options: Options = {}): Effect.Effect<SimulatedNetwork["Ser
   Effect.map(makeNetwork(options), (network) => SimulatedNetwork.of(network))
 
 /**
- * `make` as a layer.
+ * Provides the network from `make` as a layer.
  *
  * @category layers
  * @since 0.1.0
@@ -162,7 +182,7 @@ export const layer = (options: Options = {}): Layer.Layer<SimulatedNetwork> =>
   Layer.effect(SimulatedNetwork, make(options))
 
 /**
- * The transport of a host in the network.
+ * Provides the transport of one host in the simulated network.
  *
  * @category layers
  * @since 0.1.0

@@ -1,9 +1,11 @@
 /**
- * Reads configuration files and variables like a node, to test the `plugin` that a package exports.
+ * Reads configuration files and environment variables in the same way as a node, so that you can test the `plugin` that
+ * your package exports.
  *
  * **Details**
  *
- * If `plugins` has no transport, one that cannot dial is added, because every node needs one.
+ * Every node needs a transport. If your `plugins` don't include one, these functions add a placeholder that can't
+ * connect.
  *
  * @since 0.1.0
  */
@@ -23,12 +25,13 @@ const transport = [
   Plugin.transport({
     key: "none",
     options: Field.struct({}),
-    layer: () => Layer.effect(Transport, Effect.die("this transport cannot dial"))
+    layer: () => Layer.effect(Transport, Effect.die("this placeholder transport cannot connect to anything"))
   })
 ]
 
 /**
- * Reads a configuration file with this content. `cluster` defaults to `"test"`. The file is removed when the scope closes.
+ * Writes the given content to a temporary configuration file, and reads it back. `cluster` defaults to `"test"`. The
+ * file is deleted when the scope closes.
  *
  * **Example** (The settings of an entry)
  *
@@ -48,7 +51,8 @@ export const fromFile = Effect.fnUntraced(function* (
 })
 
 /**
- * Reads the configuration from these variables only. `GC_CLUSTER` defaults to `"test"`.
+ * Reads a configuration from the given environment variables, ignoring the real environment. `GC_CLUSTER` defaults to
+ * `"test"`.
  *
  * @category constructors
  * @since 0.1.0
@@ -63,7 +67,8 @@ export const fromEnvironment = (
   )
 
 /**
- * Returns the layer of the configured discovery. Throws if there is none, or more than one.
+ * Returns the layer for the discovery in a configuration. Throws unless the configuration contains exactly one
+ * discovery.
  *
  * @category accessors
  * @since 0.1.0
@@ -73,14 +78,15 @@ export const discovery = ({
 }: Configuration.Configuration): Layer.Layer<Discovery, DiscoveryError | Plugin.ConfigurationError> => {
   const [only] = discoveries
   if (only === undefined || discoveries.length > 1) {
-    throw new Error(`expected one configured discovery, not ${discoveries.length}`)
+    throw new Error(`expected exactly one configured discovery, but found ${discoveries.length}`)
   }
   return only.layer
 }
 
 /**
- * Returns a line for each wrong value, such as `discovery.redis.lease is 7: expected a time`, or the message of another error. Fails if the
- * configuration is correct.
+ * Returns the problems with a configuration that you expect to be invalid. You get one line for each invalid value,
+ * such as `discovery.redis.lease is 7: expected a time`, or the error's message if something else went wrong. The
+ * effect fails if the configuration turns out to be valid.
  *
  * @category accessors
  * @since 0.1.0
@@ -95,13 +101,14 @@ export const problems = <A, R>(
   )
 
 /**
- * Returns the first JSON block of a document, such as your README. Throws if there is none, or if it is not valid JSON.
+ * Returns the first JSON code block in a document such as your README, so that you can test the example. Throws if
+ * there is no such block, or if it isn't valid JSON.
  *
  * @category accessors
  * @since 0.1.0
  */
 export const sample = (document: URL): object => {
   const [, json] = /^```json\n(.*?)^```$/ms.exec(readText(document)) ?? []
-  if (json === undefined) throw new Error(`${document.href} has no JSON block`)
+  if (json === undefined) throw new Error(`${document.href} contains no JSON code block`)
   return JSON.parse(json)
 }

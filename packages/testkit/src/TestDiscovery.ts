@@ -1,5 +1,5 @@
 /**
- * A discovery that is controlled by a test.
+ * A discovery whose results your test controls.
  *
  * @since 0.1.0
  */
@@ -14,32 +14,36 @@ import type { LocalNode } from "@gc/core/LocalNode"
 import type { Peer } from "@gc/core/Peer"
 
 /**
- * A source that emits the looks of the test to every node that runs it.
+ * A discovery source that your test controls. Every node that runs the source receives the lookups that you emit.
  *
  * **Details**
  *
- * A node that starts to run it first receives the last look, if there was one. The same holds if it runs the source again after `break`.
+ * When a node starts running the source, it first receives the most recent lookup, if there has been one. The same
+ * happens when it restarts the source after `break`.
  *
  * @category models
  * @since 0.1.0
  */
 export interface TestDiscovery {
   readonly source: Discovery.Source
-  /** `source` as a layer. */
+  /** Provides `source` as a layer. */
   readonly layer: Layer.Layer<Discovery.Discovery>
-  /** Emits a look with this complete set. */
+  /** Emits a successful lookup with this complete list of peers. */
   readonly set: (peers: ReadonlyArray<Peer>) => Effect.Effect<void>
-  /** Emits a failed look: `LookFailed` with this detail, or this error. */
+  /** Emits a failed lookup. Pass either an error, or a string to use as the detail of a `LookFailed` error. */
   readonly fail: (error: string | Discovery.DiscoveryError) => Effect.Effect<void>
-  /** Fails the streams that run now, with `SourceBroken` and this detail, or with this error. */
+  /**
+   * Makes the streams that are currently running fail. Pass either an error, or a string to use as the detail of a
+   * `SourceBroken` error.
+   */
   readonly break: (error: string | Discovery.DiscoveryError) => Effect.Effect<void>
-  /** Makes the last set final: current streams end, and later ones end after emitting it. */
+  /** Makes the most recent list final. The running streams end, and any later streams end after emitting that list. */
   readonly end: Effect.Effect<void>
-  /** The nodes that run the source now. */
+  /** Returns the nodes that are currently running the source. */
   readonly running: Effect.Effect<ReadonlyArray<LocalNode>>
-  /** The nodes among them that may be announced, which excludes `announce: false`. */
+  /** Returns the running nodes that may be announced, which are those without `announce: false`. */
   readonly announced: Effect.Effect<ReadonlyArray<LocalNode>>
-  /** Waits until this number of nodes runs the source. */
+  /** Waits until the given number of nodes are running the source. */
   readonly awaitRunning: (count: number) => Effect.Effect<void>
 }
 
@@ -52,7 +56,8 @@ interface Run {
 }
 
 /**
- * Creates a source. Its default name is `test`. With `peers`, it has a first look.
+ * Creates a discovery that your test controls. Its name defaults to `test`. If you pass `peers`, they become its first
+ * lookup.
  *
  * @category constructors
  * @since 0.1.0
@@ -127,7 +132,7 @@ export const make = Effect.fnUntraced(function* (
 })
 
 /**
- * `make` as a layer of `Discovery`, for sets that do not change.
+ * Provides a `Discovery` that always reports the given peers. Use `make` if your test needs to change them.
  *
  * @category layers
  * @since 0.1.0

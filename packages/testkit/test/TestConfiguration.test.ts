@@ -41,7 +41,7 @@ describe("TestConfiguration", () => {
       assert.strictEqual(name, "page 3")
       for (const discovery of [{}, { book: { page: 1 }, other: {} }]) {
         const read = yield* TestConfiguration.fromFile(plugins, { discovery })
-        assert.throws(() => TestConfiguration.discovery(read), "expected one configured discovery")
+        assert.throws(() => TestConfiguration.discovery(read), "expected exactly one configured discovery")
       }
     })
   )
@@ -64,6 +64,6 @@ describe("TestConfiguration", () => {
       new URL("../../discovery-static/README.md", import.meta.url)
     ) as Sample
     assert.hasAllKeys(discovery, ["static"])
-    assert.throws(() => TestConfiguration.sample(new URL("../package.json", import.meta.url)), "no JSON block")
+    assert.throws(() => TestConfiguration.sample(new URL("../package.json", import.meta.url)), "no JSON code block")
   })
 })

@@ -70,7 +70,7 @@ describe("TestNodes", () => {
     Effect.gen(function* () {
       const { run } = yield* TestNodes.make([])
       const exit = yield* Effect.exit(run(Effect.never))
-      assert.match(Exit.isFailure(exit) ? Cause.pretty(exit.cause) : "", /has not ended after 10 virtual minutes/)
+      assert.match(Exit.isFailure(exit) ? Cause.pretty(exit.cause) : "", /is still running after 10 virtual minutes/)
     })
   )
 })

@@ -96,7 +96,7 @@ describe("discoverySuite", { concurrent: true }, () => {
       for (const lacks of ["set", "fail", "hang", "announced"] as const) {
         const world = { ...(yield* registryWorld(peers)), [lacks]: undefined }
         const made = yield* Effect.exit(makeSubject(world, capabilities))
-        assert.include(String(made), `requires "${lacks}" in the world`)
+        assert.include(String(made), `requires "${lacks}" in the fixture`)
       }
     })
   )

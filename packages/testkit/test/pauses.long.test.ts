@@ -19,7 +19,7 @@ describe("the timeout of a check", () => {
 
   it.live("ends an effect that hangs", () =>
     Effect.map(Effect.exit(within(Duration.millis(250), "hanging", Effect.never)), (exit) =>
-      assert.include(String(exit), "hanging: timeout after 250ms")
+      assert.include(String(exit), "hanging: timed out after 250ms")
     )
   )
 })

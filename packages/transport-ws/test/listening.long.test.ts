@@ -239,7 +239,7 @@ describe("the program's own server", () => {
       const b = yield* Ws.make({ server, path: "/b" }).listen(plain)
       const taken = yield* reasonOf(Ws.make({ server, path: "/a" }).listen(plain))
       assert(taken._tag === "TransportFailed")
-      assert.include(taken.detail, "another node is mounted on this server at /a")
+      assert.include(taken.detail, "another node already uses the path /a")
       assert.deepStrictEqual(yield* ask(portOf(server), "/c", { Connection: "Upgrade", Upgrade: "h2c" }), {
         status: 200,
         text: "hello"
@@ -256,7 +256,7 @@ describe("the program's own server", () => {
       assert.strictEqual((yield* reasonOf(Ws.make({ server }).listen(plain)))._tag, "PlaintextRefused")
       for (const advertise of [undefined, "gc.example"]) {
         const error = yield* errorOf(Ws.make({ server, advertise }).listen(allowed))
-        assert.include(error.message, "does not listen yet")
+        assert.include(error.message, "is not listening yet")
       }
       const address = addressOf(yield* Ws.make({ server, advertise: "wss://gc.example/x" }).listen(allowed))
       assert.strictEqual(Address.format(address), "wss://gc.example:443/x")

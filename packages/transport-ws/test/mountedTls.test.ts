@@ -89,8 +89,8 @@ describe("the program's own https server", () => {
     Effect.gen(function* () {
       const [bare, secure] = [yield* serving(app()), yield* serving(asking("ca"))]
       for (const [options, security, says] of [
-        [{ server: bare }, psk, /"psk" does not work with the option server/],
-        [{ server: secure }, psk, /"psk" does not work with the option server/],
+        [{ server: bare }, psk, /"psk" does not work with the server option/],
+        [{ server: secure }, psk, /"psk" does not work with the server option/],
         [{ server: bare, tls: material("node-a") }, mtls, /needs an https server/],
         [{ server: secure }, mtls, /needs certificates; set options\.tls/]
       ] as const) {
@@ -110,9 +110,12 @@ describe("invalid options", () => {
     [{ path: 1 }, /^option "path" is 1: expected/],
     [{ allowedOrigins: ["*"] }, /^option "allowedOrigins" is \["\*"\]: expected a list of origins/],
     [{ allowedOrigins: "https://a.test" }, /^option "allowedOrigins" is/],
-    [{ server: {} }, /^option "server" is an object: expected a server of `node:http`/],
-    [{ server: http.createServer(), port: 1 }, /^option "port" is 1: expected none, because server has its own port/],
-    [{ server: http.createServer(), host: "::" }, /^option "host" is "::": expected none/],
+    [{ server: {} }, /^option "server" is an object: expected a server from `node:http`/],
+    [
+      { server: http.createServer(), port: 1 },
+      /^option "port" is 1: expected no value, because your server already has its own port/
+    ],
+    [{ server: http.createServer(), host: "::" }, /^option "host" is "::": expected no value/],
     [{ ca: 7 }, /^option "ca" is invalid/],
     [{ port: -1 }, /^option "port" is -1: expected an integer from 0 to 65535$/],
     [{ security: "tls" }, /^option "security" is "tls": expected psk, mtls or plain$/],

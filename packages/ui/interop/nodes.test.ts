@@ -52,14 +52,14 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(
       page,
       "#problems",
-      /^web-4 is down: the link closed, and nothing is listening at the node's address\.\n+Check the node's log to see why it exited, and start it again\.\n+.*next try \d\d:/
+      /^web-4 is down: the link closed, and nothing is listening at the node's address\.\n+Check the node's log to see why it exited, and start it again\.\n+.*next attempt at \d\d:/
     )
     await shoot(page, "one-killed")
 
     nodes.start("web-4", { version: "2.4.1" })
     await titled(page, "All 8 nodes are up and see each other")
     await says(page, "#events", "web-4 restarted: version 2.4.1 instead of 2.4.0")
-    expect(await page.locator("#versions").innerText()).toBe("1 of 8 run 2.4.1, 7 of 8 run 2.4.0.")
+    expect(await page.locator("#versions").innerText()).toBe("1 of 8 nodes run 2.4.1, 7 of 8 nodes run 2.4.0.")
 
     await page.locator("#rows button", { hasText: "jobs-1@" }).click()
     expect(await page.locator("#events").innerText()).not.toMatch(/jobs-\d.* joined[^]*restarted/)
@@ -107,7 +107,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     }
     await lookUp(markup, `“${markup.slice(0, -1)}\\u202e” is on a.`)
     expect(await page.locator("img").count()).toBe(0)
-    await lookUp("thumbnails", "“thumbnails” is on no node.")
+    await lookUp("thumbnails", "“thumbnails” is not on any node.")
     await page.getByRole("button", { name: "workers" }).click()
     await says(page, "#found", "“thumbnails” is on b.")
     await page.getByRole("button", { name: "online" }).click()
@@ -128,11 +128,11 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
       for (const [name] of half) nodes.start(name, { peers: half.map(([, port]) => port) })
     }
     const page = await open()
-    await titled(page, "✕ The cluster is split: 4 and 4 nodes do not see each other")
+    await titled(page, "✕ The cluster is split into groups of 4 and 4 nodes that do not see each other")
     await says(
       page,
       "#problems",
-      /^jobs-1, jobs-2, jobs-3 and web-1 have no link to web-2, web-3, web-4 and web-5: within each part, all nodes see each other/
+      /^jobs-1, jobs-2, jobs-3 and web-1 have no link to web-2, web-3, web-4 and web-5: the nodes on each side can still see each other/
     )
     expect(await page.locator("#matrix").count()).toBe(1)
     await shoot(page, "half-partition")

@@ -116,7 +116,7 @@ describe("the page", () => {
     await says("#counts", "web-1\t1,234\nweb-2\tunknown\nweb-3\t0")
     await says("#leaders", "bills\tnone\t2\nreport\tweb-1 and web-2 at the same time\t0")
     feed.close()
-    await says("#counts-source", "These counts are outdated: the server does not answer.")
+    await says("#counts-source", "These counts are out of date, because the server is not responding.")
     await page.close()
   })
 
@@ -127,7 +127,7 @@ describe("the page", () => {
     const port = Number(new URL(feed.url).port)
     feed.close()
     await titled(page, "? No updates")
-    expect(await page.locator("#lost").innerText()).toMatch(/^No updates since \d\d:\d\d:\d\d\./)
+    expect(await page.locator("#lost").innerText()).toMatch(/^No updates have arrived since \d\d:\d\d:\d\d\./)
     feed = await Feed.start(port)
     feed.send(healthy(4))
     await titled(page, "All 4 nodes are up and see each other")

@@ -21,15 +21,15 @@ const rowsOf = (rows: ReadonlyArray<Row>): Element =>
 const factsOf = ({ addresses, instance, startedAt, version }: Member, now: number): ReadonlyArray<Row> => [
   ["Version", version],
   ["Started", when(startedAt, now)],
-  ["Incarnation", instance, true],
+  ["Instance", instance, true],
   ["Addresses", addresses.join("\n"), true]
 ]
 
 const reasonsOf = ({ addresses, detail, remedy, since, sources }: Absent, now: number): ReadonlyArray<Row> => [
-  ["What to do", remedy && asSentence(remedy)],
+  ["How to fix it", remedy && asSentence(remedy)],
   ["What failed", detail && asSentence(detail)],
   ["Since", when(since, now)],
-  ["Listed by", sources.join(", ")],
+  ["Found by", sources.join(", ")],
   ["Addresses", addresses.join("\n"), true]
 ]
 
@@ -39,7 +39,7 @@ const summaryOf = (known: Known, { names }: Judgement, name: string): string => 
   const view = known.views.get(name)
   const blind = Object.values(view?.differs ?? {}).filter(isBlind).length
   const sees =
-    view === undefined || view.error !== undefined ? "" : `; sees ${others.length - blind} of ${others.length}`
+    view === undefined || view.error !== undefined ? "" : `, and sees ${others.length - blind} of ${others.length}`
   return `Seen by ${seenBy} of ${others.length} other nodes${sees}.`
 }
 

@@ -48,7 +48,7 @@ export const follow = async (token: string, { live, lost, take }: Listener): Pro
       const headers = { authorization: `Bearer ${token}` }
       const answer = await fetch("events", { headers, cache: "no-store", signal: stop.signal })
       if (answer.status === 401) {
-        return lost("This address is from an earlier start: open the one that gcluster ui printed last.")
+        return lost("This address belongs to an earlier run. Open the address that gcluster ui printed most recently.")
       }
       if (!answer.ok || answer.body === null) throw new Error(await answer.text())
       await readEvents(answer.body, onData, (data) => {
@@ -64,8 +64,8 @@ export const follow = async (token: string, { live, lost, take }: Listener): Pro
     const since = Math.max(before, receivedAt)
     lost(
       since === 0
-        ? "The server of this page does not answer."
-        : `No updates since ${timeOfDay(since)}. The page shows the state at that time.`
+        ? "The server behind this page is not responding."
+        : `No updates have arrived since ${timeOfDay(since)}. You are seeing the cluster as it was then.`
     )
     await sleep(delay)
     delay = Math.min(delay * 2, delays.last)

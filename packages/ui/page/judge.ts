@@ -84,11 +84,14 @@ const versionsOf = ({ nodes }: Known): Pick<Judgement, "newest" | "versions"> =>
   }
   const [newest, second, ...more] = [...found].toSorted(([, a], [, b]) => b.latest - a.latest)
   if (newest === undefined || second === undefined) return { newest: newest?.[0] ?? "", versions: "" }
-  const named = (version: string) => (version === "" ? "an unnamed version" : cut(version))
+  const named = (version: string) => (version === "" ? "an unspecified version" : cut(version))
   const texts = [newest, second, ...more]
     .slice(0, 4)
-    .map(([version, { nodes: running }]) => `${running} of ${nodes.size} run ${named(version)}`)
-  return { newest: newest[0], versions: `${texts.join(", ")}${more.length > 2 ? ", the rest run others" : ""}.` }
+    .map(([version, { nodes: running }]) => `${running} of ${nodes.size} nodes run ${named(version)}`)
+  return {
+    newest: newest[0],
+    versions: `${texts.join(", ")}${more.length > 2 ? ", and the rest run other versions" : ""}.`
+  }
 }
 
 /** Why one of two nodes cannot connect to the other, as that node reports it. */
@@ -99,7 +102,7 @@ const obstacleBetween = ({ views }: Known, pairs: ReadonlyArray<Pair>): Pick<Pro
       [b, a]
     ] as const) {
       const found = views.get(from)?.obstacles?.[to]
-      if (found !== undefined) return { ...found, when: ["when ", { name: from }, " dials ", { name: to }, ", "] }
+      if (found !== undefined) return { ...found, when: ["when ", { name: from }, " connects to ", { name: to }, ", "] }
     }
   }
   return {}
@@ -111,15 +114,16 @@ const splitProblem = (
 ): Problem => {
   const isOneWay = blind.some(({ aIsBlind, bIsBlind }) => !(aIsBlind && bIsBlind))
   const [first = [], ...others] = groups.slice(0, 4)
-  const verb = isOneWay ? "no link in both directions to " : "no link to "
-  const rest = others.flatMap((group, index): ReadonlyArray<Part> => [index === 0 ? verb : ", nor to ", ...list(group)])
+  const verb = isOneWay ? "no two-way link to " : "no link to "
+  const rest = others.flatMap((group, index): ReadonlyArray<Part> => [index === 0 ? verb : ", or to ", ...list(group)])
   return {
     key: "split",
     isBad: true,
     what: [...list(first), first.length === 1 ? " has " : " have ", ...rest],
     remedy:
-      "Check the network between them (routes, firewalls), and that discovery lists all nodes in each part. No node needs a restart.",
-    ...(broken.length === 0 && { why: "within each part, all nodes see each other." }),
+      "Check the routes and firewalls between them, and make sure that discovery lists every node on each " +
+      "side. You don't need to restart any node.",
+    ...(broken.length === 0 && { why: "the nodes on each side can still see each other." }),
     ...obstacleBetween(known, blind)
   }
 }
@@ -127,13 +131,15 @@ const splitProblem = (
 const pairVerdict = ({ a, aIsBlind, b, bIsBlind }: Pair): ReadonlyArray<Part> =>
   aIsBlind && bIsBlind
     ? [{ name: a }, " and ", { name: b }, " do not see each other"]
-    : [{ name: aIsBlind ? a : b }, " does not see ", { name: aIsBlind ? b : a }, ", but is seen by it"]
+    : [{ name: aIsBlind ? a : b }, " does not see ", { name: aIsBlind ? b : a }, ", although that node sees it"]
 
 const pairProblem = (known: Known, pair: Pair): Problem => ({
   key: `pair ${pair.a} ${pair.b}`,
   isBad: true,
   what: pairVerdict(pair),
-  remedy: "Check what concerns only these two: a firewall rule, a route, the address that one of them advertises.",
+  remedy:
+    "Look for something that affects only these two nodes, such as a firewall rule, a route or the address that " +
+    "one of them advertises.",
   ...obstacleBetween(known, [pair])
 })
 
@@ -150,12 +156,12 @@ const silentProblems = (silent: ReadonlyMap<string, number>, others: number): Re
   const names = [...silent.keys()].toSorted(byName)
   if (names.length > 2) {
     const byAll = [...silent.values()].every((by) => by >= others)
-    const why = byAll ? "no other node gets a reply from them." : "some nodes get no reply from them."
+    const why = byAll ? "none of the other nodes get a response from them." : "some nodes get no response from them."
     return [{ key: "silent", isBad: false, what: [...list(names), " are silent"], why }]
   }
   return names.map((name) => {
     const by = silent.get(name) ?? 0
-    const why = `${by} of ${count(others, "other node")} ${by === 1 ? "gets" : "get"} no reply from it.`
+    const why = `${by} of ${count(others, "other node")} ${by === 1 ? "gets" : "get"} no response from it.`
     return { key: `silent ${name}`, isBad: false, what: [{ name }, " is silent"], why }
   })
 }
@@ -167,14 +173,17 @@ const verdictOf = (
   const total = names.length + absent.size
   const gone = [...absent].filter(([, { was }]) => was !== "left")
   const [largest = [], second = []] = groups
-  if (names.length === 0) return [total === 0 ? "No node has been found yet" : "No node answers"]
+  if (names.length === 0) return [total === 0 ? "No nodes have been found yet" : "No nodes are responding"]
   if (groups.length === 2 && second.length === 1 && largest.length > 1) {
     return [{ name: second[0] ?? "" }, ` is cut off from the ${count(largest.length, "other node")}`]
   }
   if (groups.length > 4) return [`The cluster is split into ${groups.length} parts`]
   if (groups.length > 1) {
     const sizes = groups.map((group) => group.length)
-    return [`The cluster is split: ${sizes.slice(0, -1).join(", ")} and ${sizes.at(-1)} nodes do not see each other`]
+    return [
+      `The cluster is split into groups of ${sizes.slice(0, -1).join(", ")} and ${sizes.at(-1)} nodes that do ` +
+        "not see each other"
+    ]
   }
   const [one] = gone
   if (one !== undefined && gone.length === 1) {
@@ -198,7 +207,7 @@ const verdictOf = (
   if (quiet !== undefined) {
     return silent.size === 1 ? [{ name: quiet }, " is silent"] : [`${silent.size} of ${total} nodes are silent`]
   }
-  if (names.length === 1) return ["One node is up, alone"]
+  if (names.length === 1) return ["Only one node is up"]
   return [
     names.length === 2 ? "Both nodes are up and see each other" : `All ${names.length} nodes are up and see each other`
   ]
@@ -240,8 +249,8 @@ export const judge = (known: Known): Judgement => {
             key: "pairs",
             isBad: true,
             what: [`${broken.length} pairs of nodes do not see each other`],
-            why: "each is a mark below, under “Which nodes see each other”.",
-            remedy: "If the marks fill a row or column, check that node. If they are scattered, check the network."
+            why: "each pair is marked below, under “Which nodes see each other”.",
+            remedy: "If the marks fill a row or a column, check that node. If they are scattered, check the network."
           }
         ]
   const unasked = [...views].flatMap(([name, { error }]): ReadonlyArray<Problem> => {
@@ -250,7 +259,7 @@ export const judge = (known: Known): Judgement => {
       {
         key: `view ${name}`,
         isBad: false,
-        what: [{ name }, " does not answer the server of this page"],
+        what: [{ name }, " is not responding to this page's queries"],
         why: `${error}.`
       }
     ]

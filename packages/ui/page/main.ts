@@ -24,8 +24,8 @@ const texts: Readonly<Record<Kind, readonly [one: string, several: string, sign:
   restarted: ["restarted", "restarted", "ok"],
   updated: ["changed its metadata", "changed their metadata", "none"],
   suspected: ["is silent", "are silent", "soft"],
-  recovered: ["replies again", "reply again", "ok"],
-  unreachable: ["is reachable only from others", "are reachable only from others", "soft"],
+  recovered: ["is responding again", "are responding again", "ok"],
+  unreachable: ["can only be reached by some nodes", "can only be reached by some nodes", "soft"],
   reachable: ["is reachable again", "are reachable again", "ok"],
   down: ["is down", "are down", "bad"],
   left: ["left", "left", "left"],
@@ -66,8 +66,8 @@ const showProblem = (problem: Problem, shorten: (name: string) => string): Reado
       ? []
       : [
           `since ${when(absent.since, known.at)}`,
-          ...(absent.sources.length > 0 ? [`listed by ${absent.sources.join(", ")}`] : []),
-          ...(absent.nextTryAt === undefined ? [] : [`next try ${timeOfDay(absent.nextTryAt)}`])
+          ...(absent.sources.length > 0 ? [`found by ${absent.sources.join(", ")}`] : []),
+          ...(absent.nextTryAt === undefined ? [] : [`next attempt at ${timeOfDay(absent.nextTryAt)}`])
         ]
   return [
     make(
@@ -170,7 +170,7 @@ const showLegend = (): void => {
     ...(versions === ""
       ? []
       : ([
-          ["ok", plain(cut(newest === "" ? "unnamed version" : newest))],
+          ["ok", plain(cut(newest === "" ? "unspecified version" : newest))],
           ["older", "another version"]
         ] as const)),
     ...(silent.size > 0 ? ([["soft", "silent"]] as const) : []),
@@ -231,7 +231,8 @@ const showOutage = (text: string): void => {
 
 put(
   byId("foot"),
-  `Times are in the time zone of this browser, ${Intl.DateTimeFormat().resolvedOptions().timeZone}. This page changes nothing in the cluster.`
+  `Times are shown in your browser's time zone, ${Intl.DateTimeFormat().resolvedOptions().timeZone}. This page ` +
+    "is read-only and never changes the cluster."
 )
 void follow(location.hash.slice(1), {
   take: (update) => {

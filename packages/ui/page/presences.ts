@@ -18,7 +18,7 @@ const answerOf = ({ participants }: Counts): ReadonlyArray<Part> => {
   const namesOf = (hasKey: boolean | undefined) =>
     participants.flatMap((member) => (member.hasKey === hasKey ? [member.node] : [])).toSorted(byName)
   const [holders, unknown] = [namesOf(true), namesOf(undefined)]
-  if (holders.length + unknown.length === 0) return [" is on no node."]
+  if (holders.length + unknown.length === 0) return [" is not on any node."]
   const sure = holders.length > 0 ? [" is on ", ...list(holders, maxNamed)] : []
   const unsure = unknown.length > 0 ? [sure.length > 0 ? ", and" : "", " may be on ", ...list(unknown)] : []
   return [...sure, ...unsure, "."]
@@ -93,7 +93,7 @@ export class PresenceSection {
     this.#showCounts(chosen)
     const key = this.#key
     const isAnswered = key === this.#last.key && chosen.name === this.#name
-    const answer = isAnswered ? answerOf(chosen) : [": no answer yet."]
+    const answer = isAnswered ? answerOf(chosen) : [": waiting for a response."]
     refresh(byId("found"), [key, answer], () =>
       key === "" ? [] : ["“", foreign(key), "”", ...sentence(answer, shorten)]
     )
@@ -140,10 +140,10 @@ export class PresenceSection {
         ])
       }
     )
-    const source = seenBy === undefined ? `No member has answered. ${failure}` : `As seen by ${this.#shorten(seenBy)}`
+    const source = seenBy === undefined ? `No member has responded. ${failure}` : `As seen by ${this.#shorten(seenBy)}`
     put(
       byId("counts-source"),
-      this.#hasFailed ? "These counts are outdated: the server does not answer." : plain(`${source}.`)
+      this.#hasFailed ? "These counts are out of date, because the server is not responding." : plain(`${source}.`)
     )
   }
 }

@@ -26,7 +26,7 @@ const sentencesOf = ({ judgement, known, shorten }: Shown): ReadonlyArray<Elemen
     return make("li", {}, ...sentence(parts, shorten))
   })
   const rest = same.length - maxSentences
-  return rest > 0 ? [...sentences, make("li", { class: "why" }, `and ${rest} more, which the marks show`)] : sentences
+  return rest > 0 ? [...sentences, make("li", { class: "why" }, `and ${rest} more, which are marked below`)] : sentences
 }
 
 const matrix = ({ chosen, judgement, known, shorten }: Shown, width: number): Element => {
@@ -70,7 +70,7 @@ const matrix = ({ chosen, judgement, known, shorten }: Shown, width: number): El
       height: whole,
       viewBox: `${-label} ${-label} ${whole} ${whole}`,
       role: "img",
-      "aria-label": "Each row shows how a node sees the others. The list has the same information."
+      "aria-label": "Each row shows how one node sees the others. The list contains the same information."
     },
     make("rect", { class: "seen", width: size, height: size }),
     ...Object.entries(marks).map(([kind, d]) => make("path", { class: kind, d })),
@@ -82,12 +82,13 @@ const matrix = ({ chosen, judgement, known, shorten }: Shown, width: number): El
 
 const contentOf = (shown: Shown, width: number): ReadonlyArray<Element> => {
   const { blind, broken, groups, names, silent } = shown.judgement
-  if (names.length < 2) return [make("p", {}, names.length === 0 ? "No node answers." : "There is only one node.")]
+  if (names.length < 2)
+    return [make("p", {}, names.length === 0 ? "No nodes are responding." : "There is only one node.")]
   const answered = names.filter((name) => shown.known.views.get(name)?.error === undefined).length
   if (blind.length === 0 && silent.size === 0) {
     const each =
-      answered === names.length ? `Each of the ${names.length} nodes` : `Each of the ${answered} nodes that answered`
-    return [make("p", {}, `${each} sees all others.`)]
+      answered === names.length ? `Each of the ${names.length} nodes` : `Each of the ${answered} nodes that responded`
+    return [make("p", {}, `${each} sees all the others.`)]
   }
   const isFew = blind.length <= 3 && silent.size === 0
   // If whole parts do not see each other, the picture and the verdict show it already.
@@ -97,7 +98,7 @@ const contentOf = (shown: Shown, width: number): ReadonlyArray<Element> => {
   return [
     ...sentences,
     matrix(shown, width),
-    make("p", { class: "legend" }, "A row shows how its node sees the others.")
+    make("p", { class: "legend" }, "Each row shows how one node sees the others.")
   ]
 }
 

@@ -46,8 +46,8 @@ const blind = { unseen: "unseen" } as const
 
 describe("the verdict on a cluster", () => {
   it.each<[string, Known, ReadonlyArray<string>]>([
-    ["empty", unknown(), ["none", "No node has been found yet"]],
-    ["of one node", cluster("a"), ["ok", "One node is up, alone"]],
+    ["empty", unknown(), ["none", "No nodes have been found yet"]],
+    ["of one node", cluster("a"), ["ok", "Only one node is up"]],
     ["healthy", cluster("abc"), ["ok", "All 3 nodes are up and see each other"]],
     [
       "with a node that is down",
@@ -72,7 +72,11 @@ describe("the verdict on a cluster", () => {
         c: { a: blind.unseen, b: blind.unseen },
         d: { a: blind.unseen, b: blind.unseen }
       }),
-      ["bad", "The cluster is split: 2 and 2 nodes do not see each other", "a and b have no link to c and d"]
+      [
+        "bad",
+        "The cluster is split into groups of 2 and 2 nodes that do not see each other",
+        "a and b have no link to c and d"
+      ]
     ],
     [
       "with a node that is cut off",
@@ -87,7 +91,7 @@ describe("the verdict on a cluster", () => {
     [
       "in which one node does not see another, but is seen by it",
       cluster("abc", { a: { b: "unseen" } }),
-      ["bad", "a does not see b, but is seen by it", "a does not see b, but is seen by it"]
+      ["bad", "a does not see b, although that node sees it", "a does not see b, although that node sees it"]
     ],
     [
       "with a silent node",
@@ -97,7 +101,7 @@ describe("the verdict on a cluster", () => {
     [
       "in which no node answers",
       cluster("", {}, { absent: { a: absent("down"), b: absent("down") } }),
-      ["bad", "No node answers", "a is down", "b is down"]
+      ["bad", "No nodes are responding", "a is down", "b is down"]
     ]
   ])("%s", (_, known, expected) => assert.deepStrictEqual(verdict(known), expected))
 
@@ -116,7 +120,7 @@ describe("the verdict on a cluster", () => {
   it("lists the running versions, with that of the latest start first", () => {
     const nodes = { a: node("1.0.0", 1), b: node("2.0.0", 2), c: node("1.0.0", 1) }
     const { newest, versions } = judge(cluster("abc", {}, { nodes }))
-    assert.deepStrictEqual([newest, versions], ["2.0.0", "1 of 3 run 2.0.0, 2 of 3 run 1.0.0."])
+    assert.deepStrictEqual([newest, versions], ["2.0.0", "1 of 3 nodes run 2.0.0, 2 of 3 nodes run 1.0.0."])
   })
 
   it("accepts any node name, even __proto__", () => {

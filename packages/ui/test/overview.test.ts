@@ -104,7 +104,7 @@ describe("the overview of all reports", () => {
     const now = overview.state(9_000).state
     assert.deepStrictEqual(
       changes(before, now, 9_000)?.happened?.map(({ kind, why }) => [kind, why]),
-      [["restarted", "version 2.0.0 instead of unnamed"]]
+      [["restarted", "now running version 2.0.0 instead of an unspecified version"]]
     )
     assert.isUndefined(changes(now, now, 9_001))
   })
@@ -121,7 +121,7 @@ describe("the overview of all reports", () => {
       happened.map(({ kind, why }) => [kind, why]),
       [
         ["down", closed],
-        ["restarted", "version 2.0.0 instead of unnamed"]
+        ["restarted", "now running version 2.0.0 instead of an unspecified version"]
       ]
     )
   })

@@ -21,7 +21,7 @@ const options = Field.struct({
     description: "The interval between lookups.",
     otherwise: "the cluster's `refreshInterval`"
   }),
-  timeout: Field.positiveDuration({ description: "The timeout for one lookup.", default: "5 seconds" })
+  timeout: Field.positiveDuration({ description: "How long one lookup may take.", default: "5 seconds" })
 })
 
 export type Options = Field.Given<typeof options.fields>

@@ -10,18 +10,27 @@ import { print, printJson } from "../internal/output.ts"
 
 const check = Command.make("check", {
   file: Argument.File("file").pipe(
-    Argument.withDescription("The configuration file. Default: GC_CONFIG, or gc.json in the working directory"),
+    Argument.withDescription(
+      "The configuration file to check. Default: GC_CONFIG, or gc.json in the working directory"
+    ),
     Argument.optional
   ),
   json
 }).pipe(
   Command.withDescription(
-    "Show what a configuration would start, or everything that is wrong with it. Nothing is started."
+    "Check a configuration without starting a node. Prints a summary of the node that it describes, or lists " +
+      "everything that is wrong with it."
   ),
   Command.withShortDescription("Check a configuration"),
   Command.withExamples([
-    { command: "gcluster config check gc.json", description: "List all wrong values at once; exit code 3" },
-    { command: "gcluster config check --json | jq .problems", description: "List the problems for a program" }
+    {
+      command: "gcluster config check gc.json",
+      description: "List every invalid value, and exit with code 3 if there are any"
+    },
+    {
+      command: "gcluster config check --json | jq .problems",
+      description: "Print the problems as JSON, for use in a script"
+    }
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
@@ -46,13 +55,14 @@ const check = Command.make("check", {
 
 const schema = Command.make("schema", { config: configFlag }).pipe(
   Command.withDescription(
-    "Print the JSON Schema of the configuration file, including the options of the installed packages and of those that the file names."
+    "Print the JSON Schema of the configuration file. The schema covers the options of all installed gc " +
+      "packages, and of any other package that your file names."
   ),
   Command.withShortDescription("Print the JSON Schema of the configuration file"),
   Command.withExamples([
     {
       command: "gcluster config schema > gc.schema.json",
-      description: 'Write a schema for editors: { "$schema": "./gc.schema.json" }'
+      description: 'Save the schema for your editor, then add "$schema": "./gc.schema.json" to your file'
     }
   ]),
   Command.withHandler(
@@ -66,14 +76,15 @@ const schema = Command.make("schema", { config: configFlag }).pipe(
 
 const reference = Command.make("reference", { config: configFlag, json }).pipe(
   Command.withDescription(
-    "Print every key of the configuration file and of the installed packages, with its environment variable, default and expected value."
+    "List every key that you can use in the configuration file, including the keys of installed packages. Each " +
+      "key is shown with its environment variable, its default and the values that it accepts."
   ),
-  Command.withShortDescription("Print every key and variable"),
+  Command.withShortDescription("List every configuration key and its environment variable"),
   Command.withExamples([
-    { command: "gcluster config reference", description: "Print all keys" },
+    { command: "gcluster config reference", description: "List all keys" },
     {
       command: "gcluster config reference --json | jq -r .environment",
-      description: "Print the names of the variables"
+      description: "Print only the names of the environment variables"
     }
   ]),
   Command.withHandler(
@@ -90,8 +101,8 @@ const reference = Command.make("reference", { config: configFlag, json }).pipe(
 )
 
 export const config = Command.make("config").pipe(
-  Command.withDescription("Check a configuration, or list all keys that it can have."),
-  Command.withShortDescription("Check a configuration, or list its keys"),
-  Command.withExamples([{ command: "gcluster config check gc.json", description: "Check a file" }]),
+  Command.withDescription("Check a configuration, or list the keys that you can use in one."),
+  Command.withShortDescription("Check a configuration, or list the available keys"),
+  Command.withExamples([{ command: "gcluster config check gc.json", description: "Check a configuration file" }]),
   Command.withSubcommands([check, schema, reference])
 )

@@ -9,12 +9,14 @@ import { note, print, printJson } from "../internal/output.ts"
 
 export const discover = Command.make("discover", { config, for: listenFor, json }).pipe(
   Command.withDescription(
-    "Show the peers that each discovery source of a configuration finds now, or why it finds none. Nothing is announced, registered or dialed. Exits with 1 if a source does not answer."
+    "Run each discovery in your configuration and show the peers that it finds, or why it finds none. This " +
+      "command doesn't announce or register a node, and doesn't connect to the peers. It exits with code 1 if a " +
+      "discovery source doesn't respond."
   ),
   Command.withShortDescription("Show the peers that discovery finds"),
   Command.withExamples([
-    { command: "gcluster discover --config a.json", description: "Query every source of a.json" },
-    { command: "gcluster discover --for 20s", description: "Listen to gossip for 20 seconds" }
+    { command: "gcluster discover --config a.json", description: "Run every discovery in a.json" },
+    { command: "gcluster discover --for 20s", description: "Listen for gossip beacons for 20 seconds" }
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
@@ -27,11 +29,14 @@ export const discover = Command.make("discover", { config, for: listenFor, json 
       const { linesOfSeen, recordsOfSeen } = yield* Effect.promise(() => import("../internal/doctor/printPeers.ts"))
       const { discoveries } = configuration
       if (discoveries.length === 0) {
-        return yield* failure("failed", `${configuration.source} has no discovery: add one (static, dns, gossip, epmd)`)
+        return yield* failure(
+          "failed",
+          `${configuration.source} does not configure a discovery; add one, such as static, dns, gossip or epmd`
+        )
       }
       const listening = length ?? defaultListening
       if (!given.json && discoveries.some(({ key }) => listens(key))) {
-        yield* note(`listening for ${Duration.toSeconds(listening)} s …`)
+        yield* note(`listening for beacons for ${Duration.toSeconds(listening)} s …`)
       }
       const seen = yield* Effect.scoped(
         Effect.gen(function* () {

@@ -20,21 +20,24 @@ const descriptors = 32
 
 export const doctor = Command.make("doctor", { config, for: listenFor, json }).pipe(
   Command.withDescription(
-    "Find out why a node cannot join its cluster: check every step from the configuration, the cookie, the ports and certificates to discovery and the handshake with each peer, and print what is wrong and what to do. Nothing is announced, and no cluster is joined. Exits with 1 if there is a problem, and with 3 if the configuration is wrong."
+    "Find out why a node can't join its cluster. This command checks the configuration, the cookie, the ports, " +
+      "the certificates, discovery and the handshake with each peer, then tells you what is wrong and how to fix " +
+      "it. It doesn't announce a node or join the cluster. It exits with code 1 if it finds a problem, or with " +
+      "code 3 if the configuration is invalid."
   ),
-  Command.withShortDescription("Find out why a node cannot join its cluster"),
+  Command.withShortDescription("Find out why a node can't join its cluster"),
   Command.withExamples([
     { command: "gcluster doctor --config a.json", description: "Check the node that a.json describes" },
     {
       command: "gcluster doctor --json | jq -r 'select(.status == \"failed\") | .remedy'",
-      description: "Print only the remedies"
+      description: "Print only the suggested fixes"
     }
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
       const length = yield* lengthOf(given.for)
       const lack = LocalMachine.descriptorShortage(descriptors)
-      if (Option.isSome(lack)) return yield* failure("failed", `nothing can be checked: ${lack.value}`)
+      if (Option.isSome(lack)) return yield* failure("failed", `cannot run the checks: ${lack.value}`)
       const { linesOf, lineOfSummary } = yield* Effect.promise(() => import("../internal/doctor/print.ts"))
       const { failed } = yield* Effect.promise(() => import("../internal/doctor/finding.ts"))
       const { examine } = yield* Effect.promise(() => import("../internal/doctor/examine.ts"))

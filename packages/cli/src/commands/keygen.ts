@@ -24,26 +24,29 @@ const store = (path: string, cookie: string) =>
       failure(
         "failed",
         LocalMachine.errorCode(error) === "EEXIST"
-          ? `${path} exists, and gcluster never overwrites a cookie: give another path, or remove the file if no node needs it`
-          : `the cookie cannot be written: ${Option.getOrElse(LocalMachine.shortage(error), () => messageOf(error))}`
+          ? `${path} already exists, and gcluster never overwrites a cookie; choose another path, or delete the ` +
+              "file if no node uses it"
+          : `cannot write the cookie: ${Option.getOrElse(LocalMachine.shortage(error), () => messageOf(error))}`
       )
   })
 
 export const keygen = Command.make("keygen", {
   out: Flag.File("out").pipe(
     Flag.withAlias("o"),
-    Flag.withDescription("Write the cookie to this new file, which only its owner can read (mode 0600)"),
+    Flag.withDescription("Write the cookie to a new file that only you can read (mode 0600)"),
     Flag.optional
   ),
   json
 }).pipe(
-  Command.withDescription("Create a cookie: 32 random bytes that the nodes of a cluster share."),
-  Command.withShortDescription("Create a cookie"),
+  Command.withDescription(
+    "Generate a cookie, the secret that all nodes in a cluster share. It consists of 32 random bytes."
+  ),
+  Command.withShortDescription("Generate a cookie, the shared secret of a cluster"),
   Command.withExamples([
-    { command: "gcluster keygen", description: "Print a cookie, for GC_COOKIE or a Kubernetes secret" },
+    { command: "gcluster keygen", description: "Print a cookie to use in GC_COOKIE or a Kubernetes secret" },
     {
       command: "gcluster keygen --out orders.cookie",
-      description: 'Write one to a file, for "cookieFile": "orders.cookie"'
+      description: 'Write a cookie to a file, to use as "cookieFile": "orders.cookie"'
     }
   ]),
   Command.withHandler(
@@ -52,7 +55,7 @@ export const keygen = Command.make("keygen", {
       if (Option.isNone(given.out)) return yield* given.json ? printJson({ cookie }) : print(cookie)
       const path = given.out.value
       yield* store(path, cookie)
-      yield* given.json ? printJson({ cookieFile: path }) : note(`wrote ${path}, mode 0600`)
+      yield* given.json ? printJson({ cookieFile: path }) : note(`wrote the cookie to ${path} (mode 0600)`)
     })
   )
 )

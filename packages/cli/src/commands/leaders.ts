@@ -5,11 +5,12 @@ import { config, json } from "../internal/flags.ts"
 
 export const leaders = Command.make("leaders", { config, ...flags, json }).pipe(
   Command.withDescription(
-    "List the jobs that run on one member at a time, each with its leader and the number of members that wait to take it over. gcluster does not join."
+    "List the jobs that run on one member at a time. Each job is shown with its leader and the number of " +
+      "members that are waiting to take over. gcluster doesn't join the cluster."
   ),
-  Command.withShortDescription("List the member that leads each job"),
+  Command.withShortDescription("List the leader of each job"),
   Command.withExamples([
-    { command: "gcluster leaders --config a.json", description: "List the jobs of the cluster in a.json" }
+    { command: "gcluster leaders --config a.json", description: "List the jobs in the cluster that a.json describes" }
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {

@@ -6,16 +6,21 @@ import { note, print, printJson } from "../internal/output.ts"
 
 export const members = Command.make("members", { config, ...flags, json }).pipe(
   Command.withDescription(
-    "List the members of the cluster as one node sees them: the node of --via, or the first that can be reached of the configured node on this machine and those that discovery finds. gcluster does not join."
+    "List the members of the cluster, as one node sees them. Use --via to choose that node. Otherwise, " +
+      "gcluster tries the configured node on this machine, then the peers that discovery finds, and asks the " +
+      "first one that responds. gcluster doesn't join the cluster."
   ),
   Command.withShortDescription("List the members of the cluster"),
   Command.withExamples([
-    { command: "gcluster members --config a.json", description: "List the members of the cluster in a.json" },
     {
-      command: "gcluster members --via rosa:4370 --cluster orders",
-      description: "List the members that the node at rosa:4370 sees"
+      command: "gcluster members --config a.json",
+      description: "List the members of the cluster that a.json describes"
     },
-    { command: "gcluster members --json | jq -r .node", description: "Print the names" }
+    {
+      command: "gcluster members --via web-1:4370 --cluster orders",
+      description: "Ask the node at web-1:4370 which members it sees"
+    },
+    { command: "gcluster members --json | jq -r .node", description: "Print only the node names" }
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {

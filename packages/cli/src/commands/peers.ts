@@ -16,19 +16,22 @@ const watch = Flag.Boolean("watch").pipe(
   Flag.withAlias("w"),
   Flag.withoutNegation,
   Flag.withDefault(false),
-  Flag.withDescription("Query the node every 2 seconds until Ctrl-C, and print each peer again when it has changed")
+  Flag.withDescription("Query the node every 2 seconds and print the peers that have changed, until you press Ctrl-C")
 )
 
 export const peers = Command.make("peers", { config, ...flags, watch, json }).pipe(
   Command.withDescription(
-    "List the peers of a running node, with the sources that list them. For peers that are not connected, print the reason and the remedy. The node is that of --via, or the first that can be reached of the configured node on this machine and those that discovery finds."
+    "List the peers of a running node, and the discovery sources that found them. If a peer isn't connected, " +
+      "the output says why and how to fix it. Use --via to choose the node. Otherwise, gcluster tries the " +
+      "configured node on this machine, then the peers that discovery finds, and asks the first one that " +
+      "responds."
   ),
-  Command.withShortDescription("List the peers of a running node, and why some are missing"),
+  Command.withShortDescription("List the peers of a running node, and explain any that aren't connected"),
   Command.withExamples([
-    { command: "gcluster peers --config a.json", description: "List the peers of the node in a.json" },
+    { command: "gcluster peers --config a.json", description: "List the peers of the node that a.json describes" },
     {
       command: "gcluster peers --json | jq -r 'select(.state != \"connected\") | .remedy'",
-      description: "Print only the remedies"
+      description: "Print only the suggested fixes"
     }
   ]),
   Command.withHandler(
@@ -60,7 +63,7 @@ export const peers = Command.make("peers", { config, ...flags, watch, json }).pi
           const linkTo = new Map(links.map((link) => [link.name, link]))
           yield* Effect.forEach(peers, (peer) => printPeer(peer, peer.name && linkTo.get(peer.name)), { discard: true })
           if (isFirst && !given.json) {
-            const more = omitted === 0 ? "" : `; ${omitted} more are not listed`
+            const more = omitted === 0 ? "" : `; ${omitted} more peers are not shown`
             yield* note(peers.length === 0 ? `${by.node.name} has no peers` : `as reported by ${by.node.name}${more}`)
           }
           if (!given.watch) return

@@ -8,21 +8,26 @@ import { config, json } from "../internal/flags.ts"
 
 const parameters = {
   name: Argument.String("name").pipe(
-    Argument.withDescription("A presence: count the entries of each member in it"),
+    Argument.withDescription("The name of a presence. Shows how many entries each member has in it"),
     Argument.optional
   ),
-  key: Argument.String("key").pipe(Argument.withDescription("A key: list the members that have it"), Argument.optional)
+  key: Argument.String("key").pipe(
+    Argument.withDescription("A key in that presence. Shows which members have published it"),
+    Argument.optional
+  )
 }
 
 export const presence = Command.make("presence", { ...parameters, config, ...flags, json }).pipe(
   Command.withDescription(
-    "List the presences of the cluster with the numbers of their members and entries, as one of these members sees them. It prints no values, and lists no keys. gcluster does not join."
+    "List the presences in the cluster, and how many members and entries each one has. The counts for a " +
+      "presence come from one of the members that have opened it. gcluster never lists keys or prints values, " +
+      "and doesn't join the cluster."
   ),
-  Command.withShortDescription("Count the entries of presences, or find the members that have a key"),
+  Command.withShortDescription("Count presence entries, or find the members that have published a key"),
   Command.withExamples([
-    { command: "gcluster presence", description: "List the presences" },
-    { command: "gcluster presence online", description: "Count the entries of each member in the presence online" },
-    { command: "gcluster presence online user:7", description: "List the members that have the key user:7" }
+    { command: "gcluster presence", description: "List all presences" },
+    { command: "gcluster presence online", description: 'Count each member\'s entries in the presence "online"' },
+    { command: "gcluster presence online user:7", description: 'List the members that have published the key "user:7"' }
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
@@ -40,7 +45,7 @@ export const presence = Command.make("presence", { ...parameters, config, ...fla
         if (name === undefined) return listPresences(presences, by.node.name)
         if (presences[0] !== undefined) return listParticipants(presences[0], key)
         const cause = `no member has opened the presence ${JSON.stringify(name)}, as seen by ${by.node.name}`
-        return yield* failure("failed", `${cause}: run gcluster presence for the names`)
+        return yield* failure("failed", `${cause}; run "gcluster presence" to list the open presences`)
       }).pipe(Effect.scoped)
       yield* printListing(listing, given.json)
     })

@@ -6,15 +6,20 @@ import { config, json } from "../internal/flags.ts"
 
 export const start = Command.make("start", { config, json }).pipe(
   Command.withDescription(
-    "Start a node from a file, from environment variables or both, and print the events of the cluster. On Ctrl-C or SIGTERM, the node leaves; a second signal ends the process at once."
+    "Start a node and print the cluster's events. You can configure the node with a file, environment " +
+      "variables or both. On Ctrl-C or SIGTERM, the node leaves the cluster and then exits. A second signal " +
+      "makes it exit immediately."
   ),
-  Command.withShortDescription("Start a node and print events"),
+  Command.withShortDescription("Start a node and print the cluster's events"),
   Command.withExamples([
-    { command: "gcluster start --config a.json", description: "Start the node in a.json" },
-    { command: "GC_CLUSTER=orders GC_DISCOVERY_EPMD='{}' gcluster start", description: "Start a node without a file" },
+    { command: "gcluster start --config a.json", description: "Start the node that a.json describes" },
+    {
+      command: "GC_CLUSTER=orders GC_DISCOVERY_EPMD='{}' gcluster start",
+      description: "Start a node without a configuration file"
+    },
     {
       command: "gcluster start --json | jq -r 'select(.event == \"up\") | .node'",
-      description: "Print the names of nodes that join"
+      description: "Print the name of each node that joins"
     }
   ]),
   Command.withHandler(

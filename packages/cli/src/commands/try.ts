@@ -8,19 +8,21 @@ import { json } from "../internal/flags.ts"
 
 export const tryIt = Command.make("try", {
   name: Argument.String("name").pipe(
-    Argument.withDescription("The name of the node. Default: the first of a, b, c … that is free on this machine"),
+    Argument.withDescription("The name of the node. Default: the first of a, b, c … that isn't in use on this machine"),
     Argument.optional
   ),
   json
 }).pipe(
   Command.withDescription(
-    'Try a cluster: run this in two terminals. The nodes run on this machine only and find each other by epmd. Lines typed in one terminal appear in the other. The cluster is called "dev"; its cookie is in ~/.gc.cookie, which the first start creates.'
+    "Try out a cluster by running this command in two terminals. Whatever you type in one terminal appears in " +
+      "the other. The nodes only run on this machine, and find each other through epmd. The cluster is called " +
+      '"dev", and its cookie is stored in ~/.gc.cookie, which is created on the first run.'
   ),
-  Command.withShortDescription("Try a cluster in two terminals"),
+  Command.withShortDescription("Try out a cluster in two terminals"),
   Command.withExamples([
-    { command: "gcluster try", description: "Start a node: run this in two or more terminals" },
-    { command: "gcluster try rosa", description: "Start a node with this name" },
-    { command: "echo hello | gcluster try", description: "Wait for another node, send it hello, and leave" }
+    { command: "gcluster try", description: "Start a node; run this in two or more terminals" },
+    { command: "gcluster try web-1", description: "Start a node called web-1" },
+    { command: "echo hello | gcluster try", description: 'Wait for another node, send it "hello", then leave' }
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {

@@ -7,15 +7,20 @@ import { untilStopped } from "../internal/stopping.ts"
 
 export const watch = Command.make("watch", { config, ...flags, json }).pipe(
   Command.withDescription(
-    "Print the members of the cluster, and then every event until Ctrl-C. If the watched node ends, gcluster watches another one and prints only the differences. gcluster does not join."
+    "Print the members of the cluster, then each event as it happens, until you press Ctrl-C. gcluster gets " +
+      "the events from one node. If that node goes away, gcluster switches to another and prints only what has " +
+      "changed. gcluster doesn't join the cluster."
   ),
-  Command.withShortDescription("Print the events of the cluster"),
+  Command.withShortDescription("Print the cluster's events as they happen"),
   Command.withExamples([
-    { command: "gcluster watch --config a.json", description: "Watch the cluster in a.json" },
-    { command: "gcluster watch --via rosa:4370 --cluster orders", description: "Start with the node at rosa:4370" },
+    { command: "gcluster watch --config a.json", description: "Watch the cluster that a.json describes" },
+    {
+      command: "gcluster watch --via web-1:4370 --cluster orders",
+      description: "Watch the cluster through the node at web-1:4370"
+    },
     {
       command: "gcluster watch --json | jq -r 'select(.event == \"down\") | .node'",
-      description: "Print the names of nodes that go down"
+      description: "Print the name of each node that goes down"
     }
   ]),
   Command.withHandler(

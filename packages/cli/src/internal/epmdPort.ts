@@ -1,7 +1,7 @@
 import * as Field from "@gc/core/Field"
 import * as Result from "effect/Result"
 
-const port = Field.port({ description: "The port of epmd.", default: 4_369 })
+const port = Field.port({ description: "The port that epmd listens on.", default: 4_369 })
 
 /**
  * Returns the port in `ERL_EPMD_PORT`, or else the default port of epmd. Returns `undefined` if the variable is wrong, which

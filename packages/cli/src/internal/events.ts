@@ -96,7 +96,7 @@ const remarkOf = (record: EventRecord): string => {
     ...(self === true ? ["(this node)"] : []),
     ...(typeof reason === "string" ? [reasonOf(reason)] : []),
     ...(event === "name_conflict"
-      ? [`two live nodes have this name; the second one is ${String(other).slice(0, 8)}`]
+      ? [`two running nodes share this name; the second one is instance ${String(other).slice(0, 8)}`]
       : [])
   ]
   return parts.filter((part) => part !== "").join("  ")

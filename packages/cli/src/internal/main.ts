@@ -38,7 +38,7 @@ const presenter: CliOutput.Presenter = {
       case "InvalidInvocation":
         return Effect.sync(() => {
           for (const error of event.errors) complain(`gcluster: ${formatter.formatCliError(error)}`)
-          complain(`Usage: ${event.helpDoc.usage}\nSee "${event.commandPath.join(" ")} --help".`)
+          complain(`Usage: ${event.helpDoc.usage}\nRun "${event.commandPath.join(" ")} --help" for more information.`)
         })
     }
   }
@@ -74,7 +74,7 @@ const codeOfFailure = (cause: Cause.Cause<unknown>): number => {
   }
   const explained = systemError(error)
   if (explained === undefined)
-    complain(`gcluster: this is a bug in gcluster, please report it:\n${Cause.pretty(cause)}`)
+    complain(`gcluster: an unexpected error occurred; this is a bug, so please report it:\n${Cause.pretty(cause)}`)
   else complain(`gcluster: ${printableLines(explained)}`)
   return exitCodes.failed
 }

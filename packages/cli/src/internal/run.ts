@@ -31,7 +31,7 @@ export const emit = (record: EventRecord, json: boolean): Effect.Effect<void> =>
 
 const failureOf = (error: ClusterError | DiscoveryError | ConfigurationError): CliFailure => {
   const reason = error._tag === "ClusterError" ? error.reason._tag : undefined
-  const hint = reason === "CookieUnreadable" ? "; or set the variable GC_COOKIE" : ""
+  const hint = reason === "CookieUnreadable" ? "; alternatively, set the GC_COOKIE environment variable" : ""
   return failure(reason === "ListenFailed" ? "failed" : "configuration", error.message + hint)
 }
 
@@ -52,8 +52,9 @@ export const printStep =
     emit(step === "started" ? recordOfStart(self) : recordOfSelf(step, self), json)
 
 /**
- * Starts the node, runs its work until that ends or the program is asked to end, and leaves the cluster. Leaving takes at most 5 seconds; a
- * second signal ends the process at once.
+ * Starts the node, runs its work until that ends or the program is asked to stop, and leaves the cluster.
+ * `cluster.leave` takes at most 5 seconds, and discoveries and transports then need time to release their resources.
+ * A second signal makes the process exit immediately.
  */
 export const runNode = <E>(node: NodeLayer, { report, work }: Work<E>): Effect.Effect<void, E | CliFailure> =>
   Effect.gen(function* () {

@@ -12,7 +12,7 @@ export const serve = (handler: RequestListener, port: number): Effect.Effect<num
       server.once("error", (error: NodeJS.ErrnoException) => {
         const why =
           error.code === "EADDRINUSE"
-            ? `port ${port} is in use: choose another with --port, or 0 for any free port`
+            ? `port ${port} is already in use; choose another with --port, or pass 0 for any free port`
             : `cannot listen on port ${port}: ${error.message}`
         resume(Effect.fail(failure("failed", why)))
       })

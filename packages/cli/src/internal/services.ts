@@ -10,7 +10,7 @@ import * as Stdio from "effect/Stdio"
 import * as Terminal from "effect/Terminal"
 import { ChildProcessSpawner, make as makeSpawner } from "effect/process/ChildProcessSpawner"
 
-const unused = Effect.die(new Error("gcluster neither prompts nor starts programs"))
+const unused = Effect.die(new Error("gcluster does not support prompts or child processes"))
 
 const terminal = Terminal.make({
   columns: Effect.sync(() => process.stdout.columns ?? 80),

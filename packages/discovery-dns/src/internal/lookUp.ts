@@ -40,7 +40,7 @@ export const lookUp = Effect.fnUntraced(function* (given: LookUp): Effect.fn.Ret
   const refusal = refuseName(name)
   if (refusal !== undefined) {
     const start = name.slice(0, 300)
-    const reason = new NameInvalid({ detail: `${JSON.stringify(start)} is not a domain name: ${refusal}` })
+    const reason = new NameInvalid({ detail: `${JSON.stringify(start)} is not a valid domain name: ${refusal}` })
     return yield* errorOf(start, types, reason)
   }
   const timeout = Duration.toMillis(given.timeout)

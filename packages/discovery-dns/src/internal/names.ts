@@ -8,13 +8,13 @@ const label = /^[A-Za-z0-9_-]{1,63}$/
 /** Returns why a text is not a valid domain name, or `undefined` if it is one. */
 export const refuseName = (text: string): string | undefined => {
   const name = withoutDot(text)
-  if (name === "") return "a name has at least one label"
-  if (name.length > maxLength) return `a name has at most ${maxLength} characters, not ${name.length}`
+  if (name === "") return "a name must have at least one label"
+  if (name.length > maxLength) return `a name can have at most ${maxLength} characters, but this one has ${name.length}`
   const wrong = name.split(".").find((part) => !label.test(part))
   if (wrong === undefined) return undefined
-  if (wrong === "") return "a name has no empty label"
-  if (wrong.length > 63) return `a label has at most 63 characters, not ${wrong.length}`
-  return "a label consists of letters, digits, - and _; write other letters as xn--…"
+  if (wrong === "") return "a name cannot contain an empty label"
+  if (wrong.length > 63) return `a label can have at most 63 characters, but this one has ${wrong.length}`
+  return "a label can only contain letters, digits, - and _; write other characters in Punycode (xn--…)"
 }
 
 /** Removes the trailing dot that makes a name absolute. */

@@ -74,7 +74,10 @@ export const queryServers = (
           }).pipe(
             Effect.result,
             Effect.flatMap((result) => Queue.offer(results, [name, result] as const)),
-            Effect.ignoreCause({ log: "Error", message: `the query to ${name} failed unexpectedly; please report it` }),
+            Effect.ignoreCause({
+              log: "Error",
+              message: `the query to ${name} failed unexpectedly; please report this as a bug`
+            }),
             Effect.forkScoped
           )
           const shares = servers.length - index + (round + 1 < attempts ? 1 : 0)
@@ -89,6 +92,6 @@ export const queryServers = (
         if (response !== undefined) return response
       }
       const [reason] = failures.values()
-      return yield* reason ?? Effect.die(new Error("a resolver configuration without a server"))
+      return yield* reason ?? Effect.die(new Error("the resolver configuration contains no servers"))
     })
   )

@@ -31,14 +31,14 @@ export const queryTcp = (
     }
     const fail = (detail: string): void => end(Effect.fail(detail))
     socket.on("error", (error) => fail(errorCode(error)))
-    socket.on("end", () => fail(`the connection ended after ${first.received} bytes of the response`))
+    socket.on("end", () => fail(`the connection closed after ${first.received} bytes of the response`))
     socket.once("connect", () => socket.write(withLength(encodeQuery(id, question, edns))))
     socket.on("data", (chunk) => {
       const message = first.push(chunk)
       if (message === undefined) return
       const response = decodeResponse(message, id, question)
-      if (typeof response === "string") fail(`invalid response over TCP (${response})`)
-      else if (response.isTruncated) fail("the response over TCP is truncated, too")
+      if (typeof response === "string") fail(`the response over TCP is invalid (${response})`)
+      else if (response.isTruncated) fail("the response over TCP was truncated as well")
       else end(Effect.succeed(response))
     })
     return Effect.sync(close)

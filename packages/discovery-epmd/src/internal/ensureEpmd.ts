@@ -69,7 +69,9 @@ const serve = Effect.fnUntraced(function* (
     hasErlangNodes = true
     return ownHosts()
   })
-  yield* Effect.logInfo(`this process serves as epmd on port ${port}, because none was running on this host`)
+  yield* Effect.logInfo(
+    `this process is now acting as the epmd server on port ${port}, because none was running on this host`
+  )
 })
 
 /**

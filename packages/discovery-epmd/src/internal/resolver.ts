@@ -20,19 +20,28 @@ export const makeNameResolver = ({ fallbackPort, port, timeout }: ResolverSettin
     const unresolved = (detail: string) => new NameResolveError({ name, detail })
     const found = yield* Client.port(basename, host, { port, timeout })
     if (Option.isNone(found)) {
-      return yield* unresolved(`${epmd} does not know "${basename}": check that this node is running and registered`)
+      return yield* unresolved(
+        `"${basename}" is not registered with ${epmd}; check that the node is running and registers itself`
+      )
     }
     const extra = parse(Buffer.from(found.value.extra).toString("latin1"), found.value)
     if (extra === undefined) {
-      return yield* unresolved(`"${basename}" at ${epmd} is not a gc node: rename one of the two`)
+      return yield* unresolved(
+        `the program registered as "${basename}" with ${epmd} is not a gc node; rename either that program or ` +
+          "your node"
+      )
     }
     if (extra.name !== name) {
-      return yield* unresolved(`"${basename}" at ${epmd} is ${extra.name}: use that name`)
+      return yield* unresolved(
+        `the node registered as "${basename}" with ${epmd} is called ${extra.name}; use that name instead`
+      )
     }
     const { protocol } = extra.address
     if (!protocols.includes(protocol)) {
       const dialed = protocols.join(", ")
-      return yield* unresolved(`it listens with ${protocol}, and this node dials ${dialed}: use the same transport`)
+      return yield* unresolved(
+        `the peer listens on ${protocol}, but this node only supports ${dialed}; use the same transport on both`
+      )
     }
     return [addressFrom(extra, host)]
   })
@@ -40,7 +49,7 @@ export const makeNameResolver = ({ fallbackPort, port, timeout }: ResolverSettin
     resolve: (name, protocols) =>
       Effect.catchTag(lookUp(name, protocols), "EpmdError", (error) => {
         if (fallbackPort !== undefined) return fromHost(fallbackPort).resolve(name, protocols)
-        const detail = `${error.message}; or list the node with its port, such as ${name}:4370`
+        const detail = `${error.message}; alternatively, list the node with its port, such as ${name}:4370`
         return Effect.fail(new NameResolveError({ name, detail, cause: error }))
       })
   }

@@ -109,9 +109,9 @@ const orSentence = <A>(result: Result.Result<A, Field.Wrong>): Result.Result<A, 
 export const readDaemonOptions = (given: Daemon.Options) => orSentence(daemonOptions.read(given))
 
 /** A name of at most `most` bytes. epmd would end it at a NUL. */
-const name = (most: number, expected = `1 to ${most} bytes without a NUL`) =>
+const name = (most: number, expected = `1 to ${most} bytes, with no NUL character`) =>
   Field.text({
-    description: "A name.",
+    description: "A name in epmd.",
     expected,
     read: Result.liftPredicate(
       (given: string) => given !== "" && !given.includes("\0") && Buffer.byteLength(given) <= most,
@@ -119,12 +119,12 @@ const name = (most: number, expected = `1 to ${most} bytes without a NUL`) =>
     )
   })
 
-const host = name(255, 'a host such as "rosa"')
+const host = name(255, 'a host such as "web-1"')
 const registeredName = name(maxBytes.name)
 const queriedName = name(maxBytes.queriedName)
 const nodePort = Field.bindPort({ description: "The port that the node listens on." })
 const extra = Field.value<Uint8Array>()({
-  description: "Data that epmd returns unchanged.",
+  description: "Your own data, which epmd returns unchanged.",
   otherwise: "empty",
   expected: `at most ${maxBytes.extra} bytes`,
   type: "Uint8Array",

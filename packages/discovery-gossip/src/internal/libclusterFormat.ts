@@ -113,5 +113,5 @@ export const libclusterFormat = (
 
 const invalidName = (reason: string) => ({
   about: "name",
-  text: `ignored a heartbeat with a node name that is not valid in gc (${reason.slice(0, 300)})`
+  text: `ignored a heartbeat, because its node name is not valid in gc (${reason.slice(0, 300)})`
 })

@@ -35,8 +35,8 @@ export const keepRegistered = Effect.fnUntraced(function* (
       if (problem === current) return Effect.void
       problem = current
       return current === ""
-        ? Effect.logInfo(`this node is listed in ${table}`)
-        : Effect.logWarning(`this node is not listed in ${table}, and retries: ${current}`)
+        ? Effect.logInfo(`this node is now listed in ${table}`)
+        : Effect.logWarning(`cannot list this node in ${table} yet, and will keep trying: ${current}`)
     }).pipe(Effect.annotateLogs({ cluster: self.cluster, node: self.name }))
 
   // The first write is a statement before the one that also reads. If two nodes start at the same time, the one that
@@ -61,12 +61,12 @@ export const keepRegistered = Effect.fnUntraced(function* (
   const read = (writeFailure?: string) =>
     Effect.mapError(abandonable(statements.read), (error) =>
       writeFailure !== undefined && isMissing(error)
-        ? new Discovery.LookupFailed({ detail: `cannot create or update ${table}: ${writeFailure}`, cause: error })
+        ? new Discovery.LookupFailed({ detail: `cannot create or upgrade ${table}: ${writeFailure}`, cause: error })
         : failureOf(table, error)
     )
   const rows: Effect.Effect<ReadonlyArray<Row>, Discovery.LookupFailed> = Effect.suspend(() => {
     const addresses = addressesOf(self)
-    if (addresses === "") return Effect.tap(read(), () => report("it has no address that other nodes can dial"))
+    if (addresses === "") return Effect.tap(read(), () => report("it has no address that other nodes can connect to"))
     return migrateIfMissing(addresses).pipe(
       writing.withPermit,
       abandonable,

@@ -37,14 +37,14 @@ export const keepLease = Effect.fnUntraced(function* (settings: Settings, connec
       if (problem === current) return Effect.void
       problem = current
       return current === ""
-        ? Effect.logInfo("this node is listed in Redis")
-        : Effect.logWarning(`this node is not listed in Redis, and retries: ${current}`)
+        ? Effect.logInfo("this node is now listed in Redis")
+        : Effect.logWarning(`cannot list this node in Redis yet, and will keep trying: ${current}`)
     }).pipe(Effect.annotateLogs({ cluster: self.cluster, node: self.name }))
 
   const write = Effect.gen(function* () {
     // The addresses may have changed: a listener that was reopened can have another port.
     const value = valueOf(self)
-    if (value === undefined) return yield* report("it has no address that other nodes can dial")
+    if (value === undefined) return yield* report("it has no address that other nodes can connect to")
     hasAttempted = true
     const options = { expiration: { type: "PX", value: millis }, GET: true } as const
     const previous = yield* connection.run((client) => client.set(key, value, options))
@@ -67,7 +67,11 @@ export const keepLease = Effect.fnUntraced(function* (settings: Settings, connec
       .pipe(
         Effect.retry({ times: 1, while: (error) => error._tag === "LookTimeout" }),
         Effect.timeout(withdrawTimeout),
-        Effect.catch(() => Effect.logDebug(`this node stays listed in Redis for ${Duration.format(settings.lease)}`)),
+        Effect.catch(() =>
+          Effect.logDebug(
+            `cannot delete this node's key, so it stays listed in Redis for ${Duration.format(settings.lease)}`
+          )
+        ),
         Effect.when(Effect.sync(() => hasAttempted))
       )
   )
@@ -77,7 +81,7 @@ export const keepLease = Effect.fnUntraced(function* (settings: Settings, connec
     Effect.andThen(Effect.forever(Effect.flatMap(attempt, wait))),
     Effect.ignoreCause({
       log: "Unhandled",
-      message: "an unexpected error ended the renewal of this node's key in Redis; please report it"
+      message: "this node stopped renewing its key in Redis because of an unexpected error; please report this as a bug"
     }),
     Effect.annotateLogs({ cluster: self.cluster, node: self.name }),
     Effect.forkScoped

@@ -1,5 +1,5 @@
 /**
- * Returns the server of a URL without its password, such as `redis://rosa:6379/1`, or `undefined` if it is not a Redis
+ * Returns the server of a URL without its password, such as `redis://web-1:6379/1`, or `undefined` if it is not a Redis
  * URL.
  */
 export const serverOf = (text: string): string | undefined => {

@@ -13,5 +13,9 @@ export const minorityWarning = (
   )
   if (names.length === 0) return undefined
   const rest = names.length > maxNames ? ` and ${names.length - maxNames} more` : ""
-  return `no entities run on this side: runners in the database are no members here (${names.slice(0, maxNames).join(", ")}${rest}). Check why this node does not find them; if they are dead, entities start here after shardLockExpiration`
+  return (
+    "this node is not running entities, because the database lists runners that are not among its members " +
+    `(${names.slice(0, maxNames).join(", ")}${rest}). Check why this node cannot find them. If they have died, ` +
+    "entities will start here after shardLockExpiration"
+  )
 }

@@ -4,5 +4,8 @@ import type { RunnerAddress } from "effect/cluster/RunnerAddress"
 /** Returns a warning if another runner has this node's name. Programs without a cluster all have the same one. */
 export const namesakeWarning = (self: RunnerAddress, registered: ReadonlyArray<Runner>): string | undefined =>
   registered.some(({ address }) => address.host === self.host && address.port !== self.port)
-    ? `another process named ${self.host} is registered in this database, and calls of its entities get no answer here: let both join one cluster with different names, or give each its own database. If it is dead, its entities start here within shardLockExpiration`
+    ? `another process called ${self.host} is registered in this database, so calls from this node to its ` +
+      "entities get no response. Either give the two processes different names and let them join the same " +
+      "cluster, or give each its own database. If the other process has died, its entities will start here " +
+      "within shardLockExpiration"
     : undefined

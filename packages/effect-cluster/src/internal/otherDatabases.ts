@@ -14,4 +14,5 @@ export const otherDatabaseWarnings = (
 }
 
 const textFor = (name: string): string =>
-  `${name} runs entities but is not in this node's database, so entities may run twice: give all nodes the same database (a SQLite file works on one machine only), and check that ${name} reaches it`
+  `${name} runs entities but is not registered in this node's database, so entities may run twice; give all ` +
+  `nodes the same database (a SQLite file only works on one machine), and check that ${name} can reach it`

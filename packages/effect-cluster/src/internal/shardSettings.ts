@@ -35,4 +35,5 @@ export const compareShardSettings = (
   })
 
 const difference = (name: string, theirs: string, own: string): string =>
-  `${name} has the shards "${theirs}", and this node has "${own}", so entities may run twice: stop all nodes, and start them with the same shardsPerGroup and availableShardGroups`
+  `${name} uses the shard settings "${theirs}" but this node uses "${own}", so entities may run twice; stop ` +
+  "all nodes, then restart them with the same shardsPerGroup and availableShardGroups"

@@ -1,5 +1,5 @@
 // A node of the release in the first argument. It prints its members, and each message on the channel of the presence "online".
-// A node of cf2a487 takes part in the job "report".
+// A node of 0.0.2 takes part in the job "report".
 import { folderOf } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"

@@ -6,7 +6,8 @@ export const withLoggedDefects = <A, E, R>(served: string, requests: Effect.Effe
   Effect.gen(function* () {
     const log = Effect.runForkWith(yield* Effect.context<never>())
     const reporter = ErrorReporter.make(({ cause }) => {
-      if (cause.reasons.some(({ _tag }) => _tag === "Die")) log(Effect.logError(`a handler of "${served}" died`, cause))
+      if (cause.reasons.some(({ _tag }) => _tag === "Die"))
+        log(Effect.logError(`a handler for "${served}" failed with a defect`, cause))
     })
     const others = yield* ErrorReporter.CurrentErrorReporters
     return yield* Effect.provideService(requests, ErrorReporter.CurrentErrorReporters, new Set([...others, reporter]))

@@ -9,7 +9,7 @@ const prefix = "rpc."
 /** Returns the key of a served name in the metadata of its servers. */
 export const keyOf = (served: string): Effect.Effect<string, ChannelError> => {
   if (syntax.test(served)) return Effect.succeed(prefix + served)
-  const detail = `a group is served under a name of 1-60 letters, digits, "_", "." or "-", not ${JSON.stringify(served)}`
+  const detail = `the name of an RPC group is ${JSON.stringify(served)}: expected 1 to 60 letters, digits, "_", "." or "-"`
   return Effect.fail(
     new ChannelError({ channel: String(served), node: "", reason: new ChannelUnavailable({ detail }) })
   )

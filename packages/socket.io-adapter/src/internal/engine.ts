@@ -20,11 +20,14 @@ export const engineOf = (io: unknown): Engine => {
   const engine = (io as { readonly engine?: Partial<Engine> } | undefined)?.engine
   if (typeof engine?.handleUpgrade !== "function") {
     throw new TypeError(
-      "relaySessions expects a server of socket.io that has an HTTP server: call it after new Server(port) or io.attach(…)"
+      "relaySessions needs a socket.io server that is attached to an HTTP server; call it after new " +
+        "Server(port) or io.attach(…)"
     )
   }
   if (engine.constructor.name === "uServer") {
-    throw new TypeError("relaySessions cannot relay for uWebSockets.js: use node:http, or sticky sessions")
+    throw new TypeError(
+      "relaySessions does not support uWebSockets.js; use node:http, or configure sticky sessions instead"
+    )
   }
   return engine as Engine
 }

@@ -13,7 +13,7 @@ const optionsOf: Readonly<Record<"createAdapter" | "relaySessions", Readonly<Rec
   createAdapter: {
     channel: channelOf(64),
     requestsTimeout: [
-      "a number of milliseconds above 0",
+      "a positive number of milliseconds",
       (given) => typeof given === "number" && given > 0 && given < 2 ** 31
     ]
   },
@@ -28,7 +28,10 @@ const optionsOf: Readonly<Record<"createAdapter" | "relaySessions", Readonly<Rec
 export const check = (name: keyof typeof optionsOf, cluster: ClusterOfServers, given: object): void => {
   const options = optionsOf[name]
   if (typeof (cluster as Partial<ClusterOfServers> | undefined)?.bytes !== "function") {
-    throw new TypeError(`${name} expects a cluster of @gc/node, not its promise: await it, ${name}(await join(…))`)
+    throw new TypeError(
+      `${name} expects a cluster from @gc/node; if you passed the promise from join(), await it first: ` +
+        `${name}(await join(…))`
+    )
   }
   for (const [key, value] of Object.entries(given)) {
     if (value === undefined) continue

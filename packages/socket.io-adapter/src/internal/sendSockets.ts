@@ -14,7 +14,9 @@ const sendPart = async (socket: SocketDetails, more: boolean, send: Send, warn: 
   const encodable = withoutUnencodable(socket, warn)
   const outcome = await send([encodable], more)
   if (outcome !== "refused") return outcome
-  const text = `fetchSockets on other servers returns the socket ${socket.id} without data, because it exceeds maxMessageSize: keep less in socket.data, or raise the option on every node`
+  const text =
+    `fetchSockets on other servers will return the socket ${socket.id} without its data, because the data ` +
+    "exceeds maxMessageSize; store less in socket.data, or raise maxMessageSize on every node"
   warn("details", text)
   const bare = await send([{ ...encodable, data: {} }], more)
   return bare === "refused" ? send([], more) : bare

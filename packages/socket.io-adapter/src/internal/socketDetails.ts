@@ -45,7 +45,9 @@ export const withoutUnencodable = (
       else removed.push(`${name}.${key}`)
     }
     const without = removed.length > 0 ? removed.join(", ") : name
-    const text = `fetchSockets on other servers returns the socket ${socket.id} without ${without}: JSON cannot represent it`
+    const text =
+      `fetchSockets on other servers will return the socket ${socket.id} without ${without}, which cannot be ` +
+      "converted to JSON"
     warn("details", text)
     return Object.fromEntries(kept)
   }

@@ -65,7 +65,9 @@ export class Tunnels {
 
   #isFull(): boolean {
     if (this.#count < this.#maxCount) return false
-    const text = `refused a request, because ${this.#maxCount} requests and WebSockets are relayed: raise the option maxRelayed, or add servers`
+    const text =
+      `rejected a request, because this server is already relaying ${this.#maxCount} requests and WebSockets; ` +
+      "raise the maxRelayed option, or add more servers"
     this.#warn("full", text)
     return true
   }
@@ -91,7 +93,8 @@ export class Tunnels {
   /** Closes the tunnel if the message cannot be sent. */
   #send(server: string, header: Header, ...parts: ReadonlyArray<Uint8Array>): Promise<void> {
     return this.#channel.send(server, write([prepare(header, parts)])).catch(({ code }: { readonly code?: string }) => {
-      if (code === "MessageTooLarge") this.#warn(code, "cannot relay a request: raise maxMessageSize to 16384 or more")
+      if (code === "MessageTooLarge")
+        this.#warn(code, "cannot relay a request, because maxMessageSize is too small; raise it to 16384 or more")
       this.#byServer.get(server)?.get(header[0])?.tunnel.destroy()
     })
   }
@@ -103,7 +106,9 @@ export class Tunnels {
   readonly #onMessage = ({ from, message }: Message<Uint8Array>): void => {
     const decoded = decode(message)
     if (decoded === undefined) {
-      const text = `ignored a message of ${from} on the channel "${this.#channel.name}", which relaySessions did not send: rename the other channel`
+      const text =
+        `ignored a message from ${from} on the channel "${this.#channel.name}", because it did not come from ` +
+        "relaySessions; use a different name for your own channel"
       return this.#warn("decode", text)
     }
     const [id, position, value] = decoded

@@ -85,7 +85,8 @@ const bytesOf = (value: object): Uint8Array | undefined => {
 /** Converts a part of an encoded packet. Throws for a Blob, which socket.io would send as garbage. */
 export const partOf = (part: string | object): Part => {
   const bytes = typeof part === "string" ? part : bytesOf(part)
-  if (bytes === undefined) throw new TypeError("a Blob cannot be sent: send its bytes, await blob.arrayBuffer()")
+  if (bytes === undefined)
+    throw new TypeError("cannot send a Blob; send its bytes instead, which you get from await blob.arrayBuffer()")
   return bytes
 }
 

@@ -10,7 +10,8 @@ const step = 10
 /** The virtual milliseconds after which an effect counts as stuck. */
 const timeout = 600_000
 
-const stuck = "the effect has not ended after 10 virtual minutes: check what it waits for, or use TestClock.adjust"
+const stuck =
+  "the effect is still running after 10 virtual minutes; check what it is waiting for, or use TestClock.adjust"
 
 /** Returns a function that runs an effect, and meanwhile advances the clock if it is a test clock. */
 export const advancing = (

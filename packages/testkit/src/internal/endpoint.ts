@@ -240,7 +240,7 @@ export class Endpoint {
     const limit = this.#limit
     const stop = this.#inbox.findIndex((frame) => frame.length === 0 || frame.length > limit)
     const frames = this.#inbox.splice(0, stop < 0 ? this.#inbox.length : stop)
-    if (frames.length === 0) throw new Error("two calls of receive at once")
+    if (frames.length === 0) throw new Error("receive was called while another receive was still waiting")
     const bytes = frames.reduce((sum, frame) => sum + prefixBytes + frame.length, 0)
     this.#peer?.onRead(bytes)
     return frames as [Uint8Array, ...Array<Uint8Array>]

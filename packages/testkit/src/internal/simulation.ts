@@ -4,9 +4,9 @@ import type { MemoryListener } from "./memoryListener.ts"
 import type { Paths } from "./paths.ts"
 import type { Timeline } from "./timeline.ts"
 
-/** An event in a simulated network. */
+/** Something that happened in a simulated network. */
 export interface NetworkEvent {
-  /** The time on the clock of the network, in milliseconds. */
+  /** When the event happened, in milliseconds on the network's clock. */
   readonly at: number
   readonly event:
     | "listening"
@@ -28,10 +28,10 @@ export interface NetworkEvent {
     | "resume"
     | "kill"
     | "restart"
-  /** An address or a host. Empty if the event has neither. */
+  /** The address or host that the event came from, or an empty string if there is none. */
   readonly from: string
   readonly to: string
-  /** Bytes on the wire, including length prefixes. 0 for events without data. */
+  /** The number of bytes on the wire, including length prefixes. This is 0 for events that carry no data. */
   readonly bytes: number
 }
 

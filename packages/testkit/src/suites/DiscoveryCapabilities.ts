@@ -1,5 +1,5 @@
 /**
- * The capabilities of a discovery, for its conformance suite.
+ * The types with which you describe your discovery to the conformance suite.
  *
  * @since 0.1.0
  */
@@ -11,60 +11,74 @@ import type * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 
 /**
- * The server or file that a discovery reads, with the ways in which a test can change it. Each test creates its own.
+ * A fixture for testing your discovery. It consists of the server or file that the discovery reads, and the effects
+ * with which a test can change it. Each test creates its own fixture.
  *
  * **Details**
  *
- * At first, `layer` must find every peer of the capabilities. Each optional effect is needed for one section of the suite. Provide it in
- * every world or in none.
+ * To begin with, `layer` must find all the `peers` that you list in the capabilities. Each optional effect is needed by
+ * one section of the suite. If you provide it, do so in every fixture.
  *
  * @category models
  * @since 0.1.0
  */
 export interface DiscoveryWorld {
   readonly layer: Layer.Layer<Discovery, unknown>
-  /** Replaces the set. The new one has some of the capabilities' peers, possibly one of them twice. */
+  /**
+   * Replaces the list of peers. The new list contains some of the `peers` from the capabilities, and may contain one
+   * twice.
+   */
   readonly set?: ((peers: ReadonlyArray<Peer.Peer>) => Effect.Effect<void, unknown>) | undefined
-  /** Makes every look fail until `set`. */
+  /** Makes every lookup fail, until `set` is called. */
   readonly fail?: Effect.Effect<void, unknown> | undefined
-  /** Makes the server silent until `set`. */
+  /** Makes the server stop responding, until `set` is called. */
   readonly hang?: Effect.Effect<void, unknown> | undefined
-  /** Returns how many nodes the source announces now. */
+  /** Returns the number of nodes that the source is currently announcing. */
   readonly announced?: Effect.Effect<number, unknown> | undefined
 }
 
 /**
- * The capabilities of a discovery, which select the sections of the suite.
+ * Describes what your discovery can do. The suite uses this to decide which of its sections to run.
  *
  * @category models
  * @since 0.1.0
  */
 export interface DiscoveryCapabilities {
-  /** The peers of a new world. Three or more allow stricter tests. */
+  /** The peers that a new fixture contains. With three or more, the suite can run stricter tests. */
   readonly peers: NonEmptyReadonlyArray<Peer.Peer>
-  /** Whether the looks end after the final set. */
+  /** Whether the stream of lookups ends once it has emitted a final list. */
   readonly ends: boolean
-  /** Whether it follows changes. Requires `set` in the world. */
+  /** Whether the discovery picks up changes to the list. If so, your fixture must provide `set`. */
   readonly changes: boolean
-  /** Whether a look can fail. Requires `fail` in the world. */
+  /** Whether a lookup can fail. If so, your fixture must provide `fail`. */
   readonly fails: boolean
-  /** Whether its server can be silent. A look must then fail within `patience`. Requires `hang` in the world. Default: `false`. */
+  /**
+   * Whether the discovery's server can stop responding. If so, your fixture must provide `hang`, and a lookup must then
+   * fail within `patience`. Default: `false`.
+   */
   readonly hangs?: boolean | undefined
-  /** Whether it announces the node that runs it, except with `announce: false`. Requires `announced` in the world. */
+  /**
+   * Whether the discovery announces the node that runs it, unless `announce` is `false`. If so, your fixture must
+   * provide `announced`.
+   */
   readonly announces: boolean
-  /** Whether announced nodes of a cluster find each other at their current addresses, with this source alone. Default: `false`. */
+  /**
+   * Whether this discovery alone is enough for the announced nodes of a cluster to find each other at their current
+   * addresses. Default: `false`.
+   */
   readonly meets?: boolean | undefined
   /**
-   * Whether it uses the interval of `Discovery.RefreshInterval`. With infinity, it ends after one successful look. A source that announces
-   * does not end, because its node stays announced.
+   * Whether the discovery polls at the interval from `Discovery.RefreshInterval`. If that interval is infinite, the
+   * source must end after one successful lookup. The exception is a source that announces, which keeps running so that
+   * its node stays announced.
    */
   readonly polls: boolean
-  /** The maximum duration of a look with an interval of 50 milliseconds. Default: 5 seconds. */
+  /** How long the suite waits for a lookup, given an interval of 50 milliseconds. Default: 5 seconds. */
   readonly patience?: Duration.Input | undefined
 }
 
 /**
- * Describes the capabilities, for the documentation of a plugin.
+ * Summarises the capabilities in one line, which you can use in your plugin's documentation.
  *
  * @category conversions
  * @since 0.1.0

@@ -1,5 +1,5 @@
 /**
- * The capabilities of a transport, for its conformance suite.
+ * The types with which you describe your transport to the conformance suite.
  *
  * @since 0.1.0
  */
@@ -12,46 +12,53 @@ import type * as Layer from "effect/Layer"
 import type * as Scope from "effect/Scope"
 
 /**
- * A connection to a listener without the transport, to act as a broken peer or another program.
+ * A connection to a listener that bypasses the transport. The suite uses it to imitate a broken peer or an unrelated
+ * program.
  *
  * @category models
  * @since 0.1.0
  */
 export interface RawStream {
   readonly write: (bytes: Uint8Array) => Effect.Effect<void>
-  /** Waits until the listener has closed or reset the connection. */
+  /** Waits until the listener closes or resets the connection. */
   readonly ended: Effect.Effect<void>
 }
 
 /**
- * The capabilities of a transport, which select the sections of the suite.
+ * Describes what your transport can do. The suite uses this to decide which of its sections to run.
  *
  * @category models
  * @since 0.1.0
  */
 export interface TransportCapabilities {
-  /** The protocols of addresses that `dial` accepts and listeners advertise. */
+  /** The protocols that `dial` accepts in an address, and that your listeners advertise. */
   readonly protocols: NonEmptyReadonlyArray<string>
-  /** The supported modes of `LinkSecurity`. The suite runs once in each. */
+  /** The `LinkSecurity` modes that your transport supports. The suite runs once for each. */
   readonly modes: NonEmptyReadonlyArray<SecurityMode>
-  /** Whether a dial to a closed port of this machine fails with `Refused`. */
+  /** Whether connecting to a closed port on this machine fails with `Refused`. */
   readonly refusal: boolean
-  /** The `remoteHost` of a connection from this machine, or `false` if it has none. */
+  /**
+   * The `remoteHost` that your transport reports for a connection from this machine, or `false` if it doesn't report
+   * one.
+   */
   readonly remoteHost: string | false
-  /** The maximum number of bytes that a connection buffers while the peer does not read. Default: 16 MiB. */
+  /** How many bytes a connection may buffer while the peer isn't reading. Default: 16 MiB. */
   readonly buffered?: number | undefined
-  /** The timeout for things that should happen at once. Default: 5 seconds. */
+  /** How long the suite waits for things that should happen immediately. Default: 5 seconds. */
   readonly patience?: Duration.Input | undefined
-  /** An address of this machine that accepts connections but never sends a byte, to interrupt waiting dials. */
+  /**
+   * Provides an address on this machine that accepts connections but never sends anything. The suite uses it to test
+   * interrupting a `dial` that is waiting.
+   */
   readonly silent?: Effect.Effect<Address, unknown, Scope.Scope> | undefined
-  /** The same transport with credentials that no other node accepts, for `mtls` mode. */
+  /** The same transport, but with credentials that no other node accepts. The suite uses it in `mtls` mode. */
   readonly stranger?: Layer.Layer<Transport, unknown> | undefined
-  /** Opens a connection without the transport, for silent peers and invalid bytes. */
+  /** Opens a connection that bypasses the transport. The suite uses it to test silent peers and invalid bytes. */
   readonly raw?: ((address: Address) => Effect.Effect<RawStream, unknown, Scope.Scope>) | undefined
 }
 
 /**
- * Describes the capabilities, for the documentation of a plugin.
+ * Summarises the capabilities in one line, which you can use in your plugin's documentation.
  *
  * @category conversions
  * @since 0.1.0

@@ -9,13 +9,14 @@ import { discoverySections } from "./internal/discovery/sections.ts"
 import { makeSubject } from "./internal/discovery/subject.ts"
 
 /**
- * The conformance suite for discoveries. Tests the whole contract of `@gc/core/Discovery` with vitest.
+ * Declares vitest tests that check your discovery against the whole contract of `@gc/core/Discovery`.
  *
  * **Details**
  *
- * Each test creates its own world, builds its layer, and uses the real clock with an interval of 50 milliseconds. For a source that
- * tests cannot change, pass its layer instead of a world. The capabilities select the sections. The others appear as skipped tests with
- * the reason.
+ * Each test creates its own fixture, builds the fixture's layer, and runs it on the real clock with an interval of 50
+ * milliseconds. If tests can't change what your source finds, pass its layer instead of a fixture.
+ *
+ * Your capabilities decide which sections of the suite run. The others appear as skipped tests, along with the reason.
  *
  * **Example** (A fixed list)
  *
@@ -46,7 +47,8 @@ export const discoverySuite = (
 ): void => {
   if (!capabilities.changes && (capabilities.fails || capabilities.hangs === true)) {
     throw new Error(
-      `${name}: to test "fails" or "hangs", the suite repairs the world with "set": add "changes" to the capabilities`
+      `${name}: the suite can only test "fails" or "hangs" if it can repair the fixture with "set"; add ` +
+        '"changes" to the capabilities'
     )
   }
   const makeWorld = Effect.isEffect(world) ? world : Effect.succeed<DiscoveryWorld>({ layer: world })

@@ -8,12 +8,15 @@ import { makeSubject, type TransportSection } from "./internal/transport/subject
 import { format, type TransportCapabilities } from "./TransportCapabilities.ts"
 
 /**
- * The conformance suite for transports. Tests the whole contract of `@gc/core/Transport` with vitest.
+ * Declares vitest tests that check your transport against the whole contract of `@gc/core/Transport`.
  *
  * **Details**
  *
- * Each test builds the layer, listens and dials with the same transport, and uses the real clock. The suite runs once in each security
- * mode. The capabilities select the sections. A section that runs in none of the modes appears as a skipped test with the reason.
+ * Each test builds your layer, uses that one transport both to listen and to connect, and runs on the real clock. The
+ * suite runs once for each security mode.
+ *
+ * Your capabilities decide which sections of the suite run. A section that doesn't apply in any mode appears as a
+ * skipped test, along with the reason.
  *
  * **Example** (The whole test file of a transport)
  *

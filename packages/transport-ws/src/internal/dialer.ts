@@ -25,11 +25,13 @@ const urlOf = (settings: Settings, streams: Streams, { host, path, port }: Addre
 const reasonOf = (error: Error): Transport.TransportReason => {
   const code = "code" in error && typeof error.code === "string" ? error.code : ""
   if (code.startsWith("HPE_")) {
-    const detail = `the peer does not speak HTTP (${code}): check whether the address belongs to another transport`
+    const detail = `the peer does not speak HTTP (${code}); check whether the address belongs to a different transport`
     return new Transport.TransportFailed({ detail, taken: true, cause: error })
   }
   if (code !== "") return openReason(error)
-  const detail = `the server is not a gc node (${error.message}): check the address, its path, and the headers that a proxy passes on`
+  const detail =
+    `the server is not a gc node (${error.message}); check the address and its path, and make sure that any ` +
+    "proxy forwards the WebSocket headers"
   return new Transport.TransportFailed({ detail, taken: true, cause: error })
 }
 

@@ -11,6 +11,6 @@ export const followRoots = (caFile: string, { files, path }: Boot) => {
     files,
     load: Effect.map(files.read(key, caFile), (bytes) => [bytes]),
     objection: (_, next) =>
-      StreamTls.hasCertificates(next) ? undefined : `${files.resolve(caFile)} has no certificates in PEM form`
+      StreamTls.hasCertificates(next) ? undefined : `${files.resolve(caFile)} contains no certificates in PEM format`
   })
 }

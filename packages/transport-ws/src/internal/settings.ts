@@ -17,6 +17,7 @@ export const resolve = (given: Options): StreamOptions.Checked<Settings> =>
     const values = yield* StreamOptions.read(options, given)
     const { allowedOrigins, ca, path, server } = values
     const own = (["host", "port"] as const).find((name) => server !== undefined && given[name] !== undefined)
-    if (own !== undefined) return yield* StreamOptions.wrong(own, given[own], `none, because server has its own ${own}`)
+    if (own !== undefined)
+      return yield* StreamOptions.wrong(own, given[own], `no value, because your server already has its own ${own}`)
     return { ...StreamOptions.settingsOf(values), path, server, allowedOrigins: new Set(allowedOrigins), ca }
   })

@@ -72,12 +72,12 @@ const refusalOf = (
 ): readonly [status: number, detail: string] | undefined => {
   const { origin } = headers
   if (origin !== undefined && !allowedOrigins.has(origin)) {
-    return [403, "its Origin header, which browsers send, is not in allowedOrigins"]
+    return [403, "its Origin header, which browsers send, is not listed in allowedOrigins"]
   }
   const isWebSocket = method === "GET" && headers.upgrade?.toLowerCase() === "websocket"
   // `ws` also accepts version 8, which sends the origin in another header.
   if (!isWebSocket || headers["sec-websocket-version"] !== "13" || !aKey.test(headers["sec-websocket-key"] ?? "")) {
-    return [400, "it does not ask for a WebSocket of version 13"]
+    return [400, "it is not a request for a WebSocket of version 13"]
   }
   if ((headers["content-length"] ?? "0") !== "0" || headers["transfer-encoding"] !== undefined) {
     return [400, "it has a body"]

@@ -95,7 +95,7 @@ export class WebSocketStream extends EventEmitter implements ByteStream {
   }
 
   #refuse(what: string): void {
-    this.#fail(new FrameMalformed({ detail: `${what}, but only binary messages carry frames` }))
+    this.#fail(new FrameMalformed({ detail: `received ${what}, but frames can only be sent in binary messages` }))
     this.#ws.close(1003)
   }
 

@@ -26,15 +26,21 @@ export const refusalOf = ({ headers, method }: Request, hosts: ReadonlyArray<str
   if (!local.has(hostname) && !hosts.some((each) => each.toLowerCase() === hostname)) {
     return {
       status: 421,
-      text: "This page is not served under this name: open it as 127.0.0.1 or localhost, or add the name to the option hosts."
+      text:
+        "This page is not served under this host name. Open it at 127.0.0.1 or localhost, or add the name to the " +
+        "hosts option."
     }
   }
   const site = headers["sec-fetch-site"] ?? "none"
   const isForeign = origin !== undefined && URL.parse(origin)?.host !== host.toLowerCase()
   if (isForeign || !["none", "same-origin"].includes(String(site))) {
-    return { status: 403, text: "Another site made this request: open the printed address in a tab of its own." }
+    return {
+      status: 403,
+      text: "This request came from another site. Open the printed address directly, in its own tab."
+    }
   }
-  if (method !== "GET" && method !== "HEAD") return { status: 405, text: "This page is read-only: use GET." }
+  if (method !== "GET" && method !== "HEAD")
+    return { status: 405, text: "This page is read-only, so it only accepts GET and HEAD requests." }
   return undefined
 }
 

@@ -155,8 +155,10 @@ export class Overview {
       return
     const isFirst = !this.#incidents.has("up", member)
     const last = before?.instance !== member.instance ? before : isFirst ? this.#earlier.get(member.name) : undefined
-    const [old, now] = [last?.appVersion ?? "unnamed", member.appVersion ?? "unnamed"]
-    const why = last === undefined || old === now ? undefined : `version ${now} instead of ${old}`
+    const [old, now] = [last, member].map((each) =>
+      each?.appVersion === undefined ? "an unspecified version" : `version ${each.appVersion}`
+    )
+    const why = last === undefined || old === now ? undefined : `now running ${now} instead of ${old}`
     // Another node may have reported this incarnation before. The first report holds.
     const isRestart = last !== undefined || this.#incidents.has("restarted", member)
     this.#incidents.add(by, isRestart ? "restarted" : "up", member, at, why)
@@ -361,7 +363,8 @@ export class Overview {
         this.#gone.delete(key)
         if (!found.has(key)) this.#forget(key)
       } else {
-        const why = was === "left" && by.length > 0 ? "it left the cluster, but a source still lists it." : cause.why
+        const why =
+          was === "left" && by.length > 0 ? "it left the cluster, but a discovery source still lists it." : cause.why
         const nextTryAt = was === "left" ? undefined : this.#nextTryOf(key, expires)
         absent[key] = {
           was,

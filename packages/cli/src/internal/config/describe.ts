@@ -53,12 +53,12 @@ export const linesOf = (configuration: Configuration): ReadonlyArray<string> => 
   const set = Object.fromEntries(Object.entries(others).filter(([, value]) => value !== undefined))
   const row = (what: string, text: string): string => `  ${what.padEnd(10)} ${text}`.trimEnd()
   return [
-    `${paint.bold(source)} is valid. It describes:`,
-    row("node", `${node ?? "node-… at its first address"} of the cluster "${printable(cluster)}"`),
-    row("cookie", cookie === undefined ? (cookieFile ?? "~/.gc.cookie") : "set, but not shown"),
+    `${paint.bold(source)} is valid. It describes this node:`,
+    row("node", `${node ?? "a generated name (node-…@ its first address)"} in the cluster "${printable(cluster)}"`),
+    row("cookie", cookie === undefined ? (cookieFile ?? "~/.gc.cookie") : "set (not shown)"),
     ...transports.map(({ key, security, settings }) => row("transport", `${key} (${security}) ${inline(settings)}`)),
     ...discoveries.map(({ key, settings }) => row("discovery", `${key} ${inline(settings)}`)),
-    ...(discoveries.length === 0 ? [row("discovery", "none: the node connects only to nodes that find it")] : []),
+    ...(discoveries.length === 0 ? [row("discovery", "none, so this node only connects to nodes that find it")] : []),
     ...(resolver === undefined ? [] : [row("resolver", `${resolver.key} ${inline(resolver.settings)}`)]),
     ...(metadata === undefined ? [] : [row("metadata", inline(metadata))]),
     ...(Object.keys(set).length === 0 ? [] : [row("options", inline(set))]),

@@ -9,7 +9,7 @@ import { loadInstalled, loadNamed } from "../plugins.ts"
 /** Loads the installed gc packages, and the other packages that the configuration names. */
 export const allPlugins = Effect.fnUntraced(function* (place: Place): Effect.fn.Return<Plugins, CliFailure> {
   const { plugins, problems } = yield* loadInstalled(placesOf(place))
-  for (const problem of problems) yield* note(`warning: ignored ${problem}`)
+  for (const problem of problems) yield* note(`warning: skipping ${problem}`)
   if (!place.exists) return plugins
   const named = yield* Effect.catchTag(namedBy(place.path), "ConfigurationError", wrong)
   const beside = <A extends { readonly key: string }>(of: ReadonlyArray<A>, installed: ReadonlyArray<A> = []) => [

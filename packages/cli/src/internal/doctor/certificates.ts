@@ -65,7 +65,7 @@ const names = ({ certFile, node }: Material, leaf: X509Certificate): Finding | u
   if (matches) return undefined
   const seen = alternatives === "" ? "no names (subjectAltName)" : alternatives
   const wanted = isIP(host) === 0 ? `DNS:${host}` : `IP:${host}`
-  return failed("tls", certFile, "certificate_name", `it has ${seen}, and needs ${wanted} or URI:gc:${node}`)
+  return failed("tls", certFile, "certificate_name", `it contains ${seen}, but needs ${wanted} or URI:gc:${node}`)
 }
 
 /** Checks the certificate of this node as other nodes will, and its key. */
@@ -89,7 +89,9 @@ export const checkCertificates = (material: Material, now: number): ReadonlyArra
     names(material, leaf)
   ].filter((each) => each !== undefined)
   if (problems.some(({ status }) => status === "failed")) return problems
-  const until = `valid until ${date(leaf.validTo)}, issued by a root in ${material.caFile}, with its key`
-  const whose = material.node === undefined ? "" : `, for ${material.node}`
+  const until =
+    `the certificate is valid until ${date(leaf.validTo)}, was issued by a root in ${material.caFile}, and ` +
+    "matches its key"
+  const whose = material.node === undefined ? "" : `; it identifies ${material.node}`
   return [...problems, ok("tls", certFile, until + whose)]
 }

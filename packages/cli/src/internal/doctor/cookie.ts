@@ -27,19 +27,22 @@ const obstacleIn = (folder: string): Option.Option<string> => {
 const missing = (path: string, isDefault: boolean): Finding => {
   const obstacle = isDefault ? obstacleIn(dirname(path)) : Option.none()
   if (Option.isSome(obstacle)) return failed("cookie", path, "cookie_unwritable", obstacle.value)
-  const created = isDefault ? "a node creates one when it starts, which no other machine has" : undefined
+  const created = isDefault
+    ? "a node would create one when it starts, but the other machines would not share it"
+    : undefined
   return failed("cookie", path, "cookie_missing", created)
 }
 
 /** Checks the cookie: it must exist, and be usable for an observer. */
 export const checkCookie = ({ configuration, exposed, problem }: Prepared): Finding => {
   const { cookie, cookieFile } = configuration.options
-  if (!needsCookie(configuration)) return ok("cookie", "", "none is needed, because nodes authenticate by certificates")
+  if (!needsCookie(configuration))
+    return ok("cookie", "", "no cookie is needed, because the nodes authenticate with certificates")
   if (cookie !== undefined) {
     // The variable overrides the file.
     const about = process.env["GC_COOKIE"]?.trim() ? "GC_COOKIE" : configuration.source
     return problem === undefined
-      ? ok("cookie", about, "it is in the configuration")
+      ? ok("cookie", about, "the cookie is set in the configuration")
       : failed("cookie", about, "cookie_wrong", problem)
   }
   const home = LocalMachine.home()
@@ -52,7 +55,7 @@ export const checkCookie = ({ configuration, exposed, problem }: Prepared): Find
   if (cookieFile === undefined && Option.isNone(home)) {
     return failed("cookie", path, "no_home")
   }
-  if (problem === undefined) return ok("cookie", path, "only its owner can read it")
+  if (problem === undefined) return ok("cookie", path, "only the file's owner can read it")
   if (!existsSync(path)) return missing(path, cookieFile === undefined)
   return exposed === undefined
     ? failed("cookie", path, "cookie_wrong", problem)

@@ -35,7 +35,7 @@ export interface Entrance extends Prepared {
 const viaOf = (given: string): Result.Result<Peer.Peer, string> => {
   const text = Field.trimText(given)
   return Result.flatMap(Address.parse(text.includes("://") ? text : `tcp://${text}`), (address) =>
-    address.port === 0 ? Result.fail("port 0 cannot be dialed") : Result.succeed(Peer.fromAddress(address))
+    address.port === 0 ? Result.fail("cannot connect to port 0") : Result.succeed(Peer.fromAddress(address))
   )
 }
 
@@ -65,7 +65,8 @@ const withoutFile = (given: Given): Effect.Effect<Configuration, CliFailure> =>
       Effect.provideService(ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env })),
       Effect.catchTag("ConfigurationError", (error) => failure("configuration", error.message))
     )
-    if (Option.isNone(found)) return yield* failure("usage", "--via needs the name of the cluster: add --cluster NAME")
+    if (Option.isNone(found))
+      return yield* failure("usage", "--via also needs the name of the cluster; add --cluster NAME")
     return found.value
   })
 
@@ -105,7 +106,10 @@ const withFile = (given: Given): Effect.Effect<Configuration, CliFailure> =>
     requireConfiguration(given.config),
     ({ kind }) => kind === "nothingConfigured" && Option.isSome(given.cluster),
     ({ message }) =>
-      failure("nothingConfigured", `--cluster needs a node to connect to: add --via HOST:PORT. Otherwise, ${message}`)
+      failure(
+        "nothingConfigured",
+        `--cluster also needs a node to connect to; add --via HOST:PORT. Without --via, ${message}`
+      )
   )
 
 /** Creates an observer of the cluster that the flags describe. */
@@ -114,7 +118,7 @@ export const enter = Effect.fnUntraced(function* (given: Given): Effect.fn.Retur
   if (Option.isSome(via) && Result.isFailure(via.value)) {
     return yield* failure(
       "usage",
-      `--via is wrong: expected HOST:PORT or an address such as tls://HOST:PORT: ${via.value.failure}`
+      `invalid value for --via: expected HOST:PORT or an address such as tls://HOST:PORT (${via.value.failure})`
     )
   }
   const isFileless = Option.isSome(given.via) && Option.isNone(given.config)
@@ -123,7 +127,7 @@ export const enter = Effect.fnUntraced(function* (given: Given): Effect.fn.Retur
   const { observer, problem, transports } = prepared
   if (observer === undefined) {
     const broken = transports.find(({ transport }) => transport === undefined)
-    return yield* failure("configuration", problem ?? broken?.problem ?? "there is no transport")
+    return yield* failure("configuration", problem ?? broken?.problem ?? "no transport is configured")
   }
   const named = Option.toArray(Option.flatMap(via, (read) => Result.getSuccess(read)))
   return { ...prepared, observer, first: named.length > 0 ? named : configuration.transports.flatMap(ownAddresses) }

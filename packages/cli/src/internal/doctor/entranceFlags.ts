@@ -4,17 +4,23 @@ import * as Flag from "effect/cli/Flag"
 export const flags = {
   via: Flag.String("via").pipe(
     Flag.withDescription(
-      "The node to connect to, without a configuration file: HOST:PORT, or an address such as tls://HOST:PORT"
+      "The node to connect to, as HOST:PORT or an address such as tls://HOST:PORT. Lets you work without a " +
+        "configuration file"
     ),
     Flag.optional
   ),
-  cluster: Flag.String("cluster").pipe(Flag.withDescription("With --via: the name of the cluster"), Flag.optional),
+  cluster: Flag.String("cluster").pipe(
+    Flag.withDescription("The name of the cluster, when you use --via"),
+    Flag.optional
+  ),
   cookieFile: Flag.File("cookie-file").pipe(
-    Flag.withDescription("With --via: the file with the cookie. Default: GC_COOKIE, GC_COOKIE_FILE, or ~/.gc.cookie"),
+    Flag.withDescription(
+      "The file that contains the cookie, when you use --via. Default: GC_COOKIE, GC_COOKIE_FILE, or ~/.gc.cookie"
+    ),
     Flag.optional
   ),
   security: Flag.Literals("security", ["psk", "plain"]).pipe(
-    Flag.withDescription("With --via: how connections are secured. Default: psk"),
+    Flag.withDescription("How to secure the connection, when you use --via. Default: psk"),
     Flag.optional
   )
 }

@@ -44,7 +44,7 @@ const exchange = (host: string, port: number, request: Buffer): Effect.Effect<Bu
     socket.on("data", (bytes) => {
       size += bytes.length
       parts.push(bytes)
-      if (size > maxAnswer) fail("its answer is too long for an epmd")
+      if (size > maxAnswer) fail("the response is too long to come from epmd")
     })
     socket.on("end", () => {
       socket.destroy()
@@ -54,7 +54,7 @@ const exchange = (host: string, port: number, request: Buffer): Effect.Effect<Bu
   })
 
 const line = /^name (.*) at port (\d+)$/
-const notEpmd = "it does not answer as an epmd does"
+const notEpmd = "the response does not come from epmd"
 
 interface Listed {
   readonly name: string
@@ -118,7 +118,7 @@ export const checkEpmd = (settings: Settings, node: string | undefined): Effect.
     )
     const problems = findings.filter((each) => each !== undefined)
     if (problems.length === 0)
-      return [ok("epmd", about, `it lists ${listed.length} ${listed.length === 1 ? "name" : "names"}`)]
+      return [ok("epmd", about, `epmd lists ${listed.length} ${listed.length === 1 ? "name" : "names"}`)]
     return problems
   })
   return Effect.forEach(

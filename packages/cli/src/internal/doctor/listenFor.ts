@@ -6,7 +6,7 @@ import { type CliFailure, failure } from "../failure.ts"
 
 /** The time to listen for beacons. */
 export const listenFor = Flag.String("for").pipe(
-  Flag.withDescription('The time to listen for gossip, such as "10 seconds" or 10s. Default: 6 seconds'),
+  Flag.withDescription('How long to listen for gossip beacons, such as "10 seconds" or 10s. Default: 6 seconds'),
   Flag.optional
 )
 
@@ -31,7 +31,10 @@ export const lengthOf = (flag: Option.Option<string>): Effect.Effect<Duration.Du
       Option.match(durationOf(text), {
         onNone: () =>
           Effect.fail(
-            failure("usage", '--for is wrong: expected a duration up to an hour, such as "10 seconds" or 10s')
+            failure(
+              "usage",
+              'invalid value for --for: expected a duration of up to an hour, such as "10 seconds" or 10s'
+            )
           ),
         onSome: (length) => Effect.succeed(length)
       })

@@ -212,15 +212,15 @@ const checkPlan = (plan: Plan): Effect.Effect<ReadonlyArray<Finding>> => {
   const at = (target: string) => `${target.includes(":") ? `[${target}]` : target}:${plan.port}`
   const missing = plan.missing.map((name) => failed("multicast", name, "no_interface"))
   if (plan.ways.length === 0 && missing.length === 0)
-    return Effect.succeed([failed("multicast", "", "no_interface", `none has an ${plan.family} address`)])
+    return Effect.succeed([failed("multicast", "", "no_interface", `no interface has an ${plan.family} address`)])
   return Effect.forEach(plan.ways, (way) => {
-    const about = `${at(way.target)} by ${way.name}`
+    const about = `${at(way.target)} via ${way.name}`
     return Effect.scoped(tryWay(plan, way)).pipe(
       Effect.match({
         onFailure: (code) => failed("multicast", about, "no_multicast", code),
         onSuccess: (heard) =>
           heard
-            ? ok("multicast", about, `this machine receives its own ${what}`)
+            ? ok("multicast", about, `this machine receives its own ${what} packets`)
             : failed("multicast", about, "no_multicast", what)
       })
     )

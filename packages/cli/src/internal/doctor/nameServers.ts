@@ -92,8 +92,8 @@ export const checkNameServers = (settings: Settings): Effect.Effect<ReadonlyArra
       Effect.promise(() => askServer(server, names, type)).pipe(
         Effect.timeoutOrElse({ duration: timeout, orElse: () => Effect.succeed("ETIMEOUT") }),
         Effect.map((code) => {
-          if (code === undefined) return ok("dns", server, `it answers queries for ${domain}`)
-          return warning("dns", server, reasons[code] ?? "server_failed", `${code}, asked for ${domain}`)
+          if (code === undefined) return ok("dns", server, `the server answers queries for ${domain}`)
+          return warning("dns", server, reasons[code] ?? "server_failed", `${code} when looking up ${domain}`)
         })
       ),
     { concurrency: 8 }

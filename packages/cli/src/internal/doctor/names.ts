@@ -32,7 +32,7 @@ const checkName = (name: string, instances: ReadonlyMap<string, string>, own: Ow
   if (name !== own.name || instance === own.instance) return undefined
   return own.anyPort
     ? warning("names", name, "name_in_use", `at ${address}`)
-    : failed("names", name, "name_conflict", `one runs already, at ${address}`)
+    : failed("names", name, "name_conflict", `one is already running at ${address}`)
 }
 
 /** Checks that no two nodes have the same name, because the second one cannot join. */
@@ -40,5 +40,13 @@ export const checkNames = (own: Own, examined: ReadonlyArray<Examined>): Readonl
   const names = instancesOf(examined)
   const found = [...names].map(([name, each]) => checkName(name, each, own)).filter((each) => each !== undefined)
   if (found.length > 0 || names.size === 0) return found
-  return [ok("names", "", names.size === 1 ? "one other node" : `${names.size} nodes with different names`)]
+  return [
+    ok(
+      "names",
+      "",
+      names.size === 1
+        ? "found one other node, and no name conflict"
+        : `found ${names.size} nodes, all with different names`
+    )
+  ]
 }

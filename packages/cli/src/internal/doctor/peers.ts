@@ -73,7 +73,10 @@ const examinePeer = Effect.fnUntraced(function* ({ peer, sources }: Listed, obse
   const { node, steps } = diagnosis
   const broken = steps.findLast((each) => !each.ok)
   if (diagnosis.ok || broken === undefined) {
-    const answer = node === undefined ? "it answers" : `${node.name} answers, up since ${since(node.generation)}`
+    const answer =
+      node === undefined
+        ? "the peer responds"
+        : `${node.name} responds, and has been up since ${since(node.generation)}`
     return { peer, sources, diagnosis, finding: ok("peer", about, answer) } satisfies Examined
   }
   return { peer, sources, diagnosis, finding: findingOf(about, broken, sources) } satisfies Examined
@@ -103,7 +106,7 @@ export const examinePeers = <E, R>(options: {
       const about = `${Peer.format(each.peer)} (${each.sources.join(", ")})`
       yield* report(
         isOwn(each) || node === undefined
-          ? ok("peer", about, "it is this node")
+          ? ok("peer", about, "this peer is the node itself")
           : // Virtual machines behind NAT often all have one address, such as 10.0.2.15.
             failed("peer", about, "same_address")
       )
@@ -119,7 +122,11 @@ export const examinePeers = <E, R>(options: {
     )
     if (others.length > maxPeers) {
       yield* report(
-        skipped("peer", "", `${countOf(others.length - maxPeers)} more were not checked: the limit is ${maxPeers}`)
+        skipped(
+          "peer",
+          "",
+          `skipped another ${countOf(others.length - maxPeers)}, because doctor checks at most ${maxPeers}`
+        )
       )
     }
     return examined

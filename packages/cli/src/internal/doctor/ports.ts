@@ -97,13 +97,13 @@ const leadsElsewhere = Effect.fnUntraced(function* ({ isUncertified, observer }:
   const who = observer === undefined ? undefined : nameIn(yield* observer.diagnose(Peer.fromAddress(address)))
   if (who !== undefined) return failed("advertise", text, "another_node", who)
   return isUncertified
-    ? skipped("advertise", text, "the certificate of this node is invalid, so it cannot be dialed")
+    ? skipped("advertise", text, "cannot connect to this address, because the node's certificate is invalid")
     : failed("advertise", text, "another_program")
 })
 
 const unreachable = (text: string, error: unknown): Finding => {
   const reason = error instanceof TransportError ? error.reason : undefined
-  if (reason?._tag === "Refused") return failed("advertise", text, "nobody_there", "the connection is refused")
+  if (reason?._tag === "Refused") return failed("advertise", text, "nobody_there", "the connection was refused")
   if (reason?._tag === "HostUnknown") return failed("advertise", text, "host_unknown", reason.code)
   return failed("advertise", text, "not_reachable", reason?.message ?? messageOf(error))
 }
@@ -129,8 +129,8 @@ const leadsHere = Effect.fnUntraced(function* (
     const answered = tag === "SecurityFailed" || tag === "Reset" || tag === "Closed"
     return answered ? yield* leadsElsewhere(ports, address) : unreachable(text, dialed.failure)
   }
-  if (dialed.success === undefined) return unreachable(text, new Error(`no answer within ${dialTimeout}`))
-  if (dialed.success) return ok("advertise", text, "it leads to this machine")
+  if (dialed.success === undefined) return unreachable(text, new Error(`no response within ${dialTimeout}`))
+  if (dialed.success) return ok("advertise", text, "this address reaches this machine")
   return yield* leadsElsewhere(ports, address)
 })
 
@@ -146,7 +146,7 @@ const listenBriefly = Effect.fnUntraced(function* (ports: Ports, security: LinkS
   const where = advertises(ports.entry)
     ? `transport.${ports.entry.key}`
     : listener.addresses.map(Address.format).join(" ")
-  const findings: Array<Finding> = [ok("listen", where, "this node can listen there")]
+  const findings: Array<Finding> = [ok("listen", where, "the node can listen here")]
   for (const address of listener.addresses) findings.push(yield* leadsHere(ports, address, security, token))
   const leadHere = listener.addresses.filter((_, index) => findings[index + 1]?.status === "ok")
   return { findings, addresses: leadHere, instance: undefined } satisfies Found as Found
@@ -168,22 +168,26 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
   const { node: found, steps } = yield* observer.diagnose(Peer.fromAddress(address))
   const last = steps.at(-1)
   if (found === undefined && last?.reason?.startsWith("certificate_") === true) {
-    const detail = `a process with a certificate listens there, probably this node, but it cannot be queried: ${last.detail}`
+    const detail =
+      "a process with a certificate is listening here; it is probably this node, but doctor cannot query it: " +
+      `${last.detail}`
     // The step `tls` has reported the cause if it is in the files.
     if (ports.isUncertified) return only(skipped("listen", where, detail))
     return only({ ...failed("listen", where, last.reason), detail, remedy: last.remedy ?? "" })
   }
-  if (found === undefined) return only(failed("listen", where, "port_taken", "it is not a node of this cluster"))
+  if (found === undefined)
+    return only(failed("listen", where, "port_taken", "the process is not a node in this cluster"))
   if (node !== undefined && found.name !== node) return only(failed("listen", where, "port_taken_by_node", found.name))
-  const here = ok("listen", where, `${found.name} already listens there`)
+  const here = ok("listen", where, `${found.name} is already listening here`)
   const advertised = yield* Effect.forEach(found.addresses, (each) =>
     Effect.gen(function* () {
       const text = Address.format(each)
       const diagnosis = yield* observer.diagnose(Peer.fromAddress(each))
-      if (diagnosis.node?.instance === found.instance) return ok("advertise", text, "it leads to this node")
+      if (diagnosis.node?.instance === found.instance)
+        return ok("advertise", text, "this address reaches the running node")
       if (diagnosis.node !== undefined) return yield* leadsElsewhere(ports, each)
       const broken = diagnosis.steps.find((step) => !step.ok)
-      return failed("advertise", text, "nobody_there", broken?.detail ?? "no answer")
+      return failed("advertise", text, "nobody_there", broken?.detail ?? "no response")
     })
   )
   const addresses = found.addresses.filter((_, index) => advertised[index]?.status === "ok")
@@ -209,7 +213,7 @@ const checkLoopbackOnly = Effect.fnUntraced(function* (entry: ConfiguredTranspor
     // A server listens on the first address of a name.
     const bound = yield* Effect.option(Effect.tryPromise(() => lookup(host)))
     if (Option.isSome(bound) && isLoopback(bound.value.address)) {
-      return [warning("listen", about, "loopback_name", `${host} is ${bound.value.address}`)]
+      return [warning("listen", about, "loopback_name", `${host} resolves to ${bound.value.address}`)]
     }
   }
   const isUnmet = advertise?.host.includes("/") === true && !/^(127\.|::1\/)/.test(advertise.host)
@@ -242,5 +246,5 @@ export const checkPorts = (ports: Ports): Effect.Effect<Found> => {
 /** The findings for a transport that cannot be created. */
 export const unusable = (key: string, error: unknown): ReadonlyArray<Finding> => [
   failed("listen", `transport.${key}`, "transport_unusable", messageOf(error)),
-  skipped("advertise", `transport.${key}`, "this needs a transport")
+  skipped("advertise", `transport.${key}`, "cannot check this without a working transport")
 ]

@@ -32,6 +32,6 @@ export const lineOfSummary = ({ counts, ok }: Summary): string => {
     count(counts.skipped, "skipped")
   ]
   return ok
-    ? `${paint.green("no problem found")} (${rest.join(", ")})`
-    : `${paint.red(counts.failed === 1 ? "one problem" : count(counts.failed, "problems"))} (${rest.join(", ")})`
+    ? `${paint.green("no problems found")} (${rest.join(", ")})`
+    : `${paint.red(counts.failed === 1 ? "1 problem" : count(counts.failed, "problems"))} (${rest.join(", ")})`
 }

@@ -12,10 +12,10 @@ const rowsOf = ({ peers = [] }: Seen) =>
 export const linesOfSeen = (seen: Seen): ReadonlyArray<string> => {
   const { error, listens, source } = seen
   if (error !== undefined)
-    return [`${paint.bold(printable(source))}  ${paint.red("no answer")}`, `  ${printable(error)}`]
+    return [`${paint.bold(printable(source))}  ${paint.red("no response")}`, `  ${printable(error)}`]
   const rows = rowsOf(seen)
   const count = rows.length === 1 ? "1 peer" : `${rows.length} peers`
-  const none = listens ? "no beacon received" : "it answers, but lists no peers"
+  const none = listens ? "no beacons received" : "the source responds, but lists no peers"
   const width = Math.max(0, ...rows.map(({ name }) => name.length))
   return [
     `${paint.bold(printable(source))}  ${rows.length === 0 ? paint.yellow(none) : paint.green(count)}`,

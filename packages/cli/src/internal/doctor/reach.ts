@@ -63,7 +63,7 @@ const found = ({ configuration, context }: Entrance, complain: (text: string) =>
 
 const brokenStep = (diagnosis: Diagnosis): string => {
   const step = diagnosis.steps.findLast((each) => !each.ok)
-  return `${diagnosis.peer}: ${step === undefined ? "it did not send its name" : `${step.step}: ${step.detail}`}`
+  return `${diagnosis.peer}: ${step === undefined ? "the peer did not send its name" : `${step.step}: ${step.detail}`}`
 }
 
 /**
@@ -104,10 +104,10 @@ export const reach = (entrance: Entrance, known: ReadonlyArray<Peer.Peer> = []):
       Effect.flatMap((head) => {
         const node = Option.flatten(head)
         if (Option.isSome(node)) return Effect.succeed(node.value)
-        const why = reasons.size === 0 ? ["discovery lists no node"] : [...reasons]
-        const hint = "run gcluster doctor for details"
+        const why = reasons.size === 0 ? ["discovery found no peers"] : [...reasons]
+        const hint = 'run "gcluster doctor" to find out why'
         return Effect.fail(
-          failure("failed", ["no node can be reached:", ...why.map((each) => `  ${each}`), hint].join("\n"))
+          failure("failed", ["cannot reach any node:", ...why.map((each) => `  ${each}`), hint].join("\n"))
         )
       })
     )

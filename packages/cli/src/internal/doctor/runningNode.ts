@@ -15,7 +15,7 @@ export const queryRunningNode = (
 ): Effect.Effect<ReadonlyArray<Finding>> =>
   Effect.map(Effect.result(observer.peers(Peer.fromAddress(address))), (answer) => {
     if (Result.isFailure(answer))
-      return [skipped("running", name, `it does not report its peers: ${answer.failure.detail}`)]
+      return [skipped("running", name, `the node did not report its peers: ${answer.failure.detail}`)]
     const { peers } = answer.success
     const connected = peers.filter(({ state }) => state === "connected").length
     const missed = peers.flatMap((peer): ReadonlyArray<Finding> => {
@@ -25,8 +25,15 @@ export const queryRunningNode = (
       const { detail, reason, remedy } = failure
       const about = nameOf(peer)
       return [
-        { step: "running", about, status: "warning", reason, detail: `${name} cannot connect: ${detail}`, remedy }
+        {
+          step: "running",
+          about,
+          status: "warning",
+          reason,
+          detail: `${name} cannot connect to this peer: ${detail}`,
+          remedy
+        }
       ]
     })
-    return [ok("running", name, `it is connected to ${countOf(connected)}`), ...missed]
+    return [ok("running", name, `the node is connected to ${countOf(connected)}`), ...missed]
   })

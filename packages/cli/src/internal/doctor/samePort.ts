@@ -32,6 +32,13 @@ export const checkSamePort = ({ options, transports }: Configuration): ReadonlyA
   return places.flatMap((place, index) => {
     const other = places.slice(0, index).find((each) => meets(each, place))
     if (other === undefined) return []
-    return [failed("listen", `transport.${place.key}`, "port_twice", `${place.port}, as transport.${other.key}`)]
+    return [
+      failed(
+        "listen",
+        `transport.${place.key}`,
+        "port_twice",
+        `port ${place.port} is also used by transport.${other.key}`
+      )
+    ]
   })
 }

@@ -33,7 +33,7 @@ export const defaultListening: Duration.Duration = Duration.seconds(6)
 export interface Seen {
   /** The key of its entry in the configuration. */
   readonly key: string
-  /** The name of the source, such as `epmd:rosa`. */
+  /** The name of the source, such as `epmd:web-1`. */
   readonly source: string
   /** The peers that it lists; absent if it did not answer. */
   readonly peers?: ReadonlyArray<Peer>

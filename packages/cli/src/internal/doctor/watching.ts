@@ -103,14 +103,14 @@ export const watchCluster = (entrance: Entrance, output: Output): Effect.Effect<
       let delay = delays.first
       if (!(yield* watchNode(entrance, by, state, output))) yield* Effect.sleep(delay)
       const known = others(state.view, by)
-      yield* output.say(`the link to ${by.node.name} ended: connecting to another node`)
+      yield* output.say(`lost the link to ${by.node.name}; connecting to another node`)
       for (;;) {
         const next = yield* Effect.result(reach(entrance, known))
         if (Result.isSuccess(next)) {
           by = next.success
           break
         }
-        yield* output.say(`${next.failure.message}\ntrying again in ${Duration.toSeconds(delay)} s`)
+        yield* output.say(`${next.failure.message}\nretrying in ${Duration.toSeconds(delay)} s`)
         yield* Effect.sleep(delay)
         delay = Math.min(delay * 2, delays.last)
       }

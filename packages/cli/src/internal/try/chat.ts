@@ -29,11 +29,14 @@ const textOf = (event: ClusterEvent): string | undefined => {
     case "Down":
       return `${paint.red("-")} ${name} is down: ${Reason.explain(event.reason).detail}`
     case "Suspected":
-      return `${paint.yellow("?")} ${name} is silent`
+      return `${paint.yellow("?")} ${name} is not responding`
     case "Recovered":
       return `${paint.green("+")} ${name} is back`
     case "NameConflict":
-      return `${paint.red("!")} two nodes have the name ${name}: stop one and start it with another name, "gcluster try NAME"`
+      return (
+        `${paint.red("!")} two nodes are called ${name}; stop one of them, then run "gcluster try NAME" to give ` +
+        "it another name"
+      )
     default:
       return undefined
   }
@@ -76,7 +79,7 @@ const send = Effect.fnUntraced(function* (cluster: Service, chat: ByteChannel, l
   const text = process.stdin.isTTY ? yield* execute(cluster, line, json) : line
   if (text === undefined) return
   if (process.stdin.isTTY && (yield* others(cluster)).length === 0) {
-    return yield* note("(no other node is here)")
+    return yield* note("(not sent, because no other node is here)")
   }
   yield* Effect.ignore(cluster.awaitMembers(2, { timeout: "Infinity" }))
   yield* chat.broadcast(Buffer.from(Schema.encodeSync(Line)({ text })))

@@ -9,10 +9,10 @@ import * as Effect from "effect/Effect"
 import { recordOfMember } from "../doctor/printMembers.ts"
 import { note, paint, print, printable, printJson } from "../output.ts"
 
-const help = `/who    lists the members, with state, uptime and address
-/help   prints this list
-//...   sends a line that begins with one "/"
-Every other line is sent to all other nodes. Ctrl-C or Ctrl-D leaves.`
+const help = `/who    lists the members, with their state, uptime and address
+/help   shows this list
+//...   sends a line that starts with a single "/"
+Anything else that you type is sent to all other nodes. Press Ctrl-C or Ctrl-D to leave.`
 
 const colours = { alive: paint.green, suspect: paint.yellow, unreachable: paint.yellow } as const
 
@@ -51,7 +51,8 @@ export const execute = (cluster: Service, line: string, json: boolean): Effect.E
   if (command === "/help") return Effect.as(note(help), undefined)
   return Effect.as(
     note(
-      `there is no command ${printable(command)}, only /who and /help; to send this line, begin it with two slashes`
+      `unknown command ${printable(command)}; the commands are /who and /help. To send this line as a message, ` +
+        "start it with two slashes."
     ),
     undefined
   )

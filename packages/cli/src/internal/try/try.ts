@@ -47,7 +47,8 @@ const variablesOf = (name: string): Readonly<Record<string, string>> => {
 const nameInUse = (name: string): CliFailure =>
   failure(
     "failed",
-    `the name ${name} is in use on this machine by another gc or Erlang node: choose another name with ${program()} try NAME`
+    `another gc or Erlang node on this machine already uses the name ${name}; choose a different name with ` +
+      `${program()} try NAME`
   )
 
 const announce = (cluster: Service, json: boolean): Effect.Effect<void> => {
@@ -56,7 +57,8 @@ const announce = (cluster: Service, json: boolean): Effect.Effect<void> => {
   return Effect.andThen(
     print(`${paint.bold(name)} has joined the cluster "${dev}" at ${addresses.map(Address.format).join(" ")}`),
     note(
-      `Run this in a second terminal: ${program()} try\nLines that you type in one appear in the other. /who lists the members, /help all commands. Ctrl-C or Ctrl-D leaves.`
+      `Run this in a second terminal: ${program()} try\nWhatever you type in one terminal appears in the ` +
+        "other. Type /who to list the members, or /help for all commands. Press Ctrl-C or Ctrl-D to leave."
     )
   )
 }
@@ -99,7 +101,10 @@ export const runTry = Effect.fnUntraced(function* (
   if (Option.isSome(wanted)) {
     const name = wanted.value
     if (Result.isFailure(NodeName.parse(`${name}@127.0.0.1`))) {
-      return yield* failure("usage", `"${name}" is not a node name: expected letters, digits, "_" or "-", such as "a"`)
+      return yield* failure(
+        "usage",
+        `"${name}" is not a valid node name: expected letters, digits, "_" or "-", such as "a"`
+      )
     }
     if ((yield* used).has(name)) return yield* nameInUse(name)
     return yield* Effect.catchTag(run(name), "NameTaken", () => nameInUse(name))
@@ -110,7 +115,11 @@ export const runTry = Effect.fnUntraced(function* (
   yield* first.pipe(
     Effect.retry({ while: (error) => error._tag === "NameTaken", times: 30 }),
     Effect.catchTag("NameTaken", () =>
-      failure("failed", `every free name was registered by another program: choose one with ${program()} try NAME`)
+      failure(
+        "failed",
+        `other programs registered every name that gcluster tried; choose a name yourself with ${program()} try ` +
+          "NAME"
+      )
     )
   )
 }, Effect.scoped)

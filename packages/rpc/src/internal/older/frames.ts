@@ -31,7 +31,7 @@ export const makeFrames = <In, Out>(): Frames<In, Out> => {
       } catch (error) {
         // A parser that has failed accepts no more frames.
         parser = undefined
-        return `the version of effect there may be another one (${String(error)})`
+        return `the other node may be using a different version of effect (${String(error)})`
       }
     }
   }

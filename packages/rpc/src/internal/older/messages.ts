@@ -1,5 +1,5 @@
 /**
- * The messages of calls in the release `cf2a487` (GC/1 section 11.3). Each begins with `kind u8 · instance of the caller 16 · client u32`,
+ * The messages of calls in the release 0.0.2 (GC/1 section 11.3). Each begins with `kind u8 · instance of the caller 16 · client u32`,
  * in both directions. The rest is its body.
  */
 import * as Option from "effect/Option"
@@ -44,7 +44,7 @@ export const read = (message: Uint8Array): Message | string => {
   const bytes = Buffer.from(message.buffer, message.byteOffset, message.length)
   const of = bytes[0] as number
   if (bytes.length < headLength || of > kind.refusal) {
-    return `a message of kind ${of} with ${bytes.length} bytes is unknown or incomplete`
+    return `received an unknown or incomplete message (kind ${of}, ${bytes.length} bytes)`
   }
   const instance = bytes.toString("hex", 1, clientAt)
   return { kind: of, instance, client: bytes.readUInt32BE(clientAt), body: message.subarray(headLength) }

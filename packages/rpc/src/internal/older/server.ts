@@ -8,7 +8,7 @@ import * as messages from "./messages.ts"
 
 const { kind } = messages
 
-/** A member of `cf2a487` that calls this node. */
+/** A member of 0.0.2 that calls this node. */
 interface Caller {
   readonly node: string
   readonly instance: string
@@ -72,7 +72,7 @@ const onTally = (caller: Caller, body: Uint8Array): string | void => {
   return states === undefined ? messages.malformed : notify(caller, kind.tally, 0, messages.Tally.encode(states))
 }
 
-/** Opens the channels for callers of `cf2a487` until the scope closes. Returns a function that passes their calls to a server. */
+/** Opens the channels for callers of 0.0.2 until the scope closes. Returns a function that passes their calls to a server. */
 export const serveOlder = Effect.fnUntraced(function* (
   calls: Calls,
   served: string,

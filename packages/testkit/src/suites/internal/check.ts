@@ -36,7 +36,7 @@ export const within = <A, E, R>(
     Effect.flatMap(Effect.forkDetach(restore(effect)), (fiber) => {
       const late = Effect.andThen(
         sleepWhileRunning(Duration.toMillis(time)),
-        Effect.die(new Error(`${what}: timeout after ${Duration.format(time)}`))
+        Effect.die(new Error(`${what}: timed out after ${Duration.format(time)}`))
       )
       return restore(Effect.raceFirst(Fiber.join(fiber), late)).pipe(
         Effect.onExit(() => Effect.sync(() => fiber.interruptUnsafe()))

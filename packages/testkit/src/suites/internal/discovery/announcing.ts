@@ -67,7 +67,7 @@ export const announcing: DiscoverySection = {
         yield* awaitAnnounced(subject, 1)
         yield* quiet.stop
         yield* aWhile
-        assert.strictEqual(yield* subject.world.announced!, 1, "its end withdraws no other node")
+        assert.strictEqual(yield* subject.world.announced!, 1, "stopping it must not withdraw any other node")
         yield* running.stop
       })
     },
@@ -115,12 +115,12 @@ export const announcing: DiscoverySection = {
         const failures = subject.capabilities.polls ? 2 : 1
         const running = yield* run(subject, contextOf("a"))
         yield* awaitAnnounced(subject, 1)
-        yield* subject.soon("changing the world", fail)
+        yield* subject.soon("changing the fixture", fail)
         const before = running.lookups.length
         const failed = until(
           () => running.lookups.slice(before).filter((lookup) => lookup._tag === "Unknown").length >= failures
         )
-        yield* subject.soon("failed looks", failed)
+        yield* subject.soon("failed lookups", failed)
         assert.strictEqual(yield* subject.world.announced!, 1)
       })
     }

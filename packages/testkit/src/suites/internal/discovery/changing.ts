@@ -16,10 +16,10 @@ import {
 } from "./subject.ts"
 
 const awaitFailure = (subject: Subject, running: Run, from = 0) =>
-  awaitLookup(subject, running, "a failed look", (lookup) => lookup._tag === "Unknown", from)
+  awaitLookup(subject, running, "a failed lookup", (lookup) => lookup._tag === "Unknown", from)
 
 const set = (subject: Subject, peers: ReadonlyArray<Peer>) =>
-  subject.soon("changing the world", subject.world.set!(peers))
+  subject.soon("changing the fixture", subject.world.set!(peers))
 
 /** All peers except the last, and all except the first. */
 const halves = (subject: Subject) => {
@@ -46,7 +46,10 @@ export const changing: DiscoverySection = {
         }
         for (const lookup of running.lookups) {
           assert.notStrictEqual(lookup._tag, "Unknown")
-          assert.isTrue(isOneOf(subject, lookup, allowed), `this set never existed: ${JSON.stringify(lookup)}`)
+          assert.isTrue(
+            isOneOf(subject, lookup, allowed),
+            `the source emitted a set that never existed: ${JSON.stringify(lookup)}`
+          )
         }
       })
     },
@@ -89,7 +92,7 @@ export const changing: DiscoverySection = {
           until(() => isSet(running.lookups.at(-1), second))
         )
         yield* aWhile
-        assert.isTrue(isSet(running.lookups.at(-1), second), "no later look differs")
+        assert.isTrue(isSet(running.lookups.at(-1), second), "later lookups must emit the same set")
       })
     },
     {
@@ -105,7 +108,7 @@ export const changing: DiscoverySection = {
         yield* awaitSet(subject, running, next)
         assert.isFalse(
           running.lookups.some((lookup) => isSet(lookup, all)),
-          "the old set is gone"
+          "the source must not emit the old set"
         )
       })
     },
@@ -134,32 +137,35 @@ export const failing: DiscoverySection = {
         yield* awaitSet(subject, running, all)
         for (let round = 0; round < 2; round++) {
           const before = running.lookups.length
-          yield* subject.soon("changing the world", subject.world.fail!)
+          yield* subject.soon("changing the fixture", subject.world.fail!)
           yield* awaitFailure(subject, running, before)
           yield* aWhile
           const failed = running.lookups.length
           const sources = new Set<string>()
           for (const lookup of running.lookups.slice(before, failed)) {
             if (lookup._tag === "Unknown") sources.add(lookup.source)
-            else assert.isFalse(sources.has(lookup.source), "a source that has failed emits no set")
+            else assert.isFalse(sources.has(lookup.source), "a source that is failing must not emit a set")
           }
           yield* set(subject, all)
           yield* awaitSet(subject, running, all, failed)
         }
         for (const lookup of running.lookups) {
-          assert.isTrue(isOneOf(subject, lookup, [all]), `this set never existed: ${JSON.stringify(lookup)}`)
+          assert.isTrue(
+            isOneOf(subject, lookup, [all]),
+            `the source emitted a set that never existed: ${JSON.stringify(lookup)}`
+          )
         }
       })
     },
     {
       name: "emits a failed first look, and finds its peers later",
       run: Effect.fnUntraced(function* (subject) {
-        yield* subject.soon("changing the world", subject.world.fail!)
+        yield* subject.soon("changing the fixture", subject.world.fail!)
         const running = yield* run(subject, contextOf("a"))
         yield* awaitFailure(subject, running)
         assert.isTrue(
           running.lookups.every((lookup) => lookup.set === undefined),
-          "no set is known before"
+          "the source must not emit a set before a lookup succeeds"
         )
         yield* set(subject, subject.capabilities.peers)
         yield* awaitSet(subject, running, subject.capabilities.peers)
@@ -168,7 +174,7 @@ export const failing: DiscoverySection = {
     {
       name: "can be created without a network, and finds its peers later",
       run: Effect.fnUntraced(function* (subject) {
-        yield* subject.soon("changing the world", subject.world.fail!)
+        yield* subject.soon("changing the fixture", subject.world.fail!)
         const source = yield* subject.rebuilt
         const running = yield* run(subject, contextOf("a"), undefined, source)
         for (let failures = 0; failures < (subject.capabilities.polls ? 3 : 1); failures++) {
@@ -176,7 +182,7 @@ export const failing: DiscoverySection = {
         }
         assert.isTrue(
           running.lookups.every((lookup) => lookup.set === undefined),
-          "no set is known before"
+          "the source must not emit a set before a lookup succeeds"
         )
         yield* set(subject, subject.capabilities.peers)
         yield* awaitSet(subject, running, subject.capabilities.peers)
@@ -185,7 +191,7 @@ export const failing: DiscoverySection = {
     {
       name: "names the source in the error of a failed look",
       run: Effect.fnUntraced(function* (subject) {
-        yield* subject.soon("changing the world", subject.world.fail!)
+        yield* subject.soon("changing the fixture", subject.world.fail!)
         const running = yield* run(subject, contextOf("a"))
         const lookup = yield* awaitFailure(subject, running)
         assert.strictEqual(lookup._tag === "Unknown" && lookup.error._tag, "DiscoveryError")

@@ -23,13 +23,16 @@ export const hanging: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, all)
         const before = running.lookups.length
-        yield* subject.soon("changing the world", subject.world.hang!)
-        yield* awaitLookup(subject, running, "a failed look", (lookup) => lookup._tag === "Unknown", before)
+        yield* subject.soon("changing the fixture", subject.world.hang!)
+        yield* awaitLookup(subject, running, "a failed lookup", (lookup) => lookup._tag === "Unknown", before)
         const failed = running.lookups.length
-        yield* subject.soon("changing the world", subject.world.set!(all))
+        yield* subject.soon("changing the fixture", subject.world.set!(all))
         yield* awaitSet(subject, running, all, failed)
         for (const lookup of running.lookups) {
-          assert.isTrue(isOneOf(subject, lookup, [all]), `this set never existed: ${JSON.stringify(lookup)}`)
+          assert.isTrue(
+            isOneOf(subject, lookup, [all]),
+            `the source emitted a set that never existed: ${JSON.stringify(lookup)}`
+          )
         }
       })
     },
@@ -41,7 +44,7 @@ export const hanging: DiscoverySection = {
         yield* first.stop
         yield* aWhile
         const before = yield* openNow(subject)
-        yield* subject.soon("changing the world", subject.world.hang!)
+        yield* subject.soon("changing the fixture", subject.world.hang!)
         for (let round = 0; round < 3; round++) {
           const running = yield* run(subject, contextOf("a"))
           yield* aWhile

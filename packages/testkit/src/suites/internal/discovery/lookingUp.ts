@@ -29,11 +29,14 @@ export const lookingUp: DiscoverySection = {
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, subject.capabilities.peers)
         const first = running.lookups.findIndex(({ set }) => set !== undefined)
-        assert.isTrue(isSet(running.lookups[first], subject.capabilities.peers), "no other set is emitted first")
-        assert.isBelow(first, subject.parts, "nothing is emitted first")
+        assert.isTrue(
+          isSet(running.lookups[first], subject.capabilities.peers),
+          "the first set must be the complete one"
+        )
+        assert.isBelow(first, subject.parts, "the source must not emit anything before the complete set")
         const names = new Set((subject.source.sources ?? [subject.source]).map((source) => source.name))
         for (const lookup of running.lookups) {
-          assert.isTrue(names.has(lookup.source), `"${lookup.source}" is the name of the source`)
+          assert.isTrue(names.has(lookup.source), `"${lookup.source}" must be the name of the source`)
           if (lookup._tag === "Peers") {
             for (const peer of lookup.peers) assert.isTrue(peer.source !== undefined && names.has(peer.source))
           }
@@ -51,7 +54,7 @@ export const lookingUp: DiscoverySection = {
           for (const peer of lookup.peers) {
             assert.isTrue(peer.address !== undefined || peer.name !== undefined)
             if (peer.address === undefined) continue
-            assert.isTrue(Address.isDialable(peer.address), `${Address.format(peer.address)} is dialable`)
+            assert.isTrue(Address.isDialable(peer.address), `${Address.format(peer.address)} must be dialable`)
             assert.deepStrictEqual(Address.parseUnsafe(Address.format(peer.address)), { ...peer.address })
           }
         }
@@ -66,7 +69,7 @@ export const lookingUp: DiscoverySection = {
         const running = yield* run(subject, named)
         const others = subject.capabilities.peers.slice(1)
         yield* subject.soon(
-          "a look with the others",
+          "a lookup that finds the other nodes",
           until(() =>
             running.lookups.some((lookup) => isSet(lookup, subject.capabilities.peers) || isSet(lookup, others))
           )
@@ -103,7 +106,7 @@ export const lookingUp: DiscoverySection = {
           yield* running.stop
           const before = running.lookups.length
           yield* aWhile
-          assert.strictEqual(running.lookups.length, before, "it emits no more looks")
+          assert.strictEqual(running.lookups.length, before, "an interrupted source must not emit more lookups")
         }
         yield* awaitSet(subject, yield* run(subject, contextOf("a")), subject.capabilities.peers)
       })
@@ -116,7 +119,7 @@ export const lookingUp: DiscoverySection = {
         yield* awaitSet(subject, second, subject.capabilities.peers)
         yield* first.stop
         yield* aWhile
-        if (!subject.capabilities.ends) assert.isUndefined(second.exit(), "the other continues")
+        if (!subject.capabilities.ends) assert.isUndefined(second.exit(), "the other node's source must keep running")
         yield* awaitSet(subject, yield* run(subject, contextOf("c")), subject.capabilities.peers)
       })
     }
@@ -132,7 +135,7 @@ export const finalSet: DiscoverySection = {
       run: Effect.fnUntraced(function* (subject) {
         const running = yield* run(subject, contextOf("a"))
         yield* subject.soon(
-          "the end of the looks",
+          "the end of the lookups",
           until(() => running.exit() !== undefined)
         )
         assert.strictEqual(running.exit()?._tag, "Success")
@@ -167,7 +170,7 @@ export const polling: DiscoverySection = {
       run: Effect.fnUntraced(function* (subject) {
         const running = yield* run(subject, contextOf("a"))
         yield* subject.soon(
-          "four looks",
+          "four lookups",
           until(() => running.lookups.length >= subject.parts + 3)
         )
       })
@@ -189,7 +192,7 @@ export const polling: DiscoverySection = {
         if (subject.capabilities.announces) yield* aWhile
         else {
           yield* subject.soon(
-            "the end of the looks",
+            "the end of the lookups",
             until(() => running.exit() !== undefined)
           )
         }

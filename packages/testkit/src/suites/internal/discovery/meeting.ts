@@ -30,7 +30,7 @@ const finds = (subject: Subject, running: Run, node: DiscoveryContext, port: num
   awaitLookup(
     subject,
     running,
-    `a look that finds ${node.self.name} at port ${port}`,
+    `a lookup that finds ${node.self.name} at port ${port}`,
     (lookup) => lookup._tag === "Peers" && has(lookup, node, port),
     running.lookups.length
   )
@@ -39,7 +39,7 @@ const loses = (subject: Subject, running: Run, node: DiscoveryContext, port: num
   awaitLookup(
     subject,
     running,
-    `a look without ${node.self.name} at port ${port}`,
+    `a lookup that no longer finds ${node.self.name} at port ${port}`,
     (lookup) => lookup._tag === "Peers" && lookup.set !== undefined && !has(lookup, node, port),
     Math.max(0, running.lookups.length - 1)
   )
@@ -70,7 +70,7 @@ export const meeting: DiscoverySection = {
           yield* awaitLookup(
             subject,
             running,
-            "a look",
+            "a lookup",
             (lookup) => lookup._tag === "Peers" && lookup.set !== undefined
           )
         }

@@ -36,7 +36,9 @@ export type DiscoverySection = Section<Subject, DiscoveryCapabilities>
 export const makeSubject = Effect.fnUntraced(function* (world: DiscoveryWorld, capabilities: DiscoveryCapabilities) {
   const patience = Duration.fromInputUnsafe(capabilities.patience ?? Duration.seconds(5))
   const soon: Subject["soon"] = (what, effect) => within(patience, what, effect)
-  const rebuilt = Effect.map(soon("the layer", Layer.build(world.layer)), (context) => Context.get(context, Discovery))
+  const rebuilt = Effect.map(soon("building the layer", Layer.build(world.layer)), (context) =>
+    Context.get(context, Discovery)
+  )
   for (const [capability, effect] of [
     ["changes", "set"],
     ["fails", "fail"],
@@ -44,7 +46,7 @@ export const makeSubject = Effect.fnUntraced(function* (world: DiscoveryWorld, c
     ["announces", "announced"]
   ] as const) {
     if (capabilities[capability] !== true) continue
-    assert.isDefined(world[effect], `the capability "${capability}" requires "${effect}" in the world`)
+    assert.isDefined(world[effect], `the capability "${capability}" requires "${effect}" in the fixture`)
   }
   const source = yield* rebuilt
   const subject: Subject = { source, rebuilt, parts: source.sources?.length ?? 1, world, capabilities, soon }
@@ -200,7 +202,7 @@ export const awaitSet = (subject: Subject, running: Run, peers: ReadonlyArray<Pe
   awaitLookup(
     subject,
     running,
-    `a look with ${peers.map(Peer.format).join(", ") || "no peers"}`,
+    `a lookup that finds ${peers.map(Peer.format).join(", ") || "no peers"}`,
     (lookup) => isSet(lookup, peers),
     from
   )

@@ -30,7 +30,7 @@ const fill = Effect.fnUntraced(function* (subject: Subject, from: End, to: End) 
     )
   )
   yield* awaitStall(subject, () => state.sent * size)
-  assert.isUndefined(sending.pollUnsafe(), "the sender waits")
+  assert.isUndefined(sending.pollUnsafe(), "the sender must wait")
   return { state, sending }
 })
 
@@ -63,7 +63,7 @@ export const backpressure: TransportSection = {
           }
         })
         yield* draining
-        assert.isAbove(state.sent, blockedAt, "the sender continues")
+        assert.isAbove(state.sent, blockedAt, "the sender must continue")
         yield* subject.soon("interrupting a send", Fiber.interrupt(sending))
       })
     },
@@ -123,7 +123,7 @@ export const backpressure: TransportSection = {
         const { sending } = yield* fill(subject, near, far)
         assert.isAtMost(yield* timed(subject.soon("closing with a blocked peer", near.close)), closeTimeout)
         const exit = yield* subject.soon("the end of a waiting send", Fiber.await(sending))
-        assert.isTrue(Exit.hasFails(exit), "it fails with a TransportError")
+        assert.isTrue(Exit.hasFails(exit), "it must fail with a TransportError")
       })
     },
     {
@@ -133,7 +133,7 @@ export const backpressure: TransportSection = {
         const { sending } = yield* fill(subject, near, far)
         assert.isAtMost(yield* timed(subject.soon("closing with unread bytes", far.close)), closeTimeout)
         const exit = yield* subject.soon("the end of a waiting send", Fiber.await(sending))
-        assert.isTrue(Exit.hasFails(exit), "it fails with a TransportError")
+        assert.isTrue(Exit.hasFails(exit), "it must fail with a TransportError")
       })
     },
     {

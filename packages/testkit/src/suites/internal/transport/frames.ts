@@ -76,14 +76,14 @@ export const frames: TransportSection = {
         const last = new Map(senders.map((sender) => [sender, -1]))
         for (let index = 0; index < received.length; index += 4) {
           const [sender, batch] = [numberIn(received[index]!, 0), numberIn(received[index]!, 1)]
-          assert.strictEqual(batch, last.get(sender)! + 1, "batches of a sender keep their order")
+          assert.strictEqual(batch, last.get(sender)! + 1, "batches from one sender must keep their order")
           last.set(sender, batch)
           for (let part = 0; part < 4; part++) {
             const frame = received[index + part]!
             assert.deepStrictEqual(
               [0, 1, 2].map((at) => numberIn(frame, at)),
               [sender, batch, part],
-              "batches do not mix"
+              "batches must not mix"
             )
           }
         }
@@ -132,7 +132,7 @@ export const frames: TransportSection = {
           assert.isAtLeast(far.bytesReceived(), counted + 1000)
           counted = far.bytesReceived()
         }
-        assert.isAtMost(counted - before, 10 * 1100, "no more than was received")
+        assert.isAtMost(counted - before, 10 * 1100, "the count must not exceed the bytes received")
       })
     }
   ]

@@ -119,14 +119,14 @@ export const interruption: TransportSection = {
         assert.deepStrictEqual(
           complete,
           arrived.flatMap((round) => Array.from({ length: parts }, (_, part) => [round, part] as const)),
-          "each received batch is complete, without frames of others"
+          "each received batch must be complete, with no frames from other batches"
         )
         assert.deepStrictEqual(
           arrived,
           arrived.toSorted((a, b) => a - b),
-          "in order"
+          "batches must arrive in order"
         )
-        for (const round of accepted) assert.include(arrived, round, "accepted batches arrive")
+        for (const round of accepted) assert.include(arrived, round, "every accepted batch must arrive")
       })
     },
     {

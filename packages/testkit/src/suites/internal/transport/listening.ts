@@ -40,7 +40,7 @@ export const listening: TransportSection = {
         for (const listener of [first, second]) {
           assert.isAbove(listener.addresses.length, 0)
           for (const address of listener.addresses) {
-            assert.isTrue(Address.isDialable(address), `${Address.format(address)} is dialable`)
+            assert.isTrue(Address.isDialable(address), `${Address.format(address)} must be dialable`)
             assert.include(subject.capabilities.protocols, address.protocol)
             assert.include(subject.transport.protocols, address.protocol)
           }

@@ -49,8 +49,8 @@ const assertRefused = Effect.fnUntraced(function* (subject: Subject, wrong: Link
   const accepting = yield* Effect.forkChild(accept(subject, listener))
   const attempt = tryDial(dialer, listener, { security: wrong })
   const exit = yield* subject.soon("the refusal of a wrong dialer", Effect.exit(attempt))
-  assert.isTrue(Exit.isFailure(exit) && Exit.hasFails(exit), "it fails with a TransportError")
-  assert.isUndefined(accepting.pollUnsafe(), "accept does not return it")
+  assert.isTrue(Exit.isFailure(exit) && Exit.hasFails(exit), "it must fail with a TransportError")
+  assert.isUndefined(accepting.pollUnsafe(), "accept must not return this connection")
   const near = yield* dial(subject, listener)
   yield* near.send([numbered(9, 1)])
   yield* receiveCount(subject, yield* Fiber.join(accepting), 1)
@@ -185,8 +185,8 @@ export const foreignCredentials: TransportSection = {
           "the refusal of foreign credentials",
           Effect.exit(tryDial(subject.transport, listener, subject))
         )
-        assert.isTrue(Exit.isFailure(exit) && Exit.hasFails(exit), "it fails with a TransportError")
-        assert.isUndefined(accepting.pollUnsafe(), "accept does not return it")
+        assert.isTrue(Exit.isFailure(exit) && Exit.hasFails(exit), "it must fail with a TransportError")
+        assert.isUndefined(accepting.pollUnsafe(), "accept must not return this connection")
       })
     }
   ]

@@ -78,7 +78,7 @@ export const stress: TransportSection = {
           })
           yield* subject.soon(`connection ${round}`, Effect.scoped(echoed))
         }
-        assert.isUndefined(serving.pollUnsafe(), "the listener continues")
+        assert.isUndefined(serving.pollUnsafe(), "the listener must keep running")
         yield* Fiber.interrupt(serving)
       })
     },

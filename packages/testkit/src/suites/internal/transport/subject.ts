@@ -127,7 +127,7 @@ export const accept = (subject: Subject, listener: Listener) =>
 
 export const addressOf = (listener: Listener): Address.Address => {
   const address = listener.addresses[0]
-  assert(address !== undefined, "a listener has an address")
+  assert(address !== undefined, "a listener must have an address")
   return address
 }
 
@@ -150,10 +150,10 @@ export const receiveCount = (subject: Subject, end: Connection, count: number) =
     const frames: Array<Uint8Array> = []
     while (frames.length < count) {
       const batch = yield* subject.soon(`receive after ${frames.length} of ${count} frames`, end.receive)
-      assert.isAbove(batch.length, 0, "a batch is never empty")
+      assert.isAbove(batch.length, 0, "a batch must never be empty")
       frames.push(...batch)
     }
-    assert.strictEqual(frames.length, count, "no additional frames are received")
+    assert.strictEqual(frames.length, count, "no additional frames may be received")
     return frames
   })
 
@@ -166,7 +166,7 @@ export const reasonOf = (subject: Subject, what: string, effect: Effect.Effect<u
         assert.strictEqual(error._tag, "TransportError")
         return Effect.succeed(error.reason)
       },
-      onSuccess: () => Effect.die(new Error(`${what}: it did not fail`))
+      onSuccess: () => Effect.die(new Error(`${what}: expected it to fail, but it succeeded`))
     })
   )
 
@@ -205,7 +205,7 @@ export const awaitStall = Effect.fnUntraced(function* (subject: Subject, bytesSe
   let before = -1
   while (bytesSent() !== before) {
     before = bytesSent()
-    assert.isAtMost(before, subject.buffered, "send accepted more bytes than `buffered` while the peer does not read")
+    assert.isAtMost(before, subject.buffered, "send accepted more bytes than `buffered` while the peer was not reading")
     yield* sleepWhileRunning(200)
   }
 })
