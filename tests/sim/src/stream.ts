@@ -81,9 +81,8 @@ export class Streams {
    */
   sent = 0
   bytes = 0
-  /** The number of writes to sockets, and of entries in lists of peers. */
-  writes = 0
-  entries = 0
+  /** The HEARTBEATs and ACKs, the other frames, the writes that begin with one of those others, and the entries of PEERS. */
+  readonly traffic = { heartbeats: 0, frames: 0, writes: 0, entries: 0 }
   /** Handshakes that reached AUTH, except those of a node with itself. */
   handshakes = 0
 
@@ -107,14 +106,23 @@ export class Streams {
     if (end.dark) return
     this.sent++
     this.bytes += sizeOf(message)
-    if (end.wroteAt !== this.#queue.now) this.writes++
-    end.wroteAt = this.#queue.now
-    if (message._tag === "Peers" || message._tag === "MorePeers") this.entries += message.peers.length
+    this.#count(end, message)
     if (message._tag === "Auth" && end.owner.host !== end.other.owner.host) this.handshakes++
     end.sending.push(message)
     if (end.stuck) return
     if (this.#isStuck(end)) this.#stick(end)
     else this.#transmit(end)
+  }
+
+  #count(end: End, message: Message): void {
+    const { traffic } = this
+    if (message._tag === "Heartbeat" || message._tag === "HeartbeatAck") traffic.heartbeats++
+    else {
+      traffic.frames++
+      if (end.wroteAt !== this.#queue.now) traffic.writes++
+      if (message._tag === "Peers" || message._tag === "MorePeers") traffic.entries += message.peers.length
+    }
+    end.wroteAt = this.#queue.now
   }
 
   #stick(end: End): void {

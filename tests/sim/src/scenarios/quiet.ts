@@ -68,7 +68,7 @@ const still = (name: string, loss: number, plan: Scenario["plan"]): Scenario => 
 /**
  * The number of messages in each heartbeat: one to every node, or to the four watchers and to a tenth of the others.
  */
-const restingMessages = (size: number): number => (size <= 16 ? size - 1 : 4 + (size - 1) / 10)
+export const restingMessages = (size: number): number => (size <= 16 ? size - 1 : 4 + (size - 1) / 10)
 
 const cost: Scenario = {
   name: "cost",

@@ -1,5 +1,7 @@
+import { limits } from "@gc/core/protocol"
 import type { Measurement, Run, Scenario } from "../run.ts"
 import type { Host } from "../world.ts"
+import { restingMessages } from "./quiet.ts"
 
 const plan: Scenario["plan"] = {
   short: { 20: 2, 50: 1 },
@@ -12,53 +14,45 @@ const small: Scenario["plan"] = { short: { 20: 2 }, default: { 20: 5, 50: 1 }, l
 /** Long enough for every digest to travel with a heartbeat, and for the requests that follow. */
 const window = 30_000
 
-interface Traffic {
-  readonly frames: number
-  readonly writes: number
-  readonly entries: number
-}
+const kinds = ["frames", "writes", "entries"] as const
 
-/** Causes an event, and returns what all nodes send in the following window. */
-const trafficOf = (run: Run, event: () => void): Traffic => {
-  const { streams } = run.world
-  const { entries, sent, writes } = streams
-  event()
-  run.world.runFor(window)
-  const traffic = { frames: streams.sent - sent, writes: streams.writes - writes, entries: streams.entries - entries }
-  run.quiet()
-  return traffic
-}
-
-/** The most that each event may send beyond the traffic of an idle cluster, by the number of nodes. */
-const bounds = (size: number): Readonly<Record<string, Traffic>> => {
+/** The most that each event may send besides heartbeats, by the number of nodes. Only a digest may go to every pair. */
+const bounds = (size: number): Readonly<Record<string, Record<(typeof kinds)[number], number>>> => {
   const pairs = size * size
+  // Short lists are sent whole.
+  const lists = size <= limits.longList + 2 ? size * pairs : 3 * size
   return {
-    "cold start": { frames: 7 * pairs, writes: 5 * pairs, entries: 10 * pairs },
-    death: { frames: pairs + 30 * size, writes: 15 * size, entries: 3 * size },
-    join: { frames: pairs + 30 * size, writes: 15 * size, entries: 3 * size },
-    "a tenth dies": { frames: 2 * pairs, writes: pairs / 2, entries: 3 * size },
-    "all change metadata": { frames: 1.2 * pairs, writes: 1.2 * pairs, entries: 0 },
-    "short pause": { frames: 10 * size, writes: 10 * size, entries: 0 }
+    "cold start": { frames: 8 * pairs, writes: 6 * pairs, entries: 10 * pairs + lists },
+    "short pause": { frames: 10 * size, writes: 10 * size, entries: 0 },
+    "all change metadata": { frames: pairs, writes: pairs, entries: 0 },
+    death: { frames: pairs + 10 * size, writes: 10 * size, entries: lists },
+    join: { frames: pairs + 15 * size, writes: 15 * size, entries: lists },
+    "a tenth dies": { frames: 1.5 * pairs, writes: pairs / 5 + 10 * size, entries: lists }
   }
 }
-
-const kinds = ["frames", "writes", "entries"] as const
 
 const traffic: Scenario = {
   name: "traffic",
   title: "discovery lists one seed: the frames, writes and entries of PEERS that each event costs",
-  measurements: (size) =>
-    Object.entries(bounds(size)).flatMap(([event, most]) =>
+  measurements: (size) => [
+    ...Object.entries(bounds(size)).flatMap(([event, most]) =>
       kinds.map((kind): Measurement => ({ name: `${event}, ${kind}`, max: most[kind] }))
     ),
+    // A window has three or four rounds of probes.
+    { name: "heartbeats/s of a node", max: 1.5 * restingMessages(size) }
+  ],
   plan,
   run: (run) => {
     const { world } = run
     world.directory.mode = "seed"
     const measure = (event: string, cause: () => void): void => {
-      const cost = trafficOf(run, cause)
-      const idle = trafficOf(run, () => undefined)
-      for (const kind of kinds) run.measure(`${event}, ${kind}`, Math.max(0, cost[kind] - idle[kind]))
+      const before = { ...world.streams.traffic }
+      cause()
+      world.runFor(window)
+      const after = world.streams.traffic
+      for (const kind of kinds) run.measure(`${event}, ${kind}`, after[kind] - before[kind])
+      run.measure("heartbeats/s of a node", (after.heartbeats - before.heartbeats) / (window / 1_000) / run.size)
+      run.quiet()
     }
     const last = world.hosts.at(-1) as Host
     measure("cold start", () => world.startAll(1_000))
