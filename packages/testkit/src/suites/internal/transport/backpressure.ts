@@ -2,6 +2,7 @@ import { assert } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
+import { within } from "../check.ts"
 import {
   type End,
   connect,
@@ -12,7 +13,7 @@ import {
   receiveCount,
   awaitStall,
   type Subject,
-  timed,
+  closeTimeout,
   type TransportSection
 } from "./subject.ts"
 
@@ -40,9 +41,6 @@ const patterned = (number: number): Uint8Array => {
   for (let index = 0; index < frame.length; index++) frame[index] = (number * 31 + index * 7) & 0xff
   return frame
 }
-
-/** The maximum time to close: one second, and half a second for a busy machine. */
-const closeTimeout = 1500
 
 export const backpressure: TransportSection = {
   name: "backpressure",
@@ -121,7 +119,7 @@ export const backpressure: TransportSection = {
       run: Effect.fnUntraced(function* (subject) {
         const { far, near } = yield* connect(subject)
         const { sending } = yield* fill(subject, near, far)
-        assert.isAtMost(yield* timed(subject.soon("closing with a blocked peer", near.close)), closeTimeout)
+        yield* within(closeTimeout, "closing with a blocked peer", near.close)
         const exit = yield* subject.soon("the end of a waiting send", Fiber.await(sending))
         assert.isTrue(Exit.hasFails(exit), "it must fail with a TransportError")
       })
@@ -131,7 +129,7 @@ export const backpressure: TransportSection = {
       run: Effect.fnUntraced(function* (subject) {
         const { far, near } = yield* connect(subject)
         const { sending } = yield* fill(subject, near, far)
-        assert.isAtMost(yield* timed(subject.soon("closing with unread bytes", far.close)), closeTimeout)
+        yield* within(closeTimeout, "closing with unread bytes", far.close)
         const exit = yield* subject.soon("the end of a waiting send", Fiber.await(sending))
         assert.isTrue(Exit.hasFails(exit), "it must fail with a TransportError")
       })
@@ -141,7 +139,7 @@ export const backpressure: TransportSection = {
       run: Effect.fnUntraced(function* (subject) {
         const { far, listener, near } = yield* connect(subject)
         yield* fill(subject, far, near)
-        assert.isAtMost(yield* timed(subject.soon("closing the listener", listener.close)), closeTimeout)
+        yield* within(closeTimeout, "closing the listener", listener.close)
         const reason = yield* reasonOf(
           subject,
           "a dial to it",

@@ -5,7 +5,7 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
 import * as Scope from "effect/Scope"
-import { until } from "../check.ts"
+import { until, within } from "../check.ts"
 import {
   accept,
   addressOf,
@@ -21,7 +21,7 @@ import {
   reasonOf,
   receiveCount,
   type Subject,
-  timed,
+  closeTimeout,
   type TransportSection
 } from "./subject.ts"
 
@@ -85,7 +85,7 @@ export const silentPeers: TransportSection = {
       run: Effect.fnUntraced(function* (subject) {
         const listener = yield* listen(subject)
         const silent = yield* openRaw(subject, listener)
-        assert.isAtMost(yield* timed(subject.soon("closing the listener", listener.close)), 1500)
+        yield* within(closeTimeout, "closing the listener", listener.close)
         yield* subject.soon("the end of the silent connection", silent.ended)
       })
     }

@@ -210,6 +210,5 @@ export const awaitStall = Effect.fnUntraced(function* (subject: Subject, bytesSe
   }
 })
 
-/** Runs an effect, and returns its duration in milliseconds. */
-export const timed = <E, R>(effect: Effect.Effect<unknown, E, R>) =>
-  Effect.map(Effect.timed(effect), ([duration]) => Duration.toMillis(duration))
+/** The maximum time to close: one second, and half a second for a busy machine. */
+export const closeTimeout = Duration.millis(1_500)
