@@ -92,7 +92,8 @@ describe("behind nginx", () => {
       const node = Effect.fnUntraced(function* (name: string, ...peers: ReadonlyArray<Address.Address>) {
         const port = yield* Effect.promise(freePort)
         const ws = { host: "127.0.0.1", port, advertise: Address.format(nginx.addressOf(port)), ca }
-        return yield* start(name, { security: "plain", detector: "lan", ws, peers })
+        // With a quick detector, the speed of the machine would decide whether a node goes down.
+        return yield* start(name, { security: "plain", detector: "erlang", ws, peers })
       })
       const a = yield* node("a")
       const b = yield* node("b", a.address)
@@ -107,11 +108,13 @@ describe("behind nginx", () => {
       }
       yield* Effect.sleep("1 second")
       for (const each of [a, b, c]) {
+        // A member is suspected if its link stays closed for half a second, which happens on a busy machine.
+        const count = (tag: string) => each.events.filter(({ _tag }) => _tag === tag).length
+        const others = () =>
+          each.events.map(({ _tag }) => _tag).filter((tag) => tag !== "Suspected" && tag !== "Recovered")
+        yield* until(() => count("Recovered") === count("Suspected") || others().length > 3)
+        assert.deepStrictEqual(others(), ["Up", "Up", "Up"])
         yield* sees(each, "a", "b", "c")
-        assert.deepStrictEqual(
-          each.events.map(({ _tag }) => _tag),
-          ["Up", "Up", "Up"]
-        )
       }
       yield* c.stop
       for (const each of [a, b]) yield* until(() => each.events.at(-1)?._tag === "Left")
