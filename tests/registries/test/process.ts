@@ -9,6 +9,7 @@ const { sourceAt } = (await import(pathToFileURL(module).href)) as { readonly so
 
 const program = Effect.gen(function* () {
   const { lookups } = yield* run(yield* sourceAt(url, { lease: "3 seconds" }), contextOf(name))
+  process.stdout.write("started\n")
   let last = ""
   while (true) {
     const now = lookups.at(-1) ?? ""

@@ -2,7 +2,7 @@ import type * as Discovery from "@gc/core/Discovery"
 import { node } from "@gc/harness/Child"
 import { start } from "@gc/harness/start"
 import type * as Duration from "effect/Duration"
-import type * as Effect from "effect/Effect"
+import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { fileURLToPath } from "node:url"
 
@@ -43,14 +43,14 @@ export interface Breakable extends Registry {
 const command = ({ module, url }: Pick<Registry, "module" | "url">, program: string, ...args: ReadonlyArray<string>) =>
   node(new URL(program, import.meta.url), fileURLToPath(module), url, ...args)
 
-/** Starts a process with one node (`process.ts`). `flags` are for Node.js. */
+/** Starts a process with one node (`process.ts`), and waits until the node runs. `flags` are for Node.js. */
 export const startProcess = (
   registry: Pick<Registry, "module" | "url">,
   name: string,
   { env = {}, flags = [] }: { readonly flags?: ReadonlyArray<string>; readonly env?: Record<string, string> } = {}
 ) => {
   const [executable = "", ...args] = command(registry, "process.ts", name)
-  return start([executable, ...flags, ...args], { name, env })
+  return Effect.tap(start([executable, ...flags, ...args], { name, env }), (program) => program.said("started\n"))
 }
 
 /** Starts a process with many nodes (`manyNodes.ts`). */
