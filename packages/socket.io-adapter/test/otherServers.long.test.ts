@@ -110,7 +110,7 @@ describe("serverSideEmitWithAck", () => {
     assert.instanceOf(outcome, Error)
     assert.match(
       outcome.message,
-      /^channel socket\.io to \d@127\.0\.0\.1: cannot send a message of 2\d{4} bytes, because maxMessageSize maxMessageSize, 10000: split it/
+      /^channel socket\.io to \d@127\.0\.0\.1: cannot send a message of 2\d{4} bytes, because maxMessageSize is 10000; split the message/
     )
     assert.deepStrictEqual((outcome as Error & { responses?: unknown }).responses, [])
   })

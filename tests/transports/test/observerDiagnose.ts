@@ -80,7 +80,7 @@ export const observerDiagnoses = (subject: TransportUnderTest): void => {
       from: [{}],
       step: "secure",
       reason: "mode_mismatch",
-      detail: /this one psk, the peer plain/,
+      detail: /this node uses psk and the peer uses plain/,
       row: "mode_mismatch"
     },
     {
@@ -89,7 +89,7 @@ export const observerDiagnoses = (subject: TransportUnderTest): void => {
       from: [mtls, tls("node-b")],
       step: "secure",
       reason: "mode_mismatch",
-      detail: /this one mtls, the peer plain/,
+      detail: /this node uses mtls and the peer uses plain/,
       row: "mode_mismatch"
     },
     {
@@ -98,7 +98,7 @@ export const observerDiagnoses = (subject: TransportUnderTest): void => {
       from: [plain],
       step: "secure",
       reason: "mode_mismatch",
-      detail: /this one plain, the peer psk/,
+      detail: /this node uses plain and the peer uses psk/,
       row: "mode_mismatch"
     },
     {
@@ -107,7 +107,7 @@ export const observerDiagnoses = (subject: TransportUnderTest): void => {
       from: [plain],
       step: "secure",
       reason: "mode_mismatch",
-      detail: /this one plain, the peer psk/,
+      detail: /this node uses plain and the peer uses psk/,
       row: "mode_mismatch"
     },
     {
@@ -116,7 +116,7 @@ export const observerDiagnoses = (subject: TransportUnderTest): void => {
       from: [plain],
       step: "secure",
       reason: "mode_mismatch",
-      detail: /this one plain, the peer mtls/,
+      detail: /this node uses plain and the peer uses mtls/,
       row: "mode_mismatch"
     },
     {
