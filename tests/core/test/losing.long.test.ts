@@ -68,6 +68,8 @@ describe("a node", () => {
       yield* TestClock.adjust("1 second")
       const again = yield* world.start("c", { peers: names })
       yield* until("a full mesh again", allSee([a, b, again], names), 15_000)
+      // Two dials may have crossed, and a node cannot leave on a stopped clock until the spare link has ended.
+      yield* TestClock.adjust("2 seconds")
       for (const node of [a, b]) assert.deepStrictEqual(eventsAbout(node, "c"), ["Up", "Left", "Up"])
     })
   )
