@@ -137,7 +137,12 @@ describe("an observer that counts presences", () => {
       const { a, count } = yield* mesh()
       yield* a.cluster.updateMetadata({ "presence.online": "1 7", "presence.note": "of the program" })
       assert.deepStrictEqual<unknown>(yield* count(), [
-        { name: "online", participants: nodesOf("a"), counted: 0, failure: "a@a: this presence is not open there" }
+        {
+          name: "online",
+          participants: nodesOf("a"),
+          counted: 0,
+          failure: "a@a: the presence is not open on that node"
+        }
       ])
     })
   )
