@@ -81,6 +81,16 @@ describe("silence in the ring", () => {
     expect(probed(node, neighbours)).toEqual([used!.name])
   })
 
+  it("causes no early probe if data was sent to a watcher of this node", () => {
+    const { neighbours, node } = inRing(10, 10)
+    const watcher = neighbours[9]!
+    const others = linksOf(neighbours.filter((each) => each !== watcher))
+    node.passHearing(1_500, ...others)
+    node.feed({ _tag: "Wake", activity: [{ link: watcher.link, heardAt: 0, sentAt: node.now }] })
+    node.passHearing(2_000, ...others)
+    expect(probed(node, neighbours)).toEqual([])
+  })
+
   it("causes no early probe if only a control frame was sent", () => {
     const { neighbours, node } = inRing(10, 10)
     const idle = neighbours[16]!
