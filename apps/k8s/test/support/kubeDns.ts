@@ -3,7 +3,7 @@ import { a, dnsServer, type Handler, srv, zone } from "@gc/harness/dnsServer"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 
-export interface Listed {
+interface Listed {
   readonly name: string
   readonly address: string
 }
@@ -16,7 +16,7 @@ export const resolvConf = (server: string): string =>
   `search ${namespace} svc.cluster.local cluster.local\nnameserver ${server}\noptions ndots:5\n`
 
 /** The DNS server of a Service with the port `gc`. */
-export interface KubeDns {
+interface KubeDns {
   /** Replaces the pods of the Service. */
   readonly list: (pods: ReadonlyArray<Listed>) => void
   /** The queried names, in order. */

@@ -6,7 +6,7 @@ import { type Kinds, readObject } from "./shapes.ts"
 export const readText = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8")
 
 /** Parses the documents of a manifest. Kubernetes uses YAML 1.1, in which 0444 is octal. */
-export const readYaml = (path: string): ReadonlyArray<unknown> => {
+const readYaml = (path: string): ReadonlyArray<unknown> => {
   const documents = parseAllDocuments(readText(path), { version: "1.1" })
   return [...documents].map((document) => {
     const [problem] = [...document.errors, ...document.warnings]
