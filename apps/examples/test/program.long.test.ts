@@ -39,8 +39,9 @@ describe("Program.run", () => {
     })
   )
 
-  it.live.skipIf(process.platform !== "linux")("continues when it cannot write to stdout, and reports that once", () =>
+  it.live("continues when it cannot write to stdout, and reports that once", ({ skip }) =>
     Effect.gen(function* () {
+      skip(process.platform !== "linux", "only Linux has /dev/full")
       const program = yield* run(
         `Program.run(Effect.forever(Effect.andThen(say("lost"), Effect.sleep("1 millis"))).pipe(
           Effect.timeoutOption("100 millis"),
