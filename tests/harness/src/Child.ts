@@ -9,8 +9,9 @@ export const patience = 60_000
 /** The number of characters kept of stdout and of stderr, the last ones. */
 const maxKept = 1 << 24
 
-/** The folder of Node's compile cache: the next process loads in a third of the time. */
-const compileCache = fileURLToPath(new URL("../node_modules/.cache/compile", import.meta.url))
+/** The folder of Node's compile cache, with which the next process loads in a third of the time. The tasks name a shared one. */
+const compileCache =
+  process.env["NODE_COMPILE_CACHE"] ?? fileURLToPath(new URL("../node_modules/.cache/compile", import.meta.url))
 
 export interface ChildOptions {
   /** The name in error messages. Default: the command. */
