@@ -1,15 +1,15 @@
 import { Child, node } from "@gc/harness/Child"
-import { releaseNames, unpackReleased } from "@gc/harness/released"
+import { releasesWithoutPresence, unpackReleased } from "@gc/harness/released"
 import { once } from "node:events"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { joinPair, settings } from "./support/nodes.ts"
 
 describe("a presence in a cluster with nodes of all releases", () => {
   it("works between the new nodes, and sends nothing to the released ones", { timeout: 180_000 }, async () => {
-    await Promise.all(releaseNames.map(unpackReleased))
+    await Promise.all(releasesWithoutPresence.map(unpackReleased))
     const { a, b } = await joinPair()
     const entry = a.presence("online").publish("ada", 1)
-    const released = releaseNames.map((release) => {
+    const released = releasesWithoutPresence.map((release) => {
       const seeds = [a, b].flatMap(({ self }) => self.addresses)
       const program = new URL("programs/released.mjs", import.meta.url)
       const child = new Child(node(program, release, settings("a").cookie as string, ...seeds), { name: release })

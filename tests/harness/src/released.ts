@@ -30,7 +30,7 @@ export type Release = keyof typeof releases
 export const allReleases = Object.keys(releases) as ReadonlyArray<Release>
 
 /** The releases that have no presence, and therefore let a program open its channels. */
-export const releaseNames: ReadonlyArray<Release> = ["2452f11", "cf2a487"]
+export const releasesWithoutPresence: ReadonlyArray<Release> = ["2452f11", "cf2a487"]
 
 /** The name of a release in output, such as `0.0.2`. */
 export const versionOf = (release: Release): string => releases[release].version
