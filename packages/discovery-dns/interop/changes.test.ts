@@ -2,13 +2,13 @@ import { assert, describe, it } from "@effect/vitest"
 import type * as Discovery from "@gc/core/Discovery"
 import * as Dns from "@gc/discovery-dns"
 import { freePort } from "@gc/harness/ports"
+import { markdownTable } from "@gc/harness/table"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
 import { afterAll } from "vitest"
 import { context, type Seen, seen } from "./clients.ts"
 import { type Lab, labs, type Zone } from "./lab.ts"
-import { table } from "./report.ts"
 
 const zone = (addresses: ReadonlyArray<string>, ttl = 30): Zone => ({
   hosts: { other: ["10.9.9.9"], ...(addresses.length === 0 ? {} : { web: addresses }) },
@@ -173,4 +173,4 @@ describe.each(labs)("$name", ({ open }) => {
   )
 })
 
-afterAll(() => process.stdout.write(`\n${table(["server", "case", "seen", "ms"], lines)}\n`))
+afterAll(() => process.stdout.write(`\n${markdownTable([["server", "case", "seen", "ms"], ...lines]).join("\n")}\n`))

@@ -1,10 +1,10 @@
 import { assert, describe, it } from "@effect/vitest"
+import { markdownTable } from "@gc/harness/table"
 import * as Effect from "effect/Effect"
 import { afterAll } from "vitest"
 import { firstLookup, type Lookup, naive, type Seen, seen, withNode } from "./clients.ts"
 import { type Lab, labs } from "./lab.ts"
 import { withoutTcp } from "./relay.ts"
-import { table } from "./report.ts"
 import { endlessRows, minimalRows, namedAliases, type Row, rows, zone } from "./rows.ts"
 
 /**
@@ -86,5 +86,5 @@ describe("named without the additional section", () => {
 
 afterAll(() => {
   const versions = [...programs].map(([version, command]) => `${version}: ${command.slice(0, 300)}`)
-  process.stdout.write(`\n${versions.join("\n")}\n\n${table(titles, lines)}\n`)
+  process.stdout.write(`\n${versions.join("\n")}\n\n${markdownTable([titles, ...lines]).join("\n")}\n`)
 })

@@ -22,8 +22,8 @@ const padded = (rows: Rows, isRight: IsRight, minWidth: number): Rows => {
 }
 
 /** The lines of a table for a terminal. */
-export const textTable = (rows: Rows): ReadonlyArray<string> =>
-  padded(rows, () => false, 0).map((row) => row.join("  ").trimEnd())
+export const textTable = (rows: Rows, isRight: IsRight = () => false): ReadonlyArray<string> =>
+  padded(rows, isRight, 0).map((row) => row.join("  ").trimEnd())
 
 /** The lines of a Markdown table. */
 export const markdownTable = (rows: Rows, isRight: IsRight = () => false): ReadonlyArray<string> => {
