@@ -145,7 +145,7 @@ describe("the alerts, on scrapes of nodes in a simulated network", { timeout: 12
 })
 
 /**
- * The metrics of the release `cf2a487`, as `everyMetric.mjs` printed them there: kind, name, attributes and description.
+ * The metrics of release 0.0.2, as `everyMetric.mjs` printed them there: kind, name, attributes and description.
  * `Metric.value` finds a series by these four.
  */
 const released = JSON.parse(
@@ -182,7 +182,7 @@ describe("a node with TCP, WebSocket, DNS, epmd and gossip", () => {
     removeAll(machines)
   })
 
-  it("writes the metrics of cf2a487 as that release did", () => {
+  it("writes the metrics of 0.0.2 as that release did", () => {
     const lines = printed.series.filter(({ id }) => releasedNames.has(id)).map(lineOf)
     expect(new Set(lines)).toEqual(new Set(released))
   })

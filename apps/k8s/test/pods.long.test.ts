@@ -37,7 +37,7 @@ const makeNamespace = Effect.fnUntraced(function* (path: string, server: string)
       GC_HEALTH_PORT: `${yield* freePort("::")}`
     })
   })
-  /** Starts a pod with the variables of the manifests of cf2a487. */
+  /** Starts a pod with the variables of the manifests of 0.0.2. */
   const startOlder = Effect.fnUntraced(function* (pod: string, address: string) {
     return yield* startPod({
       ...files,

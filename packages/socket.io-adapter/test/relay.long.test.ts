@@ -44,7 +44,7 @@ const connectBoth = async (port: number) => {
 }
 
 describe("three processes that relay sessions", () => {
-  it("serve clients behind a round-robin balancer, next to a server of cf2a487, and let them reconnect after each kill", async () => {
+  it("serve clients behind a round-robin balancer, next to a server of 0.0.2, and let them reconnect after each kill", async () => {
     const [[a, b, c]] = await Promise.all([startThree(), unpackReleased("cf2a487")])
     const released = new Server("released", [a.address], "released", folderOf("cf2a487"))
     const { port = 0 } = await released.started()

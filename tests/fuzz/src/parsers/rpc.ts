@@ -1,4 +1,4 @@
-/** The heads of requests of `@gc/rpc`, and the calls of the release `cf2a487` in both directions. */
+/** The heads of requests of `@gc/rpc`, and the calls of release 0.0.2 in both directions. */
 import type { Call, Calls, OlderPort, Serving } from "@gc/core/Calls"
 import * as Effect from "effect/Effect"
 import type { FromClientEncoded, FromServerEncoded } from "effect/rpc/RpcMessage"
