@@ -1,11 +1,11 @@
 import { assert, describe } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import { until } from "@gc/harness/until"
+import { whileRunning } from "@gc/harness/whileRunning"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { contextOf, untilFinds, run } from "./nodes.ts"
-import { whileRunning } from "./pauses.ts"
 import { type Registry, startProcess } from "./registry.ts"
 
 /** Tests how long nodes are listed, and with which addresses. */

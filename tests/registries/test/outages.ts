@@ -1,9 +1,9 @@
 import { until } from "@gc/harness/until"
 import { assert, describe } from "@effect/vitest"
+import { whileRunning } from "@gc/harness/whileRunning"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { contextOf, untilFinds, run, type Running } from "./nodes.ts"
-import { whileRunning } from "./pauses.ts"
 import type { Breakable, SourceAt } from "./registry.ts"
 
 /** The options of the nodes that these tests start. */
