@@ -38,8 +38,15 @@ const problem =
   (status: Status) =>
   (step: Step, about: string, reason: Reason.Reason, seen?: string): Finding => {
     const { detail, remedy } = Reason.explain(reason, seen)
-    // In a command for a file, the file is the subject of the finding.
-    return { step, about, status, reason: Reason.codeOf(reason), detail, remedy: remedy.replace("FILE", () => about) }
+    // In a command for a file, the file is the subject of the finding. Names such as GC_COOKIE_FILE stay as they are.
+    return {
+      step,
+      about,
+      status,
+      reason: Reason.codeOf(reason),
+      detail,
+      remedy: remedy.replace(/\bFILE\b/, () => about)
+    }
   }
 
 /** Creates a finding for a failure. `seen` is what was observed: an address, an error code, a date. */
