@@ -24,7 +24,7 @@ describe("gcluster config check", () => {
     const { code, stderr, stdout } = await place.run(["config", "check", "gc.json"])
     assert.strictEqual(code, 0, stderr)
     assert.include(stdout, "gc.json is valid.")
-    assert.match(stdout, /node +a@127\.0\.0\.1 of the cluster "orders"/)
+    assert.match(stdout, /node +a@127\.0\.0\.1 in the cluster "orders"/)
     assert.match(stdout, /transport +tcp \(psk\) .*port=4370/)
     assert.match(stdout, /discovery +static nodes=\["b@127\.0\.0\.1:4371"\]/)
     assert.match(stdout, /discovery +dns domain=web\.test/)

@@ -71,7 +71,7 @@ describe("gcluster discover", () => {
         const outcome = yield* Effect.promise(() => place.run(["discover", "--config", "x.json", "--for", "2500ms"]))
         assert.include(outcome.stdout, "b@127.0.0.1  tls://127.0.0.1:4999")
         assert.match(outcome.stdout, /^gossip/m)
-        assert.match(outcome.stderr, /listening for 2\.5 s/)
+        assert.match(outcome.stderr, /listening for beacons for 2\.5 s/)
         assert.lengthOf(heard, 0)
         assert.isAbove(asked.length, 0)
         assert.notInclude(asked, registration)

@@ -137,7 +137,7 @@ describe("doctor on a separate machine", () => {
     const outcome = await doctor()
     assert.deepStrictEqual(problemsOf(outcome), [])
     const peers = findingsOf(outcome).filter(({ step }) => step === "peer")
-    assert.match(peers.map(({ detail }) => detail).join(), /b@10\.214\.0\.2 answers/)
+    assert.match(peers.map(({ detail }) => detail).join(), /b@10\.214\.0\.2 responds/)
     assert.lengthOf(b.events, 2)
     assert.notMatch(b.stderr, /WARN|ERROR/)
   })

@@ -117,7 +117,7 @@ describe("doctor, checking discovery by epmd,", () => {
         })
         const broken = yield* examined(listing(yield* fakeEpmd([])))
         const { detail } = reports(broken, "peer", "name_unknown")
-        assert.match(detail, /does not know "b"/)
+        assert.match(detail, /"b" is not registered with the epmd/)
         const known = yield* fakeEpmd([{ name: "b", port, extra: extraOf("b", port), known: true }])
         isWell(yield* examined(listing(known)), "peer")
       })

@@ -32,7 +32,7 @@ describe("gcluster keygen", () => {
     place.write("orders.cookie", "what the nodes share")
     const { code, stderr } = await place.run(["keygen", "--out", "orders.cookie", "--json"])
     assert.strictEqual(code, 1)
-    assert.include(stderr, "orders.cookie exists, and gcluster never overwrites a cookie")
+    assert.include(stderr, "orders.cookie already exists, and gcluster never overwrites a cookie")
     assert.strictEqual(readFileSync(join(place.folder, "orders.cookie"), "utf8"), "what the nodes share")
   })
 

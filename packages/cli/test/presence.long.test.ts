@@ -71,7 +71,10 @@ describe("gcluster presence", () => {
       "similar   1        ?",
       "workers   1        0        b@127.0.0.1"
     ])
-    assert.match(stderr, /^gcluster: cannot count similar: old@127\.0\.0\.1: .*upgrade gc on the older node\n$/)
+    assert.match(
+      stderr,
+      /^gcluster: cannot count the entries of similar: old@127\.0\.0\.1: .*upgrade gc on the older node\n$/
+    )
     assert.strictEqual(code, 1)
     assert.notMatch(released.stderr, /WARN.*observer/i)
   })

@@ -164,7 +164,7 @@ describe("a network that does not work", () => {
       network.scan = { joined: 0, problems: ["no interface eth7"] }
       yield* TestClock.adjust("1 minute")
       assert.deepStrictEqual(texts(), [
-        "unknown: discovery gossip: no network is available for 230.1.1.251 (the interface eth7 does not exist); retrying"
+        "unknown: discovery gossip: no network is available for 230.1.1.251 (no interface eth7); retrying"
       ])
       assert.deepStrictEqual(lookups.map(codeOf), ["no_multicast"])
       const gaps = scannedAt.slice(2).map((at, index) => at - scannedAt[index + 1]!)

@@ -58,7 +58,7 @@ describe.concurrent("with PostgreSQL", () => {
           ],
           { concurrency: 3 }
         )
-        assert.match(unreachable.message, /^the database cannot be reached: .*ECONNREFUSED/)
+        assert.match(unreachable.message, /^the database cannot be reached; .*ECONNREFUSED/)
         assert.match(pooler.message, /^PostgreSQL is behind a pooler in transaction mode/)
         assert.match(connections.message, /^the SQL client only opens one connection/)
       })

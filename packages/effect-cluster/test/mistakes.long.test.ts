@@ -40,7 +40,7 @@ describe("EffectCluster.layer", () => {
       const { nodes } = yield* makeNodes("a")
       const [a] = nodes as [TestNode]
       const error = yield* Effect.flip(a.build(EffectCluster.layer(), SqliteClient.layer({ filename, readonly: true })))
-      assert.match(error.message, /^the database cannot store entities: .*\(attempt to write a readonly database\)$/)
+      assert.match(error.message, /^the database cannot store entities; .*\(attempt to write a readonly database\)$/)
     })
   )
 

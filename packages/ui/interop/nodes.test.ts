@@ -151,7 +151,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(
       page,
       "#problems",
-      /^a and b do not see each other: when (a dials b|b dials a), nothing is listening on this port\.\n/
+      /^a and b do not see each other: when (a connects to b|b connects to a), nothing is listening on this port\.\n/
     )
   })
 })

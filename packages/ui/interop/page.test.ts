@@ -79,7 +79,7 @@ describe("the page", () => {
     expect(await focused()).toBe(nameOf(2))
     await page.keyboard.press("Enter")
     expect(await focused()).toBe("detail-name")
-    expect(await page.locator("#detail").innerText()).toContain("Seen by 2 of 2 other nodes; sees 2 of 2.")
+    expect(await page.locator("#detail").innerText()).toContain("Seen by 2 of 2 other nodes, and sees 2 of 2.")
     await page.keyboard.press("Escape")
     expect(await focused()).toBe(nameOf(2))
     expect(await page.locator("#detail").isHidden()).toBe(true)
