@@ -2,12 +2,14 @@ import { Child, node } from "@gc/harness/Child"
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { assert, it } from "vitest"
-import { asFirst, describeOnMachines, machine } from "../test/support/machine.ts"
+import { assert, describe, it } from "vitest"
+import { asFirst, machine, requireMachines } from "../test/support/machine.ts"
 
 const browsers = new URL("support/threeChats.mjs", import.meta.url)
 
-describeOnMachines("the chat in the browser", () => {
+describe("the chat in the browser", () => {
+  requireMachines()
+
   it("connects three servers, and drops the users of a killed one from those online", async () => {
     const home = mkdtempSync(join(tmpdir(), "gc-chat-"))
     // Processes that stay, such as Erlang's epmd, end with the first process.

@@ -1,10 +1,10 @@
-import { assert, it } from "@effect/vitest"
+import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { asFirst, describeOnMachines, firstOf, machine } from "./support/machine.ts"
+import { asFirst, firstOf, machine, requireMachines } from "./support/machine.ts"
 import { root } from "./support/snippets.ts"
 
 const program = (extension: string): string => join(root, `apps/examples/src/express/server.${extension}`)
@@ -12,7 +12,9 @@ const program = (extension: string): string => join(root, `apps/examples/src/exp
 /** A program that starts and queries two servers. */
 const two = fileURLToPath(new URL("support/twoServers.mjs", import.meta.url))
 
-describeOnMachines("two Express servers", { concurrent: true }, () => {
+describe("two Express servers", { concurrent: true }, () => {
+  requireMachines()
+
   it.live.each(["mjs", "cjs"])("list both members, and exchange a message: server.%s", (extension) =>
     Effect.gen(function* () {
       const home = yield* folder

@@ -1,4 +1,4 @@
-import { assert, it } from "@effect/vitest"
+import { assert, describe, it } from "@effect/vitest"
 import { node, type Outcome } from "@gc/harness/Child"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterAll, beforeAll } from "vitest"
-import { asFirst, describeOnMachines, firstOf, machine } from "./support/machine.ts"
+import { asFirst, firstOf, machine, requireMachines } from "./support/machine.ts"
 import { type Documented, examples, shown } from "./support/programs.ts"
 import { root } from "./support/snippets.ts"
 
@@ -57,7 +57,9 @@ const occupied = (port: number) =>
 
 const programs = [...shown, ...examples]
 
-describeOnMachines("each program in documents and examples,", { concurrent: true }, () => {
+describe("each program in documents and examples,", { concurrent: true }, () => {
+  requireMachines()
+
   beforeAll(() => {
     for (const program of shown) {
       mkdirSync(join(place, program.name), { recursive: true })

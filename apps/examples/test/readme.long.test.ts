@@ -1,11 +1,11 @@
-import { assert, it } from "@effect/vitest"
+import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { describeOnMachines, machine } from "./support/machine.ts"
+import { machine, requireMachines } from "./support/machine.ts"
 import { chatWithDns, codeOf } from "./support/snippets.ts"
 
 /** A folder next to src, where imports find the packages. */
@@ -34,7 +34,9 @@ const chatWith = Effect.fnUntraced(function* (program: string, env: Readonly<Rec
   return both
 })
 
-describeOnMachines("the two programs of the README", () => {
+describe("the two programs of the README", () => {
+  requireMachines()
+
   it.live("greet each other, and the first one reports that the other has left", () =>
     chatWith(codeOf("README.md", "ts")[0] ?? "")
   )

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
-import { describe, it, type TestOptions } from "vitest"
+import { beforeEach } from "vitest"
 
 /** Commands that create a network namespace with only loopback. The second one works for some users without root. */
 const machines = ["-n", "-rn"].map((flag) => ["unshare", flag, "sh", "-c", 'ip link set lo up && exec "$@"', "machine"])
@@ -10,14 +10,11 @@ const permitted = machines.find(([program = "", ...args]) => spawnSync(program, 
 export const machine = permitted ?? machines[0] ?? []
 
 /** Whether tests with such machines run. In CI they always do, since a skipped test could go unnoticed. */
-const isEnabled = permitted !== undefined || process.env["CI"] !== undefined
+export const isEnabled = permitted !== undefined || process.env["CI"] !== undefined
 
-/** Declares a suite whose tests need such machines. Without them, the suite and its hooks give way to one skipped test that says why. */
-export const describeOnMachines = (name: string, ...rest: [() => void] | [TestOptions, () => void]): void => {
-  const [options, declare] = rest.length === 1 ? [{}, rest[0]] : rest
-  if (isEnabled) describe(name, options, declare)
-  else it(name, ({ skip }) => skip("network namespaces need Linux, unshare, ip, and root or user namespaces"))
-}
+/** Skips the tests of the current suite if there are no such machines, and says why. */
+export const requireMachines = (): void =>
+  beforeEach(({ skip }) => skip(!isEnabled, "network namespaces need Linux, unshare, ip, and root or user namespaces"))
 
 /** The prefix that runs a command as process 1, like in a container. Signals have no default action there. */
 export const asFirst = ["unshare", "--pid", "--fork", "--kill-child"]
