@@ -156,11 +156,44 @@ describe("a watcher that has paused", () => {
   }
 
   it.for([
-    ["the length of the pause", [400], 100, 1_650],
-    ["the lengths of pauses that followed each other", [400, 600], 100, 2_250],
-    ["no more than until S", [1_000, 1_000, 1_000], 100, 3_000],
-    ["nothing once the pause was D ago", [400], 6_000, 1_250]
+    ["the length of the pause, less a tenth of the time since", [400], 100, 1_550],
+    ["the lengths of pauses that followed each other", [400, 600], 100, 1_950],
+    ["no more than until S, less a tenth of the time since", [1_000, 1_000, 1_000], 100, 2_700],
+    ["nothing once the pause has faded", [400], 6_000, 1_250]
   ] as const)("delays its report by %s", ([, pauses, gap, silence]) => {
     expect(reportedAfter(pauses, gap)).toBe(silence)
+  })
+})
+
+describe("a watcher whose probes are answered late", () => {
+  /** The time from the last byte of a member until it is reported, after these other members have answered after `delay`. */
+  const reportedAfter = (late: ReadonlyArray<number>, delay: number): number => {
+    const ring = heardFromAll()
+    run(ring, 2_000, [])
+    askAbout(ring, late)
+    run(ring, delay, late)
+    for (const index of [...late, 10]) ring.node.heartbeat(ring.neighbours[index]!.link)
+    return run(ring, 4_000, [10]).checks[0]!.after
+  }
+
+  it("reports without delay if the answers took less than a quarter of a heartbeat", () => {
+    expect(reportedAfter([14, 15, 16, 17], 200)).toBe(1_500)
+  })
+
+  it("hardly delays its report after one late answer, however late it was", () => {
+    expect([reportedAfter([14], 300), reportedAfter([14], 1_800)]).toEqual([1_650, 1_650])
+  })
+
+  it("delays its report by a tick for each late answer", () => {
+    expect(reportedAfter([14, 15, 16, 17], 300)).toBe(2_300)
+  })
+})
+
+describe("a member that is asked to confirm its metadata", () => {
+  it("is suspected after S if it does not answer, even though this node does not watch it", () => {
+    const ring = heardFromAll()
+    ring.node.feed({ _tag: "Confirm", name: ring.neighbours[16]!.name, since: ring.node.now })
+    run(ring, 3_000, [16])
+    expect(ring.node.events()).toEqual(["Suspected p16@host"])
   })
 })

@@ -1,0 +1,17 @@
+import type { NodeState } from "./state.ts"
+
+/** Lateness fades by this part of the time that passes. */
+const fading = 1 / 10
+
+/**
+ * The milliseconds by which this node delays its reports of overdue members (GC/1 section 5.9). Where CPU time is scarce,
+ * answers are late everywhere, and each report would make them later still.
+ */
+export const latenessOf = ({ lateness }: NodeState, now: number): number =>
+  Math.max(0, lateness.amount - Math.max(0, now - lateness.at) * fading)
+
+/** Records a sign of overload. It never delays a report beyond S. */
+export const addLateness = (state: NodeState, amount: number, now: number): void => {
+  const { probeWatchedAfter, suspectAfter } = state.times
+  state.lateness = { amount: Math.min(suspectAfter - probeWatchedAfter, latenessOf(state, now) + amount), at: now }
+}
