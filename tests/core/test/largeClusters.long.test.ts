@@ -85,4 +85,24 @@ describe("20 nodes that open a leader together", () => {
       assert.strictEqual(updates(), before)
     })
   )
+
+  it.effect("are all asked by a follower that has paused for so long that they may have declared it down", () =>
+    Effect.gen(function* () {
+      const { join, network, started } = yield* cluster
+      const leaders = yield* Effect.forEach(started, (node) => join(node))
+      yield* TestClock.adjust("4 seconds")
+      const [follower, slow] = [started[7], started[12]] as [TestNode, TestNode]
+      yield* network.pause(follower.host)
+      yield* TestClock.adjust("4600 millis")
+      yield* network.latency({ latency: "300 millis" }, [slow.host, follower.host])
+      yield* network.resume(follower.host)
+      const answer = yield* Effect.forkScoped(leaders[7]!.isSelf)
+      yield* TestClock.adjust("500 millis")
+      assert.isUndefined(answer.pollUnsafe())
+      yield* TestClock.adjust("200 millis")
+      assert.isDefined(answer.pollUnsafe())
+      yield* network.heal
+      yield* TestClock.adjust("2 seconds")
+    })
+  )
 })

@@ -42,6 +42,11 @@ export class Pause {
     return this.#wokeAt !== undefined
   }
 
+  /** Whether members may have declared this node down, so that it has missed their metadata. */
+  get isLong(): boolean {
+    return this.length > this.#handle.toleratedPause
+  }
+
   /** Asks these members, and returns whether all have answered since the pause. Without any, it looks for some for `settle` ms. */
   ask(members: ReadonlyArray<Member>, settle: number): boolean {
     const wokeAt = this.#wokeAt ?? 0

@@ -1,7 +1,8 @@
 import { tickBy } from "./emit.ts"
 import { limits } from "./limits.ts"
 import { sendHeartbeat } from "./links.ts"
-import type { LinkRecord, NodeState } from "./state.ts"
+import { expectReply } from "./silence.ts"
+import { type LinkRecord, memberOf, type NodeState } from "./state.ts"
 
 /** A current link, as the protocol sees it. */
 export interface LinkView {
@@ -56,6 +57,7 @@ export const confirm = (state: NodeState, name: string, since: number, now: numb
   if (link?.hasMeta !== true || (link.confirmation?.askedAt ?? -Infinity) >= since) return
   sendHeartbeat(state, link, now, true)
   link.confirmation = { seq: link.seq, askedAt: now, isAnswered: false }
+  expectReply(memberOf(state, link), now)
 }
 
 /** Whether every frame that a member had sent by `since` has arrived. */
