@@ -58,7 +58,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
 
     nodes.start("web-4", { version: "2.4.1" })
     await titled(page, "All 8 nodes are up and see each other")
-    await says(page, "#events", "web-4 restarted: version 2.4.1 instead of 2.4.0")
+    await says(page, "#events", "web-4 restarted: now running version 2.4.1 instead of version 2.4.0")
     expect(await page.locator("#versions").innerText()).toBe("1 of 8 nodes run 2.4.1, 7 of 8 nodes run 2.4.0.")
 
     await page.locator("#rows button", { hasText: "jobs-1@" }).click()
