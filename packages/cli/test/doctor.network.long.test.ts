@@ -124,7 +124,7 @@ describe("doctor on a separate machine", () => {
     const probes = findingsOf(await doctor()).filter(({ step }) => step === "multicast")
     assert.deepStrictEqual(
       probes.map(({ about, status }) => `${status} ${about}`),
-      ["ok 230.1.1.251:45892 via eth0 (10.214.0.1)", "ok 233.252.1.32:45892 by eth0 (10.214.0.1)"]
+      ["ok 230.1.1.251:45892 by eth0 (10.214.0.1)", "ok 233.252.1.32:45892 by eth0 (10.214.0.1)"]
     )
   })
 

@@ -214,7 +214,7 @@ const checkPlan = (plan: Plan): Effect.Effect<ReadonlyArray<Finding>> => {
   if (plan.ways.length === 0 && missing.length === 0)
     return Effect.succeed([failed("multicast", "", "no_interface", `no interface has an ${plan.family} address`)])
   return Effect.forEach(plan.ways, (way) => {
-    const about = `${at(way.target)} via ${way.name}`
+    const about = `${at(way.target)} by ${way.name}`
     return Effect.scoped(tryWay(plan, way)).pipe(
       Effect.match({
         onFailure: (code) => failed("multicast", about, "no_multicast", code),
