@@ -445,7 +445,7 @@ export const oneOrMore = <Given, Value, A extends About<Given | ReadonlyArray<Gi
  * configuration file, and as JSON in an environment variable.
  *
  * @category constructors
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const record = <Given, Value, A extends About<Readonly<Record<string, Given>>>>(
   item: Field<Given, Value>,
@@ -507,7 +507,7 @@ export const value =
  * protects the cluster, because a secret that is missing by mistake has to cause an error.
  *
  * @category combinators
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const nullAsAbsent = <F extends Field>(self: F): F => ({
   ...self,

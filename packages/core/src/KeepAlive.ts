@@ -2,7 +2,7 @@
  * Lets a process exit even though gc still has sockets and timers open. You only need this module if you are writing a
  * package that opens its own.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 
 /**
@@ -10,7 +10,7 @@
  * database client.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export interface Handle {
   unref(): unknown
@@ -32,7 +32,7 @@ const shared = ((globalThis as { [key]?: Shared })[key] ??= { handles: new Set()
  * is called. Call `untrack` after you close the handle, unless it emits a `close` event.
  *
  * @category combinators
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const track = <H extends object>(handle: H): H => {
   const { once, unref } = handle as { readonly once?: unknown; readonly unref?: unknown }
@@ -44,7 +44,7 @@ export const track = <H extends object>(handle: H): H => {
   return handle
 }
 
-/** Unregisters a handle that you have closed. @category combinators @since 0.2.0 */
+/** Unregisters a handle that you have closed. @category combinators @since 0.1.0 */
 export const untrack = (handle: object): void => void shared.handles.delete(handle as Handle)
 
 /**
@@ -52,7 +52,7 @@ export const untrack = (handle: object): void => void shared.handles.delete(hand
  * as soon as the app has finished its own work. Call `retain` to undo this.
  *
  * @category running
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const release = (): void => {
   shared.isReleased = true
@@ -63,7 +63,7 @@ export const release = (): void => {
  * Undoes `release`, so that gc's handles keep the process alive again.
  *
  * @category running
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const retain = (): void => {
   shared.isReleased = false

@@ -1,7 +1,7 @@
 /**
  * Describes the link to a member, including its round-trip time and the messages that are waiting to be sent.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 import type { NodeName } from "./NodeName.ts"
 
@@ -9,7 +9,7 @@ import type { NodeName } from "./NodeName.ts"
  * The state of the link that carries your messages to a member.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export interface LinkStatus {
   readonly name: NodeName

@@ -1,7 +1,7 @@
 /**
  * Describes a period in which messages between your node and a member may have been lost.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 import type { NodeName } from "./NodeName.ts"
 
@@ -9,7 +9,7 @@ import type { NodeName } from "./NodeName.ts"
  * A notice that messages to or from a member may have been lost.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export interface MessageGap {
   readonly member: NodeName

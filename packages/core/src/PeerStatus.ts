@@ -2,7 +2,7 @@
  * Describes whether a node is connected to one of its peers. If it isn't, the status says why, and when the node will
  * try again.
  *
- * @since 0.2.0
+ * @since 0.1.0
  */
 import type { Address } from "./Address.ts"
 import type { DiagnosisReason } from "./Diagnosis.ts"
@@ -13,7 +13,7 @@ import type { NodeName } from "./NodeName.ts"
  * Describes why the last attempt to connect to a peer failed.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export interface PeerFailure {
   /** When the attempt failed, in milliseconds since 1970. */
@@ -33,7 +33,7 @@ export interface PeerFailure {
  * slowest links.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export interface Peers {
   readonly peers: ReadonlyArray<PeerStatus>
@@ -59,7 +59,7 @@ export interface Peers {
  * - `held`: the node isn't trying to connect, for the reason in `heldBecause`.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export interface PeerStatus {
   /** The peer's name. It is missing as long as only the address is known. */

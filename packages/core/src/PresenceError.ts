@@ -1,12 +1,12 @@
 /**
  * The errors that you get when an entry can't be published. You can also import them from `Presence`.
  *
- * @since 0.3.0
+ * @since 0.1.0
  */
 import * as Schema from "effect/Schema"
 import { TaggedError } from "./TaggedError.ts"
 
-/** The key is invalid, the value is too long, or the value doesn't match the schema. @category errors @since 0.3.0 */
+/** The key is invalid, the value is too long, or the value doesn't match the schema. @category errors @since 0.1.0 */
 export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/EntryInvalid")("EntryInvalid", {
   detail: Schema.String
 }) {
@@ -15,7 +15,7 @@ export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/E
   }
 }
 
-/** The entry would take this node's entries over the limit of 1 MiB. @category errors @since 0.3.0 */
+/** The entry would take this node's entries over the limit of 1 MiB. @category errors @since 0.1.0 */
 export class PresenceFull extends TaggedError<PresenceFull>("@gc/core/PresenceFull")("PresenceFull", {
   bytes: Schema.Finite,
   limit: Schema.Finite
@@ -29,7 +29,7 @@ export class PresenceFull extends TaggedError<PresenceFull>("@gc/core/PresenceFu
  * Publishing or updating an entry failed. `presence` and `key` identify the entry, and `reason` says why.
  *
  * @category errors
- * @since 0.3.0
+ * @since 0.1.0
  */
 export class PresenceError extends TaggedError<PresenceError>("@gc/core/PresenceError")("PresenceError", {
   presence: Schema.String,

@@ -184,7 +184,7 @@ export interface Listener {
  * - `failed`: something else went wrong, such as running out of sockets. This result says nothing about the peer.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export type KnockResult = "accepted" | "refused" | "unanswered" | "failed"
 
@@ -201,7 +201,7 @@ export type KnockResult = "accepted" | "refused" | "unanswered" | "failed"
  * function that cancels the probe, after which `onResult` isn't called.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export type Knock = (address: Address.Address, timeout: number, onResult: (result: KnockResult) => void) => () => void
 

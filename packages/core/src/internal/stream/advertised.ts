@@ -10,7 +10,7 @@ import { type Advertise, selectorOf } from "./hostOptions.ts"
  * `127.0.0.1` unless `host` or `allowPlaintext` is set.
  *
  * @category options
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const listenHost = (
   settings: { readonly host: string | undefined },
@@ -41,7 +41,7 @@ const loopbackOf = (bound: string): string => (bound.includes(":") ? "::1" : "12
  * addresses don't change, you get the same array back.
  *
  * @category options
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const advertising = (
   settings: { readonly advertise: Advertise | undefined },

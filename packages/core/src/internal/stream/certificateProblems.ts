@@ -10,7 +10,7 @@ import { certificateNames, pemsOf, type TlsMaterial } from "./tlsModes.ts"
  * A problem that will make peers reject a certificate. Pass its `reason` and `seen` to `Reason.explain`.
  *
  * @category models
- * @since 0.2.0
+ * @since 0.1.0
  */
 export interface CertificateProblem {
   readonly reason:
@@ -46,7 +46,7 @@ const isRoot = (certificate: X509Certificate, roots: ReadonlyArray<X509Certifica
  * `now` is in milliseconds since 1970. If `cert` contains no certificate at all, no problems are reported.
  *
  * @category conversions
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const certificateProblems = (
   { ca, cert }: Pick<TlsMaterial, "ca" | "cert">,

@@ -23,7 +23,7 @@ const isCutOff = (pem: string): boolean => pem.lastIndexOf("-----BEGIN") > pem.l
  * - If the new files can't be used, the object stays as it is and the reason is logged once.
  *
  * @category utils
- * @since 0.2.0
+ * @since 0.1.0
  */
 export const followFiles = Effect.fnUntraced(function* <A extends object>(options: {
   /** The option that names the files, for the log. */
