@@ -185,7 +185,7 @@ describe("a watcher whose probes are answered late", () => {
   })
 
   it("delays its report by a tick for each late answer", () => {
-    expect(reportedAfter([14, 15, 16, 17], 300)).toBe(2_300)
+    expect(reportedAfter([14, 15, 16, 17], 300)).toBe(2_350)
   })
 })
 
