@@ -87,7 +87,7 @@ describe("two names", () => {
     for (const text of ["A@rosa", "a@rosa..", "a@rosa.example", "rosa", ""]) assert.isFalse(isSameName(text, "a@rosa"))
   })
 
-  it("may end with a dot on the wire, as in release 2452f11", () => {
+  it("may end with a dot on the wire, as in release 0.0.1", () => {
     assert.isTrue(isNodeName("a@rosa."))
     assert.isFalse(isNodeName("a@Rosa."))
     assert.isFalse(isNodeName("a@rosa.."))
