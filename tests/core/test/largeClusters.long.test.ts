@@ -105,4 +105,27 @@ describe("20 nodes that open a leader together", () => {
       yield* TestClock.adjust("2 seconds")
     })
   )
+
+  it.effect("wait for the oldest candidate if it pauses briefly while they settle", () =>
+    Effect.gen(function* () {
+      const { join, network, started } = yield* cluster
+      const [oldest, next, ...others] = started as [TestNode, TestNode, ...Array<TestNode>]
+      const first = yield* join(oldest)
+      yield* TestClock.adjust("100 millis")
+      const leaders = [first, ...(yield* Effect.forEach([next, ...others], (node) => join(node)))]
+      yield* TestClock.adjust("100 millis")
+      yield* network.latency({ latency: "100 millis" }, [oldest.host, next.host])
+      yield* network.pause(oldest.host)
+      yield* TestClock.adjust("3500 millis")
+      yield* network.resume(oldest.host)
+      const everLed = new Set<number>()
+      for (let step = 0; step < 200; step++) {
+        yield* TestClock.adjust("10 millis")
+        for (const [index, leader] of leaders.entries()) if (leader.isSelfUnsafe()) everLed.add(index)
+      }
+      assert.deepStrictEqual([...everLed], [0])
+      yield* network.heal
+      yield* TestClock.adjust("2 seconds")
+    })
+  )
 })
