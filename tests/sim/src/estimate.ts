@@ -39,11 +39,8 @@ const costs: Readonly<Record<string, number>> = {
   chaos: 1.32
 }
 
-/**
- * The time grows faster than the number of pairs: neighbours exchange lists of all others, and caches hold a smaller
- * part of the memory.
- */
-const growth = (size: number): number => (Math.min(size, 200) / 50) ** 2.6 * Math.max(1, size / 200) ** 3.2
+/** The time grows faster than the number of pairs, because caches hold a smaller part of the memory. */
+const growth = (size: number): number => (Math.min(size, 200) / 50) ** 2.4 * Math.max(1, size / 200) ** 2.6
 
 /** Scenarios with a fixed number of node-hours: a run with more nodes is shorter. */
 const fixedHours = new Set(["still", "loss1", "loss5"])

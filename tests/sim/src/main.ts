@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * The simulator of the protocol: `npm run sim -- [options]`, see docs/internals/how-gc-is-tested.md.
+ * The simulator of the protocol: `npm run sim -- [options]`, see tests/sim/README.md.
  *
  * It prints a table of measurements and their bounds (GC/1 section 8), and the command that repeats each seed that
  * missed one. The exit code is 0 if all bounds were met, 1 if one was missed, and 2 for an invalid argument.

@@ -48,7 +48,7 @@ export const log = (
 
 /** Schedules the next wake-up no later than `at`. */
 export const wakeBy = (state: NodeState, at: number): void => {
-  if (at < state.wakeAt) state.wakeAt = at
+  if (at < state.plannedWakeAt) state.plannedWakeAt = at
 }
 
 /** Schedules a detector tick at `at`. Ticks that are due almost together are merged. */

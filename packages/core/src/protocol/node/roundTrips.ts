@@ -54,14 +54,16 @@ export const onHeartbeatAck = (link: LinkRecord, seq: number, now: number): void
  */
 export const confirm = (state: NodeState, name: string, since: number, now: number): void => {
   const link = state.current.get(name)
-  if (link?.hasMeta !== true || (link.confirmation?.askedAt ?? -Infinity) >= since) return
+  if (link?.hasMeta !== true || isAsked(state, name, since)) return
   sendHeartbeat(state, link, now, true)
   link.confirmation = { seq: link.seq, askedAt: now, isAnswered: false }
   expectReply(memberOf(state, link), now)
 }
 
+/** Whether a member has been asked to confirm since that time. */
+export const isAsked = (state: NodeState, name: string, since: number): boolean =>
+  (state.current.get(name)?.confirmation?.askedAt ?? -Infinity) >= since
+
 /** Whether every frame that a member had sent by `since` has arrived. */
-export const isConfirmed = (state: NodeState, name: string, since: number): boolean => {
-  const confirmation = state.current.get(name)?.confirmation
-  return confirmation !== undefined && confirmation.isAnswered && confirmation.askedAt >= since
-}
+export const isConfirmed = (state: NodeState, name: string, since: number): boolean =>
+  isAsked(state, name, since) && state.current.get(name)?.confirmation?.isAnswered === true

@@ -197,3 +197,17 @@ describe("a member that is asked to confirm its metadata", () => {
     expect(ring.node.events()).toEqual(["Suspected p16@host"])
   })
 })
+
+describe("the heartbeats of watched members", () => {
+  it("postpone their probes, so that the node wakes only for its own heartbeats", () => {
+    const { neighbours, node } = heardFromAll()
+    let wakes = 0
+    for (let quarter = 0; quarter < 32; quarter++) {
+      const until = node.now + 250
+      for (; node.state.wakeAt <= until; wakes++) node.pass(node.state.wakeAt - node.now)
+      node.pass(until - node.now)
+      node.heartbeat(neighbours[watched[quarter % 4]!]!.link)
+    }
+    expect(wakes).toBeLessThanOrEqual(9)
+  })
+})

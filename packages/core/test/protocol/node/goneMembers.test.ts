@@ -1,0 +1,47 @@
+import { describe, expect, it } from "vitest"
+import { inRing } from "./inRing.ts"
+
+/** A mesh in which the link to one member has just closed. */
+const afterLoss = (size: number, isListed = false) => {
+  const { neighbours, node } = inRing(2, size - 2)
+  const [gone, ...others] = neighbours
+  if (isListed) node.lookup([{ name: gone!.name }])
+  node.frame(others[0]!.link, { _tag: "Peers", peers: [node.state.members.get(gone!.name)!] })
+  node.outputs = []
+  node.close(gone!.link)
+  return { node, links: others.map(({ link }) => link) }
+}
+
+describe("a member whose process has gone", () => {
+  /** Whether it is dialled again within 4 s, and within the 12 s after that. */
+  const redials = ({ links, node }: ReturnType<typeof afterLoss>): ReadonlyArray<boolean> => {
+    node.answerDials("refused")
+    expect(node.events()).toEqual(["Down(closed) p00@host"])
+    return [4_000, 12_000].map((millis) => {
+      node.passHearing(millis, ...links)
+      return node.answerDials("refused").length > 0
+    })
+  }
+
+  it("is dialled only later by the nodes of a large cluster", () => {
+    expect(redials(afterLoss(20))).toEqual([false, true])
+  })
+
+  it("is dialled again soon in a small cluster, or if discovery lists it", () => {
+    expect([redials(afterLoss(8))[0], redials(afterLoss(20, true))[0]]).toEqual([true, true])
+  })
+
+  it.for([
+    ["is down although a witness has received a byte shortly before the loss", 1_000, ["Down(closed) p00@host"]],
+    ["stays if a witness has received a byte since the loss", 10, []]
+  ] as const)("%s", ([, ageMs, events]) => {
+    const { links, node } = afterLoss(8)
+    const [redial] = node.take("Dial")
+    node.passHearing(800, ...links)
+    const { frame, link } = node.take("Send").find((each) => each.frame._tag === "Check")!
+    if (frame._tag === "Check") node.frame(link, { _tag: "Vouch", nonce: frame.nonce, verdict: "heard", ageMs })
+    expect(node.events()).toEqual(["Suspected p00@host"])
+    node.feed({ _tag: "DialFailed", dial: redial!.dial, failure: "refused" })
+    expect(node.events()).toEqual(events)
+  })
+})
