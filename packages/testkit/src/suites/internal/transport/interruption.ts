@@ -59,7 +59,8 @@ export const interruption: TransportSection = {
       name: "an interrupted listen leaves nothing open, even if its scope stays open",
       run: Effect.fnUntraced(function* (subject) {
         // Without refusals, the port belongs to another server, which stays open.
-        if (!subject.capabilities.refusal) yield* new NotApplicable({ reason: "it does not recognize closed ports" })
+        if (!subject.capabilities.refusal)
+          return yield* new NotApplicable({ reason: "it does not recognize closed ports" })
         const before = openSockets()
         const one = yield* listen(subject)
         const each = openSockets() - before

@@ -65,7 +65,7 @@ export const listening: TransportSection = {
       run: Effect.fnUntraced(function* (subject) {
         const listener = yield* listen(subject)
         if (!listener.addresses.every(Address.isLoopback))
-          yield* new NotApplicable({ reason: "it does not listen on loopback" })
+          return yield* new NotApplicable({ reason: "it does not listen on loopback" })
         const security = { ...subject.security, allowPlaintext: true }
         for (const address of listener.addresses) {
           for (const host of otherHosts()) {
