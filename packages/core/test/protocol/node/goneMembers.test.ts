@@ -31,6 +31,12 @@ describe("a member whose process has gone", () => {
     expect([redials(afterLoss(8))[0], redials(afterLoss(20, true))[0]]).toEqual([true, true])
   })
 
+  it("is dialled again within the longest delay of `reconnect`", () => {
+    const mesh = afterLoss(20)
+    Object.assign(mesh.node.state.options, { reconnect: { initial: 250, factor: 2, max: 1_000 } })
+    expect(redials(mesh)).toEqual([true, true])
+  })
+
   it.for([
     ["is down although a witness has received a byte shortly before the loss", 1_000, ["Down(closed) p00@host"]],
     ["stays if a witness has received a byte since the loss", 10, []]
