@@ -81,14 +81,14 @@ describe("silence in the ring", () => {
     expect(probed(node, neighbours)).toEqual([used!.name])
   })
 
-  it("causes no early probe if data was sent to a watcher of this node", () => {
+  it("causes an early probe if data was sent, also to a watcher of this node", () => {
     const { neighbours, node } = inRing(10, 10)
     const watcher = neighbours[9]!
     const others = linksOf(neighbours.filter((each) => each !== watcher))
     node.passHearing(1_500, ...others)
     node.feed({ _tag: "Wake", activity: [{ link: watcher.link, heardAt: 0, sentAt: node.now }] })
     node.passHearing(2_000, ...others)
-    expect(probed(node, neighbours)).toEqual([])
+    expect(probed(node, neighbours)).toEqual([watcher.name])
   })
 
   it("causes no early probe if only a control frame was sent", () => {
