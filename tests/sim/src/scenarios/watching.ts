@@ -139,4 +139,25 @@ const mixed: Scenario = {
   }
 }
 
-export const watching: ReadonlyArray<Scenario> = [pair, block, cutOff, mixed]
+const afterPause: Scenario = {
+  name: "death-after-pause",
+  title: "a machine with 8 nodes pauses for 3 s, and a second later another node dies silently: every survivor's Down",
+  measurements: () => [
+    { name: "Down", max: 7_000 },
+    { name: "false Down", total: 0 }
+  ],
+  plan: { ...small, short: { 20: 3 } },
+  run: (run) => {
+    run.form()
+    const [victim, ...slow] = run.pick(9) as [Host, ...Array<Host>]
+    for (const { node } of slow) node?.pause()
+    run.world.runFor(3_000)
+    for (const { node } of slow) node?.resume()
+    run.world.runFor(1_000)
+    lose(run, [victim])
+    run.world.runFor(12_000)
+    expectDown(run, [victim])
+  }
+}
+
+export const watching: ReadonlyArray<Scenario> = [pair, block, afterPause, cutOff, mixed]

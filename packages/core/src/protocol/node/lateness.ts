@@ -15,3 +15,9 @@ export const addLateness = (state: NodeState, amount: number, now: number): void
   const { probeWatchedAfter, suspectAfter } = state.times
   state.lateness = { amount: Math.min(suspectAfter - probeWatchedAfter, latenessOf(state, now) + amount), at: now }
 }
+
+/** Records a late answer to a probe. Answers that arrive together count once: one machine with many nodes has paused. */
+export const onLateAnswer = (state: NodeState, now: number): void => {
+  const { tick } = state.times
+  if (now - state.lateness.at >= tick) addLateness(state, tick, now)
+}

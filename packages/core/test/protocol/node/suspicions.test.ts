@@ -167,12 +167,15 @@ describe("a watcher that has paused", () => {
 
 describe("a watcher whose probes are answered late", () => {
   /** The time from the last byte of a member until it is reported, after these other members have answered after `delay`. */
-  const reportedAfter = (late: ReadonlyArray<number>, delay: number): number => {
+  const reportedAfter = (late: ReadonlyArray<number>, delay: number, times = 1): number => {
     const ring = heardFromAll()
     run(ring, 2_000, [])
-    askAbout(ring, late)
-    run(ring, delay, late)
-    for (const index of [...late, 10]) ring.node.heartbeat(ring.neighbours[index]!.link)
+    for (let time = 0; time < times; time++) {
+      const slow = late.map((index) => index + time)
+      askAbout(ring, slow)
+      run(ring, delay, slow)
+      for (const index of [...slow, 10]) ring.node.heartbeat(ring.neighbours[index]!.link)
+    }
     return run(ring, 4_000, [10]).checks[0]!.after
   }
 
@@ -184,8 +187,12 @@ describe("a watcher whose probes are answered late", () => {
     expect([reportedAfter([14], 300), reportedAfter([14], 1_800)]).toEqual([1_650, 1_650])
   })
 
-  it("delays its report by a tick for each late answer", () => {
-    expect(reportedAfter([14, 15, 16, 17], 300)).toBe(2_350)
+  it("counts late answers that arrive together as one", () => {
+    expect(reportedAfter([14, 15, 16, 17], 300)).toBe(1_650)
+  })
+
+  it("delays its report further if answers are late again and again", () => {
+    expect(reportedAfter([14], 300, 4)).toBe(2_250)
   })
 })
 
