@@ -32,7 +32,8 @@ import type { Member } from "./Member.ts"
 export type DownReason = "closed" | "timeout" | "restarted" | "disconnected"
 
 /**
- * An event about a member. `member` is a snapshot taken after the change.
+ * An event about a member. `member` is a snapshot taken after the change. In a `Down` or `Left` event, its `state` is
+ * still `"alive"`, because there is no state for a member that is gone.
  *
  * @category models
  * @since 0.1.0
