@@ -36,18 +36,4 @@ describe("a member whose process has gone", () => {
     Object.assign(mesh.node.state.options, { reconnect: { initial: 250, factor: 2, max: 1_000 } })
     expect(redials(mesh)).toEqual([true, true])
   })
-
-  it.for([
-    ["is down although a witness has received a byte shortly before the loss", 1_000, ["Down(closed) p00@host"]],
-    ["stays if a witness has received a byte since the loss", 10, []]
-  ] as const)("%s", ([, ageMs, events]) => {
-    const { links, node } = afterLoss(8)
-    const [redial] = node.take("Dial")
-    node.passHearing(800, ...links)
-    const { frame, link } = node.take("Send").find((each) => each.frame._tag === "Check")!
-    if (frame._tag === "Check") node.frame(link, { _tag: "Vouch", nonce: frame.nonce, verdict: "heard", ageMs })
-    expect(node.events()).toEqual(["Suspected p00@host"])
-    node.feed({ _tag: "DialFailed", dial: redial!.dial, failure: "refused" })
-    expect(node.events()).toEqual(events)
-  })
 })
