@@ -119,7 +119,7 @@ describe("two nodes without a configured address", () => {
 
 describe("a node that only its own machine can reach", () => {
   it.each([
-    [{ host: "rosa" }, "loopback_name", "rosa is 127.0.1.1"],
+    [{ host: "rosa" }, "loopback_name", "rosa resolves to 127.0.1.1"],
     [{ advertise: "10.99.0.0/16" }, "no_own_address", "10.99.0.0/16"]
   ] as const)("because of %j says so in its log and in doctor", async (tcp, reason, seen) => {
     const [path, hosts] = [join(folder, "gc.json"), join(folder, "hosts")]
