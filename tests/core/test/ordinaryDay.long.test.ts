@@ -6,6 +6,7 @@ import * as Peer from "@gc/core/Peer"
 import * as Reason from "@gc/core/Reason"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
+import * as Random from "effect/Random"
 import type { Scope } from "effect/Scope"
 import * as TestClock from "effect/testing/TestClock"
 import { addressOf, allSee, makeWorld, type TestNode, until } from "./support/world.ts"
@@ -52,7 +53,8 @@ const makePlatform = Effect.fnUntraced(function* (how: (typeof discoveries)[keyo
     if (how.early >= 0) list(hosts, Infinity)
     yield* seconds(Math.min(12, how.early))
     for (const host of hosts) {
-      const node = yield* world.start(host, { peers: source })
+      // The intervals between lookups are random, too.
+      const node = yield* Random.withSeed(world.start(host, { peers: source }), host)
       running.push(node)
       all.push(node)
       yield* TestClock.adjust("700 millis")
