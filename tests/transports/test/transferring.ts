@@ -28,6 +28,20 @@ const ways: ReadonlyArray<(bytes: Uint8Array<ArrayBuffer>) => unknown> = [
 
 const everyThird = 3
 
+/** Sends resizable memory until V8 has optimised the code for it. Node.js 22 then misreports the `length` of transferred bytes. */
+const warmUpWithResizable = Effect.fnUntraced(function* (
+  outgoing: Channel.ByteSender,
+  to: string,
+  incoming: Channel.ByteChannel
+) {
+  const batch = [new Uint8Array(new ArrayBuffer(4, { maxByteLength: 8 })), new Uint8Array(4)]
+  for (let round = 0; round < 5; round++) {
+    const count = 1_000
+    for (let sent = 0; sent < count; sent++) yield* outgoing.sendAll(to, sent % 2 === 0 ? batch : batch.slice(0, 1))
+    for (let left = count * 1.5; left > 0; ) left -= (yield* incoming.receive).length
+  }
+})
+
 /** Collects the warnings that an effect logs. */
 const warnings = () => {
   const lines: Array<string> = []
@@ -49,6 +63,7 @@ export const transferring = (subject: TransportUnderTest): void => {
             const to = b.cluster.self.name
             const incoming = yield* b.cluster.openChannel("bytes")
             const outgoing = yield* a.cluster.openSender("bytes")
+            yield* warmUpWithResizable(outgoing, to, incoming)
             const count = 2_100
             const sending = Effect.gen(function* () {
               for (let first = 0; first < count; first += together) {

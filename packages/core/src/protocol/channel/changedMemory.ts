@@ -1,3 +1,9 @@
+/**
+ * The length of bytes whose memory may have been transferred. On Node.js 22, `length` cannot tell: once optimised code
+ * has seen a resizable buffer, it goes on returning the former length of a transferred one.
+ */
+export const lengthNow = (bytes: Uint8Array): number => bytes.byteLength
+
 /** Whether bytes cannot change their length: their memory is neither transferred nor resizable. */
 export const isFixed = ({ buffer }: Uint8Array): boolean => {
   const { detached, growable, resizable } = buffer as { detached?: boolean; growable?: boolean; resizable?: boolean }
