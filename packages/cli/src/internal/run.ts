@@ -53,7 +53,7 @@ export const printStep =
 
 /**
  * Starts the node, runs its work until that ends or the program is asked to stop, and leaves the cluster.
- * `cluster.leave` takes at most 5 seconds, and discoveries and transports then need time to release their resources.
+ * `cluster.leave` takes at most `drainTimeout` plus 2 seconds, and discoveries and transports then need time to release their resources.
  * A second signal makes the process exit immediately.
  */
 export const runNode = <E>(node: NodeLayer, { report, work }: Work<E>): Effect.Effect<void, E | CliFailure> =>
