@@ -4,16 +4,15 @@ import { join } from "node:path"
 import { root, say } from "./bootstrap.mjs"
 import { ensureTools } from "./install.mjs"
 import { run } from "./release/bounded.mjs"
-import { entryPoints, packages } from "./sources.mjs"
+import { entryPoints, isUnstable, packages } from "./sources.mjs"
 
 const target = "docs/api"
 /** Entry points that may change in any release. */
-const unstableEntries = new Set(["./protocol"])
 
 /** The sources of the entry points of a package. The index of core is left out, because it only repeats its modules. */
 const sourcesOf = ({ folder, manifest }) =>
   entryPoints(manifest)
-    .filter(([entry]) => !unstableEntries.has(entry) && !(entry === "." && manifest.name === "@gc/core"))
+    .filter(([entry]) => !isUnstable(entry) && !(entry === "." && manifest.name === "@gc/core"))
     .map(([entry]) => join(folder, manifest.exports[entry]))
 
 const tools = await ensureTools("docs")

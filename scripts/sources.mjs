@@ -64,3 +64,6 @@ export const report = (problems, ok) => {
   if (problems.length === 0) process.stderr.write(`${ok}\n`)
   else process.exitCode = 1
 }
+
+/** Whether an entry point is outside the promise of compatibility, so that it can change in any release. */
+export const isUnstable = (entry) => entry === "./protocol" || entry.startsWith("./unstable/")

@@ -1,10 +1,25 @@
+import { once } from "node:events"
 import { assert, describe, it } from "vitest"
-import { joinTest, settings } from "./support/nodes.ts"
+import { joinPair, joinTest, settings } from "./support/nodes.ts"
 
 /** More messages than a link buffers for a receiver that does not read. */
 const [messages, size] = [40, 1 << 20]
 
 describe("messages that no loop reads", () => {
+  it("wait for the next listener without making their sender wait", async () => {
+    const { a, b } = await joinPair()
+    const channel = b.channel<string>("moves")
+    const first = once(channel, "message")
+    await a.channel("moves").broadcast("first")
+    await first
+    // This is far more than the credit of a channel. If the sender waited for it, the messages would expire first.
+    const count = 100
+    for (let sent = 0; sent < count; sent++) await a.channel("moves").broadcast("x".repeat(50_000))
+    let came = 0
+    for await (const _ of channel) if (++came === count) break
+    assert.deepStrictEqual(b.warnings, [])
+  })
+
   it("delay neither their sender nor the other nodes, and are dropped with a warning", async () => {
     const a = await joinTest(settings("a"))
     const [b, c, d] = await Promise.all(["b", "c", "d"].map((name) => joinTest(settings(name, [a]))))
