@@ -34,12 +34,19 @@ export class LinkLost extends TaggedError<LinkLost>("@gc/core/LinkLost")("LinkLo
   }
 }
 
-/** After encoding, the message is larger than the `maxMessageSize` option allows. @category errors @since 0.1.0 */
+/**
+ * After encoding, the message is larger than the `maxMessageSize` option allows, or than a topic can carry.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class MessageTooLarge extends TaggedError<MessageTooLarge>("@gc/core/MessageTooLarge")("MessageTooLarge", {
   bytes: Schema.Finite,
-  limit: Schema.Finite
+  limit: Schema.Finite,
+  detail: Schema.optionalKey(Schema.String)
 }) {
   override get message(): string {
+    if (this.detail !== undefined) return this.detail
     return `cannot send a message of ${this.bytes} bytes, because maxMessageSize is ${this.limit}; split the message, or raise the option on every node`
   }
 }

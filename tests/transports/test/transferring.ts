@@ -38,7 +38,7 @@ const warmUpWithResizable = Effect.fnUntraced(function* (
   for (let round = 0; round < 5; round++) {
     const count = 1_000
     for (let sent = 0; sent < count; sent++) yield* outgoing.sendAll(to, sent % 2 === 0 ? batch : batch.slice(0, 1))
-    for (let left = count * 1.5; left > 0; ) left -= (yield* incoming.receive).length
+    for (let left = count * 1.5; left > 0;) left -= (yield* incoming.receive).length
   }
 })
 

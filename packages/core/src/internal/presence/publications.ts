@@ -4,7 +4,8 @@ import type { Publication } from "../../Presence.ts"
 import { EntryInvalid, PresenceError, PresenceFull } from "../../PresenceError.ts"
 import { type Entries, maxMessageBytes } from "../../protocol/presence/entries.ts"
 import { show } from "../options/optionValues.ts"
-import type { Mismatch, ValueCodec } from "./valueCodec.ts"
+import type { Mismatch } from "../jsonValues.ts"
+import type { ValueCodec } from "./valueCodec.ts"
 
 /** Writes the entries of this node. An entry has the value that was written last, and ends with its last publication. */
 export class Publications<A> {

@@ -7,7 +7,7 @@ import * as Stream from "effect/Stream"
 import type { NodeName } from "../../NodeName.ts"
 import type { Change, Entry } from "../../Presence.ts"
 import type { Entries, OnChange, Value } from "../../protocol/presence/entries.ts"
-import { Mismatch } from "./valueCodec.ts"
+import { Mismatch } from "../jsonValues.ts"
 
 type Stored<A> = Value<A | Mismatch> | undefined
 

@@ -33,6 +33,11 @@ export const parsing = <A>(decode: () => A): Parsed<A> => {
   }
 }
 
+/** Whether a value is a `Uint8Array`, of this realm or another one. */
+export const isBytes = (value: unknown): boolean =>
+  value instanceof Uint8Array ||
+  (ArrayBuffer.isView(value) && Object.prototype.toString.call(value) === "[object Uint8Array]")
+
 const encoder = new TextEncoder()
 const utf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true })
 

@@ -1,0 +1,42 @@
+import * as Cause from "effect/Cause"
+import * as Exit from "effect/Exit"
+import * as Schema from "effect/Schema"
+
+/** Stands for a value that does not match the schema of this node. */
+export class Mismatch {
+  readonly detail: string
+
+  constructor(problem: unknown) {
+    const text = Cause.isAsyncFiberError(problem)
+      ? "the schema must be synchronous"
+      : (problem as Error | null)?.message
+    this.detail = String(text ?? problem).slice(0, 500)
+  }
+}
+
+/** Converts values from and to JSON with a synchronous schema, as presences and topics do. Nothing here throws. */
+export interface JsonValues<A> {
+  readonly stringify: (value: A) => string | Mismatch
+  readonly decode: (parsed: unknown) => A | Mismatch
+  readonly parse: (text: string) => A | Mismatch
+}
+
+const attempt = <A>(run: () => Exit.Exit<A, unknown>): A | Mismatch => {
+  try {
+    const exit = run()
+    return Exit.isSuccess(exit) ? exit.value : new Mismatch(Cause.squash(exit.cause))
+  } catch (problem) {
+    return new Mismatch(problem)
+  }
+}
+
+export const jsonValues = <A, I>(schema: Schema.Codec<A, I>): JsonValues<A> => {
+  const codec = Schema.toCodecJson(schema)
+  const toJson = Schema.encodeUnknownExit(Schema.fromJsonString(codec))
+  const fromParsed = Schema.decodeUnknownExit(codec)
+  return {
+    stringify: (value) => attempt(() => toJson(value)),
+    decode: (parsed) => attempt(() => fromParsed(parsed)),
+    parse: (text) => attempt(() => fromParsed(JSON.parse(text)))
+  }
+}

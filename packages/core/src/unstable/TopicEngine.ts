@@ -1,0 +1,70 @@
+/**
+ * The engine behind topics, on which both `Topics` and `@gc/node` are built. This module can change in any release.
+ *
+ * @since 0.1.0
+ */
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Scope from "effect/Scope"
+import { ChannelError, ChannelUnavailable } from "../ChannelError.ts"
+import type { Service } from "../Cluster.ts"
+import { OptionInvalid } from "../ClusterError.ts"
+import { type NodeHandle, handles } from "../internal/nodeHandle.ts"
+import { show } from "../internal/options/optionValues.ts"
+import { TopicEngine } from "../internal/topics/topicEngine.ts"
+import { channelOf, format, isTopicsName, metadataKeyOf } from "../protocol/topics/names.ts"
+
+export type { Reader, Subscription } from "../internal/topics/subscription.ts"
+export type { TopicEngine } from "../internal/topics/topicEngine.ts"
+export { isBytes } from "../protocol/wire/bytes.ts"
+export type { Payload } from "../protocol/topics/frames.ts"
+
+const engines = new WeakMap<NodeHandle, Map<string, TopicEngine>>()
+
+/** The smallest `maxMessageSize` with which every mute and unmute fits into a frame. */
+const minMessageSize = 512
+
+/**
+ * Returns the engine for the topics of a name. It starts when it is first used, and stops with the node.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
+export const engineOf: (cluster: Service, name: string) => Effect.Effect<TopicEngine, ChannelError | OptionInvalid> =
+  Effect.fnUntraced(function* (cluster: Service, name: string) {
+    if (!isTopicsName(name)) {
+      const expected = 'a string of 1 to 55 letters, digits, "_", "." or "-"; put whatever varies into the topic'
+      return yield* new OptionInvalid({ key: "name", value: show(name), expected })
+    }
+    const channel = channelOf(name)
+    const unavailable = (detail: string): ChannelError =>
+      new ChannelError({ channel, node: "", reason: new ChannelUnavailable({ detail }) })
+    const handle = handles.get(cluster.self)
+    if (handle === undefined) {
+      return yield* unavailable(
+        "the cluster was created by a different copy of @gc/core; make sure that only one copy is installed"
+      )
+    }
+    const ofNode = engines.get(handle) ?? new Map<string, TopicEngine>()
+    engines.set(handle, ofNode)
+    if (ofNode.has(name)) return ofNode.get(name) as TopicEngine
+    if (handle.maxMessageSize < minMessageSize) {
+      const expected = `at least ${minMessageSize}, because this node uses topics`
+      return yield* new OptionInvalid({ key: "maxMessageSize", value: show(handle.maxMessageSize), expected })
+    }
+    // The entry comes first, because members only accept frames from those that have it.
+    const announced = Scope.makeUnsafe()
+    yield* Scope.provide(cluster.annotate(metadataKeyOf(name), format), announced)
+    // Another fiber may have opened the name in the meantime.
+    if (ofNode.has(name)) return ofNode.get(name) as TopicEngine
+    const mailbox = handle.mailboxes.open(channel)
+    if (mailbox === undefined) {
+      yield* Scope.close(announced, Exit.void)
+      return yield* unavailable(
+        "your app has opened the channel that these topics need; give that channel another name"
+      )
+    }
+    const engine = new TopicEngine(name, cluster, handle, mailbox)
+    ofNode.set(name, engine)
+    return engine
+  }, Effect.uninterruptible)
