@@ -7,6 +7,7 @@ import { subjects } from "./links/subjects.ts"
 import { defaultRounds } from "./rounds.ts"
 import { sections } from "./sections.ts"
 import { subjects as adapters } from "./socketIo.ts"
+import { subjects as publishers } from "./topics/subjects.ts"
 
 export interface Options {
   readonly only: ReadonlyArray<string>
@@ -34,7 +35,7 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
   --contestants C   measure only these contestants
   --nodes N         the numbers of nodes for formation, growth, large and large-one, from 2 to 300
   --sizes BYTES     the sizes of messages for links, which then measures one way only
-  --cpu-prof DIR    write CPU profiles of the processes of links, large, large-one and socket.io to DIR
+  --cpu-prof DIR    write CPU profiles of the processes of links, topics, large, large-one and socket.io to DIR
   --help            print this
 
 sections:
@@ -45,6 +46,9 @@ ${subjects.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")
 
 contestants of calls:
   ${callers.map(({ name }) => name).join(", ")}
+
+contestants of topics:
+${publishers.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
 contestants of formation, detection and growth:
   ${clusters.map(({ name }) => name).join(", ")}
@@ -60,7 +64,7 @@ const names = (some: ReadonlyArray<{ readonly name: string }>) => some.map(({ na
 
 /** Each subject once: some take part in several sections. */
 const allSubjects = [
-  ...new Map([...subjects, ...callers, ...clusters, ...adapters].map((one) => [one.name, one])).values()
+  ...new Map([...subjects, ...callers, ...publishers, ...clusters, ...adapters].map((one) => [one.name, one])).values()
 ]
 
 const integers = (flag: string, values: ReadonlyArray<string>, min: number, max: number) =>

@@ -25,6 +25,13 @@ export interface Built {
 export const homeOf = ({ old, release }: Pick<Built, "old" | "release">): string =>
   release === undefined ? (old ? other : rivals) : folderOf(release)
 
+/** The module to load before a program, so that it imports the build of its subject. */
+export const hooksOf = (subject: Built): string => {
+  const hooks = new URL("links/hooks.ts", import.meta.url)
+  hooks.searchParams.set("home", homeOf(subject))
+  return hooks.href
+}
+
 /** The name of a subject that runs the other build. */
 export const oldName = (name: string): string => `old ${name}`
 

@@ -74,3 +74,23 @@ export const broadcastUnits = {
   p50: "delay p50, ms",
   p99: "delay p99, ms"
 } as const
+
+/** The kinds of traffic in the section `topics`. */
+export const topicLabels = {
+  burst: "a burst",
+  turns: "one message in each turn",
+  trickle: "a trickle",
+  calls: "64 calls at a time",
+  call: "one call at a time"
+} as const
+
+/** Their figures. The rate and the CPU times count each delivery to a subscriber, or each answered call. */
+export const topicUnits = {
+  rate: "per second",
+  p50: "latency p50, µs",
+  p99: "latency p99, µs",
+  cpu: "µs of CPU",
+  publisher: "… in the publisher",
+  subscribers: "… in the subscribers",
+  broker: "… in the broker"
+} as const

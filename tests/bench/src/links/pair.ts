@@ -3,19 +3,12 @@ import { node } from "@gc/harness/Child"
 import { unpackReleased } from "@gc/harness/released"
 import { Worker } from "@gc/harness/Worker"
 import { randomBytes } from "node:crypto"
-import { homeOf } from "../builds.ts"
+import { hooksOf } from "../builds.ts"
 import type { RunContext } from "../section.ts"
 import type { Subject } from "./subjects.ts"
 import type { Answers, Order } from "./orders.ts"
 
 const program = new URL("../roles/link.ts", import.meta.url)
-
-/** The module to load before a program, so that it imports the build of its subject. */
-const hooksOf = (subject: Subject): string => {
-  const hooks = new URL("hooks.ts", import.meta.url)
-  hooks.searchParams.set("home", homeOf(subject))
-  return hooks.href
-}
 
 /** The timeout for an answer, in milliseconds. */
 const answerTimeout = 60_000

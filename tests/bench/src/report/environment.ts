@@ -14,7 +14,15 @@ export interface Environment {
   readonly versions: Readonly<Record<string, string>>
 }
 
-const measured = ["effect", "ws", "moleculer", "libp2p", "@chainsafe/libp2p-noise", "@chainsafe/libp2p-yamux"]
+const measured = [
+  "effect",
+  "ws",
+  "moleculer",
+  "libp2p",
+  "@chainsafe/libp2p-noise",
+  "@chainsafe/libp2p-yamux",
+  "@nats-io/transport-node"
+]
 
 export const environment = (): Environment => ({
   at: new Date().toISOString(),

@@ -86,7 +86,7 @@ const pair = (transport: TransportLayer, security: "plain" | "psk"): Pair => ({
   }
 })
 
-const fatal = (error: unknown): void => {
+export const fatal = (error: unknown): void => {
   process.stderr.write(`${String(error)}\n`)
   process.exit(1)
 }

@@ -78,18 +78,23 @@ export const plain: Pair = {
 // The TLS options of gc with the security `psk`.
 const tls = { minVersion: "TLSv1.3", ciphers: "TLS_AES_128_GCM_SHA256", ecdhCurve: "X25519:P-256" } as const
 
+/** Listens for connections with this pre-shared key, and returns the address. */
+export const listenSecured = (secret: string, onSocket: (socket: Socket) => void): Promise<string> =>
+  listening(createTlsServer({ ...tls, pskCallback: () => Buffer.from(secret, "hex") }, onSocket))
+
+export const connectSecured = (address: string, secret: string): Promise<Socket> => {
+  const socket = connectTls({
+    ...tls,
+    host: "127.0.0.1",
+    port: Number(address),
+    ...wide,
+    pskCallback: () => ({ psk: Buffer.from(secret, "hex"), identity: "bench" }),
+    checkServerIdentity: () => undefined
+  })
+  return connected(socket, "secureConnect")
+}
+
 export const secured: Pair = {
-  listen: (sink, secret) =>
-    listening(createTlsServer({ ...tls, pskCallback: () => Buffer.from(secret, "hex") }, onConnection(sink))),
-  connect: async (address, secret) => {
-    const socket = connectTls({
-      ...tls,
-      host: "127.0.0.1",
-      port: Number(address),
-      ...wide,
-      pskCallback: () => ({ psk: Buffer.from(secret, "hex"), identity: "bench" }),
-      checkServerIdentity: () => undefined
-    })
-    return client(await connected(socket, "secureConnect"))
-  }
+  listen: (sink, secret) => listenSecured(secret, onConnection(sink)),
+  connect: async (address, secret) => client(await connectSecured(address, secret))
 }

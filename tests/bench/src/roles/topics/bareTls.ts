@@ -1,0 +1,76 @@
+/**
+ * The least that the exchange can cost with gc's encryption: length-prefixed JSON over `node:tls`, without topics, membership or
+ * timeouts. A frame with an object is a published message, and a frame with an array is a call or its answer, `[id, message]`.
+ */
+import { once } from "node:events"
+import type { Socket } from "node:net"
+import { makeSplitter } from "../frames.ts"
+import { connectSecured, listenSecured } from "../raw.ts"
+import type { Client, Message } from "./client.ts"
+
+type Call = [id: number, message: Message]
+
+const framesOf = (values: ReadonlyArray<unknown>): Buffer => {
+  const texts = values.map((value) => JSON.stringify(value))
+  const frames = Buffer.allocUnsafe(texts.reduce((size, text) => size + 4 + Buffer.byteLength(text), 0))
+  let at = 0
+  for (const text of texts) {
+    const size = frames.write(text, at + 4)
+    at = frames.writeUInt32BE(size, at) + size
+  }
+  return frames
+}
+
+const read = (socket: Socket, onValue: (value: Message | Call) => void): void => {
+  const split = makeSplitter((bytes, start, end) => {
+    const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
+    onValue(JSON.parse(buffer.toString("utf8", start, end)) as Message | Call)
+  })
+  socket.setNoDelay(true).on("data", split)
+}
+
+/** Returns a function that sends a call or an answer. Those of one turn of the event loop share a write. */
+const callWriter = (socket: Socket): ((call: Call) => void) => {
+  const waiting: Array<Call> = []
+  const flush = (): void => void socket.write(framesOf(waiting.splice(0)))
+  return (call) => {
+    if (waiting.push(call) === 1) process.nextTick(flush)
+  }
+}
+
+export const client: Client = {
+  publisher: async (secret) => {
+    const sockets: Array<Socket> = []
+    const pending = new Map<number, (answer: Message) => void>()
+    let send: ((call: Call) => void) | undefined
+    let calls = 0
+    const address = await listenSecured(secret, (socket) => {
+      sockets.push(socket)
+      // The subscriber that answers calls connects first.
+      send ??= callWriter(socket)
+      read(socket, (value) => {
+        const [id, answer] = value as Call
+        pending.get(id)?.(answer)
+        pending.delete(id)
+      })
+    })
+    return {
+      address,
+      publish: async (messages) => {
+        const frames = framesOf(messages)
+        for (const socket of sockets) socket.write(frames)
+        for (const socket of sockets) if (socket.writableNeedDrain) await once(socket, "drain")
+      },
+      call: (message) =>
+        new Promise((resolve) => {
+          pending.set(++calls, resolve)
+          send?.([calls, message])
+        })
+    }
+  },
+  subscriber: async (secret, { address, onMessage }) => {
+    const socket = await connectSecured(address, secret)
+    const answer = callWriter(socket)
+    read(socket, (value) => (Array.isArray(value) ? answer(value) : onMessage(value)))
+  }
+}

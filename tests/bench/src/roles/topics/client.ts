@@ -1,0 +1,40 @@
+/** What each subject of the section `topics` implements. */
+
+export interface Message {
+  readonly n: number
+  readonly room: string
+  readonly user: string
+  readonly text: string
+}
+
+/** Message numbers start here, so that they all have nine digits. */
+export const firstNumber = 100_000_000
+
+const text = "x".repeat(46)
+
+/** A message whose JSON has 100 bytes. */
+export const messageOf = (n: number): Message => ({ n, room: "room/7", user: "ada", text })
+
+export const topic = "room/7"
+
+export interface Publisher {
+  /** The address to which the subscribers connect. */
+  readonly address: string
+  /** Publishes the messages one by one, and waits whenever the library asks for it. */
+  readonly publish: (messages: ReadonlyArray<Message>) => Promise<unknown>
+  /** Sends a message to the subscriber that answers calls, and returns its echo. */
+  readonly call?: (message: Message) => Promise<Message>
+}
+
+export interface Subscriber {
+  readonly name: string
+  readonly address: string
+  readonly answersCalls: boolean
+  readonly onMessage: (message: Message) => void
+}
+
+export interface Client {
+  /** `broker` is the address of the broker, or an empty string if the subject has none. */
+  readonly publisher: (secret: string, broker: string) => Promise<Publisher>
+  readonly subscriber: (secret: string, subscriber: Subscriber) => Promise<unknown>
+}

@@ -1,0 +1,39 @@
+/** The subjects of `topics`. */
+import type { Built } from "../builds.ts"
+import type { ClientName } from "../roles/topics/program.ts"
+import { type Broker, nats, redis } from "./brokers.ts"
+
+export interface Subject extends Built {
+  readonly about: string
+  readonly client: ClientName
+  readonly measures: ReadonlyArray<"messages" | "calls">
+  readonly broker?: Broker
+  /** Whether it needs a build of gc that has topics. */
+  readonly needsTopics?: true
+  /** Whether the benchmark has to install its client. Tests run without it. */
+  readonly rival?: true
+}
+
+/** The subjects, in the order of the report. */
+export const subjects: ReadonlyArray<Subject> = [
+  { name: "gc-topics", about: "topics of @gc/node", client: "gc-topics", measures: ["messages"], needsTopics: true },
+  {
+    name: "gc-topics-effect",
+    about: "@gc/core/Topics, with a schema",
+    client: "gc-effect",
+    measures: ["messages"],
+    needsTopics: true
+  },
+  { name: "gc-channel", about: "broadcasts on a channel of @gc/node", client: "gc-channel", measures: ["messages"] },
+  { name: "gc-call", about: "calls of @gc/node", client: "gc-channel", measures: ["calls"] },
+  { name: "redis", about: "Redis pub/sub, unencrypted", client: "redis", measures: ["messages"], broker: redis },
+  {
+    name: "nats",
+    about: "NATS publish/subscribe and request/reply, unencrypted",
+    client: "nats",
+    measures: ["messages", "calls"],
+    broker: nats,
+    rival: true
+  },
+  { name: "bare-tls", about: "length-prefixed JSON over node:tls", client: "bare-tls", measures: ["messages", "calls"] }
+]
