@@ -1,5 +1,6 @@
 import * as Address from "@gc/core/Address"
 import type { Member } from "@gc/core/Member"
+import * as OwnMetadata from "@gc/core/unstable/OwnMetadata"
 import { aligned, widthsOf } from "../columns.ts"
 import { paint, printable } from "../output.ts"
 
@@ -25,15 +26,20 @@ const maxWidth = 64
 
 const cut = (text: string, width: number): string => (text.length > width ? `${text.slice(0, width - 1)}…` : text)
 
+/** The entries of the app, followed by a summary of gc's own, such as `(117 names, 1 presence)`. */
+const metadataOf = ({ metadata }: Member): string => {
+  const { counts, entries } = OwnMetadata.summarise(metadata)
+  const summary = counts.length === 0 ? [] : [`(${counts.join(", ")})`]
+  return [...entries.map(([key, value]) => `${key}=${printable(value)}`), ...summary].join(" ")
+}
+
 const cells = (member: Member): ReadonlyArray<string> => [
   cut(printable(member.name), maxWidth),
   member.state,
   cut(member.addresses.map(Address.format).join(" "), maxWidth),
   member.instance.slice(0, 8),
   sinceOf(member),
-  Object.entries(member.metadata)
-    .map(([key, value]) => `${key}=${printable(value)}`)
-    .join(" ")
+  metadataOf(member)
 ]
 
 /** The members as a table, sorted by name. Metadata is cut at `columns`, the width of the terminal. */

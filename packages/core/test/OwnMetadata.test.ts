@@ -1,0 +1,27 @@
+import * as OwnMetadata from "@gc/core/unstable/OwnMetadata"
+import { describe, expect, it } from "vitest"
+
+describe("OwnMetadata.summarise", () => {
+  it("counts the entries of gc, and keeps those of the app", () => {
+    const metadata = {
+      "call.price": "3",
+      "rpc.stock": "2",
+      "presence.online": "1 77",
+      "oldest.mail": "1798262300120 idle",
+      "call.centre": "north",
+      zone: "1a"
+    }
+    expect(OwnMetadata.summarise(metadata)).toEqual({
+      counts: ["2 names", "1 presence", "1 leader or schedule"],
+      entries: [
+        ["call.centre", "north"],
+        ["zone", "1a"]
+      ]
+    })
+  })
+
+  it("says that there are more names if the node has a list", () => {
+    const summary = OwnMetadata.summarise({ "call.a": "3", "call.b": "3", "gc.names": "2 00000000" })
+    expect(summary).toEqual({ counts: ["more than 2 names"], entries: [] })
+  })
+})
