@@ -21,6 +21,8 @@ import * as Redacted from "effect/Redacted"
 import * as Result from "effect/Result"
 import {
   aDuration,
+  asFlag,
+  asNumber,
   durationOf,
   isRecord,
   kindOf,
@@ -308,7 +310,8 @@ export const secret = <A extends About<Redacted.Redacted> & { readonly read?: Re
 }
 
 /**
- * Describes a duration option. It accepts a string such as `"5 seconds"`, a `Duration`, or a number of milliseconds.
+ * Describes a duration option. It accepts a string such as `"5 seconds"` or `"5s"`, a `Duration`, or a number of
+ * milliseconds.
  *
  * @category constructors
  * @since 0.1.0
@@ -319,7 +322,10 @@ export const duration = <A extends About<Duration.Input> & { readonly read?: Rea
   const { read } = about
   return field(about, { _tag: "Duration", read }, aDuration, (given, refuse) => {
     const length = durationOf(given)
-    return length === undefined ? refuse("") : readRight(length, read, refuse)
+    if (length === undefined) return refuse("")
+    // The default text would tell someone who has passed 0 to pass a number of milliseconds.
+    const isUnexplained = about.expected === undefined && Duration.isZero(length)
+    return readRight(length, read, (why) => refuse(why === "" && isUnexplained ? "it must be longer than 0" : why))
   })
 }
 
@@ -346,15 +352,22 @@ export const positiveDuration = <
 
 /** Describes an option that is either `true` or `false`. @category constructors @since 0.1.0 */
 export const flag = <A extends About<boolean>>(about: A): Of<A, boolean> =>
-  field(about, { _tag: "Flag" }, "true or false", (given, refuse) =>
-    typeof given === "boolean" ? Result.succeed(given) : refuse("")
-  )
+  field(about, { _tag: "Flag" }, "true or false", (given, refuse) => {
+    if (typeof given === "boolean") return Result.succeed(given)
+    return refuse(Object.is(asFlag(given), given) ? "" : "this is a string; convert it to a boolean")
+  })
+
+/** The range alone would not tell anyone what is wrong with "4371". */
+const whyNoNumber = (given: unknown): string =>
+  Object.is(asNumber(given), given) ? "" : "this is a string; convert it with Number()"
 
 /** Describes a number between `minimum` and `maximum` inclusive. @category constructors @since 0.1.0 */
 export const number = <A extends About<number> & Bounds>(about: A): Of<A, number> => {
   const { maximum, minimum } = about
   return field(about, { _tag: "Number", maximum, minimum }, `a number from ${minimum} to ${maximum}`, (given, refuse) =>
-    typeof given === "number" && given >= minimum && given <= maximum ? Result.succeed(given) : refuse("")
+    typeof given === "number" && given >= minimum && given <= maximum
+      ? Result.succeed(given)
+      : refuse(whyNoNumber(given))
   )
 }
 
@@ -369,7 +382,7 @@ export const integer = <A extends About<number> & { readonly minimum: number; re
   return field(about, { _tag: "Integer", maximum, minimum }, expected, (given, refuse) =>
     Number.isSafeInteger(given) && Number(given) >= minimum && Number(given) <= maximum
       ? Result.succeed(given)
-      : refuse("")
+      : refuse(whyNoNumber(given))
   )
 }
 

@@ -6,6 +6,7 @@ import * as OptionKeys from "../../OptionKeys.ts"
 import type { Plugins } from "../../Plugin.ts"
 import { trimText } from "../options/freeText.ts"
 import { unknownOption } from "../options/optionSentence.ts"
+import { asFlag, asNumber } from "../options/optionValues.ts"
 import { expectedOf, fieldsOf, holdsSecret, itemOf, type Kind, kindsOf } from "./schemaFacts.ts"
 import { placesOf } from "./fileSchema.ts"
 
@@ -51,6 +52,13 @@ const isVerbatim = ({ ast, path }: Variable): boolean => holdsSecret(ast) || pat
 /** The start of a list that begins with an IPv6 address in brackets, such as `[::1]:4370,web-1:4370`. JSON has no colon there. */
 const bracketedAddress = /^\[[\da-f]*:[\da-f:.]*(?:%[^\]]+)?\]/i
 
+/** Returns the number or the flag that a string stands for, if the option accepts one. */
+export const scalarOf = (kinds: ReadonlySet<Kind>, text: string): boolean | number | undefined => {
+  const [flag, number] = [asFlag(text), asNumber(text)]
+  if (kinds.has("flag") && typeof flag === "boolean") return flag
+  return kinds.has("number") && typeof number === "number" ? number : undefined
+}
+
 /** Converts the text of a variable to the type that the schema expects. Other texts remain strings, which the schema refuses. */
 const valueOf = (
   ast: SchemaAST.AST,
@@ -63,8 +71,8 @@ const valueOf = (
   if ((accepts("object") && text.startsWith("{")) || (accepts("list") && isJsonList)) {
     return parseJson(text) ?? (accepts("text") ? { value: given } : undefined)
   }
-  if (accepts("flag") && (text === "true" || text === "false")) return { value: text === "true" }
-  if (accepts("number") && /^-?\d+(?:\.\d+)?$/.test(text)) return { value: Number(text) }
+  const scalar = scalarOf(kinds, text)
+  if (scalar !== undefined) return { value: scalar }
   const item = itemOf(ast)
   if (item !== undefined && (text.includes(",") || !accepts("text")) && kindsOf(item).has("text")) {
     const parts = text.split(",").map(trimText)
