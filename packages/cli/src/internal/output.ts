@@ -1,6 +1,7 @@
 /**
  * Output: results go to stdout, as text or one JSON object per line. Logs, hints and failures go to stderr.
  */
+import { printable } from "@gc/core/unstable/Printable"
 import * as Effect from "effect/Effect"
 import { stopped } from "./stopping.ts"
 
@@ -47,15 +48,7 @@ export const printJson = (value: unknown): Effect.Effect<void> => Effect.suspend
 export const note = (text: string): Effect.Effect<void> =>
   Effect.sync(() => void (process.stderr.writable && process.stderr.write(`${printableLines(text)}\n`)))
 
-/**
- * Escapes a text of another program for a terminal: control characters, which could rewrite the screen, and those that change the writing
- * direction.
- */
-export const printable = (text: string): string =>
-  text.replaceAll(
-    /[\p{Cc}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
-  )
+export { printable }
 
 /** Escapes a text of several lines in the same way, except for its line breaks. */
 export const printableLines = (text: string): string => text.split("\n").map(printable).join("\n")

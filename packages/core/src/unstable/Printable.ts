@@ -1,0 +1,19 @@
+/**
+ * Escapes text that comes from users or other nodes, before it goes into a log or onto a terminal. Only gc's own
+ * packages may use this module.
+ *
+ * @since 0.1.0
+ */
+
+/**
+ * Escapes control characters, which could forge a line or rewrite the screen, and the characters that change the writing
+ * direction.
+ *
+ * @category conversions
+ * @since 0.1.0
+ */
+export const printable = (text: string): string =>
+  text.replaceAll(
+    /[\p{Cc}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
+  )
