@@ -14,7 +14,8 @@ export const recordOfMember = (member: Member): Readonly<Record<string, unknown>
   instance: member.instance,
   generation: member.generation,
   since: sinceOf(member),
-  metadata: member.metadata
+  metadata: member.metadata,
+  ...(member.appVersion !== undefined && { appVersion: member.appVersion })
 })
 
 const titles = ["NODE", "STATE", "ADDRESSES", "INSTANCE", "UP SINCE", "METADATA"] as const
@@ -26,10 +27,11 @@ const maxWidth = 64
 
 const cut = (text: string, width: number): string => (text.length > width ? `${text.slice(0, width - 1)}…` : text)
 
-/** The entries of the app, followed by a summary of gc's own, such as `(117 names, 1 presence)`. */
-const metadataOf = ({ metadata }: Member): string => {
+/** The entries of the app, followed by its version and a summary of gc's own entries, such as `(app 2.0, 117 names, 1 presence)`. */
+const metadataOf = ({ appVersion, metadata }: Member): string => {
   const { counts, entries } = OwnMetadata.summarise(metadata)
-  const summary = counts.length === 0 ? [] : [`(${counts.join(", ")})`]
+  const facts = appVersion === undefined ? counts : [`app ${printable(appVersion)}`, ...counts]
+  const summary = facts.length === 0 ? [] : [`(${facts.join(", ")})`]
   return [...entries.map(([key, value]) => `${key}=${printable(value)}`), ...summary].join(" ")
 }
 
