@@ -91,18 +91,19 @@ const orders = {
     const durations: Array<number> = []
     const end = now() + millis
     let begun = 0
-    const repeat = async (): Promise<void> => {
+    const repeat = async (caller: number): Promise<void> => {
       let at = now()
       do {
         const [n, before] = [firstNumber + begun++, at]
         const answer = await call(messageOf(n))
         if (answer.n !== n) throw new Error(`call ${n} got the answer to call ${answer.n}`)
         at = now()
-        durations.push(at - before)
+        // Sorting the durations of all callers would add to the CPU time that is measured.
+        if (caller === 0) durations.push(at - before)
       } while (at < end)
     }
-    await Promise.all(Array.from({ length: concurrency }, repeat))
-    return { count: durations.length, duration: median(durations) }
+    await Promise.all(Array.from({ length: concurrency }, (_, caller) => repeat(caller)))
+    return { count: begun, duration: median(durations) }
   },
   /** The CPU time of this process since its start, in microseconds. */
   cpu: async () => {
