@@ -26,7 +26,7 @@ export interface Publisher {
   readonly call?: (message: Message) => Promise<Message>
 }
 
-export interface Subscriber {
+interface Subscriber {
   readonly name: string
   readonly address: string
   readonly answersCalls: boolean

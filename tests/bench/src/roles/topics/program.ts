@@ -6,14 +6,16 @@ import { type AnswersOf, type OrderOf, profileOrders, serveOrders } from "../../
 import { type Client, firstNumber, type Message, messageOf, type Publisher } from "./client.ts"
 import { Receipts } from "./receipts.ts"
 
+/** Loads a client of rivals/, whose dependencies only the benchmark installs. */
+const rival = async (name: string): Promise<Client> =>
+  ((await import(new URL(`../../../rivals/${name}.ts`, import.meta.url).href)) as { readonly client: Client }).client
+
 const clients = {
   "gc-topics": async () => (await import("./gcNode.ts")).topics,
   "gc-effect": async () => (await import("./gcEffect.ts")).topics,
   "gc-channel": async () => (await import("./gcNode.ts")).channel,
   redis: async () => (await import("./redis.ts")).client,
-  // Only the benchmark installs the dependencies of rivals/, so the compiler must not follow this import.
-  nats: async () =>
-    ((await import(new URL("../../../rivals/natsTopics.ts", import.meta.url).href)) as { client: Client }).client,
+  nats: () => rival("natsTopics"),
   "bare-tls": async () => (await import("./bareTls.ts")).client
 }
 
