@@ -4,6 +4,7 @@ import type { Started } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"
+import { get } from "node:http"
 import { extensions, found, kill, makeCluster } from "./support/recipes.ts"
 
 /** Waits until the last list of a process has exactly these users. */
@@ -15,6 +16,13 @@ const lists = (node: Started, ...users: ReadonlyArray<string>) =>
         .toSorted()
         .join() === users.join()
     )
+  })
+
+/** Types a line until the listener prints it, because a line is lost if it is published before the listener has subscribed. */
+const repeatsUntilHeard = (speaker: Started, listener: Started, line: string) =>
+  until(`${line} is heard`, () => {
+    speaker.child.type(line)
+    return listener.child.stdout.includes(`: ${line}`)
   })
 
 /** Types a command of the cache, and returns the answer. */
@@ -67,34 +75,43 @@ describe.each(extensions)("three processes of a recipe, *.%s,", (extension) => {
     })
   )
 
-  it.live("reach only the members of a group, and no longer a killed one", () =>
+  it.live("reach only the subscribers of a room, in either API, and report a gap when one of them is killed", () =>
     Effect.gen(function* () {
       const { start } = yield* makeCluster
-      const file = `group.${extension}`
-      const [red, killed, blue] = yield* Effect.all([start(file, ["red"]), start(file, ["red"]), start(file, ["blue"])])
-      for (const node of [red, killed]) {
-        yield* node.until("all greeted it", () => new Set(found(node, /(node-\S+): hello to 2/g)).size === 3)
-      }
+      const file = `rooms.${extension}`
+      const [red, killed, blue] = yield* Effect.all([
+        start(file, ["red"]),
+        start(`rooms.${other}`, ["red"]),
+        start(file, ["blue"])
+      ])
+      yield* repeatsUntilHeard(blue, blue, "ready")
+      yield* repeatsUntilHeard(killed, red, "hello")
+      yield* repeatsUntilHeard(red, killed, "welcome")
+      yield* red.said(": welcome")
+      const [name] = found(red, /(node-\S+): hello/g)
       const from = red.child.stdout.length
       yield* kill(killed)
-      yield* red.until("both greeted it", () => new Set(found(red, /(node-\S+): hello to 1/g, from)).size === 2)
-      assert.notInclude(blue.child.stdout, "hello")
+      yield* red.until("it reported a gap", () => found(red, /missed messages from (\S+)/g, from).includes(name ?? ""))
+      assert.notMatch(blue.child.stdout, /hello|welcome/)
     })
   )
 
-  it.live("forget a changed key, and all keys when one of them is killed", () =>
+  it.live("forget a changed key, and all keys when one of them is killed or leaves", () =>
     Effect.gen(function* () {
       const { start } = yield* makeCluster
       const file = `cache.${extension}`
       const [a, b, c] = yield* Effect.all([start(file), start(file), start(file)])
       for (const node of [a, b, c]) yield* ask(node, "read tea")
-      // A member that joins during an attempt clears the whole cache.
+      // A writer that publishes before it has seen the reader causes a gap, which clears the whole cache.
       for (const reader of [b, c]) yield* until("only tea is forgotten", () => forgetsOnlyTea(a, reader))
       const [ofB, ofC] = yield* Effect.all([ask(b, "read milk"), ask(c, "read milk")])
       yield* kill(a)
       yield* readsAnew(b, "milk", ofB)
       yield* readsAnew(c, "milk", ofC)
       yield* until("only tea is forgotten", () => forgetsOnlyTea(b, c))
+      const milk = yield* ask(c, "read milk")
+      b.child.signal("SIGTERM")
+      yield* readsAnew(c, "milk", milk)
     })
   )
 
@@ -118,6 +135,53 @@ describe.each(extensions)("three processes of a recipe, *.%s,", (extension) => {
       yield* until("the answer arrives", () => b.received.includes("three"))
       const counted = [b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
       assert.deepStrictEqual(counted, [["three"], ["one", "two"]])
+    })
+  )
+})
+
+describe("two servers of the recipe for server-sent events", () => {
+  /** Follows a room until the scope closes or `stop` is called. `text` is what has arrived so far. */
+  const follow = Effect.fnUntraced(function* (url: string) {
+    const request = yield* Effect.acquireRelease(
+      Effect.sync(() => get(url)),
+      (each) => Effect.sync(() => each.destroy())
+    )
+    const client = { text: "", stop: () => request.destroy() }
+    request.on("error", (error) => (client.text += String(error)))
+    request.on("response", (response) => response.on("data", (chunk: Buffer) => (client.text += chunk.toString())))
+    yield* until("the stream begins", () => client.text !== "")
+    return client
+  })
+
+  const post = (url: string) => Effect.promise(async () => (await fetch(url, { method: "POST" })).status)
+
+  it.live("stream a room to its clients, and tell them to reload at first and when a server is killed", () =>
+    Effect.gen(function* () {
+      const reload = "event: reload\ndata: {}\n\n"
+      const { start } = yield* makeCluster
+      const startServer = Effect.gen(function* () {
+        const server = yield* start("events.mjs", [], { PORT: "0" })
+        const [, port] = yield* server.matched(/localhost:(\d+)\s/)
+        return { server, rooms: `http://127.0.0.1:${port}/rooms` }
+      })
+      const [a, b] = yield* Effect.all([startServer, startServer], { concurrency: 2 })
+      const [red, gone, blue] = yield* Effect.all([
+        follow(`${a.rooms}/red`),
+        follow(`${a.rooms}/red`),
+        follow(`${a.rooms}/blue`)
+      ])
+      assert.isTrue(red.text.startsWith(reload), red.text)
+      yield* until("the servers are linked", () =>
+        Effect.map(post(`${b.rooms}/red/hello`), () => gone.text.includes('data: {"text":"hello"}\n\n'))
+      )
+      gone.stop()
+      assert.strictEqual(yield* post(`${b.rooms}/red/last`), 204)
+      const last = 'data: {"text":"last"}\n\n'
+      yield* until("the last message arrives", () => red.text.includes(last))
+      yield* kill(b.server)
+      yield* until("the client is told to reload", () => red.text.includes(last + reload))
+      assert.notInclude(blue.text, "text")
+      assert.notInclude(a.server.child.stderr, "Error")
     })
   )
 })

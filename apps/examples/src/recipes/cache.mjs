@@ -2,19 +2,21 @@ import { join } from "@gc/node"
 import { createInterface } from "node:readline"
 
 const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
-const stale = cluster.channel("stale")
+const stale = cluster.topics("stale")
 const cache = new Map()
 let queries = 0
 
-stale.on("message", ({ message }) => cache.delete(message))
-for (const event of ["up", "down", "left", "missed"]) cluster.on(event, () => cache.clear())
+const subscription = await stale.subscribe("products")
+subscription.on("message", ({ message }) => cache.delete(message))
+subscription.on("gap", () => cache.clear())
+cluster.on("left", () => cache.clear())
 
 for await (const line of createInterface({ input: process.stdin })) {
   const [verb, key = ""] = line.split(" ")
   if (verb === "change") {
     // Write to your database here, before you delete the key.
     cache.delete(key)
-    await stale.broadcast(key)
+    stale.publish("products", key)
   }
   if (!cache.has(key)) cache.set(key, Promise.resolve(`${key} from query ${++queries}`))
   console.log(await cache.get(key))

@@ -1,0 +1,34 @@
+import { join } from "@gc/node"
+import express from "express"
+import { once } from "node:events"
+
+const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
+const chat = cluster.topics("chat")
+const reload = "event: reload\ndata: {}\n\n"
+const app = express()
+
+app.get("/rooms/:room", async ({ params }, response) => {
+  const controller = new AbortController()
+  const { signal } = controller
+  response.on("close", () => controller.abort())
+
+  try {
+    const subscription = await chat.subscribe(`room/${params.room}`, { signal })
+    response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-cache" })
+    response.write(reload)
+    for await (const event of subscription) {
+      const chunk = event.type === "gap" ? reload : `data: ${JSON.stringify(event.message)}\n\n`
+      if (!response.write(chunk)) await once(response, "drain", { signal })
+    }
+    response.end()
+  } catch (error) {
+    if (!signal.aborted) throw error
+  }
+})
+
+app.post("/rooms/:room/:text", ({ params }, response) => {
+  chat.publish(`room/${params.room}`, { text: params.text })
+  response.sendStatus(204)
+})
+
+const server = app.listen(process.env.PORT, () => console.log(`http://localhost:${server.address().port}`))
