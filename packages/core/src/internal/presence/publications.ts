@@ -2,18 +2,24 @@ import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type { Publication } from "../../Presence.ts"
 import { EntryInvalid, PresenceError, PresenceFull } from "../../PresenceError.ts"
-import { type Entries, maxMessageBytes } from "../../protocol/presence/entries.ts"
+import { type Entries, maxMessageBytes, type Value } from "../../protocol/presence/entries.ts"
 import { show } from "../options/optionValues.ts"
 import type { Mismatch } from "../jsonValues.ts"
 import type { ValueCodec } from "./valueCodec.ts"
 
-/** Writes the entries of this node. An entry has the value that was written last, and ends with its last publication. */
+/** An open publication. Those of one key form a list, in the order in which they were last written. */
+interface Written<A> {
+  value: Value<A> | undefined
+  older: Written<A> | undefined
+  newer: Written<A> | undefined
+}
+
+/** Writes the entries of this node. An entry has the value of the open publication that was written last. */
 export class Publications<A> {
   readonly #name: string
   readonly #entries: Entries<A | Mismatch>
   readonly #codec: ValueCodec<A>
-  /** The number of publications of each key. */
-  readonly #counts = new Map<string, number>()
+  readonly #newest = new Map<string, Written<A>>()
 
   constructor(name: string, entries: Entries<A | Mismatch>, codec: ValueCodec<A>) {
     this.#name = name
@@ -23,33 +29,46 @@ export class Publications<A> {
 
   publish(key: string, value: A): Effect.Effect<Publication<A>, PresenceError, Scope.Scope> {
     return Effect.suspend(() => {
-      let isOpen = true
-      const update = (next: A) => Effect.suspend(() => (isOpen ? this.#write(key, next, 0) : Effect.void))
-      const end = () => {
-        isOpen = false
-        this.#count(key, -1)
-        return Effect.void
-      }
-      const begin = Effect.suspend(() => this.#write(key, value, 1))
+      const written: Written<A> = { value: undefined, older: undefined, newer: undefined }
+      const update = (next: A) =>
+        Effect.suspend(() => (written.value === undefined ? Effect.void : this.#write(key, next, written)))
+      const begin = Effect.suspend(() => this.#write(key, value, written))
+      const end = () => Effect.sync(() => this.#end(key, written))
       return Effect.as(Effect.acquireRelease(begin, end), { update })
     })
   }
 
-  #write(key: string, given: A, added: number): Effect.Effect<void, PresenceError> {
+  #write(key: string, given: A, written: Written<A>): Effect.Effect<void, PresenceError> {
     const value = this.#codec.encode(key, given)
     if (typeof value === "string") return this.#fail(key, new EntryInvalid({ detail: value }))
-    const bytes = this.#entries.bytes + this.#entries.growth(key, value)
+    const bytes = this.#bytesWith(key, value)
     if (bytes > maxMessageBytes) return this.#fail(key, new PresenceFull({ bytes, limit: maxMessageBytes }))
-    this.#count(key, added)
+    if (written.value !== undefined) this.#unlink(key, written)
+    const older = this.#newest.get(key)
+    if (older !== undefined) older.newer = written
+    Object.assign(written, { value, older, newer: undefined })
+    this.#newest.set(key, written)
     this.#entries.set(key, value)
     return Effect.void
   }
 
-  #count(key: string, added: number): void {
-    const count = (this.#counts.get(key) ?? 0) + added
-    if (count > 0) return void this.#counts.set(key, count)
-    this.#counts.delete(key)
-    this.#entries.set(key, undefined)
+  #end(key: string, written: Written<A>): void {
+    this.#unlink(key, written)
+    Object.assign(written, { value: undefined, older: undefined, newer: undefined })
+    const value = this.#newest.get(key)?.value
+    // The presence may have filled up since the older value was written. The entry then keeps its current one.
+    if (this.#bytesWith(key, value) <= maxMessageBytes) this.#entries.set(key, value)
+  }
+
+  #unlink(key: string, { newer, older }: Written<A>): void {
+    if (older !== undefined) older.newer = newer
+    if (newer !== undefined) newer.older = older
+    else if (older !== undefined) this.#newest.set(key, older)
+    else this.#newest.delete(key)
+  }
+
+  #bytesWith(key: string, value: Value<A> | undefined): number {
+    return this.#entries.bytes + this.#entries.growth(key, value)
   }
 
   #fail(key: unknown, reason: PresenceError["reason"]): Effect.Effect<never, PresenceError> {
