@@ -5,7 +5,9 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
+// @boundaries-ignore shared with the model of the protocol
 import { seeded } from "../../../packages/core/test/protocol/random.ts"
+// @boundaries-ignore shared with the model of the protocol
 import { Ledger, type Record } from "../../../packages/core/test/protocol/topics/ledger.ts"
 import { on, pass, quietly } from "./support/topics.ts"
 
