@@ -530,7 +530,7 @@ describe("a schedule", () => {
         )
       }
       assert.include(yield* why({ cron: "nightly" }), 'option "cron" is "nightly": expected a cron expression')
-      assert.include(yield* why({ cron: "0 0 30 2 *" }), "that matches a real date")
+      assert.include(yield* why({ cron: "0 0 30 2 *" }), "no such date exists")
       assert.include(yield* why({ timeZone: "Mars" }), 'option "timeZone" is "Mars": expected a time zone')
       assert.include(yield* why({ lastRun: undefined }), 'option "lastRun" is undefined: expected an effect')
       assert.include(

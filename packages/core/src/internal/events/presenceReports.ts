@@ -1,7 +1,7 @@
 /** The question of an observer about presences, and the report of a node (GC/1 section 9). No key or value is in a report. */
 import { isReadonlyObject } from "effect/Predicate"
 import { maxPayload } from "../../protocol/wire/frames.ts"
-import { fitting } from "./reports.ts"
+import { fitting, parseReport } from "./reports.ts"
 
 /** The totals of all presences, or the entries of each participant in the presence `name`, and whether it has `key`. */
 export interface Question {
@@ -25,20 +25,12 @@ export type KeysByNode = ReadonlyArray<readonly [node: string, keys: Pick<Readon
 /** The maximum length of the names of all participants in a report, in bytes. The rest of the frame is for the totals. */
 const maxNodesLength = maxPayload - 256
 
-const parse = (text: string): unknown => {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}
-
 /** Answers a question from the open presences of a node. A question that it does not understand gets no presences. */
 export const answerQuestion = (
   text: string,
   open: ReadonlyArray<readonly [name: string, held: KeysByNode]>
 ): string => {
-  const question = parse(text)
+  const question = parseReport(text)
   if (!isReadonlyObject(question)) return "{}"
   const { key, name: asked } = question
   const presences = open
@@ -72,7 +64,7 @@ const isCounts = (value: unknown): value is Counts =>
 
 /** Decodes the answer to a question. Returns `undefined` if it is invalid. Ignores fields of later versions. */
 export const decodeCounts = (text: string): ReadonlyArray<Counts> | undefined => {
-  const report = parse(text)
+  const report = parseReport(text)
   if (!isReadonlyObject(report)) return undefined
   const { presences = [] } = report
   return Array.isArray(presences) && presences.every(isCounts) ? presences : undefined

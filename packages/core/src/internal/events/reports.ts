@@ -129,3 +129,12 @@ export const decodeReport = (text: string): Peers | undefined => {
     return undefined
   }
 }
+
+/** Parses a question or a report. Returns `undefined` if it is not JSON. */
+export const parseReport = (text: string): unknown => {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}

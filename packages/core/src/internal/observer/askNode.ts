@@ -1,5 +1,6 @@
 import * as Effect from "effect/Effect"
 import type { ConnectError } from "../../ClusterError.ts"
+import type { Member } from "../../Member.ts"
 import type { Peer } from "../../Peer.ts"
 import * as PeerModule from "../../Peer.ts"
 import type { Peers } from "../../PeerStatus.ts"
@@ -26,6 +27,13 @@ export interface Inquiry<A> {
 
 /** The request for the peers and links of a node. */
 export const peersInquiry: Inquiry<Peers> = { capability: capabilities.reports, question: "", decode: decodeReport }
+
+/** Returns the peers at which to ask a member: the one that has worked before, or else its advertised addresses. */
+export const peersOf = ({ addresses, name }: Member, reached?: ReadonlyMap<string, Peer>): ReadonlyArray<Peer> => {
+  const known = reached?.get(name)
+  if (known !== undefined) return [known]
+  return addresses.length > 0 ? addresses.map((address) => ({ name, address })) : [{ name }]
+}
 
 /** Dials a node and requests a report. */
 export const askNode = <A>(

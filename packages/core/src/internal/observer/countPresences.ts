@@ -9,7 +9,7 @@ import { maxKeyLength } from "../../protocol/presence/entries.ts"
 import { announcedSession, metadataKeyOf } from "../../protocol/presence/names.ts"
 import { capabilities } from "../../protocol/wire/identity.ts"
 import { type Counts, decodeCounts, type Question } from "../events/presenceReports.ts"
-import type { Inquiry } from "./askNode.ts"
+import { type Inquiry, peersOf } from "./askNode.ts"
 import { participantsByName } from "./participants.ts"
 
 /** The maximum numbers of nodes that one count queries, and of those that may fail. */
@@ -32,10 +32,11 @@ export const countPresences = Effect.fnUntraced(function* (
   const queried = new Map<string, string>()
   let failed = 0
 
-  const query = Effect.fnUntraced(function* ({ addresses, name }: Member) {
-    const known = reached?.get(name)
-    const peers = known ? [known] : addresses.length > 0 ? addresses.map((address) => ({ name, address })) : [{ name }]
-    const answer = yield* Effect.result(Effect.firstSuccessOf(peers.map((peer) => ask(peer, inquiry))))
+  const query = Effect.fnUntraced(function* (member: Member) {
+    const { name } = member
+    const answer = yield* Effect.result(
+      Effect.firstSuccessOf(peersOf(member, reached).map((peer) => ask(peer, inquiry)))
+    )
     queried.set(
       name,
       `${name}: ${Result.isFailure(answer) ? answer.failure.detail : "the presence is not open on that node"}`

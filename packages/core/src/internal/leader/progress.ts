@@ -1,0 +1,92 @@
+/** What operators see of a schedule: its metrics, and the report that the leader gives to observers. */
+import type * as Clock from "effect/Clock"
+import { counter, gauge } from "../../NodeMetric.ts"
+import { encodeSchedules, type ScheduleReport, schedulesQuestion } from "../events/scheduleReports.ts"
+import type { NodeHandle } from "../nodeHandle.ts"
+
+const dueTime = gauge({
+  name: "gc_schedule_due_timestamp_seconds",
+  description:
+    'The time of the run that the leader is waiting for or working on, by the attribute "name"; 0 on other candidates'
+})
+const runs = counter({
+  name: "gc_schedule_runs_total",
+  description:
+    'Runs that have ended, by the attributes "name" and "result": stored if lastRun returned the run afterwards, otherwise unstored',
+  values: { result: ["stored", "unstored"] }
+})
+
+/** The schedules that each node is leading. */
+const led = new WeakMap<NodeHandle, Set<Progress>>()
+
+/** The progress of one schedule on this node. Times are in milliseconds since 1970. */
+export class Progress {
+  readonly #about: Pick<ScheduleReport, "cron" | "name" | "timeZone">
+  readonly #handle: NodeHandle | undefined
+  readonly #clock: Clock.Clock
+  #phase: Pick<ScheduleReport, "next" | "since" | "state"> = { state: "reading", since: 0 }
+  #stored: number | undefined
+  /** The last run that ended on this node, and whether its result has been counted. */
+  #ended: { readonly due: number; isCounted: boolean } | undefined
+
+  constructor(
+    about: Pick<ScheduleReport, "cron" | "name" | "timeZone">,
+    handle: NodeHandle | undefined,
+    clock: Clock.Clock
+  ) {
+    this.#about = about
+    this.#handle = handle
+    this.#clock = clock
+    if (handle === undefined) return
+    runs.start(handle.context, { name: about.name })
+    this.#setDue(0)
+  }
+
+  /** Notes what the leader does now. `next` is unknown until it has read `lastRun` for the first time. */
+  enter(state: ScheduleReport["state"], next: number | undefined): void {
+    const since = this.#clock.currentTimeMillisUnsafe()
+    this.#phase = { state, since, ...(next !== undefined && { next }) }
+    this.#setDue(next ?? since)
+    const handle = this.#handle
+    if (handle === undefined) return
+    const all = led.get(handle) ?? new Set<Progress>()
+    led.set(handle, all.add(this))
+    handle.onQuestion(() => encodeSchedules([...all].map((each) => each.#report())), schedulesQuestion)
+  }
+
+  onRunEnded(due: number): void {
+    this.#ended = { due, isCounted: false }
+  }
+
+  /** Notes the result of `lastRun`, which shows whether the last run has stored its time. */
+  onStored(stored: number | undefined): void {
+    this.#stored = stored
+    this.#count()
+  }
+
+  /** Notes that this node has stopped being the leader. */
+  onTermEnded(): void {
+    this.#count()
+    this.#setDue(0)
+    if (this.#handle !== undefined) led.get(this.#handle)?.delete(this)
+  }
+
+  get #isStored(): boolean {
+    return this.#ended === undefined || (this.#stored ?? -Infinity) >= this.#ended.due
+  }
+
+  #count(): void {
+    if (this.#ended?.isCounted !== false || this.#handle === undefined) return
+    this.#ended.isCounted = true
+    runs.add(this.#handle.context, 1, { name: this.#about.name, result: this.#isStored ? "stored" : "unstored" })
+  }
+
+  #setDue(time: number): void {
+    if (this.#handle !== undefined) dueTime.set(this.#handle.context, time / 1_000, { name: this.#about.name })
+  }
+
+  #report(): ScheduleReport {
+    const last = this.#isStored ? this.#stored : this.#ended?.due
+    return { ...this.#about, ...this.#phase, ...(last !== undefined && { last }), isStored: this.#isStored }
+  }
+}
