@@ -1,7 +1,8 @@
 import { join } from "@gc/node"
 import { once } from "node:events"
+import { setTimeout as sleep } from "node:timers/promises"
 import { assert, describe, it, onTestFinished, vi } from "vitest"
-import { joinPair, joinTest, settings } from "./support/nodes.ts"
+import { failureOf, joinPair, joinTest, settings } from "./support/nodes.ts"
 
 const until = (check: () => unknown) => vi.waitUntil(check, { timeout: 20_000, interval: 10 })
 
@@ -79,6 +80,47 @@ describe("leader", () => {
     assert.throws(() => a.schedule("report", options, undefined as never), /third argument/)
     a.leader("report")
     assert.throws(() => a.schedule("report", options, () => {}), /no other job on this node/)
+  })
+})
+
+describe("leader.run", () => {
+  it("moves a job that fails to another node, and lets end wait until the job has stopped", async () => {
+    const { a, b } = await joinPair()
+    const events: Array<string> = []
+    let fail = (_: Error) => {}
+    const failed = a.leader("job", { settle: 0 }).run(() => new Promise((_, reject) => (fail = reject)))
+    await until(() => b.members.some(({ metadata }) => metadata["oldest.job"]?.endsWith("runs")))
+    const leader = b.leader("job")
+    const done = leader.run(async ({ signal }) => {
+      events.push("b begins")
+      await once(signal, "abort")
+      await sleep(20)
+      events.push(`b stops as ${b.self.metadata["oldest.job"]?.slice(-4)}`)
+    })
+    fail(new Error("broken"))
+    assert.strictEqual((await failureOf(failed)).message, "broken")
+    await until(() => events.length > 0)
+    await leader.end()
+    assert.deepStrictEqual(events, ["b begins", "b stops as runs"])
+    await done
+  })
+
+  it("resolves when the node has left, and logs an error while the job stops unless it is the abort", async () => {
+    const a = await joinTest(settings("a"))
+    let [begun, isAborted] = [0, false]
+    const run = (name: string, stop: (signal: AbortSignal) => Promise<unknown>) =>
+      a.leader(name, { settle: 0, stopTimeout: "1 minute" }).run(({ signal }) => (begun++, stop(signal)))
+    const done = Promise.all([
+      run("tidy", (signal) => sleep(600_000, undefined, { signal })),
+      run("brief", async (signal) => signal.addEventListener("abort", () => (isAborted = true))),
+      run("messy", (signal) => once(signal, "abort").then(() => Promise.reject(new Error("cannot flush"))))
+    ])
+    await until(() => begun === 3)
+    await a.leave()
+    await done
+    assert.isTrue(isAborted, "the signal of a job that has returned aborts too")
+    assert.lengthOf(a.warnings, 1)
+    assert.match(a.warnings.join(), /the job messy failed while it was stopping.*cannot flush/s)
   })
 })
 
