@@ -65,3 +65,21 @@ tests:
             exp_annotations:
               summary: "Cluster orders: a@web-1 keeps losing and regaining members"
               description: "Look for crashing processes and packet loss, and check whether gc_stalled_seconds_total is growing."
+  - name: a run hangs, while another schedule keeps up
+    interval: 1m
+    input_series:
+      - series: 'gc_schedule_due_timestamp_seconds{cluster="orders", node="a@web-1", name="report"}'
+        values: "600x60"
+      - series: 'gc_schedule_due_timestamp_seconds{cluster="orders", node="b@web-1", name="report"}'
+        values: "0x60"
+      - series: 'gc_schedule_due_timestamp_seconds{cluster="orders", node="a@web-1", name="cleanup"}'
+        values: "60+60x60"
+    alert_rule_test:
+      - { eval_time: 39m, alertname: GcScheduleOverdue, exp_alerts: [] }
+      - eval_time: 45m
+        alertname: GcScheduleOverdue
+        exp_alerts:
+          - exp_labels: { cluster: orders, name: report, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: the schedule report is more than 30 minutes behind"
+              description: 'Run "gcluster leaders" to see whether a run or lastRun is hanging, and read the log of the leader.'

@@ -31,3 +31,12 @@ groups:
         annotations:
           summary: "Cluster {{ $labels.cluster }}: {{ $labels.node }} keeps losing and regaining members"
           description: "Look for crashing processes and packet loss, and check whether gc_stalled_seconds_total is growing."
+      # The metric is 0 on the nodes that aren't the leader. Raise the 30 minutes if a healthy run takes longer.
+      - alert: GcScheduleOverdue
+        expr: time() - max by (cluster, name) (gc_schedule_due_timestamp_seconds > 0) > 30 * 60
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }}: the schedule {{ $labels.name }} is more than 30 minutes behind"
+          description: 'Run "gcluster leaders" to see whether a run or lastRun is hanging, and read the log of the leader.'

@@ -18,6 +18,7 @@ const {
   peers,
   port,
   presences = {},
+  schedule,
   version
 } = JSON.parse(process.argv[2] ?? "") as NodeOptions
 
@@ -38,6 +39,16 @@ const program = Effect.gen(function* () {
   for (const [each, keys] of Object.entries(presences)) {
     const presence = yield* Presence.make(each, Schema.String)
     for (const key of keys) yield* presence.publish(key, "personal data")
+  }
+  if (schedule !== undefined) {
+    // The run of this year never ends.
+    const options = {
+      cron: "@yearly",
+      catchUp: "400 days",
+      settle: 0,
+      lastRun: Effect.succeed(Date.now() - 366 * 86_400_000)
+    } as const
+    yield* Effect.forkScoped(Leader.schedule(schedule, options, () => Effect.never))
   }
   return yield* job === undefined ? Effect.never : Leader.run(job, Effect.never, { settle: 0 })
 })

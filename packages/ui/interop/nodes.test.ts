@@ -121,6 +121,19 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await expect.poll(() => page.locator("#presence:visible, #jobs:visible").count(), { timeout: 30_000 }).toBe(0)
   })
 
+  it("shows the last run, the next run and the state of a schedule", async () => {
+    nodes = await Processes.of("a")
+    nodes.start("a", { job: "mailbox", schedule: "report" })
+    const page = await open()
+    await says(
+      page,
+      "#leaders",
+      /^mailbox\ta\t0\s+report\ta\t0\t\d+ \w+ [\d:]+\t(1 Jan )?00:00:00\trunning since [\d:]+$/
+    )
+    await says(page, "#jobs thead", /Last run\s+Next run\s+State/i)
+    await shoot(page, "schedule")
+  })
+
   it("shows two halves that list only their own nodes as split", async () => {
     nodes = await Processes.of(...jobs, ...web)
     const all = [...nodes.ports]

@@ -27,6 +27,8 @@ export interface NodeOptions {
   readonly presences?: Readonly<Record<string, ReadonlyArray<string>>>
   /** A job in which it participates. */
   readonly job?: string
+  /** A schedule for which it is a candidate. */
+  readonly schedule?: string
 }
 
 const cookie = `hex:${"5a".repeat(32)}`

@@ -200,7 +200,7 @@ const render = (): void => {
   showViews(byId("views-body"), shown, byId("map").clientWidth)
   showDetail(byId("detail"), known, judgement, { name: chosen, links: chosenLinks.found, shorten })
   showEvents(shorten)
-  showJobs(known.jobs, shorten)
+  showJobs(known.jobs, known.at, shorten)
   presences.show(shorten)
   showTable()
 }

@@ -59,6 +59,6 @@ const day = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" })
 
 export const timeOfDay = (at: number): string => clock.format(at)
 
-/** A time of day, with the date if it is more than 12 hours ago. */
+/** A time of day, with the date if it is more than 12 hours from now, in either direction. */
 export const when = (at: number, now: number): string =>
-  now - at > 43_200_000 ? `${day.format(at)} ${clock.format(at)}` : clock.format(at)
+  Math.abs(now - at) > 43_200_000 ? `${day.format(at)} ${clock.format(at)}` : clock.format(at)

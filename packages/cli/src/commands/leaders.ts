@@ -1,3 +1,4 @@
+import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Command from "effect/cli/Command"
 import { flags } from "../internal/doctor/entranceFlags.ts"
@@ -6,7 +7,8 @@ import { config, json } from "../internal/flags.ts"
 export const leaders = Command.make("leaders", { config, ...flags, json }).pipe(
   Command.withDescription(
     "List the jobs that run on one member at a time. Each job is shown with its leader and the number of " +
-      "members that are waiting to take over. gcluster doesn't join the cluster."
+      "members that are waiting to take over. For a schedule, you also see its last run, its next run and what " +
+      "its leader is doing. gcluster doesn't join the cluster."
   ),
   Command.withShortDescription("List the leader of each job"),
   Command.withExamples([
@@ -18,8 +20,15 @@ export const leaders = Command.make("leaders", { config, ...flags, json }).pipe(
       const { enter } = yield* Effect.promise(() => import("../internal/doctor/entrance.ts"))
       const { snapshot } = yield* Effect.promise(() => import("../internal/doctor/watching.ts"))
       const { listJobs, printListing } = yield* Effect.promise(() => import("../internal/listings.ts"))
-      const { by, view } = yield* Effect.scoped(Effect.flatMap(enter(given), snapshot))
-      yield* printListing(listJobs(jobsOf(view.members), by.node.name), given.json)
+      const listing = yield* Effect.gen(function* () {
+        const entrance = yield* enter(given)
+        const { by, view } = yield* snapshot(entrance)
+        const schedules = yield* entrance.observer.schedules(view.members, {
+          reached: new Map([[by.node.name, by.peer]])
+        })
+        return listJobs(jobsOf(view.members), schedules, by.node.name, yield* Clock.currentTimeMillis)
+      }).pipe(Effect.scoped)
+      yield* printListing(listing, given.json)
     })
   )
 )

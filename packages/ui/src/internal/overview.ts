@@ -2,7 +2,7 @@ import * as Address from "@gc/core/Address"
 import type { Diagnosis } from "@gc/core/Cluster"
 import type { ClusterEvent, DownReason } from "@gc/core/ClusterEvent"
 import type { Member } from "@gc/core/Member"
-import { type Heard, jobsOf, type Silent, type Synced } from "@gc/core/Observer"
+import { type Heard, jobsOf, type ScheduleStatus, type Silent, type Synced } from "@gc/core/Observer"
 import type * as Peer from "@gc/core/Peer"
 import type { PeerStatus } from "@gc/core/PeerStatus"
 import { Incidents } from "./incidents.ts"
@@ -78,6 +78,7 @@ export class Overview {
   /** The peers that each node misses, by their names or addresses. */
   readonly #missedBy = new Map<string, ReadonlyMap<string, PeerStatus>>()
   readonly #incidents = new Incidents()
+  #schedules: ReadonlyArray<ScheduleStatus> = []
   #present: ReadonlyMap<string, Member> = new Map()
 
   /** The members at the last call of `state`. */
@@ -212,6 +213,11 @@ export class Overview {
     this.#missedBy.set(by, missed)
   }
 
+  /** Handles what the leaders have reported about their schedules. */
+  onSchedules(schedules: ReadonlyArray<ScheduleStatus>): void {
+    this.#schedules = schedules
+  }
+
   /** Handles the diagnosis of a missing peer. */
   onDiagnosis({ key, peer }: Missing, diagnosis: Diagnosis, at: number): void {
     const { node, ok } = diagnosis
@@ -297,7 +303,10 @@ export class Overview {
     for (const [name, error] of this.#errors)
       if (found.has(name) && !(name in seen)) seen[name] = { differs: {}, error }
     const jobs = record(
-      jobsOf([...found.values()]).map(({ leaders, name, waiting }) => [name, { leaders, waiting: waiting.length }])
+      jobsOf([...found.values()]).map(({ leaders, name, waiting }) => {
+        const schedule = this.#schedules.find((each) => each.name === name && leaders.includes(each.leader))
+        return [name, { leaders, waiting: waiting.length, ...(schedule && { schedule }) }]
+      })
     )
     return { state: { nodes, views: seen, absent, jobs, happened: this.#incidents.happenings() }, until }
   }

@@ -74,6 +74,19 @@ export interface Job {
   readonly leaders: ReadonlyArray<string>
   /** The number of other participants. */
   readonly waiting: number
+  /** Set if the job is a schedule, and its leader has reported it. */
+  readonly schedule?: Schedule
+}
+
+/** The progress of a schedule. Times are in milliseconds since 1970. */
+export interface Schedule {
+  readonly cron: string
+  readonly timeZone: string
+  readonly state: "waiting" | "running" | "reading"
+  readonly since: number
+  readonly last?: number
+  readonly isStored: boolean
+  readonly next?: number
 }
 
 /** The state that the page shows. */
