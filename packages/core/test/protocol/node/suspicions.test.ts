@@ -165,6 +165,60 @@ describe("a watcher that has paused", () => {
   })
 })
 
+describe("a member that does not answer a probe", () => {
+  /** The time from the probe until each event. The node has paused for `pause` milliseconds just before. */
+  const eventsAfter = (size: number, pause: number) => {
+    const ring = heardFromAll(size)
+    const { neighbours, node } = ring
+    node.pause(node.state.wakeAt - node.now + pause)
+    node.feed({ _tag: "InputDrained", activity: [] })
+    for (const { link } of neighbours) node.heartbeat(link)
+    run(ring, 1_000, [], [])
+    node.events()
+    askAbout(ring, [9])
+    const events: Record<string, number> = {}
+    for (let after = 250; after <= 6_000; after += 250) {
+      run(ring, 250, [9], [])
+      for (const event of node.events()) events[event] = after
+    }
+    return events
+  }
+
+  it("is suspected later by an overloaded node of a large cluster, but is down at the same time", () => {
+    expect(eventsAfter(20, 0)).toEqual({ "Suspected p09@host": 2_000, "Down(timeout) p09@host": 5_000 })
+    expect(eventsAfter(20, 2_000)).toEqual({ "Suspected p09@host": 3_500, "Down(timeout) p09@host": 5_000 })
+  })
+
+  it("is suspected after S in a small cluster, where a suspicion costs little", () => {
+    expect(eventsAfter(12, 2_000)).toEqual({ "Suspected p09@host": 2_000, "Down(timeout) p09@host": 5_000 })
+  })
+})
+
+describe("a member that this node does not watch", () => {
+  /** The time for which this node runs until it probes that member. After each second, it pauses for `pause` milliseconds. */
+  const probedAfter = (pause: number): number => {
+    const ring = heardFromAll()
+    const { node } = ring
+    const start = node.now
+    while (!run(ring, 1_000, []).probed.includes(16)) {
+      if (pause === 0) continue
+      node.pause(node.state.wakeAt - node.now + pause)
+      node.feed({ _tag: "InputDrained", activity: [] })
+    }
+    return node.now - start - node.state.pausedFor
+  }
+
+  it("is probed after ten heartbeats", () => {
+    expect(probedAfter(0)).toBeGreaterThanOrEqual(10_000)
+    expect(probedAfter(0)).toBeLessThanOrEqual(11_000)
+  })
+
+  it("is probed less often while this node is overloaded, but within 30 s", () => {
+    expect(probedAfter(500)).toBeGreaterThan(20_000)
+    expect(probedAfter(500)).toBeLessThanOrEqual(30_000)
+  })
+})
+
 describe("a watcher whose probes are answered late", () => {
   /** The time from the last byte of a member until it is reported, after these other members have answered after `delay`. */
   const reportedAfter = (late: ReadonlyArray<number>, delay: number, times = 1): number => {
