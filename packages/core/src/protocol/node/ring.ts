@@ -9,6 +9,11 @@ import type { NodeState } from "./state.ts"
 export interface Ring {
   readonly watchers: ReadonlySet<string>
   readonly watched: ReadonlySet<string>
+  /**
+   * The watched member that this node reports before its other watchers do. It is the farthest one, so that the first four
+   * of any row of dead members are reported without delay.
+   */
+  readonly reportedFirst: string | undefined
 }
 
 /** Whether a peer takes part in the ring, as this node does. Its silence then counts only after a probe. */
@@ -42,5 +47,6 @@ const findPlaces = (state: NodeState, others: Array<Identity>): Ring | undefined
   const after = others.findIndex(({ instance }) => instance > state.self.instance)
   const ahead = after < 0 ? others : [...others.slice(after), ...others.slice(0, after)]
   const names = ahead.map(({ name }) => name)
-  return { watched: new Set(names.slice(0, limits.watchers)), watchers: new Set(names.slice(-limits.watchers)) }
+  const watched = names.slice(0, limits.watchers)
+  return { watched: new Set(watched), watchers: new Set(names.slice(-limits.watchers)), reportedFirst: watched.at(-1) }
 }

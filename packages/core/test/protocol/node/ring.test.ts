@@ -38,7 +38,7 @@ describe("heartbeats in the ring", () => {
 describe("silence in the ring", () => {
   it("of a watched member causes a probe, then CHECK to all others, and Down after D", () => {
     const { neighbours, node } = inRing(10, 10)
-    const silent = neighbours[10]!
+    const silent = neighbours[13]!
     const others = neighbours.filter((each) => each !== silent)
     node.heartbeat(silent.link)
     node.passHearing(1_200, ...linksOf(others))

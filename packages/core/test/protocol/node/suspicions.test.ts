@@ -97,9 +97,13 @@ describe("doubted members", () => {
 
 describe("a watcher", () => {
   it("reports an overdue member once to each other member", () => {
-    const { checks } = run(heardFromAll(), 3_000, [10])
-    expect(checks.map(({ to }) => to)).toEqual(Array.from({ length: 20 }, (_, index) => index).toSpliced(10, 1))
-    expect(checks[0]).toMatchObject({ about: 10, after: 1_500 })
+    const { checks } = run(heardFromAll(), 3_000, [13])
+    expect(checks.map(({ to }) => to)).toEqual(Array.from({ length: 20 }, (_, index) => index).toSpliced(13, 1))
+    expect(checks[0]).toMatchObject({ about: 13, after: 1_500 })
+  })
+
+  it.for([10, 11, 12])("gives the first watcher of member %i time to report it", (index) => {
+    expect(run(heardFromAll(), 3_000, [index]).checks[0]).toMatchObject({ about: index, after: 1_650 })
   })
 
   it("does not report a member that another node has asked about", () => {
@@ -150,9 +154,9 @@ describe("a watcher that has paused", () => {
       node.feed({ _tag: "InputDrained", activity: [] })
       run(ring, gap, [])
     }
-    node.heartbeat(neighbours[10]!.link)
+    node.heartbeat(neighbours[13]!.link)
     // The silence starts at one heartbeat with the probe, which is sent after 1.25 heartbeats.
-    return run(ring, 4_000, [10]).checks[0]!.after - 250
+    return run(ring, 4_000, [13]).checks[0]!.after - 250
   }
 
   it.for([
@@ -228,9 +232,9 @@ describe("a watcher whose probes are answered late", () => {
       const slow = late.map((index) => index + time)
       askAbout(ring, slow)
       run(ring, delay, slow)
-      for (const index of [...slow, 10]) ring.node.heartbeat(ring.neighbours[index]!.link)
+      for (const index of [...slow, 13]) ring.node.heartbeat(ring.neighbours[index]!.link)
     }
-    return run(ring, 4_000, [10]).checks[0]!.after
+    return run(ring, 4_000, [13]).checks[0]!.after
   }
 
   it("reports without delay if the answers took less than a quarter of a heartbeat", () => {
