@@ -1,4 +1,4 @@
-import { presets } from "@gc/core/protocol"
+import { limits, presets } from "@gc/core/protocol"
 import type { Measurement, Run, Scenario } from "../run.ts"
 import type { Host } from "../world.ts"
 import { chaos } from "./chaos.ts"
@@ -26,7 +26,10 @@ const loseMachine = (run: Run, victim: Host, silence: number): void => {
     return isWatcher ? clock - (state.members.get(victim.name)?.heardAt ?? clock) : []
   })
   // Reports round the silence up to a millisecond.
-  const earliest = run.since - Math.max(...silences) + silence - 1
+  const afterSilence = run.since - Math.max(...silences) + silence - 1
+  // In a ring, another node may happen to probe the member just after the fault. It has D − heartbeat to reply to that.
+  const afterProbe = run.since + presets.lan.downAfter - presets.lan.heartbeat - 1
+  const earliest = run.size > limits.ringFrom ? Math.min(afterSilence, afterProbe) : afterSilence
   run.world.runFor(8_000)
   expectDown(run, [victim])
   run.measure(
