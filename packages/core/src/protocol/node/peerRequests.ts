@@ -56,6 +56,15 @@ export const resolveDigest = (state: NodeState, link: LinkRecord, now: number): 
 }
 
 /**
+ * Whether one neighbour is asked for its list before another. Among requests that are due, the latest goes first: while
+ * a mesh grows, the newest neighbours are the most likely to know peers that this node does not.
+ */
+export const isAskedBefore = (one: LinkRecord, other: LinkRecord, now: number): boolean =>
+  Math.max(one.requestPeersAt, other.requestPeersAt) <= now
+    ? one.requestPeersAt > other.requestPeersAt
+    : one.requestPeersAt < other.requestPeersAt
+
+/**
  * Requests the list of a neighbour, not before `earliest`. Most lists say the same, so the time between two requests
  * doubles until a list names a new peer.
  */
