@@ -45,6 +45,8 @@ const gone = (detector: Detector): Scenario => ({
   plan: { short: { 3: 5, 10: 5, 20: 2 }, default: { 3: 20, 10: 20, 50: 2 }, long: { 3: 100, 10: 100, 50: 5 } },
   run: (run) => {
     run.form()
+    // The machine is lost at any point between two rounds of routine probes.
+    run.world.runFor(10_000 * run.world.random.next())
     const [victim] = run.pick(1) as [Host]
     loseMachine(run, victim, detector === "quick" ? 4_000 : 6_000)
   }
