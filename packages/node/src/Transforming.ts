@@ -1,0 +1,39 @@
+/** The types for channels and presences whose schema accepts other values than it produces, as one with a default does. */
+import type { Channel, SendOptions } from "./Cluster.ts"
+import type { Presence, Publication } from "./Presence.ts"
+
+/** The type that a value has after it has travelled as JSON. */
+type AfterJson<T> = T extends { toJSON(): infer Json }
+  ? Json
+  : T extends string | number | boolean
+    ? T
+    : T extends object
+      ? { [Key in keyof T]: AfterJson<T[Key]> }
+      : T
+
+/** What you can send through a schema from `In` to `Out`: its input, and its output if JSON turns that back into input. */
+export type Accepted<In, Out> = unknown extends In ? Out : In | ([AfterJson<Out>] extends [In] ? Out : never)
+
+/**
+ * A channel on which you send values of the type `In`, and receive values of the type `Out`.
+ *
+ * The first signature of each method can't be called. It lets you pass the channel wherever a `Channel<Out>` is
+ * expected.
+ */
+export interface TransformingChannel<In, Out> extends Channel<Out> {
+  send(this: never, node: string, message: Out, options?: SendOptions): Promise<void>
+  send(node: string, message: In, options?: SendOptions): Promise<void>
+  broadcast(this: never, message: Out, options?: SendOptions): Promise<ReadonlyArray<string>>
+  broadcast(message: In, options?: SendOptions): Promise<ReadonlyArray<string>>
+}
+
+/**
+ * A presence in which you publish values of the type `In`, and read values of the type `Out`.
+ *
+ * The first signature of `publish()` can't be called. It lets you pass the presence wherever a `Presence<Out>` is
+ * expected.
+ */
+export interface TransformingPresence<In, Out> extends Presence<Out> {
+  publish(this: never, key: string, value?: Out): Publication<Out>
+  publish(key: string, value?: In): Publication<In>
+}
