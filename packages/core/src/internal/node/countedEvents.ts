@@ -2,6 +2,7 @@ import { refusals } from "../../protocol/handshake/decisions.ts"
 
 /** The events of `gc_events_total` that have a subject, by that subject: `dials_refused`. */
 const bySubject = {
+  calls: "busy down left lost notSent notServed silent stopped timeout unreadable unsendable",
   connections: "evicted refused",
   dials: `failed refused reset starved ${Object.keys(refusals).join(" ")}`,
   events: "Down Left NameConflict Reachable Recovered Removed Suspected Unreachable Up Updated lagged",

@@ -1,0 +1,95 @@
+import * as Address from "@gc/core/Address"
+import type { Service } from "@gc/core/Cluster"
+import * as NodeName from "@gc/core/NodeName"
+import * as Peer from "@gc/core/Peer"
+import * as Duration from "effect/Duration"
+import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
+import * as Result from "effect/Result"
+import { GcError } from "../GcError.ts"
+import type { Diagnosis, OpenTelemetry, PeerStatus, Sample } from "../Insight.ts"
+import { observe, samplesOf, textOf } from "./metrics.ts"
+import type { Runner } from "./runner.ts"
+
+/** The time after which a node counts as ready, even if some peers of its first lookups have neither answered nor failed. */
+const readyTimeout = Duration.seconds(30)
+
+export interface InsightOptions {
+  readonly openTelemetry?: OpenTelemetry | undefined
+  /** How long `join` waits for the first lookups. */
+  readonly settle?: Duration.Duration | undefined
+}
+
+const peerOf = (text: unknown): Peer.Peer => {
+  if (typeof text === "string") {
+    const [address, name] = [Address.parse(text), NodeName.parse(text)]
+    if (Result.isSuccess(address)) return Peer.fromAddress(address.success)
+    if (Result.isSuccess(name)) return { name: name.success }
+  }
+  const given = typeof text === "string" ? JSON.stringify(text) : `of type ${typeof text}`
+  throw new GcError(
+    "OptionInvalid",
+    `the peer to diagnose is ${given}: expected a node name such as "web@10.0.0.7", or an address such as "tls://10.0.0.7:4370"`
+  )
+}
+
+/** What an app can find out about its node: readiness, metrics, peers and diagnoses. */
+export class ClusterInsight {
+  readonly #cluster: Service
+  readonly #runner: Runner
+  readonly #looking: Fiber.Fiber<void>
+  readonly #stopReporting: (() => void) | undefined
+
+  constructor(cluster: Service, runner: Runner, { openTelemetry, settle = readyTimeout }: InsightOptions) {
+    this.#cluster = cluster
+    this.#runner = runner
+    this.#looking = runner.fork(cluster.awaitDiscovery({ timeout: Duration.max(settle, readyTimeout) }))
+    this.#stopReporting = openTelemetry && observe(openTelemetry, () => samplesOf(runner.context, cluster.self))
+  }
+
+  /** Whether every node of the first lookups has been tried. */
+  get hasLooked(): boolean {
+    return this.#looking.pollUnsafe() !== undefined
+  }
+
+  /** Waits for `hasLooked`. */
+  get looked(): Effect.Effect<void> {
+    return Effect.asVoid(Fiber.await(this.#looking))
+  }
+
+  metrics(format: unknown): string | ReadonlyArray<Sample> {
+    const samples = samplesOf(this.#runner.context, this.#cluster.self)
+    return format === "json" ? samples : textOf(samples)
+  }
+
+  peers(): ReadonlyArray<PeerStatus> {
+    return this.#runner
+      .runSync(this.#cluster.peers)
+      .map(({ addresses, failure, heldBecause, name, sources, state }) => ({
+        ...(name !== undefined && { name }),
+        addresses: addresses.map(Address.format),
+        sources,
+        state,
+        ...(heldBecause !== undefined && { heldBecause }),
+        ...(failure && { failure: { reason: failure.reason, detail: failure.detail, remedy: failure.remedy } })
+      }))
+  }
+
+  async diagnose(peer: string): Promise<Diagnosis> {
+    const given = peerOf(peer)
+    // A name alone would lead to the default port, although this node may know the real one.
+    const known = this.#runner
+      .runSync(this.#cluster.peers)
+      .find(({ name }) => name !== undefined && name === given.name)
+    const address = known?.failure?.address ?? known?.addresses[0]
+    const { ok, steps } = await this.#runner.run(
+      this.#cluster.diagnose(address === undefined ? given : { ...given, address })
+    )
+    return { ok, steps }
+  }
+
+  end(): void {
+    this.#looking.interruptUnsafe()
+    this.#stopReporting?.()
+  }
+}

@@ -1,0 +1,61 @@
+import type { LocalNode } from "@gc/core/LocalNode"
+import type * as Context from "effect/Context"
+import * as Metric from "effect/Metric"
+import type { OpenTelemetry, Sample } from "../Insight.ts"
+
+/** Reads the series of one node, sorted by name. Those under the names of earlier releases have no `node`, and this package never had them. */
+export const samplesOf = (context: Context.Context<never>, self: LocalNode): ReadonlyArray<Sample> =>
+  Metric.snapshotUnsafe(context)
+    .flatMap((metric): ReadonlyArray<Sample> => {
+      const { attributes, description: help = "", id: name } = metric
+      if (attributes?.["node"] !== self.name || attributes["cluster"] !== self.cluster) return []
+      const labels = { ...attributes }
+      if (metric.type === "Counter") return [{ name, help, type: "counter", labels, value: Number(metric.state.count) }]
+      return metric.type === "Gauge" ? [{ name, help, type: "gauge", labels, value: Number(metric.state.value) }] : []
+    })
+    .toSorted((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)))
+
+const escaped = (text: string): string => text.replaceAll("\\", "\\\\").replaceAll("\n", "\\n")
+
+/** Writes sorted samples in the text format of Prometheus. */
+export const textOf = (samples: ReadonlyArray<Sample>): string =>
+  samples
+    .map(({ help, labels, name, type, value }, index) => {
+      const head = samples[index - 1]?.name === name ? "" : `# HELP ${name} ${escaped(help)}\n# TYPE ${name} ${type}\n`
+      const pairs = Object.entries(labels).map(([key, text]) => `${key}="${escaped(text).replaceAll('"', '\\"')}"`)
+      return `${head}${name}{${pairs.join(",")}} ${value}\n`
+    })
+    .join("")
+
+type Report = (result: { observe(value: number, labels: object): void }) => void
+
+type Create = (
+  name: string,
+  options: object
+) => { addCallback(report: Report): void; removeCallback(report: Report): void }
+
+/** The part of `@opentelemetry/api` that metrics use. */
+interface Meters {
+  getMeter(name: string): { readonly createObservableCounter: Create; readonly createObservableGauge: Create }
+}
+
+/** Reports the samples to OpenTelemetry, until the returned function is called. A metric that appears later follows from the next export on. */
+export const observe = ({ metrics }: OpenTelemetry, read: () => ReadonlyArray<Sample>): (() => void) => {
+  const meter = (metrics as Meters).getMeter("@gc/node")
+  const removers = new Map<string, () => void>()
+  const register = ({ help, name, type }: Sample): void => {
+    if (removers.has(name)) return
+    const create = type === "counter" ? "createObservableCounter" : "createObservableGauge"
+    const instrument = meter[create](name, { description: help })
+    const report: Report = (result) => {
+      for (const sample of read()) {
+        if (sample.name === name) result.observe(sample.value, sample.labels)
+        else register(sample)
+      }
+    }
+    instrument.addCallback(report)
+    removers.set(name, () => instrument.removeCallback(report))
+  }
+  read().forEach(register)
+  return () => removers.forEach((remove) => remove())
+}
