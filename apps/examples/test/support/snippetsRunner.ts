@@ -53,7 +53,7 @@ const makePreamble = async (peers: ReadonlyArray<Cluster>) => {
   const cluster = await joinUntilCleanup({ ...shop, discovery: { static: { nodes: addresses } } })
   await cluster.awaitMembers(3)
   const serve = cluster.serve.bind(cluster)
-  cluster.serve = (name, handler) => {
+  cluster.serve = (name: never, handler: never) => {
     for (const peer of peers) {
       const served = peer.serve(name, handler)
       cleanups.push(() => served.close())

@@ -1,0 +1,51 @@
+import { describe, expect, it } from "vitest"
+import { hang, simulate } from "./support/simulated.ts"
+
+const configuration = { drainTimeout: "20s" }
+
+describe("drainTimeout", () => {
+  it("lets a call that is shorter survive leave()", async () => {
+    const net = await simulate(["a", "b"], { configuration })
+    const { a, b } = net.nodes
+    b.serve("slow", () => net.advance("19 seconds").then(() => "done"))
+    await net.advance("1 second")
+    const answer = a.call("slow")
+    await net.advance(10)
+    await b.leave()
+    expect(await answer).toBe("done")
+  })
+
+  it.each(["leave", "close"])("stops a call that is longer, on %s", async (way) => {
+    const net = await simulate(["a", "b"], { configuration })
+    const { a, b } = net.nodes
+    const server = b.serve("hang", hang)
+    await net.advance("1 second")
+    const failure = a.call("hang").catch((error: unknown) => error)
+    await net.advance(10)
+    const before = net.now.getTime()
+    await net.run(way === "leave" ? b.leave() : server.close())
+    expect(await net.run(failure)).toMatchObject({ code: "stopped" })
+    expect(Math.floor((net.now.getTime() - before) / 1_000)).toBe(20)
+  })
+
+  it("bounds leaving, also if the caller is frozen", async () => {
+    const net = await simulate(["a", "b"], { configuration: { drainTimeout: "2s" } })
+    net.nodes.b.serve("hang", hang)
+    await net.advance("1 second")
+    net.nodes.a.call("hang").catch(() => {})
+    await net.advance(10)
+    net.freeze("a")
+    const before = net.now.getTime()
+    await net.nodes.b.leave()
+    expect(net.now.getTime() - before).toBeLessThanOrEqual(9_000)
+  })
+
+  it("does not delay an idle node", async () => {
+    const net = await simulate(["a", "b"], { configuration })
+    net.nodes.b.serve("price", () => 3)
+    await net.nodes.a.call("price")
+    const before = net.now.getTime()
+    await net.nodes.b.leave()
+    expect(net.now.getTime() - before).toBeLessThan(1_000)
+  })
+})
