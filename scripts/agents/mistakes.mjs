@@ -46,6 +46,15 @@ export const mistakes = [
     named("node"),
     "Send only what JSON can represent, in both messages and calls. A `Date` arrives as a string, and a `Map` is rejected."
   ],
+  [
+    named("node"),
+    "Don't expect a handler to see its caller's `AsyncLocalStorage`. Pass what it needs in the `headers` option of the call."
+  ],
+  [named("node"), "Read the fields of a handler's error, such as `statusCode`, from `error.remote`."],
+  [
+    named("node"),
+    "Don't use the `key` of a call as a lock. During a deploy or a partition, two servers can have the same key."
+  ],
   [named("node"), "Don't listen for an `error` event, because there is none."],
   [named("node"), "If the app has its own SIGTERM handler, call `cluster.leave()` in it."],
   [named("cli"), "Use `--json` instead of parsing the tables. If nodes don't connect, run `gcluster doctor` first."],

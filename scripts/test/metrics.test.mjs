@@ -25,7 +25,9 @@ describe("the metrics", () => {
 
   it("are all made by NodeMetric", () => {
     const files = globSync("packages/*/src/**/*.ts", { cwd: root })
-    expect(files.filter((file) => read(file).includes('"effect/Metric"'))).toEqual(["packages/core/src/NodeMetric.ts"])
+    expect(
+      files.filter((file) => /\bMetric\.(counter|gauge|frequency|histogram|summary|timer)/.test(read(file)))
+    ).toEqual(["packages/core/src/NodeMetric.ts"])
   })
 
   it("that were renamed are exactly those in the table, and no collector gives an old one a new name", () => {
