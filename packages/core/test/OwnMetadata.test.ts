@@ -8,6 +8,7 @@ describe("OwnMetadata.summarise", () => {
       "rpc.stock": "2",
       "presence.online": "1 77",
       "oldest.mail": "1798262300120 idle",
+      "passed.mail": "1798262300120",
       "call.centre": "north",
       zone: "1a"
     }

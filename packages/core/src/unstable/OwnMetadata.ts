@@ -5,13 +5,15 @@
  * @since 0.1.0
  */
 import { listName } from "../protocol/calls/channels.ts"
-import { jobPrefix } from "../protocol/wire/jobMetadata.ts"
+import { jobPrefix, markPrefix } from "../protocol/wire/jobMetadata.ts"
 
 const kinds = [
   { prefixes: ["call.", "rpc."], one: "name", many: "names" },
   { prefixes: ["presence."], one: "presence", many: "presences" },
   { prefixes: ["topics."], one: "set of topics", many: "sets of topics" },
-  { prefixes: [jobPrefix], one: "leader or schedule", many: "leaders or schedules" }
+  { prefixes: [jobPrefix], one: "leader or schedule", many: "leaders or schedules" },
+  // Its schedule has been counted already.
+  { prefixes: [markPrefix], one: "schedule", many: undefined }
 ]
 
 /** All of gc's values begin with a digit, which leaves an entry such as `call.centre=north` to the app. */
@@ -38,7 +40,7 @@ export const summarise = (
     const { length } = all.filter(([key, value]) => kindOf(key, value) === kind)
     const count = `${length} ${length === 1 ? kind.one : kind.many}`
     if (kind === kinds[0] && Object.hasOwn(metadata, listName)) return [`more than ${count}`]
-    return length === 0 ? [] : [count]
+    return length === 0 || kind.many === undefined ? [] : [count]
   })
   return { entries: all.filter(([key, value]) => kindOf(key, value) === undefined), counts }
 }
