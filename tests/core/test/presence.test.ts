@@ -53,9 +53,9 @@ describe("the entries of a member", () => {
       const second = yield* Effect.tap(held(atA.publish("ada", 1)), soon)
       yield* Effect.andThen(second.it.update(2), soon)
       yield* Effect.andThen(second.end, soon)
-      assert.deepStrictEqual(lines, ["+a:ada=1", "+a:ada=2"])
+      assert.deepStrictEqual(lines, ["+a:ada=1", "+a:ada=2", "+a:ada=1"])
       yield* Effect.andThen(first.end, soon)
-      assert.deepStrictEqual(lines, ["+a:ada=1", "+a:ada=2", "-a:ada=2"])
+      assert.deepStrictEqual(lines, ["+a:ada=1", "+a:ada=2", "+a:ada=1", "-a:ada=1"])
     })
   )
 
