@@ -32,10 +32,14 @@ const attempt = <A>(run: () => Exit.Exit<A, unknown>): A | Mismatch => {
 
 export const jsonValues = <A, I>(schema: Schema.Codec<A, I>): JsonValues<A> => {
   const codec = Schema.toCodecJson(schema)
-  const toJson = Schema.encodeUnknownExit(Schema.fromJsonString(codec))
+  const toJson = Schema.encodeUnknownExit(codec)
   const fromParsed = Schema.decodeUnknownExit(codec)
   return {
-    stringify: (value) => attempt(() => toJson(value)),
+    // `Schema.fromJsonString` would start a fiber for each value.
+    stringify: (value) =>
+      attempt(() =>
+        Exit.map(toJson(value), (json) => JSON.stringify(json) ?? new Mismatch("JSON cannot represent it"))
+      ),
     decode: (parsed) => attempt(() => fromParsed(parsed)),
     parse: (text) => attempt(() => fromParsed(JSON.parse(text)))
   }

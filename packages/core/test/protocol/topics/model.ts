@@ -136,7 +136,7 @@ class Model {
   publish(node: Node, topic: string): void {
     if (node.hasSaidGoodbye) return
     const payload = String(this.ledger.publish(node, topic))
-    const hasRoom = node.exchange.publish(topic, encodeMessage(topic, payload, sizeOf(payload)))
+    const hasRoom = node.exchange.publish(topic, encodeMessage(Buffer.from(topic), payload, sizeOf(payload)))
     assert.isAtMost(node.exchange.queuedBytes, names.length * this.#queueBytes)
     if (hasRoom) return
     const drain = { node }
