@@ -87,9 +87,9 @@ describe("leader.run", () => {
   it("moves a job that fails to another node, and lets end wait until the job has stopped", async () => {
     const { a, b } = await joinPair()
     const events: Array<string> = []
-    let fail = (_: Error) => {}
+    let fail: ((error: Error) => void) | undefined
     const failed = a.leader("job", { settle: 0 }).run(() => new Promise((_, reject) => (fail = reject)))
-    await until(() => b.members.some(({ metadata }) => metadata["oldest.job"]?.endsWith("runs")))
+    await until(() => fail && b.members.some(({ metadata }) => metadata["oldest.job"]?.endsWith("runs")))
     const leader = b.leader("job")
     const done = leader.run(async ({ signal }) => {
       events.push("b begins")
@@ -97,7 +97,7 @@ describe("leader.run", () => {
       await sleep(20)
       events.push(`b stops as ${b.self.metadata["oldest.job"]?.slice(-4)}`)
     })
-    fail(new Error("broken"))
+    fail?.(new Error("broken"))
     assert.strictEqual((await failureOf(failed)).message, "broken")
     await until(() => events.length > 0)
     await leader.end()

@@ -191,6 +191,34 @@ describe("a schedule", () => {
     })
   )
 
+  it.effect("repeats its very first run if that is cut short, although the next leader started after it was due", () =>
+    Effect.gen(function* () {
+      const { nodes, pass, schedule } = yield* scheduling("2027-05-12T02:59:55Z")
+      const runs = table()
+      const options = { cron: nightly, lastRun: runs.lastRun }
+      yield* schedule("a", "first", options, (due) => Effect.andThen(runs.begin("a", due), Effect.never))
+      yield* pass(10)
+      yield* schedule("b", "first", options, runs.run("b"))
+      yield* nodes.a.kill
+      yield* pass(10)
+      assert.deepStrictEqual(runs.started, ["03:00:00 a", "03:00:00 b"])
+    })
+  )
+
+  it.effect("goes on after its own clock has been ahead for a moment, if nothing was stored then", () =>
+    Effect.gen(function* () {
+      const { jump, pass, schedule } = yield* scheduling(noon)
+      const runs = table()
+      const options = { cron: "*/10 * * * * *", missed: "latest", lastRun: runs.lastRun } as const
+      yield* schedule("a", "tick", options, (due) => runs.begin("a", due))
+      for (const millis of [3_600_000, -3_600_000]) {
+        jump(millis)
+        yield* pass(15)
+      }
+      assert.strictEqual(runs.started.at(-1), "12:00:30 a")
+    })
+  )
+
   it.effect("warns when the clock is set back while it waits", () =>
     Effect.gen(function* () {
       const { jump, pass, schedule, warnings } = yield* scheduling(noon)
@@ -255,8 +283,10 @@ describe("a node that leaves while its job is stopping", () => {
         )
       )
     )
+    yield* Effect.forkChild(on(nodes.a, Leader.run("other", Effect.never)))
     yield* pass(5)
     yield* Effect.forkChild(on(nodes.b, Leader.run("job", note("b starts"))))
+    yield* Effect.forkChild(on(nodes.b, Leader.run("other", note("b starts the other"))))
     yield* pass(1)
     from = now()
     yield* run(Effect.andThen(nodes.a.cluster.leave, note("a has left")))
@@ -264,19 +294,31 @@ describe("a node that leaves while its job is stopping", () => {
     return { events: events.toSorted(), warnings }
   })
 
-  it.effect("stays the leader until the job has stopped", () =>
+  it.effect("stays the leader until the job has stopped, but hands its other jobs over immediately", () =>
     Effect.map(handOver({ stopTimeout: "20 seconds" }), ({ events }) =>
-      assert.deepStrictEqual(events, ["a has left 13", "a stops 13", "b starts 13"])
+      assert.deepStrictEqual(events, ["a has left 13", "a stops 13", "b starts 13", "b starts the other 0"])
     )
   )
 
   it.effect("gives up after drainTimeout by default, and names the job and the option", () =>
     Effect.map(handOver({}), ({ events, warnings }) => {
-      assert.deepStrictEqual(events, ["a has left 3", "a stops 13", "b starts 3"])
+      assert.deepStrictEqual(events, ["a has left 3", "a stops 13", "b starts 3", "b starts the other 0"])
       assert.match(warnings.join(), /^the job job did not stop within 3 s.*raise its stopTimeout option$/)
     })
   )
 })
+
+it.effect("a job that is interrupted and does not stop is named in the log", () =>
+  Effect.gen(function* () {
+    const { nodes, pass, warnings } = yield* scheduling(noon)
+    const slow = Effect.onInterrupt(Effect.never, () => Effect.sleep("7 seconds"))
+    const fiber = yield* Effect.forkChild(on(nodes.a, Leader.run("job", slow, { stopTimeout: "1 second" })))
+    yield* pass(5)
+    fiber.interruptUnsafe()
+    yield* pass(10)
+    assert.match(warnings.join(), /^the job job did not stop within 1 s, so no other node can take it over yet/)
+  })
+)
 
 describe("a node that has been paused", () => {
   it.effect("names its event loop as the cause, but only if members may have suspected it", () =>

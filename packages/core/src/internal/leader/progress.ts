@@ -25,6 +25,7 @@ export class Progress {
   readonly #handle: NodeHandle | undefined
   readonly #clock: Clock.Clock
   #phase: Pick<ScheduleReport, "next" | "since" | "state"> = { state: "reading", since: 0 }
+  #unknownSince: number | undefined
   #stored: number | undefined
   /** The last run that ended on this node, and whether its result has been counted. */
   #ended: { readonly due: number; isCounted: boolean } | undefined
@@ -46,7 +47,9 @@ export class Progress {
   enter(state: ScheduleReport["state"], next: number | undefined): void {
     const since = this.#clock.currentTimeMillisUnsafe()
     this.#phase = { state, since, ...(next !== undefined && { next }) }
-    this.#setDue(next ?? since)
+    // A leader that cannot find its next run counts as late from then on, so that the alert fires.
+    this.#unknownSince = next === undefined ? (this.#unknownSince ?? since) : undefined
+    this.#setDue(next ?? this.#unknownSince ?? since)
     const handle = this.#handle
     if (handle === undefined) return
     const all = led.get(handle) ?? new Set<Progress>()
@@ -58,6 +61,11 @@ export class Progress {
     this.#ended = { due, isCounted: false }
   }
 
+  onRunFailed(due: number): void {
+    this.onRunEnded(due)
+    this.#count()
+  }
+
   /** Notes the result of `lastRun`, which shows whether the last run has stored its time. */
   onStored(stored: number | undefined): void {
     this.#stored = stored
@@ -66,7 +74,7 @@ export class Progress {
 
   /** Notes that this node has stopped being the leader. */
   onTermEnded(): void {
-    this.#count()
+    this.#unknownSince = undefined
     this.#setDue(0)
     if (this.#handle !== undefined) led.get(this.#handle)?.delete(this)
   }
