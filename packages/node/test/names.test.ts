@@ -1,6 +1,7 @@
 import type { Cluster, Server } from "@gc/node"
 import { describe, expect, it } from "vitest"
 import { joinPair, joinTest, settings } from "./support/nodes.ts"
+import { simulate } from "./support/simulated.ts"
 
 const nameOf = (index: number): string => `billing.invoices.action${index}`
 
@@ -48,6 +49,22 @@ describe("a node with many names", () => {
     expect(await afterMessage("late")).toEqual([{ node: a.self.name, value: "late" }])
     await servers[250]?.close()
     expect(await afterMessage(nameOf(250))).toEqual([])
+  })
+
+  it("holds up callAll no longer than its timeout or its signal if the list does not arrive", async () => {
+    const net = await simulate(["a", "b", "caller"])
+    const { a, b, caller } = net.nodes
+    serveMany(a, 200)
+    b.serve(nameOf(199), () => "b")
+    await net.advance("1 second")
+    net.freeze("a")
+    const before = net.now.getTime()
+    const answers = await net.run(caller.callAll(nameOf(199), null, { timeout: 500 }))
+    expect([answers, net.now.getTime() - before]).toEqual([[{ node: "node@b", value: "b" }], 500])
+    const controller = new AbortController()
+    const aborted = caller.callAll(nameOf(199), null, { signal: controller.signal })
+    controller.abort(new Error("enough"))
+    await expect(aborted).rejects.toThrow("enough")
   })
 
   it("withdraws its list when the remaining names are all in the metadata", async () => {
