@@ -131,7 +131,7 @@ describe("livePage", () => {
     const { a, b } = await joinPair()
     const { handler, token } = await livePage(a)
     const server = createServer(handler).listen(0, "127.0.0.1")
-    onTestFinished(() => void server.close().closeAllConnections())
+    onTestFinished(() => server.close().closeAllConnections())
     await once(server, "listening")
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/cluster/`
     expect(await (await fetch(url)).text()).toContain("<html")
