@@ -99,7 +99,8 @@ export const rows: ReadonlyArray<Row> = [
   },
   {
     what: "SRV, 300 targets and their addresses",
-    lookup: { domain: name("_gc._tcp.big"), type: "SRV", hostType: "ip" },
+    // named needs 602 queries for this, which a busy machine may not finish within the default timeout.
+    lookup: { domain: name("_gc._tcp.big"), type: "SRV", hostType: "ip", lookupTimeout: "60 seconds" },
     expected: at(v4(300))
   },
   {

@@ -32,7 +32,11 @@ const check = Effect.fnUntraced(function* (lab: Lab, row: Row) {
   const startedAt = performance.now()
   const found = yield* firstLookup([server], lookup)
   const millis = performance.now() - startedAt
-  assert.deepStrictEqual(seen(found), row.expected, row.what)
+  assert.deepStrictEqual(
+    seen(found),
+    row.expected,
+    found._tag === "Unknown" ? `${row.what}: ${found.error.message}` : row.what
+  )
 
   const [, queries] = yield* lab.counting(firstLookup([server], lookup))
   if (row.queries !== undefined) assert.strictEqual(queries, row.queries, `${row.what}: queries`)
