@@ -1,14 +1,11 @@
 import { assert, it } from "@effect/vitest"
 import * as Topics from "@gc/core/Topics"
-import { TestNodes } from "@gc/testkit"
+import { type Received, TopicLedger } from "@gc/harness/TopicLedger"
+import { SeededEntropy, TestNodes } from "@gc/testkit"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
-// @boundaries-ignore shared with the model of the protocol
-import { seeded } from "../../../packages/core/test/protocol/random.ts"
-// @boundaries-ignore shared with the model of the protocol
-import { Ledger, type Record } from "../../../packages/core/test/protocol/topics/ledger.ts"
 import { on, pass, quietly } from "./support/topics.ts"
 
 const hosts = ["a", "b", "c"] as const
@@ -21,15 +18,22 @@ interface Run {
   readonly topics: Topics.Topics<number>
 }
 
+const seeded = (seed: number) => {
+  const { bytes } = SeededEntropy.make(seed)
+  /** Returns an integer from 0 to `max`. */
+  const int = (max: number) => Buffer.from(bytes(4)).readUInt32BE() % (max + 1)
+  return { int, bool: () => int(1) === 1, pick: <A>(list: ReadonlyArray<A>) => list[int(list.length - 1)]! }
+}
+
 /** Publishes and subscribes on real nodes through cuts, partitions, pauses, kills and deploys. Every fifth seed only has deploys. */
 const run = Effect.fnUntraced(function* (seed: number) {
   const random = seeded(seed)
   const isQuiet = seed % 5 === 0
   const world = yield* TestNodes.make(hosts, { network: { seed, latency: "5 millis", jitter: "20 millis" } })
   const { network } = world
-  const ledger = new Ledger()
+  const ledger = new TopicLedger()
   const runs = {} as { [H in Host]: Run }
-  const subscriptions: Array<{ owner: Run; record: Record; fiber: Fiber.Fiber<void, unknown>; isOpen: boolean }> = []
+  const subscriptions: Array<{ owner: Run; record: Received; fiber: Fiber.Fiber<void, unknown>; isOpen: boolean }> = []
   const open = Effect.fnUntraced(function* (host: Host, node: TestNodes.TestNode) {
     runs[host] = { name: node.cluster.self.name, node, topics: yield* on(node, Topics.make("t", Schema.Finite)) }
   })

@@ -1,6 +1,7 @@
 /** A model of cron that walks through the minutes, as the daemon does. It shares no code with the product. */
 
-export const [minute, hour, day] = [60_000, 3_600_000, 86_400_000]
+export const [minute, hour] = [60_000, 3_600_000]
+const day = 24 * hour
 
 /** Whether a field with numbers, ranges, lists and steps from `*` matches a value. */
 const matches = (field: string, value: number): boolean =>
@@ -69,10 +70,10 @@ export const zones = [
   "Antarctica/Troll"
 ]
 
-export const dailyExpressions = [
-  ...["*/15 *", "0 *", "30 *", "0 */2", "30 */3", "*/20 2", "*/20 1-3", "0 0", "30 0", "0 1", "30 1", "0 2", "15 2"],
-  ...["30 2", "0 3", "30 3", "30 23", "0 1-4", "15,45 2", "30 2,3"]
-].map((time) => `${time} * * *`)
+export const dailyExpressions =
+  "*/15 *|0 *|30 *|0 */2|30 */3|*/20 2|*/20 1-3|0 0|30 0|0 1|30 1|0 2|15 2|30 2|0 3|30 3|30 23|0 1-4|15,45 2|30 2,3"
+    .split("|")
+    .map((time) => `${time} * * *`)
 
 /** The times of a schedule after `from` and up to `to`. */
 export const sequence = (next: (after: number) => number, from: number, to: number): Array<number> => {

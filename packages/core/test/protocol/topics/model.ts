@@ -1,11 +1,11 @@
 /** Three exchanges on a seeded network that loses and delays frames, suspects nodes and restarts them. */
 import { assert } from "@effect/vitest"
+import { type Received, TopicLedger } from "@gc/harness/TopicLedger"
 import { Exchange } from "../../../src/protocol/topics/exchange.ts"
 import { encodeMessage, sizeOf } from "../../../src/protocol/topics/frames.ts"
 import type { Limits } from "../../../src/protocol/topics/limits.ts"
 import { pairOf } from "../../../src/protocol/topics/names.ts"
 import { type Random, seeded } from "../random.ts"
-import { Ledger, type Record } from "./ledger.ts"
 
 /** These are tiny, so that a short run reaches all of them. */
 const limits: Limits = {
@@ -32,9 +32,9 @@ interface Node {
 }
 
 class Model {
-  readonly ledger = new Ledger()
+  readonly ledger = new TopicLedger()
   readonly nodes = {} as { [N in Name]: Node }
-  readonly subscriptions: Array<{ node: Node; record: Record; isOpen: boolean; end: () => void }> = []
+  readonly subscriptions: Array<{ node: Node; record: Received; isOpen: boolean; end: () => void }> = []
   readonly drains = new Set<{ node: Node }>()
   readonly #wires = new Map<string, Array<{ frame: Uint8Array; sender: Node }>>()
   readonly #tasks: Array<{ node: Node; action: () => void }> = []

@@ -1,17 +1,18 @@
 /** Checks what subscriptions have received against what was published, by the guarantees of GC/1 section 13. */
 
 /** One run of a node. */
-export interface Publisher {
+interface Publisher {
   readonly name: string
 }
 
-export interface Record {
+/** What one subscription has received. */
+export interface Received {
   readonly topic: string
   readonly entries: Array<{ id: number } | { gap: string; at: number }>
   readyAt?: number
 }
 
-export class Ledger {
+export class TopicLedger {
   readonly published: Array<{ publisher: Publisher; topic: string; at: number }> = []
   #now = 0
 
@@ -21,8 +22,13 @@ export class Ledger {
   }
 
   /** Returns the record of a new subscription, and the functions that fill it. */
-  subscribe(topic: string) {
-    const record: Record = { topic, entries: [] }
+  subscribe(topic: string): {
+    readonly record: Received
+    readonly onReady: () => void
+    readonly onMessage: (id: number) => void
+    readonly onGap: (from: string) => void
+  } {
+    const record: Received = { topic, entries: [] }
     return {
       record,
       onReady: () => void (record.readyAt = ++this.#now),
@@ -35,7 +41,11 @@ export class Ledger {
    * Returns the guarantees that a subscription shows to be broken. `isComplete` says whether everything from a publisher
    * has had time to arrive, or to be reported. The messages from `calmFrom` on were published without faults.
    */
-  check({ entries, readyAt, topic }: Record, isComplete: (publisher: Publisher) => boolean, calmFrom: number) {
+  check(
+    { entries, readyAt, topic }: Received,
+    isComplete: (publisher: Publisher) => boolean,
+    calmFrom: number
+  ): ReadonlyArray<string> {
     const problems = new Set<string>()
     for (const publisher of new Set(this.published.map((each) => each.publisher))) {
       const due = this.published.flatMap((each, id) =>
