@@ -2,7 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import { Checker } from "../src/nemesis/checker/checker.ts"
-import { carts, type Fact, type FaultKind, faultKinds, type Usage } from "../src/nemesis/history.ts"
+import { carts, type Fact, type FaultKind, faultKinds, type RunOutcome, type Usage } from "../src/nemesis/history.ts"
 import { makePlan } from "../src/nemesis/plan.ts"
 
 const [a, b, c] = ["n1.1", "n2.2", "n3.3"]
@@ -20,6 +20,26 @@ const seen = (by: string, peer: string, tag: string): Fact => ({ is: "seen", by,
 const due = (by: string): Fact => ({ is: "due", by, due: 4_000 })
 const pause = (by: string, lag: number): ReadonlyArray<Step> => [lag, { is: "pulse", by, lag }]
 const killed = (by: string): Fact => ({ is: "signal", by, signal: "SIGKILL" })
+const leaving = (by: string): Fact => ({ is: "signal", by, signal: "SIGTERM" })
+const posted = (by: string, n: number): Fact => ({ is: "posted", by, n })
+const subscribing = (by: string, subscription: number): Fact => ({ is: "subscribing", by, subscription, topic: "red" })
+const subscribed = (by: string, subscription: number): ReadonlyArray<Fact> => [
+  subscribing(by, subscription),
+  { is: "subscribed", by, subscription }
+]
+/** These messages of `b` arrive in a subscription of `a`. */
+const got = (numbers: ReadonlyArray<number>, subscription = 1, topic = "red"): Fact => ({
+  is: "delivered",
+  by: a,
+  all: numbers.map((n) => [subscription, b, topic, n])
+})
+const gap = (slot: string, by = a): Fact => ({ is: "gap", by, subscription: 1, slot })
+/** The start of a run of the mailing. By default, it is the first one after those of the first recovery. */
+const mailing = (by: string, at = 6_000, late = 0): Fact => ({ is: "mailing", by, due: at, late })
+const mailed = (by: string, outcome: RunOutcome, at = 6_000): ReadonlyArray<Fact> => [
+  mailing(by, at),
+  { is: "mailed", by, due: at, outcome }
+]
 
 /** The recovery after round `n`, in which everything works. */
 const recovery = (n: number): ReadonlyArray<Step> => [
@@ -28,6 +48,10 @@ const recovery = (n: number): ReadonlyArray<Step> => [
     ...each((by) => ({ is: "sent", by, over, n })),
     ...each((by) => ({ is: "heard", by, over, all: ids.map((from) => [from, n] as const) }))
   ]),
+  ...each((by) => posted(by, n)),
+  ...each((by) => ({ is: "delivered", by, all: ids.map((from) => [1, from, "red", n] as const) })),
+  ...mailed(a, "failed", n * 4_000 - 2_000),
+  ...mailed(a, "stored", n * 4_000),
   ...each((by) => [
     { is: "served", by: a, caller: by, n },
     { is: "called", by, n, outcome: "answered" },
@@ -48,6 +72,7 @@ const violationsOf = (steps: ReadonlyArray<Step>, minutes = 1, keep: (step: Fact
     { is: "plan", seed: 1, minutes },
     ...each((by) => ({ is: "started", by, isRelease: false })),
     ...each((by) => ids.filter((peer) => peer !== by).map((peer) => ({ is: "seen", by, peer, tag: "Up" }))),
+    ...each((by) => subscribed(by, 1)),
     runs(a, "job"),
     runs(a, "cart-1"),
     fault("dns"),
@@ -68,7 +93,27 @@ const violationsOf = (steps: ReadonlyArray<Step>, minutes = 1, keep: (step: Fact
   return found
 }
 
-const without = (is: Fact["is"]) => recovery(2).filter((step) => typeof step === "number" || step.is !== is)
+const without = (...kinds: ReadonlyArray<Fact["is"]>) =>
+  recovery(2).filter((step) => typeof step === "number" || !kinds.includes(step.is))
+
+/** A recovery after these steps and the death of `b`, whose last message on the topics has not arrived. */
+const afterLastMessage = (before: ReadonlyArray<Step>, after: ReadonlyArray<Step>): ReadonlyArray<Step> => [
+  ...before,
+  posted(b, 2),
+  killed(b),
+  { is: "ended", by: b, how: "SIGKILL" },
+  down(a, b, "closed"),
+  down(c, b, "closed"),
+  gap("n2", c),
+  ...after,
+  ...recovery(2).flatMap((step): ReadonlyArray<Step> => {
+    if (typeof step === "number") return [step]
+    if ("by" in step && step.by === b) return []
+    if (step.is === "heard") return [{ ...step, all: step.all.filter(([from]) => from !== b) }]
+    if (step.is === "delivered") return [{ ...step, all: step.all.filter(([, from]) => from !== b) }]
+    return [step.is === "present" ? { ...step, states: { [a]: "2", [c]: "2" } } : step]
+  })
+]
 
 const growth = (more: Partial<Usage>, rounds = 5): ReadonlyArray<Step> =>
   Array.from({ length: 10 }, (_, round) => ({
@@ -133,6 +178,49 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
   "an entity beside that of a stopped process": [9_000, runs(b, "cart-1"), ...pause(a, 10_000)],
   "an entity that has moved": [runs(a, "cart-1", false), runs(b, "cart-1")],
   "no message of a release that reports them as unsent": withSilentRelease("n1", "n2", "n3"),
+  "a loss on a topic with a gap": [posted(b, 3), gap("n2"), got([3])],
+  "a gap without a loss": [gap("n2"), posted(b, 2), got([2])],
+  "a subscription that misses what was published before it resolved": [
+    posted(b, 3),
+    ...subscribed(a, 2),
+    posted(b, 4),
+    got([4], 2)
+  ],
+  "a gap for the last message of a killed publisher": afterLastMessage([], [gap("n2")]),
+  "no further gap for a publisher that dies while it is out of sight": afterLastMessage([gap("n2")], []),
+  "a mailing again after its process was killed during it": [mailing(a), killed(a), mailing(b)],
+  "a mailing again after it was cut short": [leaving(a), ...mailed(a, "cut short"), mailing(b)],
+  "a failed mailing again if its process was killed right after it": [
+    ...mailed(a, "failed"),
+    900,
+    killed(a),
+    mailing(b)
+  ],
+  "a failed mailing again if its process was paused until it was killed": [
+    ...mailed(a, "failed"),
+    4_000,
+    killed(a),
+    { is: "ended", by: a, how: "SIGKILL" },
+    mailing(b)
+  ],
+  "a failed mailing again if its process died behind a cut link": [
+    fault("cut", "n1", "n2"),
+    ...mailed(a, "failed"),
+    9_000,
+    killed(a),
+    mailing(b)
+  ],
+  "a failed mailing again on a node whose clock was wrong": [
+    fault("clock", "n2"),
+    ...mailed(a, "failed"),
+    9_000,
+    killed(a),
+    mailing(b)
+  ],
+  "a mailing on both sides of a partition": [fault("partition", "n1"), 6_000, ...mailed(a, "stored"), mailing(b)],
+  "two mailings at once after a partition, until the two meet again": [...parted, 25_000, mailing(a), mailing(b)],
+  "a mailing beside that of a paused process": [mailing(a), 6_000, mailing(b), ...pause(a, 7_000)],
+  "a mailing beside one that outlasts stopTimeout": [mailing(a), leaving(a), 3_000, mailing(b)],
   "a peak of memory": growth({ heap: 500e6 }, 4)
 }
 
@@ -174,6 +262,64 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
       { is: "sent", by: b, over: "socket.io", n: 3 },
       { is: "heard", by: a, over: "socket.io", all: [3, 2].map((n) => [b, n] as const) }
     ]
+  ],
+  "a message of a topic twice": [/^topics: .* received 1 of n2.2 after 1/, [got([1])]],
+  "messages of a topic out of order": [
+    /^topics: .* received 2 of n2.2 after 3/,
+    [posted(b, 3), gap("n2"), got([3, 2])]
+  ],
+  "a message of a topic that nobody published": [/^topics: .* of 1 published/, [got([2])]],
+  "a message of another topic": [/^topics: .* a message of green/, [posted(b, 2), got([2], 1, "green")]],
+  "a message after the end of its subscription": [
+    /^topics: .* is not open/,
+    [{ is: "unsubscribed", by: a, subscription: 1 }, posted(b, 2), got([2])]
+  ],
+  "a loss on a topic without a gap": [/^topics: .* lost 2 of n2.2/, [posted(b, 3), got([3])]],
+  "a gap that comes before the lost message": [/lost 2 of n2.2/, [gap("n2"), posted(b, 3), got([3])]],
+  "a gap that comes after the next message": [/lost 2 of n2.2/, [posted(b, 3), got([3]), gap("n2")]],
+  "a gap that names another publisher": [/lost 2 of n2.2/, [posted(b, 3), gap("n3"), got([3])]],
+  "the loss of the first message after subscribe": [/lost 2 of n2.2/, [...subscribed(a, 2), posted(b, 3), got([3], 2)]],
+  "a loss between two messages from before subscribe": [
+    /lost 3 of n2.2/,
+    [posted(b, 4), ...subscribed(a, 2), got([2, 4], 2)]
+  ],
+  "no gap for the last message of a killed publisher": [/at n1.1 a gap for the end of n2.2/, afterLastMessage([], [])],
+  "no messages of topics after the faults": [/a message of n2.2 by topic/, without("delivered")],
+  "a subscribe that never resolves": [/at n1.1 the start of subscription 2/, [subscribing(a, 2), ...recovery(2)]],
+  "a frame of the topics at a release": [/^topics: n2 sent a frame/, [{ is: "stray", by: "n9.9", slot: "n2" }]],
+  "a skipped mailing": [/^mailing: n1.1 skipped the run 6000/, [mailing(a, 8_000)]],
+  "a stored mailing again, even after a kill": [
+    /which n1.1 had stored/,
+    [...mailed(a, "stored"), killed(a), mailing(b)]
+  ],
+  "a failed mailing again": [/which n1.1 had failed/, [...mailed(a, "failed"), mailing(b)]],
+  "a failed mailing again after a hand-over": [
+    /which n1.1 had failed/,
+    [...mailed(a, "failed"), 1, leaving(a), 1, seen(b, a, "Left"), mailing(b)]
+  ],
+  "a failed mailing again if its process was killed long after it": [
+    /which n1.1 had failed/,
+    [...mailed(a, "failed"), 4_000, ...pulses, killed(a), down(b, a, "closed"), mailing(b)]
+  ],
+  "a failed mailing again by its own process, even in a partition": [
+    /which n1.1 had failed/,
+    [fault("partition", "n1"), 6_000, ...mailed(a, "failed"), mailing(a)]
+  ],
+  "two mailings at once": [/^mailing: n2.2 started the run 8000 while n1.1/, [mailing(a), mailing(b, 8_000)]],
+  "two mailings at once in one process": [/while n1.1/, [...pause(a, 9_000), mailing(a), mailing(a, 8_000)]],
+  "two mailings at once after a short pause": [/while n1.1/, [mailing(a), ...pause(a, 4_000), mailing(b)]],
+  "two mailings at once within one side of a partition": [
+    /while n1.1/,
+    [fault("partition", "n3"), 6_000, mailing(a), mailing(b)]
+  ],
+  "a mailing beside one that is within stopTimeout": [
+    /while n1.1/,
+    [mailing(a), leaving(a), 2_000, seen(b, a, "Left"), mailing(b)]
+  ],
+  "no mailing after the faults": [/a run of the mailing/, without("mailing", "mailed")],
+  "a mailing that does not catch up": [
+    /a run of the mailing/,
+    [{ is: "healed" }, mailing(a, 6_000, 9_000), ...without("healed", "mailing", "mailed")]
   ],
   "a call that runs twice": [/^calls/, [{ is: "served", by: c, caller: b, n: 1 }]],
   "an answer without a run": [/^calls/, [{ is: "called", by: b, n: 2, outcome: "answered" }]],
@@ -238,6 +384,8 @@ describe("the checker of nemesis", () => {
   it("rejects a run in which too little happened", () => {
     const lacking = (is: Fact["is"]) => violationsOf([], 1, (step) => step.is !== is).join("\n")
     assert.include(lacking("heard"), "too little: no messages by channel")
+    assert.include(lacking("delivered"), "too little: no messages by topic")
+    assert.include(lacking("mailed"), "too little: no runs of the mailing: failed")
     assert.include(lacking("fault"), "too little: no faults")
     assert.include(lacking("finished"), "too little: the run has not finished")
     assert.include(violationsOf([], 60).join("\n"), "too little: no faults: clock")

@@ -77,10 +77,11 @@ const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
       return { slots: [...order, releaseSlot], how: `${share * 100} %`, begin: network.lose(share), end: heal }
     }
     case "delay": {
-      // Packets wait in the queue of a slow line. Not every kernel has netem.
+      // Packets wait in the queue of a slow line. Not every kernel has netem. The line has to carry what a full node
+      // sends, which is about 80 kbit/s. A slower one keeps dropping packets, until the node looks dead to some of its peers.
       const [command = "", ...args] = slot(victim).prefix
       const tc = (words: string) => run(command, [...args, "tc", "qdisc", ...words.split(" ")])
-      const begin = tc("add dev eth0 root tbf rate 64kbit burst 1600 latency 500ms")
+      const begin = tc("add dev eth0 root tbf rate 96kbit burst 1600 latency 500ms")
       return { slots: [victim], begin, end: tc("del dev eth0 root") }
     }
     case "clock": {

@@ -26,8 +26,14 @@ export type FaultKind = (typeof faultKinds)[number]
 /** The entities that the nodes call. */
 export const carts = Array.from({ length: 12 }, (_, index) => `cart-${index + 1}`)
 
-/** The time between two runs of the schedule, in milliseconds. */
+/** The name under which the nodes open their topics. */
+export const topicsName = "numbers"
+
+/** The time between two runs of each schedule, in milliseconds. */
 export const runInterval = 2_000
+
+/** How long a node that is leaving waits for a run of the mailing, in milliseconds. */
+export const stopTimeout = 3_000
 
 /** The time between two pulses of a process, in milliseconds. */
 export const pulseInterval = 1_000
@@ -36,6 +42,12 @@ export const pulseInterval = 1_000
 export type Id = string
 
 export const slotOf = (id: Id): string => id.split(".", 1)[0] as string
+
+/** The slot of a node's name, such as `n3@10.0.0.3`. */
+export const slotOfNode = (name: string): string => name.split("@", 1)[0] as string
+
+/** A message that a subscription has received. The message itself names its publisher, its topic and its number. */
+export type Delivery = readonly [subscription: number, from: Id, topic: string, n: number]
 
 export interface Usage {
   readonly heap: number
@@ -46,7 +58,7 @@ export interface Usage {
 export type Fact =
   // Of the harness:
   | { readonly is: "plan"; readonly seed: number; readonly minutes: number }
-  /** A plain node is of this build, but is only a member, like a node of a release. */
+  /** A plain node is of this build, but only uses a channel and topics. */
   | { readonly is: "started"; readonly by: Id; readonly isRelease: boolean; readonly isPlain?: boolean }
   | { readonly is: "signal"; readonly by: Id; readonly signal: "SIGKILL" | "SIGTERM" }
   | { readonly is: "ended"; readonly by: Id; readonly how: string }
@@ -64,6 +76,14 @@ export type Fact =
   | { readonly is: "heard"; readonly by: Id; readonly over: Medium; readonly all: ReadonlyArray<readonly [Id, number]> }
   /** The slots for which a node of a release has queued messages that it does not write. */
   | { readonly is: "unsent"; readonly by: Id; readonly seats: ReadonlyArray<string> }
+  /** The process is about to publish its messages up to number `n`, to every topic. */
+  | { readonly is: "posted"; readonly by: Id; readonly n: number }
+  | { readonly is: "subscribing"; readonly by: Id; readonly subscription: number; readonly topic: string }
+  | { readonly is: "subscribed" | "unsubscribed"; readonly by: Id; readonly subscription: number }
+  | { readonly is: "delivered"; readonly by: Id; readonly all: ReadonlyArray<Delivery> }
+  | { readonly is: "gap"; readonly by: Id; readonly subscription: number; readonly slot: string }
+  /** A node of a release has received a frame of the topics. */
+  | { readonly is: "stray"; readonly by: Id; readonly slot: string }
   | { readonly is: "served"; readonly by: Id; readonly caller: Id; readonly n: number }
   | { readonly is: "called"; readonly by: Id; readonly n: number; readonly outcome: CallOutcome }
   /** A state has all entries of one process. */
@@ -73,11 +93,17 @@ export type Fact =
   | { readonly is: "runs"; readonly by: Id; readonly what: string; readonly runs: boolean }
   | { readonly is: "answered"; readonly by: Id; readonly cart: string }
   | { readonly is: "due"; readonly by: Id; readonly due: number }
+  /** A run of the mailing starts, `late` milliseconds after it was due. */
+  | { readonly is: "mailing"; readonly by: Id; readonly due: number; readonly late: number }
+  | { readonly is: "mailed"; readonly by: Id; readonly due: number; readonly outcome: RunOutcome }
   | ({ readonly is: "usage"; readonly by: Id } & Usage)
 
 export type Medium = "channel" | "socket.io"
 
 export type CallOutcome = "answered" | "wrong answer" | "may have run" | "has not run"
+
+/** A run is "cut short" if it was told to stop and has stored nothing. */
+export type RunOutcome = "stored" | "failed" | "cut short"
 
 /** A fact with its time on the machine's monotonic clock. */
 export type Line = Fact & { readonly at: number }

@@ -7,7 +7,7 @@ import { type FaultKind, faultKinds } from "./history.ts"
 export const fullNodes = 8
 
 /** The first slots are never killed, so that a leak has the whole run to show. */
-const elders = 2
+export const elders = 2
 
 export interface Fault {
   readonly kind: FaultKind

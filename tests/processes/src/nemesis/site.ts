@@ -14,7 +14,7 @@ import { startClient } from "./client.ts"
 import { makeDisk } from "./disk.ts"
 import { runInterval, type Write } from "./history.ts"
 import type { Order, Role } from "./node/role.ts"
-import { fullNodes } from "./plan.ts"
+import { elders, fullNodes } from "./plan.ts"
 
 const domain = "nodes.test"
 
@@ -51,8 +51,10 @@ const serveTables = Effect.fnUntraced(function* (tables: string) {
   yield* server.query(
     `CREATE TABLESPACE small LOCATION '${tables}'`,
     "ALTER DATABASE postgres SET default_tablespace = small",
-    "CREATE TABLE runs (due float8 PRIMARY KEY) TABLESPACE small",
-    `INSERT INTO runs VALUES (${Date.now() - (Date.now() % runInterval)})`
+    ...["runs", "mailings"].flatMap((table) => [
+      `CREATE TABLE ${table} (due float8 PRIMARY KEY) TABLESPACE small`,
+      `INSERT INTO ${table} VALUES (${Date.now() - (Date.now() % runInterval)})`
+    ])
   )
   return server
 })
@@ -85,7 +87,7 @@ export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string
     const id = `n${index + 1}.${++started}`
     const isRelease = index === releaseSlot
     const isPlain = !isRelease && index >= fullNodes
-    const role: Role = { ...shared, id, name, host, port, web: join(sockets, id) }
+    const role: Role = { ...shared, id, name, host, port, isElder: index < elders, web: join(sockets, id) }
     const program = fileURLToPath(
       new URL(`node/${isRelease ? "released" : isPlain ? "plain" : "node"}.ts`, import.meta.url)
     )

@@ -2,10 +2,12 @@
 import { faultKinds, type Id, type Line } from "../history.ts"
 import { calls } from "./calls.ts"
 import { leaks } from "./leaks.ts"
+import { mailing } from "./mailing.ts"
 import { members } from "./members.ts"
 import { messages } from "./messages.ts"
 import { presence } from "./presence.ts"
 import type { Court, Rule } from "./rule.ts"
+import { topics } from "./topics.ts"
 import { entities, job, schedule } from "./work.ts"
 import { World } from "./world.ts"
 
@@ -24,19 +26,39 @@ const always = [
   "recoveries",
   "messages by channel",
   "messages by socket.io",
+  "messages by topic",
   "calls answered",
   "states of presence",
   "starts of the job",
   "runs of the schedule",
+  "runs of the mailing: stored",
+  "runs of the mailing: failed",
   "calls of entities"
 ]
 
 /** More such counts, for runs of `longMinutes` or longer. */
-const inLongRuns = [...faultKinds.map((kind) => `faults: ${kind}`), "events Down", "checks for leaks"]
+const inLongRuns = [
+  ...faultKinds.map((kind) => `faults: ${kind}`),
+  "events Down",
+  "losses of topics",
+  "checks for leaks"
+]
 
 const longMinutes = 20
 
-const rules = [members, messages("channel"), messages("socket.io"), calls, presence, job, schedule, entities, leaks]
+const rules = [
+  members,
+  messages("channel"),
+  messages("socket.io"),
+  topics,
+  calls,
+  presence,
+  job,
+  schedule,
+  mailing,
+  entities,
+  leaks
+]
 
 export class Checker {
   /** Whether each process, and then the cluster, has shown all that the rules ask for since the faults ended. */

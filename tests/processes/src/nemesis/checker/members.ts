@@ -1,13 +1,7 @@
 /** No wrong `Down` or `Left`, and no process that ends by itself. After the faults, all see all. */
 import type { Id } from "../history.ts"
-import { aftermath, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
+import { aftermath, bearablePause, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
 import type { World } from "./world.ts"
-
-/**
- * A shorter pause must never cause a `Down`, whatever happens to the other nodes. It is `downAfter` minus 1.5 heartbeats, less the 100 ms
- * by which a process may underestimate its pause.
- */
-const bearablePause = 4_400
 
 /** Whether something happened that makes a process look dead to another. */
 const lookedDead = (world: World, observer: Id, subject: Id, at: number): boolean => {

@@ -7,6 +7,12 @@ export const aftermath = 15_000
 /** The lag from which a process counts as one that stood still, in milliseconds. */
 export const longPause = 2_000
 
+/**
+ * A shorter pause must never cause a `Down`, whatever happens to the other nodes. It is `downAfter` minus 1.5 heartbeats, less the 100 ms
+ * by which a process may underestimate its pause.
+ */
+export const bearablePause = 4_400
+
 /** The time without network that the detector must bear, in milliseconds. */
 const bearableOutage = 3_000
 

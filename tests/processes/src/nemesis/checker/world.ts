@@ -20,6 +20,7 @@ export interface Process {
   /** Whether it runs calls, presence, socket.io, the job and entities. */
   readonly isFull: boolean
   signal?: "SIGKILL" | "SIGTERM"
+  signalledAt?: number
   endedAt?: number
   pulsedAt: number
   lags: Array<Span & { readonly millis: number; readonly isBySignal: boolean }>
@@ -95,7 +96,10 @@ export class World {
     }
     const process = "by" in line ? this.processes.get(line.by) : undefined
     if (process === undefined) return
-    if (line.is === "signal") process.signal = line.signal
+    if (line.is === "signal") {
+      process.signal = line.signal
+      process.signalledAt ??= at
+    }
     if (line.is === "pulse") this.#pulse(process, at, line.lag)
     if (line.is === "ended") {
       // A killed process cannot report its last pause.

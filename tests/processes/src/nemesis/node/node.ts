@@ -9,9 +9,11 @@ import { make } from "@gc/node/effect"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Redacted from "effect/Redacted"
+import { mail } from "./mailing.ts"
 import { NodeLive, takePart } from "./member.ts"
 import { role } from "./self.ts"
 import { call, publish, serveClients } from "./services.ts"
+import { useTopics } from "./topics.ts"
 import { callCarts, CartsLive, job, schedule } from "./work.ts"
 
 const { database, dns, port } = role
@@ -30,11 +32,14 @@ const AllLive = CartsLive.pipe(
 
 const program = Effect.gen(function* () {
   yield* takePart
+  yield* useTopics
   const cluster = yield* make
   yield* call(cluster)
   yield* publish(cluster)
   yield* serveClients(cluster)
   yield* callCarts
+  // An elder would stay the leader for the rest of the run, and no failed run would ever be handed over.
+  if (!role.isElder) yield* mail(cluster)
   return yield* Effect.all([job, schedule], { concurrency: 2 })
 })
 

@@ -5,6 +5,7 @@ import * as Layer from "effect/Layer"
 import { registerHooks } from "node:module"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
+import { slotOfNode, topicsName } from "../history.ts"
 import { by, role, write } from "./self.ts"
 
 const parentURL = pathToFileURL(join(folderOf("cf2a487"), "index.js")).href
@@ -25,11 +26,17 @@ const manyMessages = 30
 const reportUnsent = Effect.gen(function* () {
   const links = yield* (yield* Cluster.Cluster).links
   const stuck = links.filter(({ waiting }) => waiting.messages >= manyMessages)
-  write({ is: "unsent", by, seats: stuck.map(({ name }) => name.split("@", 1)[0] as string) })
+  write({ is: "unsent", by, seats: stuck.map(({ name }) => slotOfNode(name)) })
+})
+
+/** This release has no topics, so nothing may arrive on their channel. */
+const reportStrays = Effect.gen(function* () {
+  const { receive } = yield* (yield* Cluster.Cluster).openChannel(`gc/topics/${topicsName}`)
+  while (true) for (const { from } of yield* receive) write({ is: "stray", by, slot: slotOfNode(from) })
 })
 
 Program.run(
-  Effect.all([takePart, repeat(15_000, () => reportUnsent), Effect.never]).pipe(
+  Effect.all([takePart, repeat(15_000, () => reportUnsent), reportStrays]).pipe(
     Effect.scoped,
     Effect.provide(Layer.provide(NodeLive, Static.layer(role.peers)))
   )

@@ -7,6 +7,8 @@ export interface Role {
   readonly name: string
   readonly host: string
   readonly port: number
+  /** Whether it is one of the processes that are never killed. */
+  readonly isElder: boolean
   readonly cookie: string
   readonly history: string
   /** The addresses of all slots, for a node of a release. */

@@ -2,7 +2,7 @@
 import { now } from "@gc/harness/clock"
 import { readdirSync } from "node:fs"
 import { createInterface } from "node:readline"
-import { type Id, pulseInterval, writerOf } from "../history.ts"
+import { type Delivery, type Id, pulseInterval, writerOf } from "../history.ts"
 import type { Order, Role } from "./role.ts"
 
 export const role = JSON.parse(process.argv[2] as string) as Role
@@ -13,6 +13,13 @@ export const write = writerOf(role.history)
 
 /** The messages since the last pulse. */
 export const heard: Array<readonly [Id, number]> = []
+
+/** The messages of topics that have not been recorded yet. */
+export const delivered: Array<Delivery> = []
+
+export const writeDelivered = (): void => {
+  if (delivered.length > 0) write({ is: "delivered", by, all: delivered.splice(0) })
+}
 
 /** The time of the machine, which never jumps. */
 export const trueTime = Date.now
@@ -37,6 +44,7 @@ const onTick = (isLast: boolean): void => {
   tickedAt = at
   if (!isLast && at - pulsedAt < pulseInterval) return
   if (heard.length > 0) write({ is: "heard", by, over: "channel", all: heard.splice(0) })
+  writeDelivered()
   write({ is: "pulse", by, lag: Math.round(lag) })
   pulsedAt = at
   lag = 0
