@@ -17,7 +17,7 @@ describe(`a node of the release ${versionOf(release)} and one of this commit`, (
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
       const start = (program: URL, name: string, ...seeds: ReadonlyArray<string>): Child => {
         const command = node(program, name, join(folder, "shop.sqlite"), ...seeds)
-        const child = new Child(command, { name, env: { RELEASE: release } })
+        const child = new Child(command, { name, env: { RELEASE: release, PROGRAM: "calls.ts" } })
         onTestFinished(async () => void (await child.kill()))
         return child
       }

@@ -1,4 +1,4 @@
-/** Runs `calls.ts` with the packages of the release that `RELEASE` names. */
+/** Runs the program in this folder that `PROGRAM` names, with the packages of the release that `RELEASE` names. */
 import { folderOf, type Release } from "@gc/harness/released"
 import { registerHooks } from "node:module"
 import { join } from "node:path"
@@ -11,4 +11,4 @@ registerHooks({
     next(specifier, specifier.startsWith("@gc/") ? { ...context, parentURL } : context)
 })
 
-await import("./calls.ts")
+await import(`./${process.env["PROGRAM"]}`)
