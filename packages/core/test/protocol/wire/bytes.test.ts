@@ -1,10 +1,12 @@
 import { assert, describe, it } from "@effect/vitest"
+import { runInNewContext } from "node:vm"
 import {
   ByteReader,
   ByteWriter,
   concat,
   constantTimeEqual,
   fromHex,
+  isBytes,
   isWellFormed,
   parsing,
   toHex,
@@ -91,5 +93,12 @@ describe("the codecs of bytes", () => {
     assert.isTrue(isWellFormed("a😀"))
     assert.isFalse(isWellFormed("a\ud83d"))
     assert.isFalse(isWellFormed("\ude00a"))
+  })
+})
+
+describe("isBytes", () => {
+  it("accepts a Uint8Array of any realm, and nothing else", () => {
+    const values = [Buffer.alloc(1), runInNewContext("new Uint8Array(1)"), new Int8Array(1), [1], "1", null]
+    assert.deepStrictEqual(values.map(isBytes), [true, true, false, false, false, false])
   })
 })
