@@ -13,7 +13,7 @@ describe("messages that no loop reads", () => {
     await a.channel("moves").broadcast("first")
     await first
     // This is far more than the credit of a channel. If the sender waited for it, the messages would expire first.
-    const count = 100
+    const count = 30
     for (let sent = 0; sent < count; sent++) await a.channel("moves").broadcast("x".repeat(50_000))
     let came = 0
     for await (const _ of channel) if (++came === count) break

@@ -34,12 +34,13 @@ describe("a cron expression", () => {
   ])("%j runs at %s", (expression, times) => assert.strictEqual(runsOf(expression, times.split(" ").length), times))
 
   it.each([
-    ["@reboot", "the nicknames are @hourly, @daily"],
+    ["@reboot", "or one of @hourly, @daily"],
+    ["*/90 * * * *", "a step has to be at least 1, and cannot reach beyond the field"],
     ["0 3 * *", "it has 4 fields, not 5 or 6"],
     ["60 3 * * *", '"60" is not a valid minute: use 0 to 59'],
-    ["0 22-2 * * *", '"22-2" is not a valid hour: use 0 to 23, and write ranges in ascending order'],
-    ["0 0 L * 1", '"l" is not a valid day of the month'],
-    ["0 0 15W * *", '"15w" is not a valid day of the month'],
+    ["0 22-2 * * *", '"22-2" is not a valid hour: use 0 to 23; a range has to ascend'],
+    ["0 0 L * 1", '"L" is not a valid day of the month'],
+    ["0 0 15W * *", '"15W" is not a valid day of the month'],
     ["0 0 1 13 *", '"13" is not a valid month'],
     ["0 0 * * 1#6", '"1#6" is not a valid day of the week'],
     ["0 0 30 2 *", "no such date exists"]
