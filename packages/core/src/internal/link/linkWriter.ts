@@ -2,6 +2,7 @@ import { isReadonlyArrayNonEmpty } from "effect/Array"
 import * as Effect from "effect/Effect"
 import type { Connection, OutboundFrame } from "../../Transport.ts"
 import type { TransportError } from "../../TransportError.ts"
+import { soon } from "../soon.ts"
 import { type DirectSender, directSenderOf } from "../transport/fastPath.ts"
 
 type Batch = ReadonlyArray<OutboundFrame>
@@ -68,7 +69,7 @@ export class LinkWriter {
     if (this.#wake === undefined) return
     if (!this.#isScheduled) {
       this.#isScheduled = true
-      queueMicrotask(this.#endOfTurn)
+      soon(this.#endOfTurn)
     }
     if (bytes > 0 && ++this.#sends === 1 && this.#singleTurns >= minSingleTurns) return this.#write()
     this.#gathered += bytes

@@ -1,0 +1,2 @@
+/** Runs an action in a microtask. Unlike `queueMicrotask`, this creates no `AsyncResource`, and fake timers leave it alone. */
+export const soon = (action: () => void): void => void Promise.resolve().then(action)
