@@ -56,7 +56,11 @@ export const libraries = {
     range: () => readManifest("packages/transport-ws").dependencies.ws,
     companions: []
   },
-  "socket.io": { folder: "packages/socket.io-adapter", companions: ["socket.io-client"] }
+  "socket.io": {
+    folder: "packages/socket.io-adapter",
+    range: () => readManifest("packages/socket.io-adapter").peerDependencies["socket.io"],
+    companions: ["socket.io-client"]
+  }
 }
 
 export const installedVersion = (name) => readManifest(`${libraries[name].folder}/node_modules/${name}`).version
@@ -65,9 +69,7 @@ export const installedVersion = (name) => readManifest(`${libraries[name].folder
 export const versionOf = (name, wanted) => {
   if (wanted === "newest") return newestOf(name, "latest")
   if (wanted !== "oldest") return newestOf(name, wanted)
-  const range = libraries[name].range?.()
-  if (range === undefined) throw new Error(`no package has a range of ${name}, so none is the oldest: name a version`)
-  return /\d+\.\d+\.\d+/.exec(range)[0]
+  return /\d+\.\d+\.\d+/.exec(libraries[name].range())[0]
 }
 
 /** A version of a library, and the nearest of each companion: not all have each patch. One without that minor version stays as it is. */

@@ -115,8 +115,9 @@ describe("three servers of socket.io over gc", () => {
       ["a", "b"]
     )
     assert.match(a.warnings.join("\n"), /fetchSockets finished without a reply from c@127\.0\.0\.1/)
-    const { error, responses } = await askedServers
-    assert.match(String(error), /^timeout reached: only 1 responses received out of 2; none from c@127\.0\.0\.1$/)
+    const { error, missing, responses } = await askedServers
+    assert.strictEqual(error, "timeout reached: only 1 responses received out of 2")
+    assert.deepStrictEqual(missing, ["c@127.0.0.1"])
     assert.deepStrictEqual(responses, ["a heard this"])
     assert.sameMembers(
       await asked,

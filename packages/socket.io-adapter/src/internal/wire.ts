@@ -90,25 +90,53 @@ export const partOf = (part: string | object): Part => {
   return bytes
 }
 
-/** Removes all bytes from a value, and returns them with their paths. */
+/** How deeply objects and arrays may be nested. A client chooses its values, and both this file and JSON walk them recursively. */
+const maxDepth = 1_000
+
+/**
+ * How many bytes the encoding may add to a value. It writes out the whole path to each of the value's bytes, and repeats bytes that
+ * occur several times, so a client could otherwise turn one megabyte into gigabytes.
+ */
+const maxAdded = 16 * 1024 * 1024
+
+/** Removes all bytes from a value, and returns them with their paths. Throws if the value exceeds one of the limits above. */
 export const takeBytes = (
   value: unknown
 ): { readonly rest: unknown; readonly paths: ReadonlyArray<Path>; readonly parts: ReadonlyArray<Uint8Array> } => {
   const paths: Array<Path> = []
   const parts: Array<Uint8Array> = []
-  const visit = (at: unknown, path: Path): unknown => {
-    if (typeof at !== "object" || at === null) return at
-    const bytes = bytesOf(at)
-    if (bytes !== undefined || at instanceof Blob) {
-      paths.push(path)
-      parts.push(partOf(bytes ?? at) as Uint8Array)
-      return null
+  const taken = new Set<object>()
+  const keys: Array<string | number> = []
+  let added = 0
+  const take = (bytes: object): null => {
+    const part = partOf(bytes) as Uint8Array
+    const path = keys.map(String)
+    added += path.reduce((sum, key) => sum + key.length + 3, taken.has(bytes) ? part.length : 0)
+    if (added > maxAdded) {
+      throw new RangeError("cannot send a value that refers to binary data so often; send the data as one buffer")
     }
-    if ("toJSON" in at && typeof at.toJSON === "function") return visit(at.toJSON() as unknown, path)
-    if (Array.isArray(at)) return at.map((each, index) => visit(each, [...path, String(index)]))
-    return Object.fromEntries(Object.entries(at).map(([key, each]) => [key, visit(each, [...path, key])]))
+    taken.add(bytes)
+    paths.push(path)
+    parts.push(part)
+    return null
   }
-  return { rest: visit(value, []), paths, parts }
+  const below = (each: unknown, key: string | number): unknown => {
+    keys.push(key)
+    const rest = visit(each)
+    keys.pop()
+    return rest
+  }
+  const visit = (at: unknown): unknown => {
+    if (typeof at !== "object" || at === null) return at
+    if (bytesOf(at) !== undefined || at instanceof Blob) return take(at)
+    if ("toJSON" in at && typeof at.toJSON === "function") return visit(at.toJSON() as unknown)
+    if (keys.length >= maxDepth) {
+      throw new RangeError(`cannot send a value that is circular, or nested more than ${maxDepth} levels deep`)
+    }
+    if (Array.isArray(at)) return at.map(below)
+    return Object.fromEntries(Object.entries(at).map(([key, each]) => [key, below(each, key)]))
+  }
+  return { rest: visit(value), paths, parts }
 }
 
 /** Whether the value that `read` returns can be sent. A BigInt, a circular object, and one with a getter that throws cannot. */

@@ -77,7 +77,27 @@ const relay = (input: Buffer) => {
   }
 }
 
+/** Passes a client's JSON on as an acknowledgement. `takeBytes` refuses a value by throwing, and its callers catch that. */
+const acknowledge = (input: Buffer) => {
+  let packet: unknown
+  try {
+    packet = JSON.parse(input.toString())
+    return receive(write([prepareMessage([12, { requestId: "1", packet }])]))
+  } catch (error) {
+    ok(packet === undefined || String(error).includes("cannot send a value"), String(error))
+    return refused
+  }
+}
+
 export const socketIo = [
+  parser({
+    name: "socket.io-client",
+    values: json,
+    encode: (value) => JSON.stringify(value),
+    decode: acknowledge,
+    expected: () => accepted,
+    words: [...jsonWords, "[".repeat(1_000), "]".repeat(1_000), '"toJSON"']
+  }),
   parser({
     name: "socket.io",
     values: few(message),
