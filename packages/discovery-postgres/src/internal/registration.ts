@@ -5,8 +5,9 @@ import * as Effect from "effect/Effect"
 import * as Semaphore from "effect/Semaphore"
 import type { SqlClient } from "effect/sql/SqlClient"
 import { abandonable } from "./abandonable.ts"
-import { failureOf, isMissing } from "./failures.ts"
+import { failureOf, isMissing, isReadOnly } from "./failures.ts"
 import type { Settings } from "./options.ts"
+import { reconnect } from "./ownSockets.ts"
 import { addressesOf } from "./rows.ts"
 import type { Row, Statements } from "./statements.ts"
 import { migrate } from "./table.ts"
@@ -67,9 +68,11 @@ export const keepRegistered = Effect.fnUntraced(function* (
   const rows: Effect.Effect<ReadonlyArray<Row>, Discovery.LookupFailed> = Effect.suspend(() => {
     const addresses = addressesOf(self)
     if (addresses === "") return Effect.tap(read(), () => report("it has no address that other nodes can connect to"))
+    let isStandby = false
     return migrateIfMissing(addresses).pipe(
       writing.withPermit,
       abandonable,
+      Effect.tapError((error) => Effect.sync(() => (isStandby = isReadOnly(error)))),
       Effect.mapError((error) => failureOf(table, error).detail),
       // A commit may wait for a missing standby, while reading still works.
       Effect.timeoutOrElse({
@@ -77,7 +80,9 @@ export const keepRegistered = Effect.fnUntraced(function* (
         orElse: () => Effect.fail(`no response within ${Duration.toMillis(timeout) / 2} ms`)
       }),
       Effect.tap(() => report("")),
-      Effect.catch((detail) => Effect.tap(read(detail), () => report(detail)))
+      Effect.catch((detail) => Effect.tap(read(detail), () => report(detail))),
+      // After a failover, a new connection may lead to the primary.
+      Effect.ensuring(Effect.sync(() => isStandby && reconnect(sql)))
     )
   })
   return rows
