@@ -4,7 +4,9 @@ import { freePort } from "@gc/harness/ports"
 import { clientOf, postgres } from "@gc/harness/postgres"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
+import { SqlClient } from "effect/sql/SqlClient"
 import * as EffectCluster from "../src/index.ts"
+import { checkedClient } from "../src/internal/databaseClient.ts"
 import { sell } from "../test/support/carts.ts"
 import { makeNodes, type TestNode } from "../test/support/nodes.ts"
 
@@ -62,5 +64,19 @@ describe.concurrent("with PostgreSQL", () => {
         assert.match(pooler.message, /^PostgreSQL is behind a pooler in transaction mode/)
         assert.match(connections.message, /^the SQL client only opens one connection/)
       })
+  )
+
+  it.live("a pooler is recognised every time while other clients keep it busy", () =>
+    Effect.gen(function* () {
+      const { url } = yield* pgbouncer((yield* postgres()).port)
+      const busy = Effect.flatMap(SqlClient, (sql) => Effect.forever(sql`SELECT pg_sleep(0.002)`.unprepared))
+      for (let client = 0; client < 4; client++) {
+        yield* Effect.forkScoped(Effect.provide(busy, Layer.fresh(clientOf(url))))
+      }
+      for (let attempt = 0; attempt < 20; attempt++) {
+        const { reason } = yield* Effect.flip(Effect.provide(checkedClient(true), Layer.fresh(clientOf(url))))
+        assert.strictEqual(reason, "pooler")
+      }
+    })
   )
 })

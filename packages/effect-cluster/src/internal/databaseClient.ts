@@ -18,8 +18,8 @@ const timeout = "10 seconds"
 /**
  * Returns the program's SQL client, after checking that it can hold the locks of shards.
  *
- * If these locks belong to PostgreSQL sessions, two connections must have two sessions. A pooler in transaction mode gives both
- * the same one.
+ * If these locks belong to PostgreSQL sessions, each connection must keep a session of its own. An idle pooler in transaction
+ * mode gives two connections the same session, and a busy one keeps changing them.
  */
 export const checkedClient = (hasSessionLocks: boolean): Effect.Effect<SqlClient, SetupFailed, SqlClient> =>
   Effect.gen(function* () {
@@ -32,16 +32,20 @@ export const checkedClient = (hasSessionLocks: boolean): Effect.Effect<SqlClient
     return sql
   })
 
+/** How often each connection is asked for its session. */
+const samples = 20
+
 const compareSessions = (sql: SqlClient): Effect.Effect<void, SetupFailed> =>
   Effect.gen(function* () {
     const one = yield* sql.reserve
     const other = yield* Effect.timeout(sql.reserve, timeout)
-    const sessions = new Set<unknown>()
+    const sessions: Array<unknown> = []
     for (const connection of [one, other]) {
-      const rows = yield* connection.executeUnprepared("SELECT pg_backend_pid() AS pid", [], undefined)
-      sessions.add((rows[0] as { readonly pid: number }).pid)
+      const ask = connection.executeUnprepared("SELECT pg_backend_pid() AS pid", [], undefined)
+      const answers = yield* Effect.replicateEffect(ask, samples)
+      sessions.push(...new Set(answers.map((rows) => (rows[0] as { readonly pid: number }).pid)))
     }
-    if (sessions.size === 1) return yield* new SetupFailed({ reason: "pooler" })
+    if (sessions.length > 2 || sessions[0] === sessions[1]) return yield* new SetupFailed({ reason: "pooler" })
   }).pipe(
     Effect.scoped,
     Effect.catchTags({
