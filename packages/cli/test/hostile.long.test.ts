@@ -54,6 +54,7 @@ describe("the output of a plugin", () => {
       const { stderr, stdout } = await place.run([...command, "--json"])
       assert.isNotEmpty(lines(stdout))
       for (const line of lines(stdout)) assert.isObject(JSON.parse(line), line)
+      assert.notMatch(stdout, control)
       assert.match(stderr, /loaded\nand ready\n/)
     }
   )

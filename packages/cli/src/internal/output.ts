@@ -41,8 +41,9 @@ export const print = (line: string): Effect.Effect<void> =>
     return process.stdout.writableNeedDrain ? Effect.raceFirst(drained, stopped) : Effect.void
   })
 
-/** Writes a value as one line of JSON. */
-export const printJson = (value: unknown): Effect.Effect<void> => Effect.suspend(() => print(JSON.stringify(value)))
+/** Writes a value as one line of JSON. It also escapes the characters that JSON allows, but that a terminal would act on. */
+export const printJson = (value: unknown): Effect.Effect<void> =>
+  Effect.suspend(() => print(printable(JSON.stringify(value))))
 
 /** Writes a text to stderr, with its control characters escaped. */
 export const note = (text: string): Effect.Effect<void> =>
