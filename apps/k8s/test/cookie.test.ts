@@ -64,10 +64,14 @@ describe("a secret mounted into the node's container", () => {
     })
   )
 
-  it.live("with mode 0400 and an fsGroup has mode 0440, which the node rejects", () =>
+  it.live("with mode 0400 and an fsGroup has mode 0440, which the node accepts only if root owns it", () =>
     Effect.gen(function* () {
       const path = secretVolume(yield* openFolder, { mode: 0o400, fsGroup: 1000 })
       assert.isTrue(isReadable(path))
+      if (isRoot) {
+        assert.strictEqual(yield* joinWith(path), "Joined")
+        chownSync(path, 1001, 1000)
+      }
       assert.strictEqual(yield* joinWith(path), "CookieExposed")
     })
   )

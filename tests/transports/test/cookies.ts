@@ -104,7 +104,7 @@ export const cookies = (subject: TransportUnderTest): void => {
       inFolder((path) =>
         Effect.gen(function* () {
           writeFileSync(path, `${cookie}\n`)
-          for (const mode of [0o644, 0o640, 0o604, 0o620]) {
+          for (const mode of [0o644, 0o660, 0o604, 0o620]) {
             chmodSync(path, mode)
             const error = yield* Effect.flip(join(subject, { cookie: undefined, cookieFile: path }))
             assert.strictEqual(error.reason._tag, "CookieExposed")

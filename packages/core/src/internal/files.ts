@@ -1,5 +1,15 @@
 import * as Option from "effect/Option"
-import { closeSync, constants, fstatSync, linkSync, openSync, readSync, rmSync, writeFileSync } from "node:fs"
+import {
+  closeSync,
+  constants,
+  fstatSync,
+  linkSync,
+  openSync,
+  readSync,
+  rmSync,
+  type Stats,
+  writeFileSync
+} from "node:fs"
 import { dirname, resolve } from "node:path"
 import * as LocalMachine from "../LocalMachine.ts"
 
@@ -13,11 +23,11 @@ export type SecretFile =
 const detailOf = (error: unknown): string =>
   Option.getOrElse(LocalMachine.shortage(error), () => LocalMachine.errorCode(error))
 
-/** Reads a secret file, which only its owner may be able to read. Windows has no such modes, so they are not checked there. */
+/** Reads a secret file, which other users must not be able to read. Windows has no such modes, so they are not checked there. */
 export const readSecret = (path: string): SecretFile => {
   const file = readBounded(path)
   if (file._tag !== "Read") return file
-  if (isExposed(file.mode)) return { _tag: "Exposed", mode: `0${file.mode.toString(8)}` }
+  if (file.isExposed) return { _tag: "Exposed", mode: `0${file.mode.toString(8)}` }
   return { _tag: "Read", bytes: file.bytes }
 }
 
@@ -64,12 +74,16 @@ const maxFileBytes = 1024 * 1024
 
 /** The result of reading a file. `mode` is such as 0o644. */
 export type BoundedFile =
-  | { readonly _tag: "Read"; readonly bytes: Uint8Array; readonly mode: number }
+  | { readonly _tag: "Read"; readonly bytes: Uint8Array; readonly mode: number; readonly isExposed: boolean }
   | { readonly _tag: "Missing" }
   | { readonly _tag: "Failed"; readonly detail: string }
 
-/** Whether other users can access a file with this mode. Always `false` on Windows, which has no such modes. */
-export const isExposed = (mode: number): boolean => process.platform !== "win32" && (mode & 0o077) !== 0
+/**
+ * Whether other users can access a file. Root may let a group read its files, as PostgreSQL allows, because that is the only way to
+ * give a Kubernetes Secret to a pod that isn't root. Always `false` on Windows, which has no such modes.
+ */
+const isExposed = ({ mode, uid }: Stats): boolean =>
+  process.platform !== "win32" && (mode & (uid === 0 ? 0o037 : 0o077)) !== 0
 
 /** Opening a pipe without a writer would block. Windows has no such flag. */
 const openFlags = constants.O_RDONLY | (process.platform === "win32" ? 0 : constants.O_NONBLOCK)
@@ -87,7 +101,7 @@ export const readBounded = (given: string): BoundedFile => {
       const bytes = readUpTo(file, maxFileBytes + 1)
       return bytes.length > maxFileBytes
         ? { _tag: "Failed", detail: `it is larger than ${maxFileBytes} bytes` }
-        : { _tag: "Read", bytes, mode: status.mode & 0o777 }
+        : { _tag: "Read", bytes, mode: status.mode & 0o777, isExposed: isExposed(status) }
     } finally {
       closeSync(file)
     }

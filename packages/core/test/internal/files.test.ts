@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { execFileSync } from "node:child_process"
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
+import { chmodSync, chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll } from "vitest"
@@ -24,12 +24,21 @@ describe("a secret file", () => {
   })
 
   it("is refused if other users can read it", () => {
-    for (const mode of [0o640, 0o604, 0o660, 0o601]) {
+    for (const mode of [0o650, 0o604, 0o660, 0o601]) {
       assert.deepStrictEqual(readSecret(fileWith("open", "secret", mode)), {
         _tag: "Exposed",
         mode: `0${mode.toString(8)}`
       })
     }
+  })
+
+  it("may be read by its group only if it belongs to root", () => {
+    const path = fileWith("group", "secret", 0o640)
+    if (process.getuid?.() === 0) {
+      assert.deepStrictEqual(readSecret(path), read("secret"))
+      chownSync(path, 1000, 1000)
+    }
+    assert.deepStrictEqual(readSecret(path), { _tag: "Exposed", mode: "0640" })
   })
 
   it("reports whether it is missing or cannot be read", () => {

@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import * as Redacted from "effect/Redacted"
 import type { ConfigurationError, Problem } from "../../ConfigurationError.ts"
 import type { Files } from "../../Plugin.ts"
-import { absolute, isExposed, readBounded } from "../files.ts"
+import { absolute, readBounded } from "../files.ts"
 import { valuesInvalid } from "./problems.ts"
 
 /** Formats the mode of a file: `0644`. */
@@ -36,7 +36,7 @@ export const makeFiles = (source: string, directory: string | undefined): Files 
         case "Failed":
           return refuse(unreadable(key, path, file.detail))
         case "Read":
-          return secret && isExposed(file.mode) ? refuse(exposed(key, path, file.mode)) : Effect.succeed(file.bytes)
+          return secret && file.isExposed ? refuse(exposed(key, path, file.mode)) : Effect.succeed(file.bytes)
       }
     })
   return {
