@@ -10,7 +10,16 @@ import * as Redis from "@gc/discovery-redis"
 
 const plugins = { discovery: [Redis.plugin] }
 
-const wrongUrls = ["rosa:6379", "http://rosa:6379", "redis://", "redis://u:hidden@rosa/x", "redis://:hidden@rosa:99999"]
+const wrongUrls = [
+  "rosa:6379",
+  "http://rosa:6379",
+  "redis://",
+  "redis://u:hidden@rosa/x",
+  "redis://:hidden@rosa:99999",
+  "redis://:hidden%@rosa",
+  "redis://:hidden@rosa?ssl=true",
+  "redis://rosa/0?tls"
+]
 
 /** Returns the problems of a configuration file. */
 const problemsOf = (redis: object) =>

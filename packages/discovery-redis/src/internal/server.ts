@@ -1,12 +1,35 @@
+import { isIP } from "node:net"
+
+/** Whether a parameter asks for TLS, as in `?ssl=true`. The client ignores all parameters, and would connect without it. */
+const asksForTls = ({ searchParams }: URL): boolean =>
+  [...searchParams].some(([name, value]) => /^(ssl|tls)/i.test(name) && !/^(false|0|no|none|disable)$/i.test(value))
+
+/** Whether each `%` begins an escape sequence. Otherwise, the client fails without saying why. */
+const isEncoded = (text: string): boolean => {
+  try {
+    decodeURIComponent(text)
+    return true
+  } catch {
+    return false
+  }
+}
+
 /**
- * Returns the server of a URL without its password, such as `redis://web-1:6379/1`, or `undefined` if it is not a Redis
- * URL.
+ * Returns the server of a URL without its password, such as `redis://web-1:6379/1`, or `undefined` if the client cannot
+ * use the URL as it was meant.
  */
 export const serverOf = (text: string): string | undefined => {
   const url = URL.parse(text)
   if (url === null) return undefined
-  const { hostname, pathname, port, protocol } = url
-  const isRedis = protocol === "redis:" || protocol === "rediss:"
-  if (!isRedis || hostname === "" || !/^(\/\d*)?$/.test(pathname)) return undefined
+  const { hostname, password, pathname, port, protocol, username } = url
+  const isRedis = (protocol === "redis:" && !asksForTls(url)) || protocol === "rediss:"
+  if (!isRedis || hostname === "" || !/^(\/\d*)?$/.test(pathname) || !isEncoded(`${username}:${password}`))
+    return undefined
   return `${protocol}//${hostname}:${port || 6379}${pathname === "/" ? "" : pathname}`
+}
+
+/** Returns the option that names the host in the TLS handshake (SNI). Providers that share one address route by that name. */
+export const serverNameOf = (text: string): { readonly servername?: string } => {
+  const { hostname, protocol } = new URL(text)
+  return protocol === "rediss:" && !hostname.startsWith("[") && isIP(hostname) === 0 ? { servername: hostname } : {}
 }
