@@ -70,7 +70,11 @@ describe("gcluster try", { timeout: 2 * patience }, () => {
     const b = place.start(["try"])
     await b.said("a> last words")
     await fine(a)
-    assert.include(b.stdout, `a> hello\na> ${"x".repeat(16_384)}\na> ${"x".repeat(3616)}\na> last words\n`)
+    // News about the members is printed independently of the messages, and may appear between them.
+    assert.deepStrictEqual(
+      b.stdout.split("\n").filter((line) => line.startsWith("a> ")),
+      ["a> hello", `a> ${"x".repeat(16_384)}`, `a> ${"x".repeat(3616)}`, "a> last words"]
+    )
   })
 
   it("refuses a name that is in use", async () => {
