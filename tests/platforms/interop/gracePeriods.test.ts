@@ -5,8 +5,8 @@ import { fileOf } from "./support/page.ts"
 const secondsIn = (text: string, pattern: RegExp): number =>
   Number(pattern.exec(text)?.[1] ?? assert.fail(`nothing matches ${pattern}`))
 
-const joinCluster = new URL("../../../packages/node/src/internal/joinCluster.ts", import.meta.url)
-const leaveTimeout = secondsIn(readFileSync(joinCluster, "utf8"), /^const leaveTimeout = "(\d+) seconds"$/m)
+const reference = readFileSync(new URL("../../../docs/reference/node.md", import.meta.url), "utf8")
+const leaveTimeout = secondsIn(reference, /Leaving takes at most .*, which is (\d+) seconds by default/)
 
 describe("the grace period", () => {
   it.each<readonly [file: string, setting: RegExp]>([
