@@ -1,15 +1,26 @@
 import { Child, node } from "@gc/harness/Child"
-import { unpackReleased } from "@gc/harness/released"
+import { type Release, unpackReleased } from "@gc/harness/released"
 import { expect, it, onTestFinished } from "vitest"
 
-it("calls work in both directions with a node of 0.0.3, which never gets a head", { timeout: 120_000 }, async () => {
-  await unpackReleased("7130eaee")
-  const child = new Child(node(new URL("programs/callsReleased.mjs", import.meta.url)), { name: "both" })
+const resultsWith = async (release: Release): Promise<unknown> => {
+  await unpackReleased(release)
+  const child = new Child(node(new URL("programs/callsReleased.mjs", import.meta.url), release), { name: "both" })
   onTestFinished(async () => void (await child.kill()))
   await child.said("done")
-  const error = { code: "E_SOLD", message: "sold out", name: "RangeError" }
-  expect(JSON.parse(child.stdout.split("\n")[0] as string)).toEqual({
-    fromOld: { answer: { a: 1 }, error, stream: "unsendable", nameInMetadata: 100 },
-    fromNew: { answer: { a: 1 }, error, remote: { node: "old@127.0.0.1", call: "old.fail" }, items: [[1, 2]] }
+  return JSON.parse(child.stdout.split("\n")[0] as string)
+}
+
+const error = { code: "E_SOLD", message: "sold out", name: "RangeError" }
+const fromOld = { answer: { a: 1 }, error, stream: "unsendable", nameInMetadata: 100 }
+const fromNew = { answer: { a: 1 }, error, remote: { node: "old@127.0.0.1", call: "old.fail" }, items: [[1, 2]] }
+
+it("calls work in both directions with a node of 0.0.3, which never gets a head", { timeout: 120_000 }, async () => {
+  expect(await resultsWith("7130eaee")).toEqual({ fromOld, fromNew })
+})
+
+it("calls, headers and streams work in both directions with a node of 0.1.0", { timeout: 120_000 }, async () => {
+  expect(await resultsWith("f3360b39")).toEqual({
+    fromOld: { ...fromOld, context: ["a", "7"] },
+    fromNew: { ...fromNew, remote: { ...fromNew.remote, statusCode: 409 }, context: ["b", "7"] }
   })
 })

@@ -21,6 +21,11 @@ export const releases = {
     version: "0.0.3",
     commit: "7130eaee8a442cf226800d417047f0c5a8432718",
     frames: "core/src/protocol/wire/frames.ts"
+  },
+  f3360b39: {
+    version: "0.1.0",
+    commit: "f3360b39c85808ac5db01439ad4d7a96394b2c2f",
+    frames: "core/src/protocol/wire/frames.ts"
   }
 } as const
 

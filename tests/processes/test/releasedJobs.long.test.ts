@@ -5,9 +5,9 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 
-const release = "7130eaee"
+const releases = (["7130eaee", "f3360b39"] as const).map((release) => [versionOf(release), release] as const)
 
-describe(`nodes of the release ${versionOf(release)} and one of this commit`, () => {
+describe.each(releases)("nodes of the release %s and one of this commit", (version, release) => {
   it(
     "hand a job and a schedule back and forth, without skipping or repeating a run",
     { timeout: 180_000 },
@@ -35,8 +35,9 @@ describe(`nodes of the release ${versionOf(release)} and one of this commit`, ()
       await leader?.kill()
 
       const log = readFileSync(file, "utf8")
-      // The release hands the job over before it tells its own program, so only this commit promises an order.
       assert.include(log, "before stops the job\n")
+      // 0.0.3 hands the job over before it tells its own program, so only later versions promise an order.
+      if (version !== "0.0.3") assert.isBelow(log.indexOf("before stops"), log.indexOf("current starts"))
       assert.deepStrictEqual(log.match(/^(?!before stops).* the job$/gm), [
         "before starts the job",
         "current starts the job",

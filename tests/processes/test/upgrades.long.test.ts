@@ -4,14 +4,15 @@
  */
 import { assert, describe, it } from "@effect/vitest"
 import { unavailable } from "@gc/harness/network"
+import { allReleases, versionOf } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { pairs } from "../src/harness/histories.ts"
 import { labelOf, movable, renumberOne } from "../src/scenarios/renumber.ts"
-import { upgradeAll, upgradeBySeed } from "../src/scenarios/upgrade.ts"
+import { releasesWithRing, upgradeAll, upgradeBySeed } from "../src/scenarios/upgrade.ts"
 import { assertHistories } from "./assertions.ts"
 
 /** When half of them are upgraded, the rest still include a node of each release. */
-const nodes = 6
+const nodes = 2 * allReleases.length
 
 describe("a cluster of released nodes and nodes of this commit", () => {
   it.live("is upgraded node by node without a lost link, broadcast or false event", () =>
@@ -23,20 +24,23 @@ describe("a cluster of released nodes and nodes of this commit", () => {
     })
   )
 
-  it.live("is upgraded node by node when discovery lists only one seed", () =>
-    Effect.gen(function* () {
-      const { fleet, old } = yield* upgradeBySeed(4, () => {})
-      assertHistories(old, /^Up Left$/)
-      assertHistories(pairs(fleet.joined, fleet.live), /^(Up)?$/)
-    })
-  )
+  for (const release of releasesWithRing) {
+    it.live(`is upgraded node by node from ${versionOf(release)} when discovery lists only one seed`, () =>
+      Effect.gen(function* () {
+        const { fleet, old } = yield* upgradeBySeed(4, release, () => {})
+        assertHistories(old, /^Up Left$/)
+        assertHistories(pairs(fleet.joined, fleet.live), /^(Up)?$/)
+      })
+    )
+  }
 
   for (const which of movable) {
     it.live(`has a full mesh again after the address of one ${labelOf(which)} node has changed`, (context) =>
       Effect.gen(function* () {
         const reason = yield* unavailable
         if (reason !== undefined) return context.skip(reason)
-        const { among, took } = yield* renumberOne(5, which, () => {})
+        // Two nodes run this commit, so that one can announce an address to the other.
+        const { among, took } = yield* renumberOne(allReleases.length + 2, which, () => {})
         assert.lengthOf(took, 1)
         assertHistories(among, /^Up$/)
       })

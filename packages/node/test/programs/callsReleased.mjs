@@ -1,9 +1,9 @@
-// Joins a node of this checkout and one of release 0.0.3 in one process, and prints what each gets from calling the other.
+// Joins a node of this checkout and one of the given release in one process, and prints what each gets from calling the other.
 import { folderOf } from "@gc/harness/released"
 import { join } from "@gc/node"
 import { pathToFileURL } from "node:url"
 
-const released = await import(pathToFileURL(`${folderOf("7130eaee")}/packages/node/src/index.ts`).href)
+const released = await import(pathToFileURL(`${folderOf(process.argv[2])}/packages/node/src/index.ts`).href)
 
 const start = (joining, name, nodes) =>
   joining(
@@ -50,6 +50,20 @@ const results = {
     remote: await current.call("old.fail").catch(({ remote }) => remote),
     items
   }
+}
+// Headers and streamed answers came with 0.1.0.
+if ("stream" in old) {
+  old.serve("old.context", async function* (message, { headers }) {
+    yield message
+    yield headers.tenant
+  })
+  current.serve("new.context", async function* (message, { headers }) {
+    yield message
+    yield headers.tenant
+  })
+  const options = { headers: { tenant: "7" } }
+  results.fromOld.context = await Array.fromAsync(old.stream("new.context", "a", options))
+  results.fromNew.context = await Array.fromAsync(current.stream("old.context", "b", options))
 }
 await Promise.all([current.leave(), old.leave()])
 console.log(`${JSON.stringify(results)}\ndone`)

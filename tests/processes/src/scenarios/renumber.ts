@@ -30,7 +30,7 @@ export const renumberOne = Effect.fnUntraced(function* (
   which: "upgraded" | Release,
   progress: (text: string) => void
 ) {
-  const network = yield* makeNetwork(nodes)
+  const network = yield* makeNetwork(Math.max(nodes, allReleases.length + 1))
   const fleet = yield* makeFleet(network.slots.map((each): Slot => ({ ...each, everywhere: true })))
   const half = Math.max(allReleases.length, Math.floor(nodes / 2))
   yield* startReleased(fleet, fleet.slots.slice(0, half))

@@ -97,17 +97,22 @@ export const upgrade: Scenario = {
   })
 }
 
-const latest = allReleases.at(-1) as Release
+/** The releases whose nodes watch each other in a ring once the cluster is large. */
+export const releasesWithRing = allReleases.slice(allReleases.indexOf("7130eaee"))
 
 /**
- * Upgrades a cluster of the latest release one by one. Discovery lists only the first node, so the others depend on peer exchange. The
+ * Upgrades a cluster of a release one by one. Discovery lists only the first node, so the others depend on peer exchange. The
  * seed is upgraded halfway, after all nodes have broadcast, so that new nodes join through a seed of each version.
  */
-export const upgradeBySeed = Effect.fnUntraced(function* (nodes: number, progress: (text: string) => void) {
+export const upgradeBySeed = Effect.fnUntraced(function* (
+  nodes: number,
+  release: Release,
+  progress: (text: string) => void
+) {
   const fleet = yield* makeFleet(yield* loopbackSlots(nodes))
   const [seed, ...others] = fleet.slots as [Slot, ...Array<Slot>]
   fleet.listed = [seed]
-  yield* startReleased(fleet, fleet.slots, [latest])
+  yield* startReleased(fleet, fleet.slots, [release])
   yield* fleet.mesh
   const half = Math.floor(nodes / 2)
   const first = yield* restartAll(fleet, "Left", progress, others.slice(0, half))
@@ -125,14 +130,21 @@ export const upgradeBySeed = Effect.fnUntraced(function* (nodes: number, progres
 /** Upgrades a cluster that is large enough for the ring, and whose nodes find each other by a seed. */
 export const upgradeSeed: Scenario = {
   name: "upgrade-seed",
-  about: `restarts 20 nodes of ${versionOf(latest)} that know only one seed as nodes of this commit, one after the other`,
+  about: `restarts 20 nodes of ${releasesWithRing.map(versionOf).join(", then of ")} that know only one seed as nodes of this commit, one after the other`,
   nodes: 20,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
-    const { fleet, next, old, ups } = yield* upgradeBySeed(nodes, progress)
-    return [
-      times("new incarnation listens, until Up", ups, next.length, {}),
-      unexpected("old incarnation: histories other than Left", old, /^Up Left$/),
-      unexpected("live nodes: unexpected events", pairs(fleet.joined, fleet.live), /^(Up)?$/)
-    ]
+    const passes = yield* Effect.forEach(releasesWithRing, (release) =>
+      Effect.scoped(
+        Effect.map(upgradeBySeed(nodes, release, progress), ({ fleet, next, old, ups }) => {
+          const version = versionOf(release)
+          return [
+            times(`${version}: new incarnation listens, until Up`, ups, next.length, {}),
+            unexpected(`${version}: old incarnation: histories other than Left`, old, /^Up Left$/),
+            unexpected(`${version}: live nodes: unexpected events`, pairs(fleet.joined, fleet.live), /^(Up)?$/)
+          ]
+        })
+      )
+    )
+    return passes.flat()
   })
 }
