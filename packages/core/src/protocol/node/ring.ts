@@ -10,10 +10,10 @@ export interface Ring {
   readonly watchers: ReadonlySet<string>
   readonly watched: ReadonlySet<string>
   /**
-   * The watched member that this node reports before its other watchers do. It is the farthest one, so that the first four
-   * of any row of dead members are reported without delay.
+   * For each watched member, the watcher that reports it before the others do, unless that is this node. It is the farthest
+   * one, so that the first four of any row of dead members are reported without delay.
    */
-  readonly reportedFirst: string | undefined
+  readonly firstReporters: ReadonlyMap<string, string | undefined>
 }
 
 /** Whether a peer takes part in the ring, as this node does. Its silence then counts only after a probe. */
@@ -48,5 +48,7 @@ const findPlaces = (state: NodeState, others: Array<Identity>): Ring | undefined
   const ahead = after < 0 ? others : [...others.slice(after), ...others.slice(0, after)]
   const names = ahead.map(({ name }) => name)
   const watched = names.slice(0, limits.watchers)
-  return { watched: new Set(watched), watchers: new Set(names.slice(-limits.watchers)), reportedFirst: watched.at(-1) }
+  const watchers = names.slice(-limits.watchers)
+  const firstReporters = new Map(watched.map((name, index) => [name, watchers[index + 1]]))
+  return { watched: new Set(watched), watchers: new Set(watchers), firstReporters }
 }

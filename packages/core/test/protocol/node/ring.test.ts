@@ -58,6 +58,23 @@ describe("silence in the ring", () => {
     expect(node.events()).toEqual([`Down(timeout) ${silent.name}`])
   })
 
+  it.each([
+    { doubted: 7, isReported: true },
+    { doubted: 8, isReported: false }
+  ])("is reported without delay only if its first reporter is doubted: $isReported", ({ doubted, isReported }) => {
+    const { neighbours, node } = inRing(10, 10)
+    const [silent, asker] = [neighbours[10]!, neighbours[0]!]
+    const others = neighbours.filter((each) => each !== silent && each !== neighbours[doubted])
+    node.heartbeat(silent.link)
+    node.passHearing(1_000, ...linksOf(others))
+    node.frame(asker.link, { _tag: "Check", nonce: 1, instance: neighbours[doubted]!.instance })
+    node.passHearing(580, ...linksOf(others))
+    const reports = node
+      .sent(asker.link)
+      .filter((frame) => frame._tag === "Check" && frame.instance === silent.instance)
+    expect(reports).toHaveLength(isReported ? 1 : 0)
+  })
+
   it("of a member that another node watches causes a probe after ten heartbeats, and counts from then on", () => {
     const { neighbours, node } = inRing(10, 10)
     const [silent] = neighbours.slice(16)
