@@ -78,6 +78,18 @@ export const isLocalPause = (state: NodeState, dial: DialRecord, now: number): b
   return took >= limits.freshFor && state.pausedFor - dial.pausedFor >= took / 4
 }
 
+/**
+ * Takes a pause that outlasts a whole dial out of the dials in progress. It says nothing about the time that handshakes
+ * need, and the node has to dial quickly after it, because its members have closed their links.
+ */
+export const creditDials = (state: NodeState, pause: number): void => {
+  if (pause < limits.dialTimeout) return
+  for (const dial of state.dials.values()) {
+    dial.since += pause
+    dial.pausedFor += pause
+  }
+}
+
 /** Records the duration of a successful dial. A longer one counts at once, a shorter one by a quarter. */
 export const recordDialTime = (state: NodeState, ms: number, now: number): void => {
   const before = recentDialTime(state, now)

@@ -1,0 +1,148 @@
+import { describe, expect, it } from "vitest"
+import { codes } from "../../../src/protocol/handshake/decisions.ts"
+import type { NodeOptions } from "../../../src/protocol/node/inputsAndOutputs.ts"
+import { peerViews } from "../../../src/protocol/node/peerViews.ts"
+import { addressOf, Bench, discover, peer } from "./bench.ts"
+
+const balancer = "tcp://balancer:1"
+const self = "m@host"
+
+/** A node whose first dial of the listed address has reached `a`, which is its member now. */
+const linkedThrough = (address = balancer, options: Partial<NodeOptions> = {}) => {
+  const node = new Bench(options)
+  discover(node, address)
+  node.pass(1_000)
+  const { link } = node.welcome(node.take("Dial")[0]!.dial, peer("a@host"))
+  node.frame(link, { _tag: "Meta", version: 1, metadata: {} })
+  return { link, node }
+}
+
+/** Lets time pass while these nodes answer the checks in turn. Returns the number of checks. */
+const answerFor = (node: Bench, seconds: number, names: ReadonlyArray<string>): number => {
+  let checks = 0
+  for (let second = 0; second < seconds; second++) {
+    node.passHearing(1_000, ...[...node.state.current.values()].map(({ id }) => id))
+    const dials = node.take("Dial")
+    node.outputs.push(...dials.filter(({ name }) => name !== self))
+    for (const { dial } of dials.filter(({ name }) => name === self)) {
+      const name = names[checks++ % names.length]!
+      node.welcome(dial, peer(name), name === self ? codes.self_connect : codes.name_mismatch)
+    }
+  }
+  return checks
+}
+
+const logged = (node: Bench) => node.take("Log").map(({ fields, reason }) => ({ reason, ...fields }))
+
+describe("a listed address at which a node answers", () => {
+  it("is not checked if that node advertises it", () => {
+    expect(answerFor(linkedThrough(addressOf("a@host")).node, 120, ["a@host"])).toBe(0)
+  })
+
+  it("is otherwise checked eight times, as behind NAT, without a log line or a change of the link", () => {
+    const { link, node } = linkedThrough()
+    expect(answerFor(node, 600, ["a@host"])).toBe(8)
+    expect([logged(node), node.events(), node.state.current.get("a@host")?.id]).toEqual([[], ["Up a@host"], link])
+  })
+
+  it("is checked for as long as the answers change, six times a minute, with one warning", () => {
+    const { node } = linkedThrough()
+    node.accept(peer("b@host"))
+    expect(answerFor(node, 600, ["b@host", self, "a@host"])).toBe(60)
+    expect(logged(node)).toEqual([{ reason: "load_balancer", address: balancer }])
+    expect(node.take("Dial").filter(({ name }) => name !== undefined)).toEqual([])
+  })
+
+  it("is not checked once discovery has dropped it", () => {
+    const { node } = linkedThrough()
+    for (let lookup = 0; lookup < 3; lookup++) discover(node)
+    expect(answerFor(node, 60, ["a@host"])).toBe(0)
+  })
+
+  it("causes no warning if each node that answers has replaced the one before", () => {
+    const { link, node } = linkedThrough()
+    node.close(link)
+    for (const name of ["b@host", "c@host", "d@host"]) {
+      node.pass(30_000)
+      const dials = node.take("Dial")
+      node.welcome(dials.find(({ address }) => address === balancer)!.dial, peer(name), codes.name_mismatch)
+      for (const { dial } of dials) node.feed({ _tag: "DialFailed", dial, failure: "refused" })
+    }
+    expect(logged(node).map(({ reason }) => reason)).not.toContain("load_balancer")
+  })
+
+  it("does not show this node among its own peers during a check", () => {
+    const { link, node } = linkedThrough()
+    node.passHearing(1_000, link)
+    expect(node.take("Dial")).toMatchObject([{ name: self }])
+    expect(peerViews(node.state, node.now).map(({ name }) => name)).toEqual(["a@host"])
+  })
+})
+
+describe("a node that answers a check and is no member", () => {
+  it.each([true, false])("is dialed at its own address, with peerExchange: %s", (peerExchange) => {
+    const { node } = linkedThrough(balancer, { peerExchange })
+    answerFor(node, 3, ["b@host"])
+    expect(node.take("Dial")).toContainEqual(expect.objectContaining({ name: "b@host", address: addressOf("b@host") }))
+  })
+
+  it("is not dialed at an address that is malformed", () => {
+    const { link, node } = linkedThrough()
+    node.passHearing(1_000, link)
+    node.welcome(node.take("Dial")[0]!.dial, peer("b@host", { addresses: ["nonsense"] }), codes.name_mismatch)
+    node.passHearing(3_000, link)
+    expect(node.take("Dial").map(({ address }) => address)).not.toContain("nonsense")
+  })
+
+  it("does not make the member that answered before count as dropped", () => {
+    const { link, node } = linkedThrough(balancer, { onRemoved: "disconnect" })
+    node.passHearing(1_000, link)
+    discover(node, balancer)
+    node.welcome(node.take("Dial")[0]!.dial, peer("b@host"), codes.name_mismatch)
+    discover(node, balancer)
+    expect(node.events()).toEqual(["Up a@host"])
+  })
+})
+
+describe("a node without members that has reached itself", () => {
+  const reachedItselfAt = (address: string): Bench => {
+    const node = new Bench()
+    discover(node, address)
+    node.pass(1_000)
+    node.welcome(node.take("Dial")[0]!.dial, peer(self), codes.self_connect)
+    return node
+  }
+
+  it("keeps checking an address that it does not advertise", () => {
+    expect(answerFor(reachedItselfAt(balancer), 300, [self])).toBe(30)
+  })
+
+  it("does not check one that it advertises", () => {
+    expect(answerFor(reachedItselfAt(addressOf(self)), 300, [self])).toBe(0)
+  })
+})
+
+describe("the redial of a link that a load balancer has forwarded", () => {
+  it("does not show that the member is gone when another node answers", () => {
+    const { link, node } = linkedThrough()
+    node.close(link)
+    node.welcome(node.take("Dial")[0]!.dial, peer("b@host"), codes.name_mismatch)
+    node.pass(2_000)
+    expect(node.events()).toEqual(["Up a@host", "Suspected a@host"])
+    expect(node.take("Dial").map(({ address }) => address)).toContain(addressOf("a@host"))
+  })
+
+  it("is followed by a dial of the member's own address while it gets no answer", () => {
+    const { link, node } = linkedThrough()
+    node.close(link)
+    node.pass(1_500)
+    expect(node.take("Dial").map(({ address }) => address)).toEqual([balancer, addressOf("a@host")])
+  })
+
+  it("goes to the member's own address once the node knows of the load balancer", () => {
+    const { link, node } = linkedThrough()
+    answerFor(node, 15, [self, "a@host"])
+    node.close(link)
+    expect(node.take("Dial").map(({ address }) => address)).toEqual([addressOf("a@host")])
+  })
+})
