@@ -21,6 +21,9 @@ export const overCap = (state: NodeState): string | undefined => {
   if (state.unlinkedTargets.size > state.targets.size) return "unlinkedTargets"
   if (state.reports.size > limits.knownLists) return "reports"
   if (state.bindings.size > limits.bindings) return "bindings"
+  // The nodes of release 0.1.0 lack these two.
+  if (state.formerBindings?.size > limits.bindings) return "formerBindings"
+  if (state.answers?.size > limits.bindings) return "answers"
   if (state.avoided.size > limits.avoided) return "avoided"
   if (state.checks.size > limits.members) return "checks"
   if (state.knockProbes.size > limits.knockProbes) return "knockProbes"

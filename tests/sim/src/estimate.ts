@@ -23,40 +23,28 @@ const costs: Readonly<Record<string, number>> = {
   "used-up": 0.2,
   "cut-off": 0.8,
   mixed: 1.2,
-  "seed-split": 1,
-  "seed-dead": 0.2,
   "seed-firewalled": 0.2,
   "seed-unadvertised": 0.2,
   half: 0.8,
-  "half-long": 4.2,
   ring: 1.5,
-  "half-one-way": 0.9,
   blink: 0.8,
-  swizzle: 1.1,
   restart: 1.1,
   "restart-graceful": 1.1,
   "restart-moved": 0.3,
   "restart-unseen": 0.2,
-  swap: 0.2,
   "clock-ahead": 0.3,
   "clock-behind": 0.2,
   "discovery-empty": 0.2,
   "discovery-failing": 0.1,
   "discovery-half": 0.3,
-  "discovery-late": 0.2,
   "discovery-chain": 0.2,
-  "move-one": 0.7,
-  "move-half": 2.2,
   "move-all": 1.5,
-  "move-released": 1.3,
   "move-exchange": 0.9,
   "move-exchange-listed": 1.1,
   "advertise-bridge": 0.3,
   "advertise-same": 0.3,
   "start-two": 0.1,
   "start-silent": 0.1,
-  "host-name": 0.2,
-  "seed-renamed": 0.2,
   chaos: 2.1,
   outage2: 0.3,
   busy: 0.3,
@@ -75,7 +63,7 @@ const growth = (size: number): number => (Math.min(size, 200) / 50) ** 2.3 * Mat
 const fixedHours = new Set(["still", "loss1", "loss5"])
 
 /** Scenarios that repeat in a small mesh what they do only once in a large one. */
-const shortened: Readonly<Record<string, number>> = { kill: 4, leave: 3, proxy: 3, swizzle: 3, flap: 2 }
+const shortened: Readonly<Record<string, number>> = { kill: 4, leave: 3, proxy: 3, flap: 2 }
 
 /** The estimated time of a run on one thread, in seconds. */
 export const costOf = ({ scenario, size }: { readonly scenario: string; readonly size: number }): number => {

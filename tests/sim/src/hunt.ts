@@ -3,27 +3,51 @@ import { loadProtocol, mutate } from "./mutate.ts"
 import { complaints, isMet, replay, summarize } from "./report.ts"
 import { runScenario } from "./run.ts"
 import { scenarioOf } from "./scenarios/index.ts"
+import type { Protocol } from "./types.ts"
+import { examples } from "./worlds/examples.ts"
+import { generate } from "./worlds/plan.ts"
+import { play } from "./worlds/play.ts"
+import { loadReleased } from "./worlds/released.ts"
 
-/** The first seed that exposes a mutant, and the bound or rule that it breaks. */
+/** The bound or rule that a mutant breaks, and the command that shows it. */
 export interface Catch {
-  readonly seed: number
   readonly shows: string
+  readonly command: string
 }
 
-/** Runs the scenario of a mutant with one seed after the other, until it breaks a rule that the real protocol keeps. */
+/** One run, which returns what has gone wrong in it, if anything has. */
+type Trial = (protocol: Protocol, seed: number) => Catch | undefined
+
+const scenarioTrial =
+  ({ name, scenario, size }: Mutant): Trial =>
+  (protocol, seed) => {
+    const row = summarize(scenarioOf(scenario), size, [runScenario(protocol, scenarioOf(scenario), size, seed)])
+    return isMet(row) ? undefined : { shows: complaints([row])[0] ?? "", command: replay(scenario, size, seed, name) }
+  }
+
+/** The examples come before the generated worlds. */
+const worldTrial =
+  ({ name, size }: Mutant, released: Protocol): Trial =>
+  (current, seed) => {
+    const plan = Object.values(examples)[seed - 1] ?? generate(seed, size)
+    const [breach] = play({ current, released }, plan).breaches
+    return (
+      breach && { shows: breach.what, command: `npm run worlds -- --mutant ${name} --plan '${JSON.stringify(plan)}'` }
+    )
+  }
+
+/** Runs a mutant with one seed after the other, until it breaks a rule that the real protocol keeps. */
 export const hunt = async (mutant: Mutant, seeds: number): Promise<Catch | undefined> => {
   const mutated = mutate(mutant)
   try {
     const protocol = await loadProtocol(mutated.module)
     const real = await loadProtocol(undefined)
-    const scenario = scenarioOf(mutant.scenario)
+    const trial = mutant.scenario === "worlds" ? worldTrial(mutant, await loadReleased()) : scenarioTrial(mutant)
     for (let seed = 1; seed <= seeds; seed++) {
-      const row = summarize(scenario, mutant.size, [runScenario(protocol, scenario, mutant.size, seed)])
-      if (isMet(row)) continue
-      const shows = complaints([row])[0] ?? ""
-      if (shows.includes("ReferenceError")) throw new Error(`mutant ${mutant.name} is no program: ${shows}`)
-      const sound = summarize(scenario, mutant.size, [runScenario(real, scenario, mutant.size, seed)])
-      if (isMet(sound)) return { seed, shows }
+      const found = trial(protocol, seed)
+      if (found === undefined) continue
+      if (found.shows.includes("ReferenceError")) throw new Error(`mutant ${mutant.name} is no program: ${found.shows}`)
+      if (trial(real, seed) === undefined) return found
     }
     return undefined
   } finally {
@@ -43,7 +67,7 @@ export const catchMutants = async (say: (line: string) => void): Promise<boolean
     }
     caught++
     say(`  ${found.shows}`)
-    say(`  ${replay(mutant.scenario, mutant.size, found.seed, mutant.name)}`)
+    say(`  ${found.command}`)
   }
   say(`${caught} of ${mutants.length} mutants caught`)
   return caught === mutants.length

@@ -33,6 +33,9 @@ export class Invariants {
   readonly broken: Array<string> = []
   readonly #views = new Map<string, Map<string, KnownName>>()
 
+  /** The number of steps from one audit of a node with few links to the next. */
+  stepsPerAudit = 1
+
   /** Checks the events of a step and the sizes of the tables, and sometimes the whole state of the node. */
   stepped(node: Watched, outputs: ReadonlyArray<Output>, now: number): void {
     for (const output of outputs) {
@@ -42,7 +45,7 @@ export class Invariants {
     const table = overCap(node.state)
     if (table !== undefined) this.report(node, now, overfull(table))
     const { size } = node.state.links
-    if (size > small && ++node.unaudited < 4 * size) return
+    if (++node.unaudited < (size > small ? 4 * size : this.stepsPerAudit)) return
     this.audit(node, now)
   }
 
@@ -78,6 +81,7 @@ export class Invariants {
     const after = grammar[before]?.[event._tag]
     if (after === undefined) this.report(node, now, `${event._tag} of ${name} (${instance}) after ${before}`)
     else known.incarnations.set(instance, after)
+    if (event._tag === "Removed") known.generation = 0
     if (event._tag !== "Up") return
     if (generation < known.generation) {
       this.report(node, now, `${name} fell from generation ${known.generation} to ${generation}`)

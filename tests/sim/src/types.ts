@@ -1,4 +1,4 @@
-import type { initial, members, MemberEvent, NodeState, Output, SeenPeer, step } from "@gc/core/protocol"
+import type { initial, Input, members, MemberEvent, NodeState, Output, step } from "@gc/core/protocol"
 
 /** The protocol under test: the real one, or a mutant of it. */
 export interface Protocol {
@@ -15,7 +15,7 @@ export type LinkRecord = NodeState["links"] extends Map<number, infer Link> ? Li
 
 /** Receives every step of every node. */
 export interface Watcher {
-  stepped(node: Watched, outputs: ReadonlyArray<Output>): void
+  stepped(node: Watched, input: Input, outputs: ReadonlyArray<Output>): void
 }
 
 /** A node, as a watcher sees it. */
@@ -44,14 +44,12 @@ export interface ReportedEvent {
 
 /**
  * The current result of discovery. `chain` lists for each node the one before it, and no peer for the first one. `seed`
- * lists the first node for all, and `name` one host name for all nodes.
+ * lists the first node for all.
  */
-export type DiscoveryMode = "whole" | "empty" | "failing" | "half" | "chain" | "seed" | "name"
+export type DiscoveryMode = "whole" | "empty" | "failing" | "half" | "chain" | "seed"
 
-/** Discovery, as the node on a host sees it. */
-export interface Directory {
-  mode: DiscoveryMode
-  lookup(host: number): ReadonlyArray<SeenPeer>
-  /** The addresses of the listed host names. */
-  resolve(): ReadonlyArray<{ readonly address: string; readonly addresses: ReadonlyArray<string> }>
-}
+/** An answer of discovery. */
+export type Answer = Extract<Input, { readonly _tag: "Look" | "LookFailed" | "Resolved" }>
+
+/** Asks all discovery sources of the node on a host. */
+export type Lookup = (host: number) => ReadonlyArray<Answer>

@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest"
 import { hunt } from "../src/hunt.ts"
 import { mutants } from "../src/mutants.ts"
 import { mutate } from "../src/mutate.ts"
-import { replay } from "../src/report.ts"
 
 describe("the simulator", () => {
   it.each(mutants.map((mutant) => [mutant.name, mutant] as const))(
@@ -10,7 +9,7 @@ describe("the simulator", () => {
     async (_name, mutant) => {
       const found = await hunt(mutant, 400)
       expect(found).toBeDefined()
-      process.stdout.write(`${mutant.name}: ${replay(mutant.scenario, mutant.size, found?.seed ?? 0, mutant.name)}\n`)
+      process.stdout.write(`${mutant.name}: ${found?.command}\n`)
     },
     60_000
   )

@@ -18,35 +18,18 @@ const move = (run: Run, moves: ReadonlyMap<Host, string>): void => {
 }
 
 /** Machines without the first one, which is the only listed one if discovery has a seed. */
-const pickMembers = (run: Run, share: number): ReadonlyArray<Host> => {
-  const others = run.pick(run.size).filter(({ index }) => index !== 0)
-  return others.slice(0, Math.max(1, Math.round(others.length * share)))
-}
+const pickMembers = (run: Run): ReadonlyArray<Host> => run.pick(run.size).filter(({ index }) => index !== 0)
 
-const moved = (name: string, who: string, mode: "whole" | "seed", share: number): Scenario => ({
-  name,
-  title: `${who} get other addresses at once while their nodes run, three times`,
+const moved: Scenario = {
+  name: "move-all",
+  title: "all machines except the listed one get other addresses at once while their nodes run, three times",
   measurements: () => [whole],
   plan,
   run: (run) => {
-    run.world.directory.mode = mode
+    run.world.directory.mode = "seed"
     run.form()
     for (let round = 0; round < 3; round++) {
-      move(run, new Map(pickMembers(run, share).map((host) => [host, run.world.freshAddress()])))
-    }
-  }
-})
-
-const movedReleased: Scenario = {
-  name: "move-released",
-  title: "the same, with half of the nodes of a release that is not notified",
-  measurements: () => [whole],
-  plan,
-  run: (run) => {
-    run.world.isOlderRelease = ({ index }) => index % 2 === 1
-    run.form()
-    for (let round = 0; round < 3; round++) {
-      move(run, new Map(pickMembers(run, 0.1).map((host) => [host, run.world.freshAddress()])))
+      move(run, new Map(pickMembers(run).map((host) => [host, run.world.freshAddress()])))
     }
   }
 }
@@ -72,7 +55,7 @@ const exchanged = (name: string, mode: "whole" | "seed"): Scenario => ({
     run.world.directory.mode = mode
     run.form()
     for (let round = 0; round < 4; round++) {
-      const [a, b] = pickMembers(run, 1)
+      const [a, b] = pickMembers(run)
       if (a === undefined || b === undefined) return
       const exchange = new Map([
         [a, b.address],
@@ -154,62 +137,14 @@ const crowd = (name: string, what: string, second: (host: Host) => string): Scen
   }
 })
 
-const named: Scenario = {
-  name: "host-name",
-  title: "discovery lists one host name for all nodes; a fifth of them is replaced",
-  measurements: () => [{ name: "full mesh", max: 20_000 }, whole],
-  plan,
-  run: (run) => {
-    run.world.directory.mode = "name"
-    run.now(() => run.world.startAll(1_000))
-    run.measure(
-      "full mesh",
-      run.world.runUntil(() => run.world.isWhole(), 60_000)
-    )
-    run.world.runFor(6_000)
-    const hosts = pickMembers(run, 0.2)
-    for (const host of hosts) run.world.kill(host)
-    run.world.runFor(2_000)
-    run.now(() => hosts.forEach((host) => run.world.start(host, `${host.name}-new`)))
-    run.measure("whole again", run.quiet())
-  }
-}
-
-const renamed: Scenario = {
-  name: "seed-renamed",
-  title: "the only node that discovery lists returns with another name, three times",
-  measurements: () => [{ name: "Up", max: 20_000 }],
-  plan,
-  run: (run) => {
-    run.world.directory.mode = "seed"
-    run.form()
-    const [seed] = run.world.hosts
-    if (seed === undefined) return
-    for (let round = 0; round < 3; round++) {
-      run.now(() => run.world.kill(seed))
-      run.world.runFor(10_000 * run.world.random.next())
-      run.now(() => run.world.start(seed, `${seed.name}-${round}`))
-      run.measure(
-        "Up",
-        run.world.runUntil(() => run.world.isWhole(), 60_000)
-      )
-    }
-  }
-}
-
 /** Scenarios about the addresses of nodes (GC/1 section 4.5). */
 export const addresses: ReadonlyArray<Scenario> = [
-  moved("move-one", "some machines", "whole", 0.1),
-  moved("move-half", "half of the machines", "seed", 0.5),
-  moved("move-all", "all machines except the listed one", "seed", 1),
-  movedReleased,
+  moved,
   exchanged("move-exchange", "seed"),
   exchanged("move-exchange-listed", "whole"),
   advertising("advertise-bridge", "the address of a bridge that every machine has", () => [bridgeAddress]),
   advertising("advertise-silent", "two silent addresses", (host) => [0, 1].map((which) => silentAddress(host, which))),
   same,
   crowd("start-two", "a second one that works", ({ address }) => inSecondNetwork(address)),
-  crowd("start-silent", "a silent one", (host) => silentAddress(host)),
-  named,
-  renamed
+  crowd("start-silent", "a silent one", (host) => silentAddress(host))
 ]

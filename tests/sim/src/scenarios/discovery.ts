@@ -24,23 +24,6 @@ const glitch = (mode: DiscoveryMode): Scenario => ({
   }
 })
 
-const late: Scenario = {
-  name: "discovery-late",
-  title: "discovery fails while a fifth of the nodes restarts: peer exchange reconnects them",
-  measurements: () => [{ name: "whole again", max: 20_000 }],
-  plan: sparse,
-  run: (run) => {
-    run.form()
-    run.world.directory.mode = "failing"
-    const hosts = run.pick(Math.max(2, Math.round(run.size / 5)))
-    for (const host of hosts) run.world.kill(host)
-    run.world.runFor(2_000)
-    for (const host of hosts) run.world.start(host)
-    run.now(() => undefined)
-    run.measure("whole again", run.quiet())
-  }
-}
-
 const chain: Scenario = {
   name: "discovery-chain",
   title: "discovery lists one peer for each node: peer exchange completes the mesh, also after a third restarts",
@@ -74,4 +57,4 @@ const chain: Scenario = {
   }
 }
 
-export const discovery: ReadonlyArray<Scenario> = [glitch("empty"), glitch("failing"), glitch("half"), late, chain]
+export const discovery: ReadonlyArray<Scenario> = [glitch("empty"), glitch("failing"), glitch("half"), chain]

@@ -28,22 +28,6 @@ const half: Scenario = {
   }
 }
 
-const long: Scenario = {
-  name: "half-long",
-  title: "half/half partition of 15 minutes, healed: all alive again",
-  measurements: () => [{ name: "alive again", p50: 10_000, p99: 35_000 }],
-  plan: { short: { 4: 3 }, default: { 4: 20, 10: 5 }, long: { 4: 200, 10: 50 } },
-  run: (run) => healing(run, () => run.world.network.partition((host) => host % 2), 900_000)
-}
-
-const third: Scenario = {
-  name: "third",
-  title: "a third cut off for 30 s, healed: all alive again",
-  measurements: () => [{ name: "alive again", p50: 10_000, p99: 35_000 }],
-  plan: sparse,
-  run: (run) => healing(run, () => run.world.network.partition((host) => (host % 3 === 0 ? 1 : 0)), 30_000)
-}
-
 const ring: Scenario = {
   name: "ring",
   title: "a ring (each host reaches its two neighbours only) for 30 s, healed: all alive again",
@@ -78,21 +62,6 @@ const ring: Scenario = {
   }
 }
 
-const oneWayHalf: Scenario = {
-  name: "half-one-way",
-  title: "one half's packets to the other half lost for 30 s, healed: all alive again",
-  measurements: () => [{ name: "alive again", p50: 10_000, p99: 35_000 }],
-  plan: sparse,
-  run: (run) => {
-    const cut = () => {
-      for (let a = 0; a < run.size; a += 2) {
-        for (let b = 1; b < run.size; b += 2) run.world.network.cutOneWay(a, b)
-      }
-    }
-    healing(run, cut, 30_000)
-  }
-}
-
 export const blink: Scenario = {
   name: "blink",
   title: "half/half partitions of 1 to 2.5 s, healed: no Down",
@@ -113,27 +82,4 @@ export const blink: Scenario = {
   }
 }
 
-/** As in the tests of FoundationDB: hosts lose the network one after the other, and regain it in another order. */
-const swizzle: Scenario = {
-  name: "swizzle",
-  title: "hosts lose the network one after the other and get it back in another order: all alive again",
-  measurements: () => [{ name: "whole again", max: 40_000 }],
-  plan: sparse,
-  run: (run) => {
-    run.form()
-    for (let round = 0; round < (run.size > 100 ? 1 : 3); round++) {
-      const hosts = run.pick(Math.max(2, run.size >> 2))
-      for (const { index } of hosts) {
-        run.world.network.blackhole(index)
-        run.world.runFor(1_000 * run.world.random.next())
-      }
-      for (const { index } of [...hosts].toSorted((a, b) => ((a.index * 7) % 11) - ((b.index * 7) % 11))) {
-        run.world.network.open(index)
-        run.world.runFor(1_000 * run.world.random.next())
-      }
-      run.measure("whole again", run.quiet())
-    }
-  }
-}
-
-export const partitions: ReadonlyArray<Scenario> = [half, long, third, ring, oneWayHalf, blink, swizzle]
+export const partitions: ReadonlyArray<Scenario> = [half, ring, blink]

@@ -138,29 +138,6 @@ const unseen: Scenario = {
     )
 }
 
-const swap: Scenario = {
-  name: "swap",
-  title: "two nodes restart at each other's address",
-  measurements: () => [{ name: "whole again", max: 15_000 }],
-  plan: sparse,
-  run: (run) => {
-    run.form()
-    const [a, b] = run.pick(2)
-    if (a === undefined || b === undefined) return
-    for (let round = 0; round < 2; round++) {
-      run.world.kill(a)
-      run.world.kill(b)
-      run.world.runFor(500)
-      run.world.swapAddresses(a, b)
-      run.now(() => {
-        run.world.start(a)
-        run.world.start(b)
-      })
-      run.measure("whole again", run.quiet())
-    }
-  }
-}
-
 /**
  * Starts three incarnations of a node. The second one reaches only half of the mesh, and the other half does not notice
  * the end of the first.
@@ -263,7 +240,6 @@ export const restarts: ReadonlyArray<Scenario> = [
   moved,
   clockBack,
   unseen,
-  swap,
   clockAhead,
   clockBehind,
   crashLoop,

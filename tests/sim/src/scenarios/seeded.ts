@@ -96,21 +96,6 @@ const joinLate = (run: Run): void => {
 
 export const seeded: ReadonlyArray<Scenario> = [
   traffic,
-  withSeed("split", "the halves meet again after 150 s", 40_000, (run) => {
-    run.form()
-    run.world.network.partition((host) => host % 2)
-    run.world.runFor(150_000)
-    run.world.network.heal()
-  }),
-  withSeed("dead", "that one is dead when another node restarts", 20_000, (run) => {
-    const [seed, other] = run.world.hosts as [Host, Host]
-    run.form()
-    run.world.kill(seed)
-    run.world.runFor(window)
-    run.world.kill(other)
-    run.world.runFor(2_000)
-    run.world.start(other)
-  }),
   withSeed("firewalled", "a node joins beside one that a firewall keeps from being dialed", 10_000, (run) => {
     run.world.network.dropSyn(1)
     joinLate(run)

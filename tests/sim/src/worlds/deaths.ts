@@ -1,0 +1,77 @@
+import type { SimNode } from "../node.ts"
+import { mayTimeOut } from "../pausePromise.ts"
+import type { World } from "../world.ts"
+import { isLive, type Seen } from "./experience.ts"
+import type { Knowledge } from "./knowledge.ts"
+import { hasFault, type Plan } from "./plan.ts"
+import type { Limit } from "./promise.ts"
+
+/** Judges an event: `right`, `wrong` for a `Down` about a member that runs and can be reached, or the limit that excuses it. */
+export const judgeDown = (
+  plan: Plan,
+  world: World,
+  knowledge: Knowledge,
+  node: SimNode,
+  event: Seen
+): "right" | "wrong" | Limit => {
+  if (event._tag !== "Down" || (event.reason !== "closed" && event.reason !== "timeout")) return "right"
+  const subject = world.nodeOf(event.member.instance) as SimNode
+  if (mayTimeOut(node, subject) || subject.state.phase === "leaving") return "right"
+  if (!event.member.addresses.includes(subject.address) && subject.movedAt > -Infinity) return "moved"
+  // Until a node has noticed a load balancer, it cannot tell whose refusal that passes on.
+  const experience = knowledge.of(node)
+  const isBalanced = plan.sources.some(({ kind }) => kind === "balancer") && !experience.knowsBalancer
+  if (event.reason === "closed" && isBalanced && hasFault(plan, "rejecting-split")) return "refusal"
+  const limit = whyNoRedial(plan, world, knowledge, node, subject)
+  if (limit !== "undialable") return limit ?? "wrong"
+  // Only the member can restore the link, and it is in no hurry once it has given up this node.
+  const last = knowledge.lastEvent(subject, node)
+  const isRestoring =
+    last !== undefined && isLive(last) && whyNoRedial(plan, world, knowledge, subject, node) === undefined
+  return isRestoring ? "wrong" : limit
+}
+
+/** The limit that keeps a node from restoring a link that has broken. */
+const whyNoRedial = (
+  plan: Plan,
+  world: World,
+  knowledge: Knowledge,
+  node: SimNode,
+  other: SimNode
+): Limit | undefined => {
+  const obstacle = knowledge.obstacle(node, other)
+  if (!knowledge.mayHaveDropped(node, other) || (obstacle !== undefined && obstacle !== "undialable")) return obstacle
+  if (plan.options !== "default") return "options"
+  const longAgo = world.now - node.state.times.downAfter
+  const hasThird = [...knowledge.of(node).events.values()].some((last) => {
+    const third = world.nodeOf(last.member.instance)
+    return third !== other && isLive(last) && third?.alive === true && (last._tag !== "Up" || last.at < longAgo)
+  })
+  return hasThird ? obstacle : "alone"
+}
+
+/** A process that has ended and that a node still counts as a member, with the milliseconds for which it has done so. */
+export interface Ghost {
+  readonly node: SimNode
+  readonly dead: SimNode
+  readonly age: number
+}
+
+/** Finds the ghosts of a world. Other faults are no excuse, except a pause of the node that is longer than promised. */
+export class Ghosts {
+  readonly #endedAt = new Map<SimNode, number>()
+
+  find(world: World, knowledge: Knowledge): ReadonlyArray<Ghost> {
+    const ghosts: Array<Ghost> = []
+    for (const node of world.nodes) {
+      for (const last of knowledge.of(node).events.values()) {
+        const dead = isLive(last) ? world.nodeOf(last.member.instance) : undefined
+        if (dead === undefined || dead.alive) continue
+        const endedAt = this.#endedAt.get(dead) ?? world.now
+        this.#endedAt.set(dead, endedAt)
+        ghosts.push({ node, dead, age: world.now - Math.max(knowledge.resumedAt(node), endedAt) })
+      }
+    }
+    return ghosts
+  }
+}

@@ -1,0 +1,115 @@
+import type { Output } from "@gc/core/protocol"
+import type { SimNode } from "../node.ts"
+import type { World } from "../world.ts"
+import { isLive } from "./experience.ts"
+import type { Faults } from "./faults.ts"
+import type { Knowledge } from "./knowledge.ts"
+import { hasFault, type Plan } from "./plan.ts"
+import { promised } from "./promise.ts"
+
+type Dial = Extract<Output, { readonly _tag: "Dial" }>
+
+/** Neighbours have stopped reporting a node, and their reports have expired, after this many milliseconds. */
+const reportsLast = 180_000
+
+/** A node that has answered a dial is dialed for this many milliseconds, as if a neighbour had reported it. */
+const answersLast = 62_000
+
+/** The key under which the dials of the search are counted together. */
+const searched = "former members"
+
+/** Judges the dials of a world: whether the options allow them, and what they cost. */
+export class Dials {
+  /** The dials of each node by address, since `startCounting`. */
+  readonly #counts = new Map<SimNode, Map<string, number>>()
+  readonly #plan: Plan
+  readonly #world: World
+  readonly #knowledge: Knowledge
+  readonly #faults: Faults
+
+  constructor(plan: Plan, world: World, knowledge: Knowledge, faults: Faults) {
+    this.#plan = plan
+    this.#world = world
+    this.#knowledge = knowledge
+    this.#faults = faults
+  }
+
+  startCounting(): void {
+    this.#counts.clear()
+  }
+
+  /** Counts a dial. Returns the reason why it is forbidden, if it is. */
+  onDial(node: SimNode, dial: Dial): string | undefined {
+    const last = this.#knowledge.of(node).events.get(dial.name ?? "")
+    // The cost is that of former members. One that is busy or unreachable is alive, and each suspicion is worth a dial.
+    if (last === undefined || !isLive(last)) {
+      const counts = this.#counts.get(node) ?? new Map<string, number>()
+      const key =
+        this.#isListed(node, dial) || this.#isReported(node, dial) ? `${dial.name} at ${dial.address}` : searched
+      this.#counts.set(node, counts.set(key, (counts.get(key) ?? 0) + 1))
+    }
+    return this.#whyForbidden(node, dial)
+  }
+
+  /** Whether discovery may list the peer of a dial: by its name, or by an address that it has had. */
+  #isListed(node: SimNode, { address = "", name }: Dial): boolean {
+    const experience = this.#knowledge.of(node)
+    if (name === node.state.self.name) return false
+    return [address, ...(name === undefined ? [] : [name, ...experience.addressesOf(name)])].some((each) =>
+      experience.mayList(each)
+    )
+  }
+
+  /** Whether the peer of a dial runs, and is linked to a neighbour or has just answered. */
+  #isReported(node: SimNode, { name = "" }: Dial): boolean {
+    const { nodes, now } = this.#world
+    const other = nodes.find((each) => each !== node && each.state.self.name === name)
+    if (other === undefined) return false
+    if (now - (this.#knowledge.of(node).answeredAt.get(name) ?? -Infinity) < answersLast) return true
+    const sees = (one: SimNode, seen: SimNode): boolean => {
+      const last = this.#knowledge.lastEvent(one, seen)
+      return last !== undefined && (isLive(last) || now - last.at < reportsLast)
+    }
+    return nodes.some((third) => sees(node, third) && sees(third, other))
+  }
+
+  #whyForbidden(node: SimNode, dial: Dial): string | undefined {
+    const experience = this.#knowledge.of(node)
+    const last = experience.events.get(dial.name ?? "")
+    if (last === undefined) return undefined
+    const other = this.#world.nodeOf(last.member.instance) as SimNode
+    const { options, sources } = this.#plan
+    const parted = this.#faults.parted(node.host, other.host)
+    if (parted !== undefined) {
+      // The program connects again at the end, and so does a node whose discovery lists the peer anew.
+      const isHeld = !parted.isOver && last._tag === "Down" && last.reason === "disconnected"
+      const changes = (["new-list", "lookups-empty"] as const).some((kind) => hasFault(this.#plan, kind))
+      const isSteady = sources.every(({ kind }) => kind === "list") && !changes
+      return isHeld && isSteady && this.#faults.addresses[other.host]?.size === 1 ? "which was disconnected" : undefined
+    }
+    const isOld = this.#world.now - Math.max(last.at, this.#knowledge.resumedAt(node)) > reportsLast
+    if (options === "infinity")
+      return last._tag === "Down" && isOld && !this.#isReported(node, dial)
+        ? "although the interval is infinity"
+        : undefined
+    if (this.#isListed(node, dial)) return undefined
+    if (options !== "no-exchange")
+      return last._tag === "Left" && isOld && !this.#isReported(node, dial) ? "which has left" : undefined
+    return isLive(last) && !experience.wasListed(last.member.name) ? undefined : "which discovery does not list"
+  }
+
+  /** The nodes whose counted dials are too many for that time, and the highest rate of any search in a minute. */
+  costs(ms: number): { readonly excess: ReadonlyArray<readonly [SimNode, string]>; readonly searchDials: number } {
+    const excess: Array<readonly [SimNode, string]> = []
+    let most = 0
+    for (const [node, counts] of this.#counts) {
+      most = Math.max(most, counts.get(searched) ?? 0)
+      for (const [key, count] of counts) {
+        const allowed = ((key === searched ? promised.searchDials : promised.listedDials) * ms) / 60_000
+        // A dial may fall on each end of the time.
+        if (count > allowed + 1) excess.push([node, `has dialed ${key} ${count} times in ${ms / 1_000} s`])
+      }
+    }
+    return { excess, searchDials: (most * 60_000) / ms }
+  }
+}

@@ -1,0 +1,103 @@
+import { type Discovery, type Fault, type Plan, upTo } from "./plan.ts"
+
+const list = (...hosts: ReadonlyArray<number>): Discovery => ({ kind: "list", hosts, follows: true, named: false })
+
+const balancer: Discovery = { kind: "balancer" }
+
+const world = (seed: number, size: number, source: Discovery, ...faults: ReadonlyArray<Fault>): Plan => ({
+  seed,
+  size,
+  latency: 0.25,
+  startWithin: 1_000,
+  detector: "lan",
+  options: "default",
+  sources: [source],
+  faults
+})
+
+const withoutExchange = (plan: Plan): Plan => ({ ...plan, options: "no-exchange" })
+
+const droppedAndReset: Plan = world(
+  46,
+  3,
+  list(0, 1, 2),
+  { kind: "new-list", at: 13_701, hosts: [2] },
+  { kind: "reset-pair", at: 135_494, hosts: [0, 1] }
+)
+
+/** The smallest world of each kind that has broken the promise. Some are too rare to count on the generator for them. */
+export const examples: Readonly<Record<string, Plan>> = {
+  "a split after the seed has crashed": world(
+    17,
+    3,
+    list(0),
+    { kind: "split", at: 2_753, hosts: [1], lasts: 83_000 },
+    { kind: "crash", at: 14_081, hosts: [0], lasts: 0, back: "never" }
+  ),
+  "a split of two survivors that each remember 100 dead members": world(
+    1,
+    4,
+    list(0),
+    { kind: "crash-loop", at: 5_000, hosts: [3], lasts: 300_000 },
+    { kind: "leave", at: 320_000, hosts: [0, 3], lasts: 0, back: "never" },
+    { kind: "split", at: 400_000, hosts: [1], lasts: 120_000 }
+  ),
+  "a reset between nodes that the list has dropped": droppedAndReset,
+  "the same reset without peer exchange, where they stay apart": withoutExchange(droppedAndReset),
+  "a silent death beside a busy node": world(
+    62,
+    2,
+    list(0, 1),
+    { kind: "busy", at: 21_405, hosts: [1], lasts: 3_500, rests: 531 },
+    { kind: "power-loss", at: 118_765, hosts: [0], lasts: 0, back: "never" }
+  ),
+  "a long pause during the dial of a dead member": {
+    ...world(
+      25,
+      6,
+      list(1),
+      { kind: "power-loss", at: 10_000, hosts: [2], lasts: 0, back: "never" },
+      { kind: "pause", at: 20_648, hosts: [0], lasts: 87_253 },
+      { kind: "split", at: 20_658, hosts: [0], lasts: 62_253 }
+    ),
+    latency: 5
+  },
+  "a start of two nodes behind a load balancer": world(50, 2, balancer),
+  ...Object.fromEntries(
+    upTo(3).map((seed) => [`a start of ten nodes behind a load balancer, seed ${seed}`, world(seed, 10, balancer)])
+  ),
+  "a reset of a link that a load balancer has forwarded": world(2, 4, balancer, {
+    kind: "reset",
+    at: 30_000,
+    hosts: [0, 1]
+  }),
+  "a redial that a load balancer passes to a firewall": world(
+    7_100_519,
+    2,
+    balancer,
+    { kind: "firewalled", at: 0, hosts: [0] },
+    { kind: "busy", at: 21_583, hosts: [0], lasts: 2_000, rests: 314 },
+    { kind: "reset", at: 103_447, hosts: [1] }
+  ),
+  "a split after a disconnect that the unlisted node has ended": withoutExchange(
+    world(
+      1,
+      2,
+      list(1),
+      { kind: "disconnect", at: 10_000, hosts: [1, 0], lasts: 1_000 },
+      { kind: "split", at: 30_000, hosts: [0], lasts: 20_000 }
+    )
+  ),
+  "a restart at the former address of another node": withoutExchange(
+    world(107_098, 3, list(0, 1), { kind: "crash", at: 177_474, hosts: [0, 1], lasts: 6_000, back: "reused" })
+  ),
+  "a split from a node that has moved away from its listed address": withoutExchange(
+    world(
+      1,
+      2,
+      { kind: "list", hosts: [0], follows: false, named: false },
+      { kind: "move", at: 10_000, hosts: [0] },
+      { kind: "split", at: 60_000, hosts: [0], lasts: 30_000 }
+    )
+  )
+}

@@ -1,0 +1,114 @@
+import type { Input, MemberEvent, Output, SeenPeer } from "@gc/core/protocol"
+
+/** A node has dropped an address after this many successful lookups without it: ten that are held back, and three. */
+const lookupsUntilDropped = 13
+
+/** An event with its time. */
+export type Seen = Exclude<MemberEvent, { readonly _tag: "NameConflict" }> & { readonly at: number }
+
+/** What one source has answered. */
+interface Source {
+  peers: ReadonlyArray<SeenPeer>
+  lookups: number
+  /** The number of the last lookup with each address, and with each name. */
+  readonly listedIn: Map<string, number>
+}
+
+export const isLive = ({ member: { state } }: Seen): boolean => state !== "down" && state !== "left"
+
+/**
+ * What one incarnation has been told, and what it has published. This comes from its inputs and outputs, and never from its
+ * tables, so a node that forgets something is not excused.
+ */
+export class Experience {
+  /** The last event about each name. */
+  readonly events = new Map<string, Seen>()
+  /** The addresses at which each name has answered, or which it has advertised in an event. */
+  readonly #addresses = new Map<string, Set<string>>()
+  readonly #sources = new Map<string, Source>()
+  readonly #resolved = new Map<string, ReadonlyArray<string>>()
+  readonly #dialed = new Map<number, string | undefined>()
+  readonly #listedMembers = new Set<string>()
+  /** When each name last answered a dial. */
+  readonly answeredAt = new Map<string, number>()
+  /** Whether it has warned of a load balancer. */
+  knowsBalancer = false
+
+  record(input: Input, outputs: ReadonlyArray<Output>, at: number): void {
+    if (input._tag === "Look") this.#onLookup(input.source, input.peers)
+    else if (input._tag === "Resolved") this.#onResolved(input.address, input.addresses)
+    else if (input._tag === "Welcomed") {
+      this.#note(input.peer.name, [this.#dialed.get(input.dial) ?? ""])
+      this.answeredAt.set(input.peer.name, at)
+    } else if (input._tag === "Authenticated") this.#note(input.peer.name, input.peer.addresses)
+    for (const output of outputs) {
+      if (output._tag === "Dial") this.#dialed.set(output.dial, output.address)
+      else if (output._tag === "Log") this.knowsBalancer ||= output.reason === "load_balancer"
+      else if (output._tag === "Event" && output.event._tag !== "NameConflict") {
+        this.events.set(output.event.member.name, { ...output.event, at })
+        this.#note(output.event.member.name, output.event.member.addresses)
+      }
+    }
+  }
+
+  #note(name: string, addresses: ReadonlyArray<string>): void {
+    const known = this.#addresses.get(name) ?? new Set<string>()
+    for (const address of addresses) known.add(address)
+    this.#addresses.set(name, known)
+  }
+
+  #onLookup(name: string, peers: ReadonlyArray<SeenPeer>): void {
+    const source = this.#sources.get(name) ?? { peers, lookups: 0, listedIn: new Map<string, number>() }
+    this.#sources.set(name, source)
+    source.peers = peers
+    source.lookups++
+    for (const peer of peers) {
+      for (const each of [...this.#behind(peer), peer.name]) if (each) source.listedIn.set(each, source.lookups)
+    }
+    for (const [member, last] of this.events) {
+      const isListed = peers.some(
+        (peer) => (peer.name ?? member) === member && last.member.addresses.includes(peer.address ?? "")
+      )
+      if (isListed && isLive(last)) this.#listedMembers.add(member)
+    }
+  }
+
+  #onResolved(hostName: string, addresses: ReadonlyArray<string>): void {
+    this.#resolved.set(hostName, addresses)
+    for (const { listedIn, lookups } of this.#sources.values()) {
+      if (listedIn.has(hostName)) for (const address of addresses) listedIn.set(address, lookups)
+    }
+  }
+
+  #behind({ address = "" }: SeenPeer): ReadonlyArray<string> {
+    return [address, ...(this.#resolved.get(address) ?? [])]
+  }
+
+  addressesOf(name: string): ReadonlyArray<string> {
+    return [...(this.#addresses.get(name) ?? [])]
+  }
+
+  /** Whether the last answer of a source has an address, and no other name for it than this one. */
+  listsNow(address: string, name?: string): boolean {
+    return [...this.#sources.values()].some(({ peers }) =>
+      peers.some((peer) => (peer.name ?? name) === name && this.#behind(peer).includes(address))
+    )
+  }
+
+  /** Whether the node may still count an address or a name as listed. */
+  mayList(addressOrName: string): boolean {
+    return [...this.#sources.values()].some(
+      ({ listedIn, lookups }) => lookups - (listedIn.get(addressOrName) ?? -Infinity) <= lookupsUntilDropped
+    )
+  }
+
+  /** Whether a source has listed a member at its own address while it was one. */
+  wasListed(name: string): boolean {
+    return this.#listedMembers.has(name)
+  }
+
+  /** Whether a source has ever listed an address or a name. */
+  hasListed(addressOrName: string): boolean {
+    return [...this.#sources.values()].some(({ listedIn }) => listedIn.has(addressOrName))
+  }
+}

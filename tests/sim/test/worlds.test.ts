@@ -1,0 +1,22 @@
+import { readFileSync } from "node:fs"
+import * as current from "@gc/core/protocol"
+import { describe, expect, it } from "vitest"
+import { generate, hasFault, upTo } from "../src/worlds/plan.ts"
+import { play } from "../src/worlds/play.ts"
+import { limits } from "../src/worlds/promise.ts"
+
+describe("the promise of healing", () => {
+  // The quick tests also run in a clone without the history, which holds the code of release 0.1.0.
+  const plans = upTo(12)
+    .map((index) => generate(index + 1, 6))
+    .filter((plan) => !hasFault(plan, "released"))
+
+  it.each(plans)("holds in the world of seed $seed with up to six nodes", (plan) => {
+    expect(play({ current, released: current }, plan).breaches).toEqual([])
+  })
+
+  it.each(Object.entries(limits))("has its limit %s in the manual", (_, words) => {
+    const manual = readFileSync(new URL("../../../docs/concepts.md", import.meta.url), "utf8")
+    expect(manual.replaceAll(/\s+/g, " ")).toContain(words)
+  })
+})
