@@ -83,21 +83,24 @@ const stream = (
   streamed(by, n, outcome, items)
 ]
 
-const [bun, older] = ["n7.7", "n8.8"]
+const [bun, older, newer] = ["n7.7", "n8.8", "n6.6"]
 
-/** A node on Bun and one of 0.0.3 exchange everything that they can with `a`, and are killed. */
+/** A node on Bun, one of 0.0.3 and one of 0.1.0 exchange everything that they can with `a`, and are killed. */
 const visits: ReadonlyArray<Fact> = [
   { is: "started", by: bun, kind: "full", isBun: true },
   { is: "started", by: older, kind: "0.0.3" },
-  ...subscribed(bun, 1),
-  posted(bun, 1),
-  { is: "delivered", by: a, all: [[1, bun, "red", 1]] },
-  { is: "delivered", by: bun, all: [[1, a, "red", 1]] },
+  { is: "started", by: newer, kind: "0.1.0" },
+  ...[bun, newer].flatMap((by): ReadonlyArray<Fact> => [
+    ...subscribed(by, 1),
+    posted(by, 1),
+    { is: "delivered", by: a, all: [[1, by, "red", 1]] },
+    { is: "delivered", by, all: [[1, a, "red", 1]] }
+  ]),
   ...stream("complete", [7, 8, 9], "complete", bun),
   streaming(a, 50),
   producing(a, 50, bun),
   streamed(a, 50, "complete", [7, 8, 9]),
-  ...[bun, older].flatMap((by, index): ReadonlyArray<Fact> => [
+  ...[bun, older, newer].flatMap((by, index): ReadonlyArray<Fact> => [
     { is: "sent", by, over: "channel", n: 1 },
     { is: "heard", by: a, over: "channel", all: [[by, 1]] },
     { is: "heard", by, over: "channel", all: [[a, 1]] },
@@ -502,7 +505,7 @@ describe("the checker of nemesis", () => {
     assert.include(lacking("streamed"), "too little: no items of streams")
   })
 
-  it("rejects a run in which Bun or 0.0.3 did not take part", () => {
+  it("rejects a run in which Bun, 0.0.3 or 0.1.0 did not take part", () => {
     const withSilent = (id: string) =>
       violationsOf(
         [],
@@ -515,6 +518,9 @@ describe("the checker of nemesis", () => {
     const unheard = violationsOf([], 1, (step) => step.is !== "served" || step.caller !== older)
     assert.match(unheard.join("\n"), /^too little: no 0.0.3: calls from it [^\n]*$/)
     assert.include(withSilent(older).join("\n"), "too little: no 0.0.3: messages to it")
+    for (const what of ["messages", "topics", "calls"]) {
+      assert.include(withSilent(newer).join("\n"), `too little: no 0.1.0: ${what} to it`)
+    }
   })
 
   it("rejects a long run in which a kind of fault has spared Bun", () => {
@@ -524,7 +530,7 @@ describe("the checker of nemesis", () => {
     assert.notInclude(found, "too little: no Bun: hit by stop")
   })
 
-  it("expects a link between all nodes, except between Bun and a release", () => {
+  it("expects a link between all nodes, except between Bun and a release before 0.1.0", () => {
     const [onBun, released] = ["n7.9", "n8.10"]
     const found = violationsOf([
       { is: "started", by: onBun, kind: "plain", isBun: true },
@@ -540,6 +546,21 @@ describe("the checker of nemesis", () => {
     assert.notInclude(lacksAt(onBun), released)
     assert.notInclude(lacksAt(released), onBun)
     assert.include(lacksAt(a), `the presence of ${released}`)
+    assert.include(lacksAt(released), "an answer to a call")
+  })
+
+  it("expects a node of 0.1.0 to have a link to Bun, and to use topics, calls and presence", () => {
+    const [onBun, released] = ["n7.9", "n8.10"]
+    const [lacks = ""] = violationsOf([
+      { is: "started", by: onBun, kind: "plain", isBun: true },
+      { is: "started", by: released, kind: "0.1.0" },
+      ...recovery(2)
+    ])
+    const lacksAt = (id: string) => lacks.split("; ").find((each) => each.includes(`at ${id} `)) ?? ""
+    assert.include(lacksAt(onBun), `${released} as alive`)
+    assert.include(lacksAt(a), `a message of ${released} by topic`)
+    assert.include(lacksAt(a), `the presence of ${released}`)
+    assert.include(lacksAt(released), `a message of ${a} by topic`)
     assert.include(lacksAt(released), "an answer to a call")
   })
 })

@@ -27,7 +27,9 @@ export type FaultKind = (typeof faultKinds)[number]
 export const kindsWithVictim = faultKinds.filter((kind) => !["disk", "database", "dns", "release"].includes(kind))
 
 /** What a process runs: this build with everything on top, this build with only a channel and topics, or a release. */
-export type Kind = "full" | "plain" | "0.0.2" | "0.0.3"
+export type Kind = "full" | "plain" | "0.0.2" | "0.0.3" | "0.1.0"
+
+export const hasTopics = (kind: Kind): boolean => kind !== "0.0.2" && kind !== "0.0.3"
 
 /** The entities that the nodes call. */
 export const carts = Array.from({ length: 12 }, (_, index) => `cart-${index + 1}`)
@@ -94,7 +96,7 @@ export type Fact =
   | { readonly is: "subscribed" | "unsubscribed"; readonly by: Id; readonly subscription: number }
   | { readonly is: "delivered"; readonly by: Id; readonly all: ReadonlyArray<Delivery> }
   | { readonly is: "gap"; readonly by: Id; readonly subscription: number; readonly slot: string }
-  /** A node of a release has received a frame of the topics. */
+  /** A node of a release without topics has received a frame of the topics. */
   | { readonly is: "stray"; readonly by: Id; readonly slot: string }
   | { readonly is: "served"; readonly by: Id; readonly caller: Id; readonly n: number }
   | { readonly is: "called"; readonly by: Id; readonly n: number; readonly outcome: CallOutcome }

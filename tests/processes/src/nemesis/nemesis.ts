@@ -50,8 +50,8 @@ export const runNemesis = Effect.fnUntraced(function* ({
     return checker.hasRecovered
   })
 
-  // The newest release is there from the start, so that even the shortest run has it.
-  site.launch(site.releaseSlots.at(-1) as number)
+  // The two newest releases are there from the start, so that even the shortest run has them.
+  for (const slot of site.releaseSlots.slice(-2)) site.launch(slot)
   const hasFormed = yield* recover("start")
   const until = hasFormed ? now() + minutes * 60_000 : 0
   while (now() < until) {

@@ -47,6 +47,7 @@ const always = [
   "streams: thrown",
   "streams: abandoned",
   ...bothWays("0.0.3", "messages", "calls"),
+  ...bothWays("0.1.0", "messages", "topics", "calls"),
   ...bothWays("Bun", "messages", "topics", "calls", "streamed calls")
 ]
 

@@ -47,9 +47,9 @@ export class World {
     return [...this.processes.values()].filter(({ endedAt }) => endedAt === undefined)
   }
 
-  /** The other live processes with which a process can have a link. Bun lacks the only way in which a release can prove the cookie. */
+  /** The other live processes with which a process can have a link. Bun lacks the only way in which a release before 0.1.0 can prove the cookie. */
   peersOf(process: Process): ReadonlyArray<Process> {
-    const areStrangers = (one: Process, other: Process): boolean => one.isBun && other.isRelease
+    const areStrangers = (one: Process, other: Process): boolean => one.isBun && ["0.0.2", "0.0.3"].includes(other.kind)
     return this.live.filter((peer) => peer !== process && !areStrangers(peer, process) && !areStrangers(process, peer))
   }
 
@@ -108,7 +108,7 @@ export class World {
         isBun,
         isFull,
         isRelease: !isFull && kind !== "plain",
-        hasServices: isFull || kind === "0.0.3"
+        hasServices: kind !== "plain" && kind !== "0.0.2"
       }
       const views = { alive: new Map(), members: new Set<Id>(), absences: new Map() }
       this.processes.set(id, { id, ...traits, pulsedAt: at, lags: [], ...views })

@@ -5,7 +5,7 @@ import * as Layer from "effect/Layer"
 import { registerHooks } from "node:module"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
-import { slotOfNode, topicsName } from "../history.ts"
+import { hasTopics, slotOfNode, topicsName } from "../history.ts"
 import { by, role, write } from "./self.ts"
 
 const release = process.argv[3] as Release
@@ -30,7 +30,7 @@ const reportUnsent = Effect.gen(function* () {
   write({ is: "unsent", by, seats: stuck.map(({ name }) => slotOfNode(name)) })
 })
 
-/** The releases have no topics, so nothing may arrive on their channel. */
+/** The releases before 0.1.0 have no topics, so nothing may arrive on their channel. */
 const reportStrays = Effect.gen(function* () {
   const { receive } = yield* (yield* Cluster.Cluster).openChannel(`gc/topics/${topicsName}`)
   while (true) for (const { from } of yield* receive) write({ is: "stray", by, slot: slotOfNode(from) })
@@ -44,9 +44,16 @@ const useServices = Effect.gen(function* () {
   yield* publish(cluster)
 })
 
+const useTopics = Effect.gen(function* () {
+  const topics = yield* Effect.promise(() => import("./topics.ts"))
+  yield* topics.useTopics
+  return yield* Effect.never
+})
+
 Program.run(
-  Effect.all([takePart, role.kind === "0.0.2" ? repeat(15_000, () => reportUnsent) : useServices, reportStrays]).pipe(
-    Effect.scoped,
-    Effect.provide(Layer.provide(NodeLive, Static.layer(role.peers)))
-  )
+  Effect.all([
+    takePart,
+    role.kind === "0.0.2" ? repeat(15_000, () => reportUnsent) : useServices,
+    hasTopics(role.kind) ? useTopics : reportStrays
+  ]).pipe(Effect.scoped, Effect.provide(Layer.provide(NodeLive, Static.layer(role.peers))))
 )

@@ -1,4 +1,4 @@
-/** The part for all nodes of this build: they publish numbers to a few topics, and subscribe and unsubscribe at random. */
+/** The part for all nodes that have topics: they publish numbers to a few topics, and subscribe and unsubscribe at random. */
 import * as Topics from "@gc/core/Topics"
 import * as Effect from "effect/Effect"
 import * as Random from "effect/Random"
