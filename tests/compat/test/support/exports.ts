@@ -56,13 +56,15 @@ const add = (lists: Lists, key: string, names: ReadonlyArray<string>): void => {
   if (key === "" || names.length > 0) lists[key] = [...new Set([...words(lists[key]), ...names])].toSorted().join(" ")
 }
 
+/** Whether an entry point may change in any release, and is therefore never recorded. */
+const mayChange = (entry: string): boolean => entry === "@gc/core/protocol" || entry.startsWith("@gc/core/unstable/")
+
 const addPackage = async (name: string): Promise<void> => {
   const manifest = manifestOf(name)
   add(commands, name, commandsOf(manifest))
   for (const [path, target] of Object.entries(manifest.exports)) {
     const entry = name + path.slice(1)
-    // The protocol may change in any release.
-    if (target === null || entry === "@gc/core/protocol") continue
+    if (target === null || mayChange(entry)) continue
     const module = await load(entry)
     const lists = (entries[entry] ??= {})
     add(lists, "", Object.keys(module))
