@@ -7,10 +7,13 @@ import { command, timeout } from "./support/command.ts"
 
 const passed = { code: 0, signal: null, stdout: "compat ok\n", stderr: "" }
 
-it("a program written against 0.0.1 runs", { timeout }, async ({ onTestFinished }) => {
+it.for([
+  ["0.0.1", "main"],
+  ["0.1.0", "main4"]
+] as const)("a program written against %s runs", { timeout }, async ([, program], { onTestFinished }) => {
   const home = mkdtempSync(join(tmpdir(), "gc-compat-"))
   onTestFinished(() => rmSync(home, { recursive: true, force: true }))
-  assert.deepStrictEqual(await new Child(command("main"), { env: { HOME: home } }).ended, passed)
+  assert.deepStrictEqual(await new Child(command(program), { env: { HOME: home } }).ended, passed)
 })
 
 it("the packages still have every released command, entry point and name", { timeout }, async () => {
