@@ -1,4 +1,5 @@
 import type { Decision, Identity, LinkFrame } from "@gc/core/protocol"
+import { Flow } from "./flow.ts"
 import type { Network } from "./network.ts"
 import type { EventQueue } from "./queue.ts"
 
@@ -56,6 +57,8 @@ export class End {
   round = 0
   /** When acknowledgements stopped to arrive; −1 if they do. */
   unacknowledgedAt = -1
+  /** Its packets, once the connection crosses a line with a queue. */
+  flow: Flow | undefined
 
   constructor(owner: Owner, link: number, initiator: boolean, dial: number) {
     this.owner = owner
@@ -85,6 +88,8 @@ export class Streams {
   readonly traffic = { heartbeats: 0, frames: 0, writes: 0, entries: 0 }
   /** Handshakes that reached AUTH, except those of a node with itself. */
   handshakes = 0
+  /** The bytes in the payloads of DATA that have reached a process. */
+  delivered = 0
 
   constructor(queue: EventQueue, network: Network) {
     this.#queue = queue
@@ -108,7 +113,10 @@ export class Streams {
     this.bytes += sizeOf(message)
     this.#count(end, message)
     if (message._tag === "Auth" && end.owner.host !== end.other.owner.host) this.handshakes++
+    if (end.sending.length === 0 && this.#network.hasLine(end.owner.host, end.other.owner.host))
+      end.flow ??= new Flow(end, this.#queue, this.#network, () => this.#deliver(end))
     end.sending.push(message)
+    if (end.flow !== undefined) return end.flow.write(streamBytesOf(message))
     if (end.stuck) return
     if (this.#isStuck(end)) this.#stick(end)
     else this.#transmit(end)
@@ -166,10 +174,15 @@ export class Streams {
       this.#stick(from)
       return
     }
+    this.#deliver(from)
+  }
+
+  #deliver(from: End): void {
     const message = from.sending.shift()
     if (message === undefined) return
     const { other: end } = from
     if (end.owner.alive && end.open) {
+      if (message._tag === "Data") this.delivered += message.bytes.length
       end.owner.receive(end, message)
       return
     }
@@ -232,9 +245,17 @@ const sizeOf = (message: Message): number => {
     case "MorePeers":
     case "Peers":
       return record + 3 + 70 * message.peers.length
+    case "Data":
+      return record + 3 + message.bytes.length
     default:
       return record + 10
   }
 }
+
+/** The bytes of the messages of a handshake. Those of TLS count towards the first two. */
+const handshakeBytes: Partial<Record<Message["_tag"], number>> = { Hello: 600, Challenge: 400, Auth: 250, Welcome: 250 }
+
+/** The bytes that a message adds to the stream of TCP, without the headers of packets. */
+const streamBytesOf = (message: Message): number => handshakeBytes[message._tag] ?? sizeOf(message) - 2 * 52
 
 const reset: Message = { _tag: "Rst" }

@@ -8,7 +8,7 @@ const heartbeat = (seq: number): Message => ({ _tag: "Heartbeat", seq, ackReques
 
 const setUp = (seed = 1) => {
   const queue = new EventQueue()
-  const network = new Network(2, makeRandom(seed))
+  const network = new Network(2, makeRandom(seed), () => queue.now)
   const streams = new Streams(queue, network)
   const got: Array<readonly [number, Message]> = []
   const owner = (host: number): Owner => ({
@@ -83,6 +83,29 @@ describe("a simulated connection", () => {
     streams.send(near, heartbeat(1))
     queue.runUntil(10)
     expect(got.map(([, message]) => message._tag)).toEqual(["Rst"])
+  })
+})
+
+describe("a line with a queue", () => {
+  const line = { bitsPerSecond: 80_000, maxWait: 100 }
+
+  it("sends packets at its rate, and drops those that would wait for too long", () => {
+    const { network } = setUp()
+    network.latency = 0
+    network.limit(0, line)
+    expect([1, 2, 3, 4].map(() => network.carry(0, 1, 500))).toEqual([50, 100, 150, undefined])
+    expect(network.carry(1, 0, 500)).toBe(0)
+  })
+
+  it("delivers all messages in order although it drops packets, and no faster than its rate", () => {
+    const { got, near, network, queue, sequence, streams } = setUp()
+    network.limit(0, line)
+    sendMany(streams, near, 2_000)
+    queue.runUntil(60_000)
+    expect(sequence()).toEqual(Array.from({ length: 2_000 }, (_, index) => index))
+    expect(network.isSoundSince(0, 1, 0)).toBe(false)
+    // A heartbeat takes 36 bytes of the stream, and the line carries 10 in a millisecond.
+    expect(got.at(-1)?.[0]).toBeGreaterThan((2_000 * 36) / 10)
   })
 })
 
