@@ -4,8 +4,10 @@ import * as Reason from "@gc/core/Reason"
 import type { Connection, Transport } from "@gc/core/Transport"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
 import * as TestClock from "effect/testing/TestClock"
 import { collect, nameOf, open } from "./support/channels.ts"
+import { peerAt } from "./support/configured.ts"
 import { allSee, eventsAbout, makeWorld, until } from "./support/world.ts"
 
 const wrapped = (
@@ -66,6 +68,38 @@ describe("a node behind a tunnel that drops large packets", () => {
       for (const { stop } of [a, far]) yield* Effect.forkChild(stop)
       yield* TestClock.adjust("10 seconds")
     })
+  )
+})
+
+describe("the test for large packets", () => {
+  /** Delays each batch of frames: by `small` milliseconds if it fits into a packet, and otherwise by `large`. */
+  const delayed =
+    (small: number, large: number) =>
+    (connection: Connection): Connection => ({
+      ...connection,
+      receive: Effect.tap(connection.receive, (frames) =>
+        Effect.sleep(frames.some(({ length }) => length > room) ? large : small)
+      )
+    })
+
+  /** The problems that a diagnosis finds, over a path with these delays. Connecting takes two round trips. */
+  const problemsWith = Effect.fnUntraced(function* (small: number, large: number) {
+    const world = yield* makeWorld()
+    yield* world.start("a")
+    const slow = wrapped(world.network.transport("far", { port: 4370 }), delayed(small, large))
+    const transport: Transport["Service"] = { ...slow, dial: (...args) => Effect.delay(slow.dial(...args), 2 * small) }
+    const far = yield* world.start("far", { transport })
+    const diagnosis = yield* Effect.forkChild(far.cluster.diagnose(peerAt("a")))
+    yield* TestClock.adjust("30 seconds")
+    return (yield* Fiber.join(diagnosis)).steps.filter(({ ok }) => !ok).map(({ detail }) => detail)
+  })
+
+  it.effect("does not blame the MTU for a full line, which delays small packets too", () =>
+    Effect.map(problemsWith(500, 4_000), (problems) => assert.deepStrictEqual(problems, []))
+  )
+
+  it.effect("finds a tunnel that drops them, with a round trip of 300 ms", () =>
+    Effect.map(problemsWith(300, Infinity), (problems) => assert.match(problems.join(), /drops large ones/))
   )
 })
 
