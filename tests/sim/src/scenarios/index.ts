@@ -4,6 +4,7 @@ import { chaos } from "./chaos.ts"
 import { deaths } from "./deaths.ts"
 import { ofDetectors } from "./detectors.ts"
 import { discovery } from "./discovery.ts"
+import { lines } from "./lines.ts"
 import { links } from "./links.ts"
 import { observers } from "./observers.ts"
 import { partitions } from "./partitions.ts"
@@ -17,6 +18,7 @@ export const scenarios: ReadonlyArray<Scenario> = [
   ...deaths,
   ...quiet,
   ...links,
+  ...lines,
   ...watching,
   ...seeded,
   ...partitions,
