@@ -29,8 +29,8 @@ export interface PeerFailure {
 }
 
 /**
- * The peers and links that a node reports to an observer. Peers without a link come first, followed by those with the
- * slowest links.
+ * The peers and links that a node reports to an observer. Peers without a link come first, followed by the connected
+ * ones, and then by the lost members that the node is searching for.
  *
  * @category models
  * @since 0.1.0
@@ -47,7 +47,8 @@ export interface Peers {
 }
 
 /**
- * The status of a peer that was found by discovery, reported by a member, or passed to `connect`.
+ * The status of a peer that was found by discovery, reported by a member, or passed to `connect`, or of a lost member
+ * that the node is searching for.
  *
  * **Details**
  *
@@ -57,6 +58,10 @@ export interface Peers {
  * - `dialing`: a connection attempt or a handshake is in progress.
  * - `waiting`: the node will try to connect again at `nextTryAt`.
  * - `held`: the node isn't trying to connect, for the reason in `heldBecause`.
+ *
+ * If a member goes down and discovery doesn't list it, the node searches for it for 24 hours, in case the network has
+ * split. Such a peer has `search` among its `sources`, and is `waiting` or `dialing`, without a `nextTryAt`. A member
+ * that has crashed and been replaced looks the same, so leave these peers out when you check your cluster's health.
  *
  * @category models
  * @since 0.1.0
@@ -68,7 +73,8 @@ export interface PeerStatus {
   readonly addresses: ReadonlyArray<Address>
   /**
    * The discovery sources that list the peer. The entry `neighbours` means that other members reported it, and
-   * `program` means that your app called `connect`.
+   * `program` means that your app called `connect`. The entry `search` means that the peer is a lost member, which
+   * the node is searching for.
    */
   readonly sources: ReadonlyArray<string>
   readonly state: "connected" | "dialing" | "waiting" | "held"
@@ -79,7 +85,10 @@ export interface PeerStatus {
   readonly since: number
   /** The most recent failed attempt since the peer was last connected. */
   readonly failure?: PeerFailure | undefined
-  /** When the next attempt is due, in milliseconds since 1970. It is only set in the `waiting` state. */
+  /**
+   * When the next attempt is due, in milliseconds since 1970. It is only set in the `waiting` state, and not for a lost
+   * member, because all lost members take turns.
+   */
   readonly nextTryAt?: number | undefined
   /** Why the node isn't trying to connect, and what would make it try again. It is only set in the `held` state. */
   readonly heldBecause?: string | undefined

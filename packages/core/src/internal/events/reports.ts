@@ -6,6 +6,7 @@ import type { NodeName } from "../../NodeName.ts"
 import type { PeerFailure, PeerStatus, Peers } from "../../PeerStatus.ts"
 import { utf8 } from "../../protocol/wire/bytes.ts"
 import { maxPayload } from "../../protocol/wire/frames.ts"
+import { isLost } from "../../unstable/LostMembers.ts"
 import { addressOf } from "./publicView.ts"
 
 /** Encodes as many of the first values as fit into `maxBytes`, as the items of a JSON list. */
@@ -26,16 +27,18 @@ export const fitting = (
 
 /**
  * Encodes peers and links to the JSON of REPORT, as many as fit into one frame. The slowest links use at most half of it. Peers without a
- * link come first.
+ * link come first, except for lost members: there can be thousands, so they come last, starting with the latest loss.
  */
 export const encodeReport = (peers: ReadonlyArray<PeerStatus>, links: ReadonlyArray<LinkStatus>): string => {
   const slowest = fitting(
     links.toSorted((one, other) => (other.rtt ?? 0) - (one.rtt ?? 0)),
     maxPayload / 2
   )
-  const ordered = [true, false].flatMap((isMissing) =>
-    peers.filter(({ state }) => (state !== "connected") === isMissing)
-  )
+  const ordered = [
+    ...peers.filter((peer) => peer.state !== "connected" && !isLost(peer)),
+    ...peers.filter(({ state }) => state === "connected"),
+    ...peers.filter(isLost).sort((one, other) => other.since - one.since)
+  ]
   const included = fitting(ordered.map(encodePeer), maxPayload - 64 - slowest.text.length)
   return `{"omitted":${ordered.length - included.count},"links":[${slowest.text}],"peers":[${included.text}]}`
 }
