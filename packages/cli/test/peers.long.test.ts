@@ -1,4 +1,7 @@
+import { Child, node as nodeCommand } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
+import { folderOf, unpackReleased } from "@gc/harness/released"
+import { join } from "node:path"
 import { afterEach, assert, beforeEach, describe, it } from "vitest"
 import { cookie, startNodes, writeFile } from "./doctor/clusters.ts"
 import { Place } from "./support/program.ts"
@@ -71,5 +74,39 @@ describe("gcluster peers", () => {
       new Set(running.map(({ reason }) => reason)),
       new Set([undefined, "refused", "wrong_cookie"])
     )
+  })
+
+  it("shows the search for a lost member, which doctor and the gcluster of 0.1.0 can read as well", async () => {
+    const port = await freePort()
+    const common = { cluster: "orders", cookie }
+    writeFile(place, "a", { ...common, node: "a@127.0.0.1", transport: { tcp: { host: "127.0.0.1", port } } })
+    writeFile(place, "b", {
+      ...common,
+      node: "b@127.0.0.1",
+      transport: { tcp: { host: "127.0.0.1", port: 0 } },
+      discovery: { static: { nodes: [`127.0.0.1:${port}`] } }
+    })
+    const a = place.start(["start", "--config", "a.json", "--json"])
+    const b = place.start(["start", "--config", "b.json", "--json"])
+    await a.event("up", "b@127.0.0.1")
+    await b.kill()
+    await a.event("down", "b@127.0.0.1")
+
+    await unpackReleased("f3360b39")
+    const oldBin = join(folderOf("f3360b39"), "packages/cli/src/bin.ts")
+    const [text, doctor, old] = await Promise.all([
+      place.run(["peers", "--config", "a.json"]),
+      place.run(["doctor", "--config", "a.json", "--json"]),
+      new Child(nodeCommand(oldBin, "peers", "--config", "a.json", "--json"), { cwd: place.folder }).ended
+    ])
+    assert.match(
+      text.stdout,
+      /^searching +b@127.0.0.1 at \S+, lost at [^]*→ ignore this if the member is gone for good/
+    )
+    assert.strictEqual(doctor.code, 0)
+    assert.match(doctor.stdout, /"status":"warning","reason":"members_lost","detail":"[^"]*b@127.0.0.1/)
+    assert.notInclude(doctor.stdout, "cannot connect to this peer")
+    assert.strictEqual(old.code, 0, old.stderr)
+    assert.deepInclude(JSON.parse(old.stdout), { node: "b@127.0.0.1", sources: ["search"] })
   })
 })

@@ -22,7 +22,8 @@ const watch = Flag.Boolean("watch").pipe(
 export const peers = Command.make("peers", { config, ...flags, watch, json }).pipe(
   Command.withDescription(
     "List the peers of a running node, and the discovery sources that found them. If a peer isn't connected, " +
-      "the output says why and how to fix it. Use --via to choose the node. Otherwise, gcluster tries the " +
+      "the output says why and how to fix it. It also shows the lost members that the node is searching for. " +
+      "Use --via to choose the node. Otherwise, gcluster tries the " +
       "configured node on this machine, then the peers that discovery finds, and asks the first one that " +
       "responds."
   ),
@@ -44,7 +45,8 @@ export const peers = Command.make("peers", { config, ...flags, watch, json }).pi
       const printed = new Map<string, string>()
       const printPeer = (peer: PeerStatus, link: LinkStatus | undefined) => {
         const { failedAt: _failed, nextTryAt: _next, ...rest } = recordOfPeer(peer, undefined)
-        const sign = JSON.stringify(rest)
+        // A lost member is only `dialing` for a moment at each of its turns, which is no news.
+        const sign = JSON.stringify("searchingBecause" in rest ? { ...rest, state: "waiting" } : rest)
         if (printed.get(nameOf(peer)) === sign) return Effect.void
         printed.set(nameOf(peer), sign)
         return given.json ? printJson(recordOfPeer(peer, link)) : print(linesOfPeer(peer, link))

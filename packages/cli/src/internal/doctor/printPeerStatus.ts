@@ -1,6 +1,7 @@
 import * as Address from "@gc/core/Address"
 import type { LinkStatus } from "@gc/core/LinkStatus"
 import type { PeerStatus } from "@gc/core/PeerStatus"
+import { isLost } from "@gc/core/unstable/LostMembers"
 import { paint, printable } from "../output.ts"
 
 const timeOf = (at: number): string => new Date(at).toISOString().replace(/\.\d+Z$/, "Z")
@@ -8,6 +9,13 @@ const timeOf = (at: number): string => new Date(at).toISOString().replace(/\.\d+
 /** The name of a peer, or its address if the name is unknown. */
 export const nameOf = ({ addresses, name }: PeerStatus): string =>
   name ?? (addresses[0] === undefined ? "a peer" : Address.format(addresses[0]))
+
+const searchingBecause =
+  "this member went down and discovery does not list it, so the node searches for it for 24 hours in case the network has split"
+
+/** What to do about a lost member. The fix for its last failure only applies if it should still be running. */
+const remedyOfLoss = ({ failure }: PeerStatus): string =>
+  `ignore this if the member is gone for good; otherwise, ${failure?.remedy || "check the network between the machines"}`
 
 /** A peer with its link as an object of `--json`. */
 export const recordOfPeer = (peer: PeerStatus, link: LinkStatus | undefined): Readonly<Record<string, unknown>> => {
@@ -27,7 +35,8 @@ export const recordOfPeer = (peer: PeerStatus, link: LinkStatus | undefined): Re
       ...(failure.address !== undefined && { failedAddress: Address.format(failure.address) })
     }),
     ...(nextTryAt !== undefined && { nextTryAt: timeOf(nextTryAt) }),
-    ...(heldBecause !== undefined && { heldBecause })
+    ...(heldBecause !== undefined && { heldBecause }),
+    ...(isLost(peer) && { searchingBecause, remedy: remedyOfLoss(peer) })
   }
 }
 
@@ -45,14 +54,16 @@ const textOfLink = (link: LinkStatus | undefined): string => {
 export const linesOfPeer = (peer: PeerStatus, link: LinkStatus | undefined): string => {
   const { addresses, failure, heldBecause, since, sources, state } = peer
   const where = peer.name === undefined ? "" : ` at ${addresses.map(Address.format).join(" ") || "no known address"}`
+  const who = `${paint.bold(printable(nameOf(peer)))}${where}`
   const by = sources.length === 0 ? "" : `, listed by ${sources.map(printable).join(", ")}`
-  const lines = [
-    `${colours[state](state.padEnd(9))}  ${paint.bold(printable(nameOf(peer)))}${where}${by}, since ${timeOf(since)}${textOfLink(link)}`
-  ]
+  const lines = isLost(peer)
+    ? [`${paint.yellow("searching")}  ${who}, lost at ${timeOf(since)}`, `${indent}${searchingBecause}`]
+    : [`${colours[state](state.padEnd(9))}  ${who}${by}, since ${timeOf(since)}${textOfLink(link)}`]
   if (heldBecause !== undefined) lines.push(`${indent}${printable(heldBecause)}`)
   if (failure !== undefined) {
     lines.push(`${indent}${printable(failure.detail)} ${paint.dim(`[${printable(failure.reason)}]`)}`)
-    if (failure.remedy !== "") lines.push(`${indent}${paint.cyan("→")} ${printable(failure.remedy)}`)
   }
+  const remedy = isLost(peer) ? remedyOfLoss(peer) : (failure?.remedy ?? "")
+  if (remedy !== "") lines.push(`${indent}${paint.cyan("→")} ${printable(remedy)}`)
   return lines.join("\n")
 }

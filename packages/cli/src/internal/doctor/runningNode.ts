@@ -1,11 +1,33 @@
 import type { Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
 import type { Address } from "@gc/core/Address"
+import type { PeerStatus } from "@gc/core/PeerStatus"
+import { isLost } from "@gc/core/unstable/LostMembers"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
-import { type Finding, ok, skipped } from "./finding.ts"
+import { type Finding, ok, skipped, warning } from "./finding.ts"
 import { countOf } from "./peers.ts"
 import { nameOf } from "./printPeerStatus.ts"
+
+/** The time for which a lost member is a warning, in milliseconds. After that, it has most likely been replaced. */
+const warnFor = 3_600_000
+
+const maxNames = 10
+
+const namesOf = (peers: ReadonlyArray<PeerStatus>): string =>
+  [...peers.slice(0, maxNames).map(nameOf), ...(peers.length > maxNames ? ["…"] : [])].join(", ")
+
+/** One finding for the members that the node has lost in the last hour, and one for those that it lost before. */
+export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: number): ReadonlyArray<Finding> => {
+  const lost = peers.filter(isLost)
+  const recent = lost.filter(({ since }) => now - since < warnFor)
+  const old = lost.filter(({ since }) => now - since >= warnFor)
+  const detail = `the node is still searching for members that it lost over an hour ago (${namesOf(old)}), which only matters if they are running`
+  return [
+    ...(recent.length > 0 ? [warning("running", name, "members_lost", namesOf(recent))] : []),
+    ...(old.length > 0 ? [ok("running", name, detail)] : [])
+  ]
+}
 
 /** Queries the peers of the running node, which knows why some are missing. */
 export const queryRunningNode = (
@@ -20,7 +42,7 @@ export const queryRunningNode = (
     const connected = peers.filter(({ state }) => state === "connected").length
     const missed = peers.flatMap((peer): ReadonlyArray<Finding> => {
       const { failure, state } = peer
-      if (state === "connected" || failure === undefined) return []
+      if (state === "connected" || failure === undefined || isLost(peer)) return []
       // A warning, because the step `peer` reports the same cause as a failure.
       const { detail, reason, remedy } = failure
       const about = nameOf(peer)
@@ -35,5 +57,9 @@ export const queryRunningNode = (
         }
       ]
     })
-    return [ok("running", name, `the node is connected to ${countOf(connected)}`), ...missed]
+    return [
+      ok("running", name, `the node is connected to ${countOf(connected)}`),
+      ...missed,
+      ...checkLost(name, peers, Date.now())
+    ]
   })

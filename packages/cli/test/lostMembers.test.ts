@@ -1,0 +1,47 @@
+import * as NodeName from "@gc/core/NodeName"
+import type { PeerStatus } from "@gc/core/PeerStatus"
+import { describe, expect, it } from "vitest"
+import { linesOfPeer, recordOfPeer } from "../src/internal/doctor/printPeerStatus.ts"
+import { checkLost } from "../src/internal/doctor/runningNode.ts"
+
+const minutes = 60_000
+
+const lost = (name: string, since = 0): PeerStatus => ({
+  name: NodeName.make(`${name}@web`),
+  addresses: [],
+  sources: ["search"],
+  state: "waiting",
+  since
+})
+
+describe("a lost member", () => {
+  it("is shown as the search, with a fix that allows for a crash", () => {
+    const failure = { at: 0, reason: "no_answer", detail: "no answer", remedy: "open the port" } as const
+    const remedy = "ignore this if the member is gone for good; otherwise, open the port"
+    const text = linesOfPeer({ ...lost("b"), failure }, undefined)
+    expect(text).toMatch(/searching.*b@web.*lost at 1970[^]*24 hours[^]*no answer/)
+    expect(text).toContain(remedy)
+    expect(text).not.toContain("listed by")
+    expect(recordOfPeer({ ...lost("b"), failure }, undefined)).toMatchObject({
+      state: "waiting",
+      sources: ["search"],
+      searchingBecause: expect.stringContaining("24 hours"),
+      reason: "no_answer",
+      remedy
+    })
+  })
+
+  it("is not confused with a peer from a discovery that is called search", () => {
+    expect(linesOfPeer({ ...lost("b"), nextTryAt: 1 }, undefined)).toContain("listed by search")
+    expect(linesOfPeer({ ...lost("b"), state: "connected" }, undefined)).toContain("listed by search")
+  })
+
+  it("is a warning of doctor for an hour, and shares it with the others", () => {
+    const peers = [lost("b"), lost("c", 30 * minutes), lost("d", 40 * minutes)]
+    expect(checkLost("a@web", peers, 70 * minutes)).toMatchObject([
+      { status: "warning", reason: "members_lost", detail: expect.stringContaining("(c@web, d@web)") },
+      { status: "ok", detail: expect.stringContaining("(b@web)") }
+    ])
+    expect(checkLost("a@web", peers, 100 * minutes).map(({ status }) => status)).toEqual(["ok"])
+  })
+})
