@@ -134,11 +134,13 @@ describe("the alerts, on scrapes of nodes in a simulated network", { timeout: 12
       yield* scrapeUntil(9)
 
       const flapping = 'alertname="GcMembersFlapping", node="n@a"'
+      // The nodes have one cluster name, but most of them never connect.
+      const split = 'alertname="GcClusterSplit"'
       expectAlerts(scrapes, {
         "1m": [],
         "2m": [refused("n@early", "not_admitted")],
-        "7m": [flapping],
-        "9m": [flapping, refused("n@late", "not_admitted"), 'alertname="GcClusterTooSmall"']
+        "7m": [flapping, split],
+        "9m": [flapping, split, refused("n@late", "not_admitted"), 'alertname="GcClusterTooSmall"']
       })
     }).pipe(Effect.provideService(References.MinimumLogLevel, "Error"))
   )

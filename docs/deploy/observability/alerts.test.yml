@@ -18,6 +18,105 @@ tests:
             exp_annotations:
               summary: "Cluster orders: a node sees 1 fewer members than discovery lists"
               description: 'Run "gcluster ui" or "gcluster peers" to see which members are missing, and why.'
+  - name: six nodes split into three and three, and heal
+    interval: 15s
+    input_series:
+      - series: 'gc_members{cluster="orders", node="a@web-1"}'
+        values: "6x7 3x31 6x8"
+      - series: 'gc_members{cluster="orders", node="a@web-2"}'
+        values: "6x7 3x31 6x8"
+      - series: 'gc_members{cluster="orders", node="a@web-3"}'
+        values: "6x7 3x31 6x8"
+      - series: 'gc_members{cluster="orders", node="a@web-4"}'
+        values: "6x7 3x31 6x8"
+      - series: 'gc_members{cluster="orders", node="a@web-5"}'
+        values: "6x7 3x31 6x8"
+      - series: 'gc_members{cluster="orders", node="a@web-6"}'
+        values: "6x7 3x31 6x8"
+    alert_rule_test:
+      - { eval_time: 6m30s, alertname: GcClusterSplit, exp_alerts: [] }
+      - eval_time: 8m
+        alertname: GcClusterSplit
+        exp_alerts:
+          - exp_labels: { cluster: orders, severity: critical }
+            exp_annotations:
+              summary: "Cluster orders: a node does not see 3 of the running nodes"
+              description: 'The cluster may have split. Run "gcluster peers" on the node with the lowest gc_members.'
+      - { eval_time: 10m, alertname: GcClusterSplit, exp_alerts: [] }
+  - name: one node never joins, while another cluster is whole
+    interval: 15s
+    input_series:
+      - series: 'gc_members{cluster="orders", node="a@web-1"}'
+        values: "2x24"
+      - series: 'gc_members{cluster="orders", node="a@web-2"}'
+        values: "2x24"
+      - series: 'gc_members{cluster="orders", node="a@web-3"}'
+        values: "1x24"
+      - series: 'gc_members{cluster="billing", node="b@web-1"}'
+        values: "1x24"
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: GcClusterSplit
+        exp_alerts:
+          - exp_labels: { cluster: orders, severity: critical }
+            exp_annotations:
+              summary: "Cluster orders: a node does not see 2 of the running nodes"
+              description: 'The cluster may have split. Run "gcluster peers" on the node with the lowest gc_members.'
+  - name: during ten minutes of rolling deploys, some node is always alone, because it is starting or has left
+    interval: 15s
+    input_series:
+      - series: 'gc_members{cluster="orders", node="old@web-1"}'
+        values: "4x17 1x2 stale _x35"
+      - series: 'gc_members{cluster="orders", node="old@web-2"}'
+        values: "4x22 1x2 stale _x30"
+      - series: 'gc_members{cluster="orders", node="old@web-3"}'
+        values: "4x27 1x2 stale _x25"
+      - series: 'gc_members{cluster="orders", node="old@web-4"}'
+        values: "4x32 1x2 stale _x20"
+      - series: 'gc_members{cluster="orders", node="new@web-1"}'
+        values: "_x16 1x1 4x19 1x2 stale _x15"
+      - series: 'gc_members{cluster="orders", node="new@web-2"}'
+        values: "_x21 1x1 4x19 1x2 stale _x10"
+      - series: 'gc_members{cluster="orders", node="new@web-3"}'
+        values: "_x26 1x1 4x19 1x2 stale _x5"
+      - series: 'gc_members{cluster="orders", node="new@web-4"}'
+        values: "_x31 1x1 4x19 1x2 stale"
+      - series: 'gc_members{cluster="orders", node="newer@web-1"}'
+        values: "_x36 1x1 4x18"
+      - series: 'gc_members{cluster="orders", node="newer@web-2"}'
+        values: "_x41 1x1 4x13"
+      - series: 'gc_members{cluster="orders", node="newer@web-3"}'
+        values: "_x46 1x1 4x8"
+      - series: 'gc_members{cluster="orders", node="newer@web-4"}'
+        values: "_x51 1x1 4x3"
+    promql_expr_test:
+      - expr: 'count_over_time(ALERTS{alertname="GcClusterSplit"}[14m])'
+        eval_time: 14m
+        exp_samples: []
+  - name: two nodes that push their metrics die three minutes apart, so their series are not marked as stale
+    interval: 15s
+    input_series:
+      - series: 'gc_members{cluster="orders", node="a@web-1"}'
+        values: "3x4 2x11 1x44"
+      - series: 'gc_members{cluster="orders", node="a@web-2"}'
+        values: "3x4 2x11"
+      - series: 'gc_members{cluster="orders", node="a@web-3"}'
+        values: "3x4"
+    promql_expr_test:
+      - expr: 'count_over_time(ALERTS{alertname="GcClusterSplit"}[15m])'
+        eval_time: 15m
+        exp_samples: []
+  - name: a node is scraped twice
+    interval: 15s
+    input_series:
+      - series: 'gc_members{cluster="orders", node="a@web-1", job="app"}'
+        values: "1x24"
+      - series: 'gc_members{cluster="orders", node="a@web-1", job="pods"}'
+        values: "1x24"
+    promql_expr_test:
+      - expr: 'count_over_time(ALERTS{alertname="GcClusterSplit"}[6m])'
+        eval_time: 6m
+        exp_samples: []
   - name: a peer has another cookie; others are only away
     interval: 15s
     input_series:

@@ -10,6 +10,22 @@ groups:
         annotations:
           summary: "Cluster {{ $labels.cluster }}: a node sees {{ $value }} fewer members than discovery lists"
           description: 'Run "gcluster ui" or "gcluster peers" to see which members are missing, and why.'
+      # After an even split, all nodes report the same size, so the rule compares it with the number of nodes that report.
+      # To ignore deploys and crashes, it takes each node's highest size in 3 minutes, and only looks at nodes that reported
+      # before that and still do. Pushed metrics outlive their node by 5 minutes, so "still" means in the last 2 minutes.
+      - alert: GcClusterSplit
+        expr: >-
+          count by (cluster) (
+            count by (cluster, node) (gc_members and gc_members offset 3m and count_over_time(gc_members[2m]))
+          ) - min by (cluster) (
+            max_over_time(gc_members[3m]) and gc_members and gc_members offset 3m and count_over_time(gc_members[2m])
+          ) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Cluster {{ $labels.cluster }}: a node does not see {{ $value }} of the running nodes"
+          description: 'The cluster may have split. Run "gcluster peers" on the node with the lowest gc_members.'
       # A new node is usually refused before its first scrape, which increase() misses. The part after "or" finds new series.
       - alert: GcPeerRefused
         expr: >-
