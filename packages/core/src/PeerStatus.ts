@@ -60,8 +60,9 @@ export interface Peers {
  * - `held`: the node isn't trying to connect, for the reason in `heldBecause`.
  *
  * If a member goes down and discovery doesn't list it, the node searches for it for 24 hours, in case the network has
- * split. Such a peer has `search` among its `sources`, and is `waiting` or `dialing`, without a `nextTryAt`. A member
- * that has crashed and been replaced looks the same, so leave these peers out when you check your cluster's health.
+ * split. An observer sees such a peer with `search` among its `sources`, as `waiting` or `dialing` and without a
+ * `nextTryAt`. The node's own `peers` leave it out unless your app has called `connect` for it, because most lost
+ * members have crashed and been replaced.
  *
  * @category models
  * @since 0.1.0

@@ -26,11 +26,7 @@ export interface PeerStatus {
   /** The peer's name. It is missing as long as only the address is known. */
   readonly name?: string | undefined
   readonly addresses: ReadonlyArray<string>
-  /**
-   * The discoveries that list the peer. The entry `neighbours` means that other members have reported it. The entry
-   * `search` means that it is a lost member, which your node tries to find for 24 hours in case the network has split.
-   * A member that has crashed and been replaced looks the same, so leave these peers out of a health check.
-   */
+  /** The discoveries that list the peer. The entry `neighbours` means that other members have reported it. */
   readonly sources: ReadonlyArray<string>
   /** With `waiting`, your node will try again later. With `held`, it isn't trying, for the reason in `heldBecause`. */
   readonly state: "connected" | "dialing" | "waiting" | "held"

@@ -8,7 +8,7 @@ import * as TestClock from "effect/testing/TestClock"
 import { allSee, makeWorld, until } from "./support/world.ts"
 
 describe("a member that crashes, and that discovery does not list", () => {
-  it.effect("causes one warning with its name, and is among the peers but not in their metrics", () =>
+  it.effect("causes one warning with its name, and is in neither the peers of the app nor their metrics", () =>
     Effect.gen(function* () {
       const named: Array<unknown> = []
       const logger = Logger.make<unknown, void>(({ fiber, logLevel }) => {
@@ -26,8 +26,10 @@ describe("a member that crashes, and that discovery does not list", () => {
 
       assert.deepStrictEqual(a.warnings, [Reason.sentence("members_lost")])
       assert.deepStrictEqual(named, ["c@c"])
-      const lost = (yield* a.cluster.peers).find(({ name }) => name === "c@c")
-      assert.deepStrictEqual([lost?.sources, lost?.nextTryAt], [["search"], undefined])
+      assert.notInclude(
+        (yield* a.cluster.peers).map(({ name }) => String(name)),
+        "c@c"
+      )
       const gauges = (yield* Metric.snapshot).flatMap(({ attributes, id, state, type }) =>
         type === "Gauge" && attributes?.["node"] === "a@a" ? [[attributes["state"] ?? id, state.value]] : []
       )

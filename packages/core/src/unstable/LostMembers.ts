@@ -15,10 +15,8 @@
 export const isLost = (peer: {
   readonly sources: ReadonlyArray<string>
   readonly state: string
-  readonly isListed?: boolean | undefined
   readonly nextTryAt?: number | undefined
 }): boolean =>
   peer.sources.includes("search") &&
   (peer.state === "waiting" || peer.state === "dialing") &&
-  peer.nextTryAt === undefined &&
-  peer.isListed !== true
+  peer.nextTryAt === undefined

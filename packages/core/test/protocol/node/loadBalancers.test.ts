@@ -132,6 +132,13 @@ describe("the redial of a link that a load balancer has forwarded", () => {
     expect(node.take("Dial").map(({ address }) => address)).toContain(addressOf("a@host"))
   })
 
+  it("causes no warning about equal addresses when it comes back to this node", () => {
+    const { link, node } = linkedThrough()
+    node.close(link)
+    node.welcome(node.take("Dial")[0]!.dial, peer(self), codes.self_connect)
+    expect(logged(node)).toEqual([])
+  })
+
   it("is followed by a dial of the member's own address while it gets no answer", () => {
     const { link, node } = linkedThrough()
     node.close(link)
