@@ -45,12 +45,37 @@ describe("a listed address at which a node answers", () => {
     expect([logged(node), node.events(), node.state.current.get("a@host")?.id]).toEqual([[], ["Up a@host"], link])
   })
 
-  it("is checked for as long as the answers change, six times a minute, with one warning", () => {
+  it("causes one warning if several members answer there, and is then checked once in ten minutes", () => {
     const { node } = linkedThrough()
     node.accept(peer("b@host"))
-    expect(answerFor(node, 600, ["b@host", self, "a@host"])).toBe(60)
+    expect(answerFor(node, 600, ["b@host", self, "a@host"])).toBe(8)
+    expect(answerFor(node, 1_800, ["b@host", self, "a@host"])).toBe(3)
     expect(logged(node)).toEqual([{ reason: "load_balancer", address: balancer }])
     expect(node.take("Dial").filter(({ name }) => name !== undefined)).toEqual([])
+  })
+
+  it("is checked six times a minute for as long as nodes answer that are no members", () => {
+    expect(answerFor(linkedThrough().node, 600, ["b@host", "a@host"])).toBe(60)
+  })
+
+  it("is checked eight more times after a check has failed", () => {
+    const { link, node } = linkedThrough()
+    answerFor(node, 55, ["a@host"])
+    node.passHearing(10_000, link)
+    expect(node.answerDials("failed")).toMatchObject([{ name: self }])
+    expect(answerFor(node, 600, ["a@host"])).toBe(8)
+  })
+
+  it("is not checked by a node with a member and without peer exchange", () => {
+    expect(answerFor(linkedThrough(balancer, { peerExchange: false }).node, 60, ["a@host"])).toBe(0)
+  })
+
+  it("does not end a disconnect when that node answers a check", () => {
+    const { node } = linkedThrough()
+    node.accept(peer("b@host"))
+    for (const name of ["a@host", "b@host"]) node.feed({ _tag: "Disconnect", name })
+    expect(answerFor(node, 60, ["b@host", "a@host"])).toBe(6)
+    expect(node.take("Dial")).toEqual([])
   })
 
   it("is not checked once discovery has dropped it", () => {
@@ -80,8 +105,8 @@ describe("a listed address at which a node answers", () => {
 })
 
 describe("a node that answers a check and is no member", () => {
-  it.each([true, false])("is dialed at its own address, with peerExchange: %s", (peerExchange) => {
-    const { node } = linkedThrough(balancer, { peerExchange })
+  it("is dialed at its own address", () => {
+    const { node } = linkedThrough()
     answerFor(node, 3, ["b@host"])
     expect(node.take("Dial")).toContainEqual(expect.objectContaining({ name: "b@host", address: addressOf("b@host") }))
   })
@@ -115,6 +140,13 @@ describe("a node without members that has reached itself", () => {
 
   it("keeps checking an address that it does not advertise", () => {
     expect(answerFor(reachedItselfAt(balancer), 300, [self])).toBe(30)
+  })
+
+  it("takes the first other node that answers for the listed peer, and dials it", () => {
+    const node = reachedItselfAt(balancer)
+    answerFor(node, 3, ["b@host"])
+    expect(node.take("Dial")).toMatchObject([{ name: "b@host", address: addressOf("b@host") }])
+    expect(node.state.targets.get("b@host")?.listed).toBe(true)
   })
 
   it("does not check one that it advertises", () => {
