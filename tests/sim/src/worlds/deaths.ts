@@ -21,7 +21,10 @@ export const judgeDown = (
   // Until a node has noticed a load balancer, it cannot tell whose refusal that passes on.
   const experience = knowledge.of(node)
   const isBalanced = plan.sources.some(({ kind }) => kind === "balancer") && !experience.knowsBalancer
-  if (event.reason === "closed" && isBalanced && hasFault(plan, "rejecting-split")) return "refusal"
+  const isRefused = world.hosts.some(
+    ({ index }) => !world.network.isSoundSince(node.host, index, world.now - node.state.times.downAfter)
+  )
+  if (event.reason === "closed" && isBalanced && isRefused && hasFault(plan, "rejecting-split")) return "refusal"
   const limit = whyNoRedial(plan, world, knowledge, node, subject)
   if (limit !== "undialable") return limit ?? "wrong"
   // Only the member can restore the link, and it is in no hurry once it has given up this node.

@@ -1,7 +1,7 @@
 import type { Output } from "@gc/core/protocol"
 import type { SimNode } from "../node.ts"
 import type { World } from "../world.ts"
-import { isLive } from "./experience.ts"
+import { isLive, type Seen } from "./experience.ts"
 import type { Faults } from "./faults.ts"
 import type { Knowledge } from "./knowledge.ts"
 import { hasFault, type Plan } from "./plan.ts"
@@ -22,6 +22,7 @@ const searched = "former members"
 export class Dials {
   /** The dials of each node by address, since `startCounting`. */
   readonly #counts = new Map<SimNode, Map<string, number>>()
+  readonly #searchedAt = new Map<SimNode, number>()
   readonly #plan: Plan
   readonly #world: World
   readonly #knowledge: Knowledge
@@ -47,8 +48,18 @@ export class Dials {
       const key =
         this.#isListed(node, dial) || this.#isReported(node, dial) ? `${dial.name} at ${dial.address}` : searched
       this.#counts.set(node, counts.set(key, (counts.get(key) ?? 0) + 1))
+      if (key === searched && this.#isTooSoon(node, last?.at)) return "too soon after the last dial of its search"
     }
     return this.#whyForbidden(node, dial)
+  }
+
+  /** Whether a dial to a member that has long been gone exceeds the budget, which also holds during faults. */
+  #isTooSoon(node: SimNode, lostAt = Infinity): boolean {
+    const { now } = this.#world
+    if (now - Math.max(lostAt, this.#knowledge.resumedAt(node)) < reportsLast) return false
+    const before = this.#searchedAt.get(node) ?? -Infinity
+    this.#searchedAt.set(node, now)
+    return now - before < 60_000 / promised.searchDials
   }
 
   /** Whether discovery may list the peer of a dial: by its name, or by an address that it has had. */
@@ -60,17 +71,26 @@ export class Dials {
     )
   }
 
-  /** Whether the peer of a dial runs, and is linked to a neighbour or has just answered. */
+  /** Whether the peer of a dial is a member of a neighbour, or has just answered. */
   #isReported(node: SimNode, { name = "" }: Dial): boolean {
-    const { nodes, now } = this.#world
-    const other = nodes.find((each) => each !== node && each.state.self.name === name)
-    if (other === undefined) return false
-    if (now - (this.#knowledge.of(node).answeredAt.get(name) ?? -Infinity) < answersLast) return true
-    const sees = (one: SimNode, seen: SimNode): boolean => {
-      const last = this.#knowledge.lastEvent(one, seen)
-      return last !== undefined && (isLive(last) || now - last.at < reportsLast)
-    }
-    return nodes.some((third) => sees(node, third) && sees(third, other))
+    const { now } = this.#world
+    const { answeredAt, events } = this.#knowledge.of(node)
+    if (name === node.state.self.name) return false
+    if (now - (answeredAt.get(name) ?? -Infinity) < answersLast) return true
+    const isRecent = (last: Seen | undefined): boolean =>
+      last !== undefined && (isLive(last) || now - last.at < reportsLast)
+    return [...events.values()].some(
+      (last) =>
+        isRecent(last) &&
+        isRecent(this.#knowledge.of(this.#world.nodeOf(last.member.instance) as SimNode).events.get(name))
+    )
+  }
+
+  /** Whether a node has nothing to search for: it has lost nobody, and all nodes are linked to it and answer dials. */
+  #isWhole(node: SimNode): boolean {
+    const others = this.#world.nodes.filter((other) => other !== node)
+    if (others.length === 0 || hasFault(this.#plan, "firewalled") || this.#faults.blocks.size > 0) return false
+    return this.#knowledge.lostAddresses(node) === 0 && others.every((other) => this.#knowledge.areLinked(node, other))
   }
 
   #whyForbidden(node: SimNode, dial: Dial): string | undefined {
@@ -78,20 +98,15 @@ export class Dials {
     const last = experience.events.get(dial.name ?? "")
     if (last === undefined) return undefined
     const other = this.#world.nodeOf(last.member.instance) as SimNode
-    const { options, sources } = this.#plan
+    const { options } = this.#plan
     const parted = this.#faults.parted(node.host, other.host)
     if (parted !== undefined) {
       // The program connects again at the end, and so does a node whose discovery lists the peer anew.
       const isHeld = !parted.isOver && last._tag === "Down" && last.reason === "disconnected"
-      const changes = (["new-list", "lookups-empty"] as const).some((kind) => hasFault(this.#plan, kind))
-      const isSteady = sources.every(({ kind }) => kind === "list") && !changes
-      return isHeld && isSteady && this.#faults.addresses[other.host]?.size === 1 ? "which was disconnected" : undefined
+      return isHeld && !experience.isListedAnew(last.member.name, last.at) ? "which was disconnected" : undefined
     }
+    if (options === "infinity") return "although the interval is infinity"
     const isOld = this.#world.now - Math.max(last.at, this.#knowledge.resumedAt(node)) > reportsLast
-    if (options === "infinity")
-      return last._tag === "Down" && isOld && !this.#isReported(node, dial)
-        ? "although the interval is infinity"
-        : undefined
     if (this.#isListed(node, dial)) return undefined
     if (options !== "no-exchange")
       return last._tag === "Left" && isOld && !this.#isReported(node, dial) ? "which has left" : undefined
@@ -105,8 +120,9 @@ export class Dials {
     for (const [node, counts] of this.#counts) {
       most = Math.max(most, counts.get(searched) ?? 0)
       for (const [key, count] of counts) {
-        const allowed = ((key === searched ? promised.searchDials : promised.listedDials) * ms) / 60_000
-        // A dial may fall on each end of the time.
+        const ofSearch = this.#isWhole(node) ? 0 : promised.searchDials
+        const allowed = ((key === searched ? ofSearch : promised.listedDials) * ms) / 60_000
+        // A dial may fall on each end of the time, and a load balancer is checked once in ten minutes.
         if (count > allowed + 1) excess.push([node, `has dialed ${key} ${count} times in ${ms / 1_000} s`])
       }
     }

@@ -88,6 +88,28 @@ export const examples: Readonly<Record<string, Plan>> = {
       { kind: "split", at: 30_000, hosts: [0], lasts: 20_000 }
     )
   ),
+  "a disconnect behind a load balancer": world(1, 4, balancer, {
+    kind: "disconnect",
+    at: 30_000,
+    hosts: [0, 1],
+    lasts: 300_000
+  }),
+  "a reset with an infinite interval, after which nothing is dialed": {
+    ...world(1, 3, list(0, 1, 2), { kind: "reset", at: 20_000, hosts: [0] }),
+    options: "infinity"
+  },
+  "a silent death beside nodes that block for 15 s at a time": {
+    ...world(
+      20_428,
+      4,
+      balancer,
+      { kind: "busy", at: 57_420, hosts: [1, 0, 2], lasts: 15_000, rests: 310 },
+      { kind: "split", at: 58_364, hosts: [3], lasts: 51_000 },
+      { kind: "power-loss", at: 58_438, hosts: [0], lasts: 0, back: "never" }
+    ),
+    latency: 20,
+    detector: "wan"
+  },
   "a restart at the former address of another node": withoutExchange(
     world(107_098, 3, list(0, 1), { kind: "crash", at: 177_474, hosts: [0, 1], lasts: 6_000, back: "reused" })
   ),

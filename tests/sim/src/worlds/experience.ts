@@ -27,22 +27,32 @@ export class Experience {
   readonly #addresses = new Map<string, Set<string>>()
   readonly #sources = new Map<string, Source>()
   readonly #resolved = new Map<string, ReadonlyArray<string>>()
-  readonly #dialed = new Map<number, string | undefined>()
+  readonly #dialed = new Map<number, { readonly address: string | undefined; readonly isCheck: boolean }>()
   readonly #listedMembers = new Set<string>()
   /** When each name last answered a dial. */
   readonly answeredAt = new Map<string, number>()
+  /** When a source last began to list each address, or a node answered there that the dial may have taken for listed. */
+  readonly #listedAnewAt = new Map<string, number>()
+  readonly #name: string
   /** Whether it has warned of a load balancer. */
   knowsBalancer = false
 
+  constructor(name: string) {
+    this.#name = name
+  }
+
   record(input: Input, outputs: ReadonlyArray<Output>, at: number): void {
-    if (input._tag === "Look") this.#onLookup(input.source, input.peers)
-    else if (input._tag === "Resolved") this.#onResolved(input.address, input.addresses)
+    if (input._tag === "Look") this.#onLookup(input.source, input.peers, at)
+    else if (input._tag === "Resolved") this.#onResolved(input.address, input.addresses, at)
     else if (input._tag === "Welcomed") {
-      this.#note(input.peer.name, [this.#dialed.get(input.dial) ?? ""])
+      const { address = "", isCheck = false } = this.#dialed.get(input.dial) ?? {}
+      this.#note(input.peer.name, [address])
+      if (!isCheck || !this.answeredAt.has(input.peer.name)) this.#listedAnewAt.set(input.peer.name, at)
       this.answeredAt.set(input.peer.name, at)
     } else if (input._tag === "Authenticated") this.#note(input.peer.name, input.peer.addresses)
     for (const output of outputs) {
-      if (output._tag === "Dial") this.#dialed.set(output.dial, output.address)
+      if (output._tag === "Dial")
+        this.#dialed.set(output.dial, { address: output.address, isCheck: output.name === this.#name })
       else if (output._tag === "Log") this.knowsBalancer ||= output.reason === "load_balancer"
       else if (output._tag === "Event" && output.event._tag !== "NameConflict") {
         this.events.set(output.event.member.name, { ...output.event, at })
@@ -57,13 +67,16 @@ export class Experience {
     this.#addresses.set(name, known)
   }
 
-  #onLookup(name: string, peers: ReadonlyArray<SeenPeer>): void {
+  #onLookup(name: string, peers: ReadonlyArray<SeenPeer>, at: number): void {
     const source = this.#sources.get(name) ?? { peers, lookups: 0, listedIn: new Map<string, number>() }
     this.#sources.set(name, source)
     source.peers = peers
     source.lookups++
     for (const peer of peers) {
-      for (const each of [...this.#behind(peer), peer.name]) if (each) source.listedIn.set(each, source.lookups)
+      for (const each of peer.name === undefined ? this.#behind(peer) : [...this.#behind(peer), peer.name]) {
+        if ((source.listedIn.get(each) ?? -1) < source.lookups - 1) this.#listedAnewAt.set(each, at)
+        source.listedIn.set(each, source.lookups)
+      }
     }
     for (const [member, last] of this.events) {
       const isListed = peers.some(
@@ -73,7 +86,10 @@ export class Experience {
     }
   }
 
-  #onResolved(hostName: string, addresses: ReadonlyArray<string>): void {
+  #onResolved(hostName: string, addresses: ReadonlyArray<string>, at: number): void {
+    for (const address of addresses) {
+      if (this.#resolved.get(hostName)?.includes(address) !== true) this.#listedAnewAt.set(address, at)
+    }
     this.#resolved.set(hostName, addresses)
     for (const { listedIn, lookups } of this.#sources.values()) {
       if (listedIn.has(hostName)) for (const address of addresses) listedIn.set(address, lookups)
@@ -105,6 +121,11 @@ export class Experience {
   /** Whether a source has listed a member at its own address while it was one. */
   wasListed(name: string): boolean {
     return this.#listedMembers.has(name)
+  }
+
+  /** Whether discovery may have listed a name anew since some time. */
+  isListedAnew(name: string, since: number): boolean {
+    return [name, ...this.addressesOf(name)].some((each) => (this.#listedAnewAt.get(each) ?? -Infinity) >= since)
   }
 
   /** Whether a source has ever listed an address or a name. */

@@ -23,7 +23,7 @@ export class Knowledge {
 
   of(node: SimNode): Experience {
     let experience = this.#experiences.get(node)
-    if (experience === undefined) this.#experiences.set(node, (experience = new Experience()))
+    if (experience === undefined) this.#experiences.set(node, (experience = new Experience(node.state.self.name)))
     return experience
   }
 
@@ -50,7 +50,8 @@ export class Knowledge {
     const experience = this.of(node)
     if (experience.listsNow(other.address, other.state.self.name)) return true
     if (this.#plan.options === "no-exchange") return this.#listsFormerAddress(node, other)
-    return this.#plan.options === "default" && experience.listsNow(balancerAddress)
+    // Nodes find each other behind a load balancer soon after their start, and released ones don't look.
+    return this.#plan.options === "default" && !this.isReleased(other) && experience.listsNow(balancerAddress)
   }
 
   /** Whether discovery lists an address that only this other node has had, and the node has learnt its new one. */
