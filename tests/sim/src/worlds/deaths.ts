@@ -60,9 +60,21 @@ export interface Ghost {
   readonly age: number
 }
 
-/** Finds the ghosts of a world. Other faults are no excuse, except a pause of the node that is longer than promised. */
+const keyOf = (node: SimNode, dead: SimNode): string => `${node.state.self.instance} ${dead.state.self.instance}`
+
+/**
+ * Finds the ghosts of a world. Their age counts from the death, from the end of a pause of the node that is longer than
+ * promised, or from the arrival of the last packet that the dead process had sent, whichever is latest.
+ */
 export class Ghosts {
   readonly #endedAt = new Map<SimNode, number>()
+  /** When a frame of a dead process last arrived, by the instances of both. */
+  readonly #arrivedAt = new Map<string, number>()
+
+  onFrame(node: SimNode, link: number): void {
+    const far = node.ends.get(link)?.other
+    if (far?.owner.alive === false) this.#arrivedAt.set(keyOf(node, far.owner as SimNode), far.lastAt)
+  }
 
   find(world: World, knowledge: Knowledge): ReadonlyArray<Ghost> {
     const ghosts: Array<Ghost> = []
@@ -72,7 +84,8 @@ export class Ghosts {
         if (dead === undefined || dead.alive) continue
         const endedAt = this.#endedAt.get(dead) ?? world.now
         this.#endedAt.set(dead, endedAt)
-        ghosts.push({ node, dead, age: world.now - Math.max(knowledge.resumedAt(node), endedAt) })
+        const since = Math.max(endedAt, knowledge.resumedAt(node), this.#arrivedAt.get(keyOf(node, dead)) ?? 0)
+        ghosts.push({ node, dead, age: world.now - since })
       }
     }
     return ghosts

@@ -4,7 +4,7 @@ import type { World } from "../world.ts"
 import { isLive, type Seen } from "./experience.ts"
 import type { Faults } from "./faults.ts"
 import type { Knowledge } from "./knowledge.ts"
-import { hasFault, type Plan } from "./plan.ts"
+import type { Plan } from "./plan.ts"
 import { promised } from "./promise.ts"
 
 type Dial = Extract<Output, { readonly _tag: "Dial" }>
@@ -17,6 +17,9 @@ const answersLast = 62_000
 
 /** The key under which the dials of the search are counted together. */
 const searched = "former members"
+
+/** The same for checks of an address that have long stopped finding anything new. */
+const needless = "checks of a known address"
 
 /** Judges the dials of a world: whether the options allow them, and what they cost. */
 export class Dials {
@@ -48,9 +51,16 @@ export class Dials {
       const key =
         this.#isListed(node, dial) || this.#isReported(node, dial) ? `${dial.name} at ${dial.address}` : searched
       this.#counts.set(node, counts.set(key, (counts.get(key) ?? 0) + 1))
+      if (this.#isNeedless(node, dial)) counts.set(needless, (counts.get(needless) ?? 0) + 1)
       if (key === searched && this.#isTooSoon(node, last?.at)) return "too soon after the last dial of its search"
     }
     return this.#whyForbidden(node, dial)
+  }
+
+  /** Whether a node with members keeps checking for a load balancer, although it finds nothing new. */
+  #isNeedless(node: SimNode, { name }: Dial): boolean {
+    const { events, idleChecks } = this.#knowledge.of(node)
+    return name === node.state.self.name && idleChecks >= promised.idleChecks && [...events.values()].some(isLive)
   }
 
   /** Whether a dial to a member that has long been gone exceeds the budget, which also holds during faults. */
@@ -86,13 +96,6 @@ export class Dials {
     )
   }
 
-  /** Whether a node has nothing to search for: it has lost nobody, and all nodes are linked to it and answer dials. */
-  #isWhole(node: SimNode): boolean {
-    const others = this.#world.nodes.filter((other) => other !== node)
-    if (others.length === 0 || hasFault(this.#plan, "firewalled") || this.#faults.blocks.size > 0) return false
-    return this.#knowledge.lostAddresses(node) === 0 && others.every((other) => this.#knowledge.areLinked(node, other))
-  }
-
   #whyForbidden(node: SimNode, dial: Dial): string | undefined {
     const experience = this.#knowledge.of(node)
     const last = experience.events.get(dial.name ?? "")
@@ -120,8 +123,8 @@ export class Dials {
     for (const [node, counts] of this.#counts) {
       most = Math.max(most, counts.get(searched) ?? 0)
       for (const [key, count] of counts) {
-        const ofSearch = this.#isWhole(node) ? 0 : promised.searchDials
-        const allowed = ((key === searched ? ofSearch : promised.listedDials) * ms) / 60_000
+        const perMinute = key === needless ? 0 : key === searched ? promised.searchDials : promised.listedDials
+        const allowed = (perMinute * ms) / 60_000
         // A dial may fall on each end of the time, and a load balancer is checked once in ten minutes.
         if (count > allowed + 1) excess.push([node, `has dialed ${key} ${count} times in ${ms / 1_000} s`])
       }

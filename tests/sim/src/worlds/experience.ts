@@ -33,7 +33,11 @@ export class Experience {
   readonly answeredAt = new Map<string, number>()
   /** When a source last began to list each address, or a node answered there that the dial may have taken for listed. */
   readonly #listedAnewAt = new Map<string, number>()
+  /** The addresses at which another node has answered. */
+  readonly #answered = new Set<string>()
   readonly #name: string
+  /** Its checks for a load balancer since one has failed, or a node has answered that was new there or no member. */
+  idleChecks = 0
   /** Whether it has warned of a load balancer. */
   knowsBalancer = false
 
@@ -46,10 +50,16 @@ export class Experience {
     else if (input._tag === "Resolved") this.#onResolved(input.address, input.addresses, at)
     else if (input._tag === "Welcomed") {
       const { address = "", isCheck = false } = this.#dialed.get(input.dial) ?? {}
+      const last = this.events.get(input.peer.name)
+      const isMember = input.peer.name === this.#name || (last !== undefined && isLive(last))
+      const isNews = !isMember || !this.addressesOf(input.peer.name).includes(address)
+      this.idleChecks = isNews ? 0 : this.idleChecks + Number(isCheck)
       this.#note(input.peer.name, [address])
-      if (!isCheck || !this.answeredAt.has(input.peer.name)) this.#listedAnewAt.set(input.peer.name, at)
+      if (!isCheck || !this.#answered.has(address)) this.#listedAnewAt.set(input.peer.name, at)
+      if (input.peer.name !== this.#name) this.#answered.add(address)
       this.answeredAt.set(input.peer.name, at)
-    } else if (input._tag === "Authenticated") this.#note(input.peer.name, input.peer.addresses)
+    } else if (input._tag === "DialFailed" && this.#dialed.get(input.dial)?.isCheck === true) this.idleChecks = 0
+    else if (input._tag === "Authenticated") this.#note(input.peer.name, input.peer.addresses)
     for (const output of outputs) {
       if (output._tag === "Dial")
         this.#dialed.set(output.dial, { address: output.address, isCheck: output.name === this.#name })
@@ -68,13 +78,14 @@ export class Experience {
   }
 
   #onLookup(name: string, peers: ReadonlyArray<SeenPeer>, at: number): void {
-    const source = this.#sources.get(name) ?? { peers, lookups: 0, listedIn: new Map<string, number>() }
+    const source = this.#sources.get(name) ?? { peers: [], lookups: 0, listedIn: new Map<string, number>() }
     this.#sources.set(name, source)
+    const before = new Set(source.peers.map(({ address, name: node }) => `${node} ${address}`))
     source.peers = peers
     source.lookups++
     for (const peer of peers) {
       for (const each of peer.name === undefined ? this.#behind(peer) : [...this.#behind(peer), peer.name]) {
-        if ((source.listedIn.get(each) ?? -1) < source.lookups - 1) this.#listedAnewAt.set(each, at)
+        if (!before.has(`${peer.name} ${peer.address}`)) this.#listedAnewAt.set(each, at)
         source.listedIn.set(each, source.lookups)
       }
     }

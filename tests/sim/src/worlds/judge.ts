@@ -36,6 +36,7 @@ export class Judge {
     world.mayTimeOut = () => true
     world.onSteps.push((node, input, outputs) => {
       this.#knowledge.of(node).record(input, outputs, world.now)
+      if (input._tag === "Frame") this.#ghosts.onFrame(node, input.link)
       for (const output of outputs) {
         if (output._tag === "Event" && output.event._tag === "Down") {
           const verdict = judgeDown(plan, world, this.#knowledge, node, { ...output.event, at: world.now })
