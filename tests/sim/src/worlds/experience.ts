@@ -36,7 +36,7 @@ export class Experience {
   /** The addresses at which another node has answered. */
   readonly #answered = new Set<string>()
   readonly #name: string
-  /** Its checks for a load balancer since one has failed, or a node has answered that was new there or no member. */
+  /** Its checks for a load balancer since one has failed, or a node has answered that was new there or had no link. */
   idleChecks = 0
   /** Whether it has warned of a load balancer. */
   knowsBalancer = false
@@ -51,8 +51,8 @@ export class Experience {
     else if (input._tag === "Welcomed") {
       const { address = "", isCheck = false } = this.#dialed.get(input.dial) ?? {}
       const last = this.events.get(input.peer.name)
-      const isMember = input.peer.name === this.#name || (last !== undefined && isLive(last))
-      const isNews = !isMember || !this.addressesOf(input.peer.name).includes(address)
+      const isLinked = input.peer.name === this.#name || last?.member.state === "alive"
+      const isNews = !isLinked || !this.addressesOf(input.peer.name).includes(address)
       this.idleChecks = isNews ? 0 : this.idleChecks + Number(isCheck)
       this.#note(input.peer.name, [address])
       if (!isCheck || !this.#answered.has(address)) this.#listedAnewAt.set(input.peer.name, at)
