@@ -1,6 +1,7 @@
 import * as NodeName from "@gc/core/NodeName"
 import type { PeerStatus } from "@gc/core/PeerStatus"
 import { describe, expect, it } from "vitest"
+import { lineOfSummary } from "../src/internal/doctor/print.ts"
 import { linesOfPeer, recordOfPeer } from "../src/internal/doctor/printPeerStatus.ts"
 import { checkLost } from "../src/internal/doctor/runningNode.ts"
 
@@ -43,5 +44,10 @@ describe("a lost member", () => {
       { status: "ok", detail: expect.stringContaining("(b@web)") }
     ])
     expect(checkLost("a@web", peers, 100 * minutes).map(({ status }) => status)).toEqual(["ok"])
+  })
+
+  it("keeps doctor from saying that it has found no problems, as any warning does", () => {
+    const summary = lineOfSummary({ ok: true, counts: { ok: 8, warning: 1, failed: 0, skipped: 0 } })
+    expect(summary).toContain("nothing failed, but read the warnings")
   })
 })

@@ -31,7 +31,9 @@ export const lineOfSummary = ({ counts, ok }: Summary): string => {
     count(counts.warning, counts.warning === 1 ? "warning" : "warnings"),
     count(counts.skipped, "skipped")
   ]
+  const verdict =
+    counts.warning > 0 ? paint.yellow("nothing failed, but read the warnings") : paint.green("no problems found")
   return ok
-    ? `${paint.green("no problems found")} (${rest.join(", ")})`
+    ? `${verdict} (${rest.join(", ")})`
     : `${paint.red(counts.failed === 1 ? "1 problem" : count(counts.failed, "problems"))} (${rest.join(", ")})`
 }
