@@ -42,9 +42,11 @@ export class Dials {
     this.#counts.clear()
   }
 
-  /** Counts a dial. Returns the reason why it is forbidden, if it is. */
+  /** Counts a dial, unless the program has asked for it. Returns the reason why it is forbidden, if it is. */
   onDial(node: SimNode, dial: Dial): string | undefined {
-    const last = this.#knowledge.of(node).events.get(dial.name ?? "")
+    const { events, requested } = this.#knowledge.of(node)
+    if (dial.name !== undefined && requested.includes(dial.name)) return undefined
+    const last = events.get(dial.name ?? "")
     // The cost is that of former members. One that is busy or unreachable is alive, and each suspicion is worth a dial.
     if (last === undefined || !isLive(last)) {
       const counts = this.#counts.get(node) ?? new Map<string, number>()

@@ -38,6 +38,8 @@ export class Experience {
   readonly #name: string
   /** Its checks for a load balancer since one has failed, or a node has answered that was new there or had no link. */
   idleChecks = 0
+  /** The name for which each pending `connect` of the program waits, the oldest first. */
+  readonly requested: Array<string | undefined> = []
   /** Whether it has warned of a load balancer. */
   knowsBalancer = false
 
@@ -46,7 +48,8 @@ export class Experience {
   }
 
   record(input: Input, outputs: ReadonlyArray<Output>, at: number): void {
-    if (input._tag === "Look") this.#onLookup(input.source, input.peers, at)
+    if (input._tag === "Connect") this.requested.push(input.peer.name)
+    else if (input._tag === "Look") this.#onLookup(input.source, input.peers, at)
     else if (input._tag === "Resolved") this.#onResolved(input.address, input.addresses, at)
     else if (input._tag === "Welcomed") {
       const { address = "", isCheck = false } = this.#dialed.get(input.dial) ?? {}
@@ -63,6 +66,7 @@ export class Experience {
     for (const output of outputs) {
       if (output._tag === "Dial")
         this.#dialed.set(output.dial, { address: output.address, isCheck: output.name === this.#name })
+      else if (output._tag === "Connected" || output._tag === "ConnectFailed") this.requested.shift()
       else if (output._tag === "Log") this.knowsBalancer ||= output.reason === "load_balancer"
       else if (output._tag === "Event" && output.event._tag !== "NameConflict") {
         this.events.set(output.event.member.name, { ...output.event, at })
