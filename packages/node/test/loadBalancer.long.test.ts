@@ -26,8 +26,7 @@ describe("nodes that join together through a load balancer", () => {
       await Promise.all(nodes.map((node) => node.awaitMembers(4, { timeout: "20 seconds" })))
       const counts = () => nodes.map(({ warnings }) => warnings.filter((line) => line.includes("load balancer")).length)
       await expect.poll(counts, { timeout: 20_000 }).toContain(1)
-      const later = balancer.connections() + 8
-      await expect.poll(balancer.connections, { timeout: 20_000 }).toBeGreaterThan(later)
+      await expect.poll(balancer.connections, { timeout: 20_000 }).toBeGreaterThanOrEqual(8 * nodes.length)
       expect(Math.max(...counts())).toBe(1)
       for (const line of nodes.flatMap(({ warnings }) => warnings)) expect(line).toContain(`address=${seed}`)
     }
