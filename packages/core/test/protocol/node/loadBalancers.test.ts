@@ -54,14 +54,17 @@ describe("a listed address at which a node answers", () => {
     expect(node.take("Dial").filter(({ name }) => name !== undefined)).toEqual([])
   })
 
-  it("is checked six times a minute for as long as nodes answer that are no members", () => {
-    expect(answerFor(linkedThrough().node, 600, ["b@host", "a@host"])).toBe(60)
+  it("is checked four to six times a minute for as long as nodes answer that are no members", () => {
+    const checks = answerFor(linkedThrough().node, 600, ["b@host", "a@host"])
+    expect(checks).toBeGreaterThanOrEqual(40)
+    // The intervals vary, so that nodes don't stay in step with a round-robin load balancer.
+    expect(checks).toBeLessThan(55)
   })
 
   it("is checked eight more times after a check has failed", () => {
     const { link, node } = linkedThrough()
     answerFor(node, 55, ["a@host"])
-    node.passHearing(10_000, link)
+    node.passHearing(16_000, link)
     expect(node.answerDials("failed")).toMatchObject([{ name: self }])
     expect(answerFor(node, 600, ["a@host"])).toBe(8)
   })
@@ -74,7 +77,7 @@ describe("a listed address at which a node answers", () => {
     const { node } = linkedThrough()
     node.accept(peer("b@host"))
     for (const name of ["a@host", "b@host"]) node.feed({ _tag: "Disconnect", name })
-    expect(answerFor(node, 60, ["b@host", "a@host"])).toBe(6)
+    expect(answerFor(node, 60, ["b@host", "a@host"])).toBeGreaterThanOrEqual(4)
     expect(node.take("Dial")).toEqual([])
   })
 
@@ -139,7 +142,7 @@ describe("a node without members that has reached itself", () => {
   }
 
   it("keeps checking an address that it does not advertise", () => {
-    expect(answerFor(reachedItselfAt(balancer), 300, [self])).toBe(30)
+    expect(answerFor(reachedItselfAt(balancer), 300, [self])).toBeGreaterThanOrEqual(19)
   })
 
   it("takes the first other node that answers for the listed peer, and dials it", () => {
@@ -180,7 +183,7 @@ describe("the redial of a link that a load balancer has forwarded", () => {
 
   it("goes to the member's own address once the node knows of the load balancer", () => {
     const { link, node } = linkedThrough()
-    answerFor(node, 15, [self, "a@host"])
+    answerFor(node, 19, [self, "a@host"])
     node.close(link)
     expect(node.take("Dial").map(({ address }) => address)).toEqual([addressOf("a@host")])
   })
