@@ -6,7 +6,29 @@ import { show } from "../options/optionValues.ts"
 /** The time after which `lastRun` is called again, in milliseconds. It doubles, so that a slow one succeeds in the end. */
 const readTimeout = 30_000
 
-export const refuseLastRun = (value: unknown, expected: string): Effect.Effect<never, OptionInvalid> =>
+/** Where a schedule finds its last run, apart from the mark. Times are in milliseconds since 1970. */
+export interface Memory<E = never, R = never> {
+  /** Names the memory in the log. */
+  readonly source: string
+  readonly lastRun: Effect.Effect<LastRun, E, R>
+  /** Whether the leader always shows its mark, because other nodes may get nothing from `lastRun`, or an older time. */
+  readonly keepsMark: boolean
+  readonly onSuccess?: (due: number) => void
+  /** Stands in for `lastRun` in metrics and reports, if nothing is stored. */
+  readonly lastSuccess?: () => number | undefined
+}
+
+/** The memory of an app that stores each run itself. */
+export const appMemory = <E, R>(lastRun: Effect.Effect<LastRun, E, R>): Memory<E, R> => ({
+  source: "lastRun",
+  lastRun,
+  keepsMark: false
+})
+
+export const refuseLastRun = (
+  value: unknown,
+  expected = "an effect that returns the time of the last run"
+): Effect.Effect<never, OptionInvalid> =>
   Effect.fail(new OptionInvalid({ key: "lastRun", value: show(value), expected }))
 
 /** The time of the last run in milliseconds. A wrong value must not count as "never". */
@@ -18,13 +40,13 @@ const millisOf = (last: LastRun): Effect.Effect<number | undefined, OptionInvali
     : Effect.succeed(millis)
 }
 
-/** Reads the time that the app has stored, and tries again if that hangs. */
+/** Reads the stored time, and tries again if that hangs. */
 export const readLastRun = <E, R>(
   name: string,
-  lastRun: Effect.Effect<LastRun, E, R>,
+  memory: Memory<E, R>,
   timeout: number = readTimeout
 ): Effect.Effect<number | undefined, E | OptionInvalid, R> => {
-  const text = `lastRun of the schedule ${name} has not returned a time within ${timeout / 1_000} s, so no run can start; calling it again`
-  const orElse = () => Effect.andThen(Effect.logWarning(text), readLastRun(name, lastRun, 2 * timeout))
-  return Effect.timeoutOrElse(Effect.flatMap(lastRun, millisOf), { duration: timeout, orElse })
+  const text = `${memory.source} of the schedule ${name} has not returned a time within ${timeout / 1_000} s, so no run can start; calling it again`
+  const orElse = () => Effect.andThen(Effect.logWarning(text), readLastRun(name, memory, 2 * timeout))
+  return Effect.timeoutOrElse(Effect.flatMap(memory.lastRun, millisOf), { duration: timeout, orElse })
 }

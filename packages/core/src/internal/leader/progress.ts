@@ -38,8 +38,12 @@ export class Progress {
     this.#about = about
     this.#handle = handle
     this.#clock = clock
-    if (handle === undefined) return
-    runs.start(handle.context, { name: about.name })
+  }
+
+  /** Creates the metrics, once the name is known to be valid and free. */
+  start(): void {
+    if (this.#handle === undefined) return
+    runs.start(this.#handle.context, { name: this.#about.name })
     this.#setDue(0)
   }
 
