@@ -94,9 +94,10 @@ describe("leader", () => {
     const options = { cron: "* * * * *", lastRun: () => undefined }
     assert.throws(() => a.schedule("report", { ...options, cron: "often" }, () => {}), /option "cron" is "often"/)
     assert.throws(
-      () => a.schedule("report", { cron: "* * * * *" } as never, () => {}),
-      /"lastRun" is of type undefined/
+      () => a.schedule("report", { ...options, lastRun: null as never }, () => {}),
+      /"lastRun" is of type object/
     )
+    assert.throws(() => a.schedule("report", { cron: "* * * * *", store: new Map() } as never, () => {}), /"store"/)
     assert.throws(() => a.schedule("report", options, undefined as never), /third argument/)
     a.leader("report")
     assert.throws(() => a.schedule("report", options, () => {}), /no other job on this node/)
@@ -197,9 +198,7 @@ describe("schedule", () => {
   it("logs a result of lastRun that is no time, and leaves the job to other nodes", async () => {
     const a = await joinTest(settings("a"))
     a.schedule("report", { cron: "* * * * * *", lastRun: () => "yesterday" as never, settle: 0 }, () => {})
-    await until(() =>
-      a.warnings.some((line) => /no longer a candidate for report: .*"lastRun" is "yesterday"/.test(line))
-    )
+    await until(() => a.warnings.some((line) => /the job report failed.*"lastRun" is "yesterday"/.test(line)))
     await until(() => !("oldest.report" in a.self.metadata))
   })
 })
