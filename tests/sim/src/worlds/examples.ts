@@ -2,7 +2,7 @@ import { type Discovery, type Fault, type Plan, upTo } from "./plan.ts"
 
 const list = (...hosts: ReadonlyArray<number>): Discovery => ({ kind: "list", hosts, follows: true, named: false })
 
-const balancer: Discovery = { kind: "balancer" }
+const balancer = { kind: "balancer" } as const
 
 const world = (seed: number, size: number, source: Discovery, ...faults: ReadonlyArray<Fault>): Plan => ({
   seed,
@@ -51,6 +51,15 @@ export const examples: Readonly<Record<string, Plan>> = {
     { kind: "busy", at: 21_405, hosts: [1], lasts: 3_500, rests: 531 },
     { kind: "power-loss", at: 118_765, hosts: [0], lasts: 0, back: "never" }
   ),
+  "a silent death of the spokes of a busy hub": withoutExchange(
+    world(
+      1_001_372,
+      18,
+      list(0),
+      { kind: "busy", at: 20_000, hosts: [0], lasts: 4_400, rests: 300 },
+      { kind: "power-loss", at: 45_639, hosts: [5, 7], lasts: 0, back: "never" }
+    )
+  ),
   "a long pause during the dial of a dead member": {
     ...world(
       25,
@@ -66,6 +75,7 @@ export const examples: Readonly<Record<string, Plan>> = {
   ...Object.fromEntries(
     upTo(3).map((seed) => [`a start of ten nodes behind a load balancer, seed ${seed}`, world(seed, 10, balancer)])
   ),
+  "a start of four nodes behind a round-robin load balancer": world(1, 4, { ...balancer, isRoundRobin: true }),
   "a reset of a link that a load balancer has forwarded": world(2, 4, balancer, {
     kind: "reset",
     at: 30_000,

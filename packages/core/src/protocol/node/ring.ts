@@ -1,6 +1,6 @@
 import { capabilities, type Identity } from "../wire/identity.ts"
 import { limits } from "./limits.ts"
-import type { NodeState } from "./state.ts"
+import type { LinkRecord, NodeState } from "./state.ts"
 
 /**
  * The neighbours of this node in the ring, by name: the watchers receive its heartbeats, and it receives those of the
@@ -25,6 +25,13 @@ export const isInRing = ({ self }: Pick<NodeState, "self">, peer: Pick<Identity,
  * before it. `undefined` in a small cluster, where each node watches all others.
  */
 export const ringOf = (state: NodeState): Ring | undefined => (state.ring ??= arrange(state)).places
+
+/**
+ * Whether other nodes watch the member of a link, because it reports enough links for a ring. The spokes of a hub do not,
+ * and without peer exchange there is no telling.
+ */
+export const isWatchedByOthers = (link: LinkRecord | undefined): boolean =>
+  (link?.report?.peers.length ?? 0) >= limits.ringFrom
 
 /** The names of the members that expect heartbeats: the watchers of this node, and all outside of the ring. */
 export const heartbeatReceivers = (state: NodeState): ReadonlyArray<string> => (state.ring ??= arrange(state)).receivers

@@ -199,10 +199,15 @@ describe("a member that does not answer a probe", () => {
 })
 
 describe("a member that this node does not watch", () => {
-  /** The time for which this node runs until it probes that member. After each second, it pauses for `pause` milliseconds. */
-  const probedAfter = (pause: number): number => {
+  /**
+   * The time for which this node runs until it probes that member, which has reported `links` links. After each second, this
+   * node pauses for `pause` milliseconds.
+   */
+  const probedAfter = (pause: number, links = 16): number => {
     const ring = heardFromAll()
-    const { node } = ring
+    const { neighbours, node } = ring
+    const peers = neighbours.slice(0, links).map(({ instance, name }) => peer(name, { instance }))
+    if (links > 0) node.frame(neighbours[16]!.link, { _tag: "Peers", peers })
     const start = node.now
     while (!run(ring, 1_000, []).probed.includes(16)) {
       if (pause === 0) continue
@@ -220,6 +225,11 @@ describe("a member that this node does not watch", () => {
   it("is probed less often while this node is overloaded, but within 30 s", () => {
     expect(probedAfter(500)).toBeGreaterThan(20_000)
     expect(probedAfter(500)).toBeLessThanOrEqual(30_000)
+  })
+
+  it.for([0, 15])("is probed on time by an overloaded node if it reports %i links, too few for a ring", (links) => {
+    // Pauses take up at least a third of the ten seconds.
+    expect(probedAfter(500, links)).toBeLessThanOrEqual(8_000)
   })
 })
 
