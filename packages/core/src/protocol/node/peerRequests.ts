@@ -45,13 +45,16 @@ export const onDigest = (state: NodeState, link: LinkRecord, digest: string, now
   if (state.current.size < limits.longList) tickBy(state, now, now)
 }
 
-/** Takes a known list for that of a neighbour if it has the digest that the neighbour has sent. */
+/**
+ * Takes a known list for that of a neighbour if it has the digest that the neighbour has sent. Otherwise its last list is
+ * outdated, and expires: where many lists differ, its turn may be minutes away, and its dead members would be dialed until then.
+ */
 export const resolveDigest = (state: NodeState, link: LinkRecord, now: number): void => {
   if (link.receivedDigest === undefined) return
   ownDigest(state)
   const report = state.reports.get(link.receivedDigest)
-  if (report === undefined) return
-  link.receivedDigest = undefined
+  if (report !== undefined) link.receivedDigest = undefined
+  else if (now < link.requestPeersAt + limits.candidateLifetime) return
   setReport(state, link, report, now)
 }
 
