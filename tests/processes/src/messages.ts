@@ -73,8 +73,8 @@ export interface Usage {
   readonly writes: number
   /** AUTH frames sent: the handshakes that this process began and that reached this step. */
   readonly handshakes: number
-  /** META frames sent: one for each link. */
-  readonly links: number
+  /** The number of links that this process has dialed, by `host:port`. */
+  readonly dialedLinks: Readonly<Record<string, number>>
   /** The time of the last new link to each host. */
   readonly linkedAt: Readonly<Record<string, number>>
   /** Members that were declared down because they answered no knock. */

@@ -1,4 +1,5 @@
 /** The resources that this process has used, and the frames that it has sent. */
+import type { Address } from "@gc/core/Address"
 import * as Transport from "@gc/core/Transport"
 import { now } from "@gc/harness/clock"
 import type { NonEmptyReadonlyArray } from "effect/Array"
@@ -13,11 +14,17 @@ const [authFrame, metaFrame] = [0x03, 0x10]
 /** The length of the length prefix. */
 const prefixBytes = 4
 
-const sent = { frames: 0, frameBytes: 0, writes: 0, handshakes: 0, links: 0 }
+const sent = { frames: 0, frameBytes: 0, writes: 0, handshakes: 0 }
+
+const dialedLinks: Record<string, number> = {}
 
 const linkedAt: Record<string, number> = {}
 
-const count = (batch: NonEmptyReadonlyArray<Transport.OutboundFrame>, host: string): void => {
+const count = (
+  batch: NonEmptyReadonlyArray<Transport.OutboundFrame>,
+  host: string,
+  dialed: Address | undefined
+): void => {
   sent.writes++
   for (const frame of batch) {
     const head = frame instanceof Uint8Array ? frame : frame[0]
@@ -28,20 +35,24 @@ const count = (batch: NonEmptyReadonlyArray<Transport.OutboundFrame>, host: stri
     }
     if (head[0] === authFrame) sent.handshakes++
     if (head[0] === metaFrame) {
-      sent.links++
+      if (dialed !== undefined) {
+        const key = `${dialed.host}:${dialed.port}`
+        dialedLinks[key] = (dialedLinks[key] ?? 0) + 1
+      }
       linkedAt[host] = now()
     }
   }
 }
 
-const countConnection = (connection: Transport.Connection): Transport.Connection => ({
+const countConnection = (connection: Transport.Connection, dialed?: Address): Transport.Connection => ({
   ...connection,
   send: (batch) =>
     Effect.tap(connection.send(batch), () =>
       Effect.sync(() =>
         count(
           batch,
-          Option.getOrElse(connection.remoteHost, () => "")
+          Option.getOrElse(connection.remoteHost, () => ""),
+          dialed
         )
       )
     )
@@ -64,6 +75,7 @@ export const usage: Effect.Effect<Usage> = Effect.map(Metric.snapshot, (metrics)
     cpuMillis: (user + system) / 1_000,
     rssBytes: process.memoryUsage.rss(),
     ...sent,
+    dialedLinks,
     linkedAt,
     gone,
     junk

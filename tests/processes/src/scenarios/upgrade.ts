@@ -33,9 +33,11 @@ export const startReleased = (fleet: NodeFleet, slots: ReadonlyArray<Slot>, rele
     { concurrency: "unbounded", discard: true }
   )
 
-/** The number of links that these nodes have made. */
-const linksOf = (fleet: NodeFleet, members: ReadonlyArray<NodeProcess>) =>
-  Effect.map(fleet.readUsage(members), () => members.reduce((sum, { usage }) => sum + (usage?.links ?? 0), 0))
+/** The number of links that some nodes have dialed to others. */
+const linksDialed = (from: ReadonlyArray<NodeProcess>, to: ReadonlyArray<Slot>): number =>
+  from
+    .flatMap(({ usage }) => to.map(({ host, port }) => usage?.dialedLinks[`${host}:${port}`] ?? 0))
+    .reduce((sum, links) => sum + links, 0)
 
 /**
  * Upgrades a cluster with nodes of all releases one by one. After half of them, all nodes broadcast on many channels, and a node joins
@@ -51,7 +53,15 @@ export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: 
   const first = yield* restartAll(fleet, "Left", progress, slots.slice(0, half))
 
   const [upgraded, released] = [fleet.live.slice(0, half), fleet.live.slice(half)]
-  const links = yield* linksOf(fleet, released)
+  // Links to the newcomer are left out: if both ends dial at the same time, they make two and keep one.
+  const linksOfReleased = Effect.map(
+    fleet.readUsage([...upgraded, ...released]),
+    () => linksDialed(released, slots) + linksDialed(upgraded, slots.slice(half))
+  )
+  const links = yield* linksOfReleased
+  if (links < upgraded.length * released.length) {
+    return yield* new HarnessError({ what: `counted only ${links} links of released nodes` })
+  }
   progress(`broadcasts on ${channels} channels`)
   yield* fleet.openChannels(channels)
   yield* fleet.broadcast("hello")
@@ -63,9 +73,7 @@ export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: 
     bothWays(pairs([newcomer], members)).every(({ observer, subject }) => sees(observer, subject))
   yield* fleet.expect(`${numbered.name} at the upgraded nodes`, () => isKnown(upgraded))
   yield* Effect.sleep(settleMillis)
-  // Released nodes that can read the name have a link to the newcomer.
-  const readers = released.filter((each) => sees(each, newcomer))
-  const lost = (yield* linksOf(fleet, released)) - links - readers.length
+  const lost = (yield* linksOfReleased) - links
   // More channels than the links to nodes of the first release have room for: they get new links.
   yield* fleet.openChannels(100)
   yield* fleet.broadcast("more", upgraded)
