@@ -1,5 +1,8 @@
+import { once } from "node:events"
 import { readdirSync, readFileSync } from "node:fs"
-import { afterEach, assert, beforeEach, describe, it } from "vitest"
+import { createServer } from "node:http"
+import type { AddressInfo } from "node:net"
+import { afterEach, assert, beforeEach, describe, it, onTestFinished } from "vitest"
 import { Place } from "./support/program.ts"
 
 let place: Place
@@ -28,6 +31,12 @@ const plain = (options: string): string => `
     kind: "discovery", key: "registry", plain: 2, options: ${options}, open: () => ({ announce() {}, withdraw() {}, list })
   }`
 
+const list = `
+  export const plugin = {
+    kind: "discovery", key: "cloud", plain: 2, announces: false, options: { url: { type: "text", description: "The URL." } },
+    open: ({ url }) => ({ list: async (cluster, { signal }) => (await fetch(url, { signal })).json() })
+  }`
+
 const configured = (discovery: object): void => {
   place.write("gc.json", { cluster: "orders", node: "a@127.0.0.1", cookie, discovery })
 }
@@ -54,6 +63,35 @@ describe("a plugin of another package", () => {
     assert.strictEqual(check.code, 0, check.stderr)
     assert.notInclude(check.stdout, "sesame")
     assert.include(discover.stdout, "127.0.0.1:5001")
+  })
+
+  it("can be a list without dependencies, through which start, members and doctor find a node", async () => {
+    let entries: ReadonlyArray<unknown> = []
+    const api = createServer((_request, response) => response.end(JSON.stringify(entries)))
+    await once(api.listen(0, "127.0.0.1"), "listening")
+    onTestFinished(() => api.close().closeAllConnections())
+    place.install("cloud", list)
+    const cloud = { package: "cloud", url: `http://127.0.0.1:${(api.address() as AddressInfo).port}` }
+    const transport = { tcp: { host: "127.0.0.1", port: 0 } }
+    place.write("gc.json", { cluster: "orders", cookie, transport, discovery: { cloud } })
+    const start = (name: string) => place.start(["start", "--json"], { GC_NODE_NAME: name })
+
+    const { addresses } = await start("a@127.0.0.1").event("started", "a@127.0.0.1")
+    entries = [{ addresses: [String(addresses).replace("tls://", "")] }]
+    await start("b@127.0.0.1").event("up", "a@127.0.0.1")
+    const [members, doctor] = await Promise.all([place.run(["members"]), place.run(["doctor"])])
+    assert.match(members.stdout, /^b@127\.0\.0\.1 +alive/m)
+    assert.strictEqual(doctor.code, 0, doctor.stdout)
+    assert.match(doctor.stdout, /^ok +peer +.*\(cloud\)/m)
+
+    entries = ["127.0.0.1:4370"]
+    assert.match((await place.run(["doctor"])).stdout, /^FAILED +discovery +cloud: .*list\(\) returned no valid entry/m)
+  }, 60_000)
+
+  it("is refused with the steps to convert it, if it has the form that only join() accepts", async () => {
+    place.install("file", 'export const plugin = { kind: "discovery", key: "file", plain: 1, async *looks() {} }')
+    configured({ file: { package: "file" } })
+    assert.match(await refused(), /cannot use the package file: .* only join\(\) .* set plain: 2 and announces: false/)
   })
 
   it("is resolved next to the configuration file first, then in the working directory; relative paths work, too", async () => {

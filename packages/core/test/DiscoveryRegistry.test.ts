@@ -318,7 +318,7 @@ describe("a registry that is written with promises", () => {
     ["throws", throwing(new Error("no such page")), /: no such page$/],
     ["rejects with nothing", () => Promise.reject(), /: undefined$/],
     ["quotes a secret", throwing(new Error("sesame is wrong")), /: <redacted> is wrong$/],
-    ["quotes a whole response", throwing(`\n${"x".repeat(9_999)}`), /: \\u000ax{999}$/],
+    ["quotes a whole response", throwing(`<p>\r\n${"x".repeat(9_999)}`), /: <p> x{995}$/],
     ["throws an unreadable error", throwing(Object.assign(new Error(), { message: {} })), /^! discovery book: /],
     ["hangs", never, /: no answer within 5000 ms$/]
   ])("only fails an operation that %s", ([, work, message]) =>
@@ -343,6 +343,7 @@ describe("a registry that is written with promises", () => {
     ["list returns no array", () => ({ ...client, list: () => ({}) }), "list() returned an object: expected an array"],
     ["open throws", throwing(new Error("sesame is no URL")), "the source stopped working: <redacted> is no URL"],
     ["open returns nothing", () => {}, 'the result of open() has no function "announce"'],
+    ["open returns only list", () => ({ list: () => [] }), "if the plugin only reads a list, give it announces: false"],
     ["open omits a function", () => ({ ...client, list: 1 }), 'no function "list"; open() must return the functions'],
     ["open is async and rejects", () => Promise.reject(new Error("late")), "must return its functions, not a promise"]
   ])("says so if %s", ([, open, message]) => Effect.map(runPlugin(open), ({ last }) => assert.include(last(), message)))

@@ -17,3 +17,21 @@ export const printable = (text: string): string =>
     /[\p{Cc}\p{Zl}\p{Zp}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
   )
+
+/**
+ * Escapes a message like `printable`, but joins its lines with spaces. Use it for errors that have several lines, such as
+ * those of a schema.
+ *
+ * @category conversions
+ * @since 0.2.0
+ */
+export const oneLine = (text: string): string =>
+  printable(
+    text.includes("\n")
+      ? text
+          .split("\n")
+          .map((line) => line.trim())
+          .filter((line) => line !== "")
+          .join(" ")
+      : text
+  )

@@ -8,7 +8,7 @@ import type { Peer } from "../../Peer.ts"
 /** The maximum number of entries of one cluster. */
 export const maxEntries = 4_096
 
-const maxAddresses = 8
+export const maxAddresses = 8
 
 /** The maximum length of an instance, a name or an address. Nodes don't write longer ones. */
 const maxLength = 256
@@ -24,7 +24,7 @@ export const entryOf = ({ addresses, cluster, instance, name }: LocalNode): OwnE
 const isText = (value: unknown): value is string => typeof value === "string" && value.length <= maxLength
 
 /** Skips the addresses that can't be dialled, because a later release may write them in a new format. */
-const peersOf = (name: unknown, addresses: unknown): ReadonlyArray<Peer> => {
+export const peersOf = (name: unknown, addresses: unknown): ReadonlyArray<Peer> => {
   const node = isText(name) ? Result.getOrUndefined(NodeName.parse(name)) : undefined
   if ((name !== undefined && name !== null && node === undefined) || !Array.isArray(addresses)) return []
   return addresses.slice(0, maxAddresses).flatMap((text: unknown) => {
