@@ -1,6 +1,6 @@
+import { decodeError } from "@gc/core/unstable/ProcedureFormat"
 import { describe, expect, it } from "vitest"
 import { z } from "zod"
-import { decodeError } from "../src/internal/remoteError.ts"
 import { simulate } from "./support/simulated.ts"
 
 const textOf = (depth: number) => `${"[".repeat(depth)}${"]".repeat(depth)}`

@@ -1,9 +1,9 @@
+import { decodeError } from "@gc/core/unstable/ProcedureFormat"
 import type { Cluster, RemoteError } from "@gc/node"
 import type { TestClusterOptions } from "@gc/node/testing"
 import { Socket } from "node:net"
 import { Readable } from "node:stream"
 import { describe, expect, it } from "vitest"
-import { decodeError } from "../src/internal/remoteError.ts"
 import { simulate } from "./support/simulated.ts"
 
 const start = async (options?: TestClusterOptions) => {

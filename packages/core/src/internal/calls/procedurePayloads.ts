@@ -1,8 +1,4 @@
-/** The payloads of calls (GC/1 section 11.2). */
-import { type Decoded, fromJson, jsonOf } from "./codecs.ts"
-
-/** The prefix of served names in the metadata. */
-export const prefix = "call."
+/** The requests and answers of procedures (GC/1 section 11.2). */
 
 /** The first byte of an answer. */
 export const outcome = { value: 0, error: 1 } as const
@@ -17,17 +13,32 @@ export interface Head {
   readonly stream?: true | undefined
 }
 
-interface Request {
+export interface Request {
   readonly message: unknown
   readonly headers: Readonly<Record<string, string>>
   readonly isStream: boolean
 }
 
-/** Encodes a message or a result. `undefined` is empty. */
-export const encode = (value: unknown): string => (value === undefined ? "" : jsonOf(value))
+/** An upper bound on the size of an answer's header, in bytes. */
+export const answerOverhead = 32
 
-export const decode = (body: Uint8Array): Decoded<unknown> =>
-  body.length === 0 ? { value: undefined } : fromJson(body)
+/** The detail of the refusal that a caller gets for a stream that it hasn't asked for. */
+export const unexpectedStream = "the answer is a stream; read it with cluster.stream()"
+
+const utf8 = new TextDecoder("utf-8", { fatal: true })
+
+/** Reads a message, a result, an error or a part. An empty body stands for `undefined`. */
+export const decode = (body: Uint8Array): { readonly value: unknown } | { readonly why: string } => {
+  try {
+    return { value: body.length === 0 ? undefined : JSON.parse(utf8.decode(body)) }
+  } catch {
+    return { why: "it is not valid JSON" }
+  }
+}
+
+/** Reads the value or the error of an answer. */
+export const decodeAnswer = (first: number, body: Uint8Array): ReturnType<typeof decode> =>
+  first > outcome.error ? { why: `it has the unknown outcome ${first}` } : decode(body)
 
 export const isHeaders = (given: unknown): given is Headers =>
   typeof given === "object" &&
@@ -35,11 +46,12 @@ export const isHeaders = (given: unknown): given is Headers =>
   !(Symbol.iterator in given) &&
   Object.values(given).every((value) => typeof value === "string" || value === undefined)
 
-/** Whether a server that publishes a name with this value reads a head. */
-export const readsHeads = (version: string): boolean => Number(version) >= 3
-
 /** Writes `01 · JSON · 0a`. No JSON text begins with the first byte, and `JSON.stringify` never writes the last. */
 export const encodeHead = (head: Head): string => `\u0001${JSON.stringify(head)}\n`
+
+/** Puts the head before the message, unless the server publishes its name with a value that says that it can't read one. */
+export const requestFor = (version: string, head: string, message: string): string =>
+  head !== "" && Number(version) >= 3 ? head + message : message
 
 const noHeaders: Request["headers"] = Object.freeze({})
 
@@ -49,7 +61,7 @@ export const decodeRequest = (body: Uint8Array): Request | string => {
   const message = decode(start === 0 ? body : body.subarray(start))
   if ("why" in message) return message.why
   if (start === 0) return { message: message.value, headers: noHeaders, isStream: false }
-  const head = fromJson(body.subarray(1, start))
+  const head = decode(body.subarray(1, start))
   if ("why" in head) return head.why
   const { headers, stream } = Object(head.value) as Head
   return {

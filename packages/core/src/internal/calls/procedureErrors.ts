@@ -1,0 +1,64 @@
+/** The errors in the answers of procedures (GC/1 section 11.2). */
+
+/** The maximum number of errors in an answer: the handler's, its causes, and those of an `AggregateError`. */
+export const maxErrors = 8
+
+/** The maximum number of characters in one stack, and in the JSON of all fields of one error. */
+export const maxText = 4_096
+
+/** The maximum number of issues that the error about an input lists. */
+const maxIssues = 20
+
+/** The maximum number of characters that a message takes from the complaint of a schema. */
+export const maxReason = 1_000
+
+/** Returns the error for an input that doesn't match the schema of its procedure. */
+export const inputInvalid = (
+  name: string,
+  why: string,
+  issues: ReadonlyArray<unknown> = []
+): Error & { readonly code: string; readonly issues: ReadonlyArray<unknown> } => {
+  const error = new Error(`the input of "${name}" does not match its schema: ${why.slice(0, maxReason)}`)
+  return Object.assign(error, { code: "InputInvalid", issues: issues.slice(0, maxIssues) })
+}
+
+/** Where an error came from. */
+export interface Origin {
+  readonly node: string
+  readonly call: string
+}
+
+/** Returns the line that stands for a call in the stack of an error. */
+export const callFrame = ({ call, node }: Origin): string => `    at call "${call}"${node && ` on ${node}`}`
+
+/** The errors that have come from another handler, with their fields. */
+const received = new WeakMap<object, object>()
+
+/** Returns the fields that an error has arrived with, so that a handler that rethrows it can pass them on. */
+export const receivedFields = (error: object): object => received.get(error) ?? {}
+
+/**
+ * Accepts only strings as name and message, and strings or numbers as code, because converting another value can throw.
+ *
+ * The fields go under `remote`, which isn't enumerable. Web frameworks act on a `statusCode` of the error itself, and apps send errors to
+ * their clients as JSON.
+ */
+export const decodeError = (given: unknown, origin: Origin, budget = { left: maxErrors }): Error => {
+  const { cause, code, errors, fields, message, name, stack } = Object(given) as Record<string, unknown>
+  const text = typeof message === "string" ? message : ""
+  budget.left--
+  const inner = (each: unknown): ReadonlyArray<Error> => (budget.left > 0 ? [decodeError(each, origin, budget)] : [])
+  const [options] = cause === undefined ? [] : inner(cause).map((each) => ({ cause: each }))
+  const error = Array.isArray(errors)
+    ? new AggregateError(errors.flatMap(inner), text, options)
+    : new Error(text, options)
+  Object.assign(
+    error,
+    typeof name === "string" && { name },
+    (typeof code === "string" || typeof code === "number") && { code }
+  )
+  error.stack = typeof stack === "string" ? stack : String(error)
+  const own = typeof fields === "object" && fields !== null ? fields : {}
+  received.set(error, own)
+  return Object.defineProperty(error, "remote", { value: { ...own, ...origin }, writable: true, configurable: true })
+}

@@ -1,0 +1,71 @@
+/** The streams of procedures (GC/1 section 11.2). */
+import { answerOverhead } from "./procedurePayloads.ts"
+import type { Served } from "./served.ts"
+
+/** A handler isn't asked for another item while this many items, or this many characters of them, are waiting to be sent. */
+const maxItems = 256
+const maxLength = 64 * 1_024
+
+/** Why a caller can't read a part. */
+export const unreadablePart = "a part is not a JSON array, or came before the previous one was confirmed"
+
+/** Sends items as parts, each a JSON array. Only one part is in flight, because a broken link may lose it. */
+export class Parts {
+  readonly #call: Served
+  readonly #maxLength: number
+  #batch: Array<string> = []
+  #length = 0
+  #isInFlight = false
+  #wake = (): void => {}
+
+  constructor(call: Served, maxMessageSize: number) {
+    this.#call = call
+    // A character takes up to three bytes, and each item a comma.
+    this.#maxLength = Math.min(maxLength, Math.floor((maxMessageSize - answerOverhead - maxItems - 2) / 3))
+    call.onMore = () => {
+      this.#isInFlight = false
+      this.#flush()
+      this.wake()
+    }
+  }
+
+  /** Whether the answer has to wait, because the caller hasn't confirmed all items. */
+  get isPending(): boolean {
+    return this.#call.isOpen && this.#isInFlight
+  }
+
+  get isFull(): boolean {
+    return this.#batch.length >= maxItems || (this.#batch.length > 0 && this.#length >= this.#maxLength)
+  }
+
+  /** Whether an item may join the batch. A large item goes alone, so that the others can't push it over `maxMessageSize`. */
+  fits(json: string): boolean {
+    return this.#batch.length === 0 || this.#length + json.length <= this.#maxLength
+  }
+
+  add(json: string): void {
+    this.#batch.push(json)
+    this.#length += json.length
+    this.#flush()
+  }
+
+  /** Calls `resume` when the caller confirms the part in flight, or at `wake`. If the call has ended, it doesn't wait. */
+  awaitConfirmation(resume: () => void): void {
+    if (this.#call.isOpen) this.#wake = resume
+    else resume()
+  }
+
+  /** Ends the wait for a confirmation. Call it when the call is cancelled. */
+  wake(): void {
+    this.#wake()
+  }
+
+  #flush(): void {
+    if (this.#isInFlight || this.#batch.length === 0) return
+    const part = `[${this.#batch.join(",")}]`
+    this.#isInFlight = true
+    this.#batch = []
+    this.#length = 0
+    this.#call.part(part)
+  }
+}
