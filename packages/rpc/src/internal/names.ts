@@ -1,18 +1,24 @@
 import { ChannelError, ChannelUnavailable } from "@gc/core/ChannelError"
+import { aProcedureName, groupPrefix, isProcedureName, prefix } from "@gc/core/unstable/ProcedureFormat"
 import * as Effect from "effect/Effect"
 
 /** A key of metadata has 64 characters at most. */
 const syntax = /^[A-Za-z0-9_.-]{1,60}$/
 
-const prefix = "rpc."
-
-/** Returns the key of a served name in the metadata of its servers. */
-export const keyOf = (served: string): Effect.Effect<string, ChannelError> => {
-  if (syntax.test(served)) return Effect.succeed(prefix + served)
-  const detail = `the name of an RPC group is ${JSON.stringify(served)}: expected 1 to 60 letters, digits, "_", "." or "-"`
-  return Effect.fail(
-    new ChannelError({ channel: String(served), node: "", reason: new ChannelUnavailable({ detail }) })
-  )
+const invalid = (what: string, name: string, expected: string): Effect.Effect<never, ChannelError> => {
+  const detail = `${what} is ${JSON.stringify(name)}: expected ${expected}`
+  return Effect.fail(new ChannelError({ channel: String(name), node: "", reason: new ChannelUnavailable({ detail }) }))
 }
 
-export const servedOf = (key: string): string => key.slice(prefix.length)
+/** Returns the key of a group in the metadata of its servers. */
+export const keyOf = (served: string): Effect.Effect<string, ChannelError> =>
+  syntax.test(served)
+    ? Effect.succeed(groupPrefix + served)
+    : invalid("the name of an RPC group", served, '1 to 60 letters, digits, "_", "." or "-"')
+
+/** Returns the key of a procedure in the metadata of its servers. */
+export const procedureKeyOf = (tag: string): Effect.Effect<string, ChannelError> =>
+  isProcedureName(tag) ? Effect.succeed(prefix + tag) : invalid("the tag of a procedure", tag, aProcedureName)
+
+/** Returns the name in a key of either kind. */
+export const servedOf = (key: string): string => key.slice(key.indexOf(".") + 1)

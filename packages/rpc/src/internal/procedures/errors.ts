@@ -1,0 +1,95 @@
+/**
+ * Translates between the failures of Effect and the errors of procedures.
+ *
+ * JavaScript tells errors apart by their `code` or their `name`, and Effect by their `_tag`. A declared error therefore
+ * travels with its tag in both places, and with its encoded form as `fields`. A defect has the field `defect`, so that a
+ * caller doesn't mistake an error that a handler has passed to `Effect.orDie` for the declared error of that name.
+ */
+import {
+  callFrame,
+  decodeError,
+  inputInvalid,
+  maxReason,
+  maxText,
+  type Origin
+} from "@gc/core/unstable/ProcedureFormat"
+import * as Cause from "effect/Cause"
+import * as Effect from "effect/Effect"
+import * as Option from "effect/Option"
+import * as Predicate from "effect/Predicate"
+import type * as Schema from "effect/Schema"
+import * as SchemaIssue from "effect/SchemaIssue"
+import { type Codec, reasonOf, write } from "./codecs.ts"
+
+/** An error as it travels. */
+export interface WireError {
+  readonly message: string
+  readonly name?: string | undefined
+  readonly code?: string | undefined
+  readonly stack?: string | undefined
+  readonly fields: object
+}
+
+const describeDeclared = (error: unknown, json: unknown): WireError => {
+  const fields = Predicate.isObject(json) ? json : { value: json ?? null }
+  const tag = "_tag" in fields && typeof fields._tag === "string" ? fields._tag : undefined
+  const { message } = Object(error) as { readonly message?: unknown }
+  const text = typeof message === "string" && message !== "" ? message : write(json).slice(0, maxReason)
+  return { name: tag, code: tag, message: text, fields }
+}
+
+const describeDefect = (cause: Cause.Cause<unknown>): WireError => {
+  const error = Cause.hasDies(cause) ? Cause.prettyErrors(cause)[0] : undefined
+  const message = error?.message ?? "the handler was interrupted"
+  return { name: error?.name, message, stack: error?.stack?.slice(0, maxText), fields: { defect: true } }
+}
+
+/** Describes the failure of a handler. It fails if the RPC doesn't declare the handler's error. */
+export const describeFailure = (
+  codec: Codec,
+  cause: Cause.Cause<unknown>
+): Effect.Effect<WireError, Schema.SchemaError> =>
+  Option.match(Cause.findErrorOption(cause), {
+    onNone: () => Effect.sync(() => describeDefect(cause)),
+    onSome: (error) => Effect.map(codec.encode(error), (json) => describeDeclared(error, json))
+  })
+
+const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
+
+/** Describes an input that the schema has rejected, in the same way as `@gc/node`. */
+export const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError>): WireError => {
+  const found = Option.map(Cause.findErrorOption(cause), ({ issue }) => issuesOf(issue).issues)
+  const { code, issues, message, name } = inputInvalid(tag, reasonOf(cause), Option.getOrUndefined(found))
+  return { name, code, message, fields: { issues } }
+}
+
+/** Writes an error. If that takes more than `maxBytes`, the caller gets only its name, its code and the start of its message. */
+export const writeError = (error: WireError, maxBytes: number): string => {
+  const whole = write(error)
+  if (Buffer.byteLength(whole) <= maxBytes) return whole
+  const { code, message, name } = error
+  return write({ name, code, message: message.slice(0, maxReason), fields: { defect: true } })
+}
+
+/** Returns the values that a declared error may be decoded from, starting with the most exact. */
+const candidatesOf = (json: unknown): ReadonlyArray<unknown> => {
+  const { code, fields, message, name } = Object(json) as Record<string, unknown>
+  const own = Predicate.isObject(fields) ? fields : undefined
+  if (own?.["defect"] === true && Object.keys(own).length === 1) return []
+  const fromJavaScript = [code, name].map((_tag) => ({ _tag, message, code, ...own }))
+  if (own === undefined) return fromJavaScript
+  if (name !== undefined || code !== undefined) return "_tag" in own ? [own, ...fromJavaScript] : fromJavaScript
+  return Object.keys(own).join() === "value" ? [own["value"], own] : [own]
+}
+
+/** Fails with the declared error that an answer stands for, or else dies with an error that says where it came from. */
+export const failWith = (codec: Codec, json: unknown, origin: Origin): Effect.Effect<never, unknown> =>
+  candidatesOf(json).reduceRight<Effect.Effect<never, unknown>>(
+    (otherwise, candidate) =>
+      Effect.matchCauseEffect(codec.decode(candidate), { onSuccess: Effect.fail, onFailure: () => otherwise }),
+    Effect.suspend(() => {
+      const error = decodeError(json, origin)
+      error.stack = `${error.stack}\n${callFrame(origin)}`
+      return Effect.die(error)
+    })
+  )
