@@ -100,8 +100,17 @@ export const mistakes = [
   [named("rpc"), "Keep the schemas on both ends compatible, and give each struct in a union a tag."],
   [
     named("rpc"),
-    "Don't use this package to call a function that `@gc/node` serves. The two kinds of call can't reach each other."
+    "Use `@gc/rpc/Procedures` for calls to or from `@gc/node`. `ClusterRpc` has a format of its own, which only `ClusterRpc` can call."
   ],
+  [
+    named("reactivity"),
+    "Use `Reactivity.stream` instead of `sql.reactive`, because the layers of Effect's SQL clients have a private `Reactivity`."
+  ],
+  [
+    named("reactivity"),
+    "In a transaction, call `Reactivity.mutation`. A service that you yielded before the transaction invalidates before the commit."
+  ],
+  [named("reactivity"), "Use strings and numbers as keys, because the hash of an object can differ between nodes."],
   [
     named("effect-cluster"),
     "Store any state that has to last. An entity loses its memory when it moves to another node."
