@@ -7,6 +7,7 @@ import type { Plugins } from "../../Plugin.ts"
 import { trimText } from "../options/freeText.ts"
 import { unknownOption } from "../options/optionSentence.ts"
 import { asFlag, asNumber } from "../options/optionValues.ts"
+import { readVariable } from "../options/variables.ts"
 import { expectedOf, fieldsOf, holdsSecret, itemOf, type Kind, kindsOf } from "./schemaFacts.ts"
 import { placesOf } from "./fileSchema.ts"
 
@@ -92,21 +93,13 @@ const unreadable = (path: string, { message }: ConfigProvider.SourceError): Conf
   return new ConfigurationError({ reason: new FileUnreadable({ path, detail: message, remedy }) })
 }
 
-/** Reads a variable from Effect's `ConfigProvider`. Returns `undefined` if it is missing or empty, with or without quotes. */
-const readVariable = (name: string): Effect.Effect<string | undefined, ConfigurationError> =>
-  Effect.gen(function* () {
-    const provider = yield* ConfigProvider.ConfigProvider
-    const node = yield* provider.load([name])
-    return node?.value === undefined || trimText(node.value) === "" ? undefined : node.value
-  }).pipe(Effect.mapError((error) => unreadable(name, error)))
-
 /** Reads all variables by name. */
 export const readEnvironment = (variables: ReadonlyArray<Variable>): Effect.Effect<Environment, ConfigurationError> =>
   Effect.gen(function* () {
     const values: Array<Environment["values"][number]> = []
     const problems: Array<Problem> = []
     for (const variable of variables) {
-      const text = yield* readVariable(variable.name)
+      const text = yield* Effect.mapError(readVariable(variable.name), (error) => unreadable(variable.name, error))
       if (text === undefined) continue
       const read = valueOf(variable.ast, isVerbatim(variable) ? text : trimText(text))
       if (read !== undefined) values.push({ variable, value: read.value })

@@ -1,5 +1,5 @@
 import { type Cookie, parseCookie } from "../../protocol/handshake/keys.ts"
-import { type Parsed, parsed, refused } from "../../protocol/wire/bytes.ts"
+import { constantTimeEqual, type Parsed, parsed, refused } from "../../protocol/wire/bytes.ts"
 import { decodeText, trimText } from "./freeText.ts"
 
 /** The expected value of a cookie, for errors. */
@@ -14,8 +14,10 @@ export interface CookieOfText {
   readonly warning?: string
 }
 
-const isSame = (one: Cookie, other: Cookie): boolean =>
-  one._tag === "Passphrase" && other._tag === "Passphrase" ? one.text === other.text : one._tag === other._tag
+export const isSameCookie = (one: Cookie, other: Cookie): boolean =>
+  one._tag === "Passphrase"
+    ? other._tag === "Passphrase" && one.text === other.text
+    : other._tag === "Raw" && constantTimeEqual(one.bytes, other.bytes)
 
 const paddedWarning =
   "the whitespace or quotes around the cookie are treated as part of it, because it would be too short without them; nodes whose cookie lacks them cannot connect, so replace it with a longer cookie"
@@ -33,7 +35,7 @@ export const parseCookieText = (text: string, written = text): Parsed<CookieOfTe
   const cookie = parseCookie(trimmed)
   const asWritten = parseCookie(written)
   if (!cookie.ok) return asWritten.ok ? parsed({ cookie: asWritten.value, warning: paddedWarning }) : cookie
-  const hasOther = asWritten.ok && !isSame(cookie.value, asWritten.value)
+  const hasOther = asWritten.ok && !isSameCookie(cookie.value, asWritten.value)
   return parsed({
     cookie: cookie.value,
     ...(hasOther && { asWritten: asWritten.value }),

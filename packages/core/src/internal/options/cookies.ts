@@ -22,6 +22,8 @@ type Read<A> = Result.Result<A, Instead>
 /** The label of a cookie without one. */
 const defaultLabel = "k0"
 
+export const defaultCookieFile = "~/.gc.cookie"
+
 const oneOrTwo = "a string, a Redacted string, or a list of one or two { label, cookie } with different labels"
 
 /** Refuses a value. `value` must describe it without showing it. */
@@ -68,7 +70,7 @@ const fail = (reason: ClusterError["reason"]): Effect.Effect<never, ClusterError
 
 /** Reads the cookie file. The default, `~/.gc.cookie`, is created if it is missing and `create` is true. */
 export const cookieFromFile = Effect.fnUntraced(function* (given: string | undefined, create: boolean) {
-  const path = given ?? absolute("~/.gc.cookie")
+  const path = given ?? absolute(defaultCookieFile)
   let file = readSecret(path)
   if (file._tag === "Missing" && given === undefined && create) {
     const entropy = yield* Entropy
