@@ -1,11 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as Channel from "@gc/core/Channel"
+import { Cluster } from "@gc/core/Cluster"
 import { TestNodes } from "@gc/testkit"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Logger from "effect/Logger"
 import { PreventSchedulerYield } from "effect/Scheduler"
+import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
+import * as TestClock from "effect/testing/TestClock"
 import { pass } from "./support/topics.ts"
 
 /** Two nodes, the warnings of both, and the number of times that their link has broken. */
@@ -65,6 +69,45 @@ describe("a member that does not read a channel", () => {
       assert.isBelow(yield* millisOf(order), 100)
       assert.deepStrictEqual(breaks, [])
       assert.deepStrictEqual(warnings, ["dropped incoming messages, because their channel is not open on this node"])
+    })
+  )
+})
+
+describe("an open channel", () => {
+  const unread = (warnings: ReadonlyArray<string>): number =>
+    warnings.filter((line) => line.startsWith("nothing has read this open channel")).length
+
+  it.effect("that nothing reads causes one warning after 30 to 60 seconds, and keeps its messages", () =>
+    Effect.gen(function* () {
+      const { a, b, run, warnings } = yield* pair
+      const channel = yield* b.openChannel("moves")
+      yield* b.openChannel("empty")
+      yield* run((yield* a.openSender("moves")).broadcast(Uint8Array.of(1)))
+      yield* TestClock.adjust("30 seconds")
+      assert.strictEqual(unread(warnings), 0)
+      yield* TestClock.adjust("31 seconds")
+      assert.strictEqual(unread(warnings), 1)
+      yield* TestClock.adjust("3 minutes")
+      assert.strictEqual(unread(warnings), 1)
+      assert.lengthOf(yield* channel.receive, 1)
+    })
+  )
+
+  it.effect.each([
+    ["stops in the middle of a batch", Effect.die("a bad message"), 1],
+    ["is slow", Effect.sleep("20 seconds"), 0]
+  ] as const)("causes a warning only if its reader is gone (it %s)", ([, handle, expected]) =>
+    Effect.gen(function* () {
+      const { a, b, run, warnings } = yield* pair
+      const open = (cluster: Cluster["Service"]) =>
+        Effect.provideService(Channel.make("moves", Schema.String), Cluster, cluster)
+      const [sender, channel] = [yield* open(a), yield* open(b)]
+      const text = "x".repeat(20_000)
+      yield* run(Effect.replicateEffect(sender.send(b.self.name, text), 8))
+      yield* pass(100)
+      yield* Effect.forkScoped(Stream.runForEach(channel.messages, () => handle))
+      yield* TestClock.adjust("2 minutes")
+      assert.strictEqual(unread(warnings), expected)
     })
   )
 })

@@ -23,7 +23,10 @@ const passes = async (count: number): Promise<void> => {
 }
 
 const opened = () => {
-  const mailboxes = new Mailboxes(() => {})
+  const mailboxes = new Mailboxes(
+    () => {},
+    () => true
+  )
   const mailbox = mailboxes.open("chat")
   if (mailbox === undefined) throw new Error("the channel is open already")
   const credit = { released: 0 }

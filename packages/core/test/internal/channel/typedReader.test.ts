@@ -40,7 +40,10 @@ const encoded = (schema: AnySchema, message: unknown, compact: boolean): Uint8Ar
 
 /** A channel whose messages are lent. Their memory is freed as soon as it is released. */
 const opened = (schema: AnySchema) => {
-  const mailboxes = new Mailboxes(() => {})
+  const mailboxes = new Mailboxes(
+    () => {},
+    () => true
+  )
   const mailbox = mailboxes.open("typed")
   if (mailbox === undefined) throw new Error("the channel is open already")
   setMessageSource(mailbox.take, mailbox)
