@@ -1,0 +1,48 @@
+import { assert, describe, it } from "@effect/vitest"
+import type { Cluster } from "@gc/core/Cluster"
+import * as Leader from "@gc/core/Leader"
+import { TestNodes } from "@gc/testkit"
+import * as Cause from "effect/Cause"
+import * as Effect from "effect/Effect"
+import * as Layer from "effect/Layer"
+import * as Logger from "effect/Logger"
+import type * as Scope from "effect/Scope"
+import * as TestClock from "effect/testing/TestClock"
+
+type Entry = (job: Effect.Effect<unknown, unknown>) => Effect.Effect<unknown, unknown, Cluster | Scope.Scope>
+
+/** Forks a job, as an app that never looks at the fiber does, and returns the errors in the log after the node has stopped. */
+const errorsOf = Effect.fnUntraced(function* (running: ReturnType<Entry>) {
+  const errors: Array<string> = []
+  const logger = Logger.make(({ cause, logLevel, message }) => {
+    if (logLevel === "Error") errors.push(`${String(message)}: ${Cause.pretty(cause)}`)
+  })
+  const { nodes } = yield* TestNodes.make(["a"])
+  yield* nodes.a.build(Layer.provide(Layer.effectDiscard(Effect.forkScoped(running)), Logger.layer([logger])))
+  yield* TestClock.adjust("20 seconds")
+  yield* nodes.a.stop
+  return errors
+})
+
+describe.each<[string, Entry]>([
+  ["Leader.run", (job) => Leader.run("mail", job)],
+  ["leader.run", (job) => Effect.flatMap(Leader.make("mail"), (leader) => leader.run(job))],
+  ["Leader.schedule", (job) => Leader.schedule("mail", { cron: "*/5 * * * * *", lastRun: Effect.undefined }, () => job)]
+])("%s in a forked fiber", (_name, start) => {
+  it.effect.each([
+    ["fails", Effect.fail("hung up"), /hung up/],
+    ["dies", Effect.die("hung up"), /hung up/],
+    ["interrupts itself", Effect.interrupt, /interrupt/i]
+  ] as const)("logs one error if the job %s", ([, job, cause]) =>
+    Effect.gen(function* () {
+      const errors = yield* errorsOf(start(job))
+      assert.lengthOf(errors, 1)
+      assert.match(errors[0] ?? "", /^the job mail failed/)
+      assert.match(errors[0] ?? "", cause)
+    })
+  )
+
+  it.effect("logs no error if the node stops a healthy job", () =>
+    Effect.map(errorsOf(start(Effect.never)), (errors) => assert.deepStrictEqual(errors, []))
+  )
+})
