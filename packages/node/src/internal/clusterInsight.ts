@@ -2,7 +2,8 @@ import * as Address from "@gc/core/Address"
 import type { Service } from "@gc/core/Cluster"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
-import * as Duration from "effect/Duration"
+import * as NodeReadiness from "@gc/core/unstable/NodeReadiness"
+import type * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Result from "effect/Result"
@@ -10,9 +11,6 @@ import type { Diagnosis, OpenTelemetry, PeerStatus, Sample } from "../Insight.ts
 import { observe, samplesOf, textOf } from "./metrics.ts"
 import { invalidString } from "./options.ts"
 import type { Runner } from "./runner.ts"
-
-/** The time after which a node counts as ready, even if some peers of its first lookups have neither answered nor failed. */
-const readyTimeout = Duration.seconds(30)
 
 export interface InsightOptions {
   readonly openTelemetry?: OpenTelemetry | undefined
@@ -37,19 +35,18 @@ export class ClusterInsight {
   readonly #looking: Fiber.Fiber<void>
   readonly #stopReporting: (() => void) | undefined
 
-  constructor(cluster: Service, runner: Runner, { openTelemetry, settle = readyTimeout }: InsightOptions) {
+  constructor(cluster: Service, runner: Runner, { openTelemetry, settle }: InsightOptions) {
     this.#cluster = cluster
     this.#runner = runner
-    this.#looking = runner.fork(cluster.awaitDiscovery({ timeout: Duration.max(settle, readyTimeout) }))
+    this.#looking = runner.fork(NodeReadiness.look(cluster, settle))
     this.#stopReporting = openTelemetry && observe(openTelemetry, () => samplesOf(runner.context, cluster.self))
   }
 
-  /** Whether every node of the first lookups has been tried. */
-  get hasLooked(): boolean {
-    return this.#looking.pollUnsafe() !== undefined
+  get isReady(): boolean {
+    return NodeReadiness.isReady(this.#cluster, this.#looking)
   }
 
-  /** Waits for `hasLooked`. */
+  /** Waits until every node of the first lookups has been tried. */
   get looked(): Effect.Effect<void> {
     return Effect.asVoid(Fiber.await(this.#looking))
   }
