@@ -48,10 +48,13 @@ export class CookieExposed extends TaggedError<CookieExposed>("@gc/core/CookieEx
  * @since 0.1.0
  */
 export class ListenFailed extends TaggedError<ListenFailed>("@gc/core/ListenFailed")("ListenFailed", {
-  error: TransportError
+  error: TransportError,
+  /** The cause, if gc knows more about it than the transport does. @since 0.2.0 */
+  detail: Schema.optionalKey(Schema.String)
 }) {
   override get message(): string {
-    return `cannot listen for connections: ${this.error.message}`
+    const { address, reason, transport } = this.error
+    return `cannot listen for connections: ${transport} ${address}: ${this.detail ?? reason.message}`
   }
 }
 

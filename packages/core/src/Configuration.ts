@@ -19,6 +19,7 @@ import { jsonSchemaOf } from "./internal/configuration/jsonSchema.ts"
 import { namedIn } from "./internal/configuration/namedPlugins.ts"
 import { readConfiguration } from "./internal/configuration/readConfiguration.ts"
 import { referenceOf } from "./internal/configuration/reference.ts"
+import { ownNode } from "./internal/node/ownNode.ts"
 import type { Plugins } from "./Plugin.ts"
 import type { SecurityMode, Transport } from "./Transport.ts"
 
@@ -169,7 +170,7 @@ export const named = (given: Input): Effect.Effect<Named, ConfigurationError> =>
 export const layer = (
   configuration: Configuration
 ): Layer.Layer<Cluster, ClusterError | DiscoveryError | ConfigurationError> =>
-  Layer.effect(Cluster, join(configuration))
+  Layer.effect(Cluster, ownNode(join(configuration)))
 
 /**
  * Returns a JSON Schema (draft-07) for the configuration file, including the options of `plugins`. Editors can use it
