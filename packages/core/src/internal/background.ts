@@ -12,37 +12,50 @@ export const [minDelay, maxDelay] = [1_000, 30_000]
 export const nextDelay = (delay: number): number => Math.min(2 * delay, maxDelay)
 
 /**
- * Runs an effect outside every `AsyncLocalStorage`, and returns how it ended. It gets a fiber of its own, so that it
- * can't interrupt its caller. An interruption of the caller waits for that fiber.
+ * Runs an effect outside every `AsyncLocalStorage`, in a fiber of its own. The caller therefore survives even if the effect
+ * interrupts its fiber, or contains a value that isn't an effect, which ends a fiber without running any of its error handlers.
  */
-export const isolated = <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<Exit.Exit<A, E>, never, R> =>
+export const isolated = <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.acquireUseRelease(
     Effect.map(Effect.context<R>(), (context) => withoutContext(() => Effect.runForkWith(context)(effect))),
-    Fiber.await,
-    Fiber.interrupt
+    Fiber.join,
+    (fiber, joined) =>
+      Exit.isSuccess(joined) || !Cause.hasInterruptsOnly(joined.cause)
+        ? Effect.void
+        : Effect.flatMap(Effect.andThen(Fiber.interrupt(fiber), Fiber.await(fiber)), (exit) =>
+            Exit.isSuccess(exit) || Cause.hasInterruptsOnly(exit.cause) ? Effect.void : Effect.failCause(exit.cause)
+          )
   )
 
 /**
- * Runs a handler in a scope of its own, and logs its failure instead of passing it on. That includes a failure while it
- * is being interrupted, and an interruption that didn't come from the caller.
+ * Logs why an effect has failed, even if that happens while it is being interrupted. An interruption only counts as a
+ * failure if the effect has caused it. Unless the caller is interrupted, `recover` decides how it goes on.
  */
+export const onFailure = <A, E, R, B, E2>(
+  effect: Effect.Effect<A, E, R>,
+  text: string,
+  recover: (cause: Cause.Cause<E>) => Effect.Effect<B, E2>
+): Effect.Effect<A | B, E2, R> =>
+  effect.pipe(
+    Effect.onError((cause) => (Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logError(text, cause))),
+    // An interrupted fiber skips this.
+    Effect.catchCause((cause) =>
+      Effect.andThen(Cause.hasInterruptsOnly(cause) ? Effect.logError(text, cause) : Effect.void, recover(cause))
+    )
+  )
+
+/** Runs a handler in a scope of its own, and logs its failure instead of passing it on. */
 export const logFailure = <A, E, R>(
   text: string,
   handler: () => Effect.Effect<A, E, R>
-): Effect.Effect<void, never, Exclude<R, Scope.Scope>> => {
-  const logged = Effect.onError(Effect.scoped(Effect.suspend(handler)), (cause) =>
-    Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logError(text, cause)
-  )
-  return Effect.flatMap(isolated(logged), (exit) =>
-    Exit.isFailure(exit) && Cause.hasInterruptsOnly(exit.cause) ? Effect.logError(text, exit.cause) : Effect.void
-  )
-}
+): Effect.Effect<void, never, Exclude<R, Scope.Scope>> =>
+  onFailure(Effect.scoped(isolated(Effect.asVoid(Effect.suspend(handler)))), text, () => Effect.void)
 
 /** Repeats an effect until it succeeds. Each failure is logged with `text`, followed by the delay. */
 export const untilSuccess = <A, E, R>(text: string, effect: Effect.Effect<A, E, R>): Effect.Effect<A, never, R> =>
   Effect.gen(function* () {
     for (let delay = minDelay; ; delay = nextDelay(delay)) {
-      const exit = yield* isolated(effect)
+      const exit = yield* Effect.exit(isolated(effect))
       if (Exit.isSuccess(exit)) return exit.value
       yield* Effect.logError(`${text} in ${delay / 1_000} s`, exit.cause)
       yield* Effect.sleep(delay)

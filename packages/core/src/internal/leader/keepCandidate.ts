@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import type * as Scope from "effect/Scope"
 import type { OptionInvalid } from "../../ClusterError.ts"
-import { isolated, maxDelay, minDelay, nextDelay } from "../background.ts"
+import { maxDelay, minDelay, nextDelay } from "../background.ts"
 
 /** How long a candidacy has to last for the delay to start from the beginning, in milliseconds. */
 const stableAfter = 2 * maxDelay
@@ -31,7 +31,7 @@ export const keepCandidate = <A, E, R, R2>(
       for (let delay = minDelay; ; delay = nextDelay(delay)) {
         const startedAt = yield* Clock.currentTimeMillis
         // `runJob` logs why the job has failed.
-        yield* isolated(Effect.scoped(Effect.flatMap(entering, work)))
+        yield* Effect.exit(Effect.scoped(Effect.flatMap(entering, work)))
         if (Exit.isFailure(yield* Effect.exit(Deferred.await(first)))) return
         if ((yield* Clock.currentTimeMillis) - startedAt >= stableAfter) delay = minDelay
         yield* Effect.logWarning(

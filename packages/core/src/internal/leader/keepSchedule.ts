@@ -3,7 +3,7 @@ import type * as Scope from "effect/Scope"
 import type { Cluster } from "../../Cluster.ts"
 import { OptionInvalid } from "../../ClusterError.ts"
 import type { LastRun, ScheduleOptions, Store } from "../../Leader.ts"
-import { logFailure, untilSuccess } from "../background.ts"
+import { isolated, logFailure, untilSuccess } from "../background.ts"
 import { show } from "../options/optionValues.ts"
 import { keepCandidate } from "./keepCandidate.ts"
 import { appMemory, type Memory, refuseLastRun } from "./lastRun.ts"
@@ -64,7 +64,7 @@ export const keepSchedule = <A, E, R, R2 = never>(
       // The app may change the date.
       const [time, iso] = [due.getTime(), due.toISOString()]
       return logFailure(`the scheduled run of ${name} that was due at ${iso} failed`, () =>
-        Effect.suspend(() => run(due)).pipe(
+        isolated(Effect.suspend(() => run(due))).pipe(
           Effect.scoped,
           Effect.withSpan(name, { root: true, attributes: { "gc.due": iso } }, { captureStackTrace: false }),
           Effect.map(() => memory.onSuccess?.(time))
