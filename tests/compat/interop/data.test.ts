@@ -41,7 +41,11 @@ const databases = {
   })
 }
 
-describe.each(readdirSync(dataOf(".")))("data that nodes of %s stored", (commit) => {
+const commits = readdirSync(dataOf("."), { withFileTypes: true }).flatMap((each) =>
+  each.isDirectory() ? each.name : []
+)
+
+describe.each(commits)("data that nodes of %s stored", (commit) => {
   it.live.each(Object.entries(lists))("in %s leads to a listed node until its lease ends", ([, list]) =>
     Effect.gen(function* () {
       const { lease, url } = yield* list(dataOf(commit))

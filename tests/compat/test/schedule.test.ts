@@ -1,0 +1,47 @@
+import * as Sqlite from "@effect/sql-sqlite-node/SqliteClient"
+import { assert, describe, it } from "@effect/vitest"
+import { Leader } from "@gc/core"
+import { TestNodes } from "@gc/testkit"
+import { Effect, Layer } from "effect"
+import { KeyValueStore } from "effect/persistence"
+import { TestClock } from "effect/testing"
+import { readFileSync } from "node:fs"
+
+const recorded = Object.entries(
+  JSON.parse(readFileSync(new URL("../data/schedule.json", import.meta.url), "utf8")) as Record<string, string>
+)
+
+const StoreLive = Layer.provide(KeyValueStore.layerSql(), Sqlite.layer({ filename: ":memory:" }))
+
+/** Runs a nightly report for 20 seconds from a time, and returns the runs that it did. */
+const runFrom = Effect.fnUntraced(function* (time: string) {
+  yield* TestClock.setTime(Date.parse(time))
+  const { nodes } = yield* TestNodes.make(["a"], { cluster: { cluster: "shop" } })
+  const runs: Array<string> = []
+  const options = { cron: "0 3 * * *", timeZone: "UTC", catchUp: "7 days", store: KeyValueStore.KeyValueStore } as const
+  yield* nodes.a.build(
+    Leader.layerSchedule("report", options, (due) => Effect.sync(() => runs.push(due.toISOString())))
+  )
+  yield* TestClock.adjust("20 seconds")
+  return runs
+})
+
+describe("the last run that a schedule of 0.2.0 stored", () => {
+  it.effect("lets the schedule catch up on the runs after it", () =>
+    Effect.gen(function* () {
+      const store = yield* KeyValueStore.KeyValueStore
+      for (const [key, value] of recorded) yield* store.set(key, value)
+      const runs = yield* runFrom("2027-01-04T12:00:00Z")
+      assert.deepStrictEqual(runs, ["2027-01-03T03:00:00.000Z", "2027-01-04T03:00:00.000Z"])
+    }).pipe(Effect.provide(StoreLive))
+  )
+
+  it.effect("is still written in the same way, so that nodes of that release can read it", () =>
+    Effect.gen(function* () {
+      const store = yield* KeyValueStore.KeyValueStore
+      yield* runFrom("2027-01-02T02:59:50Z")
+      assert.strictEqual(yield* store.size, recorded.length)
+      for (const [key, value] of recorded) assert.strictEqual(yield* store.get(key), value)
+    }).pipe(Effect.provide(StoreLive))
+  )
+})
