@@ -1,5 +1,6 @@
 import { once } from "node:events"
-import { describe, expect, it } from "vitest"
+import { describe, expect, expectTypeOf, it } from "vitest"
+import type { Cluster, ScheduleOptions } from "../src/index.ts"
 import { simulate } from "./support/simulated.ts"
 
 const nightly = { cron: "0 3 * * *", timeZone: "UTC" }
@@ -52,5 +53,47 @@ describe("a schedule", () => {
     net.nodes.a.schedule("report", { ...nightly, lastRun: () => runs.at(-1) ?? last }, (due) => runs.push(due))
     await net.advance("10 seconds")
     expect(runs.map((due) => due.toISOString())).toEqual(expected)
+  })
+})
+
+describe("a schedule without lastRun", () => {
+  const cron = "*/5 * * * * *"
+  const everyFive = (first: number, last: number) =>
+    Array.from({ length: (last - first) / 5 + 1 }, (_, index) => first + 5 * index)
+  const now = new Date("2027-01-01T00:00:00Z")
+  const secondOf = (due: Date) => (due.getTime() - now.getTime()) / 1_000
+
+  it("does each run once through a failure, a crash and a leave", async () => {
+    const net = await simulate(["a", "b", "c"], { now })
+    const runs: Array<number> = []
+    for (const node of Object.values(net.nodes)) {
+      node.schedule("report", { cron }, (due) => runs.push(secondOf(due)) === 2 && Promise.reject(new Error("away")))
+    }
+    await net.advance("22 seconds")
+    net.freeze("a")
+    await net.advance("20 seconds")
+    await net.nodes.b.leave()
+    await net.advance("20 seconds")
+    expect(runs).toEqual(everyFive(5, 60))
+  })
+
+  // A leader with `lastRun` shows no mark while its runs are stored, and neither does one of 0.1.0.
+  it("only repeats the last seconds of a leader with lastRun that has crashed", async () => {
+    const net = await simulate(["a", "b"], { now })
+    const [stored, runs]: [Array<Date>, Array<number>] = [[], []]
+    net.nodes.a.schedule("report", { cron, lastRun: () => stored.at(-1) }, (due) => stored.push(due))
+    net.nodes.b.schedule("report", { cron }, (due) => runs.push(secondOf(due)))
+    await net.advance("64 seconds")
+    net.kill("a")
+    await net.advance("12 seconds")
+    expect([stored.map(secondOf), runs]).toEqual([everyFive(5, 60), everyFive(60, 75)])
+  })
+
+  it("leaves lastRun required in the types that apps could already read", () => {
+    type Released = (name: string, options: ScheduleOptions, run: Parameters<Cluster["schedule"]>[2]) => unknown
+    expectTypeOf<ScheduleOptions["lastRun"]>().toBeFunction()
+    expectTypeOf<Parameters<Cluster["schedule"]>[1]>().toEqualTypeOf<ScheduleOptions>()
+    expectTypeOf<Cluster["schedule"]>().toExtend<Released>()
+    expectTypeOf<Released>().toExtend<(...given: Parameters<Cluster["schedule"]>) => unknown>()
   })
 })

@@ -97,7 +97,7 @@ const shrink = async (plan: Plan, problem: string): Promise<string> => {
 export const seedsIn = (range: string): ReadonlyArray<number> => {
   const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? []
   const length = Number(last) - Number(first) + 1
-  assert.isTrue(length > 0, `GC_HEALING_SEEDS is "${range}": expected a seed, or a range such as 100-199`)
+  assert.isTrue(length > 0, `the seeds are "${range}": expected a seed, or a range such as 100-199`)
   return Array.from({ length }, (_, index) => Number(first) + index)
 }
 
