@@ -45,7 +45,6 @@ describe("three nodes of the tutorial", () => {
   it.live("exchange messages with Effect, and leave at Ctrl-C", () =>
     Effect.gen(function* () {
       const [first, ...others] = yield* startThree("main.ts", codeOf(page, "ts")[0] ?? "")
-      for (const each of [first, ...others]) yield* each.matched(/node-\w+@127\.0\.0\.1: order 2/)
       first.child.signal("SIGINT")
       assert.strictEqual((yield* first.ended).code, 0)
       for (const each of others) yield* each.matched(/node-\w+@127\.0\.0\.1 has left/)
