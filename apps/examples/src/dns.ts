@@ -15,11 +15,7 @@ import * as Layer from "effect/Layer"
 
 const [name = "a", port = "4370", domain = "_gc._tcp.web.example.org", ...servers] = process.argv.slice(2)
 
-const ClusterLive = Cluster.layer({
-  cluster: "examples",
-  node: `${name}@127.0.0.1`,
-  cookie: process.env["GC_COOKIE"]
-}).pipe(
+const ClusterLive = Cluster.layer({ cluster: "examples", node: `${name}@127.0.0.1` }).pipe(
   Layer.provide([
     Dns.layer({ domain, type: "SRV", hostType: "ip", servers: servers.length > 0 ? servers : undefined }),
     Tcp.layer({ host: "127.0.0.1", port: Number(port) })

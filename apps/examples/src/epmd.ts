@@ -15,10 +15,8 @@ import * as Layer from "effect/Layer"
 
 const [name = "a"] = process.argv.slice(2)
 
-const ClusterLive = Cluster.layer({
-  cluster: "examples",
-  node: `${name}@127.0.0.1`,
-  cookie: process.env["GC_COOKIE"]
-}).pipe(Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })]))
+const ClusterLive = Cluster.layer({ cluster: "examples", node: `${name}@127.0.0.1` }).pipe(
+  Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
+)
 
 Program.run(Layer.launch(ClusterLive))

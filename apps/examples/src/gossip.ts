@@ -15,11 +15,7 @@ import * as Layer from "effect/Layer"
 
 const [name = "a", multicastAddr] = process.argv.slice(2)
 
-const ClusterLive = Cluster.layer({
-  cluster: "examples",
-  node: `${name}@127.0.0.1`,
-  cookie: process.env["GC_COOKIE"]
-}).pipe(
+const ClusterLive = Cluster.layer({ cluster: "examples", node: `${name}@127.0.0.1` }).pipe(
   Layer.provide([Gossip.layer({ multicastAddr, multicastIf: "127.0.0.1" }), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
 

@@ -34,10 +34,8 @@ const program = Effect.gen(function* () {
   yield* print(heard.map(({ from, message }) => `${from} says: ${message.text}`).join("\n"))
 })
 
-const ClusterLive = Cluster.layer({
-  cluster: "examples",
-  node: `${name}@127.0.0.1`,
-  cookie: process.env["GC_COOKIE"]
-}).pipe(Layer.provide([Static.layer(seeds), Tcp.layer({ host: "127.0.0.1", port: 0 })]))
+const ClusterLive = Cluster.layer({ cluster: "examples", node: `${name}@127.0.0.1` }).pipe(
+  Layer.provide([Static.layer(seeds), Tcp.layer({ host: "127.0.0.1", port: 0 })])
+)
 
 Program.run(Effect.provide(program, ClusterLive))

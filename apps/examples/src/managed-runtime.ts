@@ -15,11 +15,9 @@ import * as Layer from "effect/Layer"
 import * as ManagedRuntime from "effect/ManagedRuntime"
 import * as Stream from "effect/Stream"
 
-const ClusterLive = Cluster.layer({
-  cluster: "examples",
-  node: "plain@127.0.0.1",
-  cookie: process.env["GC_COOKIE"]
-}).pipe(Layer.provide([Static.layer(process.argv.slice(2)), Tcp.layer({ host: "127.0.0.1", port: 0 })]))
+const ClusterLive = Cluster.layer({ cluster: "examples", node: "plain@127.0.0.1" }).pipe(
+  Layer.provide([Static.layer(process.argv.slice(2)), Tcp.layer({ host: "127.0.0.1", port: 0 })])
+)
 
 const runtime = ManagedRuntime.make(ClusterLive)
 

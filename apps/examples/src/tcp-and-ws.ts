@@ -40,10 +40,8 @@ const program = Effect.gen(function* () {
   yield* Effect.sleep("1 second")
 })
 
-const ClusterLive = Cluster.layer({
-  cluster: "examples",
-  node: `${name}@127.0.0.1`,
-  cookie: process.env["GC_COOKIE"]
-}).pipe(Layer.provide([Static.layer(seeds), TransportLive]))
+const ClusterLive = Cluster.layer({ cluster: "examples", node: `${name}@127.0.0.1` }).pipe(
+  Layer.provide([Static.layer(seeds), TransportLive])
+)
 
 Program.run(Effect.provide(program, ClusterLive))
