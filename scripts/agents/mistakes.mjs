@@ -18,7 +18,7 @@ export const mistakes = [
   [usesEffect, "If the app doesn't use Effect, use `@gc/node` instead of this package."],
   [
     named("core", "transport-tcp", "transport-ws"),
-    "Give all nodes the same `cluster` and cookie. Each machine creates its own `~/.gc.cookie`, so copy that file to the others, or pass the `cookie` option. `Cluster.layer` ignores `GC_COOKIE`; use `Cluster.layerEnvironment` to read it."
+    "Give all nodes the same `cluster` and cookie. Each machine creates its own `~/.gc.cookie`, so set `GC_COOKIE` when you run on more than one. Delete that file if it contains another cookie, because `Cluster.layer` prefers it."
   ],
   [
     named("node", "cli"),
@@ -36,6 +36,10 @@ export const mistakes = [
   [
     named("core"),
     "Provide one `Cluster` layer to the whole app. Every time the layer is built, it starts another node."
+  ],
+  [
+    named("core"),
+    "Don't fork `Leader.run`, `Leader.schedule` or a loop over messages, because the first failure would end that work for good. Use `Leader.layer`, `Leader.layerSchedule` and the `layerHandler` of a `Topics.Service` or `Channel.Service`."
   ],
   [named("node"), "Call `join` once per process and share the result. Every call starts another node."],
   [
@@ -97,6 +101,7 @@ export const mistakes = [
     named("rpc"),
     "Mark a call as `Repeatable` only if it is safe to run twice. When a call fails with `down`, `lost` or `silent`, its handler may already have run."
   ],
+  [named("rpc"), "Give each call a timeout with `Effect.timeout`, because it has none of its own."],
   [named("rpc"), "Keep the schemas on both ends compatible, and give each struct in a union a tag."],
   [
     named("rpc"),
