@@ -45,13 +45,14 @@ const describeDefect = (cause: Cause.Cause<unknown>): WireError => {
 }
 
 /** Describes the failure of a handler. It fails if the RPC doesn't declare the handler's error. */
-export const describeFailure = (
-  codec: Codec,
-  cause: Cause.Cause<unknown>
-): Effect.Effect<WireError, Schema.SchemaError> =>
+export const describeFailure = (codec: Codec, cause: Cause.Cause<unknown>): Effect.Effect<WireError, string> =>
   Option.match(Cause.findErrorOption(cause), {
     onNone: () => Effect.sync(() => describeDefect(cause)),
-    onSome: (error) => Effect.map(codec.encode(error), (json) => describeDeclared(error, json))
+    onSome: (error) =>
+      Effect.mapBoth(codec.encode(error), {
+        onSuccess: (json) => describeDeclared(error, json),
+        onFailure: () => `the handler failed with an error that the RPC doesn't declare: ${reasonOf(Cause.fail(error))}`
+      })
   })
 
 const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
