@@ -2,9 +2,9 @@ import { Child, node } from "@gc/harness/Child"
 import { type Release, unpackReleased } from "@gc/harness/released"
 import { expect, it, onTestFinished } from "vitest"
 
-const resultsWith = async (release: Release): Promise<unknown> => {
+const resultsWith = async (release: Release, program = "callsReleased"): Promise<unknown> => {
   await unpackReleased(release)
-  const child = new Child(node(new URL("programs/callsReleased.mjs", import.meta.url), release), { name: "both" })
+  const child = new Child(node(new URL(`programs/${program}.mjs`, import.meta.url), release), { name: "both" })
   onTestFinished(async () => void (await child.kill()))
   await child.said("done")
   return JSON.parse(child.stdout.split("\n")[0] as string)
@@ -24,3 +24,22 @@ it("calls, headers and streams work in both directions with a node of 0.1.0", { 
     fromNew: { ...fromNew, remote: { ...fromNew.remote, statusCode: 409 }, context: ["b", "7"] }
   })
 })
+
+it.each([
+  ["0.0.3", "7130eaee", ["a"], {}],
+  ["0.1.0", "f3360b39", ["a", "7"], { items: ["b", "7"] }]
+] as const)(
+  "Effect and a node of %s call each other's procedures",
+  { timeout: 120_000 },
+  async (_, release, items, more) => {
+    expect(await resultsWith(release, "effectReleased")).toEqual({
+      fromEffect: { wait: "cancelled", answer: 3, error: { _tag: "SoldOut", message: "no tea" }, items },
+      fromOld: {
+        wait: "cancelled",
+        answer: "1970-01-01T00:00:00.003Z",
+        error: { code: "SoldOut", message: "no tea" },
+        ...more
+      }
+    })
+  }
+)
