@@ -6,8 +6,11 @@ import * as Fiber from "effect/Fiber"
 import type * as Scope from "effect/Scope"
 import { withoutContext } from "../unstable/NoContext.ts"
 
-/** The first and the longest delay after a failure, in milliseconds. */
-export const [minDelay, maxDelay] = [1_000, 30_000]
+/** The first delay after a failure, in milliseconds. */
+export const minDelay = 1_000
+
+/** The longest delay after a failure, in milliseconds. */
+export const maxDelay = 30_000
 
 export const nextDelay = (delay: number): number => Math.min(2 * delay, maxDelay)
 
