@@ -62,27 +62,29 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
     for (const [due, end] of ended) if (isForgotten(due, end)) ended.delete(due)
   }
 
-  const run = (host: string, storesItself: boolean) => (date: Date): Effect.Effect<void, unknown> => {
-    const due = date.getTime()
-    if (running !== undefined) problems.push(`${host} started ${due} beside ${running}`)
-    if (ended.has(due)) problems.push(`${host} repeated ${due}`)
-    if (due > latest + interval && !maySkip) problems.push(`${host} skipped from ${latest} to ${due}`)
-    if (due > now()) problems.push(`${host} started ${due} early`)
-    if (due > latest) [latest, maySkip, isRestarting] = [due, false, false]
-    if (runFault !== undefined) {
-      failed.push(due)
-      ended.set(due, { host, at: now() })
-      return failures[runFault]()
-    }
-    running = host
-    return Effect.sleep(runTime).pipe(
-      Effect.map(() => {
-        if (storesItself && !(storedTime() > due)) shared.set(key, date.toISOString())
+  const run =
+    (host: string, storesItself: boolean) =>
+    (date: Date): Effect.Effect<void, unknown> => {
+      const due = date.getTime()
+      if (running !== undefined) problems.push(`${host} started ${due} beside ${running}`)
+      if (ended.has(due)) problems.push(`${host} repeated ${due}`)
+      if (due > latest + interval && !maySkip) problems.push(`${host} skipped from ${latest} to ${due}`)
+      if (due > now()) problems.push(`${host} started ${due} early`)
+      if (due > latest) [latest, maySkip, isRestarting] = [due, false, false]
+      if (runFault !== undefined) {
+        failed.push(due)
         ended.set(due, { host, at: now() })
-      }),
-      Effect.ensuring(Effect.sync(() => (running = undefined)))
-    )
-  }
+        return failures[runFault]()
+      }
+      running = host
+      return Effect.sleep(runTime).pipe(
+        Effect.map(() => {
+          if (storesItself && !(storedTime() > due)) shared.set(key, date.toISOString())
+          ended.set(due, { host, at: now() })
+        }),
+        Effect.ensuring(Effect.sync(() => (running = undefined)))
+      )
+    }
 
   const join = Effect.fnUntraced(function* (host: string, node: TestNodes.TestNode) {
     const values = memory === "a shared store" ? shared : new Map<string, string>()
@@ -175,7 +177,7 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
 })
 
 describe.each(memories)("a schedule that remembers its last run with %s", (memory) => {
-  it.effect.each(seedsIn(process.env["GC_SCHEDULE_SEEDS"] ?? "1-3"))(
+  it.effect.each(seedsIn(process.env["GC_SCHEDULE_SEEDS"] ?? "7-9"))(
     "starts each run once, logs each failure and recovers, in world %i",
     (seed) => Random.withSeed(world(memory, seed), `${memory} ${seed}`)
   )
