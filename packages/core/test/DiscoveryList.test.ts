@@ -158,7 +158,8 @@ describe("the types that released apps rely on", () => {
     const wrap = <A extends Array<unknown>, R>(make: (...given: A) => R) => make
     const generic = <P extends Plugin.Plugins>(plugins: P) => Cluster.layerFile("gc.json", plugins)
     const own: typeof Cluster.layerFile = (path, plugins) => Cluster.layerFile(`/etc/${path}`, plugins)
-    expectTypeOf(wrap(own)).parameters.toEqualTypeOf<[string, Plugin.Plugins]>()
+    const double: typeof Cluster.layerFile = (path: string, plugins: Plugin.Plugins) => own(path, plugins)
+    expectTypeOf(wrap(double)).parameters.toEqualTypeOf<[string, Plugin.Plugins]>()
     expectTypeOf<Parameters<typeof Cluster.layerEnvironment>>().toEqualTypeOf<[Plugin.Plugins]>()
     expectTypeOf(generic).returns.toEqualTypeOf<ReturnType<typeof Cluster.layerFile>>()
   })
