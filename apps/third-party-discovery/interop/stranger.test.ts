@@ -181,7 +181,7 @@ describe("that package", () => {
 
 /** An Effect program that prints the events of the cluster that `layer` provides. */
 const withEffect = (layer: string) => `
-import { Cluster, Discovery, Plugin, Program } from "@gc/core"
+import { Cluster, Discovery, Program } from "@gc/core"
 import * as Tcp from "@gc/transport-tcp"
 import { Console, Effect, Layer, Redacted, Stream } from "effect"
 import { plugin } from "gc-discovery-etcd"
@@ -212,7 +212,7 @@ const ClusterLive = Cluster.layer({ cluster: "orders", node, cookie: Redacted.ma
   Layer.provide([Discovery.layerRegistry(plugin, { url, interval: "500 millis" }), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )`),
   file: withEffect(
-    'const ClusterLive = Cluster.layerFile("gc.json", { discovery: [Plugin.registry(plugin)], transport: [Tcp.plugin] })'
+    'const ClusterLive = Cluster.layerFile("gc.json", { discovery: [plugin], transport: [Tcp.plugin] })'
   ),
   effectPlugin: `
 import { Discovery, Field, Plugin } from "@gc/core"

@@ -17,4 +17,11 @@ describe("the guide to discovery packages", () => {
     assert.isAtLeast(excerpts.length, 5)
     for (const { code, file } of excerpts) assert.include(bare(read(file)), bare(code), file)
   })
+
+  it("shows the list that runs through the conformance suite", () => {
+    const bodyOf = (text: string) => bare(/^ {2}key: "cloud",.*?^ {2}\}\)$/ms.exec(text)?.[0] ?? "")
+    const tested = read("packages/testkit/test/cloud.suite.long.test.ts").replace(/\((await .*)\) as .*/, "$1")
+    assert.include(bodyOf(tested), "announces: false")
+    assert.strictEqual(bodyOf(read("docs/guides/write-a-discovery.md")), bodyOf(tested))
+  })
 })
