@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as Channel from "@gc/core/Channel"
 import * as Cluster from "@gc/core/Cluster"
 import * as Discovery from "@gc/core/Discovery"
 import * as NameResolver from "@gc/core/NameResolver"
@@ -11,6 +12,8 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Logger from "effect/Logger"
 import * as References from "effect/References"
+import * as Schema from "effect/Schema"
+import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { addressOf, peersOf } from "./support/world.ts"
 
@@ -43,7 +46,7 @@ const makeNodes = Effect.gen(function* () {
     /** The lines logged since the last call. */
     const news = (about = ""): ReadonlyArray<Line> =>
       lines.splice(0).filter(({ text }) => text.startsWith(about) && text !== "joined the cluster")
-    return { cluster, news }
+    return { cluster, logger, news }
   })
   return { network, start }
 })
@@ -122,6 +125,22 @@ describe("the log of a node has", () => {
     })
   )
 
+  it.effect("the error of a channel's schema on one line", () =>
+    Effect.gen(function* () {
+      const { start } = yield* makeNodes
+      const { source } = yield* TestDiscovery.make({ peers: peersOf(["a", "b"]) })
+      const [a, b] = [yield* start("a", source), yield* start("b", source)]
+      yield* TestClock.adjust("5 seconds")
+      const open = <A>({ cluster }: typeof a, room: Schema.Codec<A>) =>
+        Effect.provideService(Channel.make("rooms", Schema.Struct({ room })), Cluster.Cluster, cluster)
+      const { messages } = yield* open(a, Schema.String)
+      yield* Effect.forkChild(Effect.provide(Stream.runDrain(messages), Logger.layer([a.logger])))
+      yield* Effect.forkChild((yield* open(b, Schema.Finite)).broadcast({ room: 1 }))
+      yield* TestClock.adjust("1 second")
+      assert.include(a.news("skipped a message")[0]?.detail as string, 'Expected string at ["room"]')
+    })
+  )
+
   it.effect("the cause of a failed connect", () =>
     Effect.gen(function* () {
       const { start } = yield* makeNodes
@@ -129,7 +148,7 @@ describe("the log of a node has", () => {
       const connecting = yield* Effect.forkChild(Effect.flip(a.cluster.connect(Peer.fromAddress(addressOf("z")))))
       yield* TestClock.adjust("10 seconds")
       yield* Fiber.join(connecting)
-      const text = Reason.sentence("unreached_request")
+      const text = `${Reason.sentence("unreached_request")} [host_unknown]`
       assert.deepStrictEqual(a.news(), [{ level: "Warn", text, detail: unknownHost }])
     })
   )

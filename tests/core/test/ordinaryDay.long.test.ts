@@ -135,7 +135,7 @@ describe("within half a minute, the log names", () => {
       afterHalfAMinute(({ world }) =>
         world.start("other", { transport: world.network.transport("other", { port: 4371 }) })
       ),
-      (log) => assert.strictEqual(log, Reason.sentence("unreached"))
+      (log) => assert.strictEqual(log, `${Reason.sentence("unreached")} [refused]`)
     )
   )
 
@@ -144,7 +144,7 @@ describe("within half a minute, the log names", () => {
       afterHalfAMinute(({ world }) =>
         Effect.andThen(world.start("other"), world.network.blackhole(["host-0", "other"]))
       ),
-      (log) => assert.strictEqual(log, Reason.sentence("unreached"))
+      (log) => assert.strictEqual(log, `${Reason.sentence("unreached")} [no_answer]`)
     )
   )
 

@@ -332,6 +332,18 @@ describe("a node that has been paused", () => {
       yield* pauseFor(16)
       assert.lengthOf(named(), 1)
       assert.match(named().join(), /^the event loop of this process was blocked or paused for 1[5-7]\.\d s/)
+      assert.include(named().join(), "may have declared it down")
+    })
+  )
+
+  it.effect("does not say that it may have been declared down after a pause that is too short for that", () =>
+    Effect.gen(function* () {
+      const { network, pass, warnings } = yield* scheduling(noon)
+      yield* Effect.all([pass(10), network.pause("a"), pass(4), network.resume("a"), pass(10)], { discard: true })
+      assert.match(
+        warnings.join(),
+        /so other members may have suspected it, and from 4\.5 s on they can declare it down/
+      )
     })
   )
 })

@@ -35,3 +35,12 @@ export const oneLine = (text: string): string =>
           .join(" ")
       : text
   )
+
+/**
+ * Escapes a field of a log line. `detail` quotes an error, whereas in a name or a key, a line break has to stay visible.
+ *
+ * @category conversions
+ * @since 0.2.0
+ */
+export const printableField = (key: string, value: string): string =>
+  key === "detail" ? oneLine(value) : printable(value)

@@ -3,6 +3,7 @@ import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 import type { ByteChannel, Message } from "../../Channel.ts"
 import { tooDeep } from "../../unstable/Nesting.ts"
+import { oneLine } from "../../unstable/Printable.ts"
 import { isDone, type MessageCodec } from "./messageCodec.ts"
 import { messageSourceOf } from "./messageSource.ts"
 
@@ -21,7 +22,7 @@ export const typedMessages = <A>(
   let failures = 0
   const skip = (from: string, cause: Cause.Cause<unknown>): Effect.Effect<void> => {
     const problem = Cause.squash(cause)
-    const detail = tooDeep(problem) ?? String(problem).slice(0, 500)
+    const detail = tooDeep(problem) ?? oneLine(String(problem).slice(0, 500))
     const warning = Effect.annotateLogs(Effect.logWarning(skippedWarning), { channel: name, from, detail })
     return Effect.andThen(countSkipped, failures++ % warnEvery === 0 ? warning : Effect.void)
   }

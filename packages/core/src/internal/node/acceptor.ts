@@ -8,6 +8,7 @@ import { type Unproven, UnprovenConnections } from "../../protocol/handshake/unp
 import * as Reason from "../../Reason.ts"
 import type { Connection, Listener } from "../../Transport.ts"
 import { ConnectTimeout, TransportError } from "../../TransportError.ts"
+import { endingWith } from "../../unstable/LogLines.ts"
 import { refusalReason } from "../diagnosis/steps.ts"
 import { admitPeer } from "./admitPeer.ts"
 import type { Engine } from "./engine.ts"
@@ -148,7 +149,8 @@ const logRefusal = (
   if (exit.value._tag !== "Failed") return
   const { code, reason } = exit.value
   engine.metrics.add("handshakes_failed")
-  const text = `refused a connection: ${Reason.sentence(refusalReason(code, progress > 0), reason)}`
+  const why = refusalReason(code, progress > 0)
+  const text = endingWith(`refused a connection: ${Reason.sentence(why, reason)}`, Reason.codeOf(why))
   engine.log.warn(`in ${code} ${hostOf(link.connection)}`, text, {
     remote: link.connection.remote,
     reason: codeName(code) ?? code
