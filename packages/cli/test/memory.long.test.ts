@@ -20,7 +20,7 @@ const isTrimmed = ({ stdout }: Program): boolean => stdout.includes("low memory 
 describe("the memory of gcluster start", { timeout: 2 * patience }, () => {
   it("is trimmed unless the configuration turns that off, or its detector would suspect the pause", async () => {
     const off = [start({ GC_TRIM_MEMORY: "false" }), start({ GC_DETECTOR: "test" })]
-    for (const each of off) await each.until("it has joined", () => each.stderr.includes("joined the cluster"))
+    for (const each of off) await each.until("it has joined", () => each.stdout.includes(" started "))
     const byDefault = start({})
     await byDefault.until("it has collected", () => isTrimmed(byDefault))
     for (const program of [...off, byDefault]) program.signal("SIGTERM")

@@ -15,7 +15,7 @@ describe("gcluster start", { timeout: 2 * patience }, () => {
   it("escapes the characters in its log that a terminal would act on", async () => {
     const transport = { tcp: { host: "127.0.0.1", port: 0 } }
     place.write("gc.json", { cluster: "a\u009b2J\u202eb", node: "a@127.0.0.1", cookie, transport })
-    const program = place.start(["start", "--json"])
+    const program = place.start(["start", "--json", "--log-level", "debug"])
     await program.event("started", "a@127.0.0.1")
     program.signal("SIGTERM")
     const { stderr } = await program.ended
@@ -62,6 +62,7 @@ describe("gcluster start", { timeout: 2 * patience }, () => {
     await Promise.all([a.event("left", "c@127.0.0.1"), b.event("left", "c@127.0.0.1")])
     b.signal("SIGKILL")
     assert.strictEqual((await a.event("down", "b@127.0.0.1"))["reason"], "closed")
+    assert.notMatch(a.stderr, /joined the cluster|is up|has left/, "the log must not repeat the events")
   })
 
   it("reads everything from the environment, and prints text", async () => {

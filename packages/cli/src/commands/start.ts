@@ -26,11 +26,12 @@ export const start = Command.make("start", { config, json }).pipe(
     Effect.fnUntraced(function* (given) {
       const configuration = yield* requireConfiguration(given.config)
       const Configuration = yield* Effect.promise(() => import("@gc/core/Configuration"))
-      const { emit, printStep, runNode, withOwnDefaults } = yield* Effect.promise(() => import("../internal/run.ts"))
-      const { recordOf } = yield* Effect.promise(() => import("../internal/events.ts"))
+      const { printStep, runNode, withOwnDefaults } = yield* Effect.promise(() => import("../internal/run.ts"))
+      const { makePrinter, recordOf } = yield* Effect.promise(() => import("../internal/events.ts"))
+      const emit = makePrinter(given.json)
       yield* runNode(Configuration.layer(withOwnDefaults(configuration)), {
         report: printStep(given.json),
-        work: (cluster) => Stream.runForEach(cluster.events, (event) => emit(recordOf(event), given.json))
+        work: (cluster) => Stream.runForEach(cluster.events, (event) => emit(recordOf(event)))
       })
     })
   )

@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import * as Command from "effect/cli/Command"
 import { flags } from "../internal/doctor/entranceFlags.ts"
 import { config, json } from "../internal/flags.ts"
-import { note, print, printJson } from "../internal/output.ts"
+import { note } from "../internal/output.ts"
 import { untilStopped } from "../internal/stopping.ts"
 
 export const watch = Command.make("watch", { config, ...flags, json }).pipe(
@@ -27,12 +27,9 @@ export const watch = Command.make("watch", { config, ...flags, json }).pipe(
     Effect.fnUntraced(function* (given) {
       const { enter } = yield* Effect.promise(() => import("../internal/doctor/entrance.ts"))
       const { watchCluster } = yield* Effect.promise(() => import("../internal/doctor/watching.ts"))
-      const { lineOf } = yield* Effect.promise(() => import("../internal/events.ts"))
+      const { makePrinter } = yield* Effect.promise(() => import("../internal/events.ts"))
       const watching = Effect.flatMap(enter(given), (entrance) =>
-        watchCluster(entrance, {
-          emit: (record) => (given.json ? printJson(record) : print(lineOf(record))),
-          say: note
-        })
+        watchCluster(entrance, { emit: makePrinter(given.json), say: note })
       )
       yield* untilStopped(Effect.scoped(watching))
     })

@@ -6,7 +6,9 @@ import type { ClusterEvent } from "@gc/core/ClusterEvent"
 import type { LocalNode } from "@gc/core/LocalNode"
 import type { Member } from "@gc/core/Member"
 import * as Reason from "@gc/core/Reason"
-import { paint, printable } from "./output.ts"
+import * as Effect from "effect/Effect"
+import { metadataText } from "./metadataText.ts"
+import { paint, print, printable, printJson } from "./output.ts"
 
 /** A line of `--json`, which the README describes. */
 export interface EventRecord {
@@ -15,6 +17,7 @@ export interface EventRecord {
   readonly instance: string
   /** The time at which gcluster received the event, in ISO 8601. */
   readonly at: string
+  readonly metadata?: Member["metadata"]
   readonly [more: string]: unknown
 }
 
@@ -89,10 +92,9 @@ const reasonOf = (reason: string): string =>
 const remarkOf = (record: EventRecord): string => {
   const { addresses, event, metadata, other, reason, self } = record
   const listed = Array.isArray(addresses) ? addresses.join(" ") : ""
-  const entries = typeof metadata === "object" && metadata !== null ? Object.entries(metadata) : []
   const parts = [
     listed,
-    ...entries.map(([key, value]) => `${key}=${printable(String(value))}`),
+    metadataText(metadata ?? {}),
     ...(self === true ? ["(this node)"] : []),
     ...(typeof reason === "string" ? [reasonOf(reason)] : []),
     ...(event === "name_conflict"
@@ -108,4 +110,22 @@ export const lineOf = (record: EventRecord): string => {
   const colour = colourOf[record.event] ?? ((text: string) => text)
   const name = record.event.replace("_", " ")
   return `${paint.dim(time)} ${colour(name.padEnd(13))} ${paint.bold(printable(record.node))}  ${remarkOf(record)}`.trimEnd()
+}
+
+/**
+ * Returns a function that prints records as JSON or as text. The text leaves out an update that would look like the member's
+ * previous row, because gc changes its own metadata as often as a schedule runs.
+ */
+export const makePrinter = (json: boolean, write = print): ((record: EventRecord) => Effect.Effect<void>) => {
+  if (json) return printJson
+  const shown = new Map<string, string>()
+  return (record) =>
+    Effect.suspend(() => {
+      const { event, instance } = record
+      const remark = remarkOf(record)
+      if (event === "updated" && shown.get(instance) === remark) return Effect.void
+      if (event === "up" || event === "updated") shown.set(instance, remark)
+      if (event === "down" || event === "left") shown.delete(instance)
+      return write(lineOf(record))
+    })
 }

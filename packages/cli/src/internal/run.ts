@@ -6,13 +6,13 @@ import type { Configuration } from "@gc/core/Configuration"
 import type { ConfigurationError } from "@gc/core/ConfigurationError"
 import type { ClusterError } from "@gc/core/ClusterError"
 import type { DiscoveryError } from "@gc/core/DiscoveryError"
+import { MemberLevel } from "@gc/core/unstable/LogLines"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Option from "effect/Option"
-import { type EventRecord, lineOf, recordOfSelf, recordOfStart } from "./events.ts"
+import { makePrinter, recordOfSelf, recordOfStart } from "./events.ts"
 import { type CliFailure, failure } from "./failure.ts"
-import { print, printJson } from "./output.ts"
 import { outliveStdout, untilStopped } from "./stopping.ts"
 
 /** The layer of a node. */
@@ -24,10 +24,6 @@ export const withOwnDefaults = (configuration: Configuration): Configuration => 
   const trimMemory = options.detector !== "test" && typeof options.detector !== "object"
   return { ...configuration, options: { trimMemory, ...options } }
 }
-
-/** Prints a record as text or JSON. */
-export const emit = (record: EventRecord, json: boolean): Effect.Effect<void> =>
-  json ? printJson(record) : print(lineOf(record))
 
 const failureOf = (error: ClusterError | DiscoveryError | ConfigurationError): CliFailure => {
   const reason = error._tag === "ClusterError" ? error.reason._tag : undefined
@@ -49,7 +45,7 @@ export interface Work<E> {
 export const printStep =
   (json: boolean) =>
   (step: Step, { self }: Service): Effect.Effect<void> =>
-    emit(step === "started" ? recordOfStart(self) : recordOfSelf(step, self), json)
+    makePrinter(json)(step === "started" ? recordOfStart(self) : recordOfSelf(step, self))
 
 /**
  * Starts the node, runs its work until that ends or the program is asked to stop, and leaves the cluster.
@@ -59,7 +55,9 @@ export const printStep =
 export const runNode = <E>(node: NodeLayer, { report, work }: Work<E>): Effect.Effect<void, E | CliFailure> =>
   Effect.gen(function* () {
     yield* outliveStdout
-    const built = yield* untilStopped(Effect.mapError(Layer.build(node), failureOf))
+    // `report` and `work` print these events, so the log only repeats them with --log-level debug.
+    const building = Effect.provideService(Layer.build(node), MemberLevel, "Debug")
+    const built = yield* untilStopped(Effect.mapError(building, failureOf))
     if (Option.isNone(built)) return
     const cluster = Context.get(built.value, Cluster)
     const begun = yield* untilStopped(report("started", cluster))

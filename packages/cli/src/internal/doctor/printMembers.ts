@@ -1,7 +1,7 @@
 import * as Address from "@gc/core/Address"
 import type { Member } from "@gc/core/Member"
-import * as OwnMetadata from "@gc/core/unstable/OwnMetadata"
 import { aligned, widthsOf } from "../columns.ts"
+import { metadataText } from "../metadataText.ts"
 import { paint, printable } from "../output.ts"
 
 const sinceOf = ({ generation }: Member): string => new Date(generation).toISOString().replace(/\.\d+Z$/, "Z")
@@ -27,21 +27,13 @@ const maxWidth = 64
 
 const cut = (text: string, width: number): string => (text.length > width ? `${text.slice(0, width - 1)}…` : text)
 
-/** The entries of the app, followed by its version and a summary of gc's own entries, such as `(app 2.0, 117 names, 1 presence)`. */
-const metadataOf = ({ appVersion, metadata }: Member): string => {
-  const { counts, entries } = OwnMetadata.summarise(metadata)
-  const facts = appVersion === undefined ? counts : [`app ${printable(appVersion)}`, ...counts]
-  const summary = facts.length === 0 ? [] : [`(${facts.join(", ")})`]
-  return [...entries.map(([key, value]) => `${key}=${printable(value)}`), ...summary].join(" ")
-}
-
 const cells = (member: Member): ReadonlyArray<string> => [
   cut(printable(member.name), maxWidth),
   member.state,
   cut(member.addresses.map(Address.format).join(" "), maxWidth),
   member.instance.slice(0, 8),
   sinceOf(member),
-  metadataOf(member)
+  metadataText(member.metadata, member.appVersion)
 ]
 
 /** The members as a table, sorted by name. Metadata is cut at `columns`, the width of the terminal. */
