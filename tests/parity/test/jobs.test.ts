@@ -1,0 +1,145 @@
+import { Leader } from "@gc/core"
+import { Effect, Layer } from "effect"
+import { once } from "node:events"
+import { describe } from "vitest"
+import { simulate } from "./support/simulated.ts"
+import { type Api, differs, logged, same } from "./support/situations.ts"
+
+const hosts = ["a", "b", "c"] as const
+
+const cron = "*/5 * * * * *"
+
+describe("a schedule", () => {
+  /** Runs a schedule through an outage of 30 seconds, and counts the runs in the minute after it has caught up. */
+  const throughOutage = async (api: Api, failing: "run" | "lastRun"): Promise<unknown> => {
+    const net = await simulate(api, hosts)
+    const runs: Array<number> = []
+    let isDown = false
+    const query = (what: string): void => {
+      if (isDown && what === failing) throw new Error("the database is down")
+    }
+    const lastRun = async (): Promise<number | undefined> => (query("lastRun"), runs.at(-1))
+    const run = async (due: Date): Promise<unknown> => (query("run"), runs.push(due.getTime()))
+    const layer = Leader.layerSchedule("report", { cron, lastRun: Effect.tryPromise(lastRun) }, (due) =>
+      Effect.tryPromise(() => run(due))
+    )
+    for (const host of hosts) {
+      await net.on<unknown>(host, {
+        node: (cluster) => cluster.schedule("report", { cron, lastRun }, run),
+        effect: Layer.build(layer)
+      })
+    }
+    await net.advance(15)
+    isDown = true
+    await net.advance(30)
+    isDown = false
+    await net.advance(35)
+    const before = runs.length
+    await net.advance(60)
+    return { runs: runs.length - before, logs: net.logs }
+  }
+  const recovered = { runs: 12, logs: logged(/the database is down/) }
+
+  same("logs a failed run, and continues", recovered, (api) => throughOutage(api, "run"))
+
+  same("logs a failed lastRun, and continues", recovered, (api) => throughOutage(api, "lastRun"))
+
+  same("needs no lastRun, and does each run once although its leader is killed", new Set([5_000]), async (api) => {
+    const net = await simulate(api, hosts)
+    const runs: Array<{ readonly host: (typeof hosts)[number]; readonly due: number }> = []
+    for (const host of hosts) {
+      const run = (due: Date): unknown => runs.push({ host, due: due.getTime() })
+      await net.on<unknown>(host, {
+        node: (cluster) => cluster.schedule("report", { cron }, run),
+        effect: Layer.build(Leader.layerSchedule("report", { cron }, (due) => Effect.sync(() => run(due))))
+      })
+    }
+    await net.advance(22)
+    await net.kill(runs[0]?.host ?? "a")
+    await net.advance(30)
+    const delays = runs.slice(1).map(({ due }, index) => due - (runs[index]?.due ?? 0))
+    return new Set(runs.at(-1)?.host === runs[0]?.host ? [] : delays)
+  })
+})
+
+describe("the job of a leader", () => {
+  /** Runs a job that fails at its first start, and returns the hosts that have started it. */
+  const failingOnce = async (api: Api, on: ReadonlyArray<"a" | "b">) => {
+    const net = await simulate(api, on)
+    const starts: Array<string> = []
+    for (const host of on) {
+      const job = async (): Promise<void> => {
+        if (starts.push(host) === 1) throw new Error("the mail server has hung up")
+      }
+      await net.start(host, {
+        node: (cluster) => cluster.leader("mail").run(job),
+        effect: Layer.launch(Leader.layer("mail", Effect.tryPromise(job)))
+      })
+    }
+    await net.advance(30)
+    return { starts, logs: net.logs }
+  }
+
+  same(
+    "moves to another node if it fails, with a log line",
+    { starts: ["a", "b"], logs: logged(/has hung up/) },
+    (api) => failingOnce(api, ["a", "b"])
+  )
+
+  differs(
+    "its return to the node on which it has failed",
+    {
+      node: ["a"],
+      effect: ["a", "a"],
+      because: "run() rejects so that the app can decide, but a layer has no caller to tell"
+    },
+    async (api) => (await failingOnce(api, ["a"])).starts
+  )
+
+  differs(
+    "the shutdown of a node whose job takes a minute to stop",
+    {
+      node: { seconds: 3, logs: logged(/did not stop within 3 s/) },
+      effect: { seconds: 60, logs: logged(/did not stop within 3 s/) },
+      because: "abandoning the finalizers of a layer would close the services of the job under it"
+    },
+    async (api) => {
+      const net = await simulate(api, ["a"])
+      await net.start("a", {
+        node: (cluster) =>
+          cluster.leader("mail").run(async ({ signal }) => {
+            await once(signal, "abort")
+            await net.sleep(60)
+          }),
+        effect: Layer.launch(
+          Leader.layer(
+            "mail",
+            Effect.addFinalizer(() => Effect.sleep("1 minute"))
+          )
+        )
+      })
+      await net.advance(10)
+      return { seconds: await net.stop("a"), logs: net.logs }
+    }
+  )
+
+  same('accepts "5s" as a duration, although the types of Effect don\'t', [0, 1], async (api) => {
+    const net = await simulate(api, ["a"])
+    let starts = 0
+    await net.start("a", {
+      node: (cluster) => cluster.leader("mail", { settle: "5s" }).run(() => starts++),
+      effect: Layer.launch(
+        Leader.layer(
+          "mail",
+          Effect.sync(() => starts++),
+          // @ts-expect-error Duration.Input is the idiom of Effect, so only JavaScript can pass this.
+          { settle: "5s" }
+        )
+      )
+    })
+    await net.advance(4)
+    const early = starts
+    await net.advance(2)
+    return [early, starts]
+  })
+})

@@ -1,0 +1,27 @@
+// The app of the README. The first argument is "node", "effect", or a release whose Effect API to use. The others are seeds.
+import { folderOf } from "@gc/harness/released"
+import { registerHooks } from "node:module"
+import { pathToFileURL } from "node:url"
+
+const [api, ...seeds] = process.argv.slice(2)
+const tcp = { host: "127.0.0.1", port: 0 }
+
+if (api === "node") {
+  const { join } = await import("@gc/node")
+  const { self } = await join({ cluster: "parity", transport: { tcp }, discovery: { static: { nodes: seeds } } })
+  console.log(`listening at ${self.addresses[0]}`)
+} else {
+  if (api !== "effect") {
+    const parentURL = pathToFileURL(`${folderOf(api)}/index.js`).href
+    registerHooks({
+      resolve: (specifier, context, next) =>
+        next(specifier, specifier.startsWith("@gc/") ? { ...context, parentURL } : context)
+    })
+  }
+  const { Address, Cluster, Program } = await import("@gc/core")
+  const [Static, Tcp] = [await import("@gc/discovery-static"), await import("@gc/transport-tcp")]
+  const [Effect, Layer] = [await import("effect/Effect"), await import("effect/Layer")]
+  const ClusterLive = Layer.provide(Cluster.layer({ cluster: "parity" }), [Static.layer(seeds), Tcp.layer(tcp)])
+  const report = Cluster.Cluster.useSync(({ self }) => console.log(`listening at ${Address.format(self.addresses[0])}`))
+  Program.run(Effect.provide(Effect.andThen(report, Effect.never), ClusterLive))
+}
