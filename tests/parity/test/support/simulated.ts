@@ -15,7 +15,7 @@ import { makeLog } from "./logs.ts"
 import type { Api, Code } from "./situations.ts"
 
 /** What has become of a step that runs in the background. */
-export interface Started {
+interface Started {
   outcome: unknown
 }
 
