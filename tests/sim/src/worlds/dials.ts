@@ -15,6 +15,9 @@ const reportsLast = 180_000
 /** A node that has answered a dial is dialed for this many milliseconds, as if a neighbour had reported it. */
 const answersLast = 62_000
 
+/** Sums of times differ by less than this many milliseconds. */
+const rounding = 0.001
+
 /** The key under which the dials of the search are counted together. */
 const searched = "former members"
 
@@ -25,7 +28,8 @@ const needless = "checks of a known address"
 export class Dials {
   /** The dials of each node by address, since `startCounting`. */
   readonly #counts = new Map<SimNode, Map<string, number>>()
-  readonly #searchedAt = new Map<SimNode, number>()
+  /** The time at which the budget of each node allows another dial of its search. */
+  readonly #affordableAt = new Map<SimNode, number>()
   readonly #plan: Plan
   readonly #world: World
   readonly #knowledge: Knowledge
@@ -54,7 +58,7 @@ export class Dials {
         this.#isListed(node, dial) || this.#isReported(node, dial) ? `${dial.name} at ${dial.address}` : searched
       this.#counts.set(node, counts.set(key, (counts.get(key) ?? 0) + 1))
       if (this.#isNeedless(node, dial)) counts.set(needless, (counts.get(needless) ?? 0) + 1)
-      if (key === searched && this.#isTooSoon(node, last?.at)) return "too soon after the last dial of its search"
+      if (key === searched && this.#isTooSoon(node, dial, last?.at)) return "too soon after the last dial of its search"
     }
     return this.#whyForbidden(node, dial)
   }
@@ -65,13 +69,17 @@ export class Dials {
     return name === node.state.self.name && idleChecks >= promised.idleChecks && [...events.values()].some(isLive)
   }
 
-  /** Whether a dial to a member that has long been gone exceeds the budget, which also holds during faults. */
-  #isTooSoon(node: SimNode, lostAt = Infinity): boolean {
+  /**
+   * Whether a dial to a member that has long been gone exceeds the budget, which also holds during faults. A check for a load
+   * balancer may take the next turn in advance.
+   */
+  #isTooSoon(node: SimNode, { name }: Dial, lostAt = Infinity): boolean {
     const { now } = this.#world
     if (now - Math.max(lostAt, this.#knowledge.resumedAt(node)) < reportsLast) return false
-    const before = this.#searchedAt.get(node) ?? -Infinity
-    this.#searchedAt.set(node, now)
-    return now - before < 60_000 / promised.searchDials
+    const turn = 60_000 / promised.searchDials
+    const affordableAt = this.#affordableAt.get(node) ?? -Infinity
+    this.#affordableAt.set(node, Math.max(affordableAt, now) + turn)
+    return now + rounding < affordableAt - (name === node.state.self.name ? turn : 0)
   }
 
   /** Whether discovery may list the peer of a dial: by its name, or by an address that it has had. */

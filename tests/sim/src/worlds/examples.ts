@@ -76,6 +76,13 @@ export const examples: Readonly<Record<string, Plan>> = {
     upTo(3).map((seed) => [`a start of ten nodes behind a load balancer, seed ${seed}`, world(seed, 10, balancer)])
   ),
   "a start of four nodes behind a round-robin load balancer": world(1, 4, { ...balancer, isRoundRobin: true }),
+  "a split of two nodes that a round-robin load balancer leads to themselves": world(
+    3_000_301,
+    2,
+    { ...balancer, isRoundRobin: true },
+    { kind: "split", at: 87_377, hosts: [1], lasts: 227_054 },
+    { kind: "leave", at: 113_108, hosts: [0], lasts: 103_947, back: "replaced" }
+  ),
   "a reset of a link that a load balancer has forwarded": world(2, 4, balancer, {
     kind: "reset",
     at: 30_000,

@@ -145,6 +145,12 @@ describe("a node without members that has reached itself", () => {
     expect(answerFor(reachedItselfAt(balancer), 300, [self])).toBeGreaterThanOrEqual(19)
   })
 
+  it("checks twice at a time and half as often, so that a round-robin load balancer leads it to another node", () => {
+    const node = reachedItselfAt(balancer)
+    const checks = Array.from({ length: 55 }, () => answerFor(node, 1, [self]))
+    expect(checks.filter((count) => count > 0)).toEqual([2, 2, 2])
+  })
+
   it("takes the first other node that answers for the listed peer, and dials it", () => {
     const node = reachedItselfAt(balancer)
     answerFor(node, 3, ["b@host"])
