@@ -1,0 +1,48 @@
+/**
+ * Says goodbye for the nodes of a process that exits without leaving, as it does when a framework handles SIGTERM.
+ *
+ * A listener for `exit` is the last code that runs, so nothing here may wait, not even for a microtask. Each link holds
+ * its frames back while the features add their last ones, and then writes them together with LEAVE. The frames are the
+ * usual ones, in the usual order, so a member that misses some of them reports a gap or `down`, as it does after a crash.
+ */
+import type { NodeHandle } from "../nodeHandle.ts"
+import type { Engine } from "./engine.ts"
+
+/** Success, and the codes that a shell reports for SIGHUP, SIGINT and SIGTERM. Next.js, for one, ends its shutdown with those. */
+const orderlyCodes: ReadonlySet<number> = new Set([0, 129, 130, 143])
+
+const fix = "await leave() before the process exits, for example in the shutdown hook of your framework"
+
+const leavers = new Set<() => void>()
+
+const onExit = (code: number): void => {
+  if (orderlyCodes.has(Number(code))) for (const leave of leavers) leave()
+}
+
+const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {
+  const { links, state } = engine
+  const write = links.beginLastWrite()
+  if (write === undefined) return
+  for (const action of atExit.first) action()
+  const abandoned = [...atExit.last].flatMap((action) => action() ?? [])
+  for (const name of links.reachableNames) links.linkTo(name)?.flush()
+  if (links.waiting > 0) abandoned.push("messages that are still queued")
+  if (state.phase === "running") engine.dispatch({ _tag: "Leave" })
+  const untold = write()
+  if (abandoned.length > 0) {
+    log.warn("exit abandons", `the process is exiting without waiting for ${abandoned.join(" and ")}; ${fix}`, {})
+  }
+  if (untold.length > 0) {
+    const text = `the process is exiting in the middle of a write, so ${untold.join(", ")} may report this node as down; ${fix}`
+    log.warn("exit in a write", text, {})
+  }
+}
+
+/** Makes a node say goodbye if its process exits in an orderly way. Returns a function that cancels that. */
+export const leaveAtExit = (engine: Engine, handle: NodeHandle): (() => void) => {
+  const leave = (): void => leaveNow(engine, handle)
+  if (leavers.add(leave).size === 1) process.on("exit", onExit)
+  return () => {
+    if (leavers.delete(leave) && leavers.size === 0) process.off("exit", onExit)
+  }
+}
