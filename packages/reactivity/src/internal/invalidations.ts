@@ -24,9 +24,14 @@ const keysOf = (payload: Payload): Keys | string => {
   }
 }
 
+/** The most bytes of keys in one message. Every node has to parse them, so they are bounded below `maxMessageSize`. */
+const maxKeyBytes = 1024 * 1024
+
 /** Tells the other nodes. Keys that are too many for one message invalidate everything. */
 export const publish = (engine: TopicEngine, keys: ReadonlyArray<string>): void => {
-  if (typeof engine.publish(topic, JSON.stringify(keys)) !== "boolean") engine.publish(topic, "null")
+  const json = JSON.stringify(keys)
+  const isSent = Buffer.byteLength(json) <= maxKeyBytes && typeof engine.publish(topic, json) === "boolean"
+  if (!isSent) engine.publish(topic, "null")
 }
 
 /** Receives the invalidations of the other nodes until this node leaves. Those that arrive together count as one. */
