@@ -9,6 +9,7 @@ import { keepCandidate } from "./keepCandidate.ts"
 import { appMemory, type Memory, refuseLastRun } from "./lastRun.ts"
 import { makeSchedule } from "./runSchedule.ts"
 import { storedRuns } from "./storedRuns.ts"
+import { yielding } from "./yielding.ts"
 
 /** Leaves it to the mark to remember the last run. */
 const noMemory = (): Memory => {
@@ -71,6 +72,6 @@ export const keepSchedule = <A, E, R, R2 = never>(
         )
       )
     }
-    const { enter, work } = yield* makeSchedule(name, given, memory, perform)
+    const { enter, work } = yield* makeSchedule(name, given, yield* yielding(name, memory), perform)
     yield* keepCandidate(name, enter, work)
   })

@@ -11,6 +11,8 @@ export interface Memory<E = never, R = never> {
   /** Names the memory in the log. */
   readonly source: string
   readonly lastRun: Effect.Effect<LastRun, E, R>
+  /** Runs while the leader is waiting for `lastRun`, and fails if it should stop being the leader. */
+  readonly giveUp?: Effect.Effect<never, E>
   /** Whether the leader always shows its mark, because other nodes may get nothing from `lastRun`, or an older time. */
   readonly keepsMark: boolean
   readonly onSuccess?: (due: number) => void
