@@ -31,7 +31,7 @@ export const ringOf = (state: NodeState): Ring | undefined => (state.ring ??= ar
  * and without peer exchange there is no telling.
  */
 export const isWatchedByOthers = (link: LinkRecord | undefined): boolean =>
-  (link?.report?.peers.length ?? 0) >= limits.ringFrom
+  (link?.lastReport?.peers.length ?? 0) >= limits.ringFrom
 
 /** The names of the members that expect heartbeats: the watchers of this node, and all outside of the ring. */
 export const heartbeatReceivers = (state: NodeState): ReadonlyArray<string> => (state.ring ??= arrange(state)).receivers
