@@ -60,6 +60,17 @@ export const examples: Readonly<Record<string, Plan>> = {
       { kind: "power-loss", at: 45_639, hosts: [5, 7], lasts: 0, back: "never" }
     )
   ),
+  "a silent death for which a busy node of release 0.1.0 keeps vouching": {
+    ...world(
+      4_000_147,
+      3,
+      list(0, 1, 2),
+      { kind: "released", at: 0, hosts: [2] },
+      { kind: "busy", at: 43_089, hosts: [2], lasts: 4_400, rests: 353 },
+      { kind: "power-loss", at: 93_523, hosts: [0], lasts: 0, back: "never" }
+    ),
+    detector: "wan"
+  },
   "a long pause during the dial of a dead member": {
     ...world(
       25,

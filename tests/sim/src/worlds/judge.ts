@@ -5,7 +5,7 @@ import { Dials } from "./dials.ts"
 import type { Faults } from "./faults.ts"
 import { Knowledge } from "./knowledge.ts"
 import { missingLinks } from "./links.ts"
-import type { Plan } from "./plan.ts"
+import { hasFault, type Plan } from "./plan.ts"
 import { type Breach, type Limit, promised } from "./promise.ts"
 
 const nameOf = (node: SimNode): string => `node ${node.host}`
@@ -26,6 +26,8 @@ export class Judge {
   readonly #knowledge: Knowledge
   readonly #dials: Dials
   readonly #ghosts = new Ghosts()
+  /** When a busy node of release 0.1.0 last took each dead process for alive, and would thus vouch for it. */
+  readonly #vouchedAt = new Map<SimNode, number>()
 
   constructor(plan: Plan, world: World, faults: Faults) {
     this.#plan = plan
@@ -57,10 +59,20 @@ export class Judge {
   }
 
   checkGhosts(): void {
+    const { now } = this.#world
     for (const { age, dead, node } of this.#ghosts.find(this.#world, this.#knowledge)) {
-      const isOverdue = age >= promised.downWithin(node.state.times)
-      if (this.#knowledge.isReleased(node)) {
-        if (isOverdue) this.limits.add("released")
+      const within = promised.downWithin(node.state.times)
+      const isOverdue = age >= within
+      const isReleased = this.#knowledge.isReleased(node)
+      if (
+        isReleased &&
+        hasFault(this.#plan, "busy", node.host) &&
+        this.#knowledge.lastEvent(node, dead)?.member.state === "alive"
+      )
+        this.#vouchedAt.set(dead, now)
+      const isMisled = now - (this.#vouchedAt.get(dead) ?? -Infinity) < within
+      if (isReleased || isMisled) {
+        if (isOverdue) this.limits.add(isReleased ? "released" : "vouched")
         continue
       }
       this.oldestGhost = Math.max(this.oldestGhost, age)
