@@ -49,3 +49,40 @@ describe("drainTimeout", () => {
     expect(net.now.getTime() - before).toBeLessThan(1_000)
   })
 })
+
+describe("while a node leaves, its own calls", () => {
+  it("go to another server if there is one, and those of other nodes are refused", async () => {
+    const net = await simulate(["a", "b"])
+    const { a, b } = net.nodes
+    for (const node of [a, b]) node.serve("shared", () => node.self.name)
+    b.serve("own", () => "answered")
+    b.serve("hang", hang)
+    await net.advance("1 second")
+    a.call("hang").catch(() => {})
+    await net.advance(10)
+    const leaving = b.leave()
+    const calls = [a.call("own"), b.call("own"), ...Array.from({ length: 10 }, () => b.call("shared"))]
+    const [other, own, ...shared] = await net.run(Promise.all(calls.map((call) => call.catch(({ code }) => code))))
+    expect([other, own, new Set(shared)]).toEqual(["notServed", "answered", new Set(["node@a"])])
+    await leaving
+  })
+
+  it("can't keep it from leaving by starting each other", async () => {
+    const net = await simulate(["a"], { configuration })
+    const { a } = net.nodes
+    let count = 0
+    const again = (): void => void a.call("again").catch(() => {})
+    a.serve("again", async () => {
+      count++
+      await net.advance("500 millis")
+      again()
+      await net.advance("500 millis")
+    })
+    again()
+    await net.advance(10)
+    const before = net.now.getTime()
+    await a.leave()
+    expect(count).toBe(2)
+    expect(net.now.getTime() - before).toBeLessThan(3_000)
+  })
+})

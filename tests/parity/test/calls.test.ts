@@ -122,6 +122,48 @@ describe.each(formats)("a call, which Effect makes to %s,", (format) => {
     }
   )
 
+  same(
+    "can call its own node from a handler while that node stops",
+    { answers: ["a", "a"], seconds: 1 },
+    async (api) => {
+      const net = await simulate(api, ["a", "web"])
+      const orders = RpcGroup.make(Rpc.make("order", { payload: Schema.Boolean, success: Schema.String }))
+      const isGroup = format === "a group"
+      const handlers = orders.toLayer(
+        Effect.map(isGroup ? clients : Procedures.makeClients(group), ({ any, to }) => ({
+          order: (byName: boolean) => Effect.delay(Effect.orDie((byName ? to("node@a") : any).price()), "2 seconds")
+        }))
+      )
+      const servers = isGroup
+        ? Layer.merge(ClusterRpc.layerServer("price", group), ClusterRpc.layerServer("order", orders))
+        : Layer.merge(Procedures.layerServer(group), Procedures.layerServer(orders))
+      await net.on<unknown>("a", {
+        node: (cluster) => [
+          cluster.serve("price", () => "a"),
+          cluster.serve("order", async (byName) => {
+            await net.sleep(2)
+            return cluster.call("price", null, byName === true ? { node: "node@a" } : {})
+          })
+        ],
+        effect: Layer.build(Layer.provide(servers, [handlers, handlersOf(() => "a")]))
+      })
+      await net.advance(1)
+      const order = (byName: boolean) =>
+        net.start("web", {
+          node: (cluster) => cluster.call("order", byName),
+          effect: Effect.flatMap(
+            isGroup ? ClusterRpc.makeClients("order", orders) : Procedures.makeClients(orders),
+            ({ any }) => any.order(byName)
+          )
+        })
+      const calls = [await order(false), await order(true)]
+      await net.advance(1)
+      const seconds = await net.stop("a")
+      await net.advance(1)
+      return { answers: calls.map(({ outcome }) => outcome), seconds }
+    }
+  )
+
   same("never runs its handler in the AsyncLocalStorage of a request", ["none", "none", "none"], async (api) => {
     const tenant = new AsyncLocalStorage<string>()
     const server = await tenant.run("the first request", () => start(api))
