@@ -1,0 +1,46 @@
+import type { HandlerContext } from "@gc/node"
+import { deepStrictEqual } from "node:assert"
+import { describe, expect, it } from "vitest"
+import { hang, simulate } from "./support/simulated.ts"
+
+const wrappers: Record<string, (context: HandlerContext) => Pick<HandlerContext, "signal">> = {
+  "a spread": (context) => ({ ...context, user: "ada" }),
+  "a rest pattern": ({ from: _from, ...rest }) => rest,
+  "Object.create": (context) => Object.create(context),
+  "a proxy": (context) => new Proxy(context, {})
+}
+
+describe("the context of a handler", () => {
+  it.each(Object.entries(wrappers))("keeps its signal through %s", async (_, wrap) => {
+    const net = await simulate(["a"])
+    let signal: AbortSignal | undefined
+    net.nodes.a.serve("report", (_message, context) => {
+      signal = wrap(context).signal
+      return hang()
+    })
+    net.nodes.a.call("report", null, { timeout: "2s" }).catch(() => {})
+    await net.advance("1 second")
+    expect(signal?.aborted).toBe(false)
+    await net.advance("2 seconds")
+    expect(signal?.aborted).toBe(true)
+  })
+
+  it("can be sent, without its signal", async () => {
+    const { a } = (await simulate(["a"])).nodes
+    a.serve("who", (_, context) => context)
+    expect(await a.call("who", null, { headers: { user: "7" } })).toEqual({ from: "node@a", headers: { user: "7" } })
+  })
+
+  it.each<[object | undefined]>([[undefined], [{ tenant: "7" }], [{ constructor: "Bob" }]])(
+    "only has a header named constructor if the caller has sent it, with %o",
+    async (headers) => {
+      const { a } = (await simulate(["a"])).nodes
+      a.serve("read", (_, context) => {
+        deepStrictEqual(context.headers, headers ?? {})
+        return String(context.headers["constructor"])
+      })
+      const sent = new Map(Object.entries(headers ?? {})).get("constructor")
+      expect(await a.call("read", null, { headers: headers as never })).toBe(String(sent))
+    }
+  )
+})
