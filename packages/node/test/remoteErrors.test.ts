@@ -1,9 +1,10 @@
 import { decodeError } from "@gc/core/unstable/ProcedureFormat"
-import type { Cluster, RemoteError } from "@gc/node"
+import { type Cluster, GcError, procedure, type RemoteError } from "@gc/node"
 import type { TestClusterOptions } from "@gc/node/testing"
 import { Socket } from "node:net"
 import { Readable } from "node:stream"
-import { describe, expect, it } from "vitest"
+import { describe, expect, it, vi } from "vitest"
+import * as z from "zod"
 import { simulate } from "./support/simulated.ts"
 
 const start = async (options?: TestClusterOptions) => {
@@ -64,6 +65,42 @@ describe("the error of a handler", () => {
     const error = (await a.call("outer").catch((thrown: unknown) => thrown)) as RemoteError
     expect(error.remote).toEqual({ node: "node@b", call: "outer", statusCode: 404 })
     expect(error.stack).toMatch(/at call "inner" on node@a.*at call "outer" on node@b/s)
+  })
+
+  it.each([
+    ["InputInvalid", {}, {}],
+    ["EncodeFailed", { to: new Map([[1, 2]]) }, {}],
+    ["OptionInvalid", { to: "ada" }, { timeout: "soon" }]
+  ])("has %s only in its cause if gc has rejected a call of that handler", async (code, input, options) => {
+    const { a, b, reported } = await start()
+    a.serve(procedure("mail", { input: z.object({ to: z.string() }), output: z.void() }), () => {})
+    b.serve("order", () =>
+      b.call("mail", input, options).catch((error) => Promise.reject(Object.assign(error, { order: 7 })))
+    )
+    const error = (await a.call("order").catch((thrown: unknown) => thrown)) as RemoteError
+    expect([error.code, error.remote]).toEqual([undefined, { node: "node@b", call: "order", order: 7 }])
+    expect(error.cause).toMatchObject({ code, message: error.message })
+    expect((error.cause as RemoteError).remote["issues"] !== undefined).toBe(code === "InputInvalid")
+    expect(reported).toMatchObject([{ code }])
+  })
+
+  it("keeps a code that the app has chosen, or that says nothing about the call", async () => {
+    const { receive } = await start()
+    const own = await receive(errorWith({ code: "InputInvalid", issues: ["mine"] }))
+    expect(own).toMatchObject({ code: "InputInvalid", remote: { issues: ["mine"] } })
+    expect(await receive(new GcError("PresenceFull", "full"))).toMatchObject({ code: "PresenceFull" })
+    expect(await receive(await receive(errorWith({ code: "E_SOLD" })))).toMatchObject({ code: "E_SOLD" })
+  })
+
+  it("leaves a Buffer within a field behind, without converting it", async () => {
+    const { receive } = await start()
+    const output = Buffer.alloc(10)
+    const toJSON = vi.spyOn(output, "toJSON")
+    const error = await receive(
+      errorWith({ status: 1, output: [null, output], cause: errorWith({ config: { data: output } }) })
+    )
+    expect(error.remote).toEqual({ node: "node@b", call: "fail", status: 1 })
+    expect(toJSON).not.toHaveBeenCalled()
   })
 
   it("arrives as an ordinary error in spite of cycles, sockets, getters and odd fields", async () => {

@@ -34,8 +34,8 @@ export const callFrame = ({ call, node }: Origin): string => `    at call "${cal
 /** The errors that have come from another handler, with their fields. */
 const received = new WeakMap<object, object>()
 
-/** Returns the fields that an error has arrived with, so that a handler that rethrows it can pass them on. */
-export const receivedFields = (error: object): object => received.get(error) ?? {}
+/** Returns the fields that an error has arrived with, or `undefined` if it hasn't come from another handler. */
+export const receivedFields = (error: object): object | undefined => received.get(error)
 
 /**
  * Accepts only strings as name and message, and strings or numbers as code, because converting another value can throw.
