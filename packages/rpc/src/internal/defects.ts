@@ -1,3 +1,5 @@
+import { tooDeep } from "@gc/core/unstable/Nesting"
+import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as ErrorReporter from "effect/ErrorReporter"
 
@@ -12,3 +14,9 @@ export const withLoggedDefects = <A, E, R>(served: string, requests: Effect.Effe
     const others = yield* ErrorReporter.CurrentErrorReporters
     return yield* Effect.provideService(requests, ErrorReporter.CurrentErrorReporters, new Set([...others, reporter]))
   })
+
+/** Logs the defect of a payload's schema, such as a check whose database is down. A payload that is merely wrong is the caller's problem. */
+export const logSchemaDefect = (tag: string, cause: Cause.Cause<unknown>): Effect.Effect<void> =>
+  Cause.hasDies(cause) && tooDeep(Cause.squash(cause)) === undefined
+    ? Effect.logError(`the payload schema of "${tag}" failed with a defect`, cause)
+    : Effect.void

@@ -1,4 +1,5 @@
 /** The errors in the answers of procedures (GC/1 section 11.2). */
+import { clip } from "../../unstable/Foreign.ts"
 
 /** The maximum number of errors in an answer: the handler's, its causes, and those of an `AggregateError`. */
 export const maxErrors = 8
@@ -12,14 +13,39 @@ const maxIssues = 20
 /** The maximum number of characters that a message takes from the complaint of a schema. */
 export const maxReason = 1_000
 
-/** Returns the error for an input that doesn't match the schema of its procedure. */
+/** The maximum number of characters in the message of an issue, and in a key of its path, if the whole issues don't fit. */
+const maxIssueText = 200
+
+/** A problem that a schema has found, with the keys that lead to the value. */
+interface Issue {
+  readonly message: string
+  readonly path?: ReadonlyArray<unknown> | undefined
+}
+
+const fits = (issues: ReadonlyArray<Issue>): boolean => JSON.stringify({ issues }).length <= maxText
+
+const shortened = ({ message, path = [] }: Issue): Issue => ({
+  message: clip(message, maxIssueText),
+  path: path.map((key) => (typeof key === "string" ? clip(key, maxIssueText) : key))
+})
+
+/** Returns as many issues as the fields of an error can hold. The messages of most libraries list every allowed value. */
+const fitting = (issues: ReadonlyArray<Issue>): ReadonlyArray<Issue> => {
+  if (fits(issues)) return issues
+  const kept = issues.map(shortened)
+  while (kept.length > 1 && !fits(kept)) kept.pop()
+  return fits(kept) ? kept : kept.map(({ message }) => ({ message, path: [] }))
+}
+
+/** Returns the error for an input that the schema of its procedure has rejected. If the schema has thrown, `options` has that cause. */
 export const inputInvalid = (
   name: string,
   why: string,
-  issues: ReadonlyArray<unknown> = []
-): Error & { readonly code: string; readonly issues: ReadonlyArray<unknown> } => {
-  const error = new Error(`the input of "${name}" does not match its schema: ${why.slice(0, maxReason)}`)
-  return Object.assign(error, { code: "InputInvalid", issues: issues.slice(0, maxIssues) })
+  issues: ReadonlyArray<Issue> = [],
+  options?: ErrorOptions
+): Error & { readonly code: string; readonly issues: ReadonlyArray<Issue> } => {
+  const error = new Error(`the input of "${name}" does not match its schema: ${why.slice(0, maxReason)}`, options)
+  return Object.assign(error, { code: "InputInvalid", issues: fitting(issues.slice(0, maxIssues)) })
 }
 
 /** Where an error came from. */

@@ -28,6 +28,7 @@ export interface WireError {
   readonly code?: string | undefined
   readonly stack?: string | undefined
   readonly fields: object
+  readonly cause?: WireError | undefined
 }
 
 const describeDeclared = (error: unknown, json: unknown): WireError => {
@@ -61,7 +62,7 @@ const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
 export const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError>): WireError => {
   const found = Option.map(Cause.findErrorOption(cause), ({ issue }) => issuesOf(issue).issues)
   const { code, issues, message, name } = inputInvalid(tag, reasonOf(cause), Option.getOrUndefined(found))
-  return { name, code, message, fields: { issues } }
+  return { name, code, message, fields: { issues }, cause: Cause.hasDies(cause) ? describeDefect(cause) : undefined }
 }
 
 /** Writes an error. If that takes more than `maxBytes`, the caller gets only its name, its code and the start of its message. */
