@@ -70,7 +70,7 @@ describe("with OpenTelemetry", () => {
     )
   })
 
-  it("a failure marks both spans, and a timeout ends both", async () => {
+  it("a failure and a timeout each mark both spans", async () => {
     const { a, b, clients, net, servers } = await start()
     b.serve("fail", () => Promise.reject(Object.assign(new Error("no"), { code: "E_NO" })))
     b.serve("hang", hang)
@@ -86,8 +86,39 @@ describe("with OpenTelemetry", () => {
       ["fail", api.SpanStatusCode.ERROR, "E_NO"],
       ["hang", api.SpanStatusCode.ERROR, "timeout"],
       ["fail", api.SpanStatusCode.ERROR, "E_NO"],
-      ["hang", api.SpanStatusCode.UNSET, undefined]
+      ["hang", api.SpanStatusCode.ERROR, "cancelled"]
     ])
+  })
+
+  it("the server's span of a stream fails if the server stops, but not if the caller has read enough", async () => {
+    const { a, b, net, servers } = await start()
+    const server = b.serve("items", async function* () {
+      yield 1
+      await hang()
+    })
+    const [left, stopped] = [a.stream("items"), a.stream("items")]
+    await Promise.all([left.next(), stopped.next()])
+    await left.return()
+    await net.run(server.close())
+    await expect(net.run(stopped.next())).rejects.toMatchObject({ code: "stopped" })
+    expect(servers().map(({ attributes, status }) => [status.code, attributes["error.type"]])).toEqual([
+      [api.SpanStatusCode.UNSET, undefined],
+      [api.SpanStatusCode.ERROR, "stopped"]
+    ])
+  })
+
+  it("each client span names its server, and all spans have the old and the new name of the system", async () => {
+    const { a, b, clients, net, servers } = await start()
+    for (const node of [a, b]) node.serve("stock", () => 1)
+    await net.advance("1 second")
+    await a.callAll("stock")
+    const common = { "rpc.system.name": "gc", "rpc.system": "gc", "rpc.method": "stock" }
+    expect(new Set(clients().map(({ attributes }) => attributes))).toEqual(
+      new Set(
+        ["a", "b"].map((host) => ({ ...common, "gc.node": "node@a", "server.address": host, "gc.to": `node@${host}` }))
+      )
+    )
+    expect(servers().map(({ attributes }) => attributes)).toMatchObject([common, common])
   })
 
   it("the meter provider gets the same metrics as Prometheus, also one that appears later", async () => {
