@@ -12,7 +12,7 @@ const dueTime = gauge({
 const runs = counter({
   name: "gc_schedule_runs_total",
   description:
-    'Runs that have ended, by the attributes "name" and "result": stored if lastRun returned the run afterwards, otherwise unstored',
+    'Runs that have ended, by the attributes "name" and "result": stored if lastRun or the store returned the run afterwards, or if it succeeded in a schedule that has neither; otherwise unstored',
   values: { result: ["stored", "unstored"] }
 })
 
