@@ -11,8 +11,17 @@ type AfterJson<T> = T extends { toJSON(): infer Json }
       ? { [Key in keyof T]: AfterJson<T[Key]> }
       : T
 
+/**
+ * `Out` if JSON turns it into `In`, and otherwise `never`. Nothing can be assigned to a condition whose types are still
+ * generic, but such an index counts as `string`. A function that is generic in its schema can therefore send `Out`.
+ */
+type OutputIfAccepted<In, Out> = {
+  [accepted: string]: Out
+  rejected: never
+}[[AfterJson<Out>] extends [In] ? string : "rejected"]
+
 /** What you can send through a schema from `In` to `Out`: its input, and its output if JSON turns that back into input. */
-export type Accepted<In, Out> = unknown extends In ? Out : In | ([AfterJson<Out>] extends [In] ? Out : never)
+export type Accepted<In, Out> = unknown extends In ? Out : In | OutputIfAccepted<In, Out>
 
 /**
  * A channel on which you send values of the type `In`, and receive values of the type `Out`.

@@ -1,0 +1,42 @@
+/** What the signatures accept and reject today. `tests/compat` has what earlier releases accepted. */
+import type { AnyPlugin, AnyScheduleOptions, Cluster, ListPlugin, Publication } from "@gc/node"
+import { describe, expectTypeOf, it } from "vitest"
+import * as z from "zod"
+
+describe("a function that is generic in its zod schema", () => {
+  it("can send and publish what the schema produces", () => {
+    const announce = <S extends z.ZodType>(cluster: Cluster, schema: S, value: z.infer<S>) =>
+      cluster.channel("news", { schema }).broadcast(value)
+    const show = <S extends z.ZodType>(cluster: Cluster, schema: S, value: z.infer<S>): Publication<z.infer<S>> =>
+      cluster.presence("users", { schema }).publish("7", value)
+    expectTypeOf(announce).returns.resolves.toEqualTypeOf<ReadonlyArray<string>>()
+    expectTypeOf(show<z.ZodString>).returns.toEqualTypeOf<Publication<string>>()
+  })
+
+  it("returns a channel that only accepts the input of a transforming schema", () => {
+    const open = <S extends z.ZodType>(cluster: Cluster, schema: S) => cluster.channel("news", { schema })
+    const numbers = (cluster: Cluster) => open(cluster, z.string().transform(Number))
+    expectTypeOf<Parameters<ReturnType<typeof numbers>["broadcast"]>[0]>().toEqualTypeOf<string>()
+  })
+})
+
+describe("the type of schedule()", () => {
+  it("accepts options without lastRun, also through a wrapper, and rejects a misspelt one", () => {
+    const wrap =
+      (cluster: Cluster): Cluster["schedule"] =>
+      (name, options: AnyScheduleOptions, run) =>
+        cluster.schedule(name, options, run)
+    const use = (cluster: Cluster) => {
+      // @ts-expect-error The option is called lastRun.
+      cluster.schedule("report", { cron: "@daily", lastrun: () => null }, () => {})
+      return wrap(cluster)("report", { cron: "@daily" }, () => {})
+    }
+    expectTypeOf(use).returns.toHaveProperty("end")
+  })
+})
+
+describe("AnyPlugin", () => {
+  it("includes a ListPlugin", () => {
+    expectTypeOf<ListPlugin<{ readonly url: string }>>().toExtend<AnyPlugin>()
+  })
+})
