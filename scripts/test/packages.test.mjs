@@ -48,7 +48,9 @@ describe.each(packages())("the README of $folder", ({ folder }) => {
 
 describe.each(packages())("$folder", ({ manifest }) => {
   it("depends on ranges, so that users get fixes of its dependencies without a release", () => {
-    const ranges = Object.values({ ...manifest.dependencies, ...manifest.peerDependencies })
+    // The check of the manifests decides which packages need the exact version of core.
+    const { "@gc/core": _core, ...others } = { ...manifest.dependencies, ...manifest.peerDependencies }
+    const ranges = Object.values(others)
     expect(ranges.filter((range) => !/^([~^]|\*$)/.test(range))).toEqual([])
   })
 })
@@ -64,7 +66,7 @@ describe.each(packages().filter(({ manifest }) => isOneBuild(manifest)))("$folde
 /** npm refuses to install a package beside another version of its peer, and an app may have effect 3. */
 it("@gc/node accepts apps with any version of effect, and without it", () => {
   const { peerDependencies, peerDependenciesMeta } = readManifest("packages/node")
-  expect(new Set(Object.values(peerDependencies))).toEqual(new Set(["*"]))
+  expect(peerDependencies.effect).toBe("*")
   expect(Object.keys(peerDependencies).filter((name) => !peerDependenciesMeta[name].optional)).toEqual([])
 })
 
