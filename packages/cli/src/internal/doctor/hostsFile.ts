@@ -1,3 +1,4 @@
+import { decodeText } from "@gc/core/unstable/FileText"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { type Finding, warning } from "./finding.ts"
@@ -17,7 +18,9 @@ const canonical = (name: string): string => name.replace(/\.$/, "").toLowerCase(
 /** The lines of a hosts file without comments: an address and its names. Empty if the file cannot be read. */
 const read = (path: string): ReadonlyArray<ReadonlyArray<string>> => {
   try {
-    const lines = readFileSync(path, "utf8").split("\n")
+    const bytes = readFileSync(path)
+    // Names and addresses are ASCII, so any other encoding only affects the comments.
+    const lines = (decodeText(bytes) ?? bytes.toString("latin1")).split(/[\r\n]/)
     return lines.map((line) => line.replace(/#.*/, "").trim().split(/\s+/))
   } catch {
     return []
