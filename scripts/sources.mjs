@@ -48,7 +48,7 @@ export const entryPoints = (manifest) => {
 }
 
 const importForms = [
-  /^(?:import|export)\b[^"';]*?\bfrom\s+"([^"]+)"/gm,
+  /^(?:import|export)\b[^"'`;]*?\bfrom\s+"([^"]+)"/gm,
   /^import\s+"([^"]+)"/gm,
   /^(?!\s*(?:\*|\/\/)).*?\bimport(?:\.meta\.resolve)?\(\s*"([^"]+)"/gm
 ]
