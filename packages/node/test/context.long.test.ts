@@ -1,9 +1,32 @@
 import { Child, node } from "@gc/harness/Child"
 import { expect, it, onTestFinished } from "vitest"
 
-it("a handler does not see the async context in which gc was loaded", async () => {
-  const child = new Child(node(new URL("programs/loadedInRequest.mjs", import.meta.url)), { name: "app" })
+const warning = "cannot run handlers outside every AsyncLocalStorage"
+
+const outputOf = async (flags: ReadonlyArray<string>, ...args: ReadonlyArray<string>): Promise<string> => {
+  const command = node(new URL("programs/loadedInRequest.mjs", import.meta.url), ...args).toSpliced(1, 0, ...flags)
+  const child = new Child(command, { name: "app" })
   onTestFinished(async () => void (await child.kill()))
-  await child.said("the handler sees")
-  expect(child.stdout).toContain("the handler sees none.")
+  await child.said("the handlers see")
+  return child.stdout
+}
+
+/** Selects the implementation of `AsyncLocalStorage` that isn't the default. */
+const otherStorage = process.versions.node.startsWith("22.")
+  ? "--experimental-async-context-frame"
+  : "--no-async-context-frame"
+
+it.for([[[]], [[otherStorage]]] as const)(
+  "a handler sees neither the context in which gc was loaded nor that of an earlier call, with the flags %j",
+  async ([flags]) => {
+    const output = await outputOf(flags)
+    expect(output).toContain("the handlers see none and none.")
+    expect(output).not.toContain(warning)
+  }
+)
+
+it("gc warns if the runtime doesn't let it isolate handlers", async () => {
+  const output = await outputOf([], "renamed")
+  expect(output).toContain("the handlers see the first request")
+  expect(output).toContain(warning)
 })

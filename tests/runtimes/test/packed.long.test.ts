@@ -44,6 +44,15 @@ describe("a cluster with the default security", () => {
   })
 })
 
+describe.for(["bun", "deno"] as const)("an app on %s that first joins inside a request", (runtime) => {
+  const ways = ["node", "effect", "import", ...(runtime === "deno" ? ["require"] : [])]
+  it.for(ways)("runs its handlers outside every AsyncLocalStorage (%s)", async (way) => {
+    const { stderr, stdout } = await startIn(project, inRuntime(runtime, join(project, "context.mjs"), way)).ended
+    expect(stdout, stderr).toContain("the handlers see nobody and nobody.")
+    expect(stdout + stderr).not.toContain("AsyncLocalStorage")
+  })
+})
+
 /** Runs a test in a network namespace with two networks. The default route leads to the second one. */
 const withTwoNetworks = (test: (prefix: ReadonlyArray<string>) => Promise<void>): Promise<void> =>
   Effect.runPromise(

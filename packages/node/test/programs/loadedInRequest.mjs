@@ -1,12 +1,22 @@
-// Loads gc inside a request, as frameworks do that load their routes on demand, and prints the store that a handler sees.
+// Loads gc inside a request, as frameworks do that load their routes on demand, and prints the stores that two handlers see.
 import { AsyncLocalStorage } from "node:async_hooks"
 import { createRequire } from "node:module"
+
+// Imitates a version of Node.js that has renamed the fields of its resources.
+if (process.argv[2] === "renamed") {
+  const { getOwnPropertySymbols } = Object
+  Object.getOwnPropertySymbols = (value) => ("runInAsyncScope" in Object(value) ? [] : getOwnPropertySymbols(value))
+}
 
 const user = new AsyncLocalStorage()
 await user.run("the first request", async () => {
   const { join } = createRequire(import.meta.url)("@gc/node")
-  const cluster = await join(undefined, { environment: false, log: () => {} })
-  cluster.serve("user", () => user.getStore() ?? "none")
-  console.log(`the handler sees ${await cluster.call("user")}.`)
+  const cluster = await join(undefined, { environment: false, log: ({ text }) => console.log(text) })
+  cluster.serve("user", () => {
+    const store = user.getStore() ?? "none"
+    user.enterWith("an earlier call")
+    return store
+  })
+  console.log(`the handlers see ${await cluster.call("user")} and ${await cluster.call("user")}.`)
   await cluster.leave()
 })
