@@ -33,7 +33,13 @@ const textOf = async ({ body, url }: Response): Promise<string> => {
   return text
 }
 
-/** Returns a function that sends one request. If there is a user, it logs in first, and again after any error. */
+/** etcd hasn't accepted the token, and so hasn't carried out the request. */
+class Unauthorised extends Error {}
+
+/**
+ * Returns a function that sends one request. If there is a user, it logs in first, and again after any error. If its token has
+ * expired, it also repeats the request.
+ */
 export const connect = ({ password, url, user }: Login) => {
   const base = URL.parse(url.replace(/\/?$/, "/v3/"))
   if (base === null || !/^https?:$/.test(base.protocol) || base.username !== "" || base.password !== "") {
@@ -52,15 +58,22 @@ export const connect = ({ password, url, user }: Login) => {
     const text = await textOf(response)
     if (!response.ok) {
       token = undefined
-      throw new Error(`${response.url} responded with status ${response.status}: ${text}`)
+      const message = `${response.url} responded with status ${response.status}: ${text}`
+      throw response.status === 401 ? new Unauthorised(message) : new Error(message)
     }
     // Otherwise, the reply of some other server could pass for an empty list.
     if (!text.includes('"header"')) throw new Error(`${response.url} did not respond like etcd; check the url option`)
     return JSON.parse(text) as Reply
   }
 
-  return async (path: string, request: object, signal: AbortSignal): Promise<Reply> => {
+  const sendAsUser: typeof send = async (path, request, signal) => {
     if (user !== undefined) token ??= (await send("auth/authenticate", { name: user, password }, signal)).token
     return send(path, request, signal)
   }
+
+  return (path: string, request: object, signal: AbortSignal): Promise<Reply> =>
+    sendAsUser(path, request, signal).catch((error: unknown) => {
+      if (error instanceof Unauthorised && user !== undefined) return sendAsUser(path, request, signal)
+      throw error
+    })
 }

@@ -54,6 +54,25 @@ describe("the client", { timeout: 60_000 }, () => {
     expect(await registry.announce(nodeIn("shop"), context)).toBe("renewed")
   })
 
+  it("logs in again and repeats a request once if its token has expired", async () => {
+    let [tokens, valid] = [0, "1"]
+    const server = createServer(({ headers, url }, out) => {
+      if (url?.endsWith("/authenticate")) out.end(JSON.stringify({ header: {}, token: String(++tokens) }))
+      else if (headers.authorization === valid) out.end('{"header":{}}')
+      else out.writeHead(401).end('{"code":16,"message":"etcdserver: invalid auth token"}')
+    }).listen(0, "127.0.0.1")
+    onTestFinished(() => server.close().closeAllConnections())
+    await once(server, "listening")
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const registry = open({ url, user: "root", password: "sesame" })
+    expect(await registry.list("shop", context)).toEqual([])
+    valid = "2"
+    expect(await registry.list("shop", context)).toEqual([])
+    valid = "none"
+    await expect(registry.list("shop", context)).rejects.toThrow("invalid auth token")
+    expect(tokens).toBe(3)
+  })
+
   it.each([
     ["isn't etcd", "{}", "did not respond like etcd"],
     ["sends too much", "x".repeat(16_000_001), "responded with more than"]
