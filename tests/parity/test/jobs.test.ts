@@ -143,3 +143,77 @@ describe("the job of a leader", () => {
     return [early, starts]
   })
 })
+
+describe("the options of a schedule", () => {
+  const warningsOf = async (api: Api, options: { readonly cron: string; readonly timeZone?: string }) => {
+    const net = await simulate(api, ["a"])
+    await net.on<unknown>("a", {
+      node: (cluster) => cluster.schedule("report", options, () => {}),
+      effect: Layer.build(Leader.layerSchedule("report", options, () => Effect.void))
+    })
+    return net.logs
+  }
+
+  same("cause a warning if the time zone is ambiguous", logged(/"BST".*Asia\/Dhaka/), (api) =>
+    warningsOf(api, { cron: "0 3 * * *", timeZone: "BST" })
+  )
+
+  same("cause a warning if the expression is in AWS's syntax", logged(/looks like AWS's syntax/), (api) =>
+    warningsOf(api, { cron: "0 12 * * ? *" })
+  )
+
+  same("cause no warning for GMT and Quartz's syntax", [], (api) =>
+    warningsOf(api, { cron: "0 0 12 ? * MON", timeZone: "GMT" })
+  )
+})
+
+describe("schedules whose marks don't all fit into the metadata", () => {
+  type Host = (typeof hosts)[number]
+
+  /** Starts schedules with long names, whose runs never store their time. Each has one run due within the first minute. */
+  const crowded = async (api: Api, count: number) => {
+    const net = await simulate(api, hosts)
+    const names = Array.from({ length: count }, (_, index) => String(index).padStart(57, "x"))
+    const starts: Array<string> = []
+    const options = { cron: "40 0 0 * * *", timeZone: "UTC" }
+    const stored = Date.UTC(2025, 11, 31, 0, 0, 40)
+    const layerOf = (name: string) =>
+      Leader.layerSchedule(name, { ...options, lastRun: Effect.succeed(stored) }, () =>
+        Effect.sync(() => starts.push(name))
+      )
+    const enter = async (host: Host): Promise<void> => {
+      await net.on<unknown>(host, {
+        node: (cluster) =>
+          names.map((name) => cluster.schedule(name, { ...options, lastRun: () => stored }, () => starts.push(name))),
+        effect: Effect.forEach(names, (name) => Layer.build(layerOf(name)))
+      })
+      await net.advance(5)
+    }
+    await enter("a")
+    return { net, enter, starts }
+  }
+
+  same("repeat no run after their leader has left", { starts: 36, warnings: [] }, async (api) => {
+    const { enter, net, starts } = await crowded(api, 36)
+    await enter("b")
+    await net.advance(40)
+    await net.stop("a")
+    await net.advance(10)
+    return { starts: starts.length, warnings: net.logs.filter((line) => line.includes("metadata")) }
+  })
+
+  same("repeat no run after a crash, even on a candidate that has started since that run", 36, async (api) => {
+    const { enter, net, starts } = await crowded(api, 36)
+    await net.advance(40)
+    await enter("b")
+    await net.kill("a")
+    await net.advance(15)
+    return starts.length
+  })
+
+  same("cause a warning if not even one fits", logged(/metadata is full/), async (api) => {
+    const { net } = await crowded(api, 48)
+    await net.advance(40)
+    return net.logs
+  })
+})

@@ -1,0 +1,97 @@
+/**
+ * Puts the marks of schedules into a node's metadata, which has room for more schedules than marks.
+ *
+ * Candidates remember a mark, so it only has to be there long enough to be sent. If one doesn't fit, it takes the place of those that have
+ * been there longest. A mark that has made room comes back when it is set again, as it is at a handover, or when a new candidate needs it.
+ */
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Scope from "effect/Scope"
+import * as Semaphore from "effect/Semaphore"
+import { Cluster } from "../../Cluster.ts"
+import type { LocalNode } from "../../LocalNode.ts"
+import { markPrefix } from "../../protocol/wire/jobMetadata.ts"
+import { handles } from "../nodeHandle.ts"
+
+interface Shown {
+  readonly time: number
+  readonly isOnlyRecord: boolean
+  /** Closing it removes the entry. */
+  readonly scope: Scope.Closeable
+}
+
+/** The marks in the metadata of one node, oldest first. Only the holder of `turn` adds one. */
+interface Room {
+  readonly marks: Set<Shown>
+  readonly turn: Semaphore.Semaphore
+}
+
+const rooms = new WeakMap<LocalNode, Room>()
+
+export interface MarkEntry {
+  /** Publishes a time in milliseconds since 1970, or removes the entry. */
+  readonly set: (time: number | undefined) => Effect.Effect<void>
+  /** Publishes the time again in the background, if it has made room for another mark. */
+  readonly repeat: () => void
+}
+
+/** Keeps the entry for the mark of one schedule until the scope closes. */
+export const markEntry = Effect.fnUntraced(function* (
+  name: string,
+  isOnlyRecord: boolean
+): Effect.fn.Return<MarkEntry, never, Cluster | Scope.Scope> {
+  const cluster = yield* Cluster
+  const handle = handles.get(cluster.self)
+  const outer = yield* Scope.fork(yield* Effect.scope)
+  const room = rooms.get(cluster.self) ?? { marks: new Set<Shown>(), turn: Semaphore.makeUnsafe(1) }
+  rooms.set(cluster.self, room)
+  let wanted: number | undefined
+  let own: Shown | undefined
+  const isCurrent = (): boolean => wanted === (own !== undefined && room.marks.has(own) ? own.time : undefined)
+
+  /** Returns whether the time has fitted. */
+  const add = Effect.fnUntraced(function* (time: number) {
+    const mark: Shown = { time, isOnlyRecord, scope: Scope.forkUnsafe(outer) }
+    if (!(yield* Effect.isSuccess(Scope.provide(cluster.annotate(markPrefix + name, String(time)), mark.scope)))) {
+      return yield* Effect.as(Scope.close(mark.scope, Exit.void), false)
+    }
+    own = mark
+    room.marks.add(mark)
+    yield* Scope.addFinalizer(
+      mark.scope,
+      Effect.sync(() => room.marks.delete(mark))
+    )
+    return true
+  })
+
+  const publish = Effect.fnUntraced(function* (time: number) {
+    while (!(yield* add(time))) {
+      const marks = [...room.marks]
+      // Without its mark, the successor of a schedule that has no `lastRun` can only estimate how far it has got.
+      const oldest = marks.find((mark) => !mark.isOnlyRecord) ?? marks[0]
+      if (oldest === undefined) {
+        const text = `cannot tell the other candidates how far the schedule ${name} has got, because this node's metadata is full, so the next leader may repeat or skip a run; use fewer leaders, schedules or metadata, or shorter names`
+        return void handle?.log.warn("no room for a mark", text, {})
+      }
+      // The turn lets that mark go out, because a link may send only the latest metadata.
+      yield* Effect.yieldNow
+      yield* Scope.close(oldest.scope, Exit.void)
+    }
+  })
+
+  const replace = Effect.gen(function* () {
+    if (isCurrent()) return
+    const before = own
+    if (wanted !== undefined) yield* publish(wanted)
+    if (before !== undefined) yield* Scope.close(before.scope, Exit.void)
+  })
+  const update = Effect.uninterruptible(room.turn.withPermit(replace))
+  return {
+    set: (time) =>
+      Effect.suspend(() => {
+        wanted = time
+        return update
+      }),
+    repeat: () => void (isCurrent() || handle?.fork(update))
+  }
+})
