@@ -1,6 +1,7 @@
-import type { StandardSchema } from "@gc/node"
+import type { LogRecord, StandardSchema } from "@gc/node"
 import { describe, expect, it } from "vitest"
 import { joinPair } from "./support/nodes.ts"
+import { simulate } from "./support/simulated.ts"
 
 const typed = "ada\u001b[31m\ngc: error: a second line"
 
@@ -28,5 +29,21 @@ describe("text that a user has typed", () => {
     const failure = () => a.warnings.find((line) => line.includes("a second line"))
     await expect.poll(failure, { timeout: 20_000 }).toBeDefined()
     expect(failure()).toContain("ada\\u001b[31m\n  gc: error")
+  })
+})
+
+describe("the fields of a log line", () => {
+  it("name the cluster and the node for a failed run and a skipped message", async () => {
+    const records: Array<LogRecord> = []
+    const net = await simulate(["a"], { log: (record) => void records.push(record) })
+    const { a } = net.nodes
+    a.schedule("report", { cron: "* * * * * *", settle: 0 }, () => Promise.reject(new Error("no paper")))
+    a.channel("news", { schema }).on("message", () => {})
+    await a.channel("news", { schema }).send(a.self.name, 1 as never)
+    await net.advance("2 seconds")
+    for (const part of ["report", "news"]) {
+      const record = records.find(({ message }) => message.includes(part))
+      expect(record?.fields, part).toMatchObject({ cluster: expect.any(String), node: a.self.name })
+    }
   })
 })
