@@ -9,7 +9,7 @@
  */
 import * as Context from "effect/Context"
 import * as Metric from "effect/Metric"
-import { MetricNode } from "./internal/metricNode.ts"
+import { type Declared, declared, MetricNode, type Series } from "./internal/metricNode.ts"
 
 /** The attributes that identify one series of a metric. @category models @since 0.1.0 */
 export type Attributes = Readonly<Record<string, string>>
@@ -49,21 +49,21 @@ export interface Gauge extends NodeMetric {
 /** The maximum number of updates that wait for the name of a node. Further ones are dropped. */
 const maxWaiting = 1_000
 
-/** Returns the series of a metric by attributes. A node keeps its series, because creating one takes much longer than an update. */
-const seriesOf = (metric: Metric.Metric<number, unknown>, hasNodeAttributes: boolean) => {
-  const byNode = new WeakMap<MetricNode, Map<string, typeof metric>>()
-  return (node: MetricNode | undefined, attributes: Attributes): typeof metric => {
+/** Returns the series of a metric by attributes. */
+const seriesOf =
+  (metric: Series, hasNodeAttributes: boolean) =>
+  (node: MetricNode | undefined, attributes: Attributes): Series => {
     if (node === undefined) return Metric.withAttributes(metric, attributes)
-    const known = byNode.get(node) ?? new Map<string, typeof metric>()
+    const known = node.series.get(metric) ?? new Map<string, Series>()
     const key = JSON.stringify(attributes)
     const series =
       known.get(key) ?? Metric.withAttributes(metric, { ...(hasNodeAttributes && node.attributes), ...attributes })
-    byNode.set(node, known.set(key, series))
+    node.series.set(metric, known.set(key, series))
     return series
   }
-}
 
-const make = (row: Row, create: (name: string, description: string) => Metric.Metric<number, unknown>): Gauge => {
+const make = (row: Row, type: Declared["type"], create: (name: string, description: string) => Series): Gauge => {
+  declared.set(row.name, { name: row.name, help: row.description, type })
   const current = seriesOf(create(row.name, row.description), true)
   const former = row.formerly && seriesOf(create(...row.formerly), false)
   const writer =
@@ -88,7 +88,7 @@ const make = (row: Row, create: (name: string, description: string) => Metric.Me
 
 /** Creates a counter, whose value only goes up. Its name must end in `_total`. @category constructors @since 0.1.0 */
 export const counter = (row: Row<`${string}_total`>): NodeMetric =>
-  make(row, (name, description) => Metric.counter(name, { description, incremental: true }))
+  make(row, "counter", (name, description) => Metric.counter(name, { description, incremental: true }))
 
 /** Creates a gauge, whose value you can set freely. @category constructors @since 0.1.0 */
-export const gauge = (row: Row): Gauge => make(row, (name, description) => Metric.gauge(name, { description }))
+export const gauge = (row: Row): Gauge => make(row, "gauge", (name, description) => Metric.gauge(name, { description }))

@@ -12,7 +12,7 @@ const drops = NodeMetric.counter({
 })
 
 const outside = () => Context.make(Metric.MetricRegistry, new Map())
-const joining = () => Context.add(outside(), MetricNode, { waiting: [] })
+const joining = () => Context.add(outside(), MetricNode, { waiting: [], series: new Map() })
 
 const seriesOf = (context: Context.Context<never>) =>
   Metric.snapshotUnsafe(context).map(({ attributes, id, state }) =>

@@ -1,12 +1,27 @@
 import * as Context from "effect/Context"
+import * as Metric from "effect/Metric"
 
 /** The attributes that all metrics of a node have. */
 export type NodeAttributes = { readonly cluster: string; readonly node: string }
+
+export type Series = Metric.Metric<number, unknown>
+
+/** A counter or gauge that a node may come to have. */
+export interface Declared {
+  readonly name: string
+  readonly help: string
+  readonly type: "counter" | "gauge"
+}
+
+/** The metrics of all modules that have been loaded, by name. */
+export const declared: Map<string, Declared> = new Map()
 
 /** The node to which the metrics of a fiber belong. It listens before it has a name, so updates wait until then. */
 export interface MetricNode {
   attributes?: NodeAttributes
   readonly waiting: Array<() => void>
+  /** The series of each metric, by their own attributes as JSON. A node keeps them, because creating one takes much longer than an update. */
+  readonly series: Map<Series, Map<string, Series>>
 }
 
 /** The node of the current fiber; `undefined` in fibers that no node has started. */
@@ -20,4 +35,24 @@ export const nameNode = (context: Context.Context<never>, attributes: NodeAttrib
   if (node === undefined) return
   node.attributes = attributes
   for (const update of node.waiting.splice(0)) update()
+}
+
+/** Removes the node's series that have this value in the attribute "name", from the metrics that `isOf` selects by their names. */
+export const removeSeries = (
+  context: Context.Context<never>,
+  isOf: (metric: string) => boolean,
+  name: string
+): void => {
+  const node = Context.get(context, MetricNode)
+  if (node?.attributes === undefined) return
+  for (const [metric, known] of node.series) {
+    if (!isOf(metric.id)) continue
+    for (const key of known.keys()) if ((JSON.parse(key) as { name?: string }).name === name) known.delete(key)
+  }
+  // Effect 4.1 has no function for this.
+  const registry = Context.get(context, Metric.MetricRegistry)
+  const wanted = Object.entries({ ...node.attributes, name })
+  for (const [key, { attributes, id }] of registry) {
+    if (isOf(id) && wanted.every(([attribute, value]) => attributes?.[attribute] === value)) registry.delete(key)
+  }
 }

@@ -1,4 +1,5 @@
 import type { LocalNode } from "@gc/core/LocalNode"
+import * as DeclaredMetrics from "@gc/core/unstable/DeclaredMetrics"
 import type * as Context from "effect/Context"
 import * as Metric from "effect/Metric"
 import type { OpenTelemetry, Sample } from "../Insight.ts"
@@ -39,12 +40,18 @@ interface Meters {
   getMeter(name: string): { readonly createObservableCounter: Create; readonly createObservableGauge: Create }
 }
 
-/** Reports the samples to OpenTelemetry, until the returned function is called. A metric that appears later follows from the next export on. */
+/**
+ * Reports the samples to OpenTelemetry, until the returned function is called. An export only includes the instruments that existed before
+ * it began, so they are created before their metrics have samples. Exporters repeat the last value that they have seen, so each instrument
+ * reports once more after the end.
+ */
 export const observe = ({ metrics }: OpenTelemetry, read: () => ReadonlyArray<Sample>): (() => void) => {
   const meter = (metrics as Meters).getMeter("@gc/node")
-  const removers = new Map<string, () => void>()
-  const register = ({ help, name, type }: Sample): void => {
-    if (removers.has(name)) return
+  const names = new Set<string>()
+  let isOver = false
+  const register = ({ help, name, type }: Pick<Sample, "help" | "name" | "type">): void => {
+    if (isOver || names.has(name)) return
+    names.add(name)
     const create = type === "counter" ? "createObservableCounter" : "createObservableGauge"
     const instrument = meter[create](name, { description: help })
     const report: Report = (result) => {
@@ -52,10 +59,11 @@ export const observe = ({ metrics }: OpenTelemetry, read: () => ReadonlyArray<Sa
         if (sample.name === name) result.observe(sample.value, sample.labels)
         else register(sample)
       }
+      // The SDK is iterating over its callbacks.
+      if (isOver) void Promise.resolve().then(() => instrument.removeCallback(report))
     }
     instrument.addCallback(report)
-    removers.set(name, () => instrument.removeCallback(report))
   }
-  read().forEach(register)
-  return () => removers.forEach((remove) => remove())
+  for (const metric of [...read(), ...DeclaredMetrics.list()]) register(metric)
+  return () => void (isOver = true)
 }

@@ -17,7 +17,7 @@ const startedChannels = new WeakMap<LocalNode, Set<string>>()
 
 /** Starts the count of undecodable messages of a channel, and returns the effect that counts one. */
 export const undecodableCounter = (self: LocalNode, channel: string): Effect.Effect<Effect.Effect<void>> => {
-  const node = { attributes: { cluster: self.cluster, node: self.name }, waiting: [] }
+  const node = { attributes: { cluster: self.cluster, node: self.name }, waiting: [], series: new Map() }
   const atNode = (update: (context: Context.Context<never>) => void) =>
     Effect.map(Effect.context<never>(), (context) => update(Context.add(context, MetricNode, node)))
   const start = atNode((context) => {
