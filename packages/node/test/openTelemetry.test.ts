@@ -1,9 +1,13 @@
 import * as api from "@opentelemetry/api"
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks"
-import { W3CTraceContextPropagator } from "@opentelemetry/core"
+import { isTracingSuppressed, W3CTraceContextPropagator } from "@opentelemetry/core"
 import { MeterProvider, MetricReader } from "@opentelemetry/sdk-metrics"
 import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from "@opentelemetry/sdk-trace"
-import { describe, expect, it, onTestFinished } from "vitest"
+import { RedisClient } from "@redis/client"
+import { once } from "node:events"
+import { type AddressInfo, createServer } from "node:net"
+import { describe, expect, it, onTestFinished, vi } from "vitest"
+import { joinTest, settings } from "./support/nodes.ts"
 import { hang, simulate } from "./support/simulated.ts"
 
 class Reader extends MetricReader {
@@ -124,7 +128,7 @@ describe("with OpenTelemetry", () => {
   it("the meter provider gets the same metrics as Prometheus, also one that appears later", async () => {
     const { a, reader } = await start()
     a.channel("news")
-    await reader.collect()
+    a.schedule("report", { cron: "@daily" }, () => {})
     const exported = (await reader.collect()).resourceMetrics.scopeMetrics.flatMap(({ metrics }) => metrics)
     expect(new Set(exported.map(({ descriptor }) => descriptor.name))).toEqual(
       new Set(a.metrics("json").map(({ name }) => name))
@@ -133,5 +137,40 @@ describe("with OpenTelemetry", () => {
       { attributes: { node: "node@a" }, value: 2 },
       { attributes: { node: "node@b" }, value: 2 }
     ])
+  })
+})
+
+describe("OpenTelemetry", () => {
+  it("gets the final values of a node that has left", async () => {
+    const { a, net, reader } = await start()
+    const leading = async (): Promise<unknown> =>
+      (await reader.collect()).resourceMetrics.scopeMetrics
+        .flatMap(({ metrics }) => metrics)
+        .find(({ descriptor }) => descriptor.name === "gc_job_leader")?.dataPoints[0]?.value
+    await net.run(a.leader("mail").check())
+    expect(await leading()).toBe(1)
+    await a.leave()
+    expect([await leading(), await leading()]).toEqual([0, 0])
+  })
+
+  it("records no spans for the Redis discovery", async () => {
+    await start()
+    const traced = new Map<string, boolean>()
+    // The instrumentation of Redis wraps these two methods.
+    for (const method of ["connect", "sendCommand"] as const) {
+      const spy = vi.spyOn(RedisClient.prototype, method).mockImplementation(async (): Promise<never> => {
+        traced.set(method, traced.get(method) === true || !isTracingSuppressed(api.context.active()))
+        return undefined as never
+      })
+      onTestFinished(() => spy.mockRestore())
+    }
+    const server = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1")
+    onTestFinished(() => void server.close())
+    await once(server, "listening")
+    const url = `redis://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const cluster = await joinTest({ ...settings("a"), discovery: { redis: { url } } })
+    await expect.poll(() => traced.size).toBe(2)
+    await cluster.leave()
+    expect([...traced.values()]).toEqual([false, false])
   })
 })
