@@ -19,18 +19,26 @@ const withPromises = async ({ join }) => {
   await cluster.leave()
 }
 
-const withEffect = ([Cluster, Leader, Tcp, Effect, Layer]) => {
+const withEffect = ([Cluster, Discovery, Leader, Tcp, Effect, Layer]) => {
   const job = (name) =>
     Layer.build(Leader.layer(name, Effect.sync(handler), { settle: 0 })).pipe(
       Effect.andThen(Effect.repeat(Effect.sleep(5), { until: () => seen.length === Number(name) }))
     )
   const transport = Tcp.layer({ host: "127.0.0.1", port: 0 })
-  const cluster = Layer.provide(Cluster.layer({ cluster: "context", security: "plain" }), transport)
+  const discovery = Layer.succeed(Discovery.Discovery, Discovery.empty)
+  const cluster = Layer.provide(Cluster.layer({ cluster: "context", security: "plain" }), [transport, discovery])
   return Effect.runPromise(Effect.andThen(job("1"), job("2")).pipe(Effect.scoped, Effect.provide(cluster)))
 }
 
 if (way === "effect") {
-  const modules = ["@gc/core/Cluster", "@gc/core/Leader", "@gc/transport-tcp", "effect/Effect", "effect/Layer"]
+  const modules = [
+    "@gc/core/Cluster",
+    "@gc/core/Discovery",
+    "@gc/core/Leader",
+    "@gc/transport-tcp",
+    "effect/Effect",
+    "effect/Layer"
+  ]
   await user.run("alice", withEffect, await Promise.all(modules.map((name) => import(name))))
 } else {
   if (way === "node") await import("@gc/node")
