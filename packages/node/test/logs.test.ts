@@ -43,7 +43,7 @@ describe("the fields of a log line", () => {
     await net.advance("2 seconds")
     for (const part of ["report", "news"]) {
       const record = records.find(({ message }) => message.includes(part))
-      expect(record?.fields, part).toMatchObject({ cluster: expect.any(String), node: a.self.name })
+      expect(record?.fields).toMatchObject({ cluster: expect.any(String), node: a.self.name })
     }
   })
 })

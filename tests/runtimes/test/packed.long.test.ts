@@ -48,7 +48,7 @@ describe.for(["bun", "deno"] as const)("an app on %s that first joins inside a r
   const ways = ["node", "effect", "import", ...(runtime === "deno" ? ["require"] : [])]
   it.for(ways)("runs its handlers outside every AsyncLocalStorage (%s)", async (way) => {
     const { stderr, stdout } = await startIn(project, inRuntime(runtime, join(project, "context.mjs"), way)).ended
-    expect(stdout, stderr).toContain("the handlers see nobody and nobody.")
+    expect(stdout + stderr).toContain("the handlers see nobody and nobody.")
     expect(stdout + stderr).not.toContain("AsyncLocalStorage")
   })
 })

@@ -45,4 +45,4 @@ if (way === "effect") {
   const load = way === "require" ? createRequire(import.meta.url) : (name) => import(name)
   await user.run("alice", async () => withPromises(await load("@gc/node")))
 }
-console.log(`the handlers see ${seen.join(" and ")}.`)
+process.stdout.write(`the handlers see ${seen.join(" and ")}.\n`)
