@@ -18,20 +18,25 @@ const run = async (api: string, env: Record<string, string>, seeds: ReadonlyArra
   return { child, addresses: [address] }
 }
 
-same("a process leaves the cluster on SIGTERM", "left", async (api) => {
+/** Returns what a member sees when the app gets a signal. */
+const eventAfter = async (api: string, signal: NodeJS.Signals) => {
   const { addresses, child } = await run(api, { GC_COOKIE: cookie })
   const watcher = await start("node", [{ addresses }])
   return watcher.on<string>({
     node: async (cluster) => {
       await cluster.awaitMembers(2)
-      child.signal("SIGTERM")
+      child.signal(signal)
       return new Promise<string>((resolve) =>
         cluster.on("left", () => resolve("left")).on("down", () => resolve("down"))
       )
     },
     effect: Effect.die("the watcher uses @gc/node")
   })
-})
+}
+
+same("a process leaves the cluster on SIGTERM", "left", (api) => eventAfter(api, "SIGTERM"))
+
+same("a process says goodbye when a framework makes it exit", "left", (api) => eventAfter(api, "SIGUSR2"))
 
 describe("an upgrade of an Effect app that sets GC_COOKIE, which 0.1.0 ignores", () => {
   it("keeps one cluster, whichever of the two versions dials", async () => {

@@ -6,6 +6,9 @@ import { pathToFileURL } from "node:url"
 const [api, ...seeds] = process.argv.slice(2)
 const tcp = { host: "127.0.0.1", port: 0 }
 
+// Stands for a framework that ends the process without asking gc.
+process.on("SIGUSR2", () => process.exit(143))
+
 if (api === "node") {
   const { join } = await import("@gc/node")
   const { self } = await join({ cluster: "parity", transport: { tcp }, discovery: { static: { nodes: seeds } } })

@@ -2,6 +2,8 @@ import { assert, describe, it } from "@effect/vitest"
 import type { OutboundFrame } from "../../../src/Transport.ts"
 import type { NonEmptyReadonlyArray } from "effect/Array"
 import { Duplex } from "node:stream"
+import { onTestFinished } from "vitest"
+import { expectExit } from "../../../src/internal/stream/expectedExit.ts"
 import { Outbox } from "../../../src/internal/stream/outbox.ts"
 
 /** Returns a frame whose bytes depend on its number, so that each lost or changed byte shows. */
@@ -48,6 +50,40 @@ const sendAll = (outbox: Outbox, frame: NonEmptyReadonlyArray<OutboundFrame>): n
 }
 
 const allOf = (frames: ReadonlyArray<Uint8Array>): Buffer => Buffer.concat(frames.map(onWire))
+
+describe("the outbox of a process that is expected to exit", () => {
+  const expecting = (encrypted: boolean) => {
+    expectExit(true)
+    onTestFinished(() => expectExit(false))
+    const { stream, written } = slowStream()
+    return { written, outbox: new Outbox(Object.assign(stream, { encrypted }), 1_000, notChanged) }
+  }
+  const frames = [numbered(1, 10), numbered(2, 10)] as const
+
+  it("writes to an encrypted stream between two turns, before any immediate", async () => {
+    const { outbox, written } = expecting(true)
+    await new Promise((resolve) => setTimeout(resolve))
+    const atImmediate = new Promise((resolve) => setImmediate(() => resolve([...written])))
+    for (const frame of frames) outbox.trySend([frame])
+    assert.deepStrictEqual(written, [])
+    assert.deepStrictEqual(await atImmediate, [allOf(frames)])
+  })
+
+  it("adds the frames that are waiting to the last write", () => {
+    const { outbox, written } = expecting(true)
+    outbox.trySend([frames[0]])
+    const write = outbox.beginLastWrite()
+    outbox.trySend([frames[1]])
+    assert.deepStrictEqual([write(), written], [true, [allOf(frames)]])
+  })
+
+  it("writes to a plain stream immediately, and reports an unfinished write at the exit", () => {
+    const { outbox, written } = expecting(false)
+    outbox.trySend([frames[0]])
+    assert.lengthOf(written, 1)
+    assert.isFalse(outbox.beginLastWrite()())
+  })
+})
 
 describe("the outbox", () => {
   for (const length of [60, 4096, 8192, 8193, 65_536]) {
