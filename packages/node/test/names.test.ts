@@ -101,6 +101,11 @@ describe("a node without room in its metadata", () => {
     expect(error.message).toContain("3504 bytes of other metadata")
   })
 
+  it("does not advise closing topics, which can't be closed", async () => {
+    const a = await joinTest({ ...settings("a"), metadata: { text: "x".repeat(4_080) } })
+    expect(() => a.topics("room-7")).toThrow(/"room-7".*; a set of topics stays open.*varies into the topic$/)
+  })
+
   it("rejects a name if not even its list fits", async () => {
     const a = await joinTest({ ...settings("a"), metadata: { text: "x".repeat(4_080) } })
     expect(() => a.serve("price", () => 1)).toThrow(/no room left to announce the name "price"/)
