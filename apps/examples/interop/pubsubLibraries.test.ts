@@ -1,9 +1,11 @@
 /** Runs the files of docs/guides/pubsub-libraries.md against the libraries in scripts/tools/pubsub, on two nodes that are linked over TCP. */
-import { type Cluster, join as joinCluster, type Subscription } from "@gc/node"
+import { type Cluster, join as joinCluster, type Subscription, type Topics } from "@gc/node"
+import { execFile } from "node:child_process"
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
+import { promisify } from "node:util"
 import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished } from "vitest"
 import { codeOf, root, snippetsIn } from "../test/support/snippets.ts"
 
@@ -27,6 +29,7 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "gc-pubsub-"))
   symlinkSync(join(tools, "node_modules"), join(folder, "node_modules"))
   writeFileSync(join(folder, "yoga.mjs"), 'export * from "graphql-yoga"\n')
+  writeFileSync(join(folder, "filter.mjs"), 'export { withFilter } from "graphql-subscriptions"\n')
 }, 180_000)
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -44,7 +47,8 @@ const startNode = async <Module>(file: string, name: string, seeds: ReadonlyArra
   )
   onTestFinished(() => cluster.leave())
 
-  const topics = cluster.topics(name)
+  const bytes = name === "mqemitter"
+  const topics = (bytes ? cluster.topics(name, { bytes }) : cluster.topics(name)) as Topics
   const [publish, subscribe] = [topics.publish.bind(topics), topics.subscribe.bind(topics)]
   const subscriptions: Array<Subscription<unknown>> = []
   topics.subscribe = async (topic, options) => {
@@ -57,7 +61,8 @@ const startNode = async <Module>(file: string, name: string, seeds: ReadonlyArra
     topics.publish = (topic, message) => {
       topics.publish = publish
       publish(topic, message)
-      return Array.from({ length: 9 }, () => publish("flood", "x".repeat(1_000_000))).every(Boolean)
+      const flood = bytes ? new Uint8Array(1_000_000) : "x".repeat(1_000_000)
+      return Array.from({ length: 9 }, () => publish("flood", flood)).every(Boolean)
     }
   }
 
@@ -67,7 +72,7 @@ const startNode = async <Module>(file: string, name: string, seeds: ReadonlyArra
   writeFileSync(join(own, "cluster.mjs"), "export let cluster\nexport const provide = (node) => (cluster = node)\n")
   const { provide } = await load<{ provide: (node: Cluster) => void }>(own, "cluster.mjs")
   provide(cluster)
-  return { ...(await load<Module>(own, file)), cluster, subscriptions, loseNextMessage }
+  return { ...(await load<Module>(own, file)), cluster, topics, subscriptions, loseNextMessage }
 }
 
 /** Starts two nodes, and waits until each has seen the other open the topics. A message before that would cause a gap. */
@@ -78,8 +83,8 @@ const startPair = async <Module>(file: string, name: string) => {
     await eventually(() => cluster.members.filter(({ metadata }) => `topics.${name}` in metadata).length).toBe(2)
   }
   // Subscribing waits until the nodes have greeted each other.
-  for (const { cluster, subscriptions } of [a, b]) {
-    await cluster.topics(name).subscribe("greeted")
+  for (const { subscriptions, topics } of [a, b]) {
+    await topics.subscribe("greeted")
     subscriptions.pop()?.close()
   }
   return { a, b }
@@ -179,6 +184,26 @@ describe.each([
   })
 })
 
+describe("withFilter of graphql-subscriptions", () => {
+  type WithFilter = (
+    subscribe: () => unknown,
+    filter: (event: { readonly message: number }) => boolean
+  ) => () => Promise<AsyncIterableIterator<unknown>>
+
+  it("filters a subscription, and closes it when its client stops", async () => {
+    const { subscriptions, topics } = await startNode<object>("resolvers.mjs", "graphql", [])
+    const { withFilter } = await load<{ withFilter: WithFilter }>(folder, "filter.mjs")
+    const even = await withFilter(
+      () => topics.subscribe("numbers"),
+      ({ message }) => message % 2 === 0
+    )()
+    for (const number of [1, 2]) topics.publish("numbers", number)
+    expect(await even.next()).toMatchObject({ value: { message: 2 } })
+    await even.return?.()
+    await expectClosed(subscriptions[0])
+  })
+})
+
 interface Message {
   readonly topic?: string
   readonly payload: unknown
@@ -218,6 +243,31 @@ describe("the adapter for mqemitter", () => {
     for (const { payloads } of listeners) await eventually(() => payloads).toEqual([1, 3])
   })
 
+  it("delivers a Buffer as a Buffer", async () => {
+    const { a, b } = await start()
+    const { payloads } = listen(b.emitter, "job/7")
+    await emit(a.emitter, { topic: "job/7", payload: Buffer.from("tea") })
+    await eventually(() => payloads).toStrictEqual([Buffer.from("tea")])
+  })
+
+  it("emits gc/gap in place of a message that it cannot read", async () => {
+    const { a, b } = await start()
+    const { payloads } = listen(b.emitter, "gc/gap")
+    a.topics.publish("all", Uint8Array.of(0xff, 0x7f))
+    await eventually(() => payloads).toEqual([{ from: a.cluster.self.name }])
+  })
+
+  // The other libraries ship no suite for their adapters. That of BentoCache is for cache drivers, not for buses.
+  it("passes the suite that mqemitter ships for its adapters", async () => {
+    const { code = "" } = files.find(({ name }) => name === "topics-emitter.mjs") ?? {}
+    writeFileSync(join(folder, "topics-emitter.mjs"), code)
+    const suite = join(root, "apps/examples/interop/support/mqemitterSuite.mjs")
+    const running = promisify(execFile)(process.execPath, ["--test-reporter=tap", suite, folder])
+    onTestFinished(() => void running.child.kill("SIGKILL"))
+    const { stdout } = await running.catch((error: { readonly stdout: string }) => assert.fail(error.stdout))
+    expect(stdout).toMatch(/^# pass 24\n# fail 0$/m)
+  })
+
   it("stops calling a removed listener, and closes its subscription with the emitter", async () => {
     const { a, b } = await start()
     const [leaving, staying] = [listen(b.emitter, "job/7"), listen(b.emitter, "job/7")]
@@ -242,7 +292,7 @@ describe("the adapter for mqemitter", () => {
 
   it("passes an error to the callback if it cannot send a message", async () => {
     const { emitter } = await startNode<{ emitter: Emitter }>("emitter.mjs", "mqemitter", [])
-    await expect(emit(emitter, { topic: "job/7", payload: new Map([[1, 2]]) })).rejects.toThrow("cannot publish")
+    await expect(emit(emitter, { topic: "job/7", payload: () => {} })).rejects.toThrow("could not be cloned")
     await expect(emit(emitter, { payload: 1 })).rejects.toThrow("no topic")
   })
 })
