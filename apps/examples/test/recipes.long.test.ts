@@ -182,6 +182,8 @@ describe("two servers of the recipe for server-sent events", () => {
       yield* kill(b.server)
       yield* until("the client is told to reload", () => red.text.includes(last + reload))
       assert.notInclude(blue.text, "text")
+      a.server.child.signal("SIGTERM")
+      yield* until("the server exits although it has clients", () => a.server.child.outcome !== undefined)
       assert.notInclude(a.server.child.stderr, "Error")
     })
   )

@@ -5,12 +5,18 @@ import { once } from "node:events"
 const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
 const chat = cluster.topics("chat")
 const reload = "event: reload\ndata: {}\n\n"
+const streams = new Set()
 const app = express()
 
 app.get("/rooms/:room", async ({ params }, response) => {
+  if (response.closed || !server.listening) return void response.destroy()
   const controller = new AbortController()
   const { signal } = controller
-  response.on("close", () => controller.abort())
+  streams.add(response)
+  response.on("close", () => {
+    streams.delete(response)
+    controller.abort()
+  })
 
   try {
     const subscription = await chat.subscribe(`room/${params.room}`, { signal })
@@ -32,3 +38,8 @@ app.post("/rooms/:room/:text", ({ params }, response) => {
 })
 
 const server = app.listen(process.env.PORT, () => console.log(`http://localhost:${server.address().port}`))
+
+process.once("SIGTERM", () => {
+  server.close(() => cluster.leave())
+  for (const response of streams) response.destroy()
+})
