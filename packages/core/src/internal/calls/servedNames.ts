@@ -1,5 +1,6 @@
 /** The two kinds of name that apps serve, which differ in their payloads (GC/1 section 11.2). */
 import type { Calls } from "../../Calls.ts"
+import { maxSamples, membersOf } from "./members.ts"
 
 /** The prefix of a procedure's key in the metadata. */
 export const prefix = "call."
@@ -13,15 +14,32 @@ export const isProcedureName = (name: unknown): boolean =>
 
 export const aProcedureName = '1 to 59 letters, digits, "_", "." or "-"'
 
+/** Lists what is served as the other kind. Callers can't see the tags in a group, so any of those names may be the one. */
+const otherKind = (calls: Calls, isGroup: boolean, node: string): string | undefined => {
+  const samples = membersOf.get(calls)?.samplesOf(isGroup ? prefix : groupPrefix) ?? []
+  const servers = new Map(
+    samples.filter((each) => node === "" || each.node === node).map((each) => [each.name, each.node])
+  )
+  if (servers.size === 0) return undefined
+  const shown = [...servers].slice(0, maxSamples).map(([name, server]) => `"${name}" on ${server}`)
+  const list = `${shown.join(", ")}${servers.size > maxSamples ? " and more" : ""}`
+  const missing = `${node === "" ? "no member is" : `${node} is not`} serving it as a ${isGroup ? "group" : "procedure"}`
+  const fix = isGroup
+    ? `if you mean a procedure (${list}), call it with @gc/rpc/Procedures`
+    : `if it is an RPC in a group of @gc/rpc (${list}), serve that group there with @gc/rpc/Procedures`
+  return `${missing}; ${fix}; otherwise, ${node === "" ? "start a node that serves it" : "serve it on that node"}`
+}
+
 /**
- * Explains why a call found no server, if a member serves its name as the other kind. `node` is the member that was
- * called, or an empty string if any would do.
+ * Explains why a call found no server, if a member serves its name, or any other, as the other kind. `node` is the member
+ * that was called, or an empty string if any would do.
  */
 export const wrongPairing = (calls: Calls, key: string, node: string): string | undefined => {
   const serverOf = (each: string) => calls.serversOf(each).find((server) => node === "" || server === node)
   const isGroup = key.startsWith(groupPrefix)
   const other = serverOf(isGroup ? prefix + key.slice(groupPrefix.length) : groupPrefix + key.slice(prefix.length))
-  if (other === undefined || serverOf(key) !== undefined) return undefined
+  if (serverOf(key) !== undefined) return undefined
+  if (other === undefined) return otherKind(calls, isGroup, node)
   return isGroup
     ? `${other} serves it as a procedure, not as a group; call it with @gc/rpc/Procedures, as an RPC that has this tag`
     : `${other} serves it as a group of @gc/rpc, not as a procedure; serve the group there with @gc/rpc/Procedures, and call each RPC by its tag`
