@@ -177,6 +177,10 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
     if (ports.isUncertified) return only(skipped("listen", where, detail))
     return only({ ...failed("listen", where, last.reason), detail, remedy: last.remedy ?? "" })
   }
+  if (found === undefined && last?.reason === "wrong_cookie") {
+    const detail = "a node with a different cookie is already listening here"
+    return only({ ...failed("listen", where, "wrong_cookie"), detail })
+  }
   if (found === undefined)
     return only(failed("listen", where, "port_taken", "the process is not a node in this cluster"))
   if (node !== undefined && found.name !== node) return only(failed("listen", where, "port_taken_by_node", found.name))
@@ -201,7 +205,7 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
 const moved = (found: Found): Found => ({
   ...found,
   findings: found.findings.map((each) =>
-    each.reason === "port_taken" || each.reason === "port_taken_by_node"
+    each.reason === "port_taken" || each.reason === "port_taken_by_node" || each.reason === "wrong_cookie"
       ? ok("listen", each.about, `${each.detail}; this node will pick a free port, which its discovery announces`)
       : each
   )
