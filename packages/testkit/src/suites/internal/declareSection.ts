@@ -24,17 +24,22 @@ export const declareSection = <Subject, Profile>(
   }
   describe(section.name, () => {
     for (const check of section.checks) {
-      it.live(
+      it(
         check.name,
-        ({ skip }) =>
-          Effect.scoped(withSubject(check.run)).pipe(
+        async ({ signal, skip }) => {
+          const checked = Effect.scoped(withSubject(check.run)).pipe(
             Effect.as(undefined),
             Effect.catch((error) =>
               error instanceof NotApplicable ? Effect.succeed(error.reason) : Effect.fail(error)
             ),
             repeatIfPaused,
-            Effect.map((why) => skip(why !== undefined, why))
-          ),
+            // The promise only rejects with the first of several errors.
+            Effect.tapCause((cause) => Effect.logError(cause))
+          )
+          const why = await Effect.runPromise(checked, { signal })
+          // This throws, so inside the effect it would be logged as a defect.
+          skip(why !== undefined, why)
+        },
         testTimeout
       )
     }

@@ -112,7 +112,7 @@ export const announcing: DiscoverySection = {
     {
       name: "keeps a node announced after a failed look",
       run: Effect.fnUntraced(function* (subject) {
-        const fail = subject.world.fail ?? (yield* new NotApplicable({ reason: "its looks cannot fail" }))
+        const fail = subject.world.fail ?? (yield* new NotApplicable({ reason: "its lookups cannot fail" }))
         const failures = subject.capabilities.polls ? 2 : 1
         const running = yield* run(subject, contextOf("a"))
         yield* awaitAnnounced(subject, 1)
@@ -136,7 +136,7 @@ export const unannouncing: DiscoverySection = {
       name: "announces no node",
       run: Effect.fnUntraced(function* (subject) {
         const announced =
-          subject.world.announced ?? (yield* new NotApplicable({ reason: "its world cannot count announced nodes" }))
+          subject.world.announced ?? (yield* new NotApplicable({ reason: "its fixture does not provide `announced`" }))
         const running = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, running, subject.capabilities.peers)
         yield* aWhile

@@ -127,7 +127,7 @@ export const changing: DiscoverySection = {
 
 export const failing: DiscoverySection = {
   name: "failures",
-  skip: (capabilities) => (capabilities.fails && capabilities.changes ? undefined : "its looks cannot fail"),
+  skip: (capabilities) => (capabilities.fails && capabilities.changes ? undefined : "its lookups cannot fail"),
   checks: [
     {
       name: "emits a failed look, never an empty set instead, and continues",
