@@ -28,7 +28,8 @@ export const expectExit = (expected: boolean): void => {
 
 export const isExitExpected = (): boolean => isExpected
 
-const runWaiting = (): void => {
+/** Makes the writes that are waiting. A process that exits without a goodbye would otherwise lose them. */
+export const runWaiting = (): void => {
   hook?.disable()
   const writes = [...waiting]
   waiting.clear()
