@@ -6,6 +6,8 @@
 import * as Schema from "effect/Schema"
 import { maxChannelNameBytes } from "./protocol/wire/linkFrames.ts"
 import { TaggedError } from "./TaggedError.ts"
+import { clip } from "./unstable/Foreign.ts"
+import { printable } from "./unstable/Printable.ts"
 
 /**
  * There is currently no link to the node. If the cause is an invalid node name, `detail` explains what is wrong with
@@ -102,6 +104,7 @@ export class ChannelError extends TaggedError<ChannelError>("@gc/core/ChannelErr
   override get message(): string {
     const channel =
       Buffer.byteLength(this.channel) > maxChannelNameBytes ? `${this.channel.slice(0, 40)}…` : this.channel
-    return `channel ${channel}${this.node === "" ? "" : ` to ${this.node}`}: ${this.reason.message}`
+    const to = this.node === "" ? "" : ` to ${clip(this.node, 300)}`
+    return `channel ${printable(channel + to)}: ${this.reason.message}`
   }
 }

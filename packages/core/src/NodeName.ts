@@ -41,7 +41,8 @@ export type NodeName = typeof NodeName.Type
  * @since 0.1.0
  */
 export const parse = (text: string): Result.Result<NodeName, string> => {
-  const name = names.parseNodeName(text)
+  // The reasons quote the text, and no name is anywhere near this long.
+  const name = names.parseNodeName(text.length > 4_096 ? text.slice(0, 4_096) : text)
   return name.ok ? Result.succeed(name.value.name as NodeName) : Result.fail(name.reason)
 }
 

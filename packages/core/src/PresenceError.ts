@@ -6,6 +6,7 @@
 import * as Schema from "effect/Schema"
 import { maxKeyLength } from "./protocol/presence/entries.ts"
 import { TaggedError } from "./TaggedError.ts"
+import { printable } from "./unstable/Printable.ts"
 
 /** The key is invalid, the value is too long, or the value doesn't match the schema. @category errors @since 0.1.0 */
 export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/EntryInvalid")("EntryInvalid", {
@@ -39,6 +40,6 @@ export class PresenceError extends TaggedError<PresenceError>("@gc/core/Presence
 }) {
   override get message(): string {
     const key = this.key.length > maxKeyLength ? `${this.key.slice(0, 40)}…` : this.key
-    return `presence ${this.presence}, key ${JSON.stringify(key)}: ${this.reason.message}`
+    return `presence ${this.presence}, key ${printable(JSON.stringify(key))}: ${this.reason.message}`
   }
 }

@@ -4,6 +4,7 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
 import type * as Scope from "effect/Scope"
+import { logCause } from "../unstable/LogLines.ts"
 import { withoutContext } from "../unstable/NoContext.ts"
 
 /** The first delay after a failure, in milliseconds. */
@@ -40,10 +41,10 @@ export const onFailure = <A, E, R, B, E2>(
   recover: (cause: Cause.Cause<E>) => Effect.Effect<B, E2>
 ): Effect.Effect<A | B, E2, R> =>
   effect.pipe(
-    Effect.onError((cause) => (Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logError(text, cause))),
+    Effect.onError((cause) => (Cause.hasInterruptsOnly(cause) ? Effect.void : logCause(text, cause))),
     // An interrupted fiber skips this.
     Effect.catchCause((cause) =>
-      Effect.andThen(Cause.hasInterruptsOnly(cause) ? Effect.logError(text, cause) : Effect.void, recover(cause))
+      Effect.andThen(Cause.hasInterruptsOnly(cause) ? logCause(text, cause) : Effect.void, recover(cause))
     )
   )
 
@@ -60,7 +61,7 @@ export const untilSuccess = <A, E, R>(text: string, effect: Effect.Effect<A, E, 
     for (let delay = minDelay; ; delay = nextDelay(delay)) {
       const exit = yield* Effect.exit(isolated(effect))
       if (Exit.isSuccess(exit)) return exit.value
-      yield* Effect.logError(`${text} in ${delay / 1_000} s`, exit.cause)
+      yield* logCause(`${text} in ${delay / 1_000} s`, exit.cause)
       yield* Effect.sleep(delay)
     }
   })

@@ -1,6 +1,7 @@
 import * as Cause from "effect/Cause"
 import * as Exit from "effect/Exit"
 import * as Schema from "effect/Schema"
+import { copyOf, jsonWithin, type Oversize } from "../unstable/Foreign.ts"
 import { tooDeep } from "../unstable/Nesting.ts"
 
 /** Stands for a value that does not match the schema of this node. */
@@ -8,16 +9,15 @@ export class Mismatch {
   readonly detail: string
 
   constructor(problem: unknown) {
-    const text = Cause.isAsyncFiberError(problem)
-      ? "the schema must be synchronous"
-      : (tooDeep(problem) ?? (problem as Error | null)?.message)
-    this.detail = String(text ?? problem).slice(0, 500)
+    const { message, name } = copyOf(problem, 1)
+    this.detail =
+      name === "AsyncFiberError" ? "the schema must be synchronous" : (tooDeep(problem) ?? message.slice(0, 500))
   }
 }
 
 /** Converts values from and to JSON with a synchronous schema, as presences and topics do. Nothing here throws. */
 export interface JsonValues<A> {
-  readonly stringify: (value: A) => string | Mismatch
+  readonly stringify: (value: A, limit: number) => string | Mismatch | Oversize
   readonly decode: (parsed: unknown) => A | Mismatch
   readonly parse: (text: string) => A | Mismatch
 }
@@ -37,9 +37,9 @@ export const jsonValues = <A, I>(schema: Schema.Codec<A, I>): JsonValues<A> => {
   const fromParsed = Schema.decodeUnknownExit(codec)
   return {
     // `Schema.fromJsonString` would start a fiber for each value.
-    stringify: (value) =>
+    stringify: (value, limit) =>
       attempt(() =>
-        Exit.map(toJson(value), (json) => JSON.stringify(json) ?? new Mismatch("JSON cannot represent it"))
+        Exit.map(toJson(value), (json) => jsonWithin(json, limit) ?? new Mismatch("JSON cannot represent it"))
       ),
     decode: (parsed) => attempt(() => fromParsed(parsed)),
     parse: (text) => attempt(() => fromParsed(JSON.parse(text)))

@@ -3,7 +3,10 @@
  *
  * @since 0.2.0
  */
+import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
+import * as Effect from "effect/Effect"
+import { tame } from "./Foreign.ts"
 
 /**
  * The level at which a node logs that it has joined, and that its members have changed. A program that prints these
@@ -25,3 +28,19 @@ export const MemberLevel: Context.Reference<"Info" | "Debug"> = Context.Referenc
  */
 export const endingWith = (text: string, reason: string | undefined): string =>
   reason === undefined ? text : `${text} [${reason}]`
+
+/** Replaces the errors and defects of the app that can't be formatted safely with copies. @category conversions @since 0.2.0 */
+export const tamed = (cause: Cause.Cause<unknown>, limit?: number): Cause.Cause<unknown> =>
+  Cause.fromReasons(
+    cause.reasons.map((reason) => {
+      if (Cause.isInterruptReason(reason)) return reason
+      const given = Cause.isDieReason(reason) ? reason.defect : reason.error
+      const safe = tame(given, limit)
+      if (Object.is(safe, given)) return reason
+      return Cause.isDieReason(reason) ? Cause.makeDieReason(safe) : Cause.makeFailReason(safe)
+    })
+  )
+
+/** Logs why code of the app has failed. It never fails itself, whatever the cause or the logger. @category logging @since 0.2.0 */
+export const logCause = (text: string, cause: Cause.Cause<unknown>): Effect.Effect<void> =>
+  Effect.ignoreCause(Effect.suspend(() => Effect.logError(text, tamed(cause))))

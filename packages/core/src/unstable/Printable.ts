@@ -44,3 +44,7 @@ export const oneLine = (text: string): string =>
  */
 export const printableField = (key: string, value: string): string =>
   key === "detail" ? oneLine(value) : printable(value)
+
+/** Quotes the start of a name for an error, and escapes it like `printable`. @category conversions @since 0.2.0 */
+export const quoted = (text: string): string =>
+  printable(JSON.stringify(text.length > 200 ? `${text.slice(0, 200)}…` : text))

@@ -1,6 +1,7 @@
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
+import { jsonWithin, Oversize } from "../../unstable/Foreign.ts"
 
 /**
  * Converts the values that JSON lacks, such as dates and bigints, with Effect's JSON codec of the schema (GC/1 section 4.6).
@@ -9,7 +10,7 @@ import * as SchemaAST from "effect/SchemaAST"
  */
 export interface JsonConversion {
   /** Returns the JSON of a value, with a leading space if it is converted. */
-  readonly stringify: (value: unknown) => Effect.Effect<string, Schema.SchemaError>
+  readonly stringify: (value: unknown) => Effect.Effect<string | Oversize, Schema.SchemaError>
   /** Restores a value from parsed JSON. Older nodes, and programs without a schema, send dates without the space. */
   readonly restore: (parsed: unknown, isMarked: boolean) => Effect.Effect<unknown, Schema.SchemaError>
 }
@@ -18,18 +19,18 @@ export interface JsonConversion {
 export const convertedMark = 32
 
 /** Returns the conversion of a schema, or `undefined` if JSON has all of its types. */
-export const jsonConversion = (schema: Schema.Top): JsonConversion | undefined => {
+export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConversion | undefined => {
   const encoded = Schema.toEncoded(schema)
   if (!hasOtherTypes(encoded.ast)) return undefined
   const matches = Schema.is(encoded)
   const codec = Schema.toCodecJson(encoded)
-  const encode = Schema.encodeUnknownEffect(Schema.fromJsonString(codec))
+  const encode = Schema.encodeUnknownEffect(codec)
   const decode = Schema.decodeUnknownEffect(codec)
   /** Returns the plain JSON of a value, if the schema accepts it. */
-  const plainText = (value: unknown): string | undefined => {
+  const plainText = (value: unknown): string | Oversize | undefined => {
     try {
-      const text = JSON.stringify(value)
-      return matches(JSON.parse(text)) ? text : undefined
+      const text = jsonWithin(value, limit)
+      return typeof text !== "string" || matches(JSON.parse(text)) ? text : undefined
     } catch {
       return undefined
     }
@@ -39,7 +40,10 @@ export const jsonConversion = (schema: Schema.Top): JsonConversion | undefined =
       const text = isPlain(value) ? plainText(value) : undefined
       if (text !== undefined) return Effect.succeed(text)
       return Effect.matchEffect(encode(value), {
-        onSuccess: (json) => Effect.succeed(` ${json}`),
+        onSuccess: (json) => {
+          const converted = jsonWithin(json, limit)
+          return Effect.succeed(converted instanceof Oversize ? converted : ` ${converted}`)
+        },
         // The codec refuses an instance in a field of `Schema.Unknown`, where plain JSON calls `toJSON`.
         onFailure: (error) => {
           const other = plainText(value)

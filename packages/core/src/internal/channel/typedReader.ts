@@ -2,6 +2,7 @@ import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 import type { ByteChannel, Message } from "../../Channel.ts"
+import { textOf } from "../../unstable/Foreign.ts"
 import { tooDeep } from "../../unstable/Nesting.ts"
 import { oneLine } from "../../unstable/Printable.ts"
 import { isDone, type MessageCodec } from "./messageCodec.ts"
@@ -22,8 +23,12 @@ export const typedMessages = <A>(
   let failures = 0
   const skip = (from: string, cause: Cause.Cause<unknown>): Effect.Effect<void> => {
     const problem = Cause.squash(cause)
-    const detail = tooDeep(problem) ?? oneLine(String(problem).slice(0, 500))
-    const warning = Effect.annotateLogs(Effect.logWarning(skippedWarning), { channel: name, from, detail })
+    const detail = tooDeep(problem) ?? oneLine(textOf(problem).slice(0, 500))
+    const warning = Effect.annotateLogs(Effect.ignoreCause(Effect.logWarning(skippedWarning)), {
+      channel: name,
+      from,
+      detail
+    })
     return Effect.andThen(countSkipped, failures++ % warnEvery === 0 ? warning : Effect.void)
   }
   /** Only the next message, so that a consumer that ends leaves the others to the next one. */

@@ -10,6 +10,7 @@ import * as Stream from "effect/Stream"
 import type { DiscoveryContext, ListPlugin, Lookup } from "../../Discovery.ts"
 import { LookupFailed } from "../../DiscoveryError.ts"
 import type { Peer } from "../../Peer.ts"
+import { clip } from "../../unstable/Foreign.ts"
 import { isRecord, kindOf } from "../options/optionValues.ts"
 import { pluginCalls } from "./pluginCalls.ts"
 import { pollLookups } from "./poll.ts"
@@ -21,7 +22,7 @@ const operations = { names: ["list"], expected: "an object with the function lis
 const expectedEntry =
   'expected entries such as { addresses: ["10.0.0.7:4370"] }, with either a node name such as "b@web-2" or no name'
 
-const textOf = (value: unknown): string => (typeof value === "string" ? `"${value}"` : kindOf(value))
+const textOf = (value: unknown): string => (typeof value === "string" ? `"${clip(value, 300)}"` : kindOf(value))
 
 /** Returns the peers of an entry, or what is wrong with it. Its other fields may be secret, so they are never quoted. */
 const readEntry = (entry: unknown, protocol: string): ReadonlyArray<Peer> | string => {
@@ -31,7 +32,7 @@ const readEntry = (entry: unknown, protocol: string): ReadonlyArray<Peer> | stri
   if (addresses.length === 0) return "has no addresses"
   const complete = addresses
     .slice(0, maxAddresses)
-    .map((text: unknown) => (typeof text === "string" && !text.includes("://") ? `${protocol}://${text}` : text))
+    .map((text: unknown) => (typeof text === "string" && !text.includes("://") ? `${protocol}://${clip(text)}` : text))
   const peers = peersOf(name, complete)
   if (peers.length > 0) return peers
   return peersOf(undefined, complete).length > 0

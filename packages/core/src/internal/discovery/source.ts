@@ -3,6 +3,7 @@ import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import type { DiscoveryContext, Lookup, Source } from "../../Discovery.ts"
 import { DiscoveryError, DiscoveryReason, SourceBroken } from "../../DiscoveryError.ts"
+import { isError, peek, tame } from "../../unstable/Foreign.ts"
 import { messageWithCause } from "./messageWithCause.ts"
 
 type Lookups = (context: DiscoveryContext) => Stream.Stream<Lookup, DiscoveryError>
@@ -50,9 +51,10 @@ export const asDiscoveryError = (
   cause: Cause.Cause<unknown>,
   otherwise: (detail: string, cause: unknown) => DiscoveryReason
 ): DiscoveryError => {
-  const error = Cause.squash(cause)
-  if (error instanceof DiscoveryError) return error
-  if (isReason(error)) return new DiscoveryError({ source, reason: error })
+  const given = Cause.squash(cause)
+  if (isError(given) && given instanceof DiscoveryError) return given
+  if (typeof peek(given, "_tag") === "string" && isReason(given)) return new DiscoveryError({ source, reason: given })
+  const error = tame(given)
   const detail = Cause.hasInterruptsOnly(cause) ? "it interrupted itself" : messageWithCause(error)
   return new DiscoveryError({ source, reason: otherwise(detail, error) })
 }

@@ -10,6 +10,7 @@ import { appMemory, type Memory, refuseLastRun } from "./lastRun.ts"
 import { makeSchedule } from "./runSchedule.ts"
 import { storedRuns } from "./storedRuns.ts"
 import { yielding } from "./yielding.ts"
+import { spread } from "../../unstable/Foreign.ts"
 
 /** Leaves it to the mark to remember the last run. */
 const noMemory = (): Memory => {
@@ -59,7 +60,7 @@ export const keepSchedule = <A, E, R, R2 = never>(
   store?: Effect.Effect<Store, never, R2>
 ): Effect.Effect<void, OptionInvalid, Cluster | Scope.Scope | R | R2> =>
   Effect.gen(function* () {
-    const { lastRun, ...given } = { ...options }
+    const { lastRun, ...given } = spread(options)
     const memory = yield* memoryOf(name, lastRun, store)
     const perform = (due: Date): Effect.Effect<void, never, R> => {
       // The app may change the date.

@@ -6,6 +6,7 @@ import type { Member } from "../../Member.ts"
 import { type JobEntry, jobPrefix, readEntry } from "../../protocol/wire/jobMetadata.ts"
 import { metadataProblem } from "../../protocol/wire/metadata.ts"
 import type { NodeHandle } from "../nodeHandle.ts"
+import { textOf } from "../../unstable/Foreign.ts"
 import { show } from "../options/optionValues.ts"
 
 /** A member that participates in a job. */
@@ -19,7 +20,7 @@ const reserved = new WeakMap<LocalNode, Set<string>>()
 
 /** Returns the metadata key of a job, and reserves it until the scope closes. Fails if the name is invalid, or if this node already runs it. */
 export const reserveKey = (name: unknown, self: LocalNode): Effect.Effect<string, OptionInvalid, Scope.Scope> => {
-  const key = jobPrefix + String(name)
+  const key = jobPrefix + textOf(name)
   const refuse = (expected: string) => Effect.fail(new OptionInvalid({ key: "name", value: show(name), expected }))
   if (typeof name !== "string" || name === "" || metadataProblem({ [key]: "" }) !== undefined) {
     return refuse('a string of 1 to 57 letters, digits, "_", "." or "-"')

@@ -4,6 +4,7 @@ import * as Option from "effect/Option"
 import * as Stream from "effect/Stream"
 import { AwaitTimeout } from "../../ClusterError.ts"
 import { canonicalName } from "../../protocol/wire/names.ts"
+import { isCheckable } from "../../unstable/Foreign.ts"
 import type { Engine } from "./engine.ts"
 import { optionSentence } from "../options/optionSentence.ts"
 import { aDuration, millisOf, show } from "../options/optionValues.ts"
@@ -11,7 +12,7 @@ import { aDuration, millisOf, show } from "../options/optionValues.ts"
 /** Whether a value is valid. A program that was not type-checked may pass any. */
 const isValid = (wanted: unknown): boolean =>
   Array.isArray(wanted)
-    ? wanted.every((name) => typeof name === "string")
+    ? isCheckable(wanted) && wanted.every((name) => typeof name === "string")
     : typeof wanted === "number" && !Number.isNaN(wanted)
 
 /** Waits for a number of members, or for members by name. Fails after the timeout, or when this node leaves. */

@@ -1,5 +1,13 @@
 import type * as Schema from "effect/Schema"
-import { isKey, maxKeyLength, measure, type Value } from "../../protocol/presence/entries.ts"
+import {
+  isKey,
+  maxEntryLength,
+  maxKeyLength,
+  maxMessageBytes,
+  measure,
+  type Value
+} from "../../protocol/presence/entries.ts"
+import { Oversize } from "../../unstable/Foreign.ts"
 import { jsonValues, Mismatch } from "../jsonValues.ts"
 
 /** Converts the values of a presence from and to JSON. */
@@ -16,7 +24,9 @@ export const valueCodec = <A, I>(schema: Schema.Codec<A, I>): ValueCodec<A> => {
     decode,
     encode: (key, given) => {
       if (!isKey(key)) return `the key must be a string of 1 to ${maxKeyLength} characters`
-      const json = stringify(given)
+      const json = stringify(given, maxMessageBytes)
+      if (json instanceof Oversize)
+        return `the value is at least ${json.bytes} characters long as JSON, but the limit is ${maxEntryLength}`
       if (json instanceof Mismatch) return refuse(json)
       const value = decode(JSON.parse(json))
       return value instanceof Mismatch ? refuse(value) : measure(key, json, value)

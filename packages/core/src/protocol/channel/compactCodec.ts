@@ -22,9 +22,10 @@ export interface CompactCodec {
   /** The number of the layout. */
   readonly layout: number
   /**
-   * Encodes a value. Returns `undefined` if it does not fit the layout, or has a string that UTF-8 cannot represent.
+   * Encodes a value. Returns `undefined` if it does not fit the layout, has a string that UTF-8 cannot represent,
+   * or is certain to exceed `limit`.
    */
-  readonly encode: (value: unknown) => Uint8Array | undefined
+  readonly encode: (value: unknown, limit?: number) => Uint8Array | undefined
   /** Decodes a compact message. Throws a `MalformedError`, also for a message of another layout. */
   readonly decode: (message: Uint8Array) => unknown
 }
@@ -38,12 +39,12 @@ export const compactCodec = (layout: Layout): CompactCodec => {
   const number = layoutNumber(layout)
   return {
     layout: number,
-    encode: (value) => {
+    encode: (value, limit) => {
       // A getter of the value may encode another value.
       const writer = idle ?? new ValueWriter()
       idle = undefined
       try {
-        writer.begin()
+        writer.begin(limit)
         writer.u8(compactMark)
         writer.u32(number)
         return write(writer, value) ? writer.take() : undefined
@@ -121,7 +122,7 @@ const literal = (expected: unknown): ValueCodec => ({
 
 const array = (item: ValueCodec): ValueCodec => ({
   write: (writer, value) => {
-    if (!Array.isArray(value) || !writer.begins()) return false
+    if (!Array.isArray(value) || !writer.begins(value.length)) return false
     const { length } = value
     writer.varint(length)
     for (let index = 0; index < length; index++) if (!item.write(writer, value[index])) return false

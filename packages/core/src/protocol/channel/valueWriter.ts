@@ -23,9 +23,11 @@ export class ValueWriter {
   #start = 0
   #at = 0
   #objects = 0
+  #limit = Infinity
 
-  /** Begins a message. It replaces one that was not taken. */
-  begin(): void {
+  /** Begins a message. It replaces one that was not taken. Once it is certain to exceed `limit`, no more strings or arrays fit. */
+  begin(limit = Infinity): void {
+    this.#limit = limit
     if (this.#bytes !== this.#slab) giveMemory(this.#bytes)
     this.#bytes = this.#slab
     this.#at = this.#start = this.#free
@@ -33,8 +35,8 @@ export class ValueWriter {
   }
 
   /** Counts an array or a struct. Returns false beyond the maximum, because a reader would refuse the message. */
-  begins(): boolean {
-    return ++this.#objects <= maxObjects
+  begins(items = 0): boolean {
+    return ++this.#objects <= maxObjects && this.length + items <= this.#limit
   }
 
   /** Returns the message written since `begin`. One of more than `maxShared` bytes has memory of its own. */
@@ -93,6 +95,7 @@ export class ValueWriter {
    */
   text(value: string): boolean {
     const { length } = value
+    if (this.length + length > this.#limit) return false
     // An ASCII string has as many bytes as characters. Any other one has more, at most three for each character.
     this.#reserve(maxVarint + (length <= 1_024 ? length * 3 : length + maxCharacter))
     const head = varintLength(length * 2 + 1)

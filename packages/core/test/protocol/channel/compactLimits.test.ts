@@ -20,6 +20,17 @@ describe("the compact form", () => {
     expect(new ValueReader(Uint8Array.of(2 * 2 + 1, 0xc3, 0xa9), 0).text()).toBe("\xc3\xa9")
   })
 
+  it("does not exist for a string or an array that is certain to exceed the limit", () => {
+    const head = 5
+    const text = compactCodec({ _tag: "Text" })
+    const flags = compactCodec({ _tag: "Array", item: { _tag: "Boolean" } })
+    const fits = (limit: number) => [text.encode("abc", limit), flags.encode([true, true, true], limit)].map(Boolean)
+    expect([fits(head + 2), fits(head + 3)]).toEqual([
+      [false, false],
+      [true, true]
+    ])
+  })
+
   it("does not exist for a string in place of a struct", () => {
     expect(compactCodec({ _tag: "Struct", fields: [] }).encode("a")).toBeUndefined()
   })
