@@ -1,16 +1,24 @@
+import { logCause, tamed } from "@gc/core/unstable/LogLines"
 import { tooDeep } from "@gc/core/unstable/Nesting"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as ErrorReporter from "effect/ErrorReporter"
+import * as Exit from "effect/Exit"
 
 /** Logs the defects of a server's handlers. Their callers receive them, too, but cannot mend them. */
 export const withLoggedDefects = <A, E, R>(served: string, requests: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.gen(function* () {
     const log = Effect.runForkWith(yield* Effect.context<never>())
-    const reporter = ErrorReporter.make(({ cause }) => {
-      if (cause.reasons.some(({ _tag }) => _tag === "Die"))
-        log(Effect.logError(`a handler for "${served}" failed with a defect`, cause))
-    })
+    const logging = ErrorReporter.make(({ cause }) =>
+      log(logCause(`a handler for "${served}" failed with a defect`, cause))
+    )
+    // Effect formats each error before it reports it.
+    const reporter: ErrorReporter.ErrorReporter = {
+      ...logging,
+      report: (options) => {
+        if (Cause.hasDies(options.cause)) logging.report({ ...options, cause: tamed(options.cause) })
+      }
+    }
     const others = yield* ErrorReporter.CurrentErrorReporters
     return yield* Effect.provideService(requests, ErrorReporter.CurrentErrorReporters, new Set([...others, reporter]))
   })
@@ -18,5 +26,9 @@ export const withLoggedDefects = <A, E, R>(served: string, requests: Effect.Effe
 /** Logs the defect of a payload's schema, such as a check whose database is down. A payload that is merely wrong is the caller's problem. */
 export const logSchemaDefect = (tag: string, cause: Cause.Cause<unknown>): Effect.Effect<void> =>
   Cause.hasDies(cause) && tooDeep(Cause.squash(cause)) === undefined
-    ? Effect.logError(`the payload schema of "${tag}" failed with a defect`, cause)
+    ? logCause(`the payload schema of "${tag}" failed with a defect`, cause)
     : Effect.void
+
+/** A defect is whatever a handler has thrown, so it may be too large or too odd to be encoded. */
+export const withTameDefects = (exit: Exit.Exit<unknown, unknown>, limit: number): Exit.Exit<unknown, unknown> =>
+  Exit.isFailure(exit) && Cause.hasDies(exit.cause) ? Exit.failCause(tamed(exit.cause, limit)) : exit

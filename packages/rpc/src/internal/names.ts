@@ -1,18 +1,20 @@
 import { ChannelError, ChannelUnavailable } from "@gc/core/ChannelError"
 import { aProcedureName, groupPrefix, isProcedureName, prefix } from "@gc/core/unstable/ProcedureFormat"
+import { textOf } from "@gc/core/unstable/Foreign"
+import { quoted } from "@gc/core/unstable/Printable"
 import * as Effect from "effect/Effect"
 
 /** A key of metadata has 64 characters at most. */
 const syntax = /^[A-Za-z0-9_.-]{1,60}$/
 
 const invalid = (what: string, name: string, expected: string): Effect.Effect<never, ChannelError> => {
-  const detail = `${what} is ${JSON.stringify(name)}: expected ${expected}`
-  return Effect.fail(new ChannelError({ channel: String(name), node: "", reason: new ChannelUnavailable({ detail }) }))
+  const detail = `${what} is ${typeof name === "string" ? quoted(name) : `of type ${typeof name}`}: expected ${expected}`
+  return Effect.fail(new ChannelError({ channel: textOf(name), node: "", reason: new ChannelUnavailable({ detail }) }))
 }
 
 /** Returns the key of a group in the metadata of its servers. */
 export const keyOf = (served: string): Effect.Effect<string, ChannelError> =>
-  syntax.test(served)
+  syntax.test(textOf(served))
     ? Effect.succeed(groupPrefix + served)
     : invalid("the name of an RPC group", served, '1 to 60 letters, digits, "_", "." or "-"')
 

@@ -1,5 +1,6 @@
 /** Converts the values of an RPC from and to the JSON of procedures. */
 import { errorMessage } from "@gc/core/LocalMachine"
+import { jsonWithin, Oversize } from "@gc/core/unstable/Foreign"
 import { tooDeep } from "@gc/core/unstable/Nesting"
 import { maxReason } from "@gc/core/unstable/ProcedureFormat"
 import * as Cause from "effect/Cause"
@@ -62,6 +63,13 @@ export const codecsOf = (rpc: Rpc.Any): Codecs => {
 
 /** Writes an encoded value. `undefined` is empty. */
 export const write = (json: unknown): string => JSON.stringify(json) ?? ""
+
+/** Writes a result or an item. Throws if it is certain to exceed the limit. */
+export const writeWithin = (json: unknown, limit: number): string => {
+  const text = jsonWithin(json, limit)
+  if (text instanceof Oversize) throw new Error(text.detail)
+  return text ?? ""
+}
 
 /** Says why a value couldn't be encoded or decoded. */
 export const reasonOf = (cause: Cause.Cause<unknown>): string => {

@@ -5,6 +5,7 @@
  * travels with its tag in both places, and with its encoded form as `fields`. A defect has the field `defect`, so that a
  * caller doesn't mistake an error that a handler has passed to `Effect.orDie` for the declared error of that name.
  */
+import { clip, jsonWithin, textOf } from "@gc/core/unstable/Foreign"
 import {
   callFrame,
   decodeError,
@@ -35,7 +36,10 @@ const describeDeclared = (error: unknown, json: unknown): WireError => {
   const fields = Predicate.isObject(json) ? json : { value: json ?? null }
   const tag = "_tag" in fields && typeof fields._tag === "string" ? fields._tag : undefined
   const { message } = Object(error) as { readonly message?: unknown }
-  const text = typeof message === "string" && message !== "" ? message : write(json).slice(0, maxReason)
+  const text =
+    typeof message === "string" && message !== ""
+      ? message
+      : textOf(typeof json === "string" ? write(clip(json)) : json).slice(0, maxReason)
   return { name: tag, code: tag, message: text, fields }
 }
 
@@ -67,8 +71,8 @@ export const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError
 
 /** Writes an error. If that takes more than `maxBytes`, the caller gets only its name, its code and the start of its message. */
 export const writeError = (error: WireError, maxBytes: number): string => {
-  const whole = write(error)
-  if (Buffer.byteLength(whole) <= maxBytes) return whole
+  const whole = jsonWithin(error, maxBytes)
+  if (typeof whole === "string" && Buffer.byteLength(whole) <= maxBytes) return whole
   const { code, message, name } = error
   return write({ name, code, message: message.slice(0, maxReason), fields: { defect: true } })
 }
