@@ -5,7 +5,7 @@ type Option = readonly [expected: string, isRight: (given: unknown) => boolean]
 
 const channelOf = (maxLength: number): Option => [
   `a string of 1 to ${maxLength} letters, digits, "_", "." or "-"`,
-  (given) => typeof given === "string" && /^[\w.-]+$/.test(given) && given.length <= maxLength
+  (given) => typeof given === "string" && given.length <= maxLength && /^[\w.-]+$/.test(given)
 ]
 
 /** The options of each function, by name. */
@@ -24,6 +24,11 @@ const optionsOf: Readonly<Record<"createAdapter" | "relaySessions", Readonly<Rec
   }
 }
 
+const shown = (value: unknown): string => {
+  if (typeof value === "string") return JSON.stringify(value.slice(0, 200))
+  return typeof value === "number" || value === null ? String(value) : `of type ${typeof value}`
+}
+
 /** Checks the arguments, because programs without types may pass others. Throws the cause and the remedy. */
 export const check = (name: keyof typeof optionsOf, cluster: ClusterOfServers, given: object): void => {
   const options = optionsOf[name]
@@ -33,10 +38,12 @@ export const check = (name: keyof typeof optionsOf, cluster: ClusterOfServers, g
         `${name}(await join(…))`
     )
   }
+  if (typeof given === "string" || ArrayBuffer.isView(given))
+    throw new TypeError(`the options of ${name} must be an object`)
   for (const [key, value] of Object.entries(given)) {
     if (value === undefined) continue
     const [expected, isRight] = options[key] ?? [`one of ${Object.keys(options).join(", ")}`, undefined]
     if (isRight === undefined) throw new TypeError(`option "${key}" is unknown: expected ${expected}`)
-    if (!isRight(value)) throw new TypeError(`option "${key}" is ${JSON.stringify(value)}: expected ${expected}`)
+    if (!isRight(value)) throw new TypeError(`option "${key}" is ${shown(value)}: expected ${expected}`)
   }
 }

@@ -10,8 +10,14 @@ type Send = (sockets: ReadonlyArray<SocketDetails>, more: boolean) => Promise<Ou
 type Warn = (kind: string, text: string) => void
 
 /** Sends a socket that was refused without the values that cannot be sent, or leaves it out. */
-const sendPart = async (socket: SocketDetails, more: boolean, send: Send, warn: Warn): Promise<Outcome> => {
-  const encodable = withoutUnencodable(socket, warn)
+const sendPart = async (
+  socket: SocketDetails,
+  more: boolean,
+  send: Send,
+  warn: Warn,
+  limit: number
+): Promise<Outcome> => {
+  const encodable = withoutUnencodable(socket, warn, limit)
   const outcome = await send([encodable], more)
   if (outcome !== "refused") return outcome
   const text =
@@ -31,13 +37,14 @@ export const sendSockets = async (
   sockets: ReadonlyArray<SocketDetails>,
   send: Send,
   warn: Warn,
+  limit: number,
   more = false
 ): Promise<Outcome> => {
   const outcome = sockets.length > socketsPerMessage ? "refused" : await send(sockets, more)
   const [first] = sockets
   if (outcome !== "refused" || first === undefined) return outcome
-  if (sockets.length === 1) return sendPart(first, more, send, warn)
+  if (sockets.length === 1) return sendPart(first, more, send, warn, limit)
   const half = sockets.length >> 1
-  const begun = await sendSockets(sockets.slice(0, half), send, warn, true)
-  return begun === "sent" ? sendSockets(sockets.slice(half), send, warn, more) : begun
+  const begun = await sendSockets(sockets.slice(0, half), send, warn, limit, true)
+  return begun === "sent" ? sendSockets(sockets.slice(half), send, warn, limit, more) : begun
 }

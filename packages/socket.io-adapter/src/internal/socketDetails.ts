@@ -36,15 +36,16 @@ const asInReply = (value: unknown): unknown => ({ data: { sockets: [{ value }] }
 /** Removes the values of a socket that JSON cannot represent, so that the others arrive. Calls `warn` with their names. */
 export const withoutUnencodable = (
   socket: SocketDetails,
-  warn: (kind: string, text: string) => void
+  warn: (kind: string, text: string) => void,
+  limit: number
 ): SocketDetails => {
   const encodable = (name: "data" | "handshake"): unknown => {
     const value = socket[name] as Readonly<Record<string, unknown>>
-    if (isEncodable(() => asInReply(value))) return value
+    if (isEncodable(() => asInReply(value), limit)) return value
     const removed: Array<string> = []
     const kept: Array<readonly [key: string, value: unknown]> = []
     for (const key of keysOf(value)) {
-      if (isEncodable(() => asInReply([value[key]]))) kept.push([key, value[key]])
+      if (isEncodable(() => asInReply([value[key]]), limit)) kept.push([key, value[key]])
       else removed.push(`${name}.${key}`)
     }
     const without = removed.length > 0 ? removed.join(", ") : name

@@ -112,15 +112,32 @@ const objectOf = (names: ReadonlyArray<string>, values: ReadonlyArray<unknown>):
  */
 const maxAdded = 16 * 1024 * 1024
 
-/** Removes all bytes from a value, and returns them with their paths. Throws if the value exceeds one of the limits above. */
+/** A message that exceeds `maxMessageSize` by less than this is left to the channel, whose error has its exact size. */
+const margin = 1024 * 1024
+
+/** Says that a value is certain to exceed `maxMessageSize`. */
+export class TooLarge extends RangeError {}
+
+/**
+ * Removes all bytes from a value, and returns them with their paths. Throws if the value exceeds one of the limits above, and
+ * `TooLarge` as soon as it has far more than `limit` bytes.
+ */
 export const takeBytes = (
-  value: unknown
+  value: unknown,
+  limit = Infinity
 ): { readonly rest: unknown; readonly paths: ReadonlyArray<Path>; readonly parts: ReadonlyArray<Uint8Array> } => {
   const paths: Array<Path> = []
   const parts: Array<Uint8Array> = []
   const taken = new Set<object>()
   const keys: Array<string | number> = []
   let added = 0
+  let size = 0
+  const count = (bytes: number): void => {
+    if ((size += bytes) <= limit + margin) return
+    throw new TooLarge(
+      `cannot send a message of at least ${size} bytes, because maxMessageSize is ${limit}; split the message, or raise the option on every node`
+    )
+  }
   const take = (bytes: object): null => {
     const part = partOf(bytes) as Uint8Array
     const path = keys.map(String)
@@ -128,6 +145,7 @@ export const takeBytes = (
     if (added > maxAdded) {
       throw new RangeError("cannot send a value that refers to binary data so often; send the data as one buffer")
     }
+    count(part.length)
     taken.add(bytes)
     paths.push(path)
     parts.push(part)
@@ -135,6 +153,7 @@ export const takeBytes = (
   }
   // Each level takes a single frame of the stack, so that the limit is reached long before the stack is full.
   const visit = (at: unknown): unknown => {
+    if (typeof at === "string") count(at.length)
     if (typeof at !== "object" || at === null) return at
     if (bytesOf(at) !== undefined || at instanceof Blob) return take(at)
     if ("toJSON" in at && typeof at.toJSON === "function") return visit(at.toJSON() as unknown)
@@ -144,11 +163,15 @@ export const takeBytes = (
     }
     const names = Array.isArray(at) ? undefined : Object.keys(at)
     const { length } = names ?? (at as ReadonlyArray<unknown>)
+    count(names === undefined ? length + 1 : 2)
     const rests: Array<unknown> = []
     for (let index = 0; index < length; index++) {
       const key = names?.[index] ?? index
       keys[depth] = key
-      rests.push(visit(at[key as never]))
+      const rest = visit(at[key as never])
+      // JSON leaves out the name of a field that has no value.
+      if (typeof key === "string" && rest !== undefined && typeof rest !== "function") count(key.length)
+      rests.push(rest)
     }
     keys.length = depth
     return names === undefined ? rests : objectOf(names, rests)
@@ -156,13 +179,13 @@ export const takeBytes = (
   return { rest: visit(value), paths, parts }
 }
 
-/** Whether the value that `read` returns can be sent. A BigInt, a circular object, and one with a getter that throws cannot. */
-export const isEncodable = (read: () => unknown): boolean => {
+/** Whether the value that `read` returns can be sent. A BigInt, a circular object, and one with a getter that throws cannot. Its size doesn't count. */
+export const isEncodable = (read: () => unknown, limit: number): boolean => {
   try {
-    JSON.stringify(takeBytes(read()).rest)
+    JSON.stringify(takeBytes(read(), limit).rest)
     return true
-  } catch {
-    return false
+  } catch (error) {
+    return error instanceof TooLarge
   }
 }
 
