@@ -1,0 +1,24 @@
+/** Lists the public functions and methods that take arguments, from the reports in `scripts/api`. */
+import { readdirSync, readFileSync } from "node:fs"
+
+const reports = new URL("../../../scripts/api/", import.meta.url)
+
+const section = /^\/\/ ---- @gc\/(\S+): (\S+)/
+const holder = /^export (?:interface|declare (?:abstract )?class) (\w+)/
+const exported = /^export declare const (\w+): (?:<|\((?!\))|\{$)/
+const method = /^ {4}(?:(\w+)|readonly (\w+): )(?:<|\((?!\)))/
+
+/** Returns names such as `core/Channel make` for a function, and `core/Channel Channel.send` for a method. */
+export const publicFunctions = (): ReadonlySet<string> => {
+  const names = new Set<string>()
+  let module = ""
+  let inside: string | undefined
+  for (const line of readdirSync(reports).flatMap((file) => readFileSync(new URL(file, reports), "utf8").split("\n"))) {
+    module = section.exec(line)?.slice(1).join("/") ?? module
+    if (/^\w/.test(line)) inside = holder.exec(line)?.[1]
+    const [, own, field] = (inside === undefined ? undefined : method.exec(line)) ?? []
+    const name = exported.exec(line)?.[1] ?? ((own ?? field) && `${inside}.${own ?? field}`)
+    if (name !== undefined && own !== "constructor") names.add(`${module} ${name}`)
+  }
+  return names
+}

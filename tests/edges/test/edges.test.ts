@@ -1,0 +1,23 @@
+import { expect, it } from "vitest"
+import { places } from "../src/combinations.ts"
+import { otherModules, tried, untried } from "../src/coverage.ts"
+import { supervise } from "../src/supervise.ts"
+import { publicFunctions } from "../src/surface.ts"
+
+it("has a place for every public function that takes arguments", () => {
+  const listed = Object.entries(tried).flatMap(([module, byPlace]) =>
+    Object.values(byPlace).flatMap((names) => names.split(" ").map((name) => `${module} ${name}`))
+  )
+  const expected = [...publicFunctions()].filter((name) => !otherModules.test(name))
+  expect(new Set([...listed, ...Object.values(untried).flat()]), "see src/coverage.ts").toEqual(new Set(expected))
+})
+
+it("names only places that exist", () => {
+  const known = new Set(places.map(({ name }) => name))
+  const named = Object.values(tried).flatMap((byPlace) => Object.keys(byPlace))
+  expect(named.filter((name) => !known.has(name))).toEqual([])
+})
+
+it("keeps its promise for a small sample of awkward values and callbacks", async () => {
+  expect(await supervise({ seed: 1, count: 30 })).toEqual({ tried: 30, findings: [] })
+}, 240_000)
