@@ -3,15 +3,19 @@ import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import type { DiscoveryContext, Lookup, Source } from "../../Discovery.ts"
 import { DiscoveryError, DiscoveryReason, SourceBroken } from "../../DiscoveryError.ts"
-import { isError, peek, tame } from "../../unstable/Foreign.ts"
+import { isError, peek, spread, tame } from "../../unstable/Foreign.ts"
 import { messageWithCause } from "./messageWithCause.ts"
 
 type Lookups = (context: DiscoveryContext) => Stream.Stream<Lookup, DiscoveryError>
 
-const withSource = (name: string, lookup: Lookup): Lookup =>
-  lookup._tag === "Peers"
-    ? { _tag: "Peers", source: name, peers: lookup.peers.map((peer) => ({ ...peer, source: name })) }
-    : { _tag: "Unknown", source: name, error: lookup.error }
+/** A lookup with more peers than this is a mistake, and would take too long to copy. */
+const maxPeers = 1_000_000
+
+const withSource = (name: string, lookup: Lookup): Lookup => {
+  if (lookup._tag !== "Peers") return { _tag: "Unknown", source: name, error: lookup.error }
+  if (lookup.peers.length > maxPeers) throw new RangeError(`it has found more than ${maxPeers} peers`)
+  return { _tag: "Peers", source: name, peers: lookup.peers.map((peer) => ({ ...spread(peer), source: name })) }
+}
 
 /** Creates a single source. Adds its name to lookups, peers and errors. */
 export const leaf = ({ announces, name }: Pick<Source, "announces" | "name">, lookups: Lookups): Source => ({
