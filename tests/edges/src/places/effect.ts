@@ -335,7 +335,7 @@ export const effectPlaces: Places<EffectScene> = {
   "the name of ClusterReactivity": step((name) => Layer.build(ClusterReactivity.layer(name))),
   "a key of ClusterReactivity": {
     // Effect hashes a key that is an object, with all of its parts.
-    except: /getters never end|large (Buffer|Float64Array)|sparse array|long message/,
+    except: /getters never end|large (Buffer|Float64Array)|sparse|long message/,
     ...step((key) => Effect.flatMap(reactivity, ({ invalidate }) => invalidate([key])))
   },
   "a handler of ClusterReactivity": {
