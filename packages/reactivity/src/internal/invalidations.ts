@@ -2,6 +2,7 @@
  * Carries invalidations between nodes. Each is a message on the topic `keys`: a JSON array of strings, or `null` for all
  * keys. A gap also stands for all keys, which is why messages that arrive at most once are enough.
  */
+import { jsonWithin } from "@gc/core/unstable/Foreign"
 import { withoutContext } from "@gc/core/unstable/NoContext"
 import type { Payload, TopicEngine } from "@gc/core/unstable/TopicEngine"
 
@@ -29,8 +30,11 @@ const maxKeyBytes = 1024 * 1024
 
 /** Tells the other nodes. Keys that are too many for one message invalidate everything. */
 export const publish = (engine: TopicEngine, keys: ReadonlyArray<string>): void => {
-  const json = JSON.stringify(keys)
-  const isSent = Buffer.byteLength(json) <= maxKeyBytes && typeof engine.publish(topic, json) === "boolean"
+  const json = jsonWithin(keys, maxKeyBytes)
+  const isSent =
+    typeof json === "string" &&
+    Buffer.byteLength(json) <= maxKeyBytes &&
+    typeof engine.publish(topic, json) === "boolean"
   if (!isSent) engine.publish(topic, "null")
 }
 
