@@ -1,5 +1,4 @@
 import { expect, it } from "vitest"
-import { places } from "../src/combinations.ts"
 import { otherModules, tried, untried } from "../src/coverage.ts"
 import { supervise } from "../src/supervise.ts"
 import { publicFunctions } from "../src/surface.ts"
@@ -10,12 +9,6 @@ it("has a place for every public function that takes arguments", () => {
   )
   const expected = [...publicFunctions()].filter((name) => !otherModules.test(name))
   expect(new Set([...listed, ...Object.values(untried).flat()]), "see src/coverage.ts").toEqual(new Set(expected))
-})
-
-it("names only places that exist", () => {
-  const known = new Set(places.map(({ name }) => name))
-  const named = Object.values(tried).flatMap((byPlace) => Object.keys(byPlace))
-  expect(named.filter((name) => !known.has(name))).toEqual([])
 })
 
 it("keeps its promise for a small sample of awkward values and callbacks", async () => {

@@ -39,7 +39,7 @@ const onCluster = (operation: (cluster: Cluster.Service, value: never) => Step<u
   step((value) => Cluster.Cluster.use((cluster) => operation(cluster, value)))
 
 /** Turns the callback under test into one that returns an effect. What it rejects with becomes the error of that effect. */
-const effectOf = (actor: Actor, ordinary: unknown = undefined): (() => Effect.Effect<never, unknown>) => {
+const effectOf = (actor: Actor, ordinary?: unknown): (() => Effect.Effect<never, unknown>) => {
   const act = actor.as(() => ordinary, {})
   return () => {
     const result: unknown = act()
