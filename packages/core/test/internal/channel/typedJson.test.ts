@@ -21,7 +21,7 @@ type Row = readonly [what: string, schema: AnySchema, message: unknown]
 const textOf = Effect.fnUntraced(function* (schema: AnySchema, message: unknown) {
   const { encode, json } = messageCodec(schema)
   const bytes = json(encode === undefined ? message : yield* encode(message))
-  return bytes instanceof EncodeFailed ? yield* bytes : Buffer.from(bytes).toString()
+  return bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : yield* bytes
 })
 
 const read = (schema: AnySchema, text: string) => messageCodec(schema).decode(Buffer.from(text))
