@@ -6,7 +6,6 @@
  * usual ones, in the usual order, so a member that misses some of them reports a gap or `down`, as it does after a crash.
  */
 import type { NodeHandle } from "../nodeHandle.ts"
-import { runWaiting } from "../stream/expectedExit.ts"
 import type { Engine } from "./engine.ts"
 
 /** Success, and the codes that a shell reports for SIGHUP, SIGINT and SIGTERM. Next.js, for one, ends its shutdown with those. */
@@ -18,7 +17,6 @@ const leavers = new Set<() => void>()
 
 const onExit = (code: number): void => {
   if (orderlyCodes.has(Number(code))) for (const leave of leavers) leave()
-  else runWaiting()
 }
 
 const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {

@@ -24,12 +24,14 @@ const waiting = new Set<() => void>()
 export const expectExit = (expected: boolean): void => {
   // Bun and Deno have a TLS of their own, and no such hook.
   isExpected = expected && hasPsk(process.versions)
+  // A process that exits without a goodbye would lose the writes that are waiting. This listener follows that of the goodbye.
+  process.off("exit", runWaiting)
+  if (isExpected) process.on("exit", runWaiting)
 }
 
 export const isExitExpected = (): boolean => isExpected
 
-/** Makes the writes that are waiting. A process that exits without a goodbye would otherwise lose them. */
-export const runWaiting = (): void => {
+const runWaiting = (): void => {
   hook?.disable()
   const writes = [...waiting]
   waiting.clear()
