@@ -137,6 +137,12 @@ describe("the error of a handler", () => {
     const { receive } = await start({ configuration: { maxMessageSize: 200 } })
     expect(await receive(errorWith({ code: "E_SOLD" }))).toMatchObject({ message: "no", code: "E_SOLD" })
   })
+
+  it("keeps its code and the start of its message if the message exceeds maxMessageSize", async () => {
+    const { receive } = await start({ configuration: { maxMessageSize: 10_000 } })
+    const error = await receive(errorWith({ code: "E_LONG", message: "x".repeat(20_000) }))
+    expect(error).toMatchObject({ code: "E_LONG", message: `${"x".repeat(1_000)}…` })
+  })
 })
 
 describe("handlerError", () => {
