@@ -51,6 +51,8 @@ const rejected = (): Promise<never> => {
   return promise
 }
 
+const missing = new URL("missing", import.meta.url)
+
 export const values: Readonly<Record<string, () => unknown>> = {
   ...ordinary,
   undefined: () => undefined,
@@ -64,6 +66,7 @@ export const values: Readonly<Record<string, () => unknown>> = {
   "a Map": () => new Map([[1, 2]]),
   "a rejected promise": rejected,
   "an object with a socket": () => ({ socket: new Socket() }),
+  "an object with a stream": () => ({ name: "x", body: createReadStream(missing).on("error", ignore) }),
   "an object without a prototype": () => Object.create(null) as object,
   "an object whose toString is no function": () => ({ toString: 1, valueOf: 1, toJSON: 1, constructor: 1 }),
   "an object whose toJSON throws": () => ({ toJSON: fail }),
@@ -176,6 +179,8 @@ export interface Source {
 
 const ofReadable = (items: Readable): Source => ({ items, isReleased: () => items.destroyed })
 
+const inside = ({ items, ...rest }: Source): Source => ({ ...rest, items: { name: "x", files: [{ body: items }] } })
+
 const ofWeb = (start: (controller: ReadableStreamDefaultController) => void, onCancel = ignore): Source => {
   let isReleased = false
   const cancel = () => {
@@ -185,10 +190,10 @@ const ofWeb = (start: (controller: ReadableStreamDefaultController) => void, onC
   return { items: new ReadableStream({ start, cancel }), isReleased: () => isReleased }
 }
 
-const missing = new URL("missing", import.meta.url)
-
 export const sources: Readonly<Record<string, (signal: AbortSignal) => Source>> = {
   "a missing file": () => ofReadable(createReadStream(missing, "utf8")),
+  "a missing file inside an object": () => inside(ofReadable(createReadStream(missing))),
+  "a web stream inside an object": () => inside(ofWeb(ignore, fail)),
   "a file with the signal": (signal) =>
     ofReadable(createReadStream(new URL(import.meta.url), { encoding: "utf8", signal })),
   "a quiet Readable": () => ofReadable(new PassThrough()),

@@ -1,7 +1,7 @@
 import * as Cause from "effect/Cause"
 import * as Exit from "effect/Exit"
 import * as Schema from "effect/Schema"
-import { copyOf, jsonWithin, type Oversize } from "../unstable/Foreign.ts"
+import { copyOf, jsonWithin, muteStreams, type Oversize } from "../unstable/Foreign.ts"
 import { tooDeep } from "../unstable/Nesting.ts"
 
 /** Stands for a value that does not match the schema of this node. */
@@ -37,10 +37,13 @@ export const jsonValues = <A, I>(schema: Schema.Codec<A, I>): JsonValues<A> => {
   const fromParsed = Schema.decodeUnknownExit(codec)
   return {
     // `Schema.fromJsonString` would start a fiber for each value.
-    stringify: (value, limit) =>
-      attempt(() =>
+    stringify: (value, limit) => {
+      const text = attempt(() =>
         Exit.map(toJson(value), (json) => jsonWithin(json, limit) ?? new Mismatch("JSON cannot represent it"))
-      ),
+      )
+      if (typeof text !== "string") muteStreams(value)
+      return text
+    },
     decode: (parsed) => attempt(() => fromParsed(parsed)),
     parse: (text) => attempt(() => fromParsed(JSON.parse(text)))
   }

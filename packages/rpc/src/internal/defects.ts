@@ -1,3 +1,4 @@
+import { muteStreams } from "@gc/core/unstable/Foreign"
 import { logCause, tamed } from "@gc/core/unstable/LogLines"
 import { tooDeep } from "@gc/core/unstable/Nesting"
 import * as Cause from "effect/Cause"
@@ -30,5 +31,8 @@ export const logSchemaDefect = (tag: string, cause: Cause.Cause<unknown>): Effec
     : Effect.void
 
 /** A defect is whatever a handler has thrown, so it may be too large or too odd to be encoded. */
-export const withTameDefects = (exit: Exit.Exit<unknown, unknown>, limit: number): Exit.Exit<unknown, unknown> =>
-  Exit.isFailure(exit) && Cause.hasDies(exit.cause) ? Exit.failCause(tamed(exit.cause, limit)) : exit
+export const withTameDefects = (exit: Exit.Exit<unknown, unknown>, limit: number): Exit.Exit<unknown, unknown> => {
+  if (Exit.isSuccess(exit)) return exit
+  muteStreams(exit.cause.reasons)
+  return Cause.hasDies(exit.cause) ? Exit.failCause(tamed(exit.cause, limit)) : exit
+}
