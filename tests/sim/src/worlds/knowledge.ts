@@ -6,7 +6,7 @@ import { hasFault, type Plan } from "./plan.ts"
 import { type Limit, promised } from "./promise.ts"
 
 /** A handshake has five seconds, and needs about four turns of the event loop on each side. */
-const slowestTurn = 1_000
+const [handshakeTimeout, turns, slowestTurn] = [5_000, 4, 1_000]
 
 /** Which nodes of a world know each other in the sense of the promise, and which limit applies to those that don't. */
 export class Knowledge {
@@ -74,8 +74,14 @@ export class Knowledge {
     const isListed = this.of(node).listsNow(other.address, other.state.self.name)
     if (hasFault(this.#plan, "unadvertised", other.host) && !isListed) return "undialable"
     if (this.isReleased(node)) return "released"
-    const [own = 0, others = 0] = [node, other].map(({ host }) => this.#faults.blocks.get(host))
-    return own > 0 && others > 0 && own + others > slowestTurn ? "busy" : undefined
+    const [own, others] = [node, other].map(({ host }) => this.#faults.busy.get(host))
+    if (own !== undefined && others !== undefined && own.blocks + others.blocks > slowestTurn) return "busy"
+    // With its jitter, a packet takes up to twice the latency in each direction.
+    const handshake = turns * 4 * this.#plan.latency
+    const isStarved = [own, others].some(
+      (each) => each !== undefined && each.blocks > handshakeTimeout && each.rests < handshake
+    )
+    return isStarved ? "starved" : undefined
   }
 
   /** Whether discovery has listed a node, and does not any more. */
