@@ -59,6 +59,6 @@ export const asDiscoveryError = (
   if (isError(given) && given instanceof DiscoveryError) return given
   if (typeof peek(given, "_tag") === "string" && isReason(given)) return new DiscoveryError({ source, reason: given })
   const error = tame(given)
-  const detail = Cause.hasInterruptsOnly(cause) ? "it interrupted itself" : messageWithCause(error)
+  const detail = Cause.hasInterruptsOnly(cause) ? "it interrupted itself" : messageWithCause(given)
   return new DiscoveryError({ source, reason: otherwise(detail, error) })
 }
