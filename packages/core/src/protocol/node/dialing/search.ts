@@ -1,0 +1,111 @@
+/**
+ * The search for nodes that nothing else dials (GC/1 section 5.11).
+ *
+ * After a long split, discovery may list no node of the other side, and no neighbour reports one. The records of members
+ * that are down are then all that the two sides know of each other. Most such records are of processes that have died,
+ * however, and a node may have thousands of them.
+ *
+ * All of them therefore share one dial in each third of the longest backoff. Every other dial goes to one of the four
+ * addresses that were lost last, so that old records don't slow down the healing of a new split. The remaining dials go
+ * around all addresses. One link is enough, because peer exchange then completes the mesh.
+ *
+ * A listed address that may belong to a load balancer takes one of those four places (`loadBalancers.ts`). This file
+ * owns `state.search`.
+ */
+import { needsDial, startDial } from "./dialing.ts"
+import { addressesOf, ensureTarget, usableAddresses } from "./dialTargets.ts"
+import { log, remember } from "../base/emit.ts"
+import { limits } from "../base/limits.ts"
+import { addressesToCheck } from "./loadBalancers.ts"
+import type { MemberRecord, NodeState, TargetRecord } from "../base/state.ts"
+
+/** An address at which a node of the cluster may be. `name` is the name under which it is dialed. */
+interface Lead {
+  readonly name: string
+  readonly address: string
+}
+
+/** Starts the next dial of the search, if it is due. */
+export const search = (state: NodeState, now: number): void => {
+  const { options, search: progress } = state
+  if (options.reconnect === "never") return
+  const interval = options.reconnect.max / 3
+  if (now < progress.dialedAt + interval) return
+  const lost = searchedMembers(state)
+  const checks = addressesToCheck(state, now).map((address): Lead => ({ name: state.self.name, address }))
+  if (lost.length + checks.length === 0) return
+  warnOfLoss(state, lost, now)
+  const leads = lost.flatMap(({ name }) =>
+    usableAddresses(state, ensureTarget(state, name, now), now).map((address): Lead => ({ name, address }))
+  )
+  const check = nextOf(state, checks, now)
+  const all = check === undefined ? leads : [check, ...leads]
+  const latest = progress.dials % 2 === 0 ? all.slice(0, limits.latestLeads) : []
+  const next = nextOf(state, latest, now) ?? nextOf(state, all, now)
+  if (next === undefined || state.dials.size >= limits.listedDials) return
+  const dials = next === check && state.liveCount === 0 ? 2 : 1
+  progress.dialedAt = now + (next === check ? delayAfterCheck(state, dials, interval) : 0)
+  remember(progress.turns, keyOf(next), ++progress.dials, limits.targets)
+  const target = ensureTarget(state, next.name, now)
+  target.round = []
+  for (let dial = 0; dial < dials; dial++) startDial(state, target, next.address, "search", now)
+}
+
+/**
+ * The extra time until the next dial. Nodes that check in a fixed order each get the same answer from a round-robin load
+ * balancer, every time, so the delay is random. Two lone nodes would still stay in step for minutes. A lone node therefore
+ * dials twice, which can't lead to itself both times, and pays for that with its next turn.
+ */
+const delayAfterCheck = (state: NodeState, dials: number, interval: number): number =>
+  dials > 1 ? interval : Math.max(interval / 2, state.times.idleTick) * state.random.next()
+
+const keyOf = ({ address, name }: Lead): string => `${name} ${address}`
+
+/** The lead that was dialed longest ago. Those that were never dialed come first, in another order on each node. */
+const nextOf = (state: NodeState, leads: ReadonlyArray<Lead>, now: number): Lead | undefined =>
+  leads
+    .filter(({ name }) => isFree(state.targets.get(name), now))
+    .map((lead) => ({ lead, turn: state.search.turns.get(keyOf(lead)) ?? -state.random.next() }))
+    .sort((a, b) => a.turn - b.turn)[0]?.lead
+
+/** Whether a target has no dial in progress, and the delay after a refusal is over. */
+const isFree = (target: TargetRecord | undefined, now: number): boolean =>
+  target === undefined || (target.inFlight === 0 && (target.trouble?.code === undefined || target.nextAt <= now))
+
+/** The members that the search is looking for, the most recently lost first. */
+const searchedMembers = (state: NodeState): ReadonlyArray<MemberRecord> => {
+  const lost: Array<MemberRecord> = []
+  if (state.members.size === state.liveCount) return lost
+  state.unlinkedTargets.forEach((target) => {
+    if (isSearched(state, target)) lost.push(state.members.get(target.key) as MemberRecord)
+  })
+  return lost.sort((a, b) => b.endedAt - a.endedAt)
+}
+
+/** Whether a member is down, and discovery says nothing about it. A refusal changes nothing, because firewalls refuse too. */
+const isLost = (state: NodeState, target: TargetRecord | undefined): boolean =>
+  target !== undefined &&
+  state.members.get(target.key)?.state === "down" &&
+  !(target.listed || target.delisted || target.isOnHold)
+
+/** Whether the search is looking for a target. A member that neighbours still report is dialed more often than that. */
+export const isSearched = (state: NodeState, target: TargetRecord): boolean =>
+  state.options.peerExchange &&
+  state.options.reconnect !== "never" &&
+  isLost(state, target) &&
+  !(state.candidates.has(target.key) || state.current.has(target.key) || needsDial(state, target)) &&
+  addressesOf(target).some((address) => !target.wrongAddresses.has(address))
+
+/** Warns once about the members that were lost since the last warning, as soon as one of them has stayed away. */
+const warnOfLoss = (state: NodeState, searched: ReadonlyArray<MemberRecord>, now: number): void => {
+  const isNews = ({ endedAt }: MemberRecord): boolean => endedAt > state.search.warnedAt
+  if (now < state.search.warnedAt + limits.logInterval) return
+  if (!searched.some((member) => isNews(member) && now - member.endedAt >= limits.warningDelay)) return
+  const names = [...state.members.values()]
+    .filter((member) => isNews(member) && isLost(state, state.targets.get(member.name)))
+    .map(({ name }) => name)
+    .sort()
+  state.search.warnedAt = now
+  const peers = [...names.slice(0, limits.namesInLog), ...(names.length > limits.namesInLog ? ["…"] : [])].join(", ")
+  log(state, now, "warning", "members_lost", { lost: names.length, members: state.liveCount + 1, peers })
+}
