@@ -1,7 +1,11 @@
 import { join } from "@gc/node"
 import { createInterface } from "node:readline"
 
-const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
+const cluster = await join({
+  cluster: "shop",
+  transport: { tcp: { port: 0 } },
+  discovery: { epmd: {} }
+})
 const stale = cluster.topics("stale")
 const cache = new Map()
 let queries = 0

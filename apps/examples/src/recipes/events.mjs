@@ -2,7 +2,11 @@ import { join } from "@gc/node"
 import express from "express"
 import { once } from "node:events"
 
-const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
+const cluster = await join({
+  cluster: "shop",
+  transport: { tcp: { port: 0 } },
+  discovery: { epmd: {} }
+})
 const chat = cluster.topics("chat")
 const reload = "event: reload\ndata: {}\n\n"
 const streams = new Set()
@@ -20,10 +24,14 @@ app.get("/rooms/:room", async ({ params }, response) => {
 
   try {
     const subscription = await chat.subscribe(`room/${params.room}`, { signal })
-    response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-cache" })
+    response.writeHead(200, {
+      "content-type": "text/event-stream",
+      "cache-control": "no-cache"
+    })
     response.write(reload)
     for await (const event of subscription) {
-      const chunk = event.type === "gap" ? reload : `data: ${JSON.stringify(event.message)}\n\n`
+      const chunk =
+        event.type === "gap" ? reload : `data: ${JSON.stringify(event.message)}\n\n`
       if (!response.write(chunk)) await once(response, "drain", { signal })
     }
     response.end()
@@ -37,7 +45,9 @@ app.post("/rooms/:room/:text", ({ params }, response) => {
   response.sendStatus(204)
 })
 
-const server = app.listen(process.env.PORT, () => console.log(`http://localhost:${server.address().port}`))
+const server = app.listen(process.env.PORT, () =>
+  console.log(`http://localhost:${server.address().port}`)
+)
 
 process.once("SIGTERM", () => {
   server.close(() => cluster.leave())

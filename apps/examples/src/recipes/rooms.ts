@@ -9,7 +9,11 @@ class Chat extends Topics.Service<Chat>()("app/Chat", { name: "chat", schema: Li
 
 const topic = `room/${process.argv[2] ?? "red"}`
 const ReaderLive = Chat.layerHandler(topic, ({ from, ...event }) =>
-  Effect.log(event._tag === "Gap" ? `may have missed messages from ${from}` : `${from}: ${event.message.text}`)
+  Effect.log(
+    event._tag === "Gap"
+      ? `may have missed messages from ${from}`
+      : `${from}: ${event.message.text}`
+  )
 )
 
 const program = Chat.use((chat) => {
@@ -21,4 +25,6 @@ const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(
   Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
 
-Program.run(Effect.provide(program, ReaderLive.pipe(Layer.provideMerge(Chat.layer), Layer.provide(ClusterLive))))
+const AppLive = ReaderLive.pipe(Layer.provideMerge(Chat.layer), Layer.provide(ClusterLive))
+
+Program.run(Effect.provide(program, AppLive))
