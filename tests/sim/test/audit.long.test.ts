@@ -97,7 +97,7 @@ describe("the audit of each step", () => {
         phase: "open",
         heardAt: Infinity,
         sentAt: 0,
-        hasInquired: false,
+        inquiredAt: -Infinity,
         awaitsAck: true,
         seq: 0
       })
@@ -111,7 +111,7 @@ describe("the audit of each step", () => {
         phase: "open",
         heardAt: Infinity,
         sentAt: 0,
-        hasInquired: false,
+        inquiredAt: -Infinity,
         awaitsAck: true,
         seq: 0
       })

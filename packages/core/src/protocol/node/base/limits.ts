@@ -144,6 +144,8 @@ export const limits = {
   observers: 16,
   /** The interval between HEARTBEATs to an observer on an idle link, and between those that an observer sends. */
   observerHeartbeat: 1_000,
+  /** The shortest interval between two INQUIREs on one link. */
+  observerInquiry: 1_000,
   /** Either side closes the link after this silence, whatever the preset of the detector. */
   observerSilence: 10_000,
   /** An observer that asks for it is notified after this silence of the node. */
