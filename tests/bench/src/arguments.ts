@@ -3,6 +3,7 @@ import { resolve } from "node:path"
 import { chosen, commandLine, WrongOption, integer } from "@gc/harness/commandLine"
 import { subjects as callers } from "./calls/subjects.ts"
 import { subjects as clusters } from "./cluster/subjects.ts"
+import type { Rate } from "./labels.ts"
 import { subjects } from "./links/subjects.ts"
 import { defaultRounds } from "./rounds.ts"
 import { sections } from "./sections.ts"
@@ -17,6 +18,8 @@ export interface Options {
   readonly subjects?: ReadonlyArray<string>
   readonly against?: string
   readonly nodes?: ReadonlyArray<number>
+  readonly rates?: ReadonlyArray<Rate>
+  readonly noBuild?: true
   readonly sizes?: ReadonlyArray<number>
   readonly cpuProf?: string
 }
@@ -33,9 +36,12 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
   --against DIR     alternate gc with the build of another checkout, after "npm run build" there; measure others
                     only if --contestants names them
   --contestants C   measure only these contestants
-  --nodes N         the numbers of nodes for formation, growth, large and large-one, from 2 to 300
+  --nodes N         the numbers of nodes for fan-out, all-publish, formation, growth, large and large-one, from 2 to 300
+  --rates R         the messages per second for fan-out and all-publish, up to 20000, or "max" for flat out
+  --no-build        measure the last build of this checkout, without building it again
   --sizes BYTES     the sizes of messages for links, which then measures one way only
-  --cpu-prof DIR    write CPU profiles of the processes of links, topics, large, large-one and socket.io to DIR
+  --cpu-prof DIR    write CPU profiles of the processes of links, the sections about topics, large, large-one and
+                    socket.io to DIR
   --help            print this
 
 sections:
@@ -47,7 +53,7 @@ ${subjects.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")
 contestants of calls:
   ${callers.map(({ name }) => name).join(", ")}
 
-contestants of topics:
+contestants of topics, fan-out and all-publish (the last two measure gc-topics, redis and nats unless you name others):
 ${publishers.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
 contestants of formation, detection and growth:
@@ -70,6 +76,11 @@ const allSubjects = [
 const integers = (flag: string, values: ReadonlyArray<string>, min: number, max: number) =>
   values.flatMap((value) => value.split(",")).map((value) => integer(flag, value, min, max))
 
+const ratesOf = (values: ReadonlyArray<string>): ReadonlyArray<Rate> =>
+  values
+    .flatMap((value) => value.split(","))
+    .map((value) => (value === "max" ? value : integer("rates", value, 1, 20_000)))
+
 const formOf = (json: boolean, markdown: boolean): Options["form"] => {
   if (json && markdown) throw new WrongOption("--json and --markdown exclude each other")
   if (json) return "json"
@@ -87,6 +98,8 @@ export const readArguments = commandLine(
     against: { type: "string" },
     contestants: { type: "string", multiple: true },
     nodes: { type: "string", multiple: true },
+    rates: { type: "string", multiple: true },
+    "no-build": { type: "boolean", default: false },
     sizes: { type: "string", multiple: true },
     "cpu-prof": { type: "string" }
   },
@@ -96,9 +109,11 @@ export const readArguments = commandLine(
     "cpu-prof": cpuProf,
     json,
     markdown,
+    "no-build": noBuild,
     nodes,
     only,
     quick,
+    rates,
     rounds,
     sizes
   }): Options => ({
@@ -109,6 +124,8 @@ export const readArguments = commandLine(
     ...(named !== undefined && { subjects: names(chosen("contestant", named, allSubjects)) }),
     ...(against !== undefined && { against: resolve(against) }),
     ...(nodes !== undefined && { nodes: integers("nodes", nodes, 2, 300) }),
+    ...(rates !== undefined && { rates: ratesOf(rates) }),
+    ...(noBuild && { noBuild }),
     ...(sizes !== undefined && { sizes: integers("sizes", sizes, 8, 1_048_576) }),
     ...(cpuProf !== undefined && { cpuProf })
   })

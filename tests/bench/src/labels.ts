@@ -94,3 +94,24 @@ export const topicUnits = {
   subscribers: "… in the subscribers",
   broker: "… in the broker"
 } as const
+
+/** A number of messages per second, or as many as possible. */
+export type Rate = number | "max"
+
+export const rateLabel = (rate: Rate): string =>
+  rate === "max" ? "flat out" : `${rate.toLocaleString("en-US")} a second`
+
+/** The traffic in the sections `fan-out` and `all-publish`. */
+export const fanOutLabel = (
+  { allPublish, nodes }: { readonly nodes: number; readonly allPublish: boolean },
+  rate: Rate
+): string => `${nodes} nodes${allPublish ? " that all publish" : ""}, ${rateLabel(rate)}`
+
+/** Its figures, for one published message. */
+export const fanOutUnits = {
+  rate: "published per second",
+  publisher: "publisher's CPU, µs",
+  cpu: "all CPU, µs",
+  p50: "delay p50, ms",
+  p99: "delay p99, ms"
+} as const

@@ -26,7 +26,7 @@ const measure = async (options: Options, signal: AbortSignal): Promise<boolean> 
   const seconds = () => Math.round((performance.now() - began) / 1_000)
   const progress = (line: string) => print(`${String(seconds()).padStart(4)} s  ${line}`)
   const context: RunContext = { ...options, published: true, progress, signal }
-  await prepare(context)
+  await prepare(context, !options.noBuild)
   const startEnvironment = environment()
   const done: Array<Section> = []
   const took: Record<string, number> = { preparation: seconds() }

@@ -1,4 +1,5 @@
 /** The sections of the benchmark: their context, measurements and ratios. */
+import type { Rate } from "./labels.ts"
 
 /** The samples of one subject. */
 export interface Measurement {
@@ -52,6 +53,8 @@ export interface RunContext {
   readonly against?: string
   /** The sizes of clusters to measure. */
   readonly nodes?: ReadonlyArray<number>
+  /** The rates at which to publish. */
+  readonly rates?: ReadonlyArray<Rate>
   /** The sizes of messages to measure, in bytes. */
   readonly sizes?: ReadonlyArray<number>
   /** A folder for CPU profiles of the processes of the sections that support it. */

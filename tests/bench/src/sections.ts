@@ -10,6 +10,7 @@ import { memory } from "./links/memory.ts"
 import { presence } from "./presence.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo } from "./socketIo.ts"
+import { allPublish, fanOut } from "./topics/fanOut.ts"
 import { topics } from "./topics/topics.ts"
 
 export interface NamedSection {
@@ -22,6 +23,12 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "links", about: "messages one way, round trips, and a hundred requests at a time", run: links },
   { name: "calls", about: "calls one after another, a hundred at a time, and a stream", run: calls },
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },
+  {
+    name: "fan-out",
+    about: "one message for each request, to 2, 10 and 30 nodes, over gc, Redis and NATS",
+    run: fanOut
+  },
+  { name: "all-publish", about: "the same among 30 nodes that all publish", run: allPublish },
   { name: "memory", about: "memory of both processes while the receiver stops reading", run: memory },
   { name: "formation", about: "3 and 30 processes that start together, until each sees all", run: formation },
   {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest"
-import { topicLabels, topicUnits } from "../src/labels.ts"
+import { fanOutUnits, topicLabels, topicUnits } from "../src/labels.ts"
+import { allPublish, fanOut } from "../src/topics/fanOut.ts"
 import { topics } from "../src/topics/topics.ts"
 
 describe("the section about topics", () => {
@@ -22,6 +23,18 @@ describe("the section about topics", () => {
     expect(measured(topicLabels.trickle, topicUnits.p50)).toStrictEqual(publishers)
     expect(measured(topicLabels.calls, topicUnits.rate)).toStrictEqual(["gc-call", "bare-tls"])
     expect(measured(topicLabels.call, topicUnits.p50)).toStrictEqual(["gc-call", "bare-tls"])
+    expect(measurements.filter(({ samples }) => !samples.every((sample) => sample > 0))).toStrictEqual([])
+  })
+})
+
+describe("the sections with one message for each request", () => {
+  it.for([
+    { run: fanOut, what: "2 nodes, 200 a second" },
+    { run: allPublish, what: "2 nodes that all publish, 200 a second" }
+  ])("measure the delay with $what", { timeout: 120_000 }, async ({ run, what }, { signal }) => {
+    const context = { published: false, quick: true, rounds: 1, progress: () => {}, signal }
+    const { measurements } = await run({ ...context, subjects: ["gc-topics"], nodes: [2], rates: [200] })
+    expect(measurements).toContainEqual(expect.objectContaining({ what, unit: fanOutUnits.p50 }))
     expect(measurements.filter(({ samples }) => !samples.every((sample) => sample > 0))).toStrictEqual([])
   })
 })

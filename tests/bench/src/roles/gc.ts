@@ -26,9 +26,10 @@ export const clusterOf = (
   security: "plain" | "psk",
   node: NodeName,
   seeds: ReadonlyArray<string>,
-  secret: string
+  secret: string,
+  peerExchange = true
 ) =>
-  Cluster.layer({ cluster: "bench", node, cookie: `hex:${secret}`, security }).pipe(
+  Cluster.layer({ cluster: "bench", node, cookie: `hex:${secret}`, security, peerExchange }).pipe(
     Layer.provide(Static.layer(seeds)),
     Layer.provide(transport)
   )

@@ -1,4 +1,4 @@
-/** The subjects of `topics`. */
+/** The subjects of `topics`, `fan-out` and `all-publish`. */
 import type { Built } from "../builds.ts"
 import type { ClientName } from "../roles/topics/program.ts"
 import { type Broker, nats, redis } from "./brokers.ts"
@@ -6,7 +6,8 @@ import { type Broker, nats, redis } from "./brokers.ts"
 export interface Subject extends Built {
   readonly about: string
   readonly client: ClientName
-  readonly measures: ReadonlyArray<"messages" | "calls">
+  /** "members" are nodes that both publish and subscribe. */
+  readonly measures: ReadonlyArray<"messages" | "calls" | "members">
   readonly broker?: Broker
   /** Whether it needs a build of gc that has topics. */
   readonly needsTopics?: true
@@ -16,22 +17,41 @@ export interface Subject extends Built {
 
 /** The subjects, in the order of the report. */
 export const subjects: ReadonlyArray<Subject> = [
-  { name: "gc-topics", about: "topics of @gc/node", client: "gc-topics", measures: ["messages"], needsTopics: true },
+  {
+    name: "gc-topics",
+    about: "topics of @gc/node",
+    client: "gc-topics",
+    measures: ["messages", "members"],
+    needsTopics: true
+  },
+  {
+    name: "gc-topics-schema",
+    about: "the same with a schema of Effect",
+    client: "gc-schema",
+    measures: ["messages"],
+    needsTopics: true
+  },
   {
     name: "gc-topics-effect",
-    about: "@gc/core/Topics, with a schema",
+    about: "@gc/core/Topics, with that schema",
     client: "gc-effect",
     measures: ["messages"],
     needsTopics: true
   },
   { name: "gc-channel", about: "broadcasts on a channel of @gc/node", client: "gc-channel", measures: ["messages"] },
   { name: "gc-call", about: "calls of @gc/node", client: "gc-channel", measures: ["calls"] },
-  { name: "redis", about: "Redis pub/sub, unencrypted", client: "redis", measures: ["messages"], broker: redis },
+  {
+    name: "redis",
+    about: "Redis pub/sub, unencrypted",
+    client: "redis",
+    measures: ["messages", "members"],
+    broker: redis
+  },
   {
     name: "nats",
     about: "NATS publish/subscribe and request/reply, unencrypted",
     client: "nats",
-    measures: ["messages", "calls"],
+    measures: ["messages", "calls", "members"],
     broker: nats,
     rival: true
   },

@@ -1,9 +1,11 @@
-/** The processes of one subject: a publisher, two subscribers, and the broker if it has one. */
+/** The processes of one subject: those that publish, those that subscribe, and the broker if it has one. */
 import { type Child, node } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
 import { sum } from "@gc/harness/statistics"
 import { Worker } from "@gc/harness/Worker"
 import { randomBytes } from "node:crypto"
+import { once } from "node:events"
+import { connect, type Socket } from "node:net"
 import { setTimeout } from "node:timers/promises"
 import { hooksOf } from "../builds.ts"
 import { now } from "../clock.ts"
@@ -14,52 +16,94 @@ import type { Subject } from "./subjects.ts"
 
 type Process = Worker<Order, Answers>
 
-/** CPU times in microseconds. */
+/** CPU times in microseconds. If all nodes publish, their time is that of the subscribers. */
 export type Cpu = Readonly<Record<"publisher" | "subscribers" | "broker", number>>
+
+export interface Shape {
+  /** The number of subscribing nodes. */
+  readonly nodes: number
+  /** Whether these nodes take turns in publishing. Otherwise, one more node publishes, and has a process of its own. */
+  readonly allPublish: boolean
+}
 
 const program = new URL("../roles/topics/program.ts", import.meta.url)
 
 /** The time within which a message has to arrive, in milliseconds. */
 const timeout = 60_000
 
+/** The subscribing nodes share up to this many processes. */
+const maxProcesses = 4
+
 export class Team {
   readonly subject: Subject
-  readonly publisher: Process
+  readonly shape: Shape
+  readonly publishers: ReadonlyArray<Process>
   readonly subscribers: ReadonlyArray<Process>
-  /** The number of messages that the publisher has been told to publish. */
+  /** The number of messages that the publishers have been told to publish. */
   published = 0
   #broker: Child | undefined
+  /** A connection to each publishing process, on which a byte is a request to publish. */
+  readonly #requests: Array<Socket> = []
 
-  constructor(subject: Subject, isPublished: boolean) {
-    const [command = "", ...args] = node(program, subject.client)
+  constructor(subject: Subject, shape: Shape, isPublished: boolean) {
+    const [command = "", ...args] = node(program, subject.client, `${shape.allPublish ? shape.nodes : 1}`)
     const hooks = isPublished ? ["--import", hooksOf(subject)] : []
     const spawn = (role: string): Process =>
       new Worker([command, ...hooks, ...args], {}, { name: `${role} of ${subject.name}` })
     this.subject = subject
-    this.publisher = spawn("publisher")
-    this.subscribers = [spawn("first subscriber"), spawn("second subscriber")]
+    this.shape = shape
+    this.subscribers = Array.from({ length: Math.min(shape.nodes, maxProcesses) }, () => spawn("subscriber"))
+    this.publishers = shape.allPublish ? this.subscribers : [spawn("publisher")]
   }
 
   get processes(): ReadonlyArray<Process> {
-    return [this.publisher, ...this.subscribers]
+    return [...new Set([...this.publishers, ...this.subscribers])]
   }
 
-  /** Connects the processes, and waits until messages reach both subscribers. */
+  /** The first publishing process, which also makes the calls. */
+  get publisher(): Process {
+    return this.publishers[0] as Process
+  }
+
+  /** Connects the processes, and waits until the messages of all publishers reach all subscribers. */
   async connect(): Promise<void> {
+    const { allPublish, nodes } = this.shape
     const secret = randomBytes(32).toString("hex")
-    const address = await ask(this.publisher, { order: "bePublisher", broker: await this.#startBroker(), secret })
-    for (const [index, subscriber] of this.subscribers.entries()) {
-      const name = `subscriber-${index + 1}`
-      await ask(subscriber, { order: "beSubscriber", address, answersCalls: index === 0, name, secret })
+    let address = await this.#startBroker()
+    if (!allPublish) address = await ask(this.publisher, { order: "bePublisher", broker: address, secret })
+    for (let index = 0; index < nodes; index++) {
+      const host = this.subscribers[index % this.subscribers.length] as Process
+      if (allPublish) address = await ask(host, { order: "beMember", address, index, secret })
+      else await ask(host, { order: "beSubscriber", address, index, secret })
     }
-    for (const end = now() + timeout; now() < end; await setTimeout(20)) {
-      await ask(this.publisher, { order: "probe" })
+    for (const port of await askAll(this.publishers, { order: "acceptRequests" })) {
+      // A process that ends is reported by the next order to it.
+      const socket = connect({ host: "127.0.0.1", port, noDelay: true }).on("error", () => {})
+      this.#requests.push(socket)
+      await once(socket, "connect")
+    }
+    for (const end = now() + timeout; now() < end; await setTimeout(allPublish ? 200 : 20)) {
+      await askAll(this.publishers, { order: "probe" })
       if (!(await askAll(this.subscribers, { order: "isProbed" })).includes(false)) return
     }
     throw this.publisher.problem(`did not reach its subscribers within ${timeout / 1_000} s`)
   }
 
-  /** Waits until both subscribers have received `total` messages since their start. */
+  /** Has the next messages published as fast as possible, `perTurn` of them in each turn of an event loop. */
+  publish(count: number, perTurn: number): Promise<unknown> {
+    const shares = this.publishers.map(() => 0)
+    for (let told = 0; told < count; told++) (shares[this.#takeTurn()] as number)++
+    return Promise.all(
+      this.publishers.map((each, index) => ask(each, { order: "publish", count: shares[index] ?? 0, perTurn }))
+    )
+  }
+
+  /** Sends a request, for which the next message is published. */
+  request(): void {
+    this.#requests[this.#takeTurn()]?.write("!")
+  }
+
+  /** Waits until all subscribers have received `total` messages since their start. */
   async receive(total = this.published): Promise<void> {
     await Promise.all(
       this.subscribers.map(async (subscriber) => {
@@ -70,12 +114,20 @@ export class Team {
   }
 
   async cpu(): Promise<Cpu> {
-    const [publisher = 0, ...subscribers] = await askAll(this.processes, { order: "cpu" })
-    return { publisher, subscribers: sum(subscribers), broker: this.#broker === undefined ? 0 : cpuOf(this.#broker) }
+    const times = await askAll(this.processes, { order: "cpu" })
+    const publisher = this.shape.allPublish ? 0 : (times[0] ?? 0)
+    const broker = this.#broker === undefined ? 0 : cpuOf(this.#broker)
+    return { publisher, subscribers: sum(times) - publisher, broker }
   }
 
   async kill(): Promise<void> {
+    for (const socket of this.#requests) socket.destroy()
     await Promise.all([...this.processes, this.#broker].map(async (each) => each?.kill()))
+  }
+
+  /** Counts a message, and returns the index of the process whose node has to publish it. */
+  #takeTurn(): number {
+    return (this.published++ % this.shape.nodes) % this.publishers.length
   }
 
   /** Returns the address of the broker, or an empty string if the subject has none. */

@@ -2,93 +2,45 @@
  * Compares gc's topics, channels and calls with Redis pub/sub, NATS and bare TLS. One process publishes 100 bytes of JSON, and two others
  * parse them. All processes share the CPUs, so the cost of a message is the CPU time of all of them, including the broker.
  */
-import { sum } from "@gc/harness/statistics"
-import { readFileSync } from "node:fs"
-import { join } from "node:path"
-import { chosenOf, homeOf } from "../builds.ts"
-import { askAll, saveProfiles } from "../cluster/workers.ts"
-import { topicUnits } from "../labels.ts"
-import { orderOf } from "../rounds.ts"
+import { topicLabels, topicUnits } from "../labels.ts"
 import { Samples } from "../samples.ts"
-import type { RunContext, RunSection } from "../section.ts"
-import { obstacleTo, versionOf } from "./brokers.ts"
-import { type Subject, subjects } from "./subjects.ts"
-import { Team } from "./team.ts"
-import { type Trial, trials } from "./trials.ts"
+import type { RunSection } from "../section.ts"
+import { available, measureTeams } from "./measure.ts"
+import { calls, flood, trickle, type Trial } from "./trials.ts"
 
-const hasTopics = (subject: Subject): boolean =>
-  readFileSync(join(homeOf(subject), "node_modules/@gc/core/package.json"), "utf8").includes('"./Topics"')
+const shape = { nodes: 2, allPublish: false }
 
-const obstacleOf = (subject: Subject): string | undefined => {
-  if (subject.old && subject.needsTopics && !hasTopics(subject)) return "that build has no topics"
-  return subject.broker && obstacleTo(subject.broker)
-}
-
-/** The subjects that can be measured here. It reports the others. */
-export const available = (context: RunContext, all = subjects): ReadonlyArray<Subject> =>
-  chosenOf(all, context, ({ name }) => name.startsWith("gc-"))
-    .filter(({ rival }) => context.published || !rival)
-    .filter((subject) => {
-      const obstacle = obstacleOf(subject)
-      if (obstacle !== undefined) context.progress(`topics: skipping ${subject.name}, because ${obstacle}`)
-      return obstacle === undefined
-    })
-
-const sample = async (team: Team, { run, what }: Trial, millis: number, samples: Samples): Promise<void> => {
-  const { broker, name } = team.subject
-  const version = broker && versionOf(broker)
-  const before = await team.cpu()
-  const { count, figures } = await run(team, millis)
-  const after = await team.cpu()
-  const parts = (["publisher", "subscribers", "broker"] as const)
-    .filter((part) => part !== "broker" || broker !== undefined)
-    .map((part) => [topicUnits[part], (after[part] - before[part]) / count] as const)
-  const total = [topicUnits.cpu, sum(parts.map(([, micros]) => micros))] as const
-  for (const [unit, value] of [...Object.entries(figures), total, ...parts])
-    samples.add(name, what, unit, value, version)
-}
-
-const measure = async (context: RunContext, teams: ReadonlyArray<Team>, samples: Samples): Promise<void> => {
-  const { cpuProf, progress, quick, rounds } = context
-  const scale = quick ? 0.2 : 1
-  // The subjects take turns in each trial, so that the two figures of a ratio are measured at nearly the same time.
-  const inTurn = async (title: string, round: number, use: (team: Team, trial: Trial) => Promise<unknown>) => {
-    progress(`topics: ${title}`)
-    for (const trial of trials) {
-      for (const team of orderOf(teams, round)) if (team.subject.measures.includes(trial.kind)) await use(team, trial)
+/** The rate and the CPU times count each delivery to a subscriber, or each answered call. */
+const trialOf = (what: string, kind: Trial["kind"], millis: number, warmUp: number, run: Trial["run"]): Trial => ({
+  what,
+  kind,
+  millis,
+  warmUp,
+  run,
+  figures: ({ subject }, { count, delays, seconds }, { broker, publisher, subscribers }) => {
+    const counted = kind === "calls" ? count : count * shape.nodes
+    return {
+      [topicUnits.rate]: counted / seconds,
+      ...(delays !== undefined && { [topicUnits.p50]: 1_000 * delays.p50, [topicUnits.p99]: 1_000 * delays.p99 }),
+      [topicUnits.cpu]: (publisher + subscribers + broker) / counted,
+      [topicUnits.publisher]: publisher / counted,
+      [topicUnits.subscribers]: subscribers / counted,
+      ...(subject.broker !== undefined && { [topicUnits.broker]: broker / counted })
     }
   }
-  await inTurn("warm-up", 1, (team, { run, warmUp }) => run(team, warmUp * scale))
-  for (let round = 1; round <= rounds; round++) {
-    await inTurn(`round ${round}`, round, (team, trial) => sample(team, trial, trial.millis * scale, samples))
-  }
-  if (cpuProf === undefined) return
-  // The profiler slows the processes down, so it gets a round of its own.
-  await inTurn("profiles", 1, async (team, { millis, run, what }) => {
-    await askAll(team.processes, { order: "startProfile" })
-    await run(team, 3 * millis * scale)
-    await saveProfiles(team.processes, cpuProf, `${team.subject.name} ${what}`)
-  })
-}
+})
+
+/** A trickle is too slow to make V8 optimise its code, so it follows the trial that runs the same code much more often. */
+const trials: ReadonlyArray<Trial> = [
+  trialOf(topicLabels.burst, "messages", 800, 800, flood(5_000, 500, 4)),
+  trialOf(topicLabels.turns, "messages", 600, 2_000, flood(500, 1, 2)),
+  trialOf(topicLabels.trickle, "messages", 1_000, 300, trickle),
+  trialOf(topicLabels.calls, "calls", 700, 1_500, calls(64)),
+  trialOf(topicLabels.call, "calls", 400, 1_000, calls(1))
+]
 
 export const topics: RunSection = async (context) => {
-  const { published, signal } = context
   const samples = new Samples("topics")
-  const teams: Array<Team> = []
-  const killAll = () => Promise.all(teams.map((team) => team.kill()))
-  const abort = (): void => void killAll()
-  signal.addEventListener("abort", abort)
-  try {
-    for (const subject of available(context)) {
-      signal.throwIfAborted()
-      const team = new Team(subject, published)
-      teams.push(team)
-      await team.connect()
-    }
-    if (teams.length > 0) await measure(context, teams, samples)
-  } finally {
-    signal.removeEventListener("abort", abort)
-    await killAll()
-  }
+  await measureTeams(context, { title: "topics", subjects: available(context), shape, trials }, samples)
   return { name: "topics", measurements: samples.measurements, ratios: [] }
 }

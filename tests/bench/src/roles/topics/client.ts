@@ -1,4 +1,4 @@
-/** What each subject of the section `topics` implements. */
+/** What each subject of the sections about topics implements. */
 
 export interface Message {
   readonly n: number
@@ -37,4 +37,6 @@ export interface Client {
   /** `broker` is the address of the broker, or an empty string if the subject has none. */
   readonly publisher: (secret: string, broker: string) => Promise<Publisher>
   readonly subscriber: (secret: string, subscriber: Subscriber) => Promise<unknown>
+  /** Starts a node that both subscribes and publishes. It finds the others at `address`, which is empty for gc's first node. */
+  readonly member?: (secret: string, subscriber: Subscriber) => Promise<Publisher>
 }

@@ -1,22 +1,19 @@
-/** `@gc/core/Topics` over TLS. Unlike the other subjects, it checks each message against a schema. */
+/** `@gc/core/Topics` over TLS. It checks each message against a schema. */
 import * as Address from "@gc/core/Address"
 import * as Cluster from "@gc/core/Cluster"
 import type { NodeName } from "@gc/core/NodeName"
 import * as Topics from "@gc/core/Topics"
 import * as Effect from "effect/Effect"
 import * as ManagedRuntime from "effect/ManagedRuntime"
-import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import { clusterOf, fatal, onTcp } from "../gc.ts"
 import { type Client, type Message, topic } from "./client.ts"
+import { messageSchema } from "./schema.ts"
 
-const makeRooms = Topics.make(
-  "rooms",
-  Schema.Struct({ n: Schema.Int, room: Schema.String, user: Schema.String, text: Schema.String })
-)
+const makeRooms = Topics.make("rooms", messageSchema)
 
 const runtimeOf = (name: string, seeds: ReadonlyArray<string>, secret: string) =>
-  ManagedRuntime.make(clusterOf(onTcp, "psk", `${name}@127.0.0.1` as NodeName, seeds, secret))
+  ManagedRuntime.make(clusterOf(onTcp, "psk", `${name}@127.0.0.1` as NodeName, seeds, secret, false))
 
 export const topics: Client = {
   publisher: async (secret) => {

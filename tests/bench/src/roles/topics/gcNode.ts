@@ -1,40 +1,50 @@
 /** `@gc/node` with its default security, TLS: topics, and a plain channel with calls. */
-import { type Cluster, join } from "@gc/node"
-import { type Client, type Message, topic } from "./client.ts"
+import { type Cluster, join, type Topics, type TopicsOptions } from "@gc/node"
+import { type Client, type Message, type Publisher, topic } from "./client.ts"
 
-const joinAs = (name: string, nodes: ReadonlyArray<string>, secret: string): Promise<Cluster> =>
+/** Without `peerExchange`, a node links only to the one at `address`. */
+const joinAs = (name: string, address: string, secret: string, peerExchange = false): Promise<Cluster> =>
   join(
     {
       cluster: "bench",
       node: `${name}@127.0.0.1`,
       cookie: `hex:${secret}`,
       transport: { tcp: { host: "127.0.0.1", port: 0 } },
-      discovery: { static: { nodes } }
+      discovery: { static: { nodes: address === "" ? [] : [address] } },
+      peerExchange
     },
-    { environment: false, settle: 0 }
+    { environment: false, settle: 0, signals: false }
   )
 
-export const topics: Client = {
-  publisher: async (secret) => {
-    const cluster = await joinAs("publisher", [], secret)
-    const rooms = cluster.topics<Message>("rooms")
-    return {
-      address: cluster.self.addresses.join(),
-      publish: async (messages) => {
-        for (const message of messages) if (!rooms.publish(topic, message)) await rooms.drain()
-      }
-    }
-  },
-  subscriber: async (secret, { address, name, onMessage }) => {
-    const cluster = await joinAs(name, [address], secret)
-    const subscription = await cluster.topics<Message>("rooms").subscribe(topic)
+const publisherOf = (cluster: Cluster, rooms: Topics<Message>): Publisher => ({
+  address: cluster.self.addresses.join(),
+  publish: async (messages) => {
+    for (const message of messages) if (!rooms.publish(topic, message)) await rooms.drain()
+  }
+})
+
+export const topicsWith = (options: TopicsOptions<Message>): Client => {
+  const subscribe = async (cluster: Cluster, onMessage: (message: Message) => void): Promise<Publisher> => {
+    const rooms = cluster.topics("rooms", options)
+    const subscription = await rooms.subscribe(topic)
     subscription.on("message", ({ message }) => onMessage(message))
+    return publisherOf(cluster, rooms)
+  }
+  return {
+    publisher: async (secret) => {
+      const cluster = await joinAs("publisher", "", secret)
+      return publisherOf(cluster, cluster.topics("rooms", options))
+    },
+    subscriber: async (secret, { address, name, onMessage }) =>
+      subscribe(await joinAs(name, address, secret), onMessage),
+    member: async (secret, { address, name, onMessage }) =>
+      subscribe(await joinAs(name, address, secret, true), onMessage)
   }
 }
 
 export const channel: Client = {
   publisher: async (secret) => {
-    const cluster = await joinAs("publisher", [], secret)
+    const cluster = await joinAs("publisher", "", secret)
     const room = cluster.channel<Message>("room")
     return {
       address: cluster.self.addresses.join(),
@@ -45,7 +55,7 @@ export const channel: Client = {
     }
   },
   subscriber: async (secret, { address, answersCalls, name, onMessage }) => {
-    const cluster = await joinAs(name, [address], secret)
+    const cluster = await joinAs(name, address, secret)
     if (answersCalls) cluster.serve("echo", (message) => message)
     cluster.channel<Message>("room").on("message", ({ message }) => onMessage(message))
   }

@@ -1,5 +1,7 @@
-/** The program of the publisher and the subscribers: `node program.ts <client>`. All times are those of `clock.ts`. */
-import { median } from "@gc/harness/statistics"
+/** The program of publishers and subscribers: `node program.ts <client> <number of publishers>`. All times are those of `clock.ts`. */
+import { percentile } from "@gc/harness/statistics"
+import { once } from "node:events"
+import { type AddressInfo, createServer } from "node:net"
 import { setImmediate } from "node:timers/promises"
 import { now } from "../../clock.ts"
 import { type AnswersOf, type OrderOf, profileOrders, serveOrders } from "../../cluster/roles/orders.ts"
@@ -11,7 +13,9 @@ const rival = async (name: string): Promise<Client> =>
   ((await import(new URL(`../../../rivals/${name}.ts`, import.meta.url).href)) as { readonly client: Client }).client
 
 const clients = {
-  "gc-topics": async () => (await import("./gcNode.ts")).topics,
+  "gc-topics": async () => (await import("./gcNode.ts")).topicsWith({}),
+  "gc-schema": async () =>
+    (await import("./gcNode.ts")).topicsWith({ schema: (await import("./schema.ts")).standardSchema }),
   "gc-effect": async () => (await import("./gcEffect.ts")).topics,
   "gc-channel": async () => (await import("./gcNode.ts")).channel,
   redis: async () => (await import("./redis.ts")).client,
@@ -22,40 +26,80 @@ const clients = {
 export type ClientName = keyof typeof clients
 
 const client: Client = await clients[process.argv[2] as ClientName]()
-const receipts = new Receipts()
-let publisher: Publisher
-let published = 0
+const allPublishers = Number(process.argv[3])
+
+/** The publishers in this process, by their place among all publishers. */
+const publishers = new Map<number, Publisher>()
+const subscribers: Array<Receipts> = []
+/** While messages are timed, this has the time at which each of them reached its last subscriber in this process. */
+let timing: { readonly from: number; readonly times: Float64Array } | undefined
+let nextNumber = 0
 let publishing = Promise.resolve()
 
-const next = (): Message => messageOf(firstNumber + published++)
+/** Publishes the next messages that this process is responsible for. A burst needs a single publisher. */
+const publish = (count: number): Promise<unknown> => {
+  while (!publishers.has(nextNumber % allPublishers)) nextNumber++
+  const publisher = publishers.get(nextNumber % allPublishers) as Publisher
+  const messages: Array<Message> = []
+  while (messages.length < count) messages.push(messageOf(firstNumber + nextNumber++))
+  return publisher.publish(messages)
+}
 
-const publishInTurns = async (turns: number, perTurn: number): Promise<void> => {
-  for (let turn = 0; turn < turns; turn++) {
-    const messages: Array<Message> = []
-    while (messages.length < perTurn) messages.push(next())
-    await publisher.publish(messages)
-    await setImmediate()
+/** Publishes `perTurn` messages in each turn of the event loop, after those of earlier calls. */
+const publishInTurns = (count: number, perTurn: number): Promise<void> =>
+  (publishing = publishing.then(async () => {
+    for (let published = 0; published < count; published += perTurn) {
+      await publish(perTurn)
+      await setImmediate()
+    }
+  }))
+
+interface Joining {
+  readonly address: string
+  readonly index: number
+  readonly secret: string
+}
+
+const addSubscriber = ({ address, index }: Joining): Parameters<Client["subscriber"]>[1] => {
+  const receipts = new Receipts(allPublishers)
+  subscribers.push(receipts)
+  const onMessage = ({ n }: Message): void => {
+    if (timing !== undefined) timing.times[n - timing.from] = now()
+    receipts.add(n)
   }
+  return { address, answersCalls: index === 0, name: `subscriber-${index + 1}`, onMessage }
 }
 
 const orders = {
   bePublisher: async ({ broker, secret }: { broker: string; secret: string }) => {
-    publisher = await client.publisher(secret, broker)
+    const publisher = await client.publisher(secret, broker)
+    publishers.set(0, publisher)
     return publisher.address
   },
-  beSubscriber: async (order: { address: string; answersCalls: boolean; name: string; secret: string }) => {
-    await client.subscriber(order.secret, { ...order, onMessage: ({ n }) => receipts.add(n) })
+  beSubscriber: async (order: Joining) => {
+    await client.subscriber(order.secret, addSubscriber(order))
     return true
   },
-  /** Publishes a message that isn't counted, to find out whether the subscribers can be reached. */
+  beMember: async (order: Joining) => {
+    if (client.member === undefined) throw new Error("the subscribers of this client can't publish")
+    const publisher = await client.member(order.secret, addSubscriber(order))
+    publishers.set(order.index, publisher)
+    return publisher.address
+  },
+  /** Returns a port on which each byte is a request to publish one message, in a turn of its own. */
+  acceptRequests: async () => {
+    const server = createServer((socket) => socket.on("data", ({ length }) => void publishInTurns(length, 1)))
+    await once(server.listen(0, "127.0.0.1"), "listening")
+    return (server.address() as AddressInfo).port
+  },
+  /** Publishes messages that aren't counted, to find out whether the subscribers can be reached. */
   probe: async () => {
-    await publisher.publish([messageOf(0)])
+    for (const [place, publisher] of publishers) await publisher.publish([messageOf(place)])
     return true
   },
-  isProbed: async () => receipts.isProbed,
-  /** Publishes `perTurn` messages in each turn of the event loop, after those of earlier orders. */
-  publish: async ({ perTurn, turns }: { perTurn: number; turns: number }) => {
-    await (publishing = publishing.then(() => publishInTurns(turns, perTurn)))
+  isProbed: async () => subscribers.every(({ isProbed }) => isProbed),
+  publish: async ({ count, perTurn }: { count: number; perTurn: number }) => {
+    await publishInTurns(count, perTurn)
     return true
   },
   /** Publishes one message each millisecond, and returns the time of each. */
@@ -63,32 +107,31 @@ const orders = {
     new Promise<ReadonlyArray<number>>((resolve) => {
       const times: Array<number> = []
       const timer = setInterval(() => {
-        const messages = [next()]
         times.push(now())
-        void publisher.publish(messages)
+        void publish(1)
         if (times.length < count) return
         clearInterval(timer)
         resolve(times)
       }, 1)
     }),
-  /** Waits until this subscriber has received `total` messages since its start. */
+  /** Waits until all subscribers in this process have received `total` messages since their start. */
   received: async ({ total }: { total: number }) => {
-    await receipts.reach(total)
+    for (const receipts of subscribers) await receipts.reach(total)
     return true
   },
-  startTiming: async () => {
-    receipts.times = []
+  startTiming: async ({ count, from }: { count: number; from: number }) => {
+    timing = { from: firstNumber + from, times: new Float64Array(count) }
     return true
   },
   /** Returns the time at which each message has arrived since `startTiming`. */
   stopTiming: async () => {
-    const { times = [] } = receipts
-    receipts.times = undefined
+    const times = [...(timing?.times ?? [])]
+    timing = undefined
     return times
   },
-  /** Makes calls for some time, and returns their number and their median duration in milliseconds. */
+  /** Makes calls for some time, and returns their number and their durations in milliseconds. */
   call: async ({ concurrency, millis }: { concurrency: number; millis: number }) => {
-    const { call } = publisher
+    const call = publishers.get(0)?.call
     if (call === undefined) throw new Error("this client has no calls")
     const durations: Array<number> = []
     const end = now() + millis
@@ -105,7 +148,7 @@ const orders = {
       } while (at < end)
     }
     await Promise.all(Array.from({ length: concurrency }, (_, caller) => repeat(caller)))
-    return { count: begun, duration: median(durations) }
+    return { count: begun, delays: { p50: percentile(durations, 0.5), p99: percentile(durations, 0.99) } }
   },
   /** The CPU time of this process since its start, in microseconds. */
   cpu: async () => {

@@ -1,25 +1,34 @@
-/** Counts the messages of a subscriber. A subject must not look fast by losing messages, so each has to arrive once and in order. */
-import { now } from "../../clock.ts"
+/**
+ * Counts the messages of a subscriber. A subject must not look fast by losing messages, so each has to arrive once, and in the order of
+ * its publisher. The publishers take turns: of three, the second one publishes the messages 1, 4, 7 and so on.
+ */
 import { firstNumber } from "./client.ts"
 
 export class Receipts {
-  /** Whether a probe has arrived, which is a message with a number below the first. */
-  isProbed = false
-  /** While this is an array, it collects the time of each arrival. */
-  times: Array<number> | undefined
+  /** The number of the next message of each publisher. */
+  readonly #expected: Array<number>
+  readonly #probes = new Set<number>()
   #count = 0
   #fault: Error | undefined
   #waiting: { readonly total: number; readonly wake: () => void } | undefined
 
+  constructor(publishers = 1) {
+    this.#expected = Array.from({ length: publishers }, (_, publisher) => publisher)
+  }
+
+  /** Whether the probe of every publisher has arrived, which is a message with a number below the first. */
+  get isProbed(): boolean {
+    return this.#probes.size === this.#expected.length
+  }
+
   add(n: number): void {
-    if (n < firstNumber) {
-      this.isProbed = true
-      return
+    if (n < firstNumber) return void this.#probes.add(n)
+    const number = n - firstNumber
+    const publisher = number % this.#expected.length
+    if (number !== this.#expected[publisher]) {
+      this.#fault ??= new Error(`expected message ${this.#expected[publisher]}, but received message ${number}`)
     }
-    this.times?.push(now())
-    if (n !== firstNumber + this.#count) {
-      this.#fault ??= new Error(`expected message ${this.#count}, but received message ${n - firstNumber}`)
-    }
+    this.#expected[publisher] = number + this.#expected.length
     this.#count++
     if (this.#count === this.#waiting?.total || this.#fault !== undefined) this.#waiting?.wake()
   }

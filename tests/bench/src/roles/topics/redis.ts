@@ -20,5 +20,10 @@ export const client: Client = {
   subscriber: async (_secret, { address, onMessage }) => {
     const redis = await connect(address)
     await redis.subscribe(topic, (text) => onMessage(JSON.parse(text) as Message))
+  },
+  // A connection that has subscribed can't publish, so a node needs two.
+  member: async (secret, subscriber) => {
+    await client.subscriber(secret, subscriber)
+    return client.publisher(secret, subscriber.address)
   }
 }
