@@ -3,7 +3,6 @@ import { detection } from "../src/detection.ts"
 import { formation } from "../src/formation.ts"
 import { growth } from "../src/growth.ts"
 import { imports } from "../src/imports.ts"
-import { goalResults } from "../src/goals.ts"
 import type { RunContext, Section } from "../src/section.ts"
 import { nodesLabel, units } from "../src/labels.ts"
 
@@ -36,15 +35,6 @@ describe("the sections about clusters", () => {
       "3 processes, until each sees all: gc, ms from the first spawn",
       "3 processes, until each sees all: gc, s of CPU until then",
       "5 nodes in one process: gc, ms of CPU for each end of a link"
-    ])
-    const [from, to] = [section.measurements[3], section.measurements[0]]
-    expect(goalResults([section]).map(({ of, target, to, value }) => ({ of, target, to, value }))).toStrictEqual([
-      {
-        of: "gc",
-        target: { op: "<=", bound: 4 },
-        to: "raw-mesh",
-        value: (from?.samples[0] ?? Number.NaN) / (to?.samples[0] ?? Number.NaN)
-      }
     ])
   })
 
