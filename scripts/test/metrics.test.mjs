@@ -10,7 +10,7 @@ const namesIn = (text) => new Set(text.match(/\bgc_[a-z_]+\b/g))
 const metrics = readMetrics()
 const names = metrics.flatMap((metric) => metric.names)
 
-const page = read("docs/deploy/observability.md")
+const page = read("docs/reference/metrics.md")
 
 describe("the metrics", () => {
   it("in the table are exactly those that the sources name", () => {
@@ -31,8 +31,7 @@ describe("the metrics", () => {
   })
 
   it("that were renamed are exactly those in the table, and no collector gives an old one a new name", () => {
-    const upgrading = read("docs/deploy/upgrading.md")
-    const listed = [...upgrading.matchAll(/^\| (`gc_[^|]*)\|.* → .*/gm)].flatMap(([row, prefixes]) =>
+    const listed = [...page.matchAll(/^\| (`gc_[^|]*)\|.* → .*/gm)].flatMap(([row, prefixes]) =>
       [...prefixes.matchAll(/gc_\w*/g)].flatMap(([prefix]) =>
         [...row.matchAll(/`(\w+)` → `(\w+)`/g)].map(([, old, name]) => ({
           name: prefix + name,

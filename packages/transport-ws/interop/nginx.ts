@@ -21,7 +21,7 @@ const webSocket = `
   proxy_set_header Connection upgrade;
   proxy_buffering off;`
 
-/** Ends TLS, and passes `/p/<port>` on to the path `/gc` of that port, with the directives of docs/deploy/platforms.md. */
+/** Ends TLS, and passes `/p/<port>` on to the path `/gc` of that port, with the directives of docs/deploy/platforms/proxies.md. */
 const configuration = (folder: string, port: number): string => `
 user root;
 daemon off;

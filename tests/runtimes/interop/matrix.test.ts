@@ -1,4 +1,4 @@
-/** Tries each discovery, security mode and Effect package on Node.js, Bun and Deno together. The table in docs/install.md rests on it. */
+/** Tries each discovery, security mode and Effect package on Node.js, Bun and Deno together, for the table in how-gc-is-tested.md. */
 import { it } from "@effect/vitest"
 import { a, dnsServer, srv, zone } from "@gc/harness/dnsServer"
 import { freePort } from "@gc/harness/ports"

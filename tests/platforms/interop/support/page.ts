@@ -1,16 +1,20 @@
-import { existsSync, readFileSync } from "node:fs"
+import { existsSync, globSync, readFileSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
 
-const docs = new URL("../../../../docs/deploy/", import.meta.url)
-const page = readFileSync(new URL("platforms.md", docs), "utf8")
+const docs = fileURLToPath(new URL("../../../../docs/deploy/", import.meta.url))
+const pages = globSync(["several-machines.md", "platforms.md", "platforms/*.md"], { cwd: docs })
+  .map((page) => readFileSync(join(docs, page), "utf8"))
+  .join("\n")
 
 /**
- * Returns a file for readers to copy: one of `docs/deploy/platforms`, or the code after the line of the page that has its
- * name.
+ * Returns a file for readers to copy: one of `docs/deploy/platforms`, or the code that follows its name and a colon on one
+ * of the pages.
  */
 export const fileOf = (name: string): string => {
-  const file = new URL(`platforms/${name}`, docs)
+  const file = join(docs, "platforms", name)
   if (existsSync(file)) return readFileSync(file, "utf8")
-  const [, code] = page.split(`${name}\``, 2)[1]?.match(/^[^\n]*\n(?:[^`\n][^\n]*\n)*\n```\w+\n(.*?)^```$/ms) ?? []
-  if (code === undefined) throw new Error(`the page has no file ${name}`)
+  const [, code] = pages.split(`${name}\`:\n\n`, 2)[1]?.match(/^```\w+\n(.*?\n)```\n/s) ?? []
+  if (code === undefined) throw new Error(`the pages have no file ${name}`)
   return code
 }
