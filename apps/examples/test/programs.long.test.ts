@@ -16,9 +16,9 @@ const place = fileURLToPath(new URL("../.programs", import.meta.url))
 const pathOf = (program: Documented) =>
   examples.includes(program) ? join(place, "../src", program.file) : join(place, program.name, program.file)
 
-/** The configuration file of the guide. */
+/** The configuration file of the manual. */
 const [, configuration = ""] =
-  /`gc\.json`.*?^```json\n(.*?)^```$/ms.exec(readFileSync(join(root, "docs/getting-started.md"), "utf8")) ?? []
+  /`gc\.json`.*?^```json\n(.*?)^```$/ms.exec(readFileSync(join(root, "docs/deploy/several-machines.md"), "utf8")) ?? []
 
 /** A home directory with the configuration and a cookie file. */
 const makeHome = Effect.fnUntraced(function* (mode = 0o600) {

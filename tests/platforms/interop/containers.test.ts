@@ -3,11 +3,11 @@ import { makeNetwork, type Machine } from "@gc/harness/machines"
 import type { Started } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { execFileSync } from "node:child_process"
-import { join } from "node:path"
+import { dirname, join } from "node:path"
 import { parse as parseToml } from "smol-toml"
 import { parseAllDocuments, parse as parseYaml } from "yaml"
 import { cookie, copyFiles, untilAllMeet, membersOf, program } from "./support/nodes.ts"
-import { fileOf } from "./support/page.ts"
+import { fileOf, variablesOf } from "./support/page.ts"
 
 type Environment = Readonly<Record<string, string>>
 
@@ -128,6 +128,52 @@ describe("Fly.io", () => {
       for (const node of nodes) {
         for (const host of hostsOf(node)) assert.match(host, /^\[?fdaa:/)
       }
+    })
+  )
+})
+
+interface Blueprint {
+  readonly services: readonly [
+    {
+      readonly numInstances: number
+      readonly startCommand: string
+      readonly envVars: ReadonlyArray<{ readonly key: string; readonly value?: string }>
+    }
+  ]
+}
+
+describe("Render", () => {
+  it.live("forms a cluster of the instances behind the discovery hostname, which the start command passes on", () =>
+    Effect.gen(function* () {
+      const [{ envVars, numInstances, startCommand }] = (parseYaml(fileOf("render.yaml")) as Blueprint).services
+      const network = yield* makeNetwork("10.210.0.2/24", {
+        etc: { "resolv.conf": "nameserver 10.210.0.2\nsearch team.svc.cluster.local\n" }
+      })
+      const addresses = numbers(numInstances).map((host) => `10.210.0.${host}`)
+      yield* network.answer({ "orders-discovery.team.svc.cluster.local": addresses })
+      const cwd = yield* copyFiles("main.ts")
+      const env = {
+        ...Object.fromEntries(envVars.map(({ key, value }) => [key, value ?? cookie])),
+        PATH: `${dirname(process.execPath)}:${process.env["PATH"]}`,
+        RENDER_DISCOVERY_SERVICE: "orders-discovery"
+      }
+      const machines = yield* Effect.forEach(addresses, (address) => network.machine([`${address}/24`]))
+      yield* untilAllMeet(yield* Effect.forEach(machines, (one) => one.start(["sh", "-c", startCommand], { cwd, env })))
+    })
+  )
+})
+
+describe("Railway", () => {
+  it.live("forms a cluster of the replicas, on a private network that only has IPv6", () =>
+    Effect.gen(function* () {
+      const network = yield* makeNetwork("fd12::10/16")
+      const addresses = numbers(3).map((host) => `fd12:0:8::${host}`)
+      // The replicas cannot reach each other at their IPv4 addresses.
+      const machines = yield* Effect.forEach(addresses, (address, index) =>
+        network.machine([`${address}/16`], [`10.250.${index}.2/24`])
+      )
+      yield* network.answer({ "orders.railway.internal": addresses })
+      yield* untilAllMeet(yield* startAll(machines, { ...variablesOf("railway.md"), GC_COOKIE: cookie }))
     })
   )
 })

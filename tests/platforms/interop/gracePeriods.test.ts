@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { readFileSync } from "node:fs"
-import { fileOf } from "./support/page.ts"
+import { fileOf, variablesOf } from "./support/page.ts"
 
 const secondsIn = (text: string, pattern: RegExp): number =>
   Number(pattern.exec(text)?.[1] ?? assert.fail(`nothing matches ${pattern}`))
@@ -14,11 +14,16 @@ describe("the grace period", () => {
     ["compose.yaml", /stop_grace_period: (\d+)s/],
     ["stack.yaml", /stop_grace_period: (\d+)s/],
     ["fly.toml", /kill_timeout = "(\d+)s"/],
+    ["render.yaml", /maxShutdownDelaySeconds: (\d+)/],
     ["ecs.yaml", /StopTimeout: (\d+)/],
     ["orders.nomad.hcl", /kill_timeout = "(\d+)s"/],
     ["orders.service", /TimeoutStopSec=(\d+)/],
     ["ecosystem.config.cjs", /kill_timeout: (\d+)_000/]
   ])("in %s is longer than a node may take to leave", (file, setting) => {
     assert.isAbove(secondsIn(fileOf(file), setting), leaveTimeout)
+  })
+
+  it("on Railway is longer than a node may take to leave", () => {
+    assert.isAbove(Number(variablesOf("railway.md")["RAILWAY_DEPLOYMENT_DRAINING_SECONDS"]), leaveTimeout)
   })
 })

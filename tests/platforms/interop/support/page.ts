@@ -3,7 +3,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 
 const docs = fileURLToPath(new URL("../../../../docs/deploy/", import.meta.url))
-const pages = globSync(["several-machines.md", "platforms.md", "platforms/*.md"], { cwd: docs })
+const pages = globSync(["several-machines.md", "platforms/*.md"], { cwd: docs })
   .map((page) => readFileSync(join(docs, page), "utf8"))
   .join("\n")
 
@@ -17,4 +17,10 @@ export const fileOf = (name: string): string => {
   const [, code] = pages.split(`${name}\`:\n\n`, 2)[1]?.match(/^```\w+\n(.*?\n)```\n/s) ?? []
   if (code === undefined) throw new Error(`the pages have no file ${name}`)
   return code
+}
+
+/** Returns the environment variables in the first shell block of a platform's page. */
+export const variablesOf = (page: string): Readonly<Record<string, string>> => {
+  const [, block = ""] = /^```sh\n(.*?)^```$/ms.exec(readFileSync(join(docs, "platforms", page), "utf8")) ?? []
+  return Object.fromEntries(Array.from(block.matchAll(/^(\w+)=(.*)$/gm), ([, key = "", value = ""]) => [key, value]))
 }
