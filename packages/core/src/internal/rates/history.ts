@@ -1,0 +1,61 @@
+import type { Member } from "../../Member.ts"
+import type { Activity } from "../../Observer.ts"
+import { type Problem, problemsOf } from "./problems.ts"
+import { type Rows, rowsOf, type Sample } from "./rows.ts"
+
+/** The milliseconds over which rates are measured. */
+const period = 30_000
+
+/** The age in milliseconds after which a report no longer says anything about its node. */
+const maxAge = 10_000
+
+/** The maximum number of reports that are kept for a node, whatever its clock says. */
+const maxReports = 32
+
+/** What a cluster is doing. */
+export interface Figures extends Rows {
+  /** The number of members that the sums leave out. */
+  readonly unknown: number
+  /** Overloaded nodes come first, then failing calls, then dropped messages. Within each kind, the worst comes first. */
+  readonly problems: ReadonlyArray<Problem>
+  /** Whether every member has reported, and no call has failed and no message has been dropped. */
+  readonly isFlawless: boolean
+}
+
+interface Reports {
+  readonly reports: ReadonlyArray<Activity>
+  readonly receivedAt: number
+}
+
+/** The recent reports of each node. `now` is a time in milliseconds by any one clock of the caller. */
+export class History {
+  /** By instance, so that a node starts afresh after a restart. */
+  readonly #nodes = new Map<string, Reports>()
+
+  add({ instance }: Pick<Member, "instance">, report: Activity, now: number): void {
+    const earlier = this.#nodes.get(instance)?.reports.filter(({ at }) => at < report.at) ?? []
+    const recent = earlier.filter(({ at }) => report.at - at <= period)
+    // A node that was blocked for the whole period couldn't report during it.
+    const kept = recent.length > 0 ? recent : earlier.slice(-1).filter(({ at }) => report.at - at <= 2 * period)
+    this.#nodes.set(instance, { reports: [...kept, report].slice(-maxReports), receivedAt: now })
+  }
+
+  /** Returns the figures of the given members, and forgets the nodes that have been silent for a minute. */
+  figuresOf(members: ReadonlyArray<Sample["member"]>, now: number): Figures {
+    for (const [instance, { receivedAt }] of this.#nodes)
+      if (now - receivedAt > 2 * period) this.#nodes.delete(instance)
+    const samples = members.map((member): Sample => {
+      const known = this.#nodes.get(member.instance)
+      const reports = known === undefined || now - known.receivedAt > maxAge ? [] : known.reports
+      return { member, first: reports.length > 1 ? reports[0] : undefined, last: reports.at(-1) }
+    })
+    const rows = rowsOf(samples)
+    const unknown = samples.filter(({ first }) => first === undefined).length
+    const isFlawless =
+      members.length > 0 &&
+      unknown === 0 &&
+      rows.calls.every(({ failures }) => (failures ?? 0) === 0) &&
+      rows.topics.every(({ lost }) => (lost ?? 0) === 0)
+    return { ...rows, unknown, problems: problemsOf(rows), isFlawless }
+  }
+}
