@@ -9,7 +9,7 @@ import { compileFunction } from "node:vm"
 import { expect, it, onTestFinished } from "vitest"
 import { simulate } from "./support/simulated.ts"
 
-const guide = readFileSync(new URL("../../../docs/guides/calls.md", import.meta.url), "utf8")
+const guide = readFileSync(new URL("../../../docs/guides/advanced-calls.md", import.meta.url), "utf8")
 
 it("the guide's recipe for files delivers every byte of a file of several chunks", async () => {
   const folder = mkdtempSync(join(tmpdir(), "gc-file-"))

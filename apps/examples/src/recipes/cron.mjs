@@ -1,8 +1,15 @@
 import { join } from "@gc/node"
 import cron from "node-cron"
 
-const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
+const cluster = await join({
+  cluster: "shop",
+  transport: { tcp: { port: 0 } },
+  discovery: { epmd: {} }
+})
 const leader = cluster.leader("cron")
 
 cron.setRunCoordinator({ shouldRun: () => leader.check() })
-cron.schedule("* * * * * *", () => console.log("reads the mailbox"), { name: "mailbox", distributed: true })
+cron.schedule("* * * * * *", () => console.log("reads the mailbox"), {
+  name: "mailbox",
+  distributed: true
+})

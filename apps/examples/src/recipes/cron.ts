@@ -4,17 +4,19 @@ import * as Tcp from "@gc/transport-tcp"
 import { Effect, FiberSet, Layer } from "effect"
 import cron from "node-cron"
 
-const program = Effect.gen(function* () {
+const CronLive = Effect.gen(function* () {
   const leader = yield* Leader.make("cron")
   const run = yield* FiberSet.makeRuntimePromise()
   cron.setRunCoordinator({ shouldRun: () => run(leader.isSelf) })
-  cron.schedule("* * * * * *", () => run(Effect.log("reads the mailbox")), { name: "mailbox", distributed: true })
+  cron.schedule("* * * * * *", () => run(Effect.log("reads the mailbox")), {
+    name: "mailbox",
+    distributed: true
+  })
   yield* Effect.addFinalizer(() => Effect.promise(() => cron.shutdown()))
-  return yield* Effect.never
-})
+}).pipe(Layer.effectDiscard)
 
 const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(
   Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
 
-Program.run(Effect.provide(program, ClusterLive))
+Program.run(Layer.launch(Layer.provide(CronLive, ClusterLive)))

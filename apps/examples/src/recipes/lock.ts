@@ -7,7 +7,9 @@ const program = Effect.gen(function* () {
   const invoice = Effect.gen(function* () {
     yield* sql`SET LOCAL idle_in_transaction_session_timeout = '5s'`
     yield* sql`SELECT pg_advisory_xact_lock(hashtext(${"invoices"}))`
-    const [row] = yield* sql<{ next: number }>`SELECT coalesce(max(number), 0) + 1 AS next FROM invoices`
+    const [row] = yield* sql<{
+      next: number
+    }>`SELECT coalesce(max(number), 0) + 1 AS next FROM invoices`
     yield* Effect.log(`writing invoice ${row?.next}`)
     yield* Effect.sleep("200 millis")
     yield* sql`INSERT INTO invoices VALUES (${row?.next})`
@@ -15,4 +17,6 @@ const program = Effect.gen(function* () {
   return yield* Effect.forever(sql.withTransaction(invoice))
 })
 
-Program.run(Effect.provide(program, PgClient.layerConfig({ url: Config.Redacted("DATABASE_URL") })))
+Program.run(
+  Effect.provide(program, PgClient.layerConfig({ url: Config.Redacted("DATABASE_URL") }))
+)

@@ -1,7 +1,11 @@
 import { join } from "@gc/node"
 import { DatabaseSync } from "node:sqlite"
 
-const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
+const cluster = await join({
+  cluster: "shop",
+  transport: { tcp: { port: 0 } },
+  discovery: { epmd: {} }
+})
 const db = new DatabaseSync("reports.sqlite", { timeout: 5_000 })
 db.exec("CREATE TABLE IF NOT EXISTS reports (due integer PRIMARY KEY)")
 

@@ -7,12 +7,18 @@ import { Effect, Layer } from "effect"
 const ReportLive = Effect.gen(function* () {
   const sql = yield* Sqlite.SqliteClient
   yield* sql`CREATE TABLE IF NOT EXISTS reports (due integer PRIMARY KEY)`
-  const lastRun = Effect.map(sql<{ due: number | null }>`SELECT max(due) AS due FROM reports`, ([row]) => row?.due)
+  const lastRun = Effect.map(
+    sql<{ due: number | null }>`SELECT max(due) AS due FROM reports`,
+    ([row]) => row?.due
+  )
 
-  return Leader.layerSchedule("report", { cron: process.argv[2] ?? "0 3 * * *", lastRun }, (due) =>
-    sql`INSERT INTO reports VALUES (${due.getTime()}) ON CONFLICT DO NOTHING`.pipe(
-      Effect.andThen(Effect.log(`report of ${due.toISOString()}`))
-    )
+  return Leader.layerSchedule(
+    "report",
+    { cron: process.argv[2] ?? "0 3 * * *", lastRun },
+    (due) =>
+      sql`INSERT INTO reports VALUES (${due.getTime()}) ON CONFLICT DO NOTHING`.pipe(
+        Effect.andThen(Effect.log(`report of ${due.toISOString()}`))
+      )
   )
 }).pipe(Layer.unwrap)
 
@@ -20,4 +26,8 @@ const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(
   Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
 
-Program.run(Layer.launch(Layer.provide(ReportLive, [ClusterLive, Sqlite.layer({ filename: "reports.sqlite" })])))
+Program.run(
+  Layer.launch(
+    Layer.provide(ReportLive, [ClusterLive, Sqlite.layer({ filename: "reports.sqlite" })])
+  )
+)
