@@ -35,6 +35,20 @@ describe("the locks of shards", () => {
     })
   )
 
+  it.effect("are requested to the end of a slow query, even if Sharding stops waiting for it", () =>
+    Effect.gen(function* () {
+      const { service } = memoryStorage()
+      const { acquire } = makeShardLocks({
+        ...service,
+        acquire: (...args) => Effect.delay(service.acquire(...args), 2_000)
+      })
+      const acquiring = yield* Effect.forkChild(Effect.timeoutOption(acquire(a, shards), 1_000))
+      yield* TestClock.adjust(2_000)
+      yield* Fiber.join(acquiring)
+      assert.lengthOf(yield* service.refresh(a, shards), 100)
+    })
+  )
+
   it.effect(
     "are no longer requested after 400 ms without a free one, after 1.5 s, or after half of Sharding's timeout",
     () =>
