@@ -124,6 +124,19 @@ export class RunnerFleet extends Fleet<RunnerProcess> {
     return new Map(this.joined.map(({ endedAt, incarnation, stops }) => [incarnation, { end: endedAt, stops }]))
   }
 
+  /** Returns everything that helps to explain why a cart has run twice: its journal, and the logs and ends of all runners. */
+  historyOf(cart: string): string {
+    const entries = readJournal(this.#journal).filter((entry) => entry.cart === cart)
+    return [
+      ...entries.map(({ at, incarnation, what }) => `${Math.round(at)} ${incarnation}: ${what} of ${cart}`),
+      ...this.joined.flatMap(({ endedAt, incarnation, logs }) =>
+        endedAt === undefined ? logs : [...logs, `${Math.round(endedAt)} ${incarnation}: the process has ended`]
+      )
+    ]
+      .toSorted((one, other) => parseInt(one) - parseInt(other))
+      .join("\n")
+  }
+
   /** The times in which a cart has run twice so far. */
   get overlaps(): ReadonlyArray<Overlap> {
     return overlapsIn(readJournal(this.#journal), this.fates)

@@ -20,6 +20,8 @@ export class RunnerProcess extends Worker<Order, Answers, Report> {
   ready = false
   /** The runner that answered its last call, by cart. */
   readonly holders = new Map<string, Holder>()
+  /** Its warnings and errors, each with the time of its arrival. */
+  readonly logs: Array<string> = []
   /** The time at which it was killed or exited. */
   endedAt: number | undefined
   /** The spans in which SIGSTOP has held it. `to` is `Infinity` while one lasts. */
@@ -60,8 +62,9 @@ export class RunnerProcess extends Worker<Order, Answers, Report> {
         this.holders.set(report.cart, { by: report.by, at: report.at })
         return
       case "joined":
-      case "log":
         return
+      case "log":
+        return void this.logs.push(`${Math.round(now())} ${this.incarnation}: ${report.message}`)
       case "failed":
         return this.#watcher.onFailure(`${this.name}: ${report.message}`)
     }

@@ -17,7 +17,8 @@ export const survives = Effect.fnUntraced(function* (
   const site = yield* openSite({ system: "gc", ...plan })
   for (const name of names) {
     const { failures, overlaps } = yield* runFault(site, faults[name])
-    assert.deepStrictEqual({ failures, overlaps }, { failures: [], overlaps: [] }, name)
+    const history = overlaps[0] === undefined ? "" : `\n${site.fleet.historyOf(overlaps[0].cart)}\n`
+    assert.deepStrictEqual({ failures, overlaps }, { failures: [], overlaps: [] }, name + history)
   }
   assert.deepStrictEqual(yield* site.fleet.close, [])
   assert.deepStrictEqual(site.fleet.problems, [])
