@@ -41,6 +41,10 @@ export const tamed = (cause: Cause.Cause<unknown>, limit?: number): Cause.Cause<
     })
   )
 
+/** Logs a line from a fiber that has to go on, even if the app's logger throws. @category logging @since 0.2.0 */
+export const logSafely = (level: "Warn" | "Error", text: string): Effect.Effect<void> =>
+  Effect.ignoreCause(Effect.logWithLevel(level)(text))
+
 /** Logs why code of the app has failed. It never fails itself, whatever the cause or the logger. @category logging @since 0.2.0 */
 export const logCause = (text: string, cause: Cause.Cause<unknown>): Effect.Effect<void> =>
   Effect.ignoreCause(Effect.suspend(() => Effect.logError(text, tamed(cause))))

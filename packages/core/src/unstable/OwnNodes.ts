@@ -8,6 +8,7 @@ import * as Effect from "effect/Effect"
 import { ClusterError, ListenFailed } from "../ClusterError.ts"
 import { handles } from "../internal/nodeHandle.ts"
 import type { LocalNode } from "../LocalNode.ts"
+import { logSafely } from "./LogLines.ts"
 
 /** What gc says about a second node. The fix depends on the API that has started it. */
 export const Advice = Context.Reference<{ readonly fix: string; readonly isIntended: boolean }>("@gc/core/Advice", {
@@ -41,7 +42,8 @@ export const remember = Effect.fnUntraced(function* (self: LocalNode): Effect.fn
   handles.get(self)?.fork(Effect.callback(() => Effect.sync(() => void own.nodes.delete(self))))
   if (earlier === undefined || isIntended || own.hasWarned || isTest()) return
   own.hasWarned = true
-  yield* Effect.logWarning(
+  yield* logSafely(
+    "Warn",
     `this process has already joined the cluster "${self.cluster}" as ${earlier.name}, and that node keeps running its handlers and schedules; ${fix}; if you want several nodes, give each a name of its own with the "node" option`
   )
 })

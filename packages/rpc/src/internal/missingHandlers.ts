@@ -1,3 +1,4 @@
+import { logSafely } from "@gc/core/unstable/LogLines"
 import * as Effect from "effect/Effect"
 import type * as Rpc from "effect/rpc/Rpc"
 import type * as RpcGroup from "effect/rpc/RpcGroup"
@@ -7,7 +8,8 @@ export const warnOfMissingHandlers = <Rpcs extends Rpc.Any>(group: RpcGroup.RpcG
   Effect.flatMap(Effect.context<never>(), ({ mapUnsafe }) => {
     const tags = [...group.requests.values()].filter(({ key }) => !mapUnsafe.has(key)).map(({ _tag }) => _tag)
     if (tags.length === 0) return Effect.void
-    return Effect.logWarning(
+    return logSafely(
+      "Warn",
       `calls to ${tags.join(", ")} will fail, because layerServer has no handlers for them; provide those with Layer.provide(group.toLayer({ … }))`
     )
   })

@@ -7,6 +7,7 @@ import { tooDeep } from "../../unstable/Nesting.ts"
 import { oneLine } from "../../unstable/Printable.ts"
 import { isDone, type MessageCodec } from "./messageCodec.ts"
 import { messageSourceOf } from "./messageSource.ts"
+import { logSafely } from "../../unstable/LogLines.ts"
 
 /** One warning is logged for this many messages that do not decode. */
 const warnEvery = 1_000
@@ -24,7 +25,7 @@ export const typedMessages = <A>(
   const skip = (from: string, cause: Cause.Cause<unknown>): Effect.Effect<void> => {
     const problem = Cause.squash(cause)
     const detail = tooDeep(problem) ?? oneLine(textOf(problem).slice(0, 500))
-    const warning = Effect.annotateLogs(Effect.ignoreCause(Effect.logWarning(skippedWarning)), {
+    const warning = Effect.annotateLogs(logSafely("Warn", skippedWarning), {
       channel: name,
       from,
       detail

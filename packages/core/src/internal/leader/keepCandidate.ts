@@ -5,6 +5,7 @@ import * as Exit from "effect/Exit"
 import type * as Scope from "effect/Scope"
 import type { OptionInvalid } from "../../ClusterError.ts"
 import { maxDelay, minDelay, nextDelay } from "../background.ts"
+import { logCause, logSafely } from "../../unstable/LogLines.ts"
 
 /** How long a candidacy has to last for the delay to start from the beginning, in milliseconds. */
 const stableAfter = 2 * maxDelay
@@ -25,7 +26,7 @@ export const keepCandidate = <A, E, R, R2>(
     const entering = Effect.onExit(enter, (exit) => {
       const isFirst = Deferred.doneUnsafe(first, exit)
       if (isFirst || Exit.isSuccess(exit) || Exit.hasInterrupts(exit)) return Effect.void
-      return Effect.logError(`cannot make this node a candidate for ${name} again`, exit.cause)
+      return logCause(`cannot make this node a candidate for ${name} again`, exit.cause)
     })
     const attempts = Effect.gen(function* () {
       for (let delay = minDelay; ; delay = nextDelay(delay)) {
@@ -34,7 +35,8 @@ export const keepCandidate = <A, E, R, R2>(
         yield* Effect.exit(Effect.scoped(Effect.flatMap(entering, work)))
         if (Exit.isFailure(yield* Effect.exit(Deferred.await(first)))) return
         if ((yield* Clock.currentTimeMillis) - startedAt >= stableAfter) delay = minDelay
-        yield* Effect.logWarning(
+        yield* logSafely(
+          "Warn",
           `this node is no longer a candidate for ${name}, so that another can take over; it becomes one again in ${delay / 1_000} s`
         )
         yield* Effect.sleep(delay)

@@ -7,6 +7,7 @@ import { isolated, logFailure, untilSuccess } from "../background.ts"
 import { show } from "../options/optionValues.ts"
 import { keepCandidate } from "./keepCandidate.ts"
 import { appMemory, type Memory, refuseLastRun } from "./lastRun.ts"
+import { checkJobName } from "./participants.ts"
 import { makeSchedule } from "./runSchedule.ts"
 import { storedRuns } from "./storedRuns.ts"
 import { yielding } from "./yielding.ts"
@@ -60,6 +61,7 @@ export const keepSchedule = <A, E, R, R2 = never>(
   store?: Effect.Effect<Store, never, R2>
 ): Effect.Effect<void, OptionInvalid, Cluster | Scope.Scope | R | R2> =>
   Effect.gen(function* () {
+    yield* checkJobName(name)
     const { lastRun, ...given } = spread(options)
     const memory = yield* memoryOf(name, lastRun, store)
     const perform = (due: Date): Effect.Effect<void, never, R> => {

@@ -2,6 +2,7 @@ import * as Effect from "effect/Effect"
 import { OptionInvalid } from "../../ClusterError.ts"
 import type { LastRun } from "../../Leader.ts"
 import { show } from "../options/optionValues.ts"
+import { logSafely } from "../../unstable/LogLines.ts"
 
 /** The time after which `lastRun` is called again, in milliseconds. It doubles, so that a slow one succeeds in the end. */
 const readTimeout = 30_000
@@ -49,6 +50,6 @@ export const readLastRun = <E, R>(
   timeout: number = readTimeout
 ): Effect.Effect<number | undefined, E | OptionInvalid, R> => {
   const text = `${memory.source} of the schedule ${name} has not returned a time within ${timeout / 1_000} s, so no run can start; calling it again`
-  const orElse = () => Effect.andThen(Effect.logWarning(text), readLastRun(name, memory, 2 * timeout))
+  const orElse = () => Effect.andThen(logSafely("Warn", text), readLastRun(name, memory, 2 * timeout))
   return Effect.timeoutOrElse(Effect.flatMap(memory.lastRun, millisOf), { duration: timeout, orElse })
 }

@@ -6,7 +6,7 @@ import type { Member } from "../../Member.ts"
 import { type JobEntry, jobPrefix, readEntry } from "../../protocol/wire/jobMetadata.ts"
 import { metadataProblem } from "../../protocol/wire/metadata.ts"
 import type { NodeHandle } from "../nodeHandle.ts"
-import { textOf } from "../../unstable/Foreign.ts"
+import { clip } from "../../unstable/Foreign.ts"
 import { show } from "../options/optionValues.ts"
 
 /** A member that participates in a job. */
@@ -18,17 +18,22 @@ export interface Participant extends JobEntry {
 /** The keys of the jobs of each node. Its metadata cannot tell: within a listener of an event, that changes only afterwards. */
 const reserved = new WeakMap<LocalNode, Set<string>>()
 
-/** Returns the metadata key of a job, and reserves it until the scope closes. Fails if the name is invalid, or if this node already runs it. */
-export const reserveKey = (name: unknown, self: LocalNode): Effect.Effect<string, OptionInvalid, Scope.Scope> => {
-  const key = jobPrefix + textOf(name)
-  const refuse = (expected: string) => Effect.fail(new OptionInvalid({ key: "name", value: show(name), expected }))
-  if (typeof name !== "string" || name === "" || metadataProblem({ [key]: "" }) !== undefined) {
-    return refuse('a string of 1 to 57 letters, digits, "_", "." or "-"')
-  }
+const refuseName = (name: unknown, expected: string): Effect.Effect<never, OptionInvalid> =>
+  Effect.fail(new OptionInvalid({ key: "name", value: show(name), expected }))
+
+/** Fails unless the name of a job fits into a metadata key. Call it before you put the name into any other text. */
+export const checkJobName = (name: unknown): Effect.Effect<void, OptionInvalid> =>
+  typeof name === "string" && name !== "" && metadataProblem({ [jobPrefix + clip(name)]: "" }) === undefined
+    ? Effect.void
+    : refuseName(name, 'a string of 1 to 57 letters, digits, "_", "." or "-"')
+
+/** Returns the metadata key of a job with a valid name, and reserves it until the scope closes. Fails if this node already runs the job. */
+export const reserveKey = (name: string, self: LocalNode): Effect.Effect<string, OptionInvalid, Scope.Scope> => {
+  const key = jobPrefix + name
   const keys = reserved.get(self) ?? new Set()
   reserved.set(self, keys)
   const reserve = Effect.suspend(() => {
-    if (keys.has(key)) return refuse("a name that no other job on this node is using")
+    if (keys.has(key)) return refuseName(name, "a name that no other job on this node is using")
     keys.add(key)
     return Effect.succeed(key)
   })

@@ -6,6 +6,7 @@ import type { Store } from "../../Leader.ts"
 import { untilSuccess } from "../background.ts"
 import { show } from "../options/optionValues.ts"
 import type { Memory } from "./lastRun.ts"
+import { logSafely } from "../../unstable/LogLines.ts"
 
 /** The time after which a write counts as failed, in milliseconds. */
 const writeTimeout = 30_000
@@ -40,7 +41,8 @@ export const storedRuns: (name: string, store: Store) => Effect.Effect<Memory, n
       if (!Number.isNaN(time)) return time
       if (text !== undefined && text !== lastCorrupt) {
         lastCorrupt = text
-        yield* Effect.logError(
+        yield* logSafely(
+          "Error",
           `the store contains ${show(text)} under "${key}", which is not an ISO time, so the schedule ${name} continues as if nothing were stored; its next successful run replaces the value`
         )
       }
@@ -60,7 +62,8 @@ export const storedRuns: (name: string, store: Store) => Effect.Effect<Memory, n
     const awaitWriter = Effect.suspend(() =>
       writer === undefined ? Effect.void : Effect.timeoutOption(Fiber.await(writer), maxWait)
     )
-    const unstored = Effect.logWarning(
+    const unstored = logSafely(
+      "Warn",
       `${failed}, because this node is stopping; unless another candidate stays up, that run will be repeated`
     )
     yield* Effect.addFinalizer(() =>

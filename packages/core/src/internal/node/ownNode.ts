@@ -4,6 +4,7 @@ import * as Scope from "effect/Scope"
 import type { Service } from "../../Cluster.ts"
 import type { ClusterError } from "../../ClusterError.ts"
 import { Advice, explainPort, remember } from "../../unstable/OwnNodes.ts"
+import { logSafely } from "../../unstable/LogLines.ts"
 
 /** The seconds that the discoveries and transports of a configuration have to close, after the node has left. */
 const closeTimeout = 5
@@ -20,7 +21,7 @@ export const ownNode = Effect.fnUntraced(function* <E, R>(
     Effect.flatMap(Effect.forkDetach(Scope.close(scope, exit), { startImmediately: true }), (closing) =>
       Effect.timeoutOrElse(Effect.interruptible(Fiber.join(closing)), {
         duration: closeTimeout * 1_000,
-        orElse: () => Effect.logWarning(abandoned)
+        orElse: () => logSafely("Warn", abandoned)
       })
     )
   )
