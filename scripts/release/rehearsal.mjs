@@ -36,7 +36,7 @@ export const rehearse = async ({ folder, registry, tools }) => {
   const workflow = parse(readFileSync(join(root, ".github", "workflows", "release.yml"), "utf8"))
   assertSettings(workflow)
   const host = await createHost({ folder, registryUrl: registry.url })
-  // The job "test" runs .ci/run, and therefore this check.
+  // The job "test" runs .ci/release, and therefore this check.
   const start = ({ passed = { test: {} }, token = "" } = {}) => {
     const environments = { npm: { env: registry.loggedOut, secrets: { NPM_TOKEN: token } } }
     return runWorkflow({ workflow, host, environments, passed })
