@@ -16,7 +16,7 @@ describe("the promise of healing", () => {
   })
 
   it.each(Object.entries(limits))("has its limit %s in the manual", (_, words) => {
-    const manual = readFileSync(new URL("../../../docs/concepts.md", import.meta.url), "utf8")
+    const manual = readFileSync(new URL("../../../docs/reference/membership.md", import.meta.url), "utf8")
     expect(manual.replaceAll(/\s+/g, " ")).toContain(words)
   })
 })

@@ -1,7 +1,11 @@
 import { join } from "@gc/node"
 import { defineWebSocketHandler } from "nitro"
 
-const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
+const cluster = await join({
+  cluster: "shop",
+  transport: { tcp: { port: 0 } },
+  discovery: { epmd: {} }
+})
 const chat = cluster.channel("chat")
 const peers = new Set()
 

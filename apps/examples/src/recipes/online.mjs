@@ -1,7 +1,13 @@
 import { join } from "@gc/node"
 
-const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
+const cluster = await join({
+  cluster: "shop",
+  transport: { tcp: { port: 0 } },
+  discovery: { epmd: {} }
+})
 const online = cluster.presence("online")
 
-online.on("change", () => console.log(online.entries.map(({ key, node }) => `${key} on ${node}`).join(", ")))
+online.on("change", () =>
+  console.log(online.entries.map(({ key, node }) => `${key} on ${node}`).join(", "))
+)
 online.publish(process.argv[2] ?? "ada")

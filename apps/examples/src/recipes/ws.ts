@@ -7,23 +7,27 @@ import { decodeEnvelope, encodeEnvelope } from "crossws/sync"
 import { Effect, Layer } from "effect"
 import { createServer } from "node:http"
 
-const program = Effect.gen(function* () {
+const ServerLive = Effect.gen(function* () {
   const channel = (yield* make).channel<string>("crossws")
   const ws = crossws({
     sync: ({ id }) => ({
-      subscribe: (deliver) => void channel.on("message", ({ message }) => deliver(decodeEnvelope(message)!.msg)),
-      publish: async (message) => void (await channel.broadcast(encodeEnvelope(id, message)))
+      subscribe: (deliver) =>
+        void channel.on("message", ({ message }) => deliver(decodeEnvelope(message)!.msg)),
+      publish: async (message) =>
+        void (await channel.broadcast(encodeEnvelope(id, message)))
     }),
-    hooks: { open: (peer) => peer.subscribe("chat"), message: (peer, message) => peer.publish("chat", message.text()) }
+    hooks: {
+      open: (peer) => peer.subscribe("chat"),
+      message: (peer, message) => peer.publish("chat", message.text())
+    }
   })
   createServer()
     .on("upgrade", (request, socket, head) => void ws.handleUpgrade(request, socket, head))
     .listen(process.env["PORT"])
-  return yield* Effect.never
-})
+}).pipe(Layer.effectDiscard)
 
 const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(
   Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
 
-Program.run(Effect.provide(program, ClusterLive))
+Program.run(Layer.launch(Layer.provide(ServerLive, ClusterLive)))

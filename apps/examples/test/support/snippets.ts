@@ -38,7 +38,7 @@ export const codeOf = (document: string, language: string): ReadonlyArray<string
   snippetsIn(language).flatMap((snippet) => (snippet.document === document ? [snippet.code] : []))
 
 /** Applies a `diff` block, in which each run of `-` lines is followed by the `+` lines that replace it. Throws if it does not apply. */
-const patched = (code: string, diff: string): string => {
+export const patched = (code: string, diff: string): string => {
   const hunks = Array.from(diff.matchAll(/^((?:-.*\n)+)((?:\+.*\n)*)/gm))
   if (hunks.length === 0) throw new Error(`the diff changes nothing:\n${diff}`)
   return hunks.reduce((text, [, removed = "", added = ""]) => {
