@@ -1,4 +1,4 @@
-/** Bundles an app that uses @gc/node with the settings from the frameworks guide, and runs it in an empty folder. */
+/** Bundles an app that uses @gc/node with the settings from the manual, and runs it in an empty folder. */
 import { mkdirSync, readFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { basename, dirname, join } from "node:path"
@@ -8,7 +8,7 @@ import { run } from "./bounded.mjs"
 
 /** The settings of the bundlers in the guide, as its readers copy them. */
 const settings = async () => {
-  const guide = readFileSync(join(root, "docs", "guides", "frameworks.md"), "utf8")
+  const guide = readFileSync(join(root, "docs", "reference", "bundlers.md"), "utf8")
   const [, code] = /^## Bundlers\n[^]*?```js\n([^]*?)```/m.exec(guide)
   return import(`data:text/javascript,${encodeURIComponent(`${code}\nexport { esbuild, webpack }`)}`)
 }

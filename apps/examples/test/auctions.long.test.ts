@@ -43,9 +43,10 @@ describe("the auction house", () => {
     }).pipe(Effect.provide(DatabaseLive))
   )
 
-  it("is quoted by its guide", () => {
+  it("is quoted by the manual", () => {
     const bare = (path: string) => readFileSync(join(root, path), "utf8").replaceAll(/^ +/gm, "")
-    const excerpts = [...bare("docs/guides/entities.md").matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
+    const pages = ["docs/recipes/entities-over-http.md", "docs/reference/entities.md"].map(bare).join("\n")
+    const excerpts = [...pages.matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
     assert.isAtLeast(excerpts.length, 4)
     for (const [, file = "", code = ""] of excerpts) assert.include(bare(file), code, file)
   })

@@ -3,7 +3,7 @@ import * as Duration from "effect/Duration"
 import { readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 
-const guide = readFileSync(new URL("../../../docs/guides/entities.md", import.meta.url), "utf8")
+const guide = readFileSync(new URL("../../../docs/reference/entities.md", import.meta.url), "utf8")
 const documented = (key: string): string =>
   new RegExp(`^\\| \`${key}\` \\| \`?(.*?)\`? \\|`, "m").exec(guide)?.[1] ?? ""
 

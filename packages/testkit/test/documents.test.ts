@@ -9,8 +9,11 @@ const examplesIn = (path: string): Array<string> =>
 describe("the tests in documented/", () => {
   const files = readdirSync(new URL("documented", import.meta.url)).map((name) => read(`documented/${name}`).trim())
 
-  it("are the examples in the testing guide", () => {
-    assert.sameMembers(examplesIn("../../../docs/guides/testing.md"), files)
+  it("are the examples on the manual's pages about testing", () => {
+    assert.sameMembers(
+      ["guides", "reference"].flatMap((part) => examplesIn(`../../../docs/${part}/testing.md`)),
+      files
+    )
   })
 
   it("include the example in the README", () => {

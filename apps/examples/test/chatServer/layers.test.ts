@@ -146,9 +146,10 @@ describe("the chat server", () => {
     })
   )
 
-  it("is quoted by its guide, which has no other code", () => {
+  it("is quoted by its guide and its recipe, which have no other code", () => {
     const read = (path: string) => readFileSync(join(root, path), "utf8").replaceAll("../../src/chat-server/", "./")
-    const blocks = [...read("docs/guides/effect-app.md").matchAll(/^```ts ?(\S*)\n(.*?)^```$/gms)]
+    const pages = ["docs/guides/effect-app.md", "docs/recipes/effect-layers.md"].map(read).join("\n")
+    const blocks = [...pages.matchAll(/^```ts ?(\S*)\n(.*?)^```$/gms)]
     assert.isAbove(blocks.length, 10)
     for (const [, file = "", code = ""] of blocks) assert.include(read(file), code, file)
   })
