@@ -39,12 +39,25 @@ export const readMetrics = () =>
     .toSorted((a, b) => Number(b.includes("/node/")) - Number(a.includes("/node/")) || (a < b ? -1 : 1))
     .flatMap(metricsIn)
 
+/**
+ * Clearer descriptions for the manual. Those in the sources can't change once they are released, because `Metric.value`
+ * finds a series by its description too.
+ */
+const reworded = {
+  gc_members: "Live members, including this node",
+  gc_members_expected: "Nodes that discovery lists, including this node. `gc_members` is lower while one is missing",
+  gc_messages_waiting: "Messages that are waiting to be sent, because the receiver hasn't read the earlier ones",
+  gc_stalled_seconds_total:
+    "Seconds for which the event loop was paused. Pauses of less than a second only count in part",
+  gc_gossip_peers: "Nodes whose beacons this node receives"
+}
+
 export const withMetrics = (page) => {
   if (argumentsOf(page, "metrics").length === 0) throw new Error("add <!-- metrics -->")
   const rows = readMetrics().map(({ description, kind, names }) => [
     names.map(code).join(", "),
     kind,
-    asSentence(description)
+    asSentence(reworded[names[0]] ?? description)
   ])
   return fill(page, { metrics: () => table(["Metric", "Type", "Description"], rows) })
 }
