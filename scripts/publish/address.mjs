@@ -1,4 +1,4 @@
-/** Finds and replaces the address of gc's repository in a text. A repository is written as `owner/name`. */
+/** Finds and replaces the address of gc's repository, and of its site, in a text. A repository is written as `owner/name`. */
 
 export const repositoryOf = ({ repository: { url } }) => {
   const [, repository] = /^git\+https:\/\/github\.com\/([\w-]+\/[\w.-]+)\.git$/.exec(url) ?? []
@@ -10,6 +10,12 @@ export const repositoryOf = ({ repository: { url } }) => {
 /** Matches the repository in a URL or in the condition of a workflow, without `.git` or the full stop of a sentence. */
 const mention = /(?<=github\.com[/:]|github\.repository == ')[\w-]+\/[\w-]+(?:\.(?!git\b)[\w-]+)*/g
 
+/** Matches the address that GitHub Pages gives to a repository's site, and captures the owner and the name. */
+const siteMention = /(?<=https:\/\/)([\w-]+)\.github\.io\/([\w-]+(?:\.[\w-]+)*)/g
+
+/** The repository as the address of its site names it. A host name has no capitals. */
+const asInSite = (repository) => repository.replace(/^[^/]+/, (owner) => owner.toLowerCase())
+
 const nameOf = (repository) => repository.split("/")[1].toLowerCase()
 
 /**
@@ -18,8 +24,17 @@ const nameOf = (repository) => repository.split("/")[1].toLowerCase()
  */
 export const strayRepositories = (text, known) => {
   const names = new Set(["gc", ...known.map(nameOf)])
-  return [...new Set(text.match(mention))].filter((found) => found !== known[0] && names.has(nameOf(found)))
+  const sites = Array.from(text.matchAll(siteMention), ([, owner, name]) => `${owner}/${name}`)
+  const others = [
+    ...(text.match(mention) ?? []).filter((found) => found !== known[0]),
+    ...sites.filter((found) => found !== asInSite(known[0]))
+  ]
+  return [...new Set(others)].filter((found) => names.has(nameOf(found)))
 }
 
 export const withRepository = (text, strays, wanted) =>
-  text.replaceAll(mention, (found) => (strays.includes(found) ? wanted : found))
+  text
+    .replaceAll(mention, (found) => (strays.includes(found) ? wanted : found))
+    .replaceAll(siteMention, (found, owner, name) =>
+      strays.includes(`${owner}/${name}`) ? asInSite(wanted).replace("/", ".github.io/") : found
+    )

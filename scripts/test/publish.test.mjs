@@ -56,13 +56,16 @@ describe("the address of the repository", () => {
       `See https://github.com/${repository}.`,
       `[Limits](https://github.com/${repository}/blob/main/docs/reference/limits.md)`,
       `if: github.repository == '${repository}'`,
+      `The site is at https://${repository.toLowerCase().replace("/", ".github.io/")}/api/.`,
+      "https://typicode.github.io/husky/",
       "https://github.com/websockets/ws and https://github.com/old/gc-discovery-example"
     ].join("\n")
 
   it.each([
     ["old/gc", ["new/gc.js"]],
     ["old/cluster.js", ["new/mesh", "old/cluster.js"]],
-    ["fork/mesh", ["new/mesh"]]
+    ["fork/mesh", ["new/mesh"]],
+    ["old/gc", ["New-Owner/gc"]]
   ])("replaces %s in every form, and leaves other repositories alone", (stray, known) => {
     const text = textWith(stray)
     expect(strayRepositories(text, known)).toEqual([stray])
