@@ -38,7 +38,6 @@ export class LinkWriter {
   readonly #direct: DirectSender | undefined
   /** Starts or resumes the fiber. Only set while none writes: a turn can write without it then. */
   #wake: (() => void) | undefined
-  /** Whether this turn writes at its end. */
   #isScheduled = false
   #hasWrittenEarly = false
   #gathered = 0
@@ -47,8 +46,8 @@ export class LinkWriter {
   #singleTurns = 0
   /** Whether there may be more frames since the source created its last batch. */
   #hasMore = false
-  /** The batch that the connection did not accept synchronously. */
-  #refused: Batch = []
+  /** The batch that precedes all others, because it was set apart or the connection did not accept it synchronously. */
+  #first: Batch = []
 
   constructor(connection: Connection, source: WriteSource) {
     this.#connection = connection
@@ -76,6 +75,26 @@ export class LinkWriter {
     if (this.#gathered < earlyBytes || this.#hasWrittenEarly) return
     this.#hasWrittenEarly = true
     this.#write()
+  }
+
+  /** Whether this turn writes at its end. */
+  get isScheduled(): boolean {
+    return this.#isScheduled
+  }
+
+  /**
+   * Gives the frames so far, and those that `add` queues, a write of their own at the end of this turn. The peer then hands them to its
+   * app before it reads what follows. Their memory must not belong to the app.
+   */
+  setApart(add: (() => void) | undefined): void {
+    const mayHaveOthers = this.#isScheduled
+    this.#singleTurns = 0
+    this.#hasWrittenEarly = true
+    add?.()
+    this.notify()
+    if (mayHaveOthers || this.#wake === undefined) return this.#write()
+    const longest = this.#direct?.room(this.#onRoomAvailable) ?? -1
+    if (longest >= 0) this.#first = this.#source.next(longest)
   }
 
   /** Writes all frames now, even if the connection has to buffer them, so that they precede the next ones. */
@@ -114,13 +133,14 @@ export class LinkWriter {
     while (!this.#source.hasEnded()) {
       const longest = this.#direct === undefined || isFlush ? Infinity : this.#direct.room(this.#onRoomAvailable)
       this.#hasMore = false
-      const batch = longest < 0 ? emptyBatch : this.#source.next(longest)
+      const batch = this.#first.length > 0 ? this.#first : longest < 0 ? emptyBatch : this.#source.next(longest)
+      this.#first = emptyBatch
       if (!isReadonlyArrayNonEmpty(batch)) {
         if (this.#hasMore) continue
         return true
       }
       if (this.#direct?.trySend(batch) !== true) {
-        this.#refused = batch
+        this.#first = batch
         break
       }
       this.#source.onAccepted()
@@ -151,12 +171,12 @@ export class LinkWriter {
   })
 
   #next(): Batch {
-    const refused = this.#refused
-    if (refused.length === 0) {
+    const first = this.#first
+    if (first.length === 0) {
       const isDirect = this.#direct !== undefined && !this.#source.hasEnded()
       return isDirect ? emptyBatch : this.#source.next(Infinity)
     }
-    this.#refused = []
-    return refused
+    this.#first = emptyBatch
+    return first
   }
 }

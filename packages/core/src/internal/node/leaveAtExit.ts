@@ -13,10 +13,10 @@ const orderlyCodes: ReadonlySet<number> = new Set([0, 129, 130, 143])
 
 const fix = "await leave() before the process exits, for example in the shutdown hook of your framework"
 
-const leavers = new Set<() => void>()
+const leavers = new Set<(isOrderly: boolean) => void>()
 
 const onExit = (code: number): void => {
-  if (orderlyCodes.has(Number(code))) for (const leave of leavers) leave()
+  for (const leave of leavers) leave(orderlyCodes.has(Number(code)))
 }
 
 const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {
@@ -26,7 +26,7 @@ const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {
   engine.abandonStep()
   for (const action of atExit.first) action()
   const abandoned = [...atExit.last].flatMap((action) => action() ?? [])
-  for (const name of links.reachableNames) links.linkTo(name)?.flush()
+  links.flush()
   if (links.waiting > 0) abandoned.push("messages that are still queued")
   if (state.phase === "running") engine.dispatch({ _tag: "Leave" })
   const untold = write()
@@ -39,9 +39,12 @@ const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {
   }
 }
 
-/** Makes a node say goodbye if its process exits in an orderly way. Returns a function that cancels that. */
+/**
+ * Makes a node say goodbye if its process exits in an orderly way. Otherwise, it only writes the messages that it was holding. Returns a
+ * function that cancels that.
+ */
 export const leaveAtExit = (engine: Engine, handle: NodeHandle): (() => void) => {
-  const leave = (): void => leaveNow(engine, handle)
+  const leave = (isOrderly: boolean): void => (isOrderly ? leaveNow(engine, handle) : engine.links.flush())
   if (leavers.add(leave).size === 1) process.on("exit", onExit)
   return () => {
     if (leavers.delete(leave) && leavers.size === 0) process.off("exit", onExit)

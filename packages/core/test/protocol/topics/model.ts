@@ -13,6 +13,7 @@ const limits: Limits = {
   highWater: 400,
   queueBytes: 1_500,
   unreadBytes: 0,
+  turnBytes: Infinity,
   muteAfter: 1,
   muteAgainAfter: 5,
   maxTopics: 2
@@ -68,7 +69,10 @@ class Model {
       later(done)
       return false
     }
-    const exchange = new Exchange({ send, later }, { ...limits, queueBytes: this.#queueBytes })
+    const exchange = new Exchange(
+      { send, later: (_node, action) => later(action), hurry: () => {} },
+      { ...limits, queueBytes: this.#queueBytes }
+    )
     const instance = Buffer.from(this.random.bytes(16)).toString("hex")
     const node: Node = { name, instance, exchange, sees: new Map(), hasSaidGoodbye: false }
     this.nodes[name] = node
