@@ -100,7 +100,7 @@ export const serveOlder = Effect.fnUntraced(function* (
     if (call === undefined) return
     if (frame._tag === "Ack") {
       call.more++
-      call.onMore?.(body)
+      call.onMore?.(new Uint8Array())
     } else {
       // The caller keeps an interrupted call until its exit arrives.
       call.answer(0, encodeDefect("interrupted"))
