@@ -4,7 +4,12 @@ import { benchRegions } from "./bench.mjs"
 import { processRegions } from "./processes.mjs"
 
 /** The pages that have such regions. */
-export const pages = ["docs/internals/performance.md", "tests/bench/README.md", "tests/processes/README.md"]
+export const pages = [
+  "docs/internals/performance.md",
+  "docs/why-gc.md",
+  "tests/bench/README.md",
+  "tests/processes/README.md"
+]
 
 /** The present content of a region. */
 export const regionOf = (page, kind, name) =>

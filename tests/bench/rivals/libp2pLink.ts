@@ -10,7 +10,6 @@ import {
   callConcurrently,
   type Client,
   type Sink,
-  elementsAtOnce,
   messagesOf,
   numbered,
   numberOf,
@@ -19,7 +18,7 @@ import {
 } from "../src/roles/sink.ts"
 
 const protocol = "/gc-bench/1.0.0"
-/** The protocol for lists. The client sends size and count in a new stream, and receives the elements. */
+/** The protocol for lists. The client sends size, count and the number to send together in a new stream, and receives the elements. */
 const lists = "/gc-bench/lists/1.0.0"
 
 const nodeOf = (listen: ReadonlyArray<string>) =>
@@ -44,8 +43,9 @@ const serve = async (sink: Sink, messages: Messages): Promise<void> => {
 const serveList = async (messages: Messages): Promise<void> => {
   const request = (await messages.read()).subarray()
   const pool = messagesOf(numberOf(request))
-  for (let left = numberOf(request, 4); left > 0; left -= elementsAtOnce) {
-    const length = Math.min(left, elementsAtOnce)
+  const together = numberOf(request, 8)
+  for (let left = numberOf(request, 4); left > 0; left -= together) {
+    const length = Math.min(left, together)
     await messages.writeV(Array.from({ length }, (_, index) => pool[index & 15] as Uint8Array))
   }
 }
@@ -95,12 +95,13 @@ const connect = async (address: string): Promise<(variant: string) => Client> =>
     },
     ping: (size, count) => timeCalls(count, () => send(size)),
     request: (size, count, concurrency) => callConcurrently(count, concurrency, () => send(size)),
-    stream: async (size, count) => {
+    stream: async (size, count, together) => {
       const stream = await node.dialProtocol(multiaddr(address), lists)
       const elements = lpStream(stream)
-      const request = new Uint8Array(8)
+      const request = new Uint8Array(12)
       request.set(numbered(4, size))
       request.set(numbered(4, count), 4)
+      request.set(numbered(4, together), 8)
       await elements.write(request)
       for (let index = 0; index < count; index++) {
         const { byteLength } = await elements.read()

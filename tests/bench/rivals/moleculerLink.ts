@@ -1,7 +1,16 @@
 /** Moleculer's TCP transporter: events one way, and actions for replies. Its packets are JSON, so messages are strings. */
 import { ServiceBroker } from "moleculer"
 import { Readable } from "node:stream"
-import { callConcurrently, type Client, type Sink, elementsAtOnce, type Pair, timeCalls } from "../src/roles/sink.ts"
+import {
+  arraysOf,
+  callConcurrently,
+  type Client,
+  type Listing,
+  type Pair,
+  readArrays,
+  type Sink,
+  timeCalls
+} from "../src/roles/sink.ts"
 
 const brokerOf = (nodeID: string, port: number, urls: ReadonlyArray<string>) =>
   new ServiceBroker({
@@ -28,13 +37,6 @@ const freePort = async (): Promise<number> => {
 
 const batch = 64
 
-function* elements(size: number, count: number) {
-  const text = "x".repeat(size)
-  for (let left = count; left > 0; left -= elementsAtOnce) {
-    yield Array.from({ length: Math.min(left, elementsAtOnce) }, () => text)
-  }
-}
-
 const listen = async (sink: Sink): Promise<string> => {
   const [own, other] = [await freePort(), await freePort()]
   const urls = [`tcp://127.0.0.1:${own}/listener`, `tcp://127.0.0.1:${other}/dialer`]
@@ -43,8 +45,8 @@ const listen = async (sink: Sink): Promise<string> => {
     name: "bench",
     actions: {
       echo: (ctx: { readonly params: { readonly text: string } }) => ctx.params.text,
-      list: (ctx: { readonly params: { readonly size: number; readonly count: number } }) =>
-        Readable.from(elements(ctx.params.size, ctx.params.count))
+      list: ({ params: { count, size, together } }: { readonly params: Listing }) =>
+        Readable.from(arraysOf(size, count, together))
     },
     events: {
       "bench.note": (ctx: { readonly params: { readonly text: string } }) =>
@@ -76,12 +78,8 @@ const connect = async (address: string): Promise<(variant: string) => Client> =>
     },
     ping: (size, count) => timeCalls(count, call("x".repeat(size))),
     request: (size, count, concurrency) => callConcurrently(count, concurrency, call("x".repeat(size))),
-    stream: async (size, count) => {
-      let received = 0
-      const list: AsyncIterable<ReadonlyArray<string>> = await broker.call("bench.list", { size, count })
-      for await (const some of list) for (const element of some) received += element.length
-      if (received !== size * count) throw new Error(`received ${received} characters instead of ${size * count}`)
-    }
+    stream: async (size, count, together) =>
+      readArrays(await broker.call("bench.list", { size, count, together }), size * count)
   }
   return () => client
 }

@@ -3,11 +3,12 @@ import { resolve } from "node:path"
 import { chosen, commandLine, WrongOption, integer } from "@gc/harness/commandLine"
 import { subjects as callers } from "./calls/subjects.ts"
 import { subjects as clusters } from "./cluster/subjects.ts"
+import { subjects as idlers } from "./idleNodes.ts"
 import type { Rate } from "./labels.ts"
 import { subjects } from "./links/subjects.ts"
 import { defaultRounds } from "./rounds.ts"
 import { sections } from "./sections.ts"
-import { subjects as adapters } from "./socketIo.ts"
+import { subjects as adapters } from "./socketIo/adapters.ts"
 import { subjects as publishers } from "./topics/subjects.ts"
 
 export interface Options {
@@ -36,7 +37,8 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
   --against DIR     alternate gc with the build of another checkout, after "npm run build" there; measure others
                     only if --contestants names them
   --contestants C   measure only these contestants
-  --nodes N         the numbers of nodes for fan-out, all-publish, formation, growth, large and large-one, from 2 to 300
+  --nodes N         the numbers of nodes for fan-out, all-publish, formation, growth, large, large-one and
+                    socket.io-many, from 2 to 300
   --rates R         the messages per second for fan-out and all-publish, up to 20000, or "max" for flat out
   --no-build        measure the last build of this checkout, without building it again
   --sizes BYTES     the sizes of messages for links, which then measures one way only
@@ -50,7 +52,7 @@ ${sections.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")
 contestants of links and memory:
 ${subjects.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
-contestants of calls:
+contestants of calls and streams:
   ${callers.map(({ name }) => name).join(", ")}
 
 contestants of topics, fan-out and all-publish (the last two measure gc-topics, redis and nats unless you name others):
@@ -59,7 +61,10 @@ ${publishers.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n
 contestants of formation, detection and growth:
   ${clusters.map(({ name }) => name).join(", ")}
 
-contestants of socket.io:
+contestants of idle:
+  ${idlers.map(({ name }) => name).join(", ")}
+
+contestants of socket.io and socket.io-many:
   ${adapters.map(({ name }) => name).join(", ")}
 
 The exit code is 0 on success, 1 if a section fails or a full run misses a required target, and 2 for a wrong option.

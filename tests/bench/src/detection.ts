@@ -1,14 +1,13 @@
 /** Forms clusters of ten processes, kills, stops and adds nodes, and measures when all others see it. */
 import { now } from "./clock.ts"
-import { chosen, type Subject, gc, isGc, libp2p, moleculer, raw } from "./cluster/subjects.ts"
+import { chosen, type Subject, gc, libp2p, moleculer, raw } from "./cluster/subjects.ts"
 import { ProcessGroup, type Process } from "./cluster/processes.ts"
-import { aloneNodes, measureIdle } from "./cluster/idle.ts"
 import { limitRemark, Samples } from "./samples.ts"
 import { formationRatios } from "./formation.ts"
 import { valueOf, ratioOf } from "./report/statistics.ts"
 import { roundsOf, schedule } from "./rounds.ts"
 import { atLeast, atMost, type Ratio, type RunContext, type RunSection, type Target } from "./section.ts"
-import { formationLabel, idleLabel, killLabel, units } from "./labels.ts"
+import { formationLabel, killLabel, units } from "./labels.ts"
 
 /** The number of nodes at each fault. */
 const size = 10
@@ -30,26 +29,12 @@ const crash: Fault = { what: killed, inject: (victim) => victim.signal("SIGKILL"
 const leave: Fault = { what: left, inject: (victim) => victim.dismiss() }
 const freeze: Fault = { what: stopped, inject: (victim) => victim.signal("SIGSTOP") }
 
-/** Measures idle nodes of the other subjects. `growth` measures those of gc. */
-const measureIdleNodes = async (group: ProcessGroup, { name }: Subject, samples: Samples): Promise<void> => {
-  for (const used of await measureIdle(group, group.processes.slice(0, aloneNodes), {
-    settleMillis: 1_500,
-    windowMillis: 4_000
-  })) {
-    samples.add(name, idleLabel(size), units.cpu, used.cpu)
-    samples.add(name, idleLabel(size), units.memory, used.memory)
-  }
-}
-
 /** Forms a cluster and injects faults. After each fault except the last one, a node joins. */
 const runFaults = (
   { progress, published, signal }: RunContext,
   subject: Subject,
-  {
-    faults,
-    isIdleMeasured,
-    samples
-  }: { readonly faults: ReadonlyArray<Fault>; readonly isIdleMeasured: boolean; readonly samples: Samples }
+  faults: ReadonlyArray<Fault>,
+  samples: Samples
 ): Promise<void> => {
   const { name } = subject
   const nodes = Array.from({ length: size - 1 + faults.length }, () => 1)
@@ -66,7 +51,6 @@ const runFaults = (
       formationTimeout
     )
     if (formed === undefined) return progress(`detection: ${name} did not form a cluster, and skips this round`)
-    if (isIdleMeasured) await measureIdleNodes(group, subject, samples)
     for (const [index, { inject, what }] of faults.entries()) {
       const [victim, ...others] = present as [Process, ...Array<Process>]
       const at = now()
@@ -102,7 +86,7 @@ const ratiosOf = (samples: Samples): ReadonlyArray<Ratio> => {
     ...compare(joined),
     ...ratioOf(of(gc, joined), of(raw, joined), {
       what: joined,
-      likeForLike: "not alike: the bare mesh has neither TLS nor membership"
+      likeForLike: "not alike: the bare mesh has no membership"
     })
   ]
 }
@@ -113,11 +97,10 @@ export const detection: RunSection = async (context) => {
   const all = chosen(context).filter(({ rival }) => !quick || !rival)
   for (const [round, subject] of schedule(all, ({ rival }) => roundsOf(context, rival ? 1 : 3))) {
     progress(`detection: ${subject.name}, round ${round}`)
-    // A bare mesh has no heartbeats, and cannot detect a stopped process. Detection is slow and varies little: one round is enough.
+    // A bare mesh ignores missing heartbeats, so it cannot detect a stopped process. Detection is slow and varies little: one round is enough.
     const isStopped = !quick && subject !== raw && (round === 1 || context.against !== undefined)
     const faults = isStopped ? [crash, leave, freeze] : [crash, leave]
-    const isIdleMeasured = !quick && round === 1 && !isGc(subject)
-    await runFaults(context, subject, { faults, isIdleMeasured, samples })
+    await runFaults(context, subject, faults, samples)
   }
   return { name: "detection", measurements: samples.measurements, ratios: ratiosOf(samples) }
 }

@@ -64,6 +64,8 @@ export const stepUnits = {
 
 export const broadcastLabel = (bytes: number): string => `broadcasts of ${bytes.toLocaleString("en-US")} B`
 
+export const serversLabel = (size: number): string => `${size} servers, one broadcast in each turn`
+
 /** The figures of broadcasts with socket.io, in the order of the report. */
 export const broadcastUnits = {
   rate: "per second",
@@ -73,6 +75,13 @@ export const broadcastUnits = {
   cpus: "CPUs in use",
   p50: "delay p50, ms",
   p99: "delay p99, ms"
+} as const
+
+/** The measurements of the section `streams`. */
+export const streamLabels = {
+  chunks: { what: "a stream of 64 B, 64 at once", unit: "elements/s" },
+  rows: { what: "a stream of 64 B, one at a time", unit: "elements/s" },
+  delayed: { what: "2,000 single rows over a delay", unit: "round trips" }
 } as const
 
 /** The kinds of traffic in the section `topics`. */

@@ -1,15 +1,17 @@
 /** The sections of the benchmark, in the order of the report. */
 import { calls } from "./calls/calls.ts"
+import { streams } from "./calls/streams.ts"
 import { detection } from "./detection.ts"
 import { formation } from "./formation.ts"
 import { growth } from "./growth.ts"
+import { idleNodes } from "./idleNodes.ts"
 import { imports } from "./imports.ts"
 import { large, largeOne } from "./large/large.ts"
 import { links } from "./links/links.ts"
 import { memory } from "./links/memory.ts"
 import { presence } from "./presence.ts"
 import type { RunSection } from "./section.ts"
-import { socketIo } from "./socketIo.ts"
+import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
 import { allPublish, fanOut } from "./topics/fanOut.ts"
 import { topics } from "./topics/topics.ts"
 
@@ -21,7 +23,8 @@ export interface NamedSection {
 
 export const sections: ReadonlyArray<NamedSection> = [
   { name: "links", about: "messages one way, round trips, and a hundred requests at a time", run: links },
-  { name: "calls", about: "calls one after another, a hundred at a time, and a stream", run: calls },
+  { name: "calls", about: "calls one after another, and a hundred at a time", run: calls },
+  { name: "streams", about: "streams in chunks and in single rows, on loopback and over a delay", run: streams },
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },
   {
     name: "fan-out",
@@ -36,6 +39,7 @@ export const sections: ReadonlyArray<NamedSection> = [
     about: "one of ten processes is killed, leaves, joins or stops, until all others see it",
     run: detection
   },
+  { name: "idle", about: "the CPU time and memory of an idle node among ten", run: idleNodes },
   {
     name: "growth",
     about: "formation from a list of all nodes, idle nodes and broadcasts, by the number of nodes",
@@ -53,5 +57,6 @@ export const sections: ReadonlyArray<NamedSection> = [
   },
   { name: "presence", about: "50 members with 2,000 entries each: memory, changes and a kill", run: presence },
   { name: "socket.io", about: "broadcasts between three servers, over gc and over Redis", run: socketIo },
+  { name: "socket.io-many", about: "one broadcast in each turn, to 10 and 30 servers", run: socketIoMany },
   { name: "import", about: "the import of @gc/core, compared with the modules of Effect that it uses", run: imports }
 ]

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest"
 import { detection } from "../src/detection.ts"
 import { formation } from "../src/formation.ts"
 import { growth } from "../src/growth.ts"
+import { idleNodes } from "../src/idleNodes.ts"
 import { imports } from "../src/imports.ts"
 import type { RunContext, Section } from "../src/section.ts"
 import { nodesLabel, units } from "../src/labels.ts"
@@ -66,6 +67,17 @@ describe("the sections about clusters", () => {
     expect(own.find(({ unit }) => unit === failedDials)?.samples[0]).toBeGreaterThanOrEqual(0)
     const mayBeZero = new Set<string>([cpu, beyondEffect, failedDials, suspected])
     expect(invalid({ ...section, measurements: own.filter(({ unit }) => !mayBeZero.has(unit)) })).toStrictEqual([])
+  })
+
+  it("measure idle nodes of @gc/node and of a bare mesh", { timeout: 120_000 }, async () => {
+    const section = await idleNodes({ ...context, subjects: ["gc-node", "raw-mesh"] })
+    expect(labelsOf(section).toSorted()).toStrictEqual([
+      "an idle node of 2: gc-node, % of a core, idle",
+      "an idle node of 2: gc-node, MiB (RSS), idle",
+      "an idle node of 2: raw-mesh, % of a core, idle",
+      "an idle node of 2: raw-mesh, MiB (RSS), idle"
+    ])
+    expect(invalid(section)).toStrictEqual([])
   })
 
   it("end all processes when the run is aborted", { timeout: 60_000 }, async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import { broadcastUnits } from "../src/labels.ts"
-import { socketIo } from "../src/socketIo.ts"
+import { socketIo } from "../src/socketIo/socketIo.ts"
 
 describe("the section about socket.io", () => {
   it("measures broadcasts between three servers", { timeout: 120_000 }, async () => {

@@ -1,4 +1,4 @@
-/** Calls: one at a time, a hundred at a time, and one that returns a stream. */
+/** Calls: one at a time, and a hundred at a time. */
 import { setTimeout } from "node:timers/promises"
 import { chosen, type Subject } from "../links/subjects.ts"
 import { LinkPair } from "../links/pair.ts"
@@ -20,8 +20,7 @@ const labels = {
   one: { what: "a call of 64 B, p50", unit: "µs" },
   many: { what: "100 calls at a time", unit: "calls/s" },
   cpu: { what: "CPU of a call, 100 at a time", unit: "µs" },
-  first: { what: "CPU of one of the first 500 calls", unit: "µs" },
-  stream: { what: "a stream of 64 B, 64 at once", unit: "elements/s" }
+  first: { what: "CPU of one of the first 500 calls", unit: "µs" }
 } as const
 
 /** The count of calls after which V8 has optimised their code, and the maximum time for them in milliseconds. */
@@ -95,13 +94,6 @@ const stepsOf = (context: RunContext, of: ReadonlyArray<Subject>, sampler: Sampl
         labels.cpu.unit,
         await cpuOfCalls(pair, subject, context.quick ? 200 : 5_000)
       )
-  },
-  {
-    what: labels.stream.what,
-    // A call of `@gc/node` has one answer.
-    of: of.filter(({ pair }) => !pair.startsWith("gc-node")),
-    measure: async (pair, subject, samples) =>
-      samples.add(subject.name, labels.stream.what, labels.stream.unit, await sampler.elements(pair, subject))
   }
 ]
 
@@ -129,11 +121,8 @@ const callRatios = (measurements: ReadonlyArray<Measurement>): ReadonlyArray<Rat
     ...ratio("cpu", "rpc-0.0.2", released),
     ...ratio("cpu", "moleculer", moleculer),
     ...ratio("cpu", "moleculer", alikeJson, undefined, "gc-node"),
-    ...ratio("stream", "effect-rpc", alike),
-    ...ratio("stream", "moleculer", moleculer),
     ...ratio("one", "libp2p", libp2p),
-    ...ratio("many", "libp2p", libp2p),
-    ...ratio("stream", "libp2p", libp2p)
+    ...ratio("many", "libp2p", libp2p)
   ]
 }
 

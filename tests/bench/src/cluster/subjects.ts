@@ -18,7 +18,10 @@ export const gc: Subject = { name: "gc", program: at("roles/gc.ts") }
 /** Whether it runs gc, of either build. */
 export const isGc = ({ program }: Subject): boolean => program === gc.program
 
-/** A mesh on `node:net` alone: each pair connects once, and authenticates with a shared secret. */
+/** The same with `@gc/node`. Only `idle` measures it. */
+export const gcNode: Subject = { name: "gc-node", program: at("roles/gcNode.ts") }
+
+/** A mesh on `node:tls` alone: each pair connects once with a pre-shared key, and sends heartbeats. */
 export const raw: Subject = { name: "raw-mesh", program: at("roles/raw.ts") }
 
 export const moleculer: Subject = {

@@ -30,7 +30,13 @@ export type Order =
       readonly count: number
       readonly concurrency: number
     }
-  | { readonly order: "stream"; readonly variant: string; readonly size: number; readonly count: number }
+  | {
+      readonly order: "stream"
+      readonly variant: string
+      readonly size: number
+      readonly count: number
+      readonly together: number
+    }
   | { readonly order: "overload"; readonly variant: string; readonly size: number; readonly count: number }
   | { readonly order: "usage" }
 

@@ -40,14 +40,18 @@ export class LinkPair {
     this.#dialer = dialer
   }
 
-  /** Starts a listening process, and one that connects to it. */
-  static async start(context: RunContext, subject: Subject): Promise<LinkPair> {
+  /** Starts a listening process, and one that connects to it. `via` may replace the address with that of a proxy. */
+  static async start(
+    context: RunContext,
+    subject: Subject,
+    via = async (address: string): Promise<string> => address
+  ): Promise<LinkPair> {
     if (subject.release !== undefined) await unpackReleased(subject.release)
     const secret = randomBytes(32).toString("hex")
     const pair = new LinkPair(start(context, subject, "listener"), start(context, subject, "dialer"))
     try {
       const { address } = await pair.listener({ order: "listen", secret })
-      await pair.dialer({ order: "connect", meeting: { address, secret } })
+      await pair.dialer({ order: "connect", meeting: { address: await via(address), secret } })
     } catch (error) {
       pair.kill()
       throw error

@@ -10,7 +10,12 @@ const aligned = ({ columns, rows }: Table): string =>
     .map((line) => `  ${line}\n`)
     .join("")
 
-export const reportText = ({ environment, machine, sections, took }: Report): string => {
+/** The results of all targets that were measured, or an empty string if there are none. */
+export const targetsText = ({ machine }: Report): string =>
+  machine.length === 0 ? "" : `targets\n${aligned(goalTable(machine))}\n`
+
+export const reportText = (report: Report): string => {
+  const { environment, sections, took } = report
   const ratios = sections
     .filter((section) => section.ratios.length > 0)
     .map(({ name, ratios }) => `${name}: ratios\n${aligned(ratioTable(ratios))}\n`)
@@ -19,9 +24,12 @@ export const reportText = ({ environment, machine, sections, took }: Report): st
   )
   const changes = changeTable(sections)
   const changed = changes.rows.length === 0 ? [] : [`this build and the old one\n${aligned(changes)}\n`]
-  const goals = machine.length === 0 ? [] : [`targets\n${aligned(goalTable(machine))}\n`]
   const times = Object.entries(took).map(([part, seconds]) => `${part} ${seconds} s`)
-  return [...changed, ...goals, ...ratios, ...measured, `${times.join(", ")}\n${environmentText(environment)}\n`].join(
-    ""
-  )
+  return [
+    ...changed,
+    targetsText(report),
+    ...ratios,
+    ...measured,
+    `${times.join(", ")}\n${environmentText(environment)}\n`
+  ].join("")
 }

@@ -79,12 +79,12 @@ const handlersOf = (pair: Pair): Handlers => ({
     await clientOf(variant).request(size, count, concurrency)
     return { startedAt, endedAt: now() }
   },
-  stream: async ({ count, size, variant }) => {
+  stream: async ({ count, size, together, variant }) => {
     begin()
     const { stream } = clientOf(variant)
     if (stream === undefined) throw new Error(`${variant} has no streams`)
     const startedAt = now()
-    await stream(size, count)
+    await stream(size, count, together)
     return { startedAt, endedAt: now() }
   },
   overload: async ({ count: messages, size, variant }) => {

@@ -4,6 +4,7 @@ import { connect as connectTls, createServer as createTlsServer } from "node:tls
 import type { Client, Sink, Pair } from "./sink.ts"
 import { FrameClient, makeSplitter, serve, type Writer } from "./frames.ts"
 import { corked, oneWriteEach, slabbed } from "./rawWriters.ts"
+import { clientOptions, serverOptions } from "./tlsOptions.ts"
 
 const writers: Record<string, (socket: Socket) => Writer> = {
   write: oneWriteEach,
@@ -75,22 +76,12 @@ export const plain: Pair = {
     client(await connected(connect({ host: "127.0.0.1", port: Number(address), ...wide }), "connect"))
 }
 
-// The TLS options of gc with the security `psk`.
-const tls = { minVersion: "TLSv1.3", ciphers: "TLS_AES_128_GCM_SHA256", ecdhCurve: "X25519:P-256" } as const
-
 /** Listens for connections with this pre-shared key, and returns the address. */
 export const listenSecured = (secret: string, onSocket: (socket: Socket) => void): Promise<string> =>
-  listening(createTlsServer({ ...tls, pskCallback: () => Buffer.from(secret, "hex") }, onSocket))
+  listening(createTlsServer(serverOptions(secret), onSocket))
 
 export const connectSecured = (address: string, secret: string): Promise<Socket> => {
-  const socket = connectTls({
-    ...tls,
-    host: "127.0.0.1",
-    port: Number(address),
-    ...wide,
-    pskCallback: () => ({ psk: Buffer.from(secret, "hex"), identity: "bench" }),
-    checkServerIdentity: () => undefined
-  })
+  const socket = connectTls({ ...clientOptions(secret), host: "127.0.0.1", port: Number(address), ...wide })
   return connected(socket, "secureConnect")
 }
 

@@ -7,12 +7,16 @@ import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import { calling } from "./calling.ts"
-import { type Client, type Sink, elementsAtOnce, messagesOf, numbered } from "./sink.ts"
+import { type Client, type Sink, messagesOf, numbered } from "./sink.ts"
 
 export const Calls = RpcGroup.make(
   Rpc.make("Push", { payload: { bytes: Schema.Uint8Array } }),
   Rpc.make("Echo", { payload: { bytes: Schema.Uint8Array }, success: Schema.Uint8Array }),
-  Rpc.make("List", { payload: { size: Schema.Int, count: Schema.Int }, success: Schema.Uint8Array, stream: true })
+  Rpc.make("List", {
+    payload: { size: Schema.Int, count: Schema.Int, together: Schema.Int },
+    success: Schema.Uint8Array,
+    stream: true
+  })
 )
 
 export const handlers = (sink: Sink) =>
@@ -20,9 +24,9 @@ export const handlers = (sink: Sink) =>
     Push: ({ bytes }) =>
       sink.mode === "unread" ? Effect.promise(() => sink.untilRead()) : Effect.sync(() => sink.count(bytes.length)),
     Echo: ({ bytes }) => Effect.succeed(bytes),
-    List: ({ count, size }) => {
+    List: ({ count, size, together }) => {
       const messages = messagesOf(size)
-      return Stream.range(1, count, elementsAtOnce).pipe(
+      return Stream.range(1, count, together).pipe(
         Stream.map((index) => messages[index & 15] as Uint8Array<ArrayBuffer>)
       )
     }
@@ -52,9 +56,9 @@ export const clientOf = (
     )
   }
   const { pings, requests } = calling((size) => Effect.suspend(() => calls.Echo({ bytes: numbered(size, next++) })))
-  const stream = Effect.fnUntraced(function* (size: number, count: number) {
+  const stream = Effect.fnUntraced(function* (size: number, count: number, together: number) {
     const received = yield* Stream.runFold(
-      calls.List({ size, count }),
+      calls.List({ size, count, together }),
       () => 0,
       (sum, element) => sum + element.length
     )
@@ -64,6 +68,6 @@ export const clientOf = (
     flood: (size, count, sent) => run(flood(size, count, sent)),
     ping: (size, count) => run(pings(size, count)),
     request: (size, count, concurrency) => run(requests(size, count, concurrency)),
-    stream: (size, count) => run(stream(size, count))
+    stream: (size, count, together) => run(stream(size, count, together))
   }
 }

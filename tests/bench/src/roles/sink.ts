@@ -10,12 +10,25 @@ export interface Client {
   readonly ping: (size: number, count: number) => Promise<Array<number>>
   /** Sends requests, `concurrency` at a time, and waits for all replies. */
   readonly request: (size: number, count: number, concurrency: number) => Promise<void>
-  /** Makes one call that returns a stream of `count` elements. Absent if the subject has no streams. */
-  readonly stream?: (size: number, count: number) => Promise<void>
+  /** Makes one call that returns a stream of `count` elements, which its handler produces `together` at a time. Absent if the subject has no streams. */
+  readonly stream?: (size: number, count: number, together: number) => Promise<void>
 }
 
-/** The number of elements of a stream that are sent together. */
-export const elementsAtOnce = 64
+/** Produces the elements of a stream as arrays of strings, for the subjects whose streams have no chunks of their own. */
+export function* arraysOf(size: number, count: number, together: number): Generator<ReadonlyArray<string>> {
+  const text = "x".repeat(size)
+  for (let left = count; left > 0; left -= together) yield Array.from({ length: Math.min(left, together) }, () => text)
+}
+
+/** Reads such a stream, and fails unless it has this many characters. */
+export const readArrays = async (arrays: AsyncIterable<ReadonlyArray<string>>, expected: number): Promise<void> => {
+  let received = 0
+  for await (const some of arrays) for (const element of some) received += element.length
+  if (received !== expected) throw new Error(`received ${received} characters instead of ${expected}`)
+}
+
+/** The parameters of a call that returns a stream. */
+export type Listing = Readonly<Record<"size" | "count" | "together", number>>
 
 /** The program of a pair of processes. It has one or several subjects, its variants. */
 export interface Pair {

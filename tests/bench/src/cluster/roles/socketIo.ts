@@ -1,58 +1,74 @@
-/** A process with a socket.io server, whose adapter is either gc's or the one for Redis. */
+/** A process with socket.io servers, whose adapter is either gc's or the one for Redis. Its first server is the one that broadcasts. */
 import { join } from "@gc/node"
 import { createAdapter } from "@gc/socket.io-adapter"
 import { createAdapter as createRedisAdapter } from "@socket.io/redis-adapter"
 import { once } from "node:events"
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
-import { setInterval, setTimeout } from "node:timers/promises"
+import { setImmediate, setInterval, setTimeout } from "node:timers/promises"
 import { createClient } from "redis"
-import { Server } from "socket.io"
+import { Server, type ServerOptions } from "socket.io"
 import { now } from "../../clock.ts"
 import { type AnswersOf, type OrderOf, profileOrders, serveOrders } from "./orders.ts"
 
-const http = createServer()
-const io = new Server(http, { maxHttpBufferSize: 1e8 })
+let io: Server
 
-/** The CPU time of the Redis server in milliseconds, if this server uses one. */
+/** The CPU time of the Redis server in milliseconds, if this process uses one. */
 let brokerCpu = async (): Promise<number> => 0
 
+/** Starts a server, and returns its port. */
+const listen = async (adapter: ServerOptions["adapter"]): Promise<number> => {
+  const http = createServer()
+  const server = new Server(http, { adapter, maxHttpBufferSize: 1e8 })
+  io ??= server
+  await once(http.listen(0, "127.0.0.1"), "listening")
+  return (http.address() as AddressInfo).port
+}
+
 const orders = {
-  /** Joins a cluster, and returns the addresses of this node. */
-  useGc: async ({ name, seeds }: { name: string; seeds: ReadonlyArray<string> }) => {
+  /** Adds a server whose node links only to its seeds. */
+  addOverGc: async ({ name, seeds }: { name: string; seeds: ReadonlyArray<string> }) => {
     const cluster = await join(
       {
         cluster: "bench",
         node: `${name}@127.0.0.1`,
         cookie: `hex:${"67".repeat(32)}`,
         transport: { tcp: { host: "127.0.0.1", port: 0 } },
-        discovery: { static: { nodes: seeds } }
+        discovery: { static: { nodes: seeds } },
+        peerExchange: false
       },
-      { environment: false, settle: 0 }
+      { environment: false, settle: 0, signals: false }
     )
-    io.adapter(createAdapter(cluster))
-    return cluster.self.addresses
+    return { addresses: cluster.self.addresses, port: await listen(createAdapter(cluster)) }
   },
-  useRedis: async ({ url }: { url: string }) => {
-    const publisher = createClient({ url })
+  /** Adds a server, and returns its port. With a certificate, it connects to Redis over TLS. */
+  addOverRedis: async ({ certificate, port }: { certificate: string | undefined; port: number }) => {
+    const address = { host: "127.0.0.1", port }
+    const publisher = createClient({
+      socket: certificate === undefined ? address : { ...address, tls: true, ca: certificate },
+      // By default, the client keeps a deadline for each command. gc has none for a broadcast.
+      commandOptions: { timeout: 0 }
+    })
     const subscriber = publisher.duplicate()
     await Promise.all([publisher.connect(), subscriber.connect()])
-    io.adapter(createRedisAdapter(publisher, subscriber))
     brokerCpu = async () => {
       const times = (await publisher.info("cpu")).matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)
       return [...times].reduce((total, [, seconds]) => total + 1_000 * Number(seconds), 0)
     }
+    return listen(createRedisAdapter(publisher, subscriber))
+  },
+  /** Waits until the adapter knows this many servers. */
+  awaitServers: async ({ servers }: { servers: number }) => {
+    while ((await io.of("/").adapter.serverCount()) !== servers) await setTimeout(20)
     return true
   },
-  /** Waits until the adapter knows this many servers, then listens and returns the port. */
-  listen: async ({ servers }: { servers: number }) => {
-    while ((await io.of("/").adapter.serverCount()) !== servers) await setTimeout(20)
-    await once(http.listen(0, "127.0.0.1"), "listening")
-    return (http.address() as AddressInfo).port
-  },
-  burst: async ({ count, size }: { count: number; size: number }) => {
+  /** Broadcasts `perTurn` times in each turn of the event loop. */
+  burst: async ({ count, perTurn, size }: { count: number; perTurn: number; size: number }) => {
     const text = "x".repeat(size)
-    for (let sent = 0; sent < count; sent++) io.emit("b", text)
+    for (let sent = 1; sent <= count; sent++) {
+      io.emit("b", text)
+      if (sent % perTurn === 0) await setImmediate()
+    }
     return true
   },
   /** Broadcasts every 5 ms, with the time of each broadcast. */

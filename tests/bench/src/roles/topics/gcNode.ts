@@ -23,7 +23,7 @@ const publisherOf = (cluster: Cluster, rooms: Topics<Message>): Publisher => ({
   }
 })
 
-export const topicsWith = (options: TopicsOptions<Message>): Client => {
+export const topicsWith = (options: TopicsOptions<Message, Message>): Client => {
   const subscribe = async (cluster: Cluster, onMessage: (message: Message) => void): Promise<Publisher> => {
     const rooms = cluster.topics("rooms", options)
     const subscription = await rooms.subscribe(topic)
