@@ -1,17 +1,10 @@
-import { defaultBackoff, initial, type MemberEvent, type Output, presets } from "@gc/core/protocol"
+import { defaultNodeOptions, initial, type MemberEvent, type Output } from "@gc/core/protocol"
 import { describe, expect, it } from "vitest"
 import { Invariants } from "../src/invariants.ts"
 
 const state = initial({
   self: { cluster: "c", name: "a@h", instance: "0".repeat(32), generation: 1, addresses: [], capabilities: 0n },
-  options: {
-    figures: presets.lan,
-    reconnect: defaultBackoff,
-    refreshInterval: 5_000,
-    onRemoved: "keep",
-    peerExchange: true,
-    maxMembers: 10
-  },
+  options: defaultNodeOptions,
   seed: 1,
   now: 0
 })

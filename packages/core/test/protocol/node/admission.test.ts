@@ -30,12 +30,12 @@ describe("an authentic peer", () => {
     expect(node.state.current.size).toBe(0)
   })
 
-  it("is refused with self_connect on both sides if it is this node itself", () => {
+  it("is refused with self_connect if it is this node itself", () => {
     const node = new Bench({ name: "a@host" })
     expect(node.authenticate(peer("a@host")).decision).toBe(codes.self_connect)
   })
 
-  it("is refused with another cluster, an invalid name, or a generation of the day after tomorrow", () => {
+  it("is refused if it has another cluster, an invalid name, or a generation two days ahead", () => {
     const node = new Bench()
     expect(node.authenticate(peer("a@host", { cluster: "other" })).decision).toBe(codes.cluster_mismatch)
     expect(node.authenticate(peer("no name")).decision).toBe(codes.malformed)
@@ -70,13 +70,13 @@ describe("an authentic peer", () => {
     expect(conflicts()).toEqual([])
   })
 
-  it("is refused if handshakes in progress fill the maximum of members", () => {
+  it("is refused if handshakes in progress already fill maxMembers", () => {
     const node = new Bench({ maxMembers: 2 })
     const decisions = ["a@host", "b@host", "c@host", "d@host"].map((name) => node.authenticate(peer(name)).decision)
     expect(decisions).toEqual([0, 0, codes.too_many_peers, codes.too_many_peers])
   })
 
-  it("is refused for 30 s beyond the maximum of members, unless it is a known one", () => {
+  it("is told to retry in 30 s once maxMembers is reached, unless it is already a member", () => {
     const node = new Bench({ maxMembers: 2 })
     const a = node.accept(peer("a@host"))
     node.accept(peer("b@host"))
@@ -86,8 +86,8 @@ describe("an authentic peer", () => {
   })
 })
 
-describe("incarnations of one name", () => {
-  it("publish Down(restarted) and then Up after a restart, each once", () => {
+describe("two incarnations of one name", () => {
+  it("cause one Down(restarted) and then one Up when the newer one connects", () => {
     const node = new Bench()
     const old = node.accept(peer("a@host"))
     node.close(old)
@@ -97,7 +97,7 @@ describe("incarnations of one name", () => {
     expect(node.state.members.get("a@host")?.instance).toBe(peer("a@host", { life: 2 }).instance)
   })
 
-  it("wait while the old link answers a ping, and replace it if it is silent", () => {
+  it("cause a ping on the old link, and the newer one is accepted once that goes unanswered", () => {
     const node = new Bench()
     const old = node.accept(peer("a@host"))
     node.sent(old)
@@ -111,7 +111,7 @@ describe("incarnations of one name", () => {
     expect(node.events()).toEqual(["Down(restarted) a@host", "Up a@host"])
   })
 
-  it("conflict if the first one answers the ping: it stays, and NameConflict is published", () => {
+  it("cause NameConflict if the older one answers the ping, and the older one stays", () => {
     const node = new Bench()
     const old = node.accept(peer("a@host"))
     node.authenticate(peer("a@host", { life: 2 }))
@@ -127,7 +127,7 @@ describe("incarnations of one name", () => {
     expect(node.stateOf("a@host")).toBe("alive")
   })
 
-  it("cause one NameConflict for each pair of other nodes", () => {
+  it("cause only one NameConflict for each pair, however often the newer one dials", () => {
     const node = new Bench()
     const old = node.accept(peer("a@host"))
     node.events()
@@ -145,14 +145,57 @@ describe("incarnations of one name", () => {
     expect(contend(2)).toEqual([])
   })
 
-  it("receive the known generation if theirs is older", () => {
+  it("cause a stale_incarnation refusal with the known generation when the older one dials", () => {
     const node = new Bench()
     node.accept(peer("a@host", { life: 5 }))
     const stale = node.authenticate(peer("a@host", { life: 3 }))
     expect(stale).toMatchObject({ decision: codes.stale_incarnation, knownGeneration: start - 100_000 + 5 })
   })
 
-  it("take the known generation plus one after a clock was set back, and dial at once", () => {
+  it("are not assumed if the same instance returns with a higher generation, which causes no event", () => {
+    const node = new Bench()
+    const link = node.accept(peer("a@host"))
+    node.events()
+    node.close(link)
+    node.accept(peer("a@host", { generation: start - 50 }))
+    expect(node.events()).toEqual([])
+    expect(node.state.members.get("a@host")?.generation).toBe(start - 50)
+  })
+
+  it("are told apart after LEAVE: the one that left is refused, and the newer one joins", () => {
+    const node = new Bench()
+    const link = node.accept(peer("a@host"))
+    node.frame(link, { _tag: "Leave", generation: 1 })
+    expect(node.events()).toEqual(["Up a@host", "Left a@host"])
+    expect(node.authenticate(peer("a@host")).decision).toBe(codes.stale_incarnation)
+    node.accept(peer("a@host", { life: 2 }))
+    expect(node.events()).toEqual(["Up a@host"])
+  })
+
+  it("are not assumed if the same instance returns after Down, which only causes Up", () => {
+    const node = new Bench({ reconnect: "never" })
+    const link = node.accept(peer("a@host"))
+    node.close(link)
+    node.pass(1_000)
+    expect(node.events()).toEqual(["Up a@host", "Down(closed) a@host"])
+    node.accept(peer("a@host"))
+    expect(node.events()).toEqual(["Up a@host"])
+  })
+
+  it("cause no event if the older one finishes its handshake after the newer one has joined", () => {
+    const node = new Bench()
+    const slow = node.authenticate(peer("a@host", { life: 1 }))
+    node.accept(peer("a@host", { life: 2 }))
+    node.events()
+    node.feed({ _tag: "Ready", link: slow.link, decision: accepted, knownGeneration: 0 })
+    expect(node.sent(slow.link)).toEqual([{ _tag: "Goaway", reason: "replaced" }])
+    expect(node.events()).toEqual([])
+    expect(node.state.members.get("a@host")?.instance).toBe(peer("a@host", { life: 2 }).instance)
+  })
+})
+
+describe("a node that is refused as a stale incarnation", () => {
+  it("raises its generation above the known one, and dials again immediately", () => {
     const node = new Bench({ generation: 1_000 })
     node.lookup([{ address: "tcp://a:1" }])
     node.pass(50)
@@ -162,7 +205,7 @@ describe("incarnations of one name", () => {
     expect(node.take("Dial")).toMatchObject([{ address: "tcp://a:1", name: "a@host" }])
   })
 
-  it("raise their generation again for peers that know a later one, a few times at most", () => {
+  it("raises its generation at most eight times", () => {
     const node = new Bench({ generation: 1_000 })
     node.lookup([{ address: "tcp://a:1" }])
     node.pass(50)
@@ -177,7 +220,7 @@ describe("incarnations of one name", () => {
     expect(node.state.self.generation).toBe(5_081)
   })
 
-  it("never take a generation that peers would refuse", () => {
+  it("never raises its generation so far ahead that peers would refuse it", () => {
     const node = new Bench({ generation: 1_000 })
     node.lookup([{ address: "tcp://a:1" }])
     node.pass(50)
@@ -187,7 +230,7 @@ describe("incarnations of one name", () => {
     expect(node.state.self.generation).toBe(1_000)
   })
 
-  it("do not raise their generation during a name conflict, and try again after it", () => {
+  it("doesn't raise its generation until 10 s after a name conflict", () => {
     const node = new Bench({ generation: 1_000 })
     node.lookup([{ address: "tcp://a:1" }])
     node.pass(50)
@@ -202,58 +245,17 @@ describe("incarnations of one name", () => {
     expect(node.state.self.generation).toBe(5_001)
   })
 
-  it("raise their generation if the peer that dialed them knows a newer one", () => {
+  it("also raises its generation if the refusal arrives in READY", () => {
     const node = new Bench({ generation: 1_000 })
     const { link } = node.authenticate(peer("a@host"))
     node.feed({ _tag: "Ready", link, decision: codes.stale_incarnation, knownGeneration: 7_000 })
     expect(node.state.self.generation).toBe(7_001)
     expect(node.state.links.size).toBe(0)
   })
-
-  it("stay the same with a higher generation, without an event", () => {
-    const node = new Bench()
-    const link = node.accept(peer("a@host"))
-    node.events()
-    node.close(link)
-    node.accept(peer("a@host", { generation: start - 50 }))
-    expect(node.events()).toEqual([])
-    expect(node.state.members.get("a@host")?.generation).toBe(start - 50)
-  })
-
-  it("do not return with the generation that has left, but the next incarnation does", () => {
-    const node = new Bench()
-    const link = node.accept(peer("a@host"))
-    node.frame(link, { _tag: "Leave", generation: 1 })
-    expect(node.events()).toEqual(["Up a@host", "Left a@host"])
-    expect(node.authenticate(peer("a@host")).decision).toBe(codes.stale_incarnation)
-    node.accept(peer("a@host", { life: 2 }))
-    expect(node.events()).toEqual(["Up a@host"])
-  })
-
-  it("return after Down with a new handshake", () => {
-    const node = new Bench({ reconnect: "never" })
-    const link = node.accept(peer("a@host"))
-    node.close(link)
-    node.pass(1_000)
-    expect(node.events()).toEqual(["Up a@host", "Down(closed) a@host"])
-    node.accept(peer("a@host"))
-    expect(node.events()).toEqual(["Up a@host"])
-  })
-
-  it("end their handshake without an event if a newer one has joined meanwhile", () => {
-    const node = new Bench()
-    const slow = node.authenticate(peer("a@host", { life: 1 }))
-    node.accept(peer("a@host", { life: 2 }))
-    node.events()
-    node.feed({ _tag: "Ready", link: slow.link, decision: accepted, knownGeneration: 0 })
-    expect(node.sent(slow.link)).toEqual([{ _tag: "Goaway", reason: "replaced" }])
-    expect(node.events()).toEqual([])
-    expect(node.state.members.get("a@host")?.instance).toBe(peer("a@host", { life: 2 }).instance)
-  })
 })
 
 describe("two links to one incarnation", () => {
-  it("keep the later attempt of the same side; the replaced link is only read", () => {
+  it("are resolved in favour of the later attempt if one side dialed both, without an event", () => {
     const node = new Bench()
     const old = node.accept(peer("a@host", { attempt: 1 }))
     const next = node.authenticate(peer("a@host", { attempt: 2 }))
@@ -269,7 +271,7 @@ describe("two links to one incarnation", () => {
     expect(node.stateOf("a@host")).toBe("alive")
   })
 
-  it("refuse an earlier attempt with already_connected, ping the current link, and close it if it is dead", () => {
+  it("are avoided by refusing an earlier attempt, and the current link is closed if it fails its ping", () => {
     const node = new Bench()
     const used = node.accept(peer("a@host", { attempt: 5 }))
     node.sent(used)
@@ -279,7 +281,7 @@ describe("two links to one incarnation", () => {
     expect(node.take("Close")).toContainEqual({ _tag: "Close", link: used })
   })
 
-  it("keep the current link if any frame answers the ping", () => {
+  it("leave the current link in use if any frame arrives in answer to its ping", () => {
     const node = new Bench()
     const used = node.accept(peer("a@host", { attempt: 5 }))
     node.authenticate(peer("a@host", { attempt: 4 }))

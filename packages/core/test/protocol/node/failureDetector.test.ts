@@ -43,8 +43,8 @@ describe("heartbeats", () => {
   })
 })
 
-describe("silence", () => {
-  it("of S publishes Suspected, and of D without a witness Down(timeout)", () => {
+describe("a member's silence", () => {
+  it("causes Suspected after suspectAfter, and Down(timeout) after downAfter if there is no witness", () => {
     const node = new Bench()
     node.accept(peer("a@host"))
     node.pass(2_900)
@@ -78,7 +78,7 @@ describe("silence", () => {
     expect(node.events()).toEqual(["Up z@host", "Suspected z@host", "Recovered z@host"])
   })
 
-  it("causes a ping on a link that is kept in favour of the new one, and closes it if it is dead", () => {
+  it("closes a dead link by a ping when that link is preferred to the newly dialed one", () => {
     const node = new Bench()
     const stuck = node.accept(peer("a@host"))
     node.take("Dial")
@@ -93,7 +93,7 @@ describe("silence", () => {
 })
 
 describe("witnesses", () => {
-  it("are min(5, N − 2) alive members, queried when a member is suspected and every second after that", () => {
+  it("are up to five other alive members, queried when a member is suspected and then every second", () => {
     for (const [count, expected] of [
       [0, 0],
       [1, 1],
@@ -107,26 +107,26 @@ describe("witnesses", () => {
     }
   })
 
-  it("that received something within S make the member Unreachable instead of Down", () => {
+  it("make a member Unreachable instead of Down if they have heard it within suspectAfter", () => {
     const bench = withWitnesses(4)
     witness(bench, 30_000, { verdict: "heard", ageMs: 200 })
     expect(bench.node.events()).toEqual(["Suspected x@host", "Unreachable x@host"])
   })
 
-  it("are queried once more shortly before D, so that their latest verdicts count", () => {
+  it("are queried once more shortly before downAfter, so that their latest verdicts count", () => {
     const bench = withWitnesses(4)
     witness(bench, 5_250, undefined)
     witness(bench, 3_000, { verdict: "heard", ageMs: 0 })
     expect(bench.node.events()).toEqual(["Suspected x@host", "Unreachable x@host"])
   })
 
-  it("with verdicts older than S change nothing", () => {
+  it("don't prevent Down if they last heard the member more than suspectAfter ago", () => {
     const bench = withWitnesses(4)
     witness(bench, 7_000, { verdict: "heard", ageMs: 3_500 })
     expect(bench.node.events()).toEqual(["Suspected x@host", "Down(timeout) x@host"])
   })
 
-  it("let an unreachable member go down if they have not vouched for it for D", () => {
+  it("let an unreachable member go down once they have not vouched for it for downAfter", () => {
     const bench = withWitnesses(4)
     witness(bench, 10_000, { verdict: "heard", ageMs: 0 })
     bench.node.events()
@@ -144,13 +144,13 @@ describe("witnesses", () => {
     expect(bench.node.events()).toEqual(["Recovered x@host"])
   })
 
-  it("cannot make a linked member leave", () => {
+  it("cannot cause Left for a member that still has a link", () => {
     const bench = withWitnesses(4)
     witness(bench, 3_500, { verdict: "left", ageMs: 0 })
     expect(bench.node.events()).toEqual(["Suspected x@host"])
   })
 
-  it("make a member leave whose link is lost", () => {
+  it("cause Left with the verdict left if the member's link is lost", () => {
     const bench = withWitnesses(4)
     bench.node.close(bench.link)
     bench.node.answerDials("failed")
@@ -158,7 +158,7 @@ describe("witnesses", () => {
     expect(bench.node.events()).toEqual(["Left x@host"])
   })
 
-  it("that found the member closed decide an unclear redial", () => {
+  it("cause Down(closed) with the verdict closed if this node's own redial got no answer", () => {
     const bench = withWitnesses(4)
     bench.node.close(bench.link)
     bench.node.answerDials("failed")
@@ -189,7 +189,7 @@ describe("witnesses", () => {
     expect(ask("heard@host")).toMatchObject({ verdict: "unknown" })
   })
 
-  it("that were not queried are ignored", () => {
+  it("are ignored if they answer a query that was never sent", () => {
     const bench = withWitnesses(4)
     witness(bench, 3_250, undefined)
     for (let nonce = 100; nonce < 200; nonce++) {

@@ -9,7 +9,7 @@ interface Others {
   readonly answer?: { readonly verdict: Verdict; readonly ageMs: number }
   /** Whether one of them asks about `x@host` too. */
   readonly asks?: boolean
-  /** The intervals between the heartbeats of the first two, in steps of 250 ms. Those above 5 make them late. */
+  /** The intervals between the heartbeats of the first two, in steps of 250 ms. More than 5 steps count as a late answer. */
   readonly gaps?: readonly [number, number]
   readonly areSilent?: boolean
 }
@@ -62,7 +62,7 @@ describe("a silent member whose line is full", () => {
     expect(pass(250, {}, true).events).toEqual(["Recovered"])
   })
 
-  it("counts as late if it answers after another node has missed it", () => {
+  it("counts as having answered late if its byte arrives after another node has asked about it", () => {
     const { ask, link, node, pass } = setUp()
     pass(250)
     ask()
@@ -70,14 +70,14 @@ describe("a silent member whose line is full", () => {
     expect(pass(30_000, vouching)).toMatchObject(kept)
   })
 
-  it("is unreachable within 11 D", () => {
+  it("becomes unreachable after at most 11 times downAfter", () => {
     const { answerLate, pass } = setUp()
     answerLate()
     expect(pass(59_000, vouching)).toMatchObject(kept)
     expect(pass(7_000, vouching).events).toEqual(["Unreachable"])
   })
 
-  it("is dialled when the witnesses stop hearing it, and is down D after they last did", () => {
+  it("is dialled when the witnesses stop hearing it, and is down one downAfter after they last did", () => {
     const { answerLate, pass } = setUp()
     answerLate()
     pass(20_000, vouching)
@@ -85,7 +85,7 @@ describe("a silent member whose line is full", () => {
     expect(pass(1_500, { asks: true }).events).toEqual(["Down(timeout)"])
   })
 
-  it("gains no time from an answer that has waited in a queue", () => {
+  it("gains no time from a witness's answer that was delayed on its way", () => {
     const { answerLate, node, pass, witnesses } = setUp()
     answerLate()
     pass(2_750, { asks: true })
@@ -113,19 +113,19 @@ describe("a silent member whose line is full", () => {
 })
 
 describe("a silent member without signs of a full line", () => {
-  it("is dialled after S if it has never answered late, as when a firewall forgets its connections", () => {
+  it("is dialled after suspectAfter if it has never answered late, as when a firewall forgets its connections", () => {
     const { pass } = setUp()
     expect(pass(3_000, vouching).dials).toBe(1)
     expect(pass(3_000, vouching).events).toEqual(["Unreachable"])
   })
 
-  it("is unreachable after D if no other node misses it", () => {
+  it("is unreachable after downAfter if no other node asks about it", () => {
     const { answerLate, pass } = setUp()
     answerLate()
     expect(pass(6_000, { ...vouching, asks: false })).toMatchObject(givenUp)
   })
 
-  it("is unreachable after D if its late answer was long ago", () => {
+  it("is unreachable after downAfter if its late answer was long ago", () => {
     const { answerLate, pass } = setUp()
     answerLate()
     pass(60_000, {}, true)
@@ -134,17 +134,17 @@ describe("a silent member without signs of a full line", () => {
 })
 
 describe("a node whose own line is full", () => {
-  it("keeps a silent link without a dial, and queries witnesses once in D", () => {
+  it("keeps a silent link without a dial, and queries witnesses only once in each downAfter", () => {
     expect(setUp().pass(30_000, late)).toEqual({ ...kept, queries: 3 * 5 })
   })
 
-  it("gives the member up within 11 D", () => {
+  it("declares a silent member down after at most 11 times downAfter", () => {
     const { pass } = setUp()
     expect(pass(59_000, late)).toMatchObject(kept)
     expect(pass(7_000, late).events).toEqual(["Down(timeout)"])
   })
 
-  it("declares the member down after D if another node misses it too", () => {
+  it("declares a silent member down after downAfter if another node asks about it too", () => {
     const { pass } = setUp()
     pass(2_750, late)
     expect(pass(3_250, { ...late, asks: true })).toMatchObject(down)
@@ -162,7 +162,7 @@ describe("a node whose own line is full", () => {
     expect(pass(4_250, { areSilent: true }).dials).toBe(1)
   })
 
-  it("dials the member although others are back, once it has heard nobody for S", () => {
+  it("dials a silent member once it has heard nobody for suspectAfter, even if the others are back", () => {
     const { pass } = setUp()
     pass(10_000, late)
     pass(3_000, { areSilent: true })

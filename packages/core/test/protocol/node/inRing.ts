@@ -7,7 +7,7 @@ export interface Neighbour {
   readonly link: number
 }
 
-/** Neighbours in the order of the ring, with `before` of them before the node itself. */
+/** A node with linked members in the order of the ring: `before` of them come before the node, and `after` after it. */
 export const inRing = (before: number, after: number, able: bigint = capabilities.ring) => {
   const node = new Bench({ capabilities: capabilities.ring })
   const own = BigInt(`0x${node.state.self.instance}`)

@@ -16,7 +16,7 @@ describe("a listed peer whose turn it is to dial", () => {
   it.each([
     [5_001, [addressOf(second)]],
     [5_000, []]
-  ])("after a first WELCOME from a node that is %i ms older, is dialed immediately at %j", (age, addresses) => {
+  ])("is dialed immediately only if the first WELCOME is from a node over 5 s older (%i ms: %j)", (age, addresses) => {
     const { dial, node } = listing()
     node.welcome(dial, peer(first, { generation: start - age }))
     expect(dialed(node)).toEqual(addresses)

@@ -35,11 +35,11 @@ const answerFor = (node: Bench, seconds: number, names: ReadonlyArray<string>): 
 const logged = (node: Bench) => node.take("Log").map(({ fields, reason }) => ({ reason, ...fields }))
 
 describe("a listed address at which a node answers", () => {
-  it("is not checked if that node advertises it", () => {
+  it("is not checked for a load balancer if that node advertises it", () => {
     expect(answerFor(linkedThrough(addressOf("a@host")).node, 120, ["a@host"])).toBe(0)
   })
 
-  it("is otherwise checked eight times, as behind NAT, without a log line or a change of the link", () => {
+  it("is checked eight times if that node doesn't advertise it, without a log line or a change of the link", () => {
     const { link, node } = linkedThrough()
     expect(answerFor(node, 600, ["a@host"])).toBe(8)
     expect([logged(node), node.events(), node.state.current.get("a@host")?.id]).toEqual([[], ["Up a@host"], link])
@@ -54,7 +54,7 @@ describe("a listed address at which a node answers", () => {
     expect(node.take("Dial").filter(({ name }) => name !== undefined)).toEqual([])
   })
 
-  it("is checked four to six times a minute for as long as nodes answer that are no members", () => {
+  it("is checked four to six times a minute for as long as non-members answer there", () => {
     const checks = answerFor(linkedThrough().node, 600, ["b@host", "a@host"])
     expect(checks).toBeGreaterThanOrEqual(40)
     // The intervals vary, so that nodes don't stay in step with a round-robin load balancer.
@@ -107,7 +107,7 @@ describe("a listed address at which a node answers", () => {
   })
 })
 
-describe("a node that answers a check and is no member", () => {
+describe("a non-member that answers a check for a load balancer", () => {
   it("is dialed at its own address", () => {
     const { node } = linkedThrough()
     answerFor(node, 3, ["b@host"])
@@ -151,14 +151,14 @@ describe("a node without members that has reached itself", () => {
     expect(checks.filter((count) => count > 0)).toEqual([2, 2, 2])
   })
 
-  it("takes the first other node that answers for the listed peer, and dials it", () => {
+  it("treats the first other node that answers as the listed peer, and dials it", () => {
     const node = reachedItselfAt(balancer)
     answerFor(node, 3, ["b@host"])
     expect(node.take("Dial")).toMatchObject([{ name: "b@host", address: addressOf("b@host") }])
     expect(node.state.targets.get("b@host")?.listed).toBe(true)
   })
 
-  it("does not check one that it advertises", () => {
+  it("does not check an address that it advertises", () => {
     expect(answerFor(reachedItselfAt(addressOf(self)), 300, [self])).toBe(0)
   })
 })

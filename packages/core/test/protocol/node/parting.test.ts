@@ -92,7 +92,7 @@ describe("a peer that leaves", () => {
 })
 
 describe("disconnect", () => {
-  it("ends the link on both sides, and prevents dials until the program requests one", () => {
+  it("ends the link on both sides, and prevents dials until the app requests one", () => {
     const node = new Bench()
     node.lookup([{ address: addressOf("a@host") }])
     const link = node.accept(peer("a@host"))
@@ -108,7 +108,7 @@ describe("disconnect", () => {
     expect(node.take("Dial")).toHaveLength(1)
   })
 
-  it("by the peer publishes Down(disconnected) here, too, and prevents redials", () => {
+  it("publishes Down(disconnected) and prevents redials here too if the peer has called it", () => {
     const node = new Bench()
     node.lookup([{ address: addressOf("z@host") }])
     const link = node.accept(peer("z@host"))
@@ -130,7 +130,7 @@ describe("disconnect", () => {
     expect(node.state.current.size).toBe(0)
   })
 
-  it("from a name without a member has no effect", () => {
+  it("has no effect for a name that is not a member", () => {
     const node = new Bench()
     expect(node.feed({ _tag: "Disconnect", name: "a@host" })).toEqual([])
   })
@@ -147,7 +147,7 @@ describe("connect", () => {
     expect(node.take("Connected")).toEqual([{ _tag: "Connected", request: 5, name: "a@host" }])
   })
 
-  it("returns at once for a member", () => {
+  it("returns immediately for a member", () => {
     const node = new Bench()
     node.accept(peer("a@host"))
     node.feed({ _tag: "Connect", request: 5, peer: { address: addressOf("a@host") } })
@@ -216,7 +216,7 @@ describe("metadata", () => {
     expect(node.events()).toEqual([])
   })
 
-  it("is sent at once on a fresh link, which may carry messages, and not on a retired one", () => {
+  it("is sent immediately on a fresh link, which may carry messages, and not on a retired one", () => {
     const node = new Bench()
     const retired = node.accept(peer("a@host", { attempt: 1 }))
     node.accept(peer("a@host", { attempt: 2 }))

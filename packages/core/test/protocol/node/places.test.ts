@@ -3,13 +3,12 @@ import { codes } from "../../../src/protocol/handshake/decisions.ts"
 import { capabilities } from "../../../src/protocol/wire/identity.ts"
 import type { PeerEntry } from "../../../src/protocol/wire/linkFrames.ts"
 import { addressOf, Bench, peer } from "./bench.ts"
+import { dialed } from "./steps.ts"
 
 const places = (...hosts: ReadonlyArray<string>) => hosts.map((host) => `tcp://${host}:1`)
 
 const listed = (node: Bench, name: string, ...addresses: ReadonlyArray<string>) =>
   node.lookup(addresses.map((address) => ({ name, address })))
-
-const dialed = (node: Bench) => node.take("Dial").map(({ address }) => address)
 
 const entry = (name: string, addresses: ReadonlyArray<string>): PeerEntry => {
   const { generation, instance } = peer(name)
@@ -17,7 +16,7 @@ const entry = (name: string, addresses: ReadonlyArray<string>): PeerEntry => {
 }
 
 describe("a round of dials", () => {
-  it("continues 250 ms after an address that does not answer, and at once after a failure", () => {
+  it("continues 250 ms after an address that does not answer, and immediately after a failure", () => {
     const node = new Bench()
     listed(node, "z@host", ...places("a", "b", "c"))
     const [first] = node.take("Dial")
@@ -146,7 +145,7 @@ describe("the addresses of a member", () => {
     expect(node.state.candidates.has("z@host")).toBe(true)
   })
 
-  it("get at most 16 more from reports of neighbours, which never replace them", () => {
+  it("are extended by at most 16 from the reports of neighbours, which never replace them", () => {
     const node = new Bench()
     const [a, b] = [node.accept(peer("a@host")), node.accept(peer("b@host"))]
     for (let round = 0; round < 10; round++) {
@@ -162,7 +161,7 @@ describe("the addresses of a member", () => {
     expect(node.take("Dial").filter(({ name }) => name === "b@host")).toEqual([])
   })
 
-  it("get more from a discovery source, but a lost link is redialed at its own address", () => {
+  it("are not replaced by a discovery source, and a lost link is redialed at the advertised one", () => {
     const node = new Bench()
     const a = node.accept(peer("a@host"))
     listed(node, "a@host", ...places("evil"))

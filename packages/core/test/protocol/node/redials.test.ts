@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest"
 import { addressOf, Bench, peer } from "./bench.ts"
 
 describe("the redial after a lost link", () => {
-  it("goes to every known address at once, regardless of the backoff", () => {
+  it("goes to every known address immediately, regardless of the backoff", () => {
     const node = new Bench()
     node.lookup([{ name: "a@host", address: "tcp://other:1" }])
     node.pass(50)
@@ -22,7 +22,7 @@ describe("the redial after a lost link", () => {
     expect(node.events()).toEqual(["Down(closed) a@host"])
   })
 
-  it("uses only addresses with a protocol that this node can dial, and these decide", () => {
+  it("only uses addresses whose protocol this node can dial, and their refusals are enough for Down", () => {
     const node = new Bench({ protocols: ["wss", "ws"] })
     const both = peer("a@host", { addresses: ["tls://a.example:1", "wss://a.example:2/gc"] })
     const link = node.accept(both)
@@ -36,7 +36,7 @@ describe("the redial after a lost link", () => {
     expect(node.events()).not.toContain("Down(closed) b@host")
   })
 
-  it("decides nothing if an address does not answer: the member is suspected after the grace", () => {
+  it("leads to Suspected after lossGrace, not to Down(closed), if an address does not answer", () => {
     const node = new Bench()
     const link = node.accept(peer("a@host"))
     node.close(link)
@@ -69,7 +69,7 @@ describe("the redial after a lost link", () => {
     expect(node.events()).toEqual(["Up a@host", "Suspected a@host"])
   })
 
-  it("causes no event if the link is back within the grace", () => {
+  it("causes no event if the link is back within lossGrace", () => {
     const node = new Bench()
     const link = node.accept(peer("a@host"))
     node.close(link)

@@ -20,14 +20,17 @@ describe("heartbeats in the ring", () => {
   it.each([
     { before: 10, after: 10, heard: [6, 7, 8, 9] },
     { before: 2, after: 18, heard: [0, 1, 18, 19] }
-  ])("go to the four before the node, of $before and $after after it", ({ after, before, heard }) => {
-    const { neighbours, node } = inRing(before, after)
-    node.passHearing(10_000, ...linksOf(neighbours))
-    const receivers = neighbours.flatMap(({ link }, index) => (heartbeatsOn(node, link) > 0 ? [index] : []))
-    expect(receivers).toEqual(heard)
-  })
+  ])(
+    "go to the four members before this node, with $before before it and $after after it",
+    ({ after, before, heard }) => {
+      const { neighbours, node } = inRing(before, after)
+      node.passHearing(10_000, ...linksOf(neighbours))
+      const receivers = neighbours.flatMap(({ link }, index) => (heartbeatsOn(node, link) > 0 ? [index] : []))
+      expect(receivers).toEqual(heard)
+    }
+  )
 
-  it("go to all members among sixteen, and to nodes without the capability", () => {
+  it("go to all members in a cluster of sixteen, and to all that lack the capability ring", () => {
     for (const { neighbours, node } of [inRing(7, 8), inRing(10, 10, 0n)]) {
       node.passHearing(10_000, ...linksOf(neighbours))
       for (const { link } of neighbours) expect(heartbeatsOn(node, link)).toBeGreaterThanOrEqual(9)
@@ -36,7 +39,7 @@ describe("heartbeats in the ring", () => {
 })
 
 describe("silence in the ring", () => {
-  it("of a watched member causes a probe, then CHECK to all others, and Down after D", () => {
+  it("causes a probe of a watched member, then CHECK to all others, and Down after downAfter", () => {
     const { neighbours, node } = inRing(10, 10)
     const silent = neighbours[13]!
     const others = neighbours.filter((each) => each !== silent)
@@ -61,21 +64,24 @@ describe("silence in the ring", () => {
   it.each([
     { doubted: 7, isReported: true },
     { doubted: 8, isReported: false }
-  ])("is reported without delay only if its first reporter is doubted: $isReported", ({ doubted, isReported }) => {
-    const { neighbours, node } = inRing(10, 10)
-    const [silent, asker] = [neighbours[10]!, neighbours[0]!]
-    const others = neighbours.filter((each) => each !== silent && each !== neighbours[doubted])
-    node.heartbeat(silent.link)
-    node.passHearing(1_000, ...linksOf(others))
-    node.frame(asker.link, { _tag: "Check", nonce: 1, instance: neighbours[doubted]!.instance })
-    node.passHearing(580, ...linksOf(others))
-    const reports = node
-      .sent(asker.link)
-      .filter((frame) => frame._tag === "Check" && frame.instance === silent.instance)
-    expect(reports).toHaveLength(isReported ? 1 : 0)
-  })
+  ])(
+    "is reported without the usual delay only if the watcher that should go first is doubted: $isReported",
+    ({ doubted, isReported }) => {
+      const { neighbours, node } = inRing(10, 10)
+      const [silent, asker] = [neighbours[10]!, neighbours[0]!]
+      const others = neighbours.filter((each) => each !== silent && each !== neighbours[doubted])
+      node.heartbeat(silent.link)
+      node.passHearing(1_000, ...linksOf(others))
+      node.frame(asker.link, { _tag: "Check", nonce: 1, instance: neighbours[doubted]!.instance })
+      node.passHearing(580, ...linksOf(others))
+      const reports = node
+        .sent(asker.link)
+        .filter((frame) => frame._tag === "Check" && frame.instance === silent.instance)
+      expect(reports).toHaveLength(isReported ? 1 : 0)
+    }
+  )
 
-  it("of a member that another node watches causes a probe after ten heartbeats, and counts from then on", () => {
+  it("only starts for an unwatched member with its probe, after ten heartbeats without a byte", () => {
     const { neighbours, node } = inRing(10, 10)
     const [silent] = neighbours.slice(16)
     const others = neighbours.filter((each) => each !== silent)
@@ -119,13 +125,13 @@ describe("silence in the ring", () => {
     expect(probed(node, neighbours)).toEqual([])
   })
 
-  it("of a watched member counts as one suspicion", () => {
+  it("is counted as one suspicion when a watched member stops answering", () => {
     const { neighbours, node } = inRing(10, 10)
     node.passHearing(4_000, ...linksOf(neighbours.toSpliced(10, 1)))
     expect(node.state.counters.get("suspicions")).toBe(1)
   })
 
-  it("of a member that another node watches causes no probe before exactly ten heartbeats", () => {
+  it("causes no probe of an unwatched member before exactly ten heartbeats", () => {
     const { neighbours, node } = inRing(10, 10)
     const silent = neighbours[16]!
     const probedAfter = (ms: number) => {
@@ -137,7 +143,7 @@ describe("silence in the ring", () => {
     expect([probedAfter(9_999), probedAfter(1)]).toEqual([[], [silent.name]])
   })
 
-  it("causes that probe an idle tick sooner if this node has dialed the link", () => {
+  it("causes the probe of an unwatched member a second sooner if this node has dialed the link", () => {
     const { neighbours, node } = inRing(10, 10)
     const from = peer("q@host", { instance: "f".repeat(32), capabilities: capabilities.ring })
     const { link } = node.welcome(dialTo(node, { name: from.name, address: addressOf(from.name) }), from)
@@ -150,7 +156,7 @@ describe("silence in the ring", () => {
     expect([probedAfter(8_999), probedAfter(1)]).toEqual([[], ["q@host"]])
   })
 
-  it("of a watched member leaves it the whole time to answer an earlier probe", () => {
+  it("is not shortened by the regular probe of a watched member that was already probed after CHECK", () => {
     const { neighbours, node } = inRing(10, 10)
     const silent = neighbours[10]!
     const others = linksOf(neighbours.filter((each) => each !== silent))
@@ -200,7 +206,7 @@ describe("SUSPECT", () => {
     expect(node.events()).toEqual([])
   })
 
-  it("leaves the member S and D minus a heartbeat to reply", () => {
+  it("causes Suspected and Down one heartbeat before suspectAfter and downAfter if the member doesn't reply", () => {
     const { node, others, suspect } = told()
     const eventsAfter = (ms: number) => {
       node.passHearing(ms, ...linksOf(others))
@@ -227,7 +233,7 @@ describe("SUSPECT", () => {
     for (const { link } of neighbours) expect(heartbeatsOn(node, link)).toBeLessThanOrEqual(41)
   })
 
-  it("about an unknown or former incarnation changes nothing", () => {
+  it("changes nothing if it names an unknown instance", () => {
     const { neighbours, node } = inRing(10, 10)
     node.passHearing(3_000, ...linksOf(neighbours.slice(1)))
     node.outputs = []

@@ -56,7 +56,7 @@ describe("doubted members", () => {
     ["three that this node watches", [10, 11, 12]],
     ["four that it does not watch", [14, 15, 16, 17]],
     ["four, of which it watches three", [11, 12, 13, 14]]
-  ] as const)("cause no probe of others if they are %s", ([, doubted]) => {
+  ] as const)("don't make this node probe other members if they are %s", ([, doubted]) => {
     const ring = heardFromAll()
     run(ring, 2_000, [])
     askAbout(ring, doubted)
@@ -102,7 +102,7 @@ describe("a watcher", () => {
     expect(checks[0]).toMatchObject({ about: 13, after: 1_500 })
   })
 
-  it.for([10, 11, 12])("gives the first watcher of member %i time to report it", (index) => {
+  it.for([10, 11, 12])("waits for the watcher that should go first before it reports member %i", (index) => {
     expect(run(heardFromAll(), 3_000, [index]).checks[0]).toMatchObject({ about: index, after: 1_650 })
   })
 
@@ -133,7 +133,7 @@ describe("a watcher", () => {
     expect(run(heardFromAll(), 2_500, dead).reported).toEqual(dead)
   })
 
-  it("that is cut off from idle members sends each of them at most four CHECKs", () => {
+  it("sends each member at most four CHECKs if it is cut off from all of them", () => {
     const ring = heardFromAll(60)
     const { checks, probed } = run(ring, 3_000, [...ring.neighbours.keys()])
     expect(probed).toHaveLength(60)
@@ -162,7 +162,7 @@ describe("a watcher that has paused", () => {
   it.for([
     ["the length of the pause, less a tenth of the time since", [400], 100, 1_550],
     ["the lengths of pauses that followed each other", [400, 600], 100, 1_950],
-    ["no more than until S, less a tenth of the time since", [1_000, 1_000, 1_000], 100, 2_700],
+    ["suspectAfter at most, less a tenth of the time since", [1_000, 1_000, 1_000], 100, 2_700],
     ["nothing once the pause has faded", [400], 6_000, 1_250]
   ] as const)("delays its report by %s", ([, pauses, gap, silence]) => {
     expect(reportedAfter(pauses, gap)).toBe(silence)
@@ -193,7 +193,7 @@ describe("a member that does not answer a probe", () => {
     expect(eventsAfter(20, 2_000)).toEqual({ "Suspected p09@host": 3_500, "Down(timeout) p09@host": 5_000 })
   })
 
-  it("is suspected after S in a small cluster, where a suspicion costs little", () => {
+  it("is suspected after suspectAfter in a small cluster even under overload, because that costs little", () => {
     expect(eventsAfter(12, 2_000)).toEqual({ "Suspected p09@host": 2_000, "Down(timeout) p09@host": 5_000 })
   })
 })
@@ -265,7 +265,7 @@ describe("a watcher whose probes are answered late", () => {
 })
 
 describe("a member that is asked to confirm its metadata", () => {
-  it("is suspected after S if it does not answer, even though this node does not watch it", () => {
+  it("is suspected after suspectAfter if it does not answer, even though this node does not watch it", () => {
     const ring = heardFromAll()
     ring.node.feed({ _tag: "Confirm", name: ring.neighbours[16]!.name, since: ring.node.now })
     run(ring, 3_000, [16])

@@ -30,7 +30,7 @@ describe("a link without free channel numbers", () => {
     expect([node.take("Dial"), node.events()]).toEqual([[], []])
   })
 
-  it("is given up while it is quiet if a peer with a lower name insists on it, and redialed at once", () => {
+  it("is given up while it is quiet if a peer with a lower name insists on it, and redialed immediately", () => {
     const { link, node } = linkedTo("a@host")
     node.feed(usedUp(link))
     const [dial] = node.take("Dial")

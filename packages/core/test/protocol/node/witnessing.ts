@@ -1,7 +1,7 @@
 import type { Verdict } from "../../../src/protocol/wire/linkFrames.ts"
 import { Bench, peer } from "./bench.ts"
 
-/** A node with a suspect `x@host` and witnesses, all linked. */
+/** A node with links to `count` witnesses and to the member `x@host`, which the tests let fall silent. */
 export const withWitnesses = (count: number) => {
   const node = new Bench()
   const witnesses = Array.from({ length: count }, (_, index) => node.accept(peer(`w${index}@host`)))
@@ -11,7 +11,7 @@ export const withWitnesses = (count: number) => {
   return { node, witnesses, link }
 }
 
-/** Lets time pass. The witnesses send bytes, and answer every CHECK with the same verdict. */
+/** Lets time pass. The witnesses send bytes, and answer every CHECK with the same verdict. Returns the number of CHECKs. */
 export const witness = (
   { node, witnesses }: { readonly node: Bench; readonly witnesses: ReadonlyArray<number> },
   ms: number,

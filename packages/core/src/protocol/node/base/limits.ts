@@ -5,21 +5,21 @@
 export const limits = {
   /** Dials in progress. */
   dials: 32,
-  /** Dials in progress with which one to a listed peer or a member may start: the rest is for redials and `connect`. */
+  /**
+   * A listed peer or a member is only dialed while fewer dials than this are in progress. The rest is for redials and
+   * `connect`.
+   */
   listedDials: 24,
   /**
-   * Dials in progress with which one to a candidate may start, which only neighbours report: addresses that do not
-   * answer must not hold up other peers.
+   * The same for a candidate, which only neighbours report. Addresses that never answer must not hold up listed peers.
    */
   candidateDials: 16,
   /**
-   * Dials younger than `freshFor`: with more of them, nodes that start together begin more handshakes than they can
-   * finish in time. `connect` is exempt.
+   * The maximum number of dials younger than `freshFor`, except for `connect`. With more, nodes that start together
+   * would begin more handshakes than they can finish in time.
    */
   freshDials: 4,
-  /**
-   * A dial that takes longer than this, and twice as long as others, holds up no other dial: its peer does not answer.
-   */
+  /** A dial stops counting as fresh after this time, or twice the time of recent dials if that is longer. */
   freshFor: 1_000,
   /**
    * The delay before the next address of a peer is dialed beside one that does not answer. Slow handshakes extend it.
@@ -36,13 +36,16 @@ export const limits = {
   /** The maximum number of these delays. */
   maxSteps: 10,
   /**
-   * This node waits on while dials from other nodes arrive at most this far apart, or twice the duration of recent
-   * dials.
+   * While it is a peer's turn to dial, this node keeps waiting as long as other nodes dial it at most this far apart.
+   * Slow handshakes extend the gap.
    */
   maxDialGap: 150,
   /** A link that lasted this long resets the backoff of its peer. */
   healthyAfter: 10_000,
-  /** The failed dials with which an unlisted member of a large cluster starts once its process has gone. */
+  /**
+   * In a large cluster, the backoff for an unlisted member whose process has gone starts as if this many dials had
+   * failed.
+   */
   goneFailures: 6,
   /** Good news about a peer resets its backoff at most once in this interval. */
   backoffResetInterval: 5_000,
@@ -52,13 +55,16 @@ export const limits = {
   clockRetryDelay: 5_000,
   /** An address at which this node reached itself is not dialed for this long. */
   selfDialDelay: 600_000,
-  /** The addresses, lost last, that get every other dial of the search. */
+  /** Every other dial of the search goes to one of this many addresses, those that were lost last. */
   latestLeads: 4,
-  /** Checks for a load balancer end after this many in a row have found nothing new, */
+  /** The checks for a load balancer end after this many in a row have found nothing new. */
   addressChecks: 8,
-  /** except for one in this interval where there is a load balancer. */
+  /** An address that is known to be a load balancer is then still checked once in this interval. */
   sharedCheckInterval: 600_000,
-  /** The changes of the answering node that show a load balancer. One can be a machine that has just been replaced. */
+  /**
+   * An address counts as a load balancer once the answering node has changed this often. A single change may be a
+   * replaced machine.
+   */
   changesOfShared: 2,
   /** Calls of `connect` that wait for one peer. */
   requests: 1_024,
@@ -68,7 +74,7 @@ export const limits = {
   bindings: 8_192,
   /** Addresses that are not dialed for a while. */
   avoided: 8_192,
-  /** Addresses of one peer from each kind of origin. */
+  /** The addresses of one peer that are kept from each origin: discovery, neighbours and `connect`. */
   addresses: 16,
 
   /** Entries that count from one discovery source. */
@@ -83,16 +89,18 @@ export const limits = {
   absentLookups: 3,
   /** Lookups in a row that must agree, before half of a source's peers or more are dropped. */
   shrinkLookups: 10,
-  /** A listed peer that cannot be reached, or a source that lacks half of its peers, causes a warning after this time. */
+  /**
+   * A listed peer that cannot be reached, or a source that lacks half of its peers, causes a warning after this time.
+   */
   warningDelay: 20_000,
   /** The delay of that warning for a peer that has left: its successor may take a while to start. */
   leftWarningDelay: 120_000,
 
   /** PEERS goes to each link at most once in this interval. */
   peersInterval: 5_000,
-  /** While links come up, PEERS waits until none has for this long, */
+  /** While links come up, PEERS waits until none has come up for this long. */
   peersDelay: 1_000,
-  /** but no longer than this. */
+  /** The longest time for which PEERS, a changed digest or the next request for a list is put off. */
   maxPeersDelay: 15_000,
   /** The number of members from which a list is long, so that its digest is sent instead. */
   longList: 16,
@@ -100,31 +108,36 @@ export const limits = {
   digestPatience: 6_000,
   /** The number of long lists that a node recognises by their digests. */
   knownLists: 8,
-  /** The bytes of one piece of the list. With the heads of WebSocket, TLS, TCP and IPv6, it fits into an MTU of 1,280. */
+  /**
+   * The size of one piece of a list. With the headers of WebSocket, TLS, TCP and IPv6, it fits into an MTU of 1,280.
+   */
   peersPieceBytes: 1_100,
   /** Nodes that neighbours report. */
   candidates: 4_096,
   /** A candidate is deleted this long after its last neighbour has stopped reporting it. */
   candidateLifetime: 60_000,
 
-  /** Members that are down or have left, and queries to witnesses that are not answered yet. */
+  /** The records of members that are down or have left. The same limit applies to unanswered queries to witnesses. */
   members: 4_096,
   /** Witnesses that are queried about a member at a time. */
   witnesses: 5,
   /** Members that watch each one in the ring. */
   watchers: 4,
   /**
-   * With fewer other members, each watches all: the heartbeats cost little, and a single dead link is found as soon as
-   * a dead node.
+   * The number of links from which a node uses the ring. With fewer, it watches every member: the heartbeats cost
+   * little, and a single dead link is found as quickly as a dead node.
    */
   ringFrom: 16,
-  /** Silent members that the detector `quick` knocks at, each with four sockets at most. D decides about further ones. */
+  /**
+   * Silent members that the `quick` detector knocks at, each with four sockets at most. Further ones wait for
+   * `downAfter`.
+   */
   knockProbes: 64,
   /** The timeout for one of these knocks. */
   knockTimeout: 1_000,
-  /** The knocks that must be unanswered. */
+  /** The unanswered knocks after which a node reports a member with UNANSWERED. */
   unansweredKnocks: 3,
-  /** The nodes that must report this; 2 in a cluster of three. */
+  /** The number of such reports that it takes to declare a member down early. In a cluster of three, two are enough. */
   reporters: 3,
 
   /**
@@ -133,8 +146,8 @@ export const limits = {
    */
   generationRaises: 8,
   /**
-   * The time after a name conflict in which it does not raise its generation. A true conflict is reported every second,
-   * one with the node's own last incarnation ends.
+   * After a name conflict, a node doesn't raise its generation for this long. A conflict with a running node is
+   * reported again every second, while one with the node's own previous incarnation ends by itself.
    */
   conflictDelay: 10_000,
   /** Pairs of incarnations with one name that are remembered, so that each conflict is published once. */
@@ -148,7 +161,7 @@ export const limits = {
   observerInquiry: 1_000,
   /** Either side closes the link after this silence, whatever the preset of the detector. */
   observerSilence: 10_000,
-  /** An observer that asks for it is notified after this silence of the node. */
+  /** An observer warns its caller after the node has been silent for this long, if the caller has asked for that. */
   observerDoubt: 3_000,
 
   /** The time for which a replaced link is still read, unless it ends before. */
@@ -157,14 +170,14 @@ export const limits = {
   renewAfterBytes: 2 ** 37,
   /** A link is given up after this many. RFC 8446, section 5.5, allows 2^38.5 bytes for one key of AES-GCM. */
   maxLinkBytes: 1.25 * 2 ** 38,
-  /** Round trips are measured for this long after a program has read the links, */
+  /** Round trips are measured for this long after the app has read the links. */
   measureFor: 10_000,
-  /** once in this interval on each link. */
+  /** The interval between two such measurements on one link. */
   measureInterval: 1_000,
   /** A log line about the same subject is written at most once in this interval. */
   logInterval: 60_000,
   /** Names in one log line. */
   namesInLog: 10,
-  /** Different log lines in that time. */
+  /** The maximum number of different log lines within `logInterval`. */
   logKeys: 1_024
 } as const

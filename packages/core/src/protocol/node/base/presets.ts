@@ -2,11 +2,13 @@
 export interface DetectorFigures {
   /** The interval between HEARTBEATs on an idle link. */
   readonly heartbeat: number
-  /** S: the silence after which a member is suspected. */
+  /** The silence after which a member is suspected. */
   readonly suspectAfter: number
-  /** D: the silence after which a member is down, unless a witness received something from it within S. */
+  /**
+   * The silence after which a member is down, unless a witness has received something from it within `suspectAfter`.
+   */
   readonly downAfter: number
-  /** The silence after which a member is down whose machine answers no knock (GC/1 section 5.10). Default: none. */
+  /** The silence after which a member is down if its machine answers no TCP probe (`knocking.ts`). Default: none. */
   readonly goneAfter?: number
 }
 
@@ -49,14 +51,19 @@ export const detectorTimes = ({ downAfter, goneAfter = Infinity, heartbeat, susp
     // Members in the ring send this node no heartbeats, so it probes them after a silence (GC/1 section 5.9).
     /** The silence after which members are probed that this node watches or sends data to. */
     probeWatchedAfter: 1.25 * heartbeat,
-    /** One watcher reports an overdue member first, and the others wait this long, so that one report is usually enough. */
+    /**
+     * One watcher reports an overdue member first, and the others wait this long, so that one report is usually enough.
+     */
     laterReportDelay: 0.6 * tick,
     /** The silence after which all other members are probed, unless this node is overloaded. */
     probeOthersAfter: 10 * heartbeat,
-    /** The upper bound of that silence. Proxies close connections that are idle for 50 s or 60 s. */
+    /**
+     * The most that overload can extend `probeOthersAfter` to. Proxies close connections that are idle for 50 s or 60
+     * s.
+     */
     probeOthersWithin: Math.max(30_000, suspectAfter),
 
-    // The detector `quick` knocks at a silent member, from its probe on (GC/1 section 5.10).
+    // The `quick` detector knocks at a silent member, from its probe on (GC/1 section 5.10).
     /** The age of an accepted link at which the address of its peer is tested. The ring has settled by then. */
     addressTestDelay: heartbeat,
     /** The interval between such tests, until one is answered. */
@@ -70,7 +77,7 @@ export const detectorTimes = ({ downAfter, goneAfter = Infinity, heartbeat, susp
 
     /** A lost link is not announced for this long, because the redial may replace it. */
     lossGrace: Math.min(500, suspectAfter),
-    /** S: `Suspected` after this silence. */
+    /** `Suspected` after this silence. */
     suspectAfter,
     /** The interval between queries to witnesses about a suspect. */
     witnessInterval,
@@ -82,13 +89,15 @@ export const detectorTimes = ({ downAfter, goneAfter = Infinity, heartbeat, susp
     vouchLasts: suspectAfter,
     /** A peer that reports this silence of this node, twice in a row, does not receive what this node sends. */
     oneWayAfter: downAfter,
-    /** D: `Down` after this silence, or `Unreachable` if a witness vouches for the member. */
+    /** `Down` after this silence, or `Unreachable` if a witness vouches for the member. */
     downAfter,
     /** `Down` follows `Unreachable` after this time, unless a witness vouches again. */
     unreachableFor: downAfter,
-    /** A late answer of a member counts for this long, and a full line excuses no longer silence (GC/1 section 5.12). */
+    /**
+     * A late answer counts as a sign of a full line for this long. It is also the longest silence that one can excuse.
+     */
     fullLineFor: 10 * downAfter,
-    /** Two late answers of different members within this time show, for as long again, that the line of this node is full. */
+    /** If two members answer late within this time, this node's own line counts as full for the same time. */
     ownLineFullFor: 3 * downAfter,
     /** The record of a member that is down or has left is deleted after 24 hours. */
     forgetAfter: 86_400_000,
@@ -100,13 +109,13 @@ export const detectorTimes = ({ downAfter, goneAfter = Infinity, heartbeat, susp
 
     /** The interval between two runs of the detector while a member is suspect, or a node with few links dials. */
     tick,
-    /** The same while nothing happens. */
+    /** The interval between two runs of the detector while nothing happens. */
     idleTick: Math.min(1_000, heartbeat),
     /** Runs that are due within this time are merged. */
     minTick: tick / 5,
     /** A timer that fires later than this shows that this node itself has paused. */
     pauseAfter: tick / 2,
-    /** A pause longer than this keeps members from going down, for as long again. */
+    /** After a pause longer than this, no member goes down until the same time has passed again. */
     pauseGrace: suspectAfter
   }
 }

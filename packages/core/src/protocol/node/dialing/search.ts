@@ -1,23 +1,30 @@
 /**
- * The search for nodes that nothing else dials (GC/1 section 5.11).
+ * The search for lost members that nothing else dials, which is the last resort for healing a split (GC/1 section
+ * 5.11).
  *
- * After a long split, discovery may list no node of the other side, and no neighbour reports one. The records of members
- * that are down are then all that the two sides know of each other. Most such records are of processes that have died,
- * however, and a node may have thousands of them.
+ * A member that is down keeps getting ordinary dials while discovery lists it or a neighbour reports it (`needsDial`).
+ * After a long split, neither may be true for any node of the other side. The records of members that are down, which
+ * are kept for 24 hours, are then all that the two sides know of each other. Most such records are of processes that
+ * have died, however, and a node may have thousands of them.
  *
- * All of them therefore share one dial in each third of the longest backoff. Every other dial goes to one of the four
- * addresses that were lost last, so that old records don't slow down the healing of a new split. The remaining dials go
- * around all addresses. One link is enough, because peer exchange then completes the mesh.
+ * All of them therefore share one dial in each third of the longest backoff, which is every 10 s by default. Every
+ * other dial goes to one of the four addresses that were lost last, so that old records don't slow down the healing of
+ * a new split. The remaining dials go around all addresses. One link is enough, because peer exchange then completes
+ * the mesh.
+ *
+ * A refused connection doesn't end the search, because firewalls refuse too. There is no search for a member that has
+ * left, was disconnected or was dropped by discovery, nor at an address where another node has answered. Without peer
+ * exchange, or with `reconnect: "never"`, there is no search for members at all.
  *
  * A listed address that may belong to a load balancer takes one of those four places (`loadBalancers.ts`). This file
  * owns `state.search`.
  */
-import { needsDial, startDial } from "./dialing.ts"
-import { addressesOf, ensureTarget, usableAddresses } from "./dialTargets.ts"
 import { log, remember } from "../base/emit.ts"
 import { limits } from "../base/limits.ts"
-import { addressesToCheck } from "./loadBalancers.ts"
 import type { MemberRecord, NodeState, TargetRecord } from "../base/state.ts"
+import { needsDial, startDial } from "./dialing.ts"
+import { addressesOf, ensureTarget, usableAddresses } from "./dialTargets.ts"
+import { addressesToCheck } from "./loadBalancers.ts"
 
 /** An address at which a node of the cluster may be. `name` is the name under which it is dialed. */
 interface Lead {
@@ -38,38 +45,38 @@ export const search = (state: NodeState, now: number): void => {
   const leads = lost.flatMap(({ name }) =>
     usableAddresses(state, ensureTarget(state, name, now), now).map((address): Lead => ({ name, address }))
   )
-  const check = nextOf(state, checks, now)
+  const check = longestWaiting(state, checks, now)
   const all = check === undefined ? leads : [check, ...leads]
   const latest = progress.dials % 2 === 0 ? all.slice(0, limits.latestLeads) : []
-  const next = nextOf(state, latest, now) ?? nextOf(state, all, now)
+  const next = longestWaiting(state, latest, now) ?? longestWaiting(state, all, now)
   if (next === undefined || state.dials.size >= limits.listedDials) return
   const dials = next === check && state.liveCount === 0 ? 2 : 1
   progress.dialedAt = now + (next === check ? delayAfterCheck(state, dials, interval) : 0)
-  remember(progress.turns, keyOf(next), ++progress.dials, limits.targets)
+  remember(progress.turns, leadKey(next), ++progress.dials, limits.targets)
   const target = ensureTarget(state, next.name, now)
   target.round = []
   for (let dial = 0; dial < dials; dial++) startDial(state, target, next.address, "search", now)
 }
 
 /**
- * The extra time until the next dial. Nodes that check in a fixed order each get the same answer from a round-robin load
- * balancer, every time, so the delay is random. Two lone nodes would still stay in step for minutes. A lone node therefore
- * dials twice, which can't lead to itself both times, and pays for that with its next turn.
+ * The extra time until the next dial, after a check for a load balancer. It is random, because nodes that check in a
+ * fixed order would each get the same answer from a round-robin load balancer every time. A node without members dials
+ * twice instead, so that one of the dials reaches another node, and then skips a turn to stay within the budget.
  */
 const delayAfterCheck = (state: NodeState, dials: number, interval: number): number =>
   dials > 1 ? interval : Math.max(interval / 2, state.times.idleTick) * state.random.next()
 
-const keyOf = ({ address, name }: Lead): string => `${name} ${address}`
+const leadKey = ({ address, name }: Lead): string => `${name} ${address}`
 
 /** The lead that was dialed longest ago. Those that were never dialed come first, in another order on each node. */
-const nextOf = (state: NodeState, leads: ReadonlyArray<Lead>, now: number): Lead | undefined =>
+const longestWaiting = (state: NodeState, leads: ReadonlyArray<Lead>, now: number): Lead | undefined =>
   leads
-    .filter(({ name }) => isFree(state.targets.get(name), now))
-    .map((lead) => ({ lead, turn: state.search.turns.get(keyOf(lead)) ?? -state.random.next() }))
+    .filter(({ name }) => canBeDialedNow(state.targets.get(name), now))
+    .map((lead) => ({ lead, turn: state.search.turns.get(leadKey(lead)) ?? -state.random.next() }))
     .sort((a, b) => a.turn - b.turn)[0]?.lead
 
 /** Whether a target has no dial in progress, and the delay after a refusal is over. */
-const isFree = (target: TargetRecord | undefined, now: number): boolean =>
+const canBeDialedNow = (target: TargetRecord | undefined, now: number): boolean =>
   target === undefined || (target.inFlight === 0 && (target.trouble?.code === undefined || target.nextAt <= now))
 
 /** The members that the search is looking for, the most recently lost first. */
@@ -82,7 +89,10 @@ const searchedMembers = (state: NodeState): ReadonlyArray<MemberRecord> => {
   return lost.sort((a, b) => b.endedAt - a.endedAt)
 }
 
-/** Whether a member is down, and discovery says nothing about it. A refusal changes nothing, because firewalls refuse too. */
+/**
+ * Whether a member is down, and discovery says nothing about it. A refusal changes nothing, because firewalls refuse
+ * too.
+ */
 const isLost = (state: NodeState, target: TargetRecord | undefined): boolean =>
   target !== undefined &&
   state.members.get(target.key)?.state === "down" &&
