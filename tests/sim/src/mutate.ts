@@ -12,21 +12,26 @@ export interface Mutated {
   readonly dispose: () => void
 }
 
-/** Writes the copy of a mutant into a temporary folder. Throws unless the text to replace occurs exactly once. */
-export const mutate = (mutant: Mutant): Mutated => {
-  const folder = mkdtempSync(join(tmpdir(), "gc-mutant-"))
-  const source = fileURLToPath(import.meta.resolve("@gc/core/protocol")).replace(/index\.[jt]s$/, "")
-  cpSync(source, folder, { recursive: true })
-  for (const { file, find, replace } of mutant.changes) {
-    const path = join(folder, file)
-    const text = readFileSync(path, "utf8")
-    const places = text.split(find).length - 1
-    if (places !== 1) throw new Error(`mutant ${mutant.name}: ${file} has the text to replace ${places} times: ${find}`)
-    writeFileSync(
-      path,
-      text.replace(find, () => replace)
-    )
+const source = fileURLToPath(import.meta.resolve("@gc/core/protocol")).replace(/index\.[jt]s$/, "")
+
+/** Returns the text of each file that a mutant changes, by its path. Throws unless each text to replace occurs exactly once. */
+export const changedFiles = ({ changes, name }: Pick<Mutant, "changes" | "name">): ReadonlyMap<string, string> => {
+  const texts = new Map<string, string>()
+  for (const { file, find, replace } of changes) {
+    const parts = (texts.get(file) ?? readFileSync(join(source, file), "utf8")).split(find)
+    const places = parts.length - 1
+    if (places !== 1) throw new Error(`mutant ${name}: ${file} has the text to replace ${places} times: ${find}`)
+    texts.set(file, parts.join(replace))
   }
+  return texts
+}
+
+/** Writes a copy of the protocol with the changes of a mutant into a temporary folder. */
+export const mutate = (mutant: Mutant): Mutated => {
+  const texts = changedFiles(mutant)
+  const folder = mkdtempSync(join(tmpdir(), "gc-mutant-"))
+  cpSync(source, folder, { recursive: true })
+  for (const [file, text] of texts) writeFileSync(join(folder, file), text)
   return {
     module: pathToFileURL(join(folder, "index.ts")).href,
     dispose: () => rmSync(folder, { recursive: true, force: true })
