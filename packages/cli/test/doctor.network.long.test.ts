@@ -120,6 +120,7 @@ describe("doctor on a separate machine", () => {
   it.each([
     ["on a named interface", { multicastIf: "eth0" }],
     ["on all interfaces", { multicastIf: "all" }],
+    ["on all interfaces, given as a list", { multicastIf: ["all"] }],
     ["by an interface's address", { multicastIf: "10.214.0.1" }],
     ["by broadcast", { broadcastOnly: true }],
     ["in an IPv6 group", { multicastAddr: "ff02::4370%eth0" }]
@@ -131,6 +132,46 @@ describe("doctor on a separate machine", () => {
     assert.deepStrictEqual(
       findings.filter(({ step }) => step === "multicast").map(({ about, status }) => [status, about.includes("eth0")]),
       [["ok", true]]
+    )
+  })
+
+  it("probes every network that the node uses, and only warns about one that fails beside one that works", async () => {
+    const [own] = machines.names
+    ip("-n", own, "route", "add", "default", "via", "10.214.0.2")
+    ip("-n", own, "link", "add", "eth1", "type", "veth", "peer", "name", "eth2")
+    ip("-n", own, "addr", "add", "10.215.0.1/24", "dev", "eth1")
+    for (const link of ["eth1", "eth2"]) ip("-n", own, "link", "set", link, "up")
+    within(own, "iptables", "-A", "INPUT", "-s", "10.215.0.1", "-j", "DROP")
+    write("a", 0, { gossip: quick })
+    const probes = findingsOf(await doctor()).filter(({ step }) => step === "multicast")
+    assert.deepStrictEqual(
+      probes.map(({ about, status }) => `${status} ${about}`),
+      ["ok 230.1.1.251:45892 by the default interface", "warning 230.1.1.251:45892 by eth1 (10.215.0.1)"]
+    )
+  })
+
+  it("queries epmd on loopback if hosts has this machine's own address", async () => {
+    const epmd = { hosts: ["10.214.0.1"], daemon: { host: "127.0.0.1" } }
+    const transport = { tcp: { port: 0 } }
+    for (const name of ["a", "b"]) {
+      const file = { cluster: "orders", node: `${name}@10.214.0.1`, cookie, transport, discovery: { epmd } }
+      chmodSync(place.write(`${name}.json`, file), 0o600)
+    }
+    assert.deepStrictEqual(problemsOf(await doctor()), [])
+    await machines.start(machines.names[0], ["start", "--config", "b.json", "--json"]).event("up", "b@10.214.0.1")
+    assert.deepStrictEqual(problemsOf(await doctor()), [])
+  })
+
+  it("checks only the three servers of resolv.conf that the node uses", async () => {
+    const servers = ["127.0.0.1", "127.0.0.2", "127.0.0.3", "127.0.0.4"]
+    place.write("etc/resolv.conf", servers.map((server) => `nameserver ${server}\n`).join(""))
+    const discovery = { dns: { domain: "web.test.", resolvConf: "resolv.conf" } }
+    chmodSync(place.write("etc/gc.json", { cluster: "orders", cookie, discovery }), 0o600)
+    const outcome = await machines.run(machines.names[0], ["doctor", "--config", "etc/gc.json", "--json"])
+    const checked = findingsOf(outcome).filter(({ step }) => step === "dns")
+    assert.deepStrictEqual(
+      checked.map(({ about }) => about),
+      servers.slice(0, 3)
     )
   })
 

@@ -133,6 +133,26 @@ describe("doctor, checking discovery by epmd,", () => {
       })
     ))
 
+  it("accepts another program with the name of this node if the node doesn't register", () =>
+    run(
+      Effect.gen(function* () {
+        const port = yield* fakeEpmd([{ name: "a", port: 9_000, extra: "", known: true }])
+        isWell(yield* examined({ discovery: { epmd: { port, register: false } } }), "epmd")
+      })
+    ))
+
+  it("queries the hosts of the nodes option", () =>
+    run(
+      Effect.gen(function* () {
+        const port = yield* fakeEpmd([])
+        const { findings } = yield* examined({ discovery: { epmd: { port, nodes: ["b@localhost"] } } })
+        assert.deepInclude(
+          findings.find(({ step }) => step === "epmd"),
+          { about: `localhost:${port}`, status: "ok" }
+        )
+      })
+    ))
+
   it("reports another program on the port of epmd", () =>
     run(
       Effect.gen(function* () {

@@ -114,6 +114,39 @@ describe("a plugin of another package", () => {
     assert.include(stderr, "discovery.gone: ")
   })
 
+  it("offers checks to the doctor from its main module or from /doctor, and doesn't have to offer any", async () => {
+    const pluginFor = (key: string) =>
+      plain("{}")
+        .replace('"registry"', `"${key}"`)
+        .replace(/list = .*/, "list = () => []")
+    const examine = 'export const examine = () => [{ about: "it", status: "failed", detail: "is broken" }]'
+    place.write("file.mjs", `${pluginFor("file")}\n${examine}`)
+    place.install("none", pluginFor("none"))
+    place.write("node_modules/legacy/package.json", { type: "module", main: "index.js" })
+    place.write("node_modules/legacy/index.js", pluginFor("legacy"))
+    for (const [key, checks] of Object.entries({ split: examine, broken: 'import "./gone.js"' })) {
+      const exports = { ".": "./index.js", "./doctor": "./doctor.js" }
+      place.write(`node_modules/${key}/package.json`, { type: "module", exports })
+      place.write(`node_modules/${key}/index.js`, pluginFor(key))
+      place.write(`node_modules/${key}/doctor.js`, checks)
+    }
+    const packages = ["none", "legacy", "split", "broken"].map((key) => [key, { package: key }])
+    const discovery = { file: { package: "./file.mjs" }, ...Object.fromEntries(packages) }
+    place.write("gc.json", { cluster: "orders", transport: { tcp: { host: "127.0.0.1", port: 0 } }, discovery })
+    const { code, stdout } = await place.run(["doctor", "--json"], { GC_COOKIE: cookie })
+    const findings = stdout
+      .trimEnd()
+      .split("\n")
+      .map((line) => JSON.parse(line) as Record<string, string>)
+    assert.deepStrictEqual(
+      findings
+        .filter(({ status }) => status === "failed" || status === "skipped")
+        .map(({ about, status, step }) => `${status} ${step} ${about}`),
+      ["failed file it", "failed split it", "skipped discovery broken"]
+    )
+    assert.strictEqual(code, 1)
+  })
+
   it("is included in the schema and the reference of the file that names it", async () => {
     place.install("@orders/registry", source("registry"))
     configured({ registry: { package: "@orders/registry", url: "http://rosa" } })

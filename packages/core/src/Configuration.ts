@@ -20,7 +20,7 @@ import { namedIn } from "./internal/configuration/namedPlugins.ts"
 import { readConfiguration } from "./internal/configuration/readConfiguration.ts"
 import { referenceOf } from "./internal/configuration/reference.ts"
 import { ownNode } from "./internal/node/ownNode.ts"
-import type { Plugins } from "./Plugin.ts"
+import type { Boot, Plugins } from "./Plugin.ts"
 import type { SecurityMode, Transport } from "./Transport.ts"
 
 export * from "./ConfigurationError.ts"
@@ -54,6 +54,8 @@ export interface ConfiguredDiscovery {
   /** The options from this entry of the configuration, as decoded by the plugin. */
   readonly settings: unknown
   readonly layer: Layer.Layer<Discovery, DiscoveryError | ConfigurationError>
+  /** What the plugin is told about the configuration when it builds the layer. @since 0.2.0 */
+  readonly boot?: Boot | undefined
 }
 
 /** The `NameResolver` that the configuration sets up. @category models @since 0.1.0 */

@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Result from "effect/Result"
 import * as Command from "effect/cli/Command"
-import { placeOf, requireConfiguration } from "../internal/context.ts"
+import { discoveryExports, placeOf, requireConfiguration } from "../internal/context.ts"
 import { lengthOf, listenFor } from "../internal/doctor/listenFor.ts"
 import { type CliFailure, failure } from "../internal/failure.ts"
 import { config, json } from "../internal/flags.ts"
@@ -60,6 +60,7 @@ export const doctor = Command.make("doctor", { config, for: listenFor, json }).p
       const summary = yield* examine(read.success, {
         report,
         listenFor: length,
+        loadExports: (key) => discoveryExports(placeOf(given.config), key),
         progress: (text) => (showsProgress ? note(`… ${text}`) : Effect.void)
       })
       yield* conclude(summary)

@@ -1,8 +1,8 @@
 import { paint, printable, printableLines } from "../output.ts"
-import type { Finding, Status } from "./finding.ts"
+import type { Finding } from "./finding.ts"
 import type { Summary } from "./examine.ts"
 
-const words: Readonly<Record<Status, string>> = {
+const words: Readonly<Record<Finding["status"], string>> = {
   ok: paint.green("ok     "),
   warning: paint.yellow("warning"),
   failed: paint.red("FAILED "),

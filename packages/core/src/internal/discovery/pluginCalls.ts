@@ -19,6 +19,8 @@ interface Operations {
 
 /** Runs the code of a plugin that is written with promises. Whatever it throws, only the operation fails. */
 export interface PluginCalls {
+  /** The options as the plugin receives them, with its secrets as strings. */
+  readonly revealed: Readonly<Record<string, unknown>>
   /** Prepares a text from the plugin for the log, without the secrets among its options. */
   readonly quote: (text: string) => string
   readonly call: <A>(work: (signal: AbortSignal) => A | PromiseLike<A>) => Effect.Effect<A, LookupFailed>
@@ -42,7 +44,7 @@ const reveal = (value: unknown): unknown => (Redacted.isRedacted(value) ? Redact
 
 /** `settings` are the values that `open` receives, with the secrets still redacted. */
 export const pluginCalls = (settings: Readonly<Record<string, unknown>>): PluginCalls => {
-  const given = Object.entries(settings).map(([key, value]) => [key, reveal(value)] as const)
+  const revealed = Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, reveal(value)]))
   const secrets = Object.values(settings).filter(Redacted.isRedacted).map(reveal).map(String)
   const quote = (text: string): string =>
     oneLine(secrets.reduce((each, secret) => each.replaceAll(secret, "<redacted>"), text).slice(0, maxDetailLength))
@@ -53,13 +55,12 @@ export const pluginCalls = (settings: Readonly<Record<string, unknown>>): Plugin
       Effect.mapError(({ cause }) => new LookupFailed({ detail: detailOf(cause) }))
     )
   return {
+    revealed,
     quote,
     call,
     open: (open, operations) =>
       Effect.acquireRelease(
-        Effect.orDie(
-          Effect.try({ try: () => checked(open(Object.fromEntries(given) as never), operations), catch: detailOf })
-        ),
+        Effect.orDie(Effect.try({ try: () => checked(open(revealed as never), operations), catch: detailOf })),
         (client) => call(() => client.close?.()).pipe(Effect.timeout(closeTimeout), Effect.ignoreCause)
       )
   }

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
-import { checkHostsFile } from "../src/internal/doctor/hostsFile.ts"
+import { addressesInHostsFile } from "../src/internal/hostsFile.ts"
 
 const hosts = (lineEnd: string): string =>
   ["127.0.0.1 localhost", "10.0.0.7 web.test", "# café", "10.0.0.8 db.test # web.test", ""].join(lineEnd)
 
-describe("doctor, reading the hosts file,", () => {
+describe("addressesInHostsFile", () => {
   it.each([
     ["UTF-8", Buffer.from(hosts("\n"))],
     ["UTF-16", Buffer.from(`\ufeff${hosts("\r\n")}`, "utf16le")],
@@ -19,8 +19,6 @@ describe("doctor, reading the hosts file,", () => {
     onTestFinished(() => rmSync(folder, { recursive: true }))
     const path = join(folder, "hosts")
     writeFileSync(path, content)
-    const findings = checkHostsFile({ domain: "web.test" }, path)
-    assert.lengthOf(findings, 1)
-    assert.include(findings[0]?.detail, `(${path}: 10.0.0.7)`)
+    assert.deepStrictEqual(addressesInHostsFile("web.test", path), ["10.0.0.7"])
   })
 })
