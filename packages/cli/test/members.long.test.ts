@@ -67,6 +67,28 @@ describe("gcluster members", () => {
     assert.match(outcome.stderr, /gcluster doctor/)
   })
 
+  it("reads the variables of a pod with --via, unless a flag replaces them", async () => {
+    const port = await freePort()
+    writeFileSync(join(place.folder, "cookie"), cookie, { mode: 0o600 })
+    const cluster = { GC_CLUSTER: "orders", GC_COOKIE_FILE: "cookie", GC_SECURITY: "plain" }
+    const pod = { ...cluster, GC_NODE_NAME: "a@127.0.0.1", GC_TRANSPORT_TCP_PORT: String(port) }
+    await place.start(["start", "--json"], pod).event("up", "a@127.0.0.1")
+    writeFile(place, "pod", { cluster: "orders", cookieFile: "cookie", security: "plain" })
+    const flags = ["--cluster", "orders", "--cookie-file", "cookie", "--security", "plain"]
+    for (const [variables, more] of [
+      [pod, []],
+      [{ GC_CONFIG: "pod.json" }, []],
+      [{ GC_CLUSTER: "other", GC_COOKIE: "a cookie of another cluster", GC_SECURITY: "psk", GC_CONFIG: "gone" }, flags]
+    ] as const) {
+      const { code, stderr, stdout } = await place.run(
+        ["members", "--via", `127.0.0.1:${port}`, "--json", ...more],
+        variables
+      )
+      assert.strictEqual(code, 0, stderr)
+      assert.deepStrictEqual(names(stdout), ["a@127.0.0.1"])
+    }
+  })
+
   it("fails without a cookie, creates no file, and refuses a wrong --via", async () => {
     const { ports } = await startNodes(place, "a")
     const via = ["members", "--via", `127.0.0.1:${ports[0]}`]

@@ -11,7 +11,7 @@ import * as Option from "effect/Option"
 import * as Result from "effect/Result"
 import type * as Scope from "effect/Scope"
 import { resolve } from "node:path"
-import { requireConfiguration } from "../context.ts"
+import { placeOf, requireConfiguration } from "../context.ts"
 import { type CliFailure, failure } from "../failure.ts"
 import { loadNamed } from "../plugins.ts"
 import { addressOptions } from "./addressOptions.ts"
@@ -43,19 +43,24 @@ const viaOf = (given: string, protocol = "tcp"): Result.Result<Peer.Peer, string
 const transportOf = ({ via }: Given): Readonly<Record<string, string>> =>
   Option.isSome(via) && /^wss?:/i.test(via.value) ? { GC_TRANSPORT_WS_PORT: "0" } : {}
 
+/** Returns the environment, with the flags that were given in place of their variables. */
+const environmentWith = (given: Given): Readonly<Record<string, string>> => {
+  const { cluster, cookieFile, security } = given
+  const variables: Readonly<Record<string, string | undefined>> = {
+    ...transportOf(given),
+    ...process.env,
+    ...(Option.isSome(cluster) && { GC_CLUSTER: cluster.value }),
+    ...(Option.isSome(cookieFile) && { GC_COOKIE_FILE: resolve(cookieFile.value), GC_COOKIE: undefined }),
+    ...(Option.isSome(security) && { GC_SECURITY: security.value })
+  }
+  return Object.fromEntries(Object.entries(variables).filter((each): each is [string, string] => each[1] !== undefined))
+}
+
 /** Makes a configuration from flags and the environment, without a file. */
 const withoutFile = (given: Given): Effect.Effect<Configuration, CliFailure> =>
   Effect.gen(function* () {
     const Configuration = yield* Effect.promise(() => import("@gc/core/Configuration"))
-    const flags = {
-      GC_CLUSTER: Option.getOrUndefined(given.cluster),
-      GC_COOKIE_FILE: Option.getOrUndefined(Option.map(given.cookieFile, (path) => resolve(path))),
-      GC_SECURITY: Option.getOrUndefined(given.security)
-    }
-    const env: Record<string, string> = {}
-    for (const [key, value] of Object.entries({ ...transportOf(given), ...process.env, ...flags })) {
-      if (value !== undefined && !(key === "GC_COOKIE" && flags.GC_COOKIE_FILE !== undefined)) env[key] = value
-    }
+    const env = environmentWith(given)
     const read = Effect.gen(function* () {
       const named = yield* Configuration.named(undefined)
       const plugins = yield* loadNamed(named, { file: process.cwd(), working: process.cwd() })
@@ -121,7 +126,10 @@ export const enter = Effect.fnUntraced(function* (given: Given): Effect.fn.Retur
       `invalid value for --via: expected HOST:PORT or an address such as tls://HOST:PORT (${via.value.failure})`
     )
   }
-  const isFileless = Option.isSome(given.via) && Option.isNone(given.config)
+  // GC_CONFIG counts like --config, unless flags describe the cluster themselves.
+  const hasOwnFlags = [given.cluster, given.cookieFile, given.security].some(Option.isSome)
+  const hasFile = Option.isSome(given.config) || (placeOf(given.config).named && !hasOwnFlags)
+  const isFileless = Option.isSome(given.via) && !hasFile
   const configuration = yield* isFileless ? withoutFile(given) : withFile(given)
   const prepared = yield* prepare(configuration)
   const { observer, problem, transports } = prepared

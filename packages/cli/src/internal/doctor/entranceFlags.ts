@@ -10,7 +10,7 @@ export const flags = {
     Flag.optional
   ),
   cluster: Flag.String("cluster").pipe(
-    Flag.withDescription("The name of the cluster, when you use --via"),
+    Flag.withDescription("The name of the cluster, when you use --via. Default: GC_CLUSTER"),
     Flag.optional
   ),
   cookieFile: Flag.File("cookie-file").pipe(
@@ -20,7 +20,7 @@ export const flags = {
     Flag.optional
   ),
   security: Flag.Literals("security", ["psk", "plain"]).pipe(
-    Flag.withDescription("How to secure the connection, when you use --via. Default: psk"),
+    Flag.withDescription("How to secure the connection, when you use --via. Default: GC_SECURITY, or psk"),
     Flag.optional
   )
 }
