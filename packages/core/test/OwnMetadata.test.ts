@@ -21,6 +21,17 @@ describe("OwnMetadata.summarise", () => {
     })
   })
 
+  it("mentions the packages whose entries it leaves out", () => {
+    const metadata = {
+      "effect-cluster.runner": "7",
+      "effect-cluster.shards": "300 default",
+      "socket.io": "1",
+      "socket.io.relay": "Zk3-a_9Q",
+      "gc.socket.io-adapter": "1"
+    }
+    expect(OwnMetadata.summarise(metadata)).toEqual({ counts: ["entities", "socket.io"], entries: [] })
+  })
+
   it("says that there are more names if the node has a list", () => {
     const summary = OwnMetadata.summarise({ "call.a": "3", "call.b": "3", "gc.names": "2 00000000" })
     expect(summary).toEqual({ counts: ["more than 2 names"], entries: [] })

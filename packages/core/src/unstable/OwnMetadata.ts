@@ -4,26 +4,35 @@
  *
  * @since 0.1.0
  */
-import { listName } from "../protocol/calls/channels.ts"
-import { jobPrefix, markPrefix } from "../protocol/wire/jobMetadata.ts"
+import { isEntryOf, keysOfKind, type OwnKey, ownKeys, ownValue } from "../protocol/wire/ownKeys.ts"
 
-const kinds = [
-  { prefixes: ["call.", "rpc."], one: "name", many: "names" },
-  { prefixes: ["presence."], one: "presence", many: "presences" },
-  { prefixes: ["topics."], one: "set of topics", many: "sets of topics" },
-  { prefixes: [jobPrefix], one: "leader or schedule", many: "leaders or schedules" },
+export {
+  /** The table of all keys that gc's packages publish. @category constants @since 0.2.0 */
+  ownKeys,
+  /** Reads an entry, unless it belongs to the app. @category conversions @since 0.2.0 */
+  ownValue
+}
+
+/** What a summary calls some kinds of entry. Those without `many` are left out of it. */
+const labels: ReadonlyArray<{ readonly kinds: ReadonlyArray<OwnKey>; readonly one: string; readonly many?: string }> = [
+  { kinds: [ownKeys.procedure, ownKeys.group], one: "name", many: "names" },
+  { kinds: [ownKeys.presence], one: "presence", many: "presences" },
+  { kinds: [ownKeys.topics], one: "set of topics", many: "sets of topics" },
+  { kinds: [ownKeys.job], one: "leader or schedule", many: "leaders or schedules" },
   // Its schedule has been counted already.
-  { prefixes: [markPrefix], one: "schedule", many: undefined }
+  { kinds: [ownKeys.mark], one: "schedule" }
 ]
 
-/** All of gc's values begin with a digit, which leaves an entry such as `call.centre=north` to the app. */
-const kindOf = (key: string, value: string) =>
-  /^\d/.test(value) ? kinds.find(({ prefixes }) => prefixes.some((prefix) => key.startsWith(prefix))) : undefined
+/** The packages that a summary mentions if a node has their entry. */
+const packages = [
+  [ownKeys.shards, "entities"],
+  [ownKeys.socketIo, "socket.io"]
+] as const
 
 /** Names what an entry of gc announces, such as `the presence "online"`. @category conversions @since 0.1.0 */
 export const describe = (key: string, value: string): string | undefined => {
-  const kind = kindOf(key, value)
-  return kind && `the ${kind.one} "${key.slice(key.indexOf(".") + 1)}"`
+  const label = labels.find(({ kinds }) => kinds.some((kind) => isEntryOf(kind, key, value)))
+  return label && `the ${label.one} "${key.slice(key.indexOf(".") + 1)}"`
 }
 
 /**
@@ -35,12 +44,16 @@ export const describe = (key: string, value: string): string | undefined => {
 export const summarise = (
   metadata: Readonly<Record<string, string>>
 ): { readonly entries: ReadonlyArray<readonly [string, string]>; readonly counts: ReadonlyArray<string> } => {
-  const all = Object.entries(metadata).filter(([key]) => key !== listName)
-  const counts = kinds.flatMap((kind) => {
-    const { length } = all.filter(([key, value]) => kindOf(key, value) === kind)
-    const count = `${length} ${length === 1 ? kind.one : kind.many}`
-    if (kind === kinds[0] && Object.hasOwn(metadata, listName)) return [`more than ${count}`]
-    return length === 0 || kind.many === undefined ? [] : [count]
+  const hasList = ownValue(metadata, ownKeys.nameList) !== undefined
+  const counts = labels.flatMap(({ kinds, many, one }) => {
+    const { length } = kinds.flatMap((kind) => keysOfKind(metadata, kind))
+    const count = `${length} ${length === 1 ? one : many}`
+    if (hasList && kinds.includes(ownKeys.procedure)) return [`more than ${count}`]
+    return length === 0 || many === undefined ? [] : [count]
   })
-  return { entries: all.filter(([key, value]) => kindOf(key, value) === undefined), counts }
+  const used = packages.flatMap(([kind, name]) => (ownValue(metadata, kind) === undefined ? [] : [name]))
+  const entries = Object.entries(metadata).filter(
+    ([key, value]) => !Object.values(ownKeys).some((kind) => isEntryOf(kind, key, value))
+  )
+  return { entries, counts: [...counts, ...used] }
 }

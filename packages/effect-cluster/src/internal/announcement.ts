@@ -1,15 +1,13 @@
 import type { Member } from "@gc/core/Member"
 import type * as Cluster from "@gc/core/Cluster"
+import { ownKeys, ownValue } from "@gc/core/unstable/OwnMetadata"
 import type { MachineId } from "effect/cluster/MachineId"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
 
-/** The metadata key of a node that is registered as a runner. Its value is the runner's number in the database. */
-const key = "effect-cluster.runner"
-
 /** Whether a member has announced that it is registered as a runner. */
-export const isAnnounced = ({ metadata }: Member): boolean => Object.hasOwn(metadata, key)
+export const isAnnounced = ({ metadata }: Member): boolean => ownValue(metadata, ownKeys.runner) !== undefined
 
 /** Announces to all members whether this node is registered as a runner. They read the list of runners again after each change. */
 export interface Announcement {
@@ -33,7 +31,9 @@ export const makeAnnouncement = (cluster: Cluster.Service): Effect.Effect<Announ
           yield* withdraw
           current = yield* Scope.fork(scope)
           // Without the announcement, the others find the runner a little later.
-          yield* cluster.annotate(key, `${machine}`).pipe(Scope.provide(current), Effect.ignore({ log: "Warn" }))
+          yield* cluster
+            .annotate(ownKeys.runner.key, `${machine}`)
+            .pipe(Scope.provide(current), Effect.ignore({ log: "Warn" }))
         })
     }
   })

@@ -1,13 +1,12 @@
 import type * as Cluster from "@gc/core/Cluster"
+import { ownKeys, ownValue } from "@gc/core/unstable/OwnMetadata"
 import * as ShardingConfig from "effect/cluster/ShardingConfig"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
 import { SetupFailed } from "../SetupFailed.ts"
 
-/** The metadata key for the number of shards in each group, followed by the groups. */
-const key = "effect-cluster.shards"
-
+/** Returns the value for the metadata: the number of shards in each group, followed by the groups. */
 const textOf = (config: ShardingConfig.ShardingConfig["Service"]): string =>
   [config.shardsPerGroup, ...ShardingConfig.shardGroupConfig(config).available].join(" ")
 
@@ -20,13 +19,16 @@ export const compareShardSettings = (
 ): Effect.Effect<void, SetupFailed, ShardingConfig.ShardingConfig | Scope.Scope> =>
   Effect.gen(function* () {
     const own = textOf(yield* ShardingConfig.ShardingConfig)
-    yield* Effect.mapError(cluster.annotate(key, own), (cause) => new SetupFailed({ reason: "metadata", cause }))
+    yield* Effect.mapError(
+      cluster.annotate(ownKeys.shards.key, own),
+      (cause) => new SetupFailed({ reason: "metadata", cause })
+    )
     const known = new Map<string, string>()
     yield* Effect.forkScoped(
       Stream.runForEach(cluster.events, (event) => {
         if (event._tag !== "Up" && event._tag !== "Updated") return Effect.void
         const { metadata, name } = event.member
-        const theirs = metadata[key] ?? own
+        const theirs = ownValue(metadata, ownKeys.shards) ?? own
         if (theirs === (known.get(name) ?? own)) return Effect.void
         known.set(name, theirs)
         return theirs === own ? Effect.void : Effect.logError(difference(name, theirs, own))

@@ -1,12 +1,13 @@
 /** The two kinds of name that apps serve, which differ in their payloads (GC/1 section 11.2). */
 import type { Calls } from "../../Calls.ts"
+import { ownKeys } from "../../protocol/wire/ownKeys.ts"
 import { maxSamples, membersOf } from "./members.ts"
 
 /** The prefix of a procedure's key in the metadata. */
-export const prefix = "call."
+export const prefix: string = ownKeys.procedure.key
 
 /** The prefix of the key of a group of `@gc/rpc`. */
-export const groupPrefix = "rpc."
+export const groupPrefix: string = ownKeys.group.key
 
 /** Checks the name of a procedure. With its prefix, it has to fit into the 64 characters of a key. */
 export const isProcedureName = (name: unknown): boolean =>

@@ -1,4 +1,5 @@
 import { isWellFormed, utf8Length } from "../wire/bytes.ts"
+import { ownKeys } from "../wire/ownKeys.ts"
 
 /** The value of a name in the metadata. Members that publish a different format are not peers. */
 export const format = "1"
@@ -15,7 +16,7 @@ export const isTopic = (topic: unknown): topic is string =>
 export const channelOf = (name: string): string => `gc/topics/${name}`
 
 /** Returns the metadata key of the members that have opened a name. */
-export const metadataKeyOf = (name: string): string => `topics.${name}`
+export const metadataKeyOf = (name: string): string => ownKeys.topics.key + name
 
 /** Returns the number by which two runs of nodes recognise each other's frames. */
 export const pairOf = (instance: string, other: string): number =>
