@@ -142,6 +142,9 @@ export const untried: Readonly<Record<string, ReadonlyArray<string>>> = {
     "rpc/ClusterRpc failureOf",
     "rpc/ClusterRpc Protocols.to"
   ],
+  "Only the checks of gcluster doctor receive it, and whatever they throw is reported as a skipped check.": [
+    "node/Plugin DoctorContext.resolvePath"
+  ],
   "It hands the outcome back to the app without looking at it.": [
     "core/Channel ByteChannel.consume",
     "node/testing TestCluster.run",
