@@ -7,7 +7,8 @@ import cron from "node-cron"
 const CronLive = Effect.gen(function* () {
   const leader = yield* Leader.make("cron")
   const run = yield* FiberSet.makeRuntimePromise()
-  cron.setRunCoordinator({ shouldRun: () => run(leader.isSelf) })
+  // The check rejects if your app stops while it is waiting for an election.
+  cron.setRunCoordinator({ shouldRun: () => run(leader.isSelf).catch(() => false) })
   cron.schedule("* * * * * *", () => run(Effect.log("reads the mailbox")), {
     name: "mailbox",
     distributed: true
