@@ -11,7 +11,7 @@ const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.
 }
 const oldest = manifest.engines.node.replace(">=", "")
 
-/** A version as a number. No major version has 1000 minor ones. */
+/** Converts a version to a number that can be compared. No major version has 1,000 minor versions. */
 const rank = (version: string): number => {
   const [major, minor] = version.split(".")
   return Number(major) * 1000 + Number(minor)

@@ -38,7 +38,7 @@ const create = (folder: string, mode: number): void => {
 }
 
 describe("the compile cache of gcluster", { timeout: 2 * patience }, () => {
-  it("serves the second start from a private folder, also a read-only one, but not once others can write it", async () => {
+  it("is used on the second start, even if read-only, but not once other users can write to its folder", async () => {
     create(temporary, 0o1777)
     assert.isFalse(await usesCache())
     assert.strictEqual(statSync(cache).mode & 0o777, 0o700)

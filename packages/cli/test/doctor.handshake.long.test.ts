@@ -19,7 +19,7 @@ import {
 
 const listing = (...nodes: ReadonlyArray<string>) => ({ discovery: { static: { nodes } } })
 
-describe("doctor, with a peer that it does not share its configuration with,", () => {
+describe("doctor, checking the handshake with a peer,", () => {
   it("finds no problem if there is none, and changes nothing at the peer", () =>
     run(
       Effect.gen(function* () {
@@ -97,7 +97,7 @@ describe("doctor, with a peer that it does not share its configuration with,", (
       })
     ))
 
-  it("only warns if a running node with this name may be this node, and if there is no discovery", () =>
+  it("only warns about a running node that may be this node itself, and about a missing discovery", () =>
     run(
       Effect.gen(function* () {
         const a = yield* node("a@127.0.0.1")

@@ -68,7 +68,7 @@ describe("doctor on a separate machine", () => {
     )
   })
 
-  it("accepts a taken default port only if the discovery announces another one", async () => {
+  it("accepts a taken default port only if the discovery can announce the port that the node picks instead", async () => {
     const configure = (name: string, discovery: object) => {
       const transport = { tcp: { host: "127.0.0.1" } }
       const node = `${name}@here`
@@ -97,7 +97,7 @@ describe("doctor on a separate machine", () => {
     assert.match(started.stderr, /run out of free ports; choose a port/)
   })
 
-  it("reports multicast that is dropped or has no interface, and accepts it without a route", async () => {
+  it("fails if multicast is dropped or the interface is missing, but not if there is no multicast route", async () => {
     const [own] = machines.names
     write("a", 0, { gossip: quick })
     assert.deepStrictEqual(problemsOf(await doctor()), [])

@@ -14,7 +14,7 @@ const peer = (port: number, protocol = "tcp"): Peer.Peer => Peer.fromAddress(Add
 const seen = (source: string, ...peers: ReadonlyArray<Peer.Peer>) => ({ key: source, source, peers, listens: false })
 
 describe("the peers that doctor checks", () => {
-  it("are at most 32, and 8 at once", () =>
+  it("are limited to 32, of which 8 are checked at a time", () =>
     run(
       Effect.gen(function* () {
         const walks = { now: 0, most: 0, all: 0 }
@@ -67,7 +67,7 @@ describe("the peers that doctor checks", () => {
       })
     ))
 
-  it.each([true, false])("are reported as missing only if a source answered (%s)", (answered) =>
+  it.each([true, false])("cause a finding about having found none only if a source has answered (%s)", (answered) =>
     run(
       Effect.gen(function* () {
         const findings: Array<Finding> = []

@@ -58,7 +58,7 @@ const withStrangers = (count: number, breaks: boolean) =>
     })
   )
 
-describe("the port on which doctor listens for a moment", () => {
+describe("the doctor's own temporary listener", () => {
   it("is recognized even if other connections are reset", async () => {
     assert.deepStrictEqual(await withStrangers(1, true), ["listen ok", "advertise ok"])
   })

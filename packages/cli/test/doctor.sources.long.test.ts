@@ -162,7 +162,7 @@ describe("doctor, checking discovery by epmd,", () => {
       })
     ))
 
-  it("warns of a missing epmd that a node will serve, and reports any other as a failure", () =>
+  it("only warns about a missing epmd if the node would act as one, and fails otherwise", () =>
     run(
       Effect.gen(function* () {
         const port = yield* freePort

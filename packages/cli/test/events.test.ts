@@ -13,7 +13,7 @@ const rowsOf = (events: ReadonlyArray<readonly [event: string, metadata: Record<
 }
 
 describe("the events of start and watch, as text", () => {
-  it("show the metadata of the app, and only count that of gc", () => {
+  it("show the app's metadata, and only a count of gc's own entries", () => {
     const rows = rowsOf([["up", { zone: "a", "presence.online": "1 2224574131" }]])
     assert.deepStrictEqual(rows, ["up b@web-2 zone=a (1 presence)"])
   })

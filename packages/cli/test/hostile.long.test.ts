@@ -59,14 +59,17 @@ describe("the output of a plugin", () => {
     }
   )
 
-  it.each(["discover", "doctor", "members"])("cannot rewrite the screen by %s", async (command) => {
-    configure()
-    const { code, stderr, stdout } = await place.run([command])
-    assert.strictEqual(code, 1)
-    assert.include(stdout + stderr, "no\\u001b[2J")
-    assert.notMatch(stdout + stderr, control)
-    assert.lengthOf(stderr.match(/^looked$/gm) ?? [], 1)
-  })
+  it.each(["discover", "doctor", "members"])(
+    "cannot send control characters to the terminal through gcluster %s",
+    async (command) => {
+      configure()
+      const { code, stderr, stdout } = await place.run([command])
+      assert.strictEqual(code, 1)
+      assert.include(stdout + stderr, "no\\u001b[2J")
+      assert.notMatch(stdout + stderr, control)
+      assert.lengthOf(stderr.match(/^looked$/gm) ?? [], 1)
+    }
+  )
 })
 
 describe("a full disk behind stdout", () => {
@@ -101,7 +104,7 @@ describe("a full disk behind stdout", () => {
     assert.deepStrictEqual([status, stderr], [0, "went on\n"])
   })
 
-  it("does not end a node, which prints the reason", async () => {
+  it("does not stop a running node, which reports the problem on stderr", async () => {
     const node = { GC_CLUSTER: "orders", GC_COOKIE: cookie, GC_TRANSPORT_TCP: '{ "host": "127.0.0.1", "port": 0 }' }
     const program = place.start(["start"], node, ["sh", "-c", 'exec "$0" "$@" > /dev/full'])
     await program.until("it complained", () =>

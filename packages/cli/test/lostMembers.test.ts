@@ -16,7 +16,7 @@ const lost = (name: string, since = 0): PeerStatus => ({
 })
 
 describe("a lost member", () => {
-  it("is shown as the search, with a fix that allows for a crash", () => {
+  it("is shown as being searched for, with a fix that mentions that it may have crashed", () => {
     const failure = { at: 0, reason: "no_answer", detail: "no answer", remedy: "open the port" } as const
     const remedy = "ignore this if the member is gone for good; otherwise, open the port"
     const text = linesOfPeer({ ...lost("b"), failure }, undefined)
@@ -37,7 +37,7 @@ describe("a lost member", () => {
     expect(linesOfPeer({ ...lost("b"), state: "connected" }, undefined)).toContain("listed by search")
   })
 
-  it("is a warning of doctor for an hour, and shares it with the others", () => {
+  it("causes a warning in doctor for an hour, which covers all lost members at once", () => {
     const peers = [lost("b"), lost("c", 30 * minutes), lost("d", 40 * minutes)]
     expect(checkLost("a@web", peers, 70 * minutes)).toMatchObject([
       { status: "warning", reason: "members_lost", detail: expect.stringContaining("(c@web, d@web)") },

@@ -18,7 +18,7 @@ const names = (stdout: string): ReadonlyArray<string> =>
     .map((line) => (JSON.parse(line) as { readonly node: string }).node)
 
 describe("gcluster members", () => {
-  it("lists the members of a configuration or from an address, and appears at no node", async () => {
+  it("lists the members with --config or --via, without causing an event on any node", async () => {
     const { ports, programs } = await startNodes(place, "a", "b", "c")
     const before = programs.map(told)
     const table = await place.run(["members", "--config", "a.json"])

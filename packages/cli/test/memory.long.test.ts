@@ -18,7 +18,7 @@ const start = (env: Readonly<Record<string, string>>): Program =>
 const isTrimmed = ({ stdout }: Program): boolean => stdout.includes("low memory notification")
 
 describe("the memory of gcluster start", { timeout: 2 * patience }, () => {
-  it("is trimmed unless the configuration turns that off, or its detector would suspect the pause", async () => {
+  it("is trimmed, unless that is turned off or the detector could mistake the pause for a failure", async () => {
     const off = [start({ GC_TRIM_MEMORY: "false" }), start({ GC_DETECTOR: "test" })]
     for (const each of off) await each.until("it has joined", () => each.stdout.includes(" started "))
     const byDefault = start({})

@@ -20,7 +20,7 @@ describe("the default name of a node", () => {
       )
     ))
 
-  it("is registered with an epmd that runs on after the node", async () => {
+  it("is registered with an epmd that keeps running after the node has stopped", async () => {
     const port = await freePort()
     const names = Epmd.Client.names("127.0.0.1", { port })
     const whileServed = Effect.gen(function* () {

@@ -62,7 +62,7 @@ const run = async (via: number, ...args: ReadonlyArray<string>) => {
 }
 
 describe("gcluster presence", () => {
-  it("lists the presences via a released node, and fails for the one that this node cannot count", async () => {
+  it("lists the presences through a node of an older release, and fails for one that it cannot count", async () => {
     const { code, lines, stderr } = await run(0, "presence")
     // If a is suspected on a busy machine, b is queried first.
     assert.deepStrictEqual(lines.with(1, lines[1]?.replace("b@", "a@") ?? ""), [

@@ -123,7 +123,7 @@ describe("gcluster start", { timeout: 2 * patience }, () => {
 })
 
 describe("a configuration that cannot be started", () => {
-  it("that is missing or empty exits with 4 and names the places that were searched", async () => {
+  it("exits with 4 if it is missing or empty, and says where gcluster has looked", async () => {
     const absent = await place.run(["start"])
     assert.deepInclude(absent, { code: 4, stdout: "" })
     assert.include(
@@ -141,7 +141,7 @@ describe("a configuration that cannot be started", () => {
     assert.include(misspelt.stderr, `${place.folder}/orders.json does not exist`)
   })
 
-  it("that is wrong exits with 3 and lists all problems", async () => {
+  it("exits with 3 if it has invalid values, and lists them all", async () => {
     place.write("gc.json", {
       cluster: "",
       nodee: "a@127.0.0.1",
@@ -159,14 +159,14 @@ describe("a configuration that cannot be started", () => {
     assert.notInclude(stderr, "a secret")
   })
 
-  it("that is not JSON exits with 3 and prints the position", async () => {
+  it("exits with 3 if it is not JSON, and prints the position of the mistake", async () => {
     place.write("gc.json", '{\n  "cluster": orders }')
     const { code, stderr } = await place.run(["start"])
     assert.strictEqual(code, 3)
     assert.include(stderr, "gc.json:2:14 is not valid JSON")
   })
 
-  it("whose port is in use exits with 1", async () => {
+  it("exits with 1 if its port is in use", async () => {
     place.write("gc.json", { cluster: "orders", cookie, transport: { tcp: { host: "127.0.0.1", port: 0 } } })
     const first = place.start(["start", "--json"], { GC_NODE_NAME: "a@127.0.0.1" })
     const [address] = (await first.event("started", "a@127.0.0.1"))["addresses"] as ReadonlyArray<string>

@@ -116,7 +116,9 @@ describe("gcluster try", { timeout: 2 * patience }, () => {
     }
   })
 
-  it("executes typed /who and /help, and sends such lines after another slash or from a pipe", async ({ skip }) => {
+  it("runs /who and /help when they are typed, but sends them as text if they start with // or come from a pipe", async ({
+    skip
+  }) => {
     skip(process.platform !== "linux", "only the `script` of Linux has these flags")
     const a = place.start(["try"], { NO_COLOR: "1" }, typing)
     await a.said("has joined the cluster")

@@ -88,7 +88,7 @@ printf '%s\\n' "\${COMPREPLY[@]}"`
   it.each([
     { shell: "zsh", marker: "#compdef gcluster" },
     { shell: "fish", marker: "complete -c gcluster" }
-  ])("for $shell name the commands, and $shell reads them where it is installed", async ({ marker, shell }) => {
+  ])("for $shell list the commands, and are valid syntax if $shell is installed", async ({ marker, shell }) => {
     const { code, stdout } = await place.run(["--completions", shell])
     assert.strictEqual(code, 0)
     assert.include(stdout, marker)

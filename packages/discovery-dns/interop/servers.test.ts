@@ -60,7 +60,7 @@ const check = Effect.fnUntraced(function* (lab: Lab, row: Row) {
 })
 
 describe.each(labs)("$name", ({ name, open }) => {
-  it.live("has the expected outcome for every row", () =>
+  it.live("gives the expected result for every lookup in the table", () =>
     Effect.gen(function* () {
       const lab = yield* open(name === "named" ? { ...zone, aliases: { ...zone.aliases, ...namedAliases } } : zone)
       for (const row of rows) if (row.only === undefined || row.only === name) yield* check(lab, row)
@@ -79,7 +79,7 @@ describe.each(labs)("$name", ({ name, open }) => {
   )
 })
 
-describe("named without the additional section", () => {
+describe("BIND, when it leaves out the additional section,", () => {
   it.live("receives a query for each target", () =>
     Effect.gen(function* () {
       const lab = yield* labs[0].open({ ...zone, minimal: true })

@@ -92,7 +92,7 @@ describe("A and AAAA records", () => {
     })
   )
 
-  it.live("fail the lookup if they are more than 4,096, because a part of them would split the cluster", () =>
+  it.live("fail the lookup if there are more than 4,096, because using only some could split the cluster", () =>
     Effect.gen(function* () {
       const of = (part: string) =>
         Array.from({ length: 2049 }, (_, index) =>

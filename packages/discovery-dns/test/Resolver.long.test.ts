@@ -51,7 +51,7 @@ describe("an answer", () => {
     })
   )
 
-  it.live("belongs to a query with an unpredictable port and id", () =>
+  it.live("is requested from a random port and with a random id", () =>
     Effect.gen(function* () {
       const server = yield* dnsServer(zone([a("web.shop", "10.0.0.1")]))
       const resolver = yield* using([server.address])
@@ -97,7 +97,7 @@ describe("a datagram that does not answer the question", () => {
     })
   )
 
-  it.live("such as a response from another port is ignored", () =>
+  it.live("is ignored if it comes from another port", () =>
     Effect.gen(function* () {
       const server = yield* dnsServer((query) => [
         { bytes: message(query, { answers: [a("web.shop", "10.6.6.6")] }), astray: true },
@@ -205,7 +205,7 @@ describe("aliases", () => {
     })
   )
 
-  it.live("to a name that does not exist give NoName", () =>
+  it.live("give the outcome NoName if their target does not exist", () =>
     Effect.gen(function* () {
       const server = yield* dnsServer((query) =>
         answer(query, query.name === "web.shop" ? [cname("web.shop", "b.shop")] : [], {
@@ -279,7 +279,7 @@ describe("a server that responds with an error", () => {
     })
   )
 
-  it.live("or only refers to other servers fails the lookup", () =>
+  it.live("also fails the lookup if it only refers to other servers", () =>
     Effect.gen(function* () {
       const ns = { type: "NS", name: "web.shop", data: "ns.web.shop", ttl: 30 } as const
       const server = yield* dnsServer((query) => answer(query, [], { authorities: [ns] }))

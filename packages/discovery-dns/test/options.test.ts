@@ -40,7 +40,7 @@ describe("options", () => {
     })
   )
 
-  it.effect("have the default file if resolvConf is null", () =>
+  it.effect("use /etc/resolv.conf if resolvConf is null", () =>
     Effect.gen(function* () {
       const resolvConf = null as unknown as string
       assert.strictEqual((yield* Dns.make({ domain: "web", resolvConf })).name, "dns")

@@ -97,7 +97,7 @@ describe("a name", () => {
     assert.deepStrictEqual(parseResolvConf("search aaa.. a").search, ["a"])
   })
 
-  it("is not completed beyond the maximum length, nor looked up twice", () => {
+  it("gets no search domain that would make it too long, and is never looked up twice", () => {
     const long = Array.from({ length: 4 }, () => "x".repeat(60)).join(".")
     assert.deepStrictEqual(candidates(long, ["a".repeat(20), "example"], 9), [`${long}.example`, long])
     assert.deepStrictEqual(candidates("web", ["a", "A"], 1), ["web.A", "web"])

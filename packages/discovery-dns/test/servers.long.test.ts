@@ -83,7 +83,7 @@ describe("several servers", () => {
       })
   )
 
-  it.live("are queried first by turns with rotate", () =>
+  it.live("take turns at being queried first when `rotate` is set", () =>
     Effect.gen(function* () {
       const servers = [yield* dnsServer(zone(web)), yield* dnsServer(zone(web))]
       const resolver = yield* using(
@@ -109,7 +109,7 @@ describe("a slow server", () => {
     })
   )
 
-  it.live("that loses a datagram is queried again", () =>
+  it.live("is queried again if a datagram is lost", () =>
     Effect.gen(function* () {
       let lost = 0
       const server = yield* dnsServer((query) => (lost++ === 0 ? [] : zone(web)(query)))

@@ -16,7 +16,7 @@ const lookUp = Effect.fnUntraced(function* (host: string, search: ReadonlyArray<
 describe("a refused name without a dot", () => {
   beforeEach(({ skip }) => skip(process.platform !== "linux", "only Linux has further loopback addresses"))
 
-  it.live("does not exist if systemd-resolved finds it in no search domain", () =>
+  it.live("counts as not existing if systemd-resolved finds it in none of the search domains", () =>
     Effect.map(lookUp("127.0.0.53", ["corp.example"]), (outcome) => assert.strictEqual(outcome, "NoName"))
   )
 
@@ -24,7 +24,7 @@ describe("a refused name without a dot", () => {
     Effect.map(lookUp("127.0.0.53", []), (message) => assert.include(message, "use the full name"))
   )
 
-  it.live("fails with any other server, which may have records of it", () =>
+  it.live("fails the lookup if the server is not systemd-resolved, because the name may have records", () =>
     Effect.map(lookUp("127.0.0.1", ["corp.example"]), (message) => assert.include(message, "REFUSED from 127.0.0.1"))
   )
 })

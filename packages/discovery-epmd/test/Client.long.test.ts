@@ -33,7 +33,7 @@ describe("a registration", () => {
     })
   )
 
-  it.live("of a taken name is refused, and does not affect the first", () =>
+  it.live("is refused if the name is taken, without affecting the existing registration", () =>
     Effect.gen(function* () {
       const { port } = yield* Daemon.serve({ host, port: 0 })
       const first = yield* Client.register({ name: "a", port: 1 }, host, { port })
@@ -57,7 +57,7 @@ describe("a registration", () => {
     })
   )
 
-  it.live("gets another creation each time", () =>
+  it.live("gets a new creation number each time", () =>
     Effect.gen(function* () {
       const { port } = yield* Daemon.serve({ host, port: 0 })
       const once = Effect.scoped(Client.register({ name: "a", port: 1 }, host, { port }))
@@ -69,7 +69,7 @@ describe("a registration", () => {
 })
 
 describe("an epmd", () => {
-  it.live("that is not running is reported as Unreachable", () =>
+  it.live("is reported as Unreachable if it is not running", () =>
     Effect.gen(function* () {
       const port = yield* freePort
       const error = yield* Effect.flip(Client.names(host, { port }))
@@ -78,7 +78,7 @@ describe("an epmd", () => {
     })
   )
 
-  it.live("that is silent is reported as NoAnswer after the timeout", () =>
+  it.live("is reported as NoAnswer if it stays silent until the timeout", () =>
     Effect.gen(function* () {
       const epmd = yield* fakeEpmd
       epmd.respond = () => undefined
@@ -114,7 +114,7 @@ describe("an epmd", () => {
       })
   )
 
-  it.live("that lists more than 4,096 names is reported as Malformed", () =>
+  it.live("is reported as Malformed if it lists more than 4,096 names", () =>
     Effect.gen(function* () {
       const epmd = yield* fakeEpmd
       epmd.listed = Array.from({ length: Client.maxNames }, (_, index) => entryOf(`n${index}`, 1))
@@ -124,7 +124,7 @@ describe("an epmd", () => {
     })
   )
 
-  it.live("that sends too many bytes is disconnected", () =>
+  it.live("is disconnected if it sends too many bytes", () =>
     Effect.gen(function* () {
       const epmd = yield* fakeEpmd
       epmd.respond = () => Buffer.alloc(8_000_000, 110)

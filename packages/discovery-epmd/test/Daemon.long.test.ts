@@ -121,7 +121,7 @@ describe("the daemon", () => {
     })
   )
 
-  it.live("cannot share a port with another one, and frees its port when it stops", () =>
+  it.live("fails if another daemon has its port, and frees its port when it stops", () =>
     Effect.gen(function* () {
       const scope = yield* Scope.make()
       const { port } = yield* Scope.provide(Daemon.serve({ host, port: 0 }), scope)
@@ -166,17 +166,19 @@ describe("ERL_EPMD_ADDRESS", () => {
       Effect.map(Effect.result(Client.names(address, { port })), Result.isSuccess)
     )
 
-  it.live("adds its addresses to loopback, and no others once an Erlang node is registered", () =>
-    Effect.gen(function* () {
-      const { port } = yield* serveWith("127.0.0.2, 127.0.0.3")
-      yield* Client.register({ name: "erlang", port: 1 }, host, { port })
-      assert.deepStrictEqual(yield* reached(port), ["127.0.0.1", "127.0.0.2", "127.0.0.3"])
-      const only = yield* serveWith("127.0.0.1")
-      assert.deepStrictEqual(yield* reached(only.port), ["127.0.0.1"])
-    })
+  it.live(
+    "makes the daemon listen only on those addresses and loopback, even after an Erlang node has registered",
+    () =>
+      Effect.gen(function* () {
+        const { port } = yield* serveWith("127.0.0.2, 127.0.0.3")
+        yield* Client.register({ name: "erlang", port: 1 }, host, { port })
+        assert.deepStrictEqual(yield* reached(port), ["127.0.0.1", "127.0.0.2", "127.0.0.3"])
+        const only = yield* serveWith("127.0.0.1")
+        assert.deepStrictEqual(yield* reached(only.port), ["127.0.0.1"])
+      })
   )
 
-  it.live("is ignored without an address, and with the option `host`", () =>
+  it.live("is ignored if it contains no address, or if the `host` option is set", () =>
     Effect.gen(function* () {
       assert.deepStrictEqual(yield* reached((yield* serveWith(" , ")).port), ["127.0.0.1"])
       const { port } = yield* serveWith("rosa", { host: "127.0.0.4" })

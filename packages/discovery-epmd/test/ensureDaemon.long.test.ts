@@ -10,7 +10,7 @@ import { fakeEpmd } from "./fakeEpmd.ts"
 import { freePort, namesAt } from "./processes.ts"
 
 describe("ensureDaemon", () => {
-  it.live("starts one epmd for several programs at the same time, which lasts until the serving one stops", () =>
+  it.live("starts a single epmd for concurrent callers, which runs until the caller that serves it stops", () =>
     Effect.gen(function* () {
       const port = yield* freePort
       const scopes = yield* Effect.replicateEffect(Scope.make(), 3)

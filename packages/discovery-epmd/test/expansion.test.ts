@@ -22,7 +22,7 @@ describe("a node listens only on some addresses of its machine", () => {
 })
 
 describe("a daemon", () => {
-  it.live("looks for further addresses only after a registration that it has accepted", () =>
+  it.live("only looks for more addresses to listen on after it has accepted a registration", () =>
     Effect.gen(function* () {
       const ports: Array<number> = []
       const { port } = yield* Effect.provideService(Daemon.serve({ port: 0 }), Expansion, (entry) => {

@@ -6,7 +6,7 @@ import * as extra from "../src/internal/extra.ts"
 const tag = "f2ab4fc94f9b8d83"
 const registered = { name: "a", port: 4_370 }
 
-describe("the extra of a gc node", () => {
+describe("the extra field that a gc node registers", () => {
   it("has the version, the tag of the cluster, the name and the address", () => {
     const announced = { tag, name: NodeName.make("a@10.0.0.7"), address: Address.parseUnsafe("tls://10.0.0.7:4370") }
     const text = `gc1 ${tag} a@10.0.0.7 tls://10.0.0.7:4370`
@@ -54,7 +54,7 @@ describe("the extra of a gc node", () => {
     assert.isTrue(other !== undefined && extra.isOf(other, tag) && !extra.isOf(other, "00"))
   })
 
-  it("leads to the queried host if it has a loopback address", () => {
+  it("has a loopback address replaced by the host whose epmd lists it", () => {
     const at = (address: string, host: string) => {
       const announced = { tag, name: NodeName.make("a@rosa"), address: Address.parseUnsafe(address) }
       return Address.format(extra.addressFrom(announced, host))

@@ -98,7 +98,7 @@ describe("a lookup", () => {
     })
   )
 
-  it.live("queries a name again that was free for a moment after the listing", () =>
+  it.live("queries a listed name again in the next lookup if epmd did not know it", () =>
     Effect.gen(function* () {
       const epmd = yield* fakeEpmd
       epmd.listed = [gc("b", 5_002)]
@@ -156,7 +156,7 @@ describe("a lookup", () => {
     })
   )
 
-  it.live("at an unreachable host fails without affecting other hosts", () =>
+  it.live("fails for an unreachable host without affecting other hosts", () =>
     Effect.gen(function* () {
       const epmd = yield* fakeEpmd
       epmd.listed = [gc("b", 5_002)]
@@ -266,7 +266,7 @@ describe("the registration of a node", () => {
     }).pipe(Effect.provide(layer))
   })
 
-  it.live("stays after the only lookup with an infinite interval", () =>
+  it.live("is kept after the single lookup that an infinite interval allows", () =>
     Effect.gen(function* () {
       const { port } = yield* Daemon.serve({ host, port: 0 })
       const lookups = yield* run(yield* Epmd.make({ port }), context, Duration.infinity)

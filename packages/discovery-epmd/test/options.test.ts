@@ -152,7 +152,7 @@ describe("the environment", () => {
     })
   )
 
-  it.effect("limits an epmd for other hosts to ERL_EPMD_ADDRESS", () =>
+  it.effect("makes epmd listen on ERL_EPMD_ADDRESS instead of all addresses when other hosts are listed", () =>
     Effect.gen(function* () {
       const hosts = ["127.0.0.1", "10.0.0.7"]
       const daemonWith = (env: Record<string, string>) =>

@@ -56,7 +56,7 @@ describe("a name without a port", () => {
     })
   )
 
-  it.live("fails if no epmd responds, or has the fallback port", () =>
+  it.live("fails if no epmd responds, unless a fallback port is set", () =>
     Effect.gen(function* () {
       const port = yield* freePort
       const message = yield* messageOf({ port })

@@ -9,7 +9,7 @@ const letters = "a b c d e f g h i j".split(" ")
 const serves = (output: string): number => output.split("this process is now acting as the epmd server").length - 1
 
 describe("ten processes without an epmd", () => {
-  it.live("are all served by one of them, and by another within 5 s after that ends", () =>
+  it.live("use one of themselves as epmd, and another takes over within 5 s when it exits", () =>
     Effect.gen(function* () {
       const port = yield* freePort
       const nodes = yield* Effect.forEach(letters, (name, index) => startNode(name, port, 5_001 + index), {

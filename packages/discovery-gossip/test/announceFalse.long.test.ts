@@ -48,7 +48,7 @@ describe("a node with `announce: false`", () => {
       })
   )
 
-  it.effect("reports which other beacons were received instead", () =>
+  it.effect("says which foreign beacons it has received, if none is from its own cluster", () =>
     Effect.gen(function* () {
       const { lookups, receive, texts } = yield* listen()
       receive("stranger")
@@ -61,7 +61,7 @@ describe("a node with `announce: false`", () => {
     })
   )
 
-  it.effect("removes one of two peers that is silent for a lifetime, and keeps the last one", () =>
+  it.effect("removes a peer that is silent for a lifetime, unless it is the only peer left", () =>
     Effect.gen(function* () {
       const { receive, texts } = yield* listen()
       receive("b")

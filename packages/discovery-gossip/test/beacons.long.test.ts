@@ -108,7 +108,7 @@ describe("peers", () => {
 })
 
 describe("a new node", () => {
-  it.live("is answered at once, and several at the same time get one answer", () =>
+  it.live("is answered immediately, and one answer serves several nodes that appear together", () =>
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       const before = wire.packets.length

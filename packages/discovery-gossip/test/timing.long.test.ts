@@ -56,7 +56,7 @@ describe("beacons", () => {
 })
 
 describe("lookups", () => {
-  it.effect("combine the changes of 10 ms", () =>
+  it.effect("report changes that happen within 10 ms together", () =>
     Effect.gen(function* () {
       const { receive, texts } = yield* runOnFakeNetwork()
       receive("b")
@@ -68,7 +68,7 @@ describe("lookups", () => {
     })
   )
 
-  it.effect("give the empty set after the longest interval", () =>
+  it.effect("report no peers only after the longest beacon interval has passed", () =>
     Effect.gen(function* () {
       const { texts } = yield* runOnFakeNetwork()
       yield* TestClock.adjust("4900 millis")
@@ -132,7 +132,7 @@ describe("a network that does not work", () => {
     })
   )
 
-  it.effect("for a short time does not shorten the lifetime of peers", () =>
+  it.effect("does not shorten the lifetime of peers if it recovers soon", () =>
     Effect.gen(function* () {
       const { network, receive, texts } = yield* runOnFakeNetwork()
       receive("b")
@@ -145,7 +145,7 @@ describe("a network that does not work", () => {
     })
   )
 
-  it.effect("for this node's own beacons still lets silent peers expire", () =>
+  it.effect("still lets silent peers expire if it only drops this node's own beacons", () =>
     Effect.gen(function* () {
       const { network, receive, texts } = yield* runOnFakeNetwork()
       network.returnsBeacons = false
@@ -158,7 +158,7 @@ describe("a network that does not work", () => {
     })
   )
 
-  it.effect("because the interface is missing is reported once, and retried with growing delays", () =>
+  it.effect("is reported once if the interface is missing, and retried with growing delays", () =>
     Effect.gen(function* () {
       const { lookups, network, receive, texts, scannedAt, sentAt } = yield* runOnFakeNetwork({ multicastIf: "eth7" })
       network.scan = { joined: 0, problems: ["no interface eth7"] }
@@ -179,7 +179,7 @@ describe("a network that does not work", () => {
     })
   )
 
-  it.effect("because the port is taken or the socket failed is retried", () =>
+  it.effect("is retried if the port is taken or the socket has failed", () =>
     Effect.gen(function* () {
       const { breakSocket, lookups, network, openedAt, receive, texts } = yield* runOnFakeNetwork()
       receive("b")

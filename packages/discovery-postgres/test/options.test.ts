@@ -51,7 +51,7 @@ describe("a wrong option", () => {
     })
   )
 
-  it.effect("such as the client of another database is reported", () =>
+  it.effect("is reported if the client is not for PostgreSQL", () =>
     Effect.gen(function* () {
       const sqlite = clientOf("sqlite-node", Statement.makeCompilerSqlite())
       const { message } = yield* Effect.flip(Effect.provide(Postgres.make(), sqlite))
@@ -100,7 +100,7 @@ describe("a configuration file", () => {
     })
   )
 
-  it.effect("has the URL of the database, or the environment does", () =>
+  it.effect("takes the URL of the database from its entry or from the environment", () =>
     Effect.gen(function* () {
       const url = "postgres://u:hidden@rosa/orders"
       assert.strictEqual((yield* sourceOf({ GC_DISCOVERY_POSTGRES_URL: url })).name, "postgres")

@@ -45,7 +45,8 @@ export const peers = Command.make("peers", { config, ...flags, watch, json }).pi
       const printed = new Map<string, string>()
       const printPeer = (peer: PeerStatus, link: LinkStatus | undefined) => {
         const { failedAt: _failed, nextTryAt: _next, ...rest } = recordOfPeer(peer, undefined)
-        // A lost member is only `dialing` for a moment at each of its turns, which is no news.
+        // A lost member briefly shows as `dialing` each time the node retries it. That isn't worth printing as a
+        // change.
         const sign = JSON.stringify("searchingBecause" in rest ? { ...rest, state: "waiting" } : rest)
         if (printed.get(nameOf(peer)) === sign) return Effect.void
         printed.set(nameOf(peer), sign)

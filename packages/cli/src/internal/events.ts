@@ -10,7 +10,7 @@ import * as Effect from "effect/Effect"
 import { metadataText } from "./metadataText.ts"
 import { paint, print, printable, printJson } from "./output.ts"
 
-/** A line of `--json`, which the README describes. */
+/** A line of `--json`, as docs/reference/cli.md describes it. */
 export interface EventRecord {
   readonly event: string
   readonly node: string
@@ -85,8 +85,8 @@ const colourOf: Readonly<Record<string, (text: string) => string>> = {
   name_conflict: paint.red
 }
 
-/** A reason with its explanation. That of `lost` is a sentence already. */
-const reasonOf = (reason: string): string =>
+/** Adds the explanation to a reason. The reason of a `lost` record is already a sentence, and stays as it is. */
+const explainReason = (reason: string): string =>
   Reason.isReason(reason) ? `${reason}: ${Reason.explain(reason).detail}` : printable(reason)
 
 const remarkOf = (record: EventRecord): string => {
@@ -96,7 +96,7 @@ const remarkOf = (record: EventRecord): string => {
     listed,
     metadataText(metadata ?? {}),
     ...(self === true ? ["(this node)"] : []),
-    ...(typeof reason === "string" ? [reasonOf(reason)] : []),
+    ...(typeof reason === "string" ? [explainReason(reason)] : []),
     ...(event === "name_conflict"
       ? [`two running nodes share this name; the second one is instance ${String(other).slice(0, 8)}`]
       : [])

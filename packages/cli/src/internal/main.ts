@@ -46,7 +46,10 @@ const presenter: CliOutput.Presenter = {
   }
 }
 
-/** Both loggers write with `error`. Their lines can quote other nodes, and must not rewrite the terminal on which they end up. */
+/**
+ * A console for the loggers, which both write with `error`. It escapes control characters, because a log line can quote
+ * another node, and must not be able to rewrite the terminal.
+ */
 const escapingConsole: EffectConsole.Console = Object.assign(Object.create(console) as EffectConsole.Console, {
   error: (...parts: ReadonlyArray<unknown>) => complain(printableLines(format(...parts)))
 })
@@ -116,7 +119,7 @@ export const main = (args: ReadonlyArray<string>, version: string): void => {
     const code =
       interruptedBy !== undefined ? exitCodeOf(interruptedBy) : Exit.isSuccess(exit) ? 0 : codeOfFailure(exit.cause)
     void Promise.all([flush(process.stdout), flush(process.stderr)]).then(() =>
-      // An error of the last lines is reported after their callbacks.
+      // If writing the last lines has failed, the error only arrives after their callbacks, so wait for it.
       setImmediate(() => process.exit(isUnwritable() ? exitCodes.failed : code))
     )
   })

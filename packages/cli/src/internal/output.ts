@@ -32,7 +32,7 @@ const drained = Effect.callback<void>((resume) => {
   return Effect.sync(() => void process.stdout.off("drain", done))
 })
 
-/** Writes a line to stdout. Waits while the reader is behind, unless the program is asked to end. */
+/** Writes a line to stdout. If the pipe is full, this waits until it has drained or gcluster is asked to stop. */
 export const print = (line: string): Effect.Effect<void> =>
   Effect.suspend(() => {
     if (!process.stdout.writable) return Effect.void

@@ -18,14 +18,17 @@ import { outliveStdout, untilStopped } from "./stopping.ts"
 /** The layer of a node. */
 export type NodeLayer = Layer.Layer<Cluster, ClusterError | DiscoveryError | ConfigurationError>
 
-/** Adds the defaults of gcluster, which has its process to itself. A detector with short times would take the pause of `trimMemory` for a failure. */
+/**
+ * Turns `trimMemory` on by default, because no app shares gcluster's process. It stays off with a detector whose short
+ * times could mistake its pause for a failure.
+ */
 export const withOwnDefaults = (configuration: Configuration): Configuration => {
   const { options } = configuration
   const trimMemory = options.detector !== "test" && typeof options.detector !== "object"
   return { ...configuration, options: { trimMemory, ...options } }
 }
 
-const failureOf = (error: ClusterError | DiscoveryError | ConfigurationError): CliFailure => {
+const startFailure = (error: ClusterError | DiscoveryError | ConfigurationError): CliFailure => {
   const reason = error._tag === "ClusterError" ? error.reason._tag : undefined
   const hint = reason === "CookieUnreadable" ? "; alternatively, set the GC_COOKIE environment variable" : ""
   return failure(reason === "ListenFailed" ? "failed" : "configuration", error.message + hint)
@@ -34,7 +37,7 @@ const failureOf = (error: ClusterError | DiscoveryError | ConfigurationError): C
 /** The steps of this node that are reported. */
 export type Step = "started" | "leaving" | "left"
 
-/** The work of a node. */
+/** What a command does while its node is running. */
 export interface Work<E> {
   /** Reports a step. If it fails at `started`, the node leaves. */
   readonly report: (step: Step, cluster: Service) => Effect.Effect<void, E>
@@ -57,7 +60,7 @@ export const runNode = <E>(node: NodeLayer, { report, work }: Work<E>): Effect.E
     yield* outliveStdout
     // `report` and `work` print these events, so the log only repeats them with --log-level debug.
     const building = Effect.provideService(Layer.build(node), MemberLevel, "Debug")
-    const built = yield* untilStopped(Effect.mapError(building, failureOf))
+    const built = yield* untilStopped(Effect.mapError(building, startFailure))
     if (Option.isNone(built)) return
     const cluster = Context.get(built.value, Cluster)
     const begun = yield* untilStopped(report("started", cluster))

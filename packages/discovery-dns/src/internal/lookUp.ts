@@ -65,7 +65,8 @@ export const lookUp = Effect.fnUntraced(function* (given: LookUp): Effect.fn.Ret
       if (hasRecords) return inOrder(types, found)
       // For a name without a dot, systemd-resolved has only the answers of the search domains.
       if (names.length === 1 || !failures.every(needsDomain)) firstRefusal ??= failures[0]
-      // "The name has no such record" is kept rather than "no such name" of another search domain.
+      // If one search domain says "no such record" and another "no such name", keep the first, because it shows that
+      // the name exists.
       if (failures.length === 0 && empty?.some(({ outcome }) => outcome === "NoData") !== true) empty = found
     }
     return yield* firstRefusal ?? Effect.succeed(inOrder(types, empty ?? []))

@@ -64,8 +64,9 @@ const ednsRecord: Answer = {
 }
 
 /**
- * The least length that the counts in the header allow. After a TXT record that exceeds the packet, dns-packet starts again at its first
- * byte, for as many records as the header claims.
+ * Returns the smallest size that a message with this header's record counts can have. Checking it protects dns-packet,
+ * which restarts at the first byte after a TXT record that overruns the packet, once for each record that the header
+ * claims.
  */
 const minLengthOf = (buffer: Buffer): number =>
   12 + 5 * buffer.readUInt16BE(4) + 11 * (buffer.readUInt16BE(6) + buffer.readUInt16BE(8) + buffer.readUInt16BE(10))
@@ -81,7 +82,8 @@ export const decodeResponse = (bytes: Uint8Array, id: number, question: Question
   let packet: Packet
   try {
     packet = decode(readable)
-    // A record whose length does not match its type shifts all that follow.
+    // If a record's length doesn't match its type, all later records are misread, which shows in the number of bytes
+    // decoded.
     if (!isTruncated && decode.bytes !== buffer.length) return "malformed"
   } catch {
     return "malformed"
@@ -126,7 +128,10 @@ const hasQuestion = ({ questions = [] }: Packet, { name, type }: Question): bool
   return canonical(first.name) === canonical(name) && first.type === type && first.class === "IN"
 }
 
-/** Whether any answer is about the name. Records of other names alone do not mean that this one has none. */
+/**
+ * Whether any answer is about the queried name. A response that only has records of other names doesn't prove that this
+ * name has none.
+ */
 const isAbout = ({ answers = [] }: Packet, { name }: Question): boolean =>
   answers.length === 0 || answers.some((record) => canonical(record.name) === canonical(name))
 

@@ -30,7 +30,7 @@ const truncated = NodeMetric.counter({
 
 type Services = Context.Context<never>
 
-/** Creates the series of a server. */
+/** Creates a server's metrics with the value 0, so that they are exported before its first query has ended. */
 export const startCounting = (context: Services, server: string): void => {
   for (const counter of [queries, ignored, truncated]) counter.start(context, { server })
 }

@@ -3,6 +3,8 @@ interface Failure {
   readonly reason: { readonly _tag: string; readonly rcode?: string; readonly server?: string }
 }
 
-/** Whether the stub of systemd-resolved refused a name without a dot, which it never looks up in DNS. */
+/**
+ * Whether the failure comes from systemd-resolved, which refuses a name without a dot instead of looking it up in DNS.
+ */
 export const needsDomain = ({ name, reason }: Failure): boolean =>
   !name.includes(".") && reason.rcode === "REFUSED" && reason.server?.startsWith("127.0.0.53:") === true

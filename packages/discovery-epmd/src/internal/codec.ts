@@ -134,7 +134,7 @@ export const decodeRequest = (bytes: Buffer): Request | undefined => {
       return name.includes("\0") ? undefined : { _tag: "PortPlease2", name }
     }
     case tags.alive2: {
-      // 13 bytes have neither a name nor an extra field.
+      // A request of up to 13 bytes has no room for a name.
       const entry = bytes.length > 13 ? decodeEntry(rest) : undefined
       return entry === undefined || entry.name.includes("\0") ? undefined : { _tag: "Alive2", entry }
     }
@@ -143,7 +143,7 @@ export const decodeRequest = (bytes: Buffer): Request | undefined => {
   }
 }
 
-/** The creation in the response to a refused registration. */
+/** The creation number that Erlang's epmd sends when it refuses a registration. */
 const refusedCreation = 99
 
 /**

@@ -4,7 +4,10 @@ import * as Effect from "effect/Effect"
 import { createServer, type Server } from "node:net"
 import { BindFailed, EpmdError } from "../EpmdError.ts"
 
-/** The daemon of a host is the one that listens on the first. Erlang's nodes use the second if they use IPv6. */
+/**
+ * The loopback addresses. Whichever process listens on the first is the host's epmd. Erlang nodes that use IPv6 connect
+ * to the second.
+ */
 const loopbacks = ["127.0.0.1", "::1"] as const
 
 /** The maximum number of addresses of this machine to listen on. */
@@ -25,7 +28,7 @@ export class Listeners {
   readonly #onListening: (server: Server, port: number) => void
   readonly #servers = new Set<Server>()
   #port = 0
-  /** The hosts of `expand` that are not bound or refused yet. */
+  /** The hosts that were passed to `expand`, and for which `listen` hasn't finished yet. */
   readonly #pending = new Set<string>()
   #isClosed = false
 

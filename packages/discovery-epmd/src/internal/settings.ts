@@ -53,8 +53,8 @@ const definedOptions = (daemon: Daemon.Options): Daemon.Options =>
   Object.fromEntries(Object.entries(daemon).filter(([, value]) => value !== undefined))
 
 /**
- * Whether an epmd of this host needs a default address for others: the nodes on the hosts that this node queries query
- * its host, too.
+ * Whether this host's epmd has to listen on more than loopback, although no option or variable says where. That is the
+ * case if `hosts` lists other machines, because their nodes query this one too.
  */
 const needsAddress = (
   hosts: ReadonlyArray<string>,

@@ -2,7 +2,7 @@ import { encodeDump, encodeNames, type Entry, maxBytes } from "./codec.ts"
 
 interface Record {
   readonly entry: Entry
-  /** Identifies the connection that the registration lasts as long as. */
+  /** Identifies the connection that made the registration. The name is removed when that connection closes. */
   readonly handle: number
 }
 
@@ -14,7 +14,8 @@ export class Table {
   #listing: Buffer | undefined
 
   /**
-   * Creations count up from `creation`. The start time in seconds keeps a new daemon from repeating those of the last.
+   * Each registration gets a new creation number, counting up from `creation`. Pass the start time in seconds, so that
+   * a restarted daemon doesn't repeat the numbers.
    */
   constructor(maxNames: number, creation: number) {
     this.#maxNames = maxNames

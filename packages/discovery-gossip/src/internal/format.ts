@@ -9,7 +9,9 @@ export type Content =
       readonly key: string
       /** A peer for each address of the node; empty if it has none. */
       readonly peers: ReadonlyArray<Peer>
-      /** The higher one of two beacons with the same key counts. */
+      /**
+       * Increases when the node restarts. Of two beacons with the same key, the one with the higher generation wins.
+       */
       readonly generation: number
       /** Whether the node has proved that it belongs to the cluster. Only such nodes get an answer. */
       readonly isAuthentic: boolean

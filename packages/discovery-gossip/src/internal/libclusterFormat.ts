@@ -63,18 +63,18 @@ export const decodeHeartbeat = (bytes: Uint8Array): string | undefined => {
   return key?.text === "node" ? readAtom(bytes, key.end)?.text : undefined
 }
 
-const keyOf = (secret: string): Uint8Array => createHash("sha256").update(secret, "utf8").digest()
+const aesKeyFrom = (secret: string): Uint8Array => createHash("sha256").update(secret, "utf8").digest()
 
 /** Encrypts like libcluster 3: the IV, then AES-256-CBC with PKCS#7 padding. */
 export const encrypt = (plain: Uint8Array, secret: string, iv: Uint8Array): Uint8Array => {
-  const cipher = createCipheriv("aes-256-cbc", keyOf(secret), iv)
+  const cipher = createCipheriv("aes-256-cbc", aesKeyFrom(secret), iv)
   return Buffer.concat([iv, cipher.update(plain), cipher.final()])
 }
 
 export const decrypt = (bytes: Uint8Array, secret: string): Uint8Array | undefined => {
   if (bytes.length < 32 || bytes.length % 16 !== 0 || bytes.length > maxBytes) return undefined
   try {
-    const decipher = createDecipheriv("aes-256-cbc", keyOf(secret), bytes.subarray(0, 16))
+    const decipher = createDecipheriv("aes-256-cbc", aesKeyFrom(secret), bytes.subarray(0, 16))
     return Buffer.concat([decipher.update(bytes.subarray(16)), decipher.final()])
   } catch {
     return undefined

@@ -7,13 +7,13 @@ interface Neighbour {
   receivedAt: number
 }
 
-/** The time that delayed timers and packets are allowed, in milliseconds. */
+/** Extra time that allows for late timers and packets, in milliseconds. */
 const grace = 500
 
 /** The effect of a peer's beacon. */
 export type BeaconEffect = "new" | "changed" | "known" | "older" | "full"
 
-/** The effect of a time check: peers have expired, or no beacons at all are received any more. */
+/** What `expire` has found: nothing, expired peers, or that no beacons arrive at all any more. */
 export type ExpiryEffect = "none" | "some expired" | "all expired" | "silent"
 
 /**
@@ -94,7 +94,7 @@ export class Neighbours {
     }
     this.#all.set(key, { peers, generation, receivedAt: now })
     if (known === undefined || known.generation < generation) return "new"
-    return textOf(known.peers) === textOf(peers) ? "known" : "changed"
+    return fingerprint(known.peers) === fingerprint(peers) ? "known" : "changed"
   }
 
   /** Removes expired peers. Returns "silent" once when no beacons are received any more. */
@@ -113,9 +113,9 @@ export class Neighbours {
   }
 
   /**
-   * The time without any beacon after which this node counts as cut off. A node that sends receives at least its own
-   * beacons, unless packets are lost. One that only listens and knows no peer has missed none after every node had the
-   * time to send once.
+   * How long this node may receive no beacon at all before it counts as cut off. A node that sends should at least
+   * receive its own beacons. A node that only listens and knows no peer waits until every other node has had time to
+   * send one.
    */
   #silenceTimeout(): number {
     if (this.#announces || this.#all.size > 0) return this.#lifetime
@@ -128,5 +128,5 @@ export class Neighbours {
   }
 }
 
-/** A text that is equal for equal sets of peers. */
-export const textOf = (peers: ReadonlyArray<Peer.Peer>): string => peers.map(Peer.format).toSorted().join("\n")
+/** Returns a string for comparing two sets of peers, whatever their order. */
+export const fingerprint = (peers: ReadonlyArray<Peer.Peer>): string => peers.map(Peer.format).toSorted().join("\n")

@@ -2,8 +2,8 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 
 /**
- * Runs an effect that ends at once when it is interrupted. Its own interruption continues in the background, because a
- * client waits for several seconds until a silent server confirms it.
+ * Runs an effect so that interrupting it returns immediately. The query is cancelled in the background, because the
+ * client waits several seconds for a silent server to confirm that.
  */
 export const abandonable = <A, E>(effect: Effect.Effect<A, E>): Effect.Effect<A, E> =>
   Effect.uninterruptibleMask((restore) =>

@@ -29,8 +29,8 @@ const peersOf = (entry: unknown) => [...registryEntries.peersByInstance([entry])
 export const registries = [
   registry(
     "redis-entry",
-    (node) => redisEntries.valueOf(registryEntries.entryOf(node)),
-    (value) => peersOf(redisEntries.entryOf(["key", value]))
+    (node) => redisEntries.encodeEntry(registryEntries.entryOf(node)),
+    (value) => peersOf(redisEntries.decodeEntry(["key", value]))
   ),
   registry(
     "postgres-row",

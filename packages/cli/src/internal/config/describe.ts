@@ -6,7 +6,7 @@ import * as Duration from "effect/Duration"
 import * as Redacted from "effect/Redacted"
 import { paint, printable } from "../output.ts"
 
-/** Settings as a file can have them, without secrets. */
+/** Converts settings to the form that a configuration file uses, and hides their secrets. */
 const shown = (value: unknown): unknown => {
   if (Redacted.isRedacted(value)) return "<redacted>"
   if (Duration.isDuration(value)) return Duration.isFinite(value) ? Duration.format(value) : "infinity"

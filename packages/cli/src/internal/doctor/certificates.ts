@@ -17,7 +17,10 @@ export interface Material {
 
 const day = 86_400_000
 
-/** Certificates that expire sooner cause a warning, in the last quarter of their lifetime. Tools renew them before that. */
+/**
+ * A certificate causes a warning if it expires within this time and is in the last quarter of its lifetime. Automatic
+ * renewal has normally happened by then.
+ */
 const soon = 14 * day
 
 const blocks = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g

@@ -33,7 +33,7 @@ const missing = (path: string, isDefault: boolean): Finding => {
   return failed("cookie", path, "cookie_missing", created)
 }
 
-/** What is known about the readers of a cookie file that a node accepts. */
+/** Describes who can read a cookie file whose permissions a node accepts. */
 const protection = (path: string): string => {
   if (process.platform === "win32")
     return "the cookie is valid; gc does not check permissions on Windows, so make sure that only you can read the file"

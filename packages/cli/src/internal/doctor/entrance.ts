@@ -26,7 +26,7 @@ export interface Given {
   readonly security: Option.Option<string>
 }
 
-/** An observer of a cluster, and the peers to try before discovery. */
+/** What a command needs to look into a cluster: an observer, and the peers to try before those from discovery. */
 export interface Entrance extends Prepared {
   readonly observer: Observer
   readonly first: ReadonlyArray<Peer.Peer>
@@ -39,7 +39,7 @@ const viaOf = (given: string, protocol = "tcp"): Result.Result<Peer.Peer, string
   )
 }
 
-/** Variables for the transport of an address, if there is no file. The default is tcp, unless the environment names another. */
+/** Returns the environment variable that enables the WebSocket transport, if `--via` is a WebSocket address. */
 const transportOf = ({ via }: Given): Readonly<Record<string, string>> =>
   Option.isSome(via) && /^wss?:/i.test(via.value) ? { GC_TRANSPORT_WS_PORT: "0" } : {}
 
@@ -75,7 +75,7 @@ const withoutFile = (given: Given): Effect.Effect<Configuration, CliFailure> =>
     return found.value
   })
 
-const textIn = (settings: unknown, key: string): string | number | undefined => {
+const scalarOption = (settings: unknown, key: string): string | number | undefined => {
   if (typeof settings !== "object" || settings === null) return undefined
   const value = (settings as Readonly<Record<string, unknown>>)[key]
   return typeof value === "string" || typeof value === "number" ? value : undefined
@@ -95,10 +95,10 @@ const ownAddresses = (transport: ConfiguredTransport): ReadonlyArray<Peer.Peer> 
   const scheme = schemeOf(transport)
   if (scheme === undefined) return []
   const { advertise, host } = addressOptions(transport)
-  const port = Number(textIn(settings, "port") ?? defaultPort)
+  const port = Number(scalarOption(settings, "port") ?? defaultPort)
   if (port === 0) return []
   const here = host === undefined || Address.isUnspecified(host) ? "127.0.0.1" : host
-  const url = textIn(settings, "advertise")
+  const url = scalarOption(settings, "advertise")
   const texts = [`${scheme}://${here.includes(":") ? `[${here}]` : here}:${port}`]
   if (advertise !== undefined) texts.push(Address.format(advertised({ advertise }, scheme, host ?? "::", port)))
   else if (typeof url === "string") texts.push(url)

@@ -6,9 +6,12 @@ import * as Effect from "effect/Effect"
 import { lookup } from "node:dns/promises"
 import { isIP } from "node:net"
 import { type Finding, warning } from "./finding.ts"
-import { type Examined, placeOf } from "./peers.ts"
+import { type Examined, addressKey } from "./peers.ts"
 
-/** The dials of one address. A load balancer that picks one of two nodes at random escapes notice once in 128 runs. */
+/**
+ * How often one address is dialled at most. A load balancer that picks one of two nodes at random goes unnoticed once
+ * in 128 runs.
+ */
 const maxDials = 8
 
 /** The maximum numbers of addresses to check for one host name, and of peers to check at once. */
@@ -18,7 +21,7 @@ const [maxAddresses, concurrency] = [4, 8]
 const timeout = "10 seconds"
 
 const advertises = (node: DiagnosedNode, address: Address.Address): boolean =>
-  node.addresses.some((each) => placeOf(each) === placeOf(address))
+  node.addresses.some((each) => addressKey(each) === addressKey(address))
 
 /** The IP addresses of a host name, or the address itself. */
 const resolve = (address: Address.Address): Effect.Effect<ReadonlyArray<Address.Address>> =>
@@ -48,7 +51,7 @@ const twoNodesAt = Effect.fnUntraced(function* (observer: Observer, address: Add
 const checkPeer = Effect.fnUntraced(function* ({ diagnosis: { node }, peer, sources }: Examined, observer: Observer) {
   const { address, name } = peer
   if (name !== undefined || address === undefined || node === undefined || advertises(node, address)) return []
-  // One host name for the addresses of several nodes is no load balancer.
+  // A host name that resolves to several nodes isn't a load balancer, so each of its addresses is checked by itself.
   const behind = yield* resolve(address)
   if (behind.some((each) => advertises(node, each))) return []
   // These are the addresses that a node dials. With WebSocket, it needs the host name for virtual hosts.

@@ -15,15 +15,18 @@ export interface Listed {
   readonly sources: ReadonlyArray<string>
 }
 
-/** The host, port and path of an address. `tcp://` and `tls://` with the same port are one place. */
-export const placeOf = ({ host, path, port }: Address.Address): string => `${host} ${port} ${path}`
+/**
+ * Returns a key for comparing addresses. It leaves out the protocol, so `tcp://` and `tls://` with the same port are
+ * equal.
+ */
+export const addressKey = ({ host, path, port }: Address.Address): string => `${host} ${port} ${path}`
 
 /** The peers of all sources, without duplicates: entries with the same host, port and path are one peer. */
 export const listedBy = (seen: ReadonlyArray<Seen>): ReadonlyArray<Listed> => {
   const all = new Map<string, { peer: Peer.Peer; sources: Array<string> }>()
   for (const { peers = [], source } of seen) {
     for (const peer of peers) {
-      const key = peer.address === undefined ? `name ${peer.name}` : placeOf(peer.address)
+      const key = peer.address === undefined ? `name ${peer.name}` : addressKey(peer.address)
       const known = all.get(key)
       if (known === undefined) all.set(key, { peer, sources: [source] })
       else {
@@ -83,21 +86,26 @@ const examinePeer = Effect.fnUntraced(function* ({ peer, sources }: Listed, obse
 })
 
 /** `1 peer`, `2 peers`. */
-export const countOf = (peers: number): string => `${peers} ${peers === 1 ? "peer" : "peers"}`
+export const peerCountText = (peers: number): string => `${peers} ${peers === 1 ? "peer" : "peers"}`
 
-/** Diagnoses every peer. `own` are the places of this node, `node` is its name. */
+/**
+ * Diagnoses every peer. `own` contains the keys of this node's addresses, from `addressKey`, and `node` is its name.
+ */
 export const examinePeers = <E, R>(options: {
   readonly peers: ReadonlyArray<Listed>
   readonly own: ReadonlySet<string>
   readonly node: string | undefined
   readonly observer: Observer
-  /** Whether a source answered. If none did, its finding is enough. */
+  /**
+   * Whether any source has answered. If none has, that has been reported already, so finding no peers isn't reported
+   * again.
+   */
   readonly answered: boolean
   readonly report: (finding: Finding) => Effect.Effect<void, E, R>
 }): Effect.Effect<ReadonlyArray<Examined>, E, R> =>
   Effect.gen(function* () {
     const { node, observer, own, report } = options
-    const isHere = ({ peer: { address } }: Listed): boolean => address !== undefined && own.has(placeOf(address))
+    const isHere = ({ peer: { address } }: Listed): boolean => address !== undefined && own.has(addressKey(address))
     const isOwn = (each: Listed): boolean => {
       const { name } = each.peer
       return each.peer.address === undefined ? name === node : isHere(each) && (name === undefined || name === node)
@@ -125,7 +133,7 @@ export const examinePeers = <E, R>(options: {
         skipped(
           "peer",
           "",
-          `skipped another ${countOf(others.length - maxPeers)}, because doctor checks at most ${maxPeers}`
+          `skipped another ${peerCountText(others.length - maxPeers)}, because doctor checks at most ${maxPeers}`
         )
       )
     }

@@ -47,16 +47,24 @@ export interface Found {
 /** The timeout for a dial to the own address of this node. It takes longer only if a firewall drops packets. */
 const dialTimeout = "3 seconds"
 
-/** The timeout for the token. The listener of doctor sends it at once, so a silent one is another program. */
+/**
+ * How long to wait for the token. The doctor's own listener sends it immediately, so silence means that another program
+ * has answered.
+ */
 const tokenTimeout = "1 second"
 
 /** The maximum number of connections to serve at once. Further ones wait. */
 const maxConnections = 64
 
-/** The frame that identifies the listener of doctor: random bytes, with a type that the protocol does not use. */
+/**
+ * Creates the token by which the doctor recognises its own listener: random bytes, in a frame type that the protocol
+ * doesn't use.
+ */
 const tokenFrame = (): Uint8Array => Buffer.concat([Buffer.from([0xff]), randomBytes(32)])
 
-/** New keys, so that a node that dials in the meantime fails in TLS. */
+/**
+ * Creates random keys for the doctor's listener, so that a real node that dials it in the meantime can't complete TLS.
+ */
 const securityOf = ({ allowPlaintext, entry }: Ports): LinkSecurity => ({
   mode: entry.security,
   psks: [{ identity: `gcluster-doctor-${randomBytes(6).toString("hex")}`, key: Redacted.make(randomBytes(32)) }],
@@ -173,7 +181,7 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
     const detail =
       "a process with a certificate is listening here; it is probably this node, but doctor cannot query it: " +
       `${last.detail}`
-    // The step `tls` has reported the cause if it is in the files.
+    // If this node's own certificate is the cause, the `tls` step has already reported it.
     if (ports.isUncertified) return only(skipped("listen", where, detail))
     return only({ ...failed("listen", where, last.reason), detail, remedy: last.remedy ?? "" })
   }
@@ -201,7 +209,7 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
   return { findings: [here, ...advertised, ...missed], addresses: [address, ...addresses], instance: found.instance }
 })
 
-/** A taken port is no fault if the node starts on another one. */
+/** Rewrites the findings about a taken port for a node that would pick another port and start anyway. */
 const moved = (found: Found): Found => ({
   ...found,
   findings: found.findings.map((each) =>

@@ -67,8 +67,8 @@ const brokenStep = (diagnosis: Diagnosis): string => {
 }
 
 /**
- * Returns the first node that answers: of `known`, then of the first peers of the entrance, then of those that discovery finds. Fails with the
- * reasons after 12 seconds.
+ * Returns the first node that answers. It tries the `known` peers, then `entrance.first`, then those that discovery
+ * finds. After 12 seconds, it fails with the reasons.
  */
 export const reach = (entrance: Entrance, known: ReadonlyArray<Peer.Peer> = []): Effect.Effect<Reached, CliFailure> =>
   Effect.suspend(() => {

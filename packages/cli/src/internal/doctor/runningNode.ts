@@ -6,7 +6,7 @@ import { isLost } from "@gc/core/unstable/LostMembers"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 import { type Finding, ok, skipped, warning } from "./finding.ts"
-import { countOf } from "./peers.ts"
+import { peerCountText } from "./peers.ts"
 import { nameOf } from "./printPeerStatus.ts"
 
 /** The time for which a lost member is a warning, in milliseconds. After that, it has most likely been replaced. */
@@ -14,7 +14,7 @@ const warnFor = 3_600_000
 
 const maxNames = 10
 
-const namesOf = (peers: ReadonlyArray<PeerStatus>): string =>
+const listNames = (peers: ReadonlyArray<PeerStatus>): string =>
   [...peers.slice(0, maxNames).map(nameOf), ...(peers.length > maxNames ? ["…"] : [])].join(", ")
 
 /** One finding for the members that the node has lost in the last hour, and one for those that it lost before. */
@@ -22,9 +22,9 @@ export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: n
   const lost = peers.filter(isLost)
   const recent = lost.filter(({ since }) => now - since < warnFor)
   const old = lost.filter(({ since }) => now - since >= warnFor)
-  const detail = `the node is still searching for members that it lost over an hour ago (${namesOf(old)}), which only matters if they are running`
+  const detail = `the node is still searching for members that it lost over an hour ago (${listNames(old)}), which only matters if they are running`
   return [
-    ...(recent.length > 0 ? [warning("running", name, "members_lost", namesOf(recent))] : []),
+    ...(recent.length > 0 ? [warning("running", name, "members_lost", listNames(recent))] : []),
     ...(old.length > 0 ? [ok("running", name, detail)] : [])
   ]
 }
@@ -58,7 +58,7 @@ export const queryRunningNode = (
       ]
     })
     return [
-      ok("running", name, `the node is connected to ${countOf(connected)}`),
+      ok("running", name, `the node is connected to ${peerCountText(connected)}`),
       ...missed,
       ...checkLost(name, peers, Date.now())
     ]

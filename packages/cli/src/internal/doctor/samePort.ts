@@ -5,7 +5,7 @@ import { addressOptions } from "./addressOptions.ts"
 import { failed, type Finding } from "./finding.ts"
 
 /** The host and port to which a gc transport binds. `host` is undefined for all interfaces. */
-interface Place {
+interface Binding {
   readonly key: string
   readonly host: string | undefined
   readonly port: number
@@ -13,7 +13,7 @@ interface Place {
 
 const known: ReadonlySet<string> = new Set(["tcp", "ws"])
 
-const placeOf = (entry: ConfiguredTransport, allowPlaintext: boolean): ReadonlyArray<Place> => {
+const bindingOf = (entry: ConfiguredTransport, allowPlaintext: boolean): ReadonlyArray<Binding> => {
   const { key, security, settings } = entry
   if (!known.has(key) || typeof settings !== "object" || settings === null) return []
   const { port = defaultPort } = settings as { readonly port?: unknown }
@@ -23,21 +23,21 @@ const placeOf = (entry: ConfiguredTransport, allowPlaintext: boolean): ReadonlyA
   return [{ key, port, host: given === undefined || isUnspecified(given) ? undefined : given }]
 }
 
-const meets = (one: Place, other: Place): boolean =>
+const collides = (one: Binding, other: Binding): boolean =>
   one.port === other.port && (one.host === undefined || other.host === undefined || one.host === other.host)
 
 /** Finds two transports with the same port. Each could listen by itself, but the node cannot start. */
 export const checkSamePort = ({ options, transports }: Configuration): ReadonlyArray<Finding> => {
-  const places = transports.flatMap((entry) => placeOf(entry, options.allowPlaintext ?? false))
-  return places.flatMap((place, index) => {
-    const other = places.slice(0, index).find((each) => meets(each, place))
+  const bindings = transports.flatMap((entry) => bindingOf(entry, options.allowPlaintext ?? false))
+  return bindings.flatMap((binding, index) => {
+    const other = bindings.slice(0, index).find((each) => collides(each, binding))
     if (other === undefined) return []
     return [
       failed(
         "listen",
-        `transport.${place.key}`,
+        `transport.${binding.key}`,
         "port_twice",
-        `port ${place.port} is also used by transport.${other.key}`
+        `port ${binding.port} is also used by transport.${other.key}`
       )
     ]
   })

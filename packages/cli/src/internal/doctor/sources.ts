@@ -23,13 +23,13 @@ const listening: ReadonlySet<string> = new Set(["gossip"])
 /** Whether the source listens for beacons, so that its first lookup is incomplete. */
 export const listens = (key: string): boolean => listening.has(key)
 
-/** The timeout for a lookup. Those of the sources are shorter. */
+/** How long to wait for a lookup. The sources normally time out sooner, with a more helpful error. */
 const lookupTimeout = Duration.seconds(15)
 
 /** The default time to listen for beacons. */
 export const defaultListening: Duration.Duration = Duration.seconds(6)
 
-/** The result of a source. */
+/** What one discovery source has returned: its peers, or the reason why it failed. */
 export interface Seen {
   /** The key of its entry in the configuration. */
   readonly key: string
@@ -49,7 +49,7 @@ export interface Seen {
 
 type Answer = Pick<Seen, "peers" | "error" | "detail" | "code">
 
-/** The result for any error. */
+/** Converts whatever a lookup has failed with to the fields of `Seen`. */
 const noAnswer = (error: unknown): Answer => {
   if (!(error instanceof DiscoveryError)) return { error: messageOf(error) }
   const { code, message, reason } = error

@@ -10,14 +10,14 @@ import { failed, type Finding } from "./finding.ts"
 
 const files = ["certFile", "keyFile", "caFile"] as const
 
-const textOf = (value: unknown, key: string): string | undefined => {
+const stringOption = (value: unknown, key: string): string | undefined => {
   if (typeof value !== "object" || value === null || !(key in value)) return undefined
   const found = (value as Readonly<Record<string, unknown>>)[key]
   return typeof found === "string" ? found : undefined
 }
 
 /** Resolves a path of a configuration file: `~/` is the home directory, other paths are relative to the file. */
-const placed = (path: string, source: string): string =>
+const resolvePath = (path: string, source: string): string =>
   path.startsWith("~/")
     ? resolve(
         Option.getOrElse(LocalMachine.home(), () => "~"),
@@ -35,7 +35,7 @@ export const materialOf = (
 ): Material | Finding | undefined => {
   const tls =
     typeof settings === "object" && settings !== null && "tls" in settings ? (settings.tls as unknown) : undefined
-  const [certFile, keyFile, caFile] = files.map((name) => textOf(tls, name))
+  const [certFile, keyFile, caFile] = files.map((name) => stringOption(tls, name))
   if (certFile === undefined || keyFile === undefined || caFile === undefined) return undefined
   const read = new Map<string, string>()
   for (const [name, path] of [
@@ -43,7 +43,7 @@ export const materialOf = (
     ["keyFile", keyFile],
     ["caFile", caFile]
   ] as const) {
-    const place = placed(path, source)
+    const place = resolvePath(path, source)
     try {
       read.set(name, pemText(readFileSync(place)))
     } catch (error) {
@@ -51,9 +51,9 @@ export const materialOf = (
     }
   }
   return {
-    certFile: placed(certFile, source),
-    keyFile: placed(keyFile, source),
-    caFile: placed(caFile, source),
+    certFile: resolvePath(certFile, source),
+    keyFile: resolvePath(keyFile, source),
+    caFile: resolvePath(caFile, source),
     cert: read.get("certFile") ?? "",
     key: read.get("keyFile") ?? "",
     ca: read.get("caFile") ?? "",

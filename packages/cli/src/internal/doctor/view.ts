@@ -36,8 +36,8 @@ const states = { alive: "Recovered", suspect: "Suspected", unreachable: "Unreach
 const detailsOf = ({ addresses, metadata }: Member): string => JSON.stringify([addresses, metadata])
 
 /**
- * The events that lead from the last view of one node to the first view of another. The reason why a member disappeared in the meantime is
- * unknown: it is `unseen`, or `restarted` if its name has a later incarnation.
+ * Returns the events that were missed while switching from one watched node to another. Nobody saw why a missing member
+ * has gone, so the reason is `unseen`, or `restarted` if a newer process has its name.
  */
 export const difference = (before: View, now: View): ReadonlyArray<EventRecord> => {
   const gone = before.members

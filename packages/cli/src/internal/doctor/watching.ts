@@ -47,13 +47,16 @@ const recordOfWatching = (event: string, { node }: Reached, more: object = {}): 
   ...more
 })
 
-/** The receivers of events and messages. */
+/** Where `watch` prints: `emit` is for events, and `say` for notes to the user. */
 export interface Output {
   readonly emit: (record: EventRecord) => Effect.Effect<void>
   readonly say: (text: string) => Effect.Effect<void>
 }
 
-/** Watches one node until the link ends. Returns whether its members were complete. Known members are not printed again. */
+/**
+ * Watches one node until the link closes, and returns whether its full list of members had arrived. Members that have
+ * already been printed are not printed again.
+ */
 const watchNode = (entrance: Entrance, by: Reached, state: { view: View | undefined }, { emit }: Output) =>
   Effect.gen(function* () {
     yield* emit(recordOfWatching("watching", by))

@@ -16,10 +16,13 @@ import { note, paint, print, printable, printJson } from "../output.ts"
 import { execute } from "./commands.ts"
 import { stdinLines } from "./lines.ts"
 
-/** A line of the chat, as typed channels send it. A channel of bytes keeps the code of typed ones out of the program. */
+/**
+ * A line of the chat, in the format of a typed channel. gcluster sends it on a byte channel, so that it needn't load
+ * the code for typed channels.
+ */
 const Line = Schema.fromJsonString(Schema.Struct({ text: Schema.String }))
 
-const textOf = (event: ClusterEvent): string | undefined => {
+const describeEvent = (event: ClusterEvent): string | undefined => {
   const name = paint.bold(event.member.name)
   switch (event._tag) {
     case "Up":
@@ -45,7 +48,7 @@ const textOf = (event: ClusterEvent): string | undefined => {
 const watch = (cluster: Service, json: boolean) =>
   Stream.runForEach(cluster.events, (event) => {
     if (json) return printJson(recordOf(event))
-    const line = textOf(event)
+    const line = describeEvent(event)
     return line === undefined ? Effect.void : print(line)
   })
 

@@ -21,7 +21,7 @@ const colours = { alive: paint.green, suspect: paint.yellow, unreachable: paint.
 const sinceStart = ({ generation }: Member, now: number): string =>
   Duration.format(Duration.seconds(Math.max(1, Math.round((now - generation) / 1_000))))
 
-const linesOf = (members: ReadonlyArray<Member>, now: number): ReadonlyArray<string> => {
+const memberLines = (members: ReadonlyArray<Member>, now: number): ReadonlyArray<string> => {
   const rows = members.map((member) => [
     member.name,
     member.state,
@@ -38,7 +38,7 @@ const who = (cluster: Service, json: boolean): Effect.Effect<void> =>
   Effect.flatMap(cluster.members, (members) =>
     json
       ? Effect.forEach(members, (member) => printJson(recordOfMember(member)), { discard: true })
-      : Effect.forEach(linesOf(members, Date.now()), print, { discard: true })
+      : Effect.forEach(memberLines(members, Date.now()), print, { discard: true })
   )
 
 /** Executes a command. Returns the text to send if the line is not a command. */

@@ -24,8 +24,9 @@ export interface EpmdPackage {
 const letters = Array.from("abcdefghijklmnopqrstuvwxyz")
 
 /**
- * The names that are in use; none if another program has the port of epmd. If no epmd runs, `ensured` starts one first. It runs on when this
- * node changes its name, so that all other nodes keep theirs.
+ * Returns the names that are registered with epmd, or none if another program has its port. If no epmd is running,
+ * `ensured` starts one. That epmd keeps running if this node restarts under another name, so other nodes stay
+ * registered.
  */
 export const namesInUse = <R>(
   names: Names,
