@@ -35,6 +35,7 @@ describe("the command line", () => {
     }
     expect(wrong("--nodes", "10,1")).toContain('option "--nodes" is 1: expected an integer from 2 to 300')
     expect(wrong("--sizes", "4")).toContain('option "--sizes" is 4: expected an integer from 8 to 1048576')
+    expect(wrong("--rates", "max,fast")).toContain('option "--rates" is fast: expected an integer from 1 to 20000')
     expect(wrong("--rounds", "0")).toContain('"--rounds" is 0')
     expect(wrong("--json", "--markdown")).toContain("--json and --markdown exclude each other")
     expect(wrong("--only", "lnks")).toContain('there is no section "lnks"')
