@@ -49,7 +49,8 @@ export const addCatalogue = async (app: FastifyInstance, cluster: Cluster, datab
     return reply.type("text/csv").send(lines)
   })
 
-  app.get("/metrics", (_request, reply) => reply.type("text/plain; version=0.0.4").send(cluster.metrics()))
+  const prometheus = "text/plain; version=0.0.4"
+  app.get("/metrics", (_request, reply) => reply.type(prometheus).send(cluster.metrics()))
   app.get("/ready", (_request, reply) => reply.code(cluster.isReady ? 200 : 503).send())
 
   app.setErrorHandler((error: Partial<RemoteError>, _request, reply) => {
