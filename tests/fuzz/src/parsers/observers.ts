@@ -2,10 +2,12 @@
 import * as Address from "@gc/core/Address"
 import type { LinkStatus } from "@gc/core/LinkStatus"
 import type { NodeName } from "@gc/core/NodeName"
+import type { Activity } from "@gc/core/Observer"
 import type { PeerFailure, PeerStatus } from "@gc/core/PeerStatus"
+import { describe, History } from "@gc/core/unstable/Rates"
 import * as fc from "fast-check"
 import { ok } from "node:assert"
-import { frames, observation, presenceReports, reports } from "../internals.ts"
+import { activity, frames, observation, presenceReports, reports } from "../internals.ts"
 import { parser, refused } from "../parser.ts"
 import * as v from "../values.ts"
 
@@ -64,6 +66,52 @@ const open: Parameters<typeof presenceReports.answerQuestion>[1] = [
 ]
 const counts = struct({ name: word, entries: time, counted: time, nodes: few(fc.tuple(name, time, fc.boolean())) })
 
+const callCounts = struct({
+  name: word,
+  isServed: fc.boolean(),
+  answered: time,
+  failed: time,
+  cancelled: time,
+  unserved: time,
+  running: time,
+  time
+})
+const topicCounts = struct({
+  name: word,
+  published: time,
+  received: time,
+  dropped: time,
+  overflowed: time,
+  gaps: time,
+  subscriptions: time,
+  queuedBytes: time
+})
+const shortText = text.map((each) => each.slice(0, 64))
+const activityReport: fc.Arbitrary<Omit<Activity, "_tag">> = struct({
+  at: time,
+  hostname: shortText,
+  pid: time,
+  script: shortText,
+  runtime: shortText,
+  memory: time,
+  busyTime: time,
+  stalledTime: time,
+  calls: few(callCounts),
+  topics: few(topicCounts)
+})
+
+/** Whatever a node reports, the figures that the page and `gcluster stats` show must be finite and not negative. */
+const assertFigures = (report: Activity): void => {
+  const [history, node] = [new History(), { name: "a@rosa" as NodeName, instance: "1", metadata: {} }]
+  history.add(node, { ...report, at: report.at - 1, stalledTime: 0, calls: [], topics: [] }, 0)
+  history.add(node, report, 0)
+  const { calls, nodes, problems, topics } = history.figuresOf([node], 0)
+  for (const value of [...nodes, ...calls, ...topics].flatMap((row) => Object.values(row))) {
+    ok(typeof value !== "number" || (Number.isFinite(value) && value >= 0), `a figure is ${value}`)
+  }
+  for (const problem of problems) describe(problem)
+}
+
 export const observers = [
   parser<observation.Observation>({
     name: "event",
@@ -101,6 +149,18 @@ export const observers = [
     decode: (input) => presenceReports.decodeCounts(input.toString()) ?? refused,
     // Fields of later versions pass, and can hold a number that JSON cannot write again.
     expected: (presences) => presences,
+    words: jsonWords
+  }),
+  parser({
+    name: "report-activity",
+    values: activityReport,
+    encode: (report) => assertFits(activity.encodeActivity(report)),
+    decode: (input) => {
+      const report = activity.decodeActivity(input.toString())
+      if (report !== undefined) assertFigures(report)
+      return report ?? refused
+    },
+    expected: (report) => ({ _tag: "Activity", ...report }),
     words: jsonWords
   }),
   parser({

@@ -65,6 +65,16 @@ describe("a link", () => {
     })
   )
 
+  it("holds only one report for an observer that doesn't read", () => {
+    const violations: Array<string> = []
+    const link = new Link(1, stuck, { ...deaf, onViolation: (_, reason) => void violations.push(reason) }, 1_000)
+    link.sendControl({ _tag: "HeartbeatAck", seq: 1 })
+    link.sendControl({ _tag: "Report", text: "{}" })
+    assert.deepStrictEqual(violations, [])
+    link.sendControl({ _tag: "Report", text: "{}" })
+    assert.deepStrictEqual(violations, ["the observer is not reading its reports"])
+  })
+
   it("is closed once if the peer sends requests and never reads the replies", () => {
     const violations: Array<string> = []
     const link = new Link(
