@@ -125,6 +125,30 @@ describe("with OpenTelemetry", () => {
     expect(servers().map(({ attributes }) => attributes)).toMatchObject([common, common])
   })
 
+  it("both sides record the duration of each call in the standard histograms", async () => {
+    const { a, b, net, reader } = await start()
+    b.serve("stock", () => 1)
+    b.serve("hang", hang)
+    await net.advance("1 second")
+    await net.run(Promise.allSettled([a.call("stock"), a.call("stock"), a.call("hang", null, { timeout: 3_000 })]))
+    await net.advance(10)
+    const exported = (await reader.collect()).resourceMetrics.scopeMetrics.flatMap(({ metrics }) => metrics)
+    for (const [side, node, type] of [
+      ["client", "node@a", "timeout"],
+      ["server", "node@b", "cancelled"]
+    ]) {
+      const common = { "rpc.system.name": "gc", "gc.node": node }
+      const buckets = { boundaries: expect.arrayContaining([0.005, 10]) }
+      expect(exported.find(({ descriptor }) => descriptor.name === `rpc.${side}.call.duration`)).toMatchObject({
+        descriptor: { unit: "s" },
+        dataPoints: [
+          { attributes: { ...common, "rpc.method": "stock" }, value: { count: 2, buckets } },
+          { attributes: { ...common, "rpc.method": "hang", "error.type": type }, value: { sum: expect.closeTo(3, 1) } }
+        ]
+      })
+    }
+  })
+
   it("the meter provider gets the same metrics as Prometheus, also one that appears later", async () => {
     const { a, reader } = await start()
     a.channel("news")
