@@ -15,6 +15,7 @@ const commands = [
   "members",
   "presence",
   "leaders",
+  "stats",
   "watch",
   "discover",
   "doctor",

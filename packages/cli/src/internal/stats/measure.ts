@@ -1,0 +1,78 @@
+import type { Member } from "@gc/core/Member"
+import { observeActivity, type Observer } from "@gc/core/Observer"
+import type { Peer } from "@gc/core/Peer"
+import { type Figures, History } from "@gc/core/unstable/Rates"
+import * as Cause from "effect/Cause"
+import * as Effect from "effect/Effect"
+import * as Semaphore from "effect/Semaphore"
+import * as Stream from "effect/Stream"
+
+/** Reports come 2 seconds apart, so three of them cover 4 seconds. */
+const reportsPerNode = 3
+
+/** The maximum number of nodes that are being dialled at a time. */
+const maxDials = 8
+
+/** The milliseconds that a node has for its reports, and that all nodes together have for accepting the observer. */
+const [reportTimeout, dialTimeout] = [10_000, 30_000]
+
+export interface Measured {
+  readonly members: ReadonlyArray<Member>
+  readonly figures: Figures
+  /** Why the figures leave out a member, by its name. */
+  readonly reasons: ReadonlyMap<string, string>
+}
+
+/** Watches all members at once. `reached` has the peers that have worked before, by the name of their member. */
+export const measure = Effect.fnUntraced(function* (
+  observer: Pick<Observer, "observe">,
+  members: ReadonlyArray<Member>,
+  reached: ReadonlyMap<string, Peer>
+): Effect.fn.Return<Measured> {
+  // All reports count as current, however long the slowest node takes.
+  const [history, now] = [new History(), 0]
+  const dials = yield* Semaphore.make(maxDials)
+  const open = Effect.fnUntraced(function* (peer: Peer) {
+    const pull = yield* Stream.toPull(observeActivity(observer, peer))
+    return Stream.concat(Stream.fromArray(yield* pull), Stream.fromPull(Effect.succeed(pull)))
+  })
+  const peersOf = ({ addresses, name }: Member): ReadonlyArray<Peer> => {
+    const known = reached.get(name)
+    const advertised = addresses.length > 0 ? addresses.map((address) => ({ name, address })) : [{ name }]
+    return known === undefined ? advertised : [known, ...advertised]
+  }
+
+  /** Returns the reason that applies if the member turns out to have too few reports. */
+  const watch = (member: Member): Effect.Effect<string> =>
+    Effect.gen(function* () {
+      const dial = dials.withPermit(Effect.firstSuccessOf(peersOf(member).map(open)))
+      const events = yield* Effect.timeout(dial, dialTimeout)
+      let reason = "it did not report in time"
+      yield* events.pipe(
+        Stream.filter((event) => event._tag === "Activity" || event._tag === "NoActivity"),
+        Stream.takeUntil((event) => event._tag === "NoActivity"),
+        Stream.take(reportsPerNode),
+        Stream.runForEach((event) =>
+          Effect.sync(() => {
+            if (event._tag === "Activity") history.add(member, event, now)
+            else reason = "it runs gc 0.1.0 or older"
+          })
+        ),
+        Effect.timeoutOption(reportTimeout)
+      )
+      return reason
+    }).pipe(
+      Effect.scoped,
+      Effect.catch((error) =>
+        Effect.succeed(Cause.isDone(error) || Cause.isTimeoutError(error) ? "it did not respond in time" : error.detail)
+      )
+    )
+
+  const all = yield* Effect.forEach(members, watch, { concurrency: "unbounded" })
+  const figures = history.figuresOf(members, now)
+  const reasons = new Map<string, string>()
+  for (const [index, { name, period }] of figures.nodes.entries()) {
+    if (period === undefined) reasons.set(name, all[index] ?? "")
+  }
+  return { members, figures, reasons }
+})

@@ -1,0 +1,141 @@
+import {
+  type CallOnNode,
+  type CallRow,
+  describe,
+  type Problem,
+  type TopicsOnNode,
+  type TopicsRow
+} from "@gc/core/unstable/Rates"
+import { type Listing, tableOf } from "../listings.ts"
+import { paint, printable } from "../output.ts"
+import type { Measured } from "./measure.ts"
+
+/** The maximum number of nodes whose reason for being left out is printed. */
+const maxReasons = 5
+
+/** Shows a decimal only where it matters, and never rounds a small figure down to 0. */
+const figure = (value: number | undefined): string => {
+  if (value === undefined) return "?"
+  if (value > 0 && value < 0.05) return "<0.1"
+  return value.toFixed(value > 0 && value < 9.95 ? 1 : 0)
+}
+
+const scaled = (value: number | undefined, factor: number | undefined): number | undefined =>
+  value === undefined || factor === undefined ? undefined : value * factor
+
+const ageOf = (millis: number): string => {
+  const seconds = Math.max(0, Math.floor(millis / 1_000))
+  if (seconds < 120) return `${seconds} s`
+  if (seconds < 7_200) return `${Math.floor(seconds / 60)} min`
+  return seconds < 172_800 ? `${Math.floor(seconds / 3_600)} h` : `${Math.floor(seconds / 86_400)} d`
+}
+
+/** In JSON, an unknown figure is `null` rather than missing. */
+const recordOf = (kind: "node" | "call" | "topics", fields: object): object => ({
+  kind,
+  ...Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, value ?? null]))
+})
+
+const callTitles = ["CALLS/S", "FAILED/S", "CANCELLED/S", "UNSERVED/S", "MEAN MS", "RUNNING"]
+
+const callCells = (row: CallRow | CallOnNode): ReadonlyArray<string> => [
+  ...[row.perSecond, row.failedPerSecond, row.cancelledPerSecond, row.unservedPerSecond].map(figure),
+  row.perSecond === 0 ? "-" : figure(row.meanTime),
+  String(row.running ?? "?")
+]
+
+const topicsTitles = ["PUBLISHED/S", "RECEIVED/S", "DROPPED/S"]
+
+const topicsCells = (row: TopicsRow | TopicsOnNode): ReadonlyArray<string> =>
+  [row.publishedPerSecond, row.receivedPerSecond, row.lostPerSecond].map(figure)
+
+type Table = readonly [titles: ReadonlyArray<string>, rows: ReadonlyArray<ReadonlyArray<string>>]
+
+/** Leaves out an empty table, and the column of versions if no node has one. */
+const tableLines = ([titles, rows]: Table): ReadonlyArray<string> => {
+  const isShown = titles.map((title, column) => title !== "VERSION" || rows.some((row) => row[column] !== ""))
+  const shown = (cells: ReadonlyArray<string>): ReadonlyArray<string> => cells.filter((_, column) => isShown[column])
+  return rows.length === 0 ? [] : tableOf(shown(titles), rows.map(shown))
+}
+
+const problemLines = (problem: Problem): ReadonlyArray<string> => {
+  const { detail, fix, headline } = describe(problem)
+  return [paint.yellow(printable(headline)), `  ${printable(detail)}`, `  ${fix}`]
+}
+
+const linesOf = (tables: ReadonlyArray<Table>, problems: ReadonlyArray<Problem>): ReadonlyArray<string> =>
+  [...tables.map(tableLines), ...problems.map(problemLines)]
+    .flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]))
+    .slice(1)
+
+const hintOf = ({ members, reasons }: Measured): string => {
+  if (reasons.size === 0) return ""
+  const lines = [...reasons].slice(0, maxReasons).map(([node, reason]) => printable(`  ${node}: ${reason}`))
+  const rest = reasons.size > maxReasons ? [`  and ${reasons.size - maxReasons} more`] : []
+  return [`the rates leave out ${reasons.size} of ${members.length} nodes:`, ...lines, ...rest].join("\n")
+}
+
+/** Lists the nodes, the calls and the topics of a cluster, followed by its problems. */
+export const listStats = (measured: Measured, now: number): Listing => {
+  const { calls, problems, topics } = measured.figures
+  const nodes = measured.figures.nodes
+    .map((row, index) => ({ ...row, startedAt: measured.members[index]?.generation ?? now }))
+    .toSorted((one, other) => (one.name < other.name ? -1 : 1))
+  const nodeRows = nodes.map((row) => [
+    row.name,
+    row.process === undefined
+      ? "?"
+      : [row.process.hostname, row.process.script, row.process.pid].filter(Boolean).join(" "),
+    row.version ?? "",
+    ageOf(now - row.startedAt),
+    ...[scaled(row.busy, 100), scaled(row.blocked, 100), scaled(row.memory, 2 ** -20), row.callsPerSecond].map(figure),
+    figure(scaled(row.failures, row.period && 1_000 / row.period))
+  ])
+  const tables: ReadonlyArray<Table> = [
+    [["NODE", "PROCESS", "VERSION", "UP", "BUSY %", "BLOCKED %", "MiB", "CALLS/S", "FAILING/S"], nodeRows],
+    [["CALL", "SERVERS", ...callTitles], calls.map((row) => [row.name, String(row.servers), ...callCells(row)])],
+    [["TOPICS", "NODES", ...topicsTitles], topics.map((row) => [row.name, String(row.nodes), ...topicsCells(row)])]
+  ]
+  return {
+    records: [
+      ...nodes.map((row) => recordOf("node", row)),
+      ...calls.map((row) => recordOf("call", row)),
+      ...topics.map((row) => recordOf("topics", row))
+    ],
+    lines: linesOf(tables, problems),
+    hint: hintOf(measured),
+    problems: []
+  }
+}
+
+/** Lists each node's share of a call or a set of topics. A name without its prefix, such as `call.`, may match several. */
+export const listByNode = (measured: Measured, given: string): Listing => {
+  const { callsByNode, problems, topicsByNode } = measured.figures
+  const matching = <Row extends { readonly node: string }>(
+    rows: ReadonlyMap<string, ReadonlyArray<Row>>,
+    names: ReadonlyArray<string>
+  ): ReadonlyArray<{ readonly name: string } & Row> =>
+    [...new Set(names)].flatMap((name) =>
+      (rows.get(name) ?? []).map((row) => ({ name, ...row })).toSorted((one, other) => (one.node < other.node ? -1 : 1))
+    )
+  const calls = matching(callsByNode, [given, `call.${given}`, `rpc.${given}`])
+  const topics = matching(topicsByNode, [given, given.replace(/^topics\./, "")])
+  const own = problems.filter(
+    (problem) =>
+      problem.kind !== "overloaded" &&
+      (problem.kind === "failing" ? calls : topics).some(({ name }) => name === problem.name)
+  )
+  const start = (row: (typeof calls | typeof topics)[number]): Array<string> => [row.name, row.node, row.version ?? ""]
+  const tables: ReadonlyArray<Table> = [
+    [["CALL", "NODE", "VERSION", ...callTitles], calls.map((row) => [...start(row), ...callCells(row)])],
+    [["TOPICS", "NODE", "VERSION", ...topicsTitles], topics.map((row) => [...start(row), ...topicsCells(row)])]
+  ]
+  const records = [...calls.map((row) => recordOf("call", row)), ...topics.map((row) => recordOf("topics", row))]
+  const missing = `no member has a call or a set of topics named ${JSON.stringify(given)}; run "gcluster stats" to list them`
+  return {
+    records,
+    lines: linesOf(tables, own),
+    hint: hintOf(measured),
+    problems: records.length === 0 ? [missing] : []
+  }
+}

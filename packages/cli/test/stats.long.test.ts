@@ -1,0 +1,40 @@
+import { Child, node } from "@gc/harness/Child"
+import { freePort } from "@gc/harness/ports"
+import { folderOf, unpackReleased } from "@gc/harness/released"
+import { hostname } from "node:os"
+import { join } from "node:path"
+import { expect, it, onTestFinished } from "vitest"
+import { cookie, writeFile } from "./doctor/clusters.ts"
+import { Place } from "./support/program.ts"
+
+it("gcluster stats shows the failing calls of a node, and nothing but its name for a node of 0.1.0", async () => {
+  const [place, port] = await Promise.all([Place.make(), freePort(), unpackReleased("f3360b39")])
+  onTestFinished(() => place.close())
+  const transport = { tcp: { host: "127.0.0.1", port } }
+  writeFile(place, "old", { cluster: "orders", node: "old@127.0.0.1", cookie, transport })
+  const bin = join(folderOf("f3360b39"), "packages/cli/src/bin.ts")
+  const old = new Child(node(bin, "start", "--json", "--config", "old.json"), { cwd: place.folder, name: "old" })
+  const current = new Child(node(new URL("./support/failingServer.ts", import.meta.url), cookie, String(port)))
+  onTestFinished(async () => void (await Promise.all([old.kill(), current.kill()])))
+  await current.until("ready", () => current.lines.includes("ready"))
+  await old.until("the new node", () => old.lines.some((line) => line.includes('"new@')))
+
+  const run = (...args: ReadonlyArray<string>) =>
+    place.run(["stats", ...args, "--via", `127.0.0.1:${port}`, "--cluster", "orders"], { GC_COOKIE: cookie })
+  const [json, text] = await Promise.all([run("--json"), run("price")])
+  expect([json.code, text.code]).toEqual([0, 0])
+  expect(
+    json.stdout
+      .trim()
+      .split("\n")
+      .map((line): unknown => JSON.parse(line))
+  ).toMatchObject([
+    { kind: "node", name: "new@127.0.0.1", process: { hostname: hostname(), script: "failingServer.ts" } },
+    { kind: "node", name: "old@127.0.0.1", process: null, busy: null, callsPerSecond: null },
+    { kind: "call", name: "call.price", servers: 1, answered: 0, failing: 1 }
+  ])
+  expect(text.stdout).toContain("100% of the calls to price are failing")
+  expect(text.stderr).toBe("the rates leave out 1 of 2 nodes:\n  old@127.0.0.1: it runs gc 0.1.0 or older\n")
+  expect(json.stdout).not.toMatch(new RegExp(`personal data|${cookie}`))
+  expect(old.stderr).not.toMatch(/WARN.*observer/i)
+})

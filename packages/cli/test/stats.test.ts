@@ -1,0 +1,141 @@
+import { assert, describe, it } from "@effect/vitest"
+import * as Address from "@gc/core/Address"
+import { ConnectError } from "@gc/core/ClusterError"
+import type { Member } from "@gc/core/Member"
+import * as NodeName from "@gc/core/NodeName"
+import type { Activity, Observer } from "@gc/core/Observer"
+import type { Peer } from "@gc/core/Peer"
+import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
+import * as Stream from "effect/Stream"
+import * as TestClock from "effect/testing/TestClock"
+import { measure } from "../src/internal/stats/measure.ts"
+import { listByNode, listStats } from "../src/internal/stats/tables.ts"
+
+const member = (name: string, hosts: ReadonlyArray<string>, more: Partial<Member> = {}): Member => ({
+  name: NodeName.make(`${name}@web`),
+  instance: name,
+  generation: 0,
+  addresses: hosts.map((host) => Address.make("tcp", host, 4370)),
+  metadata: {},
+  state: "alive",
+  self: false,
+  ...more
+})
+
+const reportAt = (seconds: number, isBusy: boolean): Activity => {
+  const [answered, failed, published] = [20 * seconds, seconds, 115 * seconds]
+  const price = { name: "call.price", isServed: true, answered, failed, cancelled: 0, unserved: 0, running: 2 }
+  const chat = { name: "chat", published, received: 0, dropped: 0, overflowed: 3 * seconds, gaps: 0 }
+  return {
+    _tag: "Activity",
+    at: seconds * 1_000,
+    hostname: "web-1",
+    pid: 41,
+    script: isBusy ? "server.js" : "\u001b[2J",
+    runtime: "node 24.0.0",
+    memory: 194 * 2 ** 20,
+    busyTime: 830 * seconds,
+    stalledTime: 0,
+    calls: isBusy ? [{ ...price, time: 34 * (answered + failed) }] : [],
+    topics: isBusy ? [{ ...chat, subscriptions: 1, queuedBytes: 0 }] : []
+  }
+}
+
+/** Measures members with an observer for which a dial takes a second, and the host says how the node behaves. */
+const measured = Effect.fnUntraced(function* (members: ReadonlyArray<Member>, reached = new Map<string, Peer>()) {
+  const dials = { now: 0, most: 0 }
+  const dial = Effect.suspend(() => {
+    dials.most = Math.max(dials.most, ++dials.now)
+    return Effect.map(Effect.sleep("1 second"), () => dials.now--)
+  })
+  const eventsOf = (host: string | undefined): Stream.Stream<unknown, ConnectError> => {
+    if (host === "refusing") return Stream.fail(new ConnectError({ peer: host, reason: "refused", detail: "refused" }))
+    if (host === "old") return Stream.concat(Stream.make({ _tag: "NoActivity" }), Stream.never)
+    if (host === "frozen") return Stream.concat(Stream.make({ _tag: "Synced" }), Stream.never)
+    return Stream.map(Stream.zipWithIndex(Stream.tick("2 seconds")), ([, index]) =>
+      reportAt(2 * index, host === "busy")
+    )
+  }
+  const observe = (peer: Peer) => Stream.unwrap(Effect.as(dial, eventsOf(peer.address?.host)))
+  const fiber = yield* Effect.forkChild(measure({ observe: observe as Observer["observe"] }, members, reached))
+  yield* TestClock.adjust("15 seconds")
+  return { ...(yield* Fiber.join(fiber)), dials }
+})
+
+const mixed = measured([
+  member("b", ["old"], { appVersion: "2.4.0", metadata: { "call.price": "3", "call.tax": "3" } }),
+  member("a", ["refusing", "busy"], { appVersion: "2.5.0", generation: 592_000 })
+])
+
+describe("gcluster stats", () => {
+  it.effect("lists nodes, calls, topics and problems, with ? for an older node", () =>
+    Effect.gen(function* () {
+      const { hint, lines } = listStats(yield* mixed, 600_000)
+      assert.deepStrictEqual(lines, [
+        "NODE   PROCESS             VERSION  UP      BUSY %  BLOCKED %  MiB  CALLS/S  FAILING/S",
+        "a@web  web-1 server.js 41  2.5.0    8 s     83      0          194  21       1.0",
+        "b@web  ?                   2.4.0    10 min  ?       ?          ?    ?        ?",
+        "",
+        "CALL        SERVERS  CALLS/S  FAILED/S  CANCELLED/S  UNSERVED/S  MEAN MS  RUNNING",
+        "call.price  2        21       1.0       0            0           34       2",
+        "call.tax    1        ?        ?         ?            ?           ?        ?",
+        "",
+        "TOPICS  NODES  PUBLISHED/S  RECEIVED/S  DROPPED/S",
+        "chat    1      115          0           3.0",
+        "",
+        "chat is dropping messages",
+        "  chat dropped 12 messages in the last 4 seconds, because a subscription on a@web isn't read in time.",
+        "  Speed up the loop that reads the subscription."
+      ])
+      assert.strictEqual(hint, "the rates leave out 1 of 2 nodes:\n  b@web: it runs gc 0.1.0 or older")
+    })
+  )
+
+  it.effect("has one record for each row, with null for an unknown figure", () =>
+    Effect.gen(function* () {
+      const { records } = listStats(yield* mixed, 0)
+      assert.lengthOf(records, 5)
+      assert.deepInclude(records[1], { kind: "node", name: "b@web", process: null, busy: null })
+      assert.deepInclude(records[2], { kind: "call", name: "call.price", servers: 2, unknown: 1, perSecond: 21 })
+      assert.deepInclude(records[4], { kind: "topics", name: "chat", overflowed: 12 })
+    })
+  )
+
+  it.effect("lists one name by node, with or without its prefix, and fails for a name that nobody has", () =>
+    Effect.gen(function* () {
+      const figures = yield* mixed
+      for (const name of ["price", "call.price"]) {
+        assert.deepStrictEqual(listByNode(figures, name).lines, [
+          "CALL        NODE   VERSION  CALLS/S  FAILED/S  CANCELLED/S  UNSERVED/S  MEAN MS  RUNNING",
+          "call.price  a@web  2.5.0    21       1.0       0            0           34       2",
+          "call.price  b@web  2.4.0    ?        ?         ?            ?           ?        ?"
+        ])
+      }
+      assert.include(listByNode(figures, "chat").lines, "chat is dropping messages")
+      assert.deepInclude(listByNode(figures, "topics.chat").records[0], { kind: "topics", node: "a@web", lost: 12 })
+      assert.match(
+        listByNode(figures, "prize").problems.join(),
+        /no member has a call or a set of topics named "prize"/
+      )
+    })
+  )
+
+  it.effect("dials at most 8 nodes at a time, leaves out what is empty, and escapes what nodes report", () =>
+    Effect.gen(function* () {
+      const figures = yield* measured(Array.from({ length: 30 }, (_, index) => member(`n${index}`, ["idle"])))
+      const { hint, lines } = listStats(figures, 0)
+      assert.deepStrictEqual([figures.dials.most, lines.length, hint], [8, 31, ""])
+      assert.notInclude(lines[0], "VERSION")
+      assert.include(lines[1], "web-1 \\u001b[2J 41")
+    })
+  )
+
+  it.effect("uses the address that has worked before, and says why a node is left out", () =>
+    Effect.gen(function* () {
+      const members = [member("a", ["refusing"]), member("b", ["refusing"]), member("c", ["frozen"])]
+      const { reasons } = yield* measured(members, new Map([["a@web", { address: Address.make("tcp", "idle", 1) }]]))
+      assert.deepStrictEqual(Object.fromEntries(reasons), { "b@web": "refused", "c@web": "it did not report in time" })
+    })
+  )
+})
