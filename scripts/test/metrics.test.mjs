@@ -53,7 +53,7 @@ describe("the metrics", () => {
     const alerts = [...read("docs/deploy/observability/alerts.yml").matchAll(/expr: (.*?)\n {8}\w/gs)].map(
       ([, expr]) => expr
     )
-    expect(alerts).toHaveLength(5)
+    expect(alerts).toHaveLength(7)
     for (const query of [...queries, ...alerts]) {
       const used = [...namesIn(query)]
       expect(used).not.toEqual([])

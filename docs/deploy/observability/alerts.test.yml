@@ -182,3 +182,63 @@ tests:
             exp_annotations:
               summary: "Cluster orders: the schedule report is more than 30 minutes behind"
               description: 'Run "gcluster leaders" to see whether a run or lastRun is hanging, and read the log of the leader.'
+  - name: one server fails the few calls that it gets, another fails 1%, and a third only has a bad minute
+    interval: 1m
+    input_series:
+      - series: 'gc_calls_total{cluster="orders", node="a@web-1", name="call.price", outcome="answered"}'
+        values: "0+10x20"
+      - series: 'gc_calls_total{cluster="orders", node="a@web-1", name="call.price", outcome="failed"}'
+        values: "0+10x20"
+      - series: 'gc_calls_total{cluster="orders", node="b@web-2", name="call.price", outcome="answered"}'
+        values: "0+990x20"
+      - series: 'gc_calls_total{cluster="orders", node="b@web-2", name="call.price", outcome="cancelled"}'
+        values: "0+10x20"
+      - series: 'gc_calls_total{cluster="orders", node="c@web-3", name="call.price", outcome="failed"}'
+        values: "0x6 50x14"
+    alert_rule_test:
+      - { eval_time: 4m, alertname: GcCallsFailing, exp_alerts: [] }
+      - eval_time: 11m
+        alertname: GcCallsFailing
+        exp_alerts:
+          - exp_labels: { cluster: orders, node: a@web-1, name: call.price, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: 50% of call.price fails on a@web-1"
+              description: 'Run "gcluster stats call.price" to see whether the calls fail, time out or find no server.'
+  - name: nobody serves a name, and another one fails too rarely to count
+    interval: 1m
+    input_series:
+      - series: 'gc_calls_total{cluster="orders", node="a@web-1", name="call.tax", outcome="unserved"}'
+        values: "0+5x20"
+      - series: 'gc_calls_total{cluster="orders", node="a@web-1", name="call.rare", outcome="failed"}'
+        values: "0+0.25x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: GcCallsFailing
+        exp_alerts:
+          - exp_labels: { cluster: orders, node: a@web-1, name: call.tax, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: 100% of call.tax fails on a@web-1"
+              description: 'Run "gcluster stats call.tax" to see whether the calls fail, time out or find no server.'
+  - name: a subscription overflows once, and a publisher drops messages once
+    interval: 1m
+    input_series:
+      - series: 'gc_topic_overflowed_messages_total{cluster="orders", node="a@web-1", name="chat"}'
+        values: "0x4 300x20"
+      - series: 'gc_topic_messages_total{cluster="orders", node="b@web-2", name="chat", outcome="dropped"}'
+        values: "0x4 7x20"
+      - series: 'gc_topic_messages_total{cluster="orders", node="c@web-3", name="chat", outcome="published"}'
+        values: "0+100x24"
+    alert_rule_test:
+      - { eval_time: 3m, alertname: GcMessagesDropped, exp_alerts: [] }
+      - eval_time: 6m
+        alertname: GcMessagesDropped
+        exp_alerts:
+          - exp_labels: { cluster: orders, node: a@web-1, name: chat, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: a@web-1 drops messages of the topics chat"
+              description: "Speed up the loop that reads the subscription on that node, or await drain() if it is the publisher."
+          - exp_labels: { cluster: orders, node: b@web-2, name: chat, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: b@web-2 drops messages of the topics chat"
+              description: "Speed up the loop that reads the subscription on that node, or await drain() if it is the publisher."
+      - { eval_time: 12m, alertname: GcMessagesDropped, exp_alerts: [] }

@@ -56,3 +56,24 @@ groups:
         annotations:
           summary: "Cluster {{ $labels.cluster }}: the schedule {{ $labels.name }} is more than 30 minutes behind"
           description: 'Run "gcluster leaders" to see whether a run or lastRun is hanging, and read the log of the leader.'
+      # Callers avoid a failing server, which keeps its share of all calls low, so the rule looks at each node on its own.
+      # An unserved call counts on its caller. Raise the 5% if your handlers often throw errors such as "not found".
+      - alert: GcCallsFailing
+        expr: >-
+          (sum by (cluster, node, name) (increase(gc_calls_total{outcome!="answered"}[5m])) >= 3)
+            / sum by (cluster, node, name) (increase(gc_calls_total[5m])) >= 0.05
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }}: {{ $value | humanizePercentage }} of {{ $labels.name }} fails on {{ $labels.node }}"
+          description: 'Run "gcluster stats {{ $labels.name }}" to see whether the calls fail, time out or find no server.'
+      - alert: GcMessagesDropped
+        expr: >-
+          sum by (cluster, node, name) (increase(gc_topic_overflowed_messages_total[5m])) > 0
+            or sum by (cluster, node, name) (increase(gc_topic_messages_total{outcome="dropped"}[5m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }}: {{ $labels.node }} drops messages of the topics {{ $labels.name }}"
+          description: "Speed up the loop that reads the subscription on that node, or await drain() if it is the publisher."
