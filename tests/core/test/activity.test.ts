@@ -18,7 +18,7 @@ const peer = Peer.fromAddress(addressOf("a"))
 const types = { heartbeat: 0x11, inquire: 0x1d }
 
 /** Starts a node and an observer. `rewrite` replaces each frame that the observer sends. */
-const start = Effect.fnUntraced(function* (rewrite = (frame: Uint8Array): Uint8Array => frame) {
+const start = Effect.fnUntraced(function* (rewrite: (frame: Uint8Array) => Uint8Array = (frame) => frame) {
   const world = yield* makeWorld()
   const node = yield* world.start("a")
   const real = world.network.transport("w")
