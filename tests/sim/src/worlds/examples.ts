@@ -100,7 +100,7 @@ export const examples: Readonly<Record<string, Plan>> = {
     hosts: [0, 1]
   }),
   "a redial that a load balancer passes to a firewall": world(
-    7_100_519,
+    7_100_521,
     2,
     balancer,
     { kind: "firewalled", at: 0, hosts: [0] },
