@@ -36,7 +36,7 @@ export interface Address {
  * @since 0.1.0
  */
 export const parse = (text: string): Result.Result<Address, string> => {
-  // The reasons quote the text, and no address is anywhere near this long.
+  // Truncate the text, because error messages quote it. No valid address is anywhere near this long.
   const address = parts.parseAddress(text.length > 4_096 ? text.slice(0, 4_096) : text)
   return address.ok ? Result.succeed(address.value) : Result.fail(address.reason)
 }

@@ -232,7 +232,10 @@ const holdsSecret = (kind: Kind): boolean => {
   }
 }
 
-/** The value in an error: only its type if it may hold a secret, or is an object of the program. */
+/**
+ * Formats a value for an error message. It only shows the type if the value may hold a secret, or is one of the app's
+ * objects.
+ */
 const shown = (kind: Kind, given: unknown): string => {
   if (kind._tag === "Secret") return "wrong"
   const isProgramObject = kind._tag === "Value" && typeof given === "object"
@@ -302,7 +305,7 @@ export const secret = <A extends About<Redacted.Redacted> & { readonly read?: Re
   const inPrograms = about.inPrograms ?? "a non-empty Redacted string"
   return field({ ...about, inPrograms }, { _tag: "Secret", read }, "a string", (given, refuse) => {
     const secret = trimSecret(given)
-    // The reason of a check may repeat the secret.
+    // Drop the check's message, because it may quote the secret.
     return secret === undefined
       ? refuse("")
       : readRight(secret, read, (why) => refuse(typeof why === "string" ? "" : why))
@@ -323,7 +326,8 @@ export const duration = <A extends About<Duration.Input> & { readonly read?: Rea
   return field(about, { _tag: "Duration", read }, aDuration, (given, refuse) => {
     const length = durationOf(given)
     if (length === undefined) return refuse("")
-    // The default text would tell someone who has passed 0 to pass a number of milliseconds.
+    // Explain that zero isn't allowed. The default text would only tell the user to pass a number, which they have
+    // done.
     const isUnexplained = about.expected === undefined && Duration.isZero(length)
     return readRight(length, read, (why) => refuse(why === "" && isUnexplained ? "it must be longer than 0" : why))
   })
@@ -357,7 +361,10 @@ export const flag = <A extends About<boolean>>(about: A): Of<A, boolean> =>
     return refuse(Object.is(asFlag(given), given) ? "" : "this is a string; convert it to a boolean")
   })
 
-/** The range alone would not tell anyone what is wrong with "4371". */
+/**
+ * Returns a hint for a number that was passed as a string, such as "4371", where the allowed range would explain
+ * nothing.
+ */
 const whyNoNumber = (given: unknown): string =>
   Object.is(asNumber(given), given) ? "" : "this is a string; convert it with Number()"
 
@@ -376,7 +383,7 @@ export const integer = <A extends About<number> & { readonly minimum: number; re
   about: A
 ): Of<A, number> => {
   const { maximum = Number.MAX_SAFE_INTEGER, minimum } = about
-  // Released programs compare the text for two bounds.
+  // Keep the wording "a whole number" for a range, because apps written for earlier releases compare this text.
   const expected =
     about.maximum === undefined ? `an integer of at least ${minimum}` : `a whole number from ${minimum} to ${maximum}`
   return field(about, { _tag: "Integer", maximum, minimum }, expected, (given, refuse) =>

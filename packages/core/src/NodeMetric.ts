@@ -46,7 +46,7 @@ export interface Gauge extends NodeMetric {
   readonly set: (context: Context.Context<never>, value: number, attributes?: Attributes) => void
 }
 
-/** The maximum number of updates that wait for the name of a node. Further ones are dropped. */
+/** The maximum number of metric updates that are queued until the node knows its name. Further ones are dropped. */
 const maxWaiting = 1_000
 
 /** Returns the series of a metric by attributes. */

@@ -41,7 +41,7 @@ export type NodeName = typeof NodeName.Type
  * @since 0.1.0
  */
 export const parse = (text: string): Result.Result<NodeName, string> => {
-  // The reasons quote the text, and no name is anywhere near this long.
+  // Truncate the text, because error messages quote it. No valid name is anywhere near this long.
   const name = names.parseNodeName(text.length > 4_096 ? text.slice(0, 4_096) : text)
   return name.ok ? Result.succeed(name.value.name as NodeName) : Result.fail(name.reason)
 }

@@ -42,7 +42,8 @@ export const onFailure = <A, E, R, B, E2>(
 ): Effect.Effect<A | B, E2, R> =>
   effect.pipe(
     Effect.onError((cause) => (Cause.hasInterruptsOnly(cause) ? Effect.void : logCause(text, cause))),
-    // An interrupted fiber skips this.
+    // This handler doesn't run if the fiber was interrupted from outside, so an interruption here came from the effect
+    // itself.
     Effect.catchCause((cause) =>
       Effect.andThen(Cause.hasInterruptsOnly(cause) ? logCause(text, cause) : Effect.void, recover(cause))
     )

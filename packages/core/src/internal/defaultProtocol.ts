@@ -1,7 +1,10 @@
 import type { Address } from "../Address.ts"
 import type { LocalNode } from "../LocalNode.ts"
 
-/** A node without TCP assumes that its peers listen as it does. A transport lists its unencrypted protocol last. */
+/**
+ * Returns the protocol to assume for peers whose address names none. A node without TCP assumes its own, or else its
+ * transport's last one, which is the unencrypted variant.
+ */
 export const defaultProtocolOf = (
   protocols: ReadonlyArray<string>,
   [own]: ReadonlyArray<Address>

@@ -45,7 +45,8 @@ export const createSecret = (path: string, text: string, suffix: string): Secret
     try {
       rmSync(draft, { force: true })
     } catch {
-      // A process that may not write has left no draft, and the reason is already in the result.
+      // Ignore this. Without write permission there is no temporary file to remove, and the result already has the
+      // error.
     }
   }
 }
@@ -63,7 +64,10 @@ const write = (path: string, text: string): void => {
   }
 }
 
-/** Moves the draft to its path without replacing a file. Without hard links, the file is written again, and incomplete for a moment. */
+/**
+ * Puts the temporary file in place with a hard link, which never overwrites a file. Where hard links aren't supported,
+ * it writes the file directly, so a reader may briefly see it incomplete.
+ */
 const publish = (draft: string, path: string, text: string): void => {
   try {
     linkSync(draft, path)
@@ -89,7 +93,7 @@ export type BoundedFile =
 const isExposed = ({ mode, uid }: Stats): boolean =>
   process.platform !== "win32" && (mode & (uid === 0 ? 0o037 : 0o077)) !== 0
 
-/** Opening a pipe without a writer would block. Windows has no such flag. */
+/** Open files without blocking, because a pipe without a writer would hang the process. Windows has no such flag. */
 const openFlags = constants.O_RDONLY | (process.platform === "win32" ? 0 : constants.O_NONBLOCK)
 
 /** Reads a regular file of at most 1 MiB. It never blocks on pipes or devices. */

@@ -16,11 +16,17 @@ export interface Declared {
 /** The metrics of all modules that have been loaded, by name. */
 export const declared: Map<string, Declared> = new Map()
 
-/** The node to which the metrics of a fiber belong. It listens before it has a name, so updates wait until then. */
+/**
+ * The node that a fiber's metrics belong to. A node starts listening before it knows its name, so earlier updates are
+ * queued in `waiting`.
+ */
 export interface MetricNode {
   attributes?: NodeAttributes
   readonly waiting: Array<() => void>
-  /** The series of each metric, by their own attributes as JSON. A node keeps them, because creating one takes much longer than an update. */
+  /**
+   * A cache of each metric's series, keyed by their attributes as JSON. Creating a series takes much longer than
+   * updating it.
+   */
   readonly series: Map<Series, Map<string, Series>>
 }
 
@@ -29,7 +35,7 @@ export const MetricNode = Context.Reference<MetricNode | undefined>("@gc/core/Me
   defaultValue: () => undefined
 })
 
-/** Names the node of a context, and applies the updates that have waited. */
+/** Sets the cluster and node names for a context's metrics, and applies the updates that were waiting for them. */
 export const nameNode = (context: Context.Context<never>, attributes: NodeAttributes): void => {
   const node = Context.get(context, MetricNode)
   if (node === undefined) return
@@ -49,7 +55,7 @@ export const removeSeries = (
     if (!isOf(metric.id)) continue
     for (const key of known.keys()) if ((JSON.parse(key) as { name?: string }).name === name) known.delete(key)
   }
-  // Effect 4.1 has no function for this.
+  // Delete the series from the registry directly, because Effect 4.1 has no function that removes a metric.
   const registry = Context.get(context, Metric.MetricRegistry)
   const wanted = Object.entries({ ...node.attributes, name })
   for (const [key, { attributes, id }] of registry) {

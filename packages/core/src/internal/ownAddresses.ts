@@ -21,10 +21,11 @@ const sourceAddress = (family: keyof typeof destinations): string | undefined =>
   try {
     socket = createSocket({ type: family, lookup: resolveAtOnce }).on("error", () => {})
     socket.bind({ port: 0, exclusive: true })
-    // Throws if the machine lacks this family. To connect an unbound socket would keep it from ever closing.
+    // This throws if the machine lacks the address family. We check first, because an unbound socket never closes once
+    // it connects.
     socket.address()
     socket.connect(9, destinations[family])
-    // Throws without a route. The local address would be invalid then.
+    // This throws if there is no default route, in which case the local address would be meaningless.
     socket.remoteAddress()
     return socket.address().address
   } catch {
@@ -56,7 +57,7 @@ const defaultDevice = (family: keyof typeof destinations): string | undefined =>
 /** Whether `sourceAddress` works. Bun connects a UDP socket only asynchronously, and Deno never tells the kernel. */
 const hasSourceAddress = (): boolean => !("bun" in process.versions || "deno" in process.versions)
 
-/** An address of this machine. One of a higher rank is used only if there is none of a lower one. */
+/** An address of this machine. A lower `rank` is better, and only addresses with the best rank are advertised. */
 interface Own {
   readonly address: string
   /** The name of its interface, in lower case; empty if the interfaces cannot be read. */
@@ -71,7 +72,7 @@ interface Own {
  */
 const ranks = { usual: 0, unusual: 1, zoned: 2, loopback: 3 } as const
 
-/** A default route whose interface lacks an address of its family has the unspecified one. */
+/** Whether an address is loopback or unspecified. A default route yields the latter if its interface has no address. */
 const isLocal = (address: string): boolean => /^(0\.|127\.|::1?$)/.test(address)
 
 const isZoned = (address: string): boolean => /^fe[89ab][0-9a-f]:/i.test(address)
@@ -105,14 +106,14 @@ const ownOf = (name: string, { address, internal }: LocalMachine.InterfaceAddres
   const device = name.toLowerCase()
   if (isLocal(address)) return [{ address, device, rank: ranks.loopback }]
   if (isZoned(address)) {
-    // GC/1 has only these characters in a zone.
+    // Skip an interface whose name has characters that gc's addresses don't allow in an IPv6 zone.
     return !internal && /^[\w.~-]+$/.test(name) ? [{ address: `${address}%${name}`, device, rank: ranks.zoned }] : []
   }
   const isUnusual = internal || address.startsWith("169.254.") || isBridge(name)
   return [{ address, device, rank: isUnusual ? ranks.unusual : ranks.usual }]
 }
 
-/** Windows lists the IPv6 addresses of an interface before its IPv4 ones. */
+/** Sorts addresses by rank, and then IPv4 first, because Windows lists an interface's IPv6 addresses first. */
 const byRankAndFamily = (one: Own, other: Own): number =>
   one.rank - other.rank || Number(one.address.includes(":")) - Number(other.address.includes(":"))
 

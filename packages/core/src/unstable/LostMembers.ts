@@ -1,7 +1,7 @@
 /**
- * Tells the lost members that a node is searching for from its other peers. Most of them have crashed and been replaced,
- * so whatever reads peers must not present them as a problem for the 24 hours that the search lasts. This module
- * can change in any release.
+ * Distinguishes the lost members that a node is searching for from its other peers. Most of them have crashed and been
+ * replaced, so tools must not present them as a problem for the 24 hours that the search lasts. This module can change
+ * in any release.
  *
  * @since 0.2.0
  */

@@ -19,7 +19,7 @@ const labels: ReadonlyArray<{ readonly kinds: ReadonlyArray<OwnKey>; readonly on
   { kinds: [ownKeys.presence], one: "presence", many: "presences" },
   { kinds: [ownKeys.topics], one: "set of topics", many: "sets of topics" },
   { kinds: [ownKeys.job], one: "leader or schedule", many: "leaders or schedules" },
-  // Its schedule has been counted already.
+  // These entries hold the progress of schedules, which have already been counted as jobs.
   { kinds: [ownKeys.mark], one: "schedule" }
 ]
 

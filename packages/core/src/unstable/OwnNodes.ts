@@ -25,7 +25,7 @@ const key = Symbol.for("@gc/core/ownNodes")
 
 const shared = (): Shared => ((globalThis as { [key]?: Shared })[key] ??= { nodes: new Set(), hasWarned: false })
 
-/** Tests start several nodes on purpose. */
+/** Whether this process runs tests, which start several nodes on purpose. */
 const isTest = (): boolean => process.env["NODE_ENV"] === "test" || process.env["NODE_TEST_CONTEXT"] !== undefined
 
 /** Remembers a node until it has left, and warns the first time that the process seems to join a cluster twice. */
@@ -38,7 +38,7 @@ export const remember = Effect.fnUntraced(function* (self: LocalNode): Effect.fn
       cluster === self.cluster && addresses.length > 0 && (isUnnamed || name === self.name)
   )
   own.nodes.add(self)
-  // The fibers of a node are interrupted when it has left.
+  // Forget the node once it has left, which is when its fibers are interrupted.
   handles.get(self)?.fork(Effect.callback(() => Effect.sync(() => void own.nodes.delete(self))))
   if (earlier === undefined || isIntended || own.hasWarned || isTest()) return
   own.hasWarned = true

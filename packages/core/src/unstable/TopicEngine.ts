@@ -45,7 +45,7 @@ export const engineOf: (cluster: Service, name: string) => Effect.Effect<TopicEn
       const expected = `at least ${minMessageSize}, because this node uses topics`
       return yield* new OptionInvalid({ key: "maxMessageSize", value: show(handle.maxMessageSize), expected })
     }
-    // The entry comes first, because members only accept frames from those that have it.
+    // Publish the metadata entry first, because members only accept topic frames from nodes that have it.
     const announced = Scope.makeUnsafe()
     yield* Scope.provide(cluster.annotate(metadataKeyOf(name), format), announced)
     // Another fiber may have opened the name in the meantime.

@@ -10,7 +10,7 @@ export const maxText = 4_096
 /** The maximum number of issues that the error about an input lists. */
 const maxIssues = 20
 
-/** The maximum number of characters that a message takes from the complaint of a schema. */
+/** The maximum number of characters of a schema's complaint that are quoted in an error message. */
 export const maxReason = 1_000
 
 /** The maximum number of characters in the message of an issue, and in a key of its path, if the whole issues don't fit. */
@@ -29,7 +29,10 @@ const shortened = ({ message, path = [] }: Issue): Issue => ({
   path: path.map((key) => (typeof key === "string" ? clip(key, maxIssueText) : key))
 })
 
-/** Returns as many issues as the fields of an error can hold. The messages of most libraries list every allowed value. */
+/**
+ * Shortens and drops validation issues until they fit into `maxText`. They can be long, because most libraries list
+ * every allowed value.
+ */
 const fitting = (issues: ReadonlyArray<Issue>): ReadonlyArray<Issue> => {
   if (fits(issues)) return issues
   const kept = issues.map(shortened)
@@ -37,7 +40,10 @@ const fitting = (issues: ReadonlyArray<Issue>): ReadonlyArray<Issue> => {
   return fits(kept) ? kept : kept.map(({ message }) => ({ message, path: [] }))
 }
 
-/** Returns the error for an input that the schema of its procedure has rejected. If the schema has thrown, `options` has that cause. */
+/**
+ * Creates the error for an input that a procedure's schema has rejected. If the schema threw, pass what it threw as the
+ * `cause` in `options`.
+ */
 export const inputInvalid = (
   name: string,
   why: string,
@@ -48,7 +54,7 @@ export const inputInvalid = (
   return Object.assign(error, { code: "InputInvalid", issues: fitting(issues.slice(0, maxIssues)) })
 }
 
-/** Where an error came from. */
+/** The node and the procedure that a remote error came from. */
 export interface Origin {
   readonly node: string
   readonly call: string
@@ -57,17 +63,18 @@ export interface Origin {
 /** Returns the line that stands for a call in the stack of an error. */
 export const callFrame = ({ call, node }: Origin): string => `    at call "${call}"${node && ` on ${node}`}`
 
-/** The errors that have come from another handler, with their fields. */
+/** Maps each error that was received from a remote handler to the custom fields that it arrived with. */
 const received = new WeakMap<object, object>()
 
 /** Returns the fields that an error has arrived with, or `undefined` if it hasn't come from another handler. */
 export const receivedFields = (error: object): object | undefined => received.get(error)
 
 /**
- * Accepts only strings as name and message, and strings or numbers as code, because converting another value can throw.
+ * Rebuilds an error from the JSON in an answer. It only accepts strings as the name and message, and strings or numbers
+ * as the code, because converting any other value can throw.
  *
- * The fields go under `remote`, which isn't enumerable. Web frameworks act on a `statusCode` of the error itself, and apps send errors to
- * their clients as JSON.
+ * The error's own fields go under `remote`, which isn't enumerable. Otherwise, web frameworks would act on a remote
+ * `statusCode`, and apps that send errors to their clients as JSON would leak the fields.
  */
 export const decodeError = (given: unknown, origin: Origin, budget = { left: maxErrors }): Error => {
   const { cause, code, errors, fields, message, name, stack } = Object(given) as Record<string, unknown>

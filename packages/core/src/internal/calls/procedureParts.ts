@@ -6,10 +6,13 @@ import type { Served } from "./served.ts"
 const maxItems = 256
 const maxLength = 64 * 1_024
 
-/** Why a caller can't read a part. */
+/** The error text for a part of a streamed answer that the caller can't read. */
 export const unreadablePart = "a part is not a JSON array, or came before the previous one was confirmed"
 
-/** Sends items as parts, each a JSON array. Only one part is in flight, because a broken link may lose it. */
+/**
+ * Sends the items of a streamed answer in batches, called parts, each of which is a JSON array. A broken link may lose
+ * a part, so the next one is only sent once the caller has confirmed the previous one.
+ */
 export class Parts {
   readonly #call: Served
   readonly #maxLength: number
@@ -49,7 +52,10 @@ export class Parts {
     this.#flush()
   }
 
-  /** Calls `resume` when the caller confirms the part in flight, or at `wake`. If the call has ended, it doesn't wait. */
+  /**
+   * Calls `resume` once the caller confirms the part in flight or `wake` is called, or immediately if the call has
+   * ended.
+   */
   awaitConfirmation(resume: () => void): void {
     if (this.#call.isOpen) this.#wake = resume
     else resume()

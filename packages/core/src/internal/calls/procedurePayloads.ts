@@ -6,10 +6,10 @@ export const outcome = { value: 0, error: 1 } as const
 /** The headers that a caller passes. JSON leaves out those that are `undefined`. */
 export type Headers = Readonly<Record<string, string | undefined>>
 
-/** What a request says beside its message. */
+/** The optional head of a request, which is sent in front of the app's message. */
 export interface Head {
   readonly headers?: Headers | undefined
-  /** Whether the caller reads parts. */
+  /** Set if the caller expects a stream as the answer. */
   readonly stream?: true | undefined
 }
 
@@ -22,7 +22,7 @@ export interface Request {
 /** An upper bound on the size of an answer's header, in bytes. */
 export const answerOverhead = 32
 
-/** The detail of the refusal that a caller gets for a stream that it hasn't asked for. */
+/** The error text for a caller that expected a single answer from a handler that returns a stream. */
 export const unexpectedStream = "the answer is a stream; read it with cluster.stream()"
 
 const utf8 = new TextDecoder("utf-8", { fatal: true })
@@ -46,16 +46,22 @@ export const isHeaders = (given: unknown): given is Headers =>
   !(Symbol.iterator in given) &&
   Object.values(given).every((value) => typeof value === "string" || value === undefined)
 
-/** Writes `01 · JSON · 0a`. No JSON text begins with the first byte, and `JSON.stringify` never writes the last. */
+/**
+ * Encodes a request's head as the byte 0x01, its JSON and a newline. This is unambiguous, because no JSON begins with
+ * 0x01, and `JSON.stringify` never writes a newline.
+ */
 export const encodeHead = (head: Head): string => `\u0001${JSON.stringify(head)}\n`
 
-/** Puts the head before the message, unless the server publishes its name with a value that says that it can't read one. */
+/** Returns the body of a request. The head is left out for servers below version 3, which can't read it. */
 export const requestFor = (version: string, head: string, message: string): string =>
   head !== "" && Number(version) >= 3 ? head + message : message
 
 const absent: PropertyDescriptor = { value: undefined, writable: true, configurable: true }
 
-/** Hides the inherited property that could pass for a header. Without a prototype, apps would lose `hasOwnProperty` and `deepStrictEqual`. */
+/**
+ * Hides the inherited `constructor` property, which would look like a header of that name. We keep the prototype,
+ * because apps rely on `hasOwnProperty` and `deepStrictEqual`.
+ */
 const withoutConstructor = (headers: Headers): Request["headers"] =>
   (Object.hasOwn(headers, "constructor")
     ? headers

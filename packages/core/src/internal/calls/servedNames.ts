@@ -1,12 +1,15 @@
-/** The two kinds of name that apps serve, which differ in their payloads (GC/1 section 11.2). */
+/**
+ * Apps serve two kinds of name: single procedures, and groups of `@gc/rpc`. Their payloads differ, so this file
+ * explains the error of calling one as the other (GC/1 section 11.2).
+ */
 import type { Calls } from "../../Calls.ts"
 import { ownKeys } from "../../protocol/wire/ownKeys.ts"
 import { maxSamples, membersOf } from "./members.ts"
 
-/** The prefix of a procedure's key in the metadata. */
+/** The prefix of the metadata key under which a procedure is published. */
 export const prefix: string = ownKeys.procedure.key
 
-/** The prefix of the key of a group of `@gc/rpc`. */
+/** The prefix of the metadata key under which a group of `@gc/rpc` is published. */
 export const groupPrefix: string = ownKeys.group.key
 
 /** Checks the name of a procedure. With its prefix, it has to fit into the 64 characters of a key. */
@@ -15,7 +18,10 @@ export const isProcedureName = (name: unknown): boolean =>
 
 export const aProcedureName = '1 to 59 letters, digits, "_", "." or "-"'
 
-/** Lists what is served as the other kind. Callers can't see the tags in a group, so any of those names may be the one. */
+/**
+ * Builds a hint that lists the groups on offer when a procedure wasn't found, or the procedures when a group wasn't.
+ * Callers can't see the RPCs inside a group, so any of them may be what the user meant.
+ */
 const otherKind = (calls: Calls, isGroup: boolean, node: string): string | undefined => {
   const samples = membersOf.get(calls)?.samplesOf(isGroup ? prefix : groupPrefix) ?? []
   const servers = new Map(
@@ -32,8 +38,8 @@ const otherKind = (calls: Calls, isGroup: boolean, node: string): string | undef
 }
 
 /**
- * Explains why a call found no server, if a member serves its name, or any other, as the other kind. `node` is the member
- * that was called, or an empty string if any would do.
+ * Explains why a call found no server, if the user may have confused a procedure with a group of `@gc/rpc`. `node` is
+ * the member that was called, or an empty string if any would do.
  */
 export const wrongPairing = (calls: Calls, key: string, node: string): string | undefined => {
   const serverOf = (each: string) => calls.serversOf(each).find((server) => node === "" || server === node)

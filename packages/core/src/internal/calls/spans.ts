@@ -1,4 +1,6 @@
-/** What the spans of both APIs say about a call, in the terms of OpenTelemetry's conventions for RPC. */
+/**
+ * The span attributes of a call, following OpenTelemetry's conventions for RPC. `@gc/node` and `@gc/rpc` share them.
+ */
 import type { Served } from "./served.ts"
 
 /** Returns the attributes with which a caller's span names its server. */

@@ -29,7 +29,7 @@ const separate = (ast: SchemaAST.Objects, given: Tree) => {
   return { valid, uncertain }
 }
 
-/** The valid options. Access to another one, or to all of them, throws. */
+/** Wraps the valid options in a proxy that throws if a rule reads an invalid option, or lists all keys. */
 const guarded = (valid: object, uncertain: ReadonlySet<PropertyKey>): object => {
   const check = (key: PropertyKey): void => {
     if (uncertain.has(key)) throw new Error(`${String(key)} is uncertain`)
@@ -45,8 +45,8 @@ const guarded = (valid: object, uncertain: ReadonlySet<PropertyKey>): object => 
 }
 
 /**
- * Applies the rules about several options while other options are wrong. The schema itself applies them only when all options are valid.
- * A rule that uses a wrong option is skipped.
+ * Checks the rules that involve several options, even if some options are invalid, so that one error can list
+ * everything. The schema only checks them once all options are valid. A rule that reads an invalid option is skipped.
  */
 export const brokenRules = (ast: SchemaAST.AST, given: Tree): ReadonlyArray<SchemaIssue.Issue> => {
   if (ast._tag !== "Objects" || ast.encoding !== undefined || ast.checks === undefined) return []

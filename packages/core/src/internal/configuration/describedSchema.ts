@@ -50,13 +50,15 @@ const readText =
   (given: string): Result.Result<unknown, Refusal> =>
     read(trimText(given))
 
-/** A secret as it was written: `Field.secret` trims it, and some plugins need the original. */
+/**
+ * The schema of a secret, which is left untrimmed. `Field.secret` trims it later, and some plugins need the original.
+ */
 const secretText = Schema.RedactedFromValue(schemas.nonEmptyText.annotate({ [schemas.secretAnnotation]: true }))
 
-/** The schemas of options that have another form in a file than in programs, by name. */
+/** The schemas of the options that are written differently in a configuration file than in code, by name. */
 export type FileForms = Readonly<Record<string, Decoder>>
 
-/** Returns the schema of an option in a file, or `undefined` if only programs can give it. */
+/** Returns the schema of an option in a configuration file, or `undefined` if it can only be set in code. */
 const schemaOfField = (field: Field, fileForm?: Decoder): Decoder | undefined => {
   const { kind } = field
   const about = aboutOf(field)
@@ -117,7 +119,7 @@ export type Schemas<F extends Fields> = {
     : never
 }
 
-/** Returns the schema of each option in a file, without options that only programs can give. */
+/** Returns the schema of each option in a configuration file, leaving out the options that can only be set in code. */
 export const schemasOf = <F extends Fields>({ fields }: Struct<F>, fileForms: FileForms = {}): Schemas<F> =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([key, field]) => {
@@ -133,7 +135,7 @@ export const schemasOf = <F extends Fields>({ fields }: Struct<F>, fileForms: Fi
 export const schemaOf = <Given>(struct: StructOf<Given>, fileForms?: FileForms): Schema.Decoder<Given> => {
   const [first, ...others] = struct.rules.map((rule) => Schema.makeFilter((given: object) => rule(given).map(issueOf)))
   const schema = Schema.Struct<Readonly<Record<string, Decoder>>>(schemasOf(struct, fileForms))
-  // The schema decodes to the values that programs give, which TypeScript cannot see.
+  // The schema decodes to the same type as the options in code, but TypeScript can't infer that.
   return (first === undefined
     ? schema
     : schema.check(first, ...others)) as Schema.Decoder<unknown> as Schema.Decoder<Given>

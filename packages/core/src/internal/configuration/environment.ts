@@ -35,7 +35,7 @@ const variablesIn = (path: ReadonlyArray<string>, ast: SchemaAST.AST): ReadonlyA
   ...(path.length < maxDepth ? fieldsOf(ast).flatMap(({ name, type }) => variablesIn([...path, name], type)) : [])
 ]
 
-/** Returns all variables, whole entries before their parts. */
+/** Lists the environment variables for all options. The variable for an object comes before those for its fields. */
 export const variablesOf = (plugins: Plugins): ReadonlyArray<Variable> =>
   placesOf(plugins).flatMap(({ ast, path }) => variablesIn(path, ast))
 
@@ -47,7 +47,10 @@ const parseJson = (text: string): { readonly value: unknown } | undefined => {
   }
 }
 
-/** Whether a value is not trimmed: secrets and the name of the cluster, because nodes of the first version do not trim them. */
+/**
+ * Whether a variable's value must keep its whitespace. Secrets and the cluster name do, because release 0.0.1 doesn't
+ * trim them.
+ */
 const isVerbatim = ({ ast, path }: Variable): boolean => holdsSecret(ast) || path.join() === "cluster"
 
 /** The start of a list that begins with an IPv6 address in brackets, such as `[::1]:4370,web-1:4370`. JSON has no colon there. */
@@ -82,7 +85,7 @@ const valueOf = (
   return { value: given }
 }
 
-/** The values of the variables that are set, and the problems of their texts. */
+/** The values of the environment variables that are set, and the errors from parsing them. */
 export interface Environment {
   readonly values: ReadonlyArray<{ readonly variable: Variable; readonly value: unknown }>
   readonly problems: ReadonlyArray<Problem>
@@ -130,7 +133,10 @@ const childKeys = (node: ConfigProvider.Node): ReadonlyArray<string> => {
   return node._tag === "Array" ? Array.from({ length: Math.min(node.length, 100) }, (_, index) => String(index)) : []
 }
 
-/** Variables of other programs: the path of the file for gcluster, and those that Kubernetes sets for a service named gc-discovery. */
+/**
+ * Matches `GC_*` variables that aren't options: gcluster's `GC_CONFIG`, and those that Kubernetes sets for a service
+ * with a name such as gc-discovery.
+ */
 const foreign = /^GC_(?:CONFIG$|(?:TRANSPORT_|DISCOVERY_|RESOLVER_)?(?:SERVICE|PORT)(?:_|$))/
 
 export const isForeign = (name: string): boolean => foreign.test(name)
@@ -173,6 +179,9 @@ export const unknownVariables = (
 export const warningOf = ({ meant, name }: UnknownVariable): string =>
   `the environment variable ${name} has no effect${meant === undefined ? "" : `; did you mean ${meant}?`}`
 
-/** Returns the problem of an unknown variable, for an error that exists anyway: the variable may be why an option is missing. */
+/**
+ * Turns a probably misspelt variable into an extra item for a configuration error, since it may be why an option is
+ * missing.
+ */
 export const problemOf = ({ meant, name }: UnknownVariable): ReadonlyArray<Problem> =>
   meant === undefined ? [] : [{ key: name, value: unknownOption, expected: meant }]

@@ -19,7 +19,7 @@ const cookieText = (description: string) =>
     })
   )
 
-/** The options that have another form in the file than in programs. */
+/** The options that are written differently in a configuration file than in code. */
 const fileForms = {
   cookie: Schema.Union([
     cookieText("A single cookie that all nodes share."),
@@ -39,10 +39,12 @@ const fileForms = {
 /** The schema of the cluster options in the file. */
 export const optionsSchema = schemaOf(fileOptions, fileForms)
 
-/** The schema of the options that core reads from the entries of plugins. */
+/** The schema of the options that gc itself reads from a plugin's entry, such as `package`. */
 export const entrySchema = schemaOf(entryOptions)
 
-/** The groups of entries. The keys in a group are those of the plugins. */
+/**
+ * The sections of the configuration file that configure plugins. Each has one entry per plugin, under the plugin's key.
+ */
 export const groups = ["transport", "discovery", "resolver"] as const
 
 export type Group = (typeof groups)[number]
@@ -51,7 +53,7 @@ export type AnyPlugin = DiscoveryPlugin | TransportPlugin | ResolverPlugin
 
 export const pluginsOf = (plugins: Plugins, group: Group): ReadonlyArray<AnyPlugin> => plugins[group] ?? []
 
-/** The keys of an entry that belong to core. */
+/** Returns the keys of a plugin's entry that gc reads itself, instead of passing them to the plugin. */
 export const entryKeys = (group: Group): ReadonlyArray<string> =>
   group === "transport" ? ["package", "security"] : ["package"]
 
@@ -69,7 +71,10 @@ export interface Place {
   readonly ast: SchemaAST.AST
 }
 
-/** Returns the outermost paths: options, entries, and the keys of entries that belong to core. */
+/**
+ * Lists the top-level places in a configuration file: the cluster options, each plugin's entry, and gc's own keys in
+ * it.
+ */
 export const placesOf = (plugins: Plugins): ReadonlyArray<Place> => [
   ...fieldsOf(optionsSchema.ast).map(({ name, type }) => ({ path: [name], ast: type })),
   ...groups.flatMap((group) =>

@@ -22,7 +22,9 @@ const listOf = (value: unknown): ReadonlyArray<unknown> => (Array.isArray(value)
 
 const isDuration = (text: string): boolean => text === "infinity" || millisOf(text) !== undefined
 
-/** Whether the default is a valid value, one of some words or a duration, and not a phrase about it. */
+/**
+ * Whether a documented default is an actual value, such as "psk" or "5 seconds", and not a description such as "none".
+ */
 const isValue = (node: Json, text: string): boolean =>
   listOf(node["enum"]).includes(text) ||
   node["const"] === text ||
@@ -49,7 +51,9 @@ const aboutOf = (node: Json, ast: SchemaAST.AST): Json => {
   }
 }
 
-/** Moves a single check beside the type, and removes the default bounds of integers. */
+/**
+ * Simplifies a JSON Schema node: it inlines an `allOf` with one item, and drops the bounds that every safe integer has.
+ */
 const simplified = (node: Json): Json => {
   const { allOf, ...rest } = node
   const bare = Object.fromEntries(
@@ -107,7 +111,7 @@ const groupOf = (group: Group, plugins: Plugins, entries: Json, own: Json): Json
   ...(group === "resolver" && { maxProperties: 1 })
 })
 
-/** Adds the keys of core to the schema of an entry. */
+/** Adds the keys that gc reads itself, such as `package`, to the JSON Schema of a plugin's entry. */
 const withCore = (group: Group, entry: unknown, own: Json): unknown => {
   if (!isObject(entry)) return entry
   const core = Object.fromEntries(entryKeys(group).map((key) => [key, own[key]]))

@@ -14,7 +14,10 @@ import {
 import { type Group, groups } from "./fileSchema.ts"
 import { isTree, overlay, readSource, type Tree } from "./fileSource.ts"
 
-/** Returns the plugins of variables: `dns` for `GC_DISCOVERY_DNS_PORT`. A longer key such as `my-registry` must be in the file. */
+/**
+ * Returns the plugin keys that environment variables refer to, such as `dns` for `GC_DISCOVERY_DNS_PORT`. A key of
+ * several words, such as `my-registry`, is only recognised if it is also in the file.
+ */
 const keysIn = (names: ReadonlyArray<string>, group: Group, inFile: ReadonlyArray<string>): ReadonlyArray<string> => {
   const prefix = `GC_${group.toUpperCase()}_`
   return names

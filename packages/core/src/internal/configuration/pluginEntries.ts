@@ -24,7 +24,7 @@ const nouns: Readonly<Record<Group, string>> = {
   resolver: "a resolver"
 }
 
-/** An example for programs that load plugins by the entries, so that none is known yet. */
+/** Example entries for an error message, for apps that load their plugins on demand and so have none to list. */
 const example: Readonly<Record<Group, string>> = {
   transport: '{ "tcp": {} }',
   discovery: '{ "epmd": {} }',

@@ -8,7 +8,7 @@ import { astAt, expectedOf, fieldsOf, holdsSecret, isInSecret, isSecret, kindsOf
 
 export type Path = ReadonlyArray<PropertyKey>
 
-/** Returns the name of an option for an error: its key, or its variable if that set it. */
+/** Returns the name by which an error refers to an option: its environment variable if that set it, or else its key. */
 export type Locate = (path: Path, missing?: boolean) => string
 
 /** The wrong options found so far. */
@@ -17,7 +17,7 @@ export interface Findings {
   readonly problems: Array<Problem>
 }
 
-/** The type of a value, which may be a secret. */
+/** Describes only the type of a value for an error message, because the value itself may be a secret. */
 export const kindOf = (value: unknown): string => (value === undefined ? "missing" : kindOfValue(value))
 
 /** The maximum number of problems in one error: a wrong file may have thousands. */
@@ -25,7 +25,9 @@ export const maxProblems = 100
 
 const withoutCookie = (text: string): string => text.replace(/hex:\s*[0-9a-f]{8,}/gi, "hex:…")
 
-/** The error about wrong values, without cookies: one may be given as a name or a path, or as a key. */
+/**
+ * Creates the error for invalid options. It masks anything that looks like a cookie, which may be in the wrong place.
+ */
 export const valuesInvalid = (source: string, found: ReadonlyArray<Problem>): ConfigurationError => {
   const problems = found.slice(0, maxProblems).map(({ expected, key, value }) => ({
     key: withoutCookie(key),
@@ -41,7 +43,10 @@ const scalars = ["text", "number", "flag"] as const
 /** Whether a value looks like a cookie, which may be given as another option by mistake. */
 const isMisplacedCookie = (value: unknown): boolean => typeof value === "string" && /^\s*hex:/i.test(value)
 
-/** The value in an error. Only its type if it may hold a secret, or if no scalar is expected. */
+/**
+ * Formats a value for an error message. It only shows the type if the value may be secret, or isn't meant to be a
+ * scalar.
+ */
 const shown = (ast: SchemaAST.AST | undefined, value: unknown): string => {
   if (typeof value === "object" && value !== null) return kindOf(value)
   if (value === undefined || ast === undefined || holdsSecret(ast) || isMisplacedCookie(value)) return kindOf(value)
@@ -60,7 +65,7 @@ const messageOf = (issue: SchemaIssue.Issue): string | undefined => {
   return typeof annotations?.message === "string" ? annotations.message : undefined
 }
 
-/** Adds the reason of a check to what is expected. One that begins with "expected " replaces it. */
+/** Appends a check's message to the description of the expected value. One that starts with "expected " replaces it. */
 const expectation = (expected: string, reason = ""): string =>
   reason.startsWith("expected ") ? reason.slice("expected ".length) : withReason(expected, reason)
 
@@ -70,7 +75,7 @@ export const problemsOf = (
   from: {
     readonly ast: SchemaAST.AST
     readonly value: unknown
-    /** Precedes each path of the issue. */
+    /** The path of the checked value in the configuration, which is put in front of the issue's own paths. */
     readonly prefix: Path
     readonly locate: Locate
     /** Known keys that the schema does not have, for suggestions. */
@@ -83,7 +88,7 @@ export const problemsOf = (
     const key = from.locate([...from.prefix, ...path], value === undefined)
     if (ast === undefined) return { key, value: kindOf(value), expected: why ?? "no such option" }
     if (isInSecret(from.ast, path)) return { key, value: kindOf(value), expected: expectedOf(ast) }
-    // The reason of a check may repeat the secret.
+    // Leave out the check's message for a secret, because it may quote the value.
     const reason = isSecret(ast) ? undefined : why
     return { key, value: shown(ast, value), expected: expectation(expectedOf(ast), reason) }
   }

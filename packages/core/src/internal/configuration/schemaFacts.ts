@@ -3,11 +3,11 @@ import { defaultAnnotation, expectedAnnotation, secretAnnotation } from "../opti
 
 type AST = SchemaAST.AST
 
-/** The steps of a transformation, from the decoded value to the value in the file. */
+/** Lists the schemas in a chain of transformations, from the decoded type to the type that is written in the file. */
 const chain = (ast: AST): ReadonlyArray<AST> =>
   ast.encoding === undefined ? [ast] : [ast, ...ast.encoding.flatMap((link) => chain(link.to))]
 
-/** The schema of the value in the file. */
+/** Returns the encoded side of a schema, which describes the value as it is written in the file. */
 const encodedOf = (ast: AST): AST => {
   const last = chain(ast).at(-1) ?? ast
   return last._tag === "Suspend" ? encodedOf(last.thunk()) : last
@@ -24,7 +24,7 @@ const annotation = (ast: AST, key: string): unknown => {
   return undefined
 }
 
-/** The members of a union without `undefined`. Any other schema is its own member. */
+/** Returns the members of a union, except `undefined`. For any other schema, it returns just that schema. */
 const membersOf = (ast: AST): ReadonlyArray<AST> => {
   const encoded = encodedOf(ast)
   return encoded._tag === "Union"
@@ -116,7 +116,7 @@ const publicTypes: ReadonlySet<unknown> = new Set(
   ].map((name) => `effect/schema/${name}`)
 )
 
-/** Whether a declared type may hide its value, as `Redacted` does. Unknown types count as such. */
+/** Whether a schema declares a type that may hold a secret, as `Redacted` does. Unknown types are assumed to. */
 const mayBeRedacted = (step: AST): boolean => {
   if (step._tag !== "Declaration") return false
   const representation = step.annotations?.["representation"]

@@ -8,14 +8,14 @@ import { valuesInvalid } from "./problems.ts"
 /** Formats the mode of a file: `0644`. */
 export const modeText = (mode: number): string => `0${mode.toString(8).padStart(3, "0")}`
 
-/** The problem of a secret file that other users can read. */
+/** Describes the configuration error for a secret file that other users can read. */
 export const exposed = (key: string, path: string, mode: number): Problem => ({
   key,
   value: `${JSON.stringify(path)}, a file that other users can read (mode ${modeText(mode)})`,
   expected: `a file that only its owner can read; run chmod 600 ${path}, and replace the secret if someone else may have seen it`
 })
 
-/** The problem of a file that cannot be read. */
+/** Describes the configuration error for a file that can't be read. */
 export const unreadable = (key: string, path: string, why: string): Problem => ({
   key,
   value: `${JSON.stringify(path)}, which cannot be read (${why})`,

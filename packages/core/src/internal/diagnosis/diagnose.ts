@@ -30,7 +30,7 @@ import {
 } from "./steps.ts"
 import { configFor, handshakeTimeout, initiate } from "../handshake/runHandshake.ts"
 
-/** The steps to one address, and the node that answered there. */
+/** The result of diagnosing one address: the steps that were tried, and the node that answered, if any. */
 interface Attempt {
   readonly steps: ReadonlyArray<DiagnosisStep>
   readonly node?: DiagnosedNode | undefined
@@ -44,7 +44,10 @@ const report = (peer: Peer, address: string | undefined, { node, steps }: Attemp
   ...(node !== undefined && { node })
 })
 
-/** Connects to a peer step by step up to WELCOME, and again with large packets. It ends there, so no link is created. */
+/**
+ * Diagnoses a connection to a peer by going through the handshake step by step, and then testing large packets. It
+ * never completes the handshake, so no link is created.
+ */
 export const diagnose = (context: DialContext, peer: Peer): Effect.Effect<Diagnosis> =>
   Effect.gen(function* () {
     const resolved = yield* Effect.exit(addressesOf(context, peer))
@@ -71,7 +74,10 @@ const addressesOf = ({ resolver, transport }: DialContext, peer: Peer) =>
     ? resolver.resolve(peer.name as NodeName, transport.protocols)
     : Effect.succeed([peer.address])
 
-/** Tries an address as a dial does: if the keys are refused, once more with those of older nodes. */
+/**
+ * Tries an address as a real dial would. If the cookie is rejected, it tries again with the fallback keys for older
+ * nodes.
+ */
 const tryWithKeys = Effect.fnUntraced(function* (context: DialContext, address: Address.Address, peer: Peer) {
   const older = withOlderKeys(context)
   const first = yield* Effect.scoped(tryAddress(context, address, peer))
@@ -108,8 +114,9 @@ const tryAddress = Effect.fnUntraced(function* (context: DialContext, address: A
 })
 
 /**
- * Whether the connection failed after TCP connected and before the peer accepted HELLO, so that the security modes may differ. A peer that
- * finds the cookie wrong has the same mode. It is not probed, because it would log a connection in another mode as the fault.
+ * Whether the connection failed after TCP connected but before the peer accepted HELLO, which suggests different
+ * security modes. A rejected cookie doesn't count: that peer has our mode, and probing it in another would only mislead
+ * its log.
  */
 const isBeforeHello = (steps: ReadonlyArray<DiagnosisStep>): boolean => {
   const last = steps.at(-1)

@@ -10,8 +10,8 @@ import { configFor, initiate } from "../handshake/runHandshake.ts"
 const welcomeTimeout = "3 seconds"
 
 /**
- * The time within which small packets must get their answer: CHALLENGE after the dial, and a small WELCOME after CHALLENGE. A full line
- * holds up large packets for seconds too, but unlike a low MTU, it also delays or drops the small ones.
+ * How long the peer may take to answer a small handshake packet. A congested network also holds up large packets, but
+ * unlike a low MTU, it delays the small ones too.
  */
 const smallTimeout = "1 second"
 
@@ -56,8 +56,8 @@ const tryHandshake = (context: DialContext, address: Address, isLarge: boolean):
   )
 
 /**
- * Whether the path to a node drops large packets and passes small ones, as a tunnel does whose ICMP messages are filtered. A small handshake
- * has to pass between two large ones that do not, so that a pause of the peer is not taken for it.
+ * Tests whether the path to a node drops large packets but passes small ones, as a tunnel with filtered ICMP does. A
+ * small handshake has to succeed between two large ones that fail, so that a paused peer isn't mistaken for this.
  */
 export const losesLargePackets = Effect.fnUntraced(function* (context: DialContext, address: Address) {
   for (const isLarge of [true, false, true]) {

@@ -23,7 +23,7 @@ interface Probe {
   readonly firstBytes?: string | undefined
 }
 
-/** Protocols without TLS for the same port. */
+/** Maps each TLS protocol to its unencrypted counterpart, for probing the same port without TLS. */
 const withoutTls: Readonly<Record<string, string>> = { tls: "tcp", wss: "ws" }
 
 /**
@@ -60,7 +60,8 @@ const onFailure = (error: TransportError, mode: SecurityMode, connected: boolean
   if (reason._tag === "FrameTooLarge") return { connected, firstBytes: firstText(reason.declared) }
   if (reason._tag !== "SecurityFailed" || mode !== "psk") return { connected }
   if (reason.problem === "certificate_shown") return { connected: true, mode: "mtls" }
-  // A peer that refuses the key knows its identity, so it is a node of this cluster with another cookie.
+  // The peer recognised our key's identity but rejected the key, so it is a node of this cluster with a different
+  // cookie.
   return reason.problem === "wrong_key" ? { connected: true, mode: "psk" } : { connected }
 }
 

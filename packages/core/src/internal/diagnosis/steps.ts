@@ -21,12 +21,12 @@ export const broken = (step: StepName, reason: Reason.Reason, seen?: string): Di
 
 /** A step that failed with this error, whose message is more specific than the reason. */
 export const brokenBy = (step: StepName, reason: Reason.Reason, error: unknown): DiagnosisStep => {
-  // Without the transport and the address, which a diagnosis has already.
+  // Use the reason's message, which leaves out the transport and the address, because the diagnosis already shows them.
   const detail = error instanceof TransportError ? error.reason.message : errorMessage(error)
   return { ...broken(step, reason), detail }
 }
 
-/** The connection was accepted, but it is not known yet by which program. */
+/** The successful "connect" step. Something accepted the connection, though we don't know yet whether it is gc. */
 export const connectDone = done("connect", "the connection was accepted")
 
 /** The steps of a failed dial. `protocol` is that of the address. */
@@ -70,7 +70,10 @@ export const dialFailed = (
   return [brokenBy("connect", "no_connection", error)]
 }
 
-/** The step of a failed TLS handshake. In mode mtls, a peer that has nothing in common has no certificate. */
+/**
+ * Describes a failed TLS handshake as a diagnosis step. With mTLS, "nothing in common" means that the peer has no
+ * certificate.
+ */
 const tlsFailed = (mode: SecurityMode, { detail, problem }: SecurityFailed): DiagnosisStep => {
   if (problem === "nothing_in_common" && mode === "mtls") return broken("secure", "certificate_missing")
   const step = { ...broken("secure", problem ?? "tls_failed"), detail }
@@ -104,13 +107,16 @@ export const firstText = (length: number): string | undefined => {
 export const noAnswer = (step: StepName): DiagnosisStep => broken(step, "hangs", "no response within 5 s")
 
 /**
- * The reason behind the code of a refusal. `challenged`: the peer has answered HELLO with CHALLENGE. Then the labels of the cookies and the
- * security modes match, so `auth_failed` means that the cookies differ.
+ * Translates the code of a refused handshake into a reason. `challenged` means that the peer answered HELLO with
+ * CHALLENGE. The cookie labels and security modes then match, so `auth_failed` means that the cookies differ.
  */
 export const refusalReason = (code: number, challenged: boolean): Reason.Reason =>
   challenged && code === codes.auth_failed ? "wrong_cookie" : (codeName(code) ?? "unknown")
 
-/** The step at which an unauthenticated peer refused this node. A code that no node sends there shows another service. */
+/**
+ * Describes a refusal before authentication as a diagnosis step. A code that gc never sends means that the peer isn't
+ * gc.
+ */
 export const rejection = (code: number, challenged: boolean): DiagnosisStep => {
   const isOfNode = code !== codes.malformed && isRejectCode(code)
   const reason = isOfNode ? refusalReason(code, challenged) : "no_gc_node"

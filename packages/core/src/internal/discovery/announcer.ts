@@ -16,16 +16,20 @@ export interface Announcer {
   readonly wasListed: () => boolean
   /** Whether the last announcement failed. */
   readonly isFailing: () => boolean
-  /** When an announcement last failed or found that the entry was lost, in monotonic milliseconds. */
+  /**
+   * When an announcement last failed, or found that the registry had lost this node's entry, in monotonic milliseconds.
+   */
   readonly lostAt: () => number
   /** Announces the node immediately if a lookup didn't find its entry, or if its addresses have changed. */
   readonly onLookup: (isListed: boolean) => void
 }
 
-/** The longest delays before the next announcement, in milliseconds. */
+/** The longest delays before this node renews its registry entry, or retries after a failure, in milliseconds. */
 const maxDelay = { renewal: 30_000, retry: 5_000 }
 
-/** How long a node that stops waits for its withdrawal, in milliseconds. An entry that remains expires with its lease. */
+/**
+ * How long a stopping node waits for the registry to remove its entry, in milliseconds. Otherwise, the entry expires.
+ */
 export const withdrawTimeout = 2_000
 
 /** The shortest time between two warnings about one outage, in milliseconds. An error may be different every time. */

@@ -1,5 +1,5 @@
 /**
- * The lookups of a `ListPlugin`. Someone else keeps its list, so unlike a registry it has no leases and no instances.
+ * Runs a `ListPlugin`, which reads peers from a list that someone else maintains. Unlike a registry, it has no leases.
  *
  * One bad entry must not keep a node from finding the others, so it is logged and ignored. If every entry is bad, the
  * plugin or its server is broken. The lookup then fails, because gc would take an empty list for the truth.
@@ -57,7 +57,8 @@ export const listLookups = (
     const lookup = Effect.fnUntraced(function* () {
       const entries: unknown = yield* call((signal) => client.list(self.cluster, { signal, limit: maxEntries + 1 }))
       if (!Array.isArray(entries)) return yield* fail(`${kindOf(entries)}: expected an array of entries`)
-      // A part of the nodes would be taken for all of them.
+      // Fail instead of truncating the list, because the nodes that were cut off would look as if they had been
+      // removed.
       if (entries.length > maxEntries) {
         return yield* fail(`more than ${maxEntries} entries; return only the nodes of the cluster ${self.cluster}`)
       }

@@ -42,7 +42,7 @@ const withUniqueNames = (sources: ReadonlyArray<Source>): ReadonlyArray<Source> 
 const mapSources = (self: Source, f: (source: Source) => Source): Source =>
   self.sources === undefined ? f(self) : merge(self.sources.map(f))
 
-/** Maps the set of every successful lookup. */
+/** Applies a function to the peers of every successful lookup. */
 export const mapSets = (self: Source, f: (peers: ReadonlyArray<Peer>) => ReadonlyArray<Peer>): Source =>
   mapSources(self, (source) =>
     leaf(source, (context) =>
@@ -52,7 +52,7 @@ export const mapSets = (self: Source, f: (peers: ReadonlyArray<Peer>) => Readonl
     )
   )
 
-/** Replaces failed lookups by the last good set. */
+/** Replaces each failed lookup with the source's last successful one, if there has been one. */
 export const withLastGood = (self: Source): Source =>
   mapSources(self, (source) =>
     leaf(source, (context) =>

@@ -8,7 +8,7 @@ import { format, type Peer } from "../../Peer.ts"
 import { leaf } from "./source.ts"
 import { supervise } from "./supervise.ts"
 
-/** The last good set of each source, and whether its last lookup failed. */
+/** For each source, the peers of its last successful lookup, and whether its latest lookup failed. */
 type Sets = Map<string, { readonly good: ReadonlyArray<Peer>; readonly failing: boolean }>
 
 const union = (sets: Sets): ReadonlyArray<Peer> => {
@@ -25,7 +25,10 @@ const addLookup = (sets: Sets, lookup: Lookup): readonly [Sets, ReadonlyArray<Lo
   return [sets, [{ ...lookup, peers: union(sets) }]]
 }
 
-/** Merges the lookups of several sources into those of one: the union of their last good sets, or `Unknown` while all fail. */
+/**
+ * Combines several sources into one stream. Each lookup has all their last known peers, or is `Unknown` if all are
+ * failing.
+ */
 const asOneSource = (self: Source, context: DiscoveryContext): Stream.Stream<Lookup> => {
   const sources = self.sources === undefined || self.sources.length === 0 ? [self] : self.sources
   return Stream.mergeAll(

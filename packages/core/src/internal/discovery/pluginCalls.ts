@@ -42,7 +42,9 @@ const checked = <Client>(client: Client, { expected, names }: Operations): Clien
 
 const reveal = (value: unknown): unknown => (Redacted.isRedacted(value) ? Redacted.value(value) : value)
 
-/** `settings` are the values that `open` receives, with the secrets still redacted. */
+/**
+ * Creates the wrapper that calls a plugin's functions safely. `settings` are its options, with secrets still redacted.
+ */
 export const pluginCalls = (settings: Readonly<Record<string, unknown>>): PluginCalls => {
   const revealed = Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, reveal(value)]))
   const secrets = Object.values(settings).filter(Redacted.isRedacted).map(reveal).map(String)

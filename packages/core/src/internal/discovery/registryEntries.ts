@@ -5,7 +5,7 @@ import type { LocalNode } from "../../LocalNode.ts"
 import * as NodeName from "../../NodeName.ts"
 import type { Peer } from "../../Peer.ts"
 
-/** The maximum number of entries of one cluster. */
+/** The maximum number of entries that a registry or list may contain for one cluster. */
 export const maxEntries = 4_096
 
 export const maxAddresses = 8
@@ -13,7 +13,7 @@ export const maxAddresses = 8
 /** The maximum length of an instance, a name or an address. Nodes don't write longer ones. */
 const maxLength = 256
 
-/** Describes this node as it is now. A listener that was reopened can have another port. */
+/** Builds this node's registry entry from its current addresses, which can change if the listener is reopened. */
 export const entryOf = ({ addresses, cluster, instance, name }: LocalNode): OwnEntry => ({
   cluster,
   instance,
@@ -23,7 +23,10 @@ export const entryOf = ({ addresses, cluster, instance, name }: LocalNode): OwnE
 
 const isText = (value: unknown): value is string => typeof value === "string" && value.length <= maxLength
 
-/** Skips the addresses that can't be dialled, because a later release may write them in a new format. */
+/**
+ * Converts an entry's name and addresses to peers. It skips addresses that can't be dialled, which a later release may
+ * have written in a new format.
+ */
 export const peersOf = (name: unknown, addresses: unknown): ReadonlyArray<Peer> => {
   const node = isText(name) ? Result.getOrUndefined(NodeName.parse(name)) : undefined
   if ((name !== undefined && name !== null && node === undefined) || !Array.isArray(addresses)) return []

@@ -1,3 +1,20 @@
+/**
+ * Discovery tells a node which peers to connect to. Its sources, such as DNS or a database, can be slow, wrong or down,
+ * and none of that may break up a running cluster.
+ *
+ * A **source** is therefore just a stream of **lookups**. A lookup is either the complete set of peers that the source
+ * knows now (`Peers`), or a failure (`Unknown`), which is never the same as an empty set. The node keeps each source's
+ * last good set, and dials the peers in any of them. Discovery only suggests peers: the handshake decides who may join,
+ * and the failure detector decides who is down.
+ *
+ * Every lookup carries the name of its source, and merged sources have unique names, so one source never replaces the
+ * peers of another. Whatever a source throws becomes a `DiscoveryError`, and a merged source that fails is restarted.
+ *
+ * This file wraps a single source so that its names and errors follow those rules. `poll.ts` repeats a lookup,
+ * `supervise.ts` restarts a source, and `merge.ts` and `orElse.ts` combine sources. `registry.ts` also keeps this node
+ * listed in a shared registry. None of them holds the node's state: `internal/node/runDiscovery.ts` passes each lookup
+ * to the protocol, which owns the sets of peers and decides when to dial.
+ */
 import * as Cause from "effect/Cause"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
@@ -17,7 +34,7 @@ const withSource = (name: string, lookup: Lookup): Lookup => {
   return { _tag: "Peers", source: name, peers: lookup.peers.map((peer) => ({ ...spread(peer), source: name })) }
 }
 
-/** Creates a single source. Adds its name to lookups, peers and errors. */
+/** Creates a single source from a stream of lookups, and stamps the source's name on its lookups, peers and errors. */
 export const leaf = ({ announces, name }: Pick<Source, "announces" | "name">, lookups: Lookups): Source => ({
   name,
   announces,

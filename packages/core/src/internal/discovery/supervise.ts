@@ -6,8 +6,8 @@ import { backoff } from "../backoff.ts"
 import { leaf } from "./source.ts"
 
 /**
- * Restarts a source when it fails, which counts as a failed lookup. The delays grow until a lookup succeeds; `Stream.retry` would reset
- * them after each lookup.
+ * Restarts a source when it fails, and reports the failure as a failed lookup. The delay grows until a lookup succeeds.
+ * `Stream.retry` wouldn't do, because it also resets the delay after a failed lookup.
  */
 export const supervise = (source: Source, context: DiscoveryContext): Stream.Stream<Lookup> =>
   Stream.unwrap(

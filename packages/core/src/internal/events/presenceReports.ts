@@ -3,7 +3,10 @@ import { isReadonlyObject } from "effect/Predicate"
 import { maxPayload } from "../../protocol/wire/frames.ts"
 import { fitting, parseReport } from "./reports.ts"
 
-/** The totals of all presences, or the entries of each participant in the presence `name`, and whether it has `key`. */
+/**
+ * An observer's question about presences. Without `name`, it asks for the totals of all of them. With it, it asks for
+ * each participant's number of entries in that presence, and whether it has `key`.
+ */
 export interface Question {
   readonly name?: string | undefined
   readonly key?: string | undefined
@@ -15,11 +18,14 @@ export interface Counts {
   readonly entries: number
   /** The number of participants whose entries the node holds. */
   readonly counted: number
-  /** As many of these as fit into the frame, those with the key first. Empty without a name in the question. */
+  /**
+   * The counts for each participant, as many as fit into the frame, starting with those that have the key. It is empty
+   * unless the question names a presence.
+   */
   readonly nodes: ReadonlyArray<readonly [node: string, entries: number, hasKey: boolean]>
 }
 
-/** The keys that a node holds of each participant, its own included. */
+/** The keys of one presence as a node knows them, for each participant including itself. */
 export type KeysByNode = ReadonlyArray<readonly [node: string, keys: Pick<ReadonlySet<string>, "size" | "has">]>
 
 /** The maximum length of the names of all participants in a report, in bytes. The rest of the frame is for the totals. */

@@ -1,11 +1,14 @@
-/** Bounds the series that ended jobs leave behind. The latest ones stay, so that a scrape sees their last run, or their return. */
+/**
+ * Limits the number of metric series that ended jobs leave behind. Those of the latest jobs are kept, so that a scrape
+ * still sees their last run, and their counters continue if they start again.
+ */
 import { removeSeries } from "../metricNode.ts"
 import type { NodeHandle } from "../nodeHandle.ts"
 
-/** The number of ended jobs whose series a node keeps. */
+/** The maximum number of ended jobs whose metrics a node keeps. */
 const maxEnded = 64
 
-/** The names of those jobs, oldest first. */
+/** For each node, the names of the ended jobs whose metrics it still keeps, oldest first. */
 const ended = new WeakMap<NodeHandle, Set<string>>()
 
 const isOfJobs = (metric: string): boolean => /^gc_(job|schedule)_/.test(metric)

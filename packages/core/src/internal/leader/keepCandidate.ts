@@ -7,7 +7,7 @@ import type { OptionInvalid } from "../../ClusterError.ts"
 import { maxDelay, minDelay, nextDelay } from "../background.ts"
 import { logCause, logSafely } from "../../unstable/LogLines.ts"
 
-/** How long a candidacy has to last for the delay to start from the beginning, in milliseconds. */
+/** If a node has been a candidate for this long before its job fails, the backoff is reset. In milliseconds. */
 const stableAfter = 2 * maxDelay
 
 /**

@@ -13,7 +13,9 @@ import { storedRuns } from "./storedRuns.ts"
 import { yielding } from "./yielding.ts"
 import { spread } from "../../unstable/Foreign.ts"
 
-/** Leaves it to the mark to remember the last run. */
+/**
+ * Creates the `Memory` for a schedule without `lastRun` or a store, whose progress is only kept in the nodes' metadata.
+ */
 const noMemory = (): Memory => {
   let succeeded: number | undefined
   return {
@@ -65,7 +67,7 @@ export const keepSchedule = <A, E, R, R2 = never>(
     const { lastRun, ...given } = spread(options)
     const memory = yield* memoryOf(name, lastRun, store)
     const perform = (due: Date): Effect.Effect<void, never, R> => {
-      // The app may change the date.
+      // Read the date now, because the app's function may mutate it.
       const [time, iso] = [due.getTime(), due.toISOString()]
       return logFailure(`the scheduled run of ${name} that was due at ${iso} failed`, () =>
         isolated(Effect.suspend(() => run(due))).pipe(

@@ -4,24 +4,30 @@ import type { LastRun } from "../../Leader.ts"
 import { show } from "../options/optionValues.ts"
 import { logSafely } from "../../unstable/LogLines.ts"
 
-/** The time after which `lastRun` is called again, in milliseconds. It doubles, so that a slow one succeeds in the end. */
+/**
+ * How long to wait for `lastRun` before calling it again, in milliseconds. It doubles each time, so that a slow
+ * `lastRun` eventually succeeds.
+ */
 const readTimeout = 30_000
 
-/** Where a schedule finds its last run, apart from the mark. Times are in milliseconds since 1970. */
+/** The storage from which a schedule reads the time of its last run. Times are in milliseconds since 1970. */
 export interface Memory<E = never, R = never> {
-  /** Names the memory in the log. */
+  /** What log messages call this storage, such as "lastRun" or "the store". */
   readonly source: string
   readonly lastRun: Effect.Effect<LastRun, E, R>
   /** Runs while the leader is waiting for `lastRun`, and fails if it should stop being the leader. */
   readonly giveUp?: Effect.Effect<never, E>
-  /** Whether the leader always shows its mark, because other nodes may get nothing from `lastRun`, or an older time. */
+  /**
+   * Whether the leader always publishes its progress in its metadata. It has to if `lastRun` may return nothing, or an
+   * older time, on other nodes.
+   */
   readonly keepsMark: boolean
   readonly onSuccess?: (due: number) => void
-  /** Stands in for `lastRun` in metrics and reports, if nothing is stored. */
+  /** Returns the last successful run on this node. Metrics and reports use it if the schedule has no storage. */
   readonly lastSuccess?: () => number | undefined
 }
 
-/** The memory of an app that stores each run itself. */
+/** Creates the `Memory` for an app that stores each run itself, and provides `lastRun` to read it. */
 export const appMemory = <E, R>(lastRun: Effect.Effect<LastRun, E, R>): Memory<E, R> => ({
   source: "lastRun",
   lastRun,
@@ -34,7 +40,10 @@ export const refuseLastRun = (
 ): Effect.Effect<never, OptionInvalid> =>
   Effect.fail(new OptionInvalid({ key: "lastRun", value: show(value), expected }))
 
-/** The time of the last run in milliseconds. A wrong value must not count as "never". */
+/**
+ * Converts the result of `lastRun` to milliseconds. An invalid value is an error, and must not be taken for "never
+ * ran".
+ */
 const millisOf = (last: LastRun): Effect.Effect<number | undefined, OptionInvalid> => {
   if (last === undefined || last === null) return Effect.succeed(undefined)
   const millis = typeof last === "number" ? last : (last as Partial<Date>).getTime?.()

@@ -1,8 +1,10 @@
 /**
- * Puts the marks of schedules into a node's metadata, which has room for more schedules than marks.
+ * Publishes the marks of schedules, which say how far each has got, in a node's metadata. The metadata is limited in
+ * size, so the marks of all schedules may not fit at once.
  *
- * Candidates remember a mark, so it only has to be there long enough to be sent. If one doesn't fit, it takes the place of those that have
- * been there longest. A mark that has made room comes back when it is set again, as it is at a handover, or when a new candidate needs it.
+ * Candidates remember a mark, so it only has to be there long enough to be sent. If one doesn't fit, it evicts the
+ * oldest ones. An evicted mark comes back when it is set again, as it is at a handover, or when a new candidate needs
+ * it.
  */
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -16,11 +18,11 @@ import { handles } from "../nodeHandle.ts"
 interface Shown {
   readonly time: number
   readonly isOnlyRecord: boolean
-  /** Closing it removes the entry. */
+  /** Closing this scope removes the entry from the metadata. */
   readonly scope: Scope.Closeable
 }
 
-/** The marks in the metadata of one node, oldest first. Only the holder of `turn` adds one. */
+/** The schedules' progress entries in one node's metadata, oldest first. Adding one requires the `turn` semaphore. */
 interface Room {
   readonly marks: Set<Shown>
   readonly turn: Semaphore.Semaphore
@@ -31,11 +33,11 @@ const rooms = new WeakMap<LocalNode, Room>()
 export interface MarkEntry {
   /** Publishes a time in milliseconds since 1970, or removes the entry. */
   readonly set: (time: number | undefined) => Effect.Effect<void>
-  /** Publishes the time again in the background, if it has made room for another mark. */
+  /** Publishes the time again in the background, if it was evicted to make room for another schedule's entry. */
   readonly repeat: () => void
 }
 
-/** Keeps the entry for the mark of one schedule until the scope closes. */
+/** Manages the metadata entry that says how far one schedule has got, until the scope closes. */
 export const markEntry = Effect.fnUntraced(function* (
   name: string,
   isOnlyRecord: boolean
@@ -49,7 +51,7 @@ export const markEntry = Effect.fnUntraced(function* (
   let own: Shown | undefined
   const isCurrent = (): boolean => wanted === (own !== undefined && room.marks.has(own) ? own.time : undefined)
 
-  /** Returns whether the time has fitted. */
+  /** Tries to add the time to the metadata, and returns whether there was room. */
   const add = Effect.fnUntraced(function* (time: number) {
     const mark: Shown = { time, isOnlyRecord, scope: Scope.forkUnsafe(outer) }
     if (!(yield* Effect.isSuccess(Scope.provide(cluster.annotate(markPrefix + name, String(time)), mark.scope)))) {
@@ -67,13 +69,14 @@ export const markEntry = Effect.fnUntraced(function* (
   const publish = Effect.fnUntraced(function* (time: number) {
     while (!(yield* add(time))) {
       const marks = [...room.marks]
-      // Without its mark, the successor of a schedule that has no `lastRun` can only estimate how far it has got.
+      // Prefer to evict the entry of a schedule that has a `lastRun`. For the others, it is the only record of
+      // progress.
       const oldest = marks.find((mark) => !mark.isOnlyRecord) ?? marks[0]
       if (oldest === undefined) {
         const text = `cannot tell the other candidates how far the schedule ${name} has got, because this node's metadata is full, so the next leader may repeat or skip a run; use fewer leaders, schedules or metadata, or shorter names`
         return void handle?.log.warn("no room for a mark", text, {})
       }
-      // The turn lets that mark go out, because a link may send only the latest metadata.
+      // Yield so that the entry is sent before we evict it, because a link may only send the latest metadata.
       yield* Effect.yieldNow
       yield* Scope.close(oldest.scope, Exit.void)
     }

@@ -1,9 +1,9 @@
 /** Finds options of a schedule that are valid, but probably don't mean what their author thinks. */
 
-/** Whether a name is an abbreviation that people use for several zones, or for only half of the year. */
+/** Whether a time zone's name is an abbreviation that is used for several zones, or for only half of the year. */
 const isAmbiguous = (zone: string): boolean => /^[a-z]{2}t$/i.test(zone) && !/^(gm|uc|ce|ee|me|we)t$/i.test(zone)
 
-/** Returns the end of a warning for each such option. */
+/** Returns a warning for each option that is probably a mistake. Each text continues the words "the schedule NAME". */
 export const misreadings = (cron: string, timeZone: string | undefined): ReadonlyArray<string> => {
   const texts: Array<string> = []
   const fields = cron.trim().split(/\s+/)

@@ -9,13 +9,16 @@ import type { NodeHandle } from "../nodeHandle.ts"
 import { clip } from "../../unstable/Foreign.ts"
 import { show } from "../options/optionValues.ts"
 
-/** A member that participates in a job. */
+/** A member that is a candidate for a job. */
 export interface Participant extends JobEntry {
   readonly name: string
   readonly self: boolean
 }
 
-/** The keys of the jobs of each node. Its metadata cannot tell: within a listener of an event, that changes only afterwards. */
+/**
+ * The metadata keys that each node's jobs are using. We can't look them up in the metadata itself, because changes made
+ * inside an event listener only show up there later.
+ */
 const reserved = new WeakMap<LocalNode, Set<string>>()
 
 const refuseName = (name: unknown, expected: string): Effect.Effect<never, OptionInvalid> =>
@@ -40,10 +43,13 @@ export const reserveKey = (name: string, self: LocalNode): Effect.Effect<string,
   return Effect.acquireRelease(reserve, () => Effect.sync(() => keys.delete(key)))
 }
 
-/** The `since` of a participant after a pause of some milliseconds: it yields to all that did not stand still, or more briefly. */
+/**
+ * Returns the start time that a leader publishes after a pause of this many milliseconds. It is far in the future, so
+ * the leader loses to any rival that wasn't paused, or was paused for less time.
+ */
 export const sinceAfter = (pause: number): number => Math.min(9e12 + pause, 1e13 - 1)
 
-/** Returns the participants of the job with this key. */
+/** Returns the members that are candidates for the job with this metadata key. */
 export const participantsIn = (members: ReadonlyArray<Member>, key: string): ReadonlyArray<Participant> =>
   members.flatMap(({ metadata, name, self }) => {
     const entry = readEntry(metadata[key])
@@ -53,7 +59,10 @@ export const participantsIn = (members: ReadonlyArray<Member>, key: string): Rea
 const isEarlier = (one: Participant, other: Participant): boolean =>
   one.since < other.since || (one.since === other.since && one.name < other.name)
 
-/** Returns the member that should run the job: the oldest of those that run it, or else of all participants if there are enough. */
+/**
+ * Returns the member that should run the job. That is the oldest candidate that is already running it, or else the
+ * oldest of all, provided that there are at least `minMembers`.
+ */
 export const choose = (all: ReadonlyArray<Participant>, minMembers: number): Participant | undefined => {
   const running = all.filter(({ runs }) => runs)
   const candidates = running.length > 0 ? running : all.length >= minMembers ? all : []
@@ -63,9 +72,12 @@ export const choose = (all: ReadonlyArray<Participant>, minMembers: number): Par
   )
 }
 
-/** Whether this node can ask a member. */
+/** Whether a member could answer a ping from this node, because it is another node and is reachable. */
 export const canAnswer = ({ self, state }: Member): boolean => !self && state !== "unreachable"
 
-/** Whether the metadata that these members had at `since` has arrived. All of them are asked together. */
+/**
+ * Whether every reachable member has confirmed that we have its metadata as of `since`. `hasConfirmed` also sends the
+ * question, so this uses `filter` to ask all members at once.
+ */
 export const haveConfirmed = (handle: NodeHandle, members: ReadonlyArray<Member>, since: number): boolean =>
   members.filter((member) => canAnswer(member) && !handle.hasConfirmed(member.name, since)).length === 0

@@ -4,17 +4,20 @@ import type { NodeHandle } from "../nodeHandle.ts"
 import { canAnswer, haveConfirmed } from "./participants.ts"
 
 /**
- * Notices that this process has paused for so long that others may take it for dead: under SIGSTOP, with a blocked event loop, or
- * on a sleeping machine. It then asks members for a sign of life. A member's metadata arrives before its answer.
+ * Detects that this process was paused for so long that others may consider it dead, for example by SIGSTOP, a blocked
+ * event loop or a sleeping machine. It then pings the members. A member's metadata arrives before its answer, so the
+ * answers prove that this node's view is up to date again.
  */
 export class Pause {
   readonly #clock: Clock.Clock
   readonly #handle: NodeHandle
   #monotonic: bigint
   #wall: number
-  /** The end of the pause by the clock of the engine, until `end`. */
+  /**
+   * When the process resumed, on the node's clock. It is `undefined` if there has been no pause since `end` was called.
+   */
   #wokeAt: number | undefined
-  /** The longest time between two calls of `isOpen` in a process that runs, in milliseconds. */
+  /** How often `isOpen` has to be called so that the gaps between calls aren't taken for pauses, in milliseconds. */
   readonly interval: number
   /** The length of the pause in milliseconds. */
   length = 0
@@ -42,12 +45,17 @@ export class Pause {
     return this.#wokeAt !== undefined
   }
 
-  /** Whether members may have declared this node down, so that it has missed their metadata. */
+  /**
+   * Whether the pause was so long that members may have declared this node down, and stopped sending it their metadata.
+   */
   get isLong(): boolean {
     return this.length > this.#handle.toleratedPause
   }
 
-  /** Asks these members, and returns whether all have answered since the pause. Without any, it looks for some for `settle` ms. */
+  /**
+   * Pings these members, and returns whether all have answered since the pause. If none is reachable, it returns `true`
+   * once `settle` milliseconds have passed.
+   */
   ask(members: ReadonlyArray<Member>, settle: number): boolean {
     const wokeAt = this.#wokeAt ?? 0
     if (!members.some(canAnswer)) return this.#handle.now() - wokeAt >= settle

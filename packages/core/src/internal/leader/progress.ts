@@ -19,7 +19,7 @@ const runs = counter({
 /** The schedules that each node is leading. */
 const led = new WeakMap<NodeHandle, Set<Progress>>()
 
-/** The progress of one schedule on this node. Times are in milliseconds since 1970. */
+/** Tracks what one schedule is doing on this node, for metrics and observers. Times are in milliseconds since 1970. */
 export class Progress {
   readonly #about: Pick<ScheduleReport, "cron" | "name" | "timeZone">
   readonly #handle: NodeHandle | undefined
@@ -40,14 +40,16 @@ export class Progress {
     this.#clock = clock
   }
 
-  /** Creates the metrics, once the name is known to be valid and free. */
+  /** Creates the schedule's metrics. Call it once the name is known to be valid, and not in use by another job. */
   start(): void {
     if (this.#handle === undefined) return
     runs.start(this.#handle.context, { name: this.#about.name })
     this.#setDue(0)
   }
 
-  /** Notes what the leader does now. `next` is unknown until it has read `lastRun` for the first time. */
+  /**
+   * Records what the leader is doing now. `next` is the time of the next run, which is unknown until `lastRun` returns.
+   */
   enter(state: ScheduleReport["state"], next: number | undefined): void {
     const since = this.#clock.currentTimeMillisUnsafe()
     this.#phase = { state, since, ...(next !== undefined && { next }) }

@@ -14,14 +14,17 @@ const writeTimeout = 30_000
 /** How long the next run, or a shutdown, waits for a write, in milliseconds. */
 const maxWait = 3_000
 
-/** `Date.parse` alone would take almost anything for a time, and one without an offset for a local time. */
+/**
+ * Matches an ISO time with an offset. `Date.parse` alone accepts almost anything, and assumes local time without one.
+ */
 const isoTime = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/
 
 /**
- * Keeps the time of a schedule's last successful run in a store. The key and its value are a stored format, so they must
- * never change.
+ * Keeps the time of a schedule's last successful run in a store. The key and its value are a stored format, so they
+ * must never change.
  *
- * Writing happens in the background, and is repeated until it works. The mark covers the runs in the meantime.
+ * Writing happens in the background, and is retried until it works. Meanwhile, the other candidates learn of the runs
+ * from the leader's metadata.
  */
 export const storedRuns: (name: string, store: Store) => Effect.Effect<Memory, never, Cluster | Scope.Scope> =
   Effect.fnUntraced(function* (name: string, store: Store) {
@@ -31,7 +34,10 @@ export const storedRuns: (name: string, store: Store) => Effect.Effect<Memory, n
     let succeeded: number | undefined
     let written: number | undefined
     let writer: Fiber.Fiber<void> | undefined
-    /** Whether the next read waits for `writer`. It doesn't for one that is still busy with an earlier run. */
+    /**
+     * Whether the next read should wait for the write in progress. It doesn't wait for one that began with an earlier
+     * run.
+     */
     let isAwaited = false
     let lastCorrupt: unknown
 
@@ -82,7 +88,7 @@ export const storedRuns: (name: string, store: Store) => Effect.Effect<Memory, n
         succeeded = due
         if (writer !== undefined) return
         isAwaited = true
-        // The first step is a pause, because `writer` has to be set before the fiber can clear it.
+        // The fiber yields first, because `writer` has to be assigned before the fiber can clear it.
         writer = Fiber.runIn(fork(Effect.andThen(Effect.yieldNow, writing)), scope)
       }
     }

@@ -7,7 +7,9 @@ export type Next = (after: number) => number
 
 export const day = 86_400_000
 
-/** What a schedule does when the clocks change. Unless these say otherwise, it follows the clock. */
+/**
+ * How a schedule behaves when daylight saving begins or ends. If both are `false`, it simply follows the wall clock.
+ */
 export interface AtChanges {
   /** Whether the times that the clock skips become one run at the moment of the change. */
   readonly runsIfSkipped: boolean
@@ -35,7 +37,7 @@ export const inZone = (nextOnWall: Next, zone: string | undefined, { runsIfSkipp
   }
   return (start) => {
     let after = Math.floor(start)
-    // Each turn looks at most a day ahead, so that it meets at most one change of the clocks.
+    // Each iteration looks at most a day ahead, so that it meets at most one change of the UTC offset.
     for (let offset = offsetAt(after); ; offset = offsetAt(after + 1)) {
       const due = nextOnWall(after + offset) - offset
       const end = Math.min(due, after + day)
@@ -50,6 +52,9 @@ export const inZone = (nextOnWall: Next, zone: string | undefined, { runsIfSkipp
   }
 }
 
-/** Returns the last time of a schedule up to `now`, given one such time. It bisects, because a day can have 86,400 of them. */
+/**
+ * Returns the latest scheduled time up to `now`, given an earlier scheduled time `due`. It uses binary search, because
+ * a day can have 86,400 runs.
+ */
 export const latest = (next: Next, due: number, now: number): number =>
   firstWhere(due - 1, Math.floor(now), (time) => next(time) > now)

@@ -9,8 +9,9 @@ import { participantsIn } from "./participants.ts"
 const firstPatience = 60_000
 
 /**
- * The same, if it hasn't read one since it last gave up. The store is then probably down for all, and `GcScheduleOverdue`
- * only fires for a leader that stays for half an hour.
+ * How long a leader tries to read the last run if it has already given up once without a success since, in
+ * milliseconds. The store is then probably down for all nodes, and the `GcScheduleOverdue` alert only fires if one
+ * leader stays for half an hour.
  */
 const laterPatience = 3_600_000
 

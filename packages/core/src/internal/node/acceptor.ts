@@ -63,7 +63,8 @@ export const makeAcceptor = (engine: Engine): ((listener: Listener) => Effect.Ef
           fork(Scope.close(scope, Exit.void))
           return
         }
-        // Update the last activity of each, because the one that has been silent the longest is closed.
+        // Refresh each connection's time of last activity, because the one that has been silent longest is about to be
+        // closed.
         if (unauthenticated.isFull) for (const { link } of unauthenticated) link.observe(engine.now())
         const entry = new Handshaking(host, engine.links.make(connection))
         const evicted = unauthenticated.add(entry)

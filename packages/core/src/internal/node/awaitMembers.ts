@@ -9,7 +9,7 @@ import type { Engine } from "./engine.ts"
 import { optionSentence } from "../options/optionSentence.ts"
 import { aDuration, millisOf, show } from "../options/optionValues.ts"
 
-/** Whether a value is valid. A program that was not type-checked may pass any. */
+/** Whether the argument of `awaitMembers` is a number or a list of names. JavaScript callers can pass anything. */
 const isValid = (wanted: unknown): boolean =>
   Array.isArray(wanted)
     ? isCheckable(wanted) && wanted.every((name) => typeof name === "string")

@@ -3,7 +3,7 @@ import type * as Clock from "effect/Clock"
 /** The least difference between the two clocks that counts as a jump, in milliseconds. */
 const minJump = 1_000
 
-/** The number of jumps that are remembered. */
+/** The maximum number of jumps of the wall clock that are remembered. */
 const maxJumps = 16
 
 /**
@@ -14,7 +14,7 @@ export class Clocks {
   readonly #clock: Clock.Clock
   readonly #startedAt: number
   readonly #startNanos: bigint
-  /** Each jump, with the offset before it. */
+  /** The recent jumps of the wall clock: when each was noticed, and the value of `offset` before it. */
   #jumps: ReadonlyArray<{ readonly at: number; readonly offset: number }> = []
   /** The wall clock minus `now`, as of the last jump. */
   offset = 0
@@ -40,12 +40,15 @@ export class Clocks {
     return true
   }
 
-  /** Converts a moment of `now` to the wall clock as it is set today. */
+  /** Converts a time from `now` to wall-clock time, as the wall clock is currently set. */
   toWall(at: number): number {
     return Math.round(at + this.offset)
   }
 
-  /** The earliest wall time that a moment can have had: a jump since then may have been a sleep, which leaves the past where it was. */
+  /**
+   * Converts a time from `now` to the earliest wall-clock time that it can stand for. If the wall clock has jumped
+   * since, we can't tell whether it was corrected or the machine slept, and a sleep doesn't shift earlier times.
+   */
   toEarliestWall(at: number): number {
     return Math.floor(
       at + Math.min(this.offset, ...this.#jumps.filter((jump) => jump.at >= at).map((jump) => jump.offset))

@@ -1,6 +1,8 @@
 import { refusals } from "../../protocol/handshake/decisions.ts"
 
-/** The events of `gc_events_total` that have a subject, by that subject: `dials_refused`. */
+/**
+ * The event names of `gc_events_total`, grouped by prefix. For example, `dials: "refused"` stands for `dials_refused`.
+ */
 const bySubject = {
   calls: "busy down left lost notSent notServed silent stopped timeout unreadable unsendable",
   connections: "evicted refused",

@@ -8,7 +8,10 @@
 import type { NodeHandle } from "../nodeHandle.ts"
 import type { Engine } from "./engine.ts"
 
-/** Success, and the codes that a shell reports for SIGHUP, SIGINT and SIGTERM. Next.js, for one, ends its shutdown with those. */
+/**
+ * The exit codes of an orderly shutdown: 0, and those for SIGHUP, SIGINT and SIGTERM, which Next.js exits with, for
+ * one.
+ */
 const orderlyCodes: ReadonlySet<number> = new Set([0, 129, 130, 143])
 
 const fix = "await leave() before the process exits, for example in the shutdown hook of your framework"
@@ -40,8 +43,8 @@ const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {
 }
 
 /**
- * Makes a node say goodbye if its process exits in an orderly way. Otherwise, it only writes the messages that it was holding. Returns a
- * function that cancels that.
+ * Makes a node tell its members that it is leaving if the process exits in an orderly way. On any other exit, it only
+ * flushes its buffered messages. Returns a function that removes the hook.
  */
 export const leaveAtExit = (engine: Engine, handle: NodeHandle): (() => void) => {
   const leave = (isOrderly: boolean): void => (isOrderly ? leaveNow(engine, handle) : engine.links.flush())

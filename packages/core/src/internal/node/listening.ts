@@ -15,7 +15,7 @@ import { backoff } from "../backoff.ts"
 import type { Engine } from "./engine.ts"
 import { detailOf } from "./logEnd.ts"
 
-/** The milliseconds after which a working listener resets the delays before it is reopened. */
+/** Once a listener has worked for this many milliseconds, the backoff for reopening it is reset. */
 const healthyAfter = 30_000
 
 /** The interval between checks for a free file descriptor. */
@@ -27,7 +27,7 @@ export interface Listening {
   readonly scope: Scope.Closeable
 }
 
-/** Opens a listener until the given scope or its own closes. */
+/** Opens a listener in a child scope, so that it can be closed on its own as well as with the given scope. */
 export const listen = (
   transport: Transport["Service"],
   security: LinkSecurity,
@@ -40,7 +40,10 @@ export const listen = (
     )
   )
 
-/** Returns the function that logs a move from the default port to a free one, or `undefined` if nobody would find the node there. */
+/**
+ * Returns the function that logs that the node listens on a free port because the default one is taken. Returns
+ * `undefined`, which forbids that fallback, if no discovery would tell other nodes the port.
+ */
 export const portFallbackFor = (discovery: Source): ((port: number) => Effect.Effect<void>) | undefined => {
   if (discovery.announces !== true) return undefined
   const others = (discovery.sources ?? []).filter(({ announces }) => announces !== true).map(({ name }) => name)

@@ -26,7 +26,7 @@ export const ownNode = Effect.fnUntraced(function* <E, R>(
     )
   )
   const cluster = yield* Effect.mapError(Scope.provide(joining, scope), (error) => explainPort(error, fix))
-  // Leaving has a timeout of its own, which may be longer.
+  // This finalizer runs first, outside `closeTimeout`, because leaving has its own timeout, which may be longer.
   yield* Effect.addFinalizer(() => cluster.leave)
   yield* remember(cluster.self)
   return cluster

@@ -55,7 +55,7 @@ export const runDiscovery = (
     .looks(context)
     .pipe(
       Stream.runForEach((lookup) => Effect.sync(() => onLookup(lookup))),
-      // Sources with a final set have ended, but their host names are still looked up.
+      // Keep running after all sources have ended, because their host names still have to be resolved regularly.
       Effect.andThen(Effect.never),
       Effect.raceFirst(names.run),
       Effect.provideService(RefreshInterval, Duration.millis(refreshInterval)),

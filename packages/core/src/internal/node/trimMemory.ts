@@ -1,15 +1,21 @@
 import * as Effect from "effect/Effect"
 
-/** The time for which the number of members must be unchanged. */
+/** How long the number of members has to stay the same before the cluster counts as formed. */
 const settleTime = "5 seconds"
 
-/** The largest heap that is collected, in bytes. The pause grows with the heap, and the gain does not. */
+/**
+ * Garbage is only collected if the heap is at most this many bytes. A larger heap means a longer pause, but no more
+ * gain.
+ */
 const maxHeap = 64 * 1024 * 1024
 
 /** Whether a node of this process has collected the heap. */
 let isTrimmed = false
 
-/** Only this collection also shrinks V8's young generation at once, and it needs no flag. The session opens no port. */
+/**
+ * Runs a full garbage collection through the inspector, which needs no flag and opens no port. Unlike other ways, this
+ * also shrinks V8's young generation immediately.
+ */
 const collect = (): void => {
   const session = new (process.getBuiltinModule("node:inspector").Session)()
   session.connect()
@@ -17,7 +23,7 @@ const collect = (): void => {
   session.post("HeapProfiler.collectGarbage", () => setImmediate(() => session.disconnect()).unref())
 }
 
-/** Returns the memory of the start to the system once the cluster has formed. V8 would keep it for minutes. */
+/** Frees the memory that was only needed for starting, once the cluster has formed. V8 would keep it for minutes. */
 export const trimMemory = Effect.fnUntraced(function* (countMembers: () => number) {
   let before: number
   do {

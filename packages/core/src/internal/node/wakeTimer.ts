@@ -16,7 +16,7 @@ export class WakeTimer {
     this.#fork = fork
   }
 
-  /** Replaces the time. */
+  /** Sets the time at which `onDue` is called, replacing any earlier setting. */
   set(at: number): void {
     this.#at = at
     if (at >= this.#sleepingUntil) return
@@ -37,7 +37,7 @@ export class WakeTimer {
     this.#sleepingUntil = Infinity
     this.#sleeper = undefined
     if (this.#now() >= this.#at) this.#onDue()
-    // The time was moved later.
+    // The deadline was postponed while we slept, so sleep again.
     else this.#sleep()
   }
 }

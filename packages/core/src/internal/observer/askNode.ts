@@ -28,7 +28,10 @@ export interface Inquiry<A> {
 /** The request for the peers and links of a node. */
 export const peersInquiry: Inquiry<Peers> = { capability: capabilities.reports, question: "", decode: decodeReport }
 
-/** Returns the peers at which to ask a member: the one that has worked before, or else its advertised addresses. */
+/**
+ * Returns the addresses at which to try a member, as peers: the one that has worked before, or else those it
+ * advertises.
+ */
 export const peersOf = ({ addresses, name }: Member, reached?: ReadonlyMap<string, Peer>): ReadonlyArray<Peer> => {
   const known = reached?.get(name)
   if (known !== undefined) return [known]

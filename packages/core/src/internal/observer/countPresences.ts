@@ -12,7 +12,7 @@ import { type Counts, decodeCounts, type Question } from "../events/presenceRepo
 import { type Inquiry, peersOf } from "./askNode.ts"
 import { participantsByName } from "./participants.ts"
 
-/** The maximum numbers of nodes that one count queries, and of those that may fail. */
+/** How many nodes are asked at most when counting presences, and after how many failed requests the counting stops. */
 const [maxQueried, maxFailed] = [16, 3]
 
 /** Counts the entries of presences. Queries one participant after another until each presence is counted. */
@@ -24,11 +24,11 @@ export const countPresences = Effect.fnUntraced(function* (
   const presences = participantsByName(members, metadataKeyOf(""), announcedSession).filter(
     ([name]) => (only ?? name) === name
   )
-  // A key that is too long is cut so that it fits into the frame, and is still too long to match.
+  // Truncate an overlong key so that it fits into the frame, but keep it too long to match any real key.
   const question = JSON.stringify({ name: only, key: key?.slice(0, maxKeyLength + 1) } satisfies Question)
   const inquiry = { capability: capabilities.questions, question, decode: decodeCounts }
   const answers = new Map<string, Counts & { readonly seenBy: NodeName }>()
-  /** The queried nodes, each with the reason for a presence that it has not reported. */
+  /** The nodes that have been asked, each with the error text to show for a presence that it didn't report. */
   const queried = new Map<string, string>()
   let failed = 0
 

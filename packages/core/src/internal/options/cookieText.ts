@@ -8,9 +8,9 @@ export const aCookie = '"hex:" and 64 hexadecimal digits, or a passphrase of at 
 /** A cookie that was parsed from a text. */
 export interface CookieOfText {
   readonly cookie: Cookie
-  /** The cookie that the first version, which does not trim, reads from the same text, if it is another one. */
+  /** The cookie that release 0.0.1 reads from the same text without trimming it, if that is a different one. */
   readonly asWritten?: Cookie
-  /** Why nodes of the first version may read another cookie. */
+  /** A warning to log about this cookie, for example that older releases read it differently. */
   readonly warning?: string
 }
 
@@ -26,8 +26,8 @@ const lostLettersWarning =
   "the cookie may be easy to guess, because an encoding error has replaced some of its characters with U+FFFD; provide it as UTF-8, or replace it"
 
 /**
- * Parses the text of a cookie, trimmed. A cookie that is long enough only with its padding keeps it, as in the first version. `written` is
- * the text that the first version reads from the same file, if it differs.
+ * Trims and parses a cookie. If it is only long enough with its whitespace or quotes, they are kept, as in release
+ * 0.0.1. `written` is the text that 0.0.1 reads from the same file, if that differs.
  */
 export const parseCookieText = (text: string, written = text): Parsed<CookieOfText> => {
   const trimmed = trimText(text)
@@ -53,7 +53,7 @@ export const parseCookieFile = (bytes: Uint8Array): Parsed<CookieOfText> | undef
   const written = new TextDecoder().decode(bytes).replace(/\r?\n$/, "")
   const isUtf8 = text.startsWith(written)
   if (isUtf8 || /^[\0-\x7f]*$/.test(text)) return parseCookieText(text, written)
-  // The first version reads many passphrases as the same text, which can be guessed, so its key is not accepted.
+  // Release 0.0.1 garbles such a file into a text that is easy to guess, so we don't accept its key as a fallback.
   const read = parseCookieText(text, trimText(text))
   return read.ok ? parsed({ ...read.value, warning: utf16Warning }) : read
 }

@@ -19,7 +19,7 @@ export interface Labelled extends CookieOfText {
 
 type Read<A> = Result.Result<A, Instead>
 
-/** The label of a cookie without one. */
+/** The label that a cookie gets if the user hasn't given it one. */
 const defaultLabel = "k0"
 
 export const defaultCookieFile = "~/.gc.cookie"

@@ -9,14 +9,14 @@ export const trimText = (text: string): string => {
   return isQuoted && trimmed.length > 1 ? trimText(trimmed.slice(1, -1)) : trimmed
 }
 
-/** Detects UTF-16 by its mark, or by a zero in the first character, which no text has (RFC 4627 section 3). */
+/** Detects UTF-16 by its byte-order mark, or by a zero byte in the first character (RFC 4627 section 3). */
 const encodingOf = ([first, second]: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" => {
   if (first === undefined || second === undefined) return "utf-8"
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return "utf-16le"
   return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0) ? "utf-16be" : "utf-8"
 }
 
-/** Decodes a file in UTF-8 or UTF-16, without its mark. Returns `undefined` for any other encoding. */
+/** Decodes a file in UTF-8 or UTF-16, dropping any byte-order mark. Returns `undefined` for any other encoding. */
 export const decodeText = (bytes: Uint8Array): string | undefined => {
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)

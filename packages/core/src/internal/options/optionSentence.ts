@@ -15,8 +15,8 @@ export const withReason = (expected: string, reason: string): string =>
   reason === "" ? expected : `${expected} (${reason})`
 
 /**
- * The sentence about a wrong option, in every error of gc: of programs, configuration files and environment variables.
- * `option "port" is 70000: expected an integer from 0 to 65535`
+ * Formats the message for an invalid option, whether it comes from code, a file or an environment variable. For
+ * example: `option "port" is 70000: expected an integer from 0 to 65535`.
  */
 export const optionSentence = ({ expected, key, value }: WrongOption): string =>
   `option "${key}" is ${value}: expected ${expected}`

@@ -7,14 +7,16 @@ import { show } from "../options/optionValues.ts"
 import type { Mismatch } from "../jsonValues.ts"
 import type { ValueCodec } from "./valueCodec.ts"
 
-/** An open publication. Those of one key form a list, in the order in which they were last written. */
+/**
+ * One `publish` call that is still in effect. Those for the same key form a linked list, ordered by their last write.
+ */
 interface Written<A> {
   value: Value<A> | undefined
   older: Written<A> | undefined
   newer: Written<A> | undefined
 }
 
-/** Writes the entries of this node. An entry has the value of the open publication that was written last. */
+/** Writes this node's entries. If a key is published several times, its entry has the value that was written last. */
 export class Publications<A> {
   readonly #name: string
   readonly #entries: Entries<A | Mismatch>
@@ -56,7 +58,8 @@ export class Publications<A> {
     this.#unlink(key, written)
     Object.assign(written, { value: undefined, older: undefined, newer: undefined })
     const value = this.#newest.get(key)?.value
-    // The presence may have filled up since the older value was written. The entry then keeps its current one.
+    // Fall back to the previous publication's value, unless that no longer fits. The entry then keeps its current
+    // value.
     if (this.#bytesWith(key, value) <= maxMessageBytes) this.#entries.set(key, value)
   }
 

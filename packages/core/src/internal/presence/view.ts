@@ -14,7 +14,10 @@ type Stored<A> = Value<A | Mismatch> | undefined
 const isVisible = <A>(stored: Stored<A>): stored is Value<A> =>
   stored !== undefined && !(stored.value instanceof Mismatch)
 
-/** A subscriber keeps only the last value that it saw of each changed entry. */
+/**
+ * One subscription to the changes of a presence. Instead of queueing changes, it remembers the value that it last saw
+ * of each changed entry.
+ */
 class Subscriber<A> {
   readonly #unread = new Map<NodeName, Map<string, Stored<A>>>()
   readonly hasNews = Latch.makeUnsafe()
@@ -24,14 +27,14 @@ class Subscriber<A> {
   note(node: NodeName, key: string, before: Stored<A>, now: Stored<A>): void {
     const seen = this.#unread.get(node) ?? new Map<string, Stored<A>>()
     if (!seen.has(key)) seen.set(key, before)
-    // Entries that come and go use no memory of a subscriber that does not read.
+    // Forget an entry that was added and removed unseen, so that a subscriber that doesn't read uses bounded memory.
     if (now === undefined && seen.get(key) === undefined) seen.delete(key)
     if (seen.size === 0) this.#unread.delete(node)
     else this.#unread.set(node, seen)
     this.hasNews.openUnsafe()
   }
 
-  /** Returns the difference between the entries that it saw and the present ones. */
+  /** Returns the changes since the subscriber last read, by comparing the values that it saw with the current ones. */
   take(members: View<A>["members"]): Array<Change<A>> {
     const changes: Array<Change<A>> = []
     for (const [node, seen] of this.#unread) {
@@ -48,19 +51,19 @@ class Subscriber<A> {
   }
 }
 
-/** The entries of all members, as programs read them. */
+/** The entries of all members, in the form in which apps read them. */
 export class View<A> {
   readonly members = new Map<NodeName, Entries<A | Mismatch>>()
   readonly #subscribers = new Set<Subscriber<A>>()
   readonly #catchUp: () => void
   #ended = false
 
-  /** `catchUp` is called before each read. */
+  /** `catchUp` is called before each read, to apply any pending membership events. */
   constructor(catchUp: () => void) {
     this.#catchUp = catchUp
   }
 
-  /** Returns the listener for the entries of a member. */
+  /** Returns a callback that notifies all subscribers when one of this member's entries changes. */
   listenerOf(node: NodeName): OnChange<A | Mismatch> {
     return (key, before) => {
       for (const each of this.#subscribers) each.note(node, key, before, this.members.get(node)?.values.get(key))
@@ -123,7 +126,8 @@ export class View<A> {
       const changes = subscriber.last?.splice(0) ?? subscriber.take(this.members)
       if (isReadonlyArrayNonEmpty(changes)) return Effect.succeed(changes)
       if (subscriber.last !== undefined) return Cause.done()
-      // The latch resumes the fiber at the first entry of a message. It yields, so that it reads only whole messages.
+      // The latch opens at the first changed entry of a message. Yield, so that the whole message is applied before we
+      // read.
       return subscriber.hasNews.await.pipe(Effect.andThen(Effect.yieldNow), Effect.andThen(pull))
     })
     return pull

@@ -12,9 +12,9 @@ const maxAge = 10_000
 /** The maximum number of reports that are kept for a node, whatever its clock says. */
 const maxReports = 32
 
-/** What a cluster is doing. */
+/** The rates of a cluster's nodes, calls and topics, and the problems that they reveal. */
 export interface Figures extends Rows {
-  /** The number of members that the sums leave out. */
+  /** The number of members that are missing from the sums, because they haven't reported enough. */
   readonly unknown: number
   /** Overloaded nodes come first, then failing calls, then dropped messages. Within each kind, the worst comes first. */
   readonly problems: ReadonlyArray<Problem>
@@ -29,13 +29,13 @@ interface Reports {
 
 /** The recent reports of each node. `now` is a time in milliseconds by any one clock of the caller. */
 export class History {
-  /** By instance, so that a node starts afresh after a restart. */
+  /** The reports of each node, keyed by instance ID so that a restarted node starts afresh. */
   readonly #nodes = new Map<string, Reports>()
 
   add({ instance }: Pick<Member, "instance">, report: Activity, now: number): void {
     const earlier = this.#nodes.get(instance)?.reports.filter(({ at }) => at < report.at) ?? []
     const recent = earlier.filter(({ at }) => report.at - at <= period)
-    // A node that was blocked for the whole period couldn't report during it.
+    // If there is no recent report, compare with the last older one. A blocked node can't report during the period.
     const kept = recent.length > 0 ? recent : earlier.slice(-1).filter(({ at }) => report.at - at <= 2 * period)
     this.#nodes.set(instance, { reports: [...kept, report].slice(-maxReports), receivedAt: now })
   }

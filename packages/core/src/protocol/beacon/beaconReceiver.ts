@@ -14,23 +14,30 @@ import { clusterTag } from "../handshake/keys.ts"
 
 /** The limits of beacons (GC/1 section 6.2), times in milliseconds. */
 export const beaconLimits = {
-  /** Beacons from unknown senders that are opened in one second. */
+  /** The maximum number of beacons from unknown senders that are decrypted per second. */
   unknown: 200,
-  /** The same for a single address: a host that sends junk leaves half of them to others. */
+  /**
+   * The maximum number of beacons from unknown senders per second and IP address, so that one host can't use up the
+   * limit.
+   */
   unknownPerHost: 100,
-  /** Forged beacons of known senders that are opened in one second. Each takes about 30 µs. */
+  /**
+   * The maximum number of forged beacons in the name of known senders that are checked per second. Each takes about 30
+   * µs.
+   */
   forged: 2_000,
-  /** Senders that are remembered. The one that was silent for longest is forgotten first. */
+  /** The maximum number of senders that are remembered. The one that has been silent longest is forgotten first. */
   senders: 4_096,
   /** The maximum difference between the clocks of the sender and of this node. */
   skew: 30_000,
-  /** The maximum time by which a generation may be ahead of this node's clock. */
+  /** How far a sender's start time may be ahead of this node's clock. */
   generation: 86_400_000
 } as const
 
 /**
- * The reason why a packet is ignored. `over_limit`: too many packets of unknown senders were opened in this second.
- * `overload`: too many were forged in the name of known senders, so theirs are ignored until the next second.
+ * The reason why a packet is ignored. `over_limit` means that too many packets from unknown senders arrived in this
+ * second. `overload` means that too many were forged in the name of known senders, whose packets are then ignored until
+ * the next second.
  */
 export type BeaconRefusal = NoBeacon | "label" | "replay" | "over_limit" | "overload" | "tag" | "malformed"
 
@@ -62,7 +69,7 @@ export interface ReplayWindow {
 const width = 64n
 const mask = (1n << width) - 1n
 
-/** Whether a counter is new. Those below the window count as known. */
+/** Whether a packet's counter hasn't been seen before. A counter that is older than the window counts as seen. */
 export const fits = ({ seen, top }: ReplayWindow, counter: bigint): boolean => {
   if (counter > top) return true
   const behind = top - counter
@@ -81,7 +88,7 @@ export const take = (window: ReplayWindow, counter: bigint): void => {
 }
 
 interface Sender {
-  /** The keys that have opened its beacons, by the label of the cookie. */
+  /** The keys that have successfully decrypted this sender's beacons, by cookie label. */
   readonly keys: Map<string, Uint8Array>
   readonly window: ReplayWindow
 }
@@ -114,12 +121,15 @@ const decryptWithOneOf = ({ keys, parts }: EncryptedBeacon): DecryptedBeacon | u
 
 const refusedAs = (reason: BeaconRefusal): BeaconVerdict => ({ _tag: "Refused", reason })
 
-/** Opens the beacons of a cluster. It remembers their senders, so that each beacon is accepted at most once. */
+/** Decrypts and checks the beacons of a cluster. It remembers their senders, so that each is accepted at most once. */
 export class BeaconReceiver {
   readonly #cluster: string
   readonly #instance: string
   readonly #tag: Uint8Array
-  /** The `K_udp` keys of each label; empty without a cookie. */
+  /**
+   * The cluster's UDP keys for each cookie label, from which the senders' keys are derived. It is empty without a
+   * cookie.
+   */
   readonly #roots: ReadonlyMap<string, ReadonlyArray<Uint8Array>>
   readonly #senders = new Map<string, Sender>()
   #second = -Infinity
@@ -232,7 +242,7 @@ export class BeaconReceiver {
     this.#hosts = new Map()
   }
 
-  /** Whether a packet of another unknown sender may be opened in this second. */
+  /** Counts a packet from an unknown sender, and returns whether this second's limits allow decrypting it. */
   #mayTry(host: string): boolean {
     const tried = this.#hosts.get(host) ?? 0
     if (this.#unknown >= beaconLimits.unknown || tried >= beaconLimits.unknownPerHost) return false

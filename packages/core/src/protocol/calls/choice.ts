@@ -1,7 +1,7 @@
 /** A server is avoided after this many failed calls in a row. */
 const maxFailures = 5
 
-/** The milliseconds after its last failure for which such a server is avoided. */
+/** How long a failing server is avoided after its latest failure, in milliseconds. */
 const avoidTime = 5_000
 
 interface Failures {
@@ -10,11 +10,12 @@ interface Failures {
 }
 
 /**
- * Chooses among the servers of a name: of two random ones, that with less load. This is close to the least loaded of all, without all
- * callers choosing that one at once. A server whose handlers fail at once has no load, so failures count first.
+ * Balances calls by picking two servers at random and using the less loaded one. That is nearly as good as the least
+ * loaded of all, but callers don't all rush to the same server. A server whose handlers fail immediately has no load,
+ * so failures take precedence over load.
  */
 export class Choice {
-  /** The failures in a row, by node and name. */
+  /** The number of consecutive failed calls, by node and then by served name. */
   readonly #failures = new Map<string, Map<string, Failures>>()
   readonly #random: () => number
   readonly #now: () => number
@@ -35,12 +36,12 @@ export class Choice {
     const ofFirst = this.#failures.get(first)?.get(name)
     const ofSecond = this.#failures.get(second)?.get(name)
     if (this.#isAvoided(ofFirst) && !this.#isAvoided(ofSecond)) return second
-    // A failing server is called only as the first of the two, which is its share.
+    // A server with more failures can't win by its low load. It only gets the calls for which it was picked first.
     if ((ofSecond?.count ?? 0) > (ofFirst?.count ?? 0)) return first
     return this.#loadOf(second, name) < this.#loadOf(first, name) ? second : first
   }
 
-  /** Notes the result of a call. */
+  /** Records whether a call has failed. A success resets the server's count of failures. */
   note(node: string, name: string, hasFailed: boolean): void {
     const ofNode = this.#failures.get(node)
     if (!hasFailed) return void ofNode?.delete(name)

@@ -6,38 +6,43 @@ import { putU32, u32At } from "../wire/bytes.ts"
 
 /** The kinds of frames that a caller sends. */
 export const toServer = {
-  /** `length u8 · name · payload`. */
+  /** Starts a call. Its body is `name length u8 · name · payload`. */
   request: 0,
   /** A further payload for a call in progress. */
   more: 1,
   cancel: 2,
-  /** `number u32 · count of "more" frames u32` for each call that the caller waits for. Its own number is that of the last request. */
+  /**
+   * Asks for the state of the caller's open calls. For each, the body has `number u32 · count of "more" frames u32`.
+   * The number in the frame's head is that of the caller's last request.
+   */
   query: 3
 } as const
 
 /** The kinds of frames that a server sends. */
 export const toCaller = {
-  /** `first u8 · payload`. */
+  /** Ends a call with its answer. The body is one byte for the outcome, followed by the payload. */
   answer: 0,
   part: 1,
-  /** `reason u8 · text`. */
+  /** Ends a call without an answer. The body is `reason u8 · text`, where the reason is an index into `refusals`. */
   refusal: 2,
-  /** The reply to a query: `number u32 · state u32`, where the state is a count of parts, or a `fate`. */
+  /**
+   * Replies to a query with `number u32 · state u32` for each call. The state is the count of parts sent, or a `fate`.
+   */
   tally: 3,
-  /** The server leaves, and starts no request after the one with this number. */
+  /** Announces that the server is leaving, and won't start any request after the one with this number. */
   goodbye: 4
 } as const
 
-/** The reasons of a refusal. The index is the code. */
+/** The reasons for which a server can refuse a call. A reason's index is its code on the wire. */
 export const refusals = ["notServed", "busy", "stopped", "unsendable", "unreadable"] as const
 
 /** The reason that a server gives for not answering a call. */
 export type Refusal = (typeof refusals)[number]
 
-/** The states of calls that are not in progress, in a tally. */
+/** The codes with which the reply to a query says that a call isn't in progress. */
 export const fate = { ended: 0xffff_ffff, neverReceived: 0xffff_fffe } as const
 
-/** The first 8 of the 16 bytes of an instance. */
+/** Identifies one run of the caller's process in a frame: the first 8 bytes of its instance ID, as two integers. */
 export interface Incarnation {
   readonly high: number
   readonly low: number
@@ -58,7 +63,7 @@ export const headLength = 13
 /** Returns the number in the head of a frame. */
 export const numberOf = (frame: Uint8Array): number => u32At(frame, 9)
 
-/** Whether a frame belongs to this incarnation of its caller. */
+/** Checks whether a frame belongs to a call made by this run of the caller's process. */
 export const isOf = (frame: Uint8Array, { high, low }: Incarnation): boolean =>
   u32At(frame, 5) === low && u32At(frame, 1) === high
 
@@ -91,7 +96,10 @@ export const write = (
   return bytes
 }
 
-/** Returns the name in a request, or `undefined` if the frame ends before. `likely` saves creating the same string again. */
+/**
+ * Reads the called name from a request, or returns `undefined` if the frame is cut short. If the name equals `likely`,
+ * it returns that string, which saves an allocation.
+ */
 export const nameOf = (request: Uint8Array, likely: string): string | undefined => {
   const at = headLength + 1
   const length = request[headLength]
@@ -103,7 +111,7 @@ export const nameOf = (request: Uint8Array, likely: string): string | undefined 
     : String.fromCharCode(...request.subarray(at, at + length))
 }
 
-/** An entry of a query or a tally. */
+/** An entry in a query or its reply: the number of a call, and a count or state for that call. */
 export type Pair = readonly [number: number, value: number]
 
 export const writePairs = (pairs: ReadonlyArray<Pair>): Uint8Array => {
@@ -112,7 +120,7 @@ export const writePairs = (pairs: ReadonlyArray<Pair>): Uint8Array => {
   return bytes
 }
 
-/** Returns the entries of a query or a tally, or `undefined` if the last one is incomplete. */
+/** Reads the entries of a query or its reply. Returns `undefined` if the last entry is incomplete. */
 export const pairsOf = (frame: Uint8Array): ReadonlyArray<Pair> | undefined => {
   const length = (frame.length - headLength) / 8
   if (!Number.isInteger(length)) return undefined

@@ -1,6 +1,6 @@
 import { isLater } from "./frames.ts"
 
-/** The maximum number of gaps that are remembered. Requests in older ones count as received. */
+/** The maximum number of gaps in the request numbers that are remembered. Requests in older gaps count as received. */
 const maxGaps = 64
 
 /** The gaps are forgotten after this many requests, long before their numbers are used again. */
@@ -10,16 +10,22 @@ const gapLifetime = 2 ** 20
 export class RequestNumbers {
   /** The highest number that was received or skipped. */
   last: number
-  /** The skipped numbers: those after `from`, up to `to`. */
+  /** The ranges of request numbers that never arrived. `from` is exclusive, and `to` is inclusive. */
   readonly #gaps: Array<{ readonly from: number; readonly to: number }> = []
   #requestsSinceGap = 0
 
-  /** `first` is the number in the first frame of the caller, which may have called an earlier incarnation of the server. */
+  /**
+   * `first` is the number in the first frame from this caller. It can have any value, because the caller may have
+   * called an earlier run of this server.
+   */
   constructor(first: number) {
     this.last = (first - gapLifetime) >>> 0
   }
 
-  /** Notes a request. Returns `false` for a late one, which must not run: its caller may have sent it again. */
+  /**
+   * Records that a request has arrived. Returns `false` if it is late, in which case it must not run, because its
+   * caller may have sent it again.
+   */
   receive(number: number): boolean {
     if (!isLater(number, this.last)) return false
     this.skipTo((number - 1) >>> 0)
@@ -28,7 +34,7 @@ export class RequestNumbers {
     return true
   }
 
-  /** Gives up the requests up to this number that have not been received. */
+  /** Records all requests up to this number that haven't arrived as lost, so that they never run. */
   skipTo(number: number): void {
     if (!isLater(number, this.last)) return
     if (this.#gaps.length === 0) this.#requestsSinceGap = 0

@@ -9,12 +9,14 @@ export const maxEntryLength = 4_096
 /** The maximum size of a message in bytes, and so of all entries of a member. */
 export const maxMessageBytes = 1_048_576
 
-/** The bytes of a whole map beside those of its entries: the head and four brackets, less the last comma. */
+/**
+ * The size of a message with a whole map, without its entries, in bytes: the head and four brackets, minus one comma.
+ */
 export const mapOverhead = 19
 
 /** The value of an entry. */
 export interface Value<A> {
-  /** The value as JSON. Two values are equal if this is. */
+  /** The value as JSON. Values are compared by this string. */
   readonly json: string
   /** The bytes of the entry in a message, with its key and two commas. */
   readonly bytes: number
@@ -24,7 +26,7 @@ export interface Value<A> {
 export const isKey = (key: unknown): key is string =>
   typeof key === "string" && key !== "" && key.length <= maxKeyLength
 
-/** Returns the value of an entry, or the reason why the entry is too long. */
+/** Wraps a value with its JSON and its size in a message. Returns an error text instead if the entry is too long. */
 export const measure = <A>(key: string, json: string, value: A): Value<A> | string => {
   const quoted = JSON.stringify(key)
   const length = quoted.length + 1 + json.length

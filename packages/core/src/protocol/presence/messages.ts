@@ -1,10 +1,10 @@
 import { type Parsed, parsed, refused, utf8Length } from "../wire/bytes.ts"
 import { isKey, maxKeyLength, maxMessageBytes, measure, type Value } from "./entries.ts"
 
-/** `session u32 · from u48 · to u48` */
+/** The size of a message's head, which is `session u32 · from u48 · to u48`. */
 const headBytes = 16
 
-/** A message takes a reader from the state `from` to the state `to`. If `from` is 0, it has the whole map. */
+/** An update of a node's map from version `from` to version `to`. If `from` is 0, it contains the whole map. */
 export interface Message {
   readonly session: number
   readonly from: number

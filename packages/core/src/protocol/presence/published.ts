@@ -1,20 +1,25 @@
 import { Entries, maxMessageBytes, type OnChange, type Value } from "./entries.ts"
 import { encodeMessage } from "./messages.ts"
 
-/** The number of changes that the log keeps beyond one for each entry. */
+/** The log of changes keeps at least this many changes, plus one for each entry in the map. */
 const spareChanges = 1_024
 
-/** Returns the minimum milliseconds between two messages to a reader, so that at most 500 a second go to all readers. */
+/**
+ * Returns the minimum delay between two updates, in milliseconds. It keeps the total for all readers at 500 a second.
+ */
 export const sendInterval = (readers: number): number => Math.max(20, 2 * readers)
 
-/** The entries of this node, and a log of the keys that changed. States count the changes: 1 is the empty map. */
+/**
+ * This node's entries, and a log of the keys that changed. `state` is the map's version, which starts at 1 and grows by
+ * one with each change.
+ */
 export class Published<A> {
   readonly entries: Entries<A>
   readonly #session: number
   #log: Array<string> = []
-  /** The state before the first change of the log. */
+  /** The version that the map had before the oldest change in the log. */
   #first = 1
-  /** The messages to the present state, by the state that they start from. Most readers need the same one. */
+  /** A cache of encoded updates, keyed by the version that they start from. Most readers need the same one. */
   readonly #messages = new Map<number, Uint8Array>()
 
   constructor(session: number, onChange: OnChange<A>) {
@@ -29,7 +34,10 @@ export class Published<A> {
     return this.#first + this.#log.length
   }
 
-  /** Returns the message for a reader in this state: the latest value of each changed key, or the whole map. */
+  /**
+   * Returns the update for a reader that has this version of the map: the changed keys, or the whole map if the log
+   * doesn't go back that far.
+   */
   since(state: number): Uint8Array {
     const from = state < this.#first ? 0 : state
     const known = this.#messages.get(from)

@@ -1,13 +1,13 @@
 import { Entries, mapOverhead, maxMessageBytes, type OnChange } from "./entries.ts"
 import { decodeMessage } from "./messages.ts"
 
-/** The entries of another member in one of its sessions, as this node knows them. */
+/** This node's copy of another member's entries. It is replaced if that member closes and reopens the presence. */
 export class Replica<A> {
   readonly session: number
   readonly entries: Entries<A>
   /** Whether the first message is still awaited. */
   isAwaited = true
-  /** The state of the entries; 0 if only a whole map can follow. */
+  /** The version of the member's map that this copy has, or 0 if it needs the whole map first. */
   #state = 0
 
   constructor(session: number, onChange: OnChange<A>) {
@@ -15,7 +15,7 @@ export class Replica<A> {
     this.entries = new Entries(onChange)
   }
 
-  /** Whether the entries are a state that the member had. */
+  /** Whether this copy is valid. It isn't before the first message, or after a malformed one. */
   get isKnown(): boolean {
     return this.#state > 0
   }
