@@ -16,6 +16,8 @@ describe("the metrics of a node", () => {
   it("include all that the dashboard and the alerts use for TCP, from the start", async () => {
     const a = await joinTest(settings("a"), { settle: 0 })
     a.channel("news")
+    a.topics("chat")
+    a.serve("price", () => 1)
     a.schedule("report", { cron: "0 3 * * *", lastRun: () => undefined }, () => {})
     const used = ["alerts.yml", "dashboard.json"].flatMap(
       (file) =>

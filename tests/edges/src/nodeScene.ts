@@ -42,7 +42,13 @@ const openTelemetryOf = (hooks: Hooks): OpenTelemetry => {
     },
     propagation: { inject: ignore, extract: () => (hooks.extract(), {}) },
     trace: { getTracer: () => ({ startSpan: () => (hooks.startSpan(), span) }), setSpan: () => ({}) },
-    metrics: { getMeter: () => ({ createObservableCounter: instrument, createObservableGauge: instrument }) }
+    metrics: {
+      getMeter: () => ({
+        createObservableCounter: instrument,
+        createObservableGauge: instrument,
+        createHistogram: () => ({ record: ignore })
+      })
+    }
   } as OpenTelemetry
 }
 
