@@ -20,7 +20,7 @@ export type SecretFile =
   | { readonly _tag: "Exposed"; readonly mode: string }
   | { readonly _tag: "Failed"; readonly detail: string }
 
-const detailOf = (error: unknown): string =>
+const describeFileError = (error: unknown): string =>
   Option.getOrElse(LocalMachine.shortage(error), () => LocalMachine.errorCode(error))
 
 /** Reads a secret file, which other users must not be able to read. Windows has no such modes, so they are not checked there. */
@@ -35,12 +35,12 @@ export const readSecret = (path: string): SecretFile => {
 export const createSecret = (path: string, text: string, suffix: string): SecretFile => {
   const draft = `${path}.${suffix}`
   try {
-    write(draft, text)
-    publish(draft, path, text)
+    writeNewFile(draft, text)
+    linkIntoPlace(draft, path, text)
     return { _tag: "Read", bytes: new TextEncoder().encode(text) }
   } catch (error) {
     if (LocalMachine.errorCode(error) === "EEXIST") return readSecret(path)
-    return { _tag: "Failed", detail: `it does not exist and cannot be created: ${detailOf(error)}` }
+    return { _tag: "Failed", detail: `it does not exist and cannot be created: ${describeFileError(error)}` }
   } finally {
     try {
       rmSync(draft, { force: true })
@@ -52,7 +52,7 @@ export const createSecret = (path: string, text: string, suffix: string): Secret
 }
 
 /** Writes a new file, and removes it if it is incomplete because the disk is full. */
-const write = (path: string, text: string): void => {
+const writeNewFile = (path: string, text: string): void => {
   const file = openSync(path, "wx", 0o600)
   try {
     writeFileSync(file, `${text}\n`)
@@ -68,12 +68,12 @@ const write = (path: string, text: string): void => {
  * Puts the temporary file in place with a hard link, which never overwrites a file. Where hard links aren't supported,
  * it writes the file directly, so a reader may briefly see it incomplete.
  */
-const publish = (draft: string, path: string, text: string): void => {
+const linkIntoPlace = (draft: string, path: string, text: string): void => {
   try {
     linkSync(draft, path)
   } catch (error) {
     if (!["EPERM", "ENOTSUP", "EOPNOTSUPP", "ENOSYS"].includes(LocalMachine.errorCode(error))) throw error
-    write(path, text)
+    writeNewFile(path, text)
   }
 }
 
@@ -116,7 +116,7 @@ export const readBounded = (given: string): BoundedFile => {
   } catch (error) {
     return LocalMachine.errorCode(error) === "ENOENT"
       ? { _tag: "Missing" }
-      : { _tag: "Failed", detail: detailOf(error) }
+      : { _tag: "Failed", detail: describeFileError(error) }
   }
 }
 

@@ -102,7 +102,7 @@ const defaultAddress = (family: keyof typeof destinations, all: ReadonlyArray<Ow
   return all.find((each) => each.device === device && device !== "lo" && isOfFamily(each))?.address
 }
 
-const ownOf = (name: string, { address, internal }: LocalMachine.InterfaceAddress): ReadonlyArray<Own> => {
+const rankAddress = (name: string, { address, internal }: LocalMachine.InterfaceAddress): ReadonlyArray<Own> => {
   const device = name.toLowerCase()
   if (isLocal(address)) return [{ address, device, rank: ranks.loopback }]
   if (isZoned(address)) {
@@ -117,9 +117,9 @@ const ownOf = (name: string, { address, internal }: LocalMachine.InterfaceAddres
 const byRankAndFamily = (one: Own, other: Own): number =>
   one.rank - other.rank || Number(one.address.includes(":")) - Number(other.address.includes(":"))
 
-const read = (): ReadonlyArray<Own> => {
+const readAddresses = (): ReadonlyArray<Own> => {
   const interfaces = Object.entries(Option.getOrElse(LocalMachine.interfaces(), () => ({}))).map(([name, all]) =>
-    all.flatMap((each) => ownOf(name, each)).toSorted(byRankAndFamily)
+    all.flatMap((each) => rankAddress(name, each)).toSorted(byRankAndFamily)
   )
   const longest = Math.max(0, ...interfaces.map((each) => each.length))
   // One address of each interface first, then further ones: an IPv6 interface may have many.
@@ -135,7 +135,7 @@ const read = (): ReadonlyArray<Own> => {
 }
 
 /** Returns the selected addresses of the lowest rank, at most 8. */
-const best = (all: ReadonlyArray<Own>, isSelected: (own: Own) => boolean): ReadonlyArray<string> => {
+const bestRanked = (all: ReadonlyArray<Own>, isSelected: (own: Own) => boolean): ReadonlyArray<string> => {
   const selected = all.filter(isSelected)
   const lowest = Math.min(...selected.map(({ rank }) => rank))
   const addresses = selected.filter(({ rank }) => rank === lowest).map(({ address }) => address)
@@ -151,19 +151,19 @@ let cached: Cached = { all: [], external: [] }
 let readAt = -Infinity
 
 /** Returns the addresses, read at most once a second. While they are unchanged, the arrays are the same. */
-const current = (): Cached => {
+const cachedAddresses = (): Cached => {
   const time = performance.now()
   if (time - readAt < cacheTime) return cached
   readAt = time
-  const all = read()
+  const all = readAddresses()
   if (JSON.stringify(all) === JSON.stringify(cached.all)) return cached
-  const external = best(all, ({ rank }) => rank <= ranks.unusual)
+  const external = bestRanked(all, ({ rank }) => rank <= ranks.unusual)
   cached = { all, external: external.join() === cached.external.join() ? cached.external : external }
   return cached
 }
 
 /** The addresses at which other machines can reach this one, at most 8: see `LocalAddress.external`. */
-export const ownAddresses = (): ReadonlyArray<string> => current().external
+export const ownAddresses = (): ReadonlyArray<string> => cachedAddresses().external
 
 /** Selects addresses of this machine. `device` is the name of the interface, in lower case. */
 export type Selector = (address: string, device: string) => boolean
@@ -176,10 +176,10 @@ export const ownAddressesBy = (isSelected: Selector): (() => ReadonlyArray<strin
   let source: Cached | undefined
   let addresses: ReadonlyArray<string> = []
   return () => {
-    const now = current()
+    const now = cachedAddresses()
     if (now === source) return addresses
     source = now
-    const next = best(now.all, ({ address, device }) => isSelected(address, device))
+    const next = bestRanked(now.all, ({ address, device }) => isSelected(address, device))
     if (next.join() !== addresses.join()) addresses = next
     return addresses
   }
@@ -187,4 +187,4 @@ export const ownAddressesBy = (isSelected: Selector): (() => ReadonlyArray<strin
 
 /** The names of the interfaces that have an address, in lower case. */
 export const ownDevices = (): ReadonlyArray<string> =>
-  [...new Set(current().all.map(({ device }) => device))].filter((device) => device !== "")
+  [...new Set(cachedAddresses().all.map(({ device }) => device))].filter((device) => device !== "")

@@ -29,12 +29,12 @@ const peersOf = (entry: unknown) => [...registryEntries.peersByInstance([entry])
 export const registries = [
   registry(
     "redis-entry",
-    (node) => redisEntries.encodeEntry(registryEntries.entryOf(node)),
+    (node) => redisEntries.encodeEntry(registryEntries.ownEntry(node)),
     (value) => peersOf(redisEntries.decodeEntry(["key", value]))
   ),
   registry(
     "postgres-row",
-    (node) => `${node.name}\n${registryEntries.entryOf(node).addresses.join(" ")}`,
+    (node) => `${node.name}\n${registryEntries.ownEntry(node).addresses.join(" ")}`,
     (row) => {
       const [name, addresses = ""] = row.split("\n", 2)
       return peersOf({ instance: "key", name, addresses: addresses.split(" ") })

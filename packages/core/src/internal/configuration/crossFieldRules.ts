@@ -11,7 +11,7 @@ const filtersOf = (checks: ReadonlyArray<SchemaAST.Check<unknown>>): ReadonlyArr
   checks.flatMap((check) => (check._tag === "Filter" ? [check] : filtersOf(check.checks)))
 
 /** Separates valid options from the names of those that are wrong, missing or misspelled. */
-const separate = (ast: SchemaAST.Objects, given: Tree) => {
+const splitByValidity = (ast: SchemaAST.Objects, given: Tree) => {
   const valid: Record<string, unknown> = {}
   const uncertain = new Set<PropertyKey>()
   const names = ast.propertySignatures.map(({ name }) => String(name))
@@ -30,7 +30,7 @@ const separate = (ast: SchemaAST.Objects, given: Tree) => {
 }
 
 /** Wraps the valid options in a proxy that throws if a rule reads an invalid option, or lists all keys. */
-const guarded = (valid: object, uncertain: ReadonlySet<PropertyKey>): object => {
+const throwingOnInvalid = (valid: object, uncertain: ReadonlySet<PropertyKey>): object => {
   const check = (key: PropertyKey): void => {
     if (uncertain.has(key)) throw new Error(`${String(key)} is uncertain`)
   }
@@ -50,8 +50,8 @@ const guarded = (valid: object, uncertain: ReadonlySet<PropertyKey>): object => 
  */
 export const brokenRules = (ast: SchemaAST.AST, given: Tree): ReadonlyArray<SchemaIssue.Issue> => {
   if (ast._tag !== "Objects" || ast.encoding !== undefined || ast.checks === undefined) return []
-  const { uncertain, valid } = separate(ast, given)
-  const settings = guarded(valid, uncertain)
+  const { uncertain, valid } = splitByValidity(ast, given)
+  const settings = throwingOnInvalid(valid, uncertain)
   return filtersOf(ast.checks).flatMap((filter) => {
     try {
       return filter.run(settings, ast, { errors: "all" }) ?? []

@@ -7,24 +7,29 @@ import * as schemas from "../options/optionSchemas.ts"
 
 type Decoder = Schema.Decoder<unknown>
 
-const issueOf = ({ expected, key }: Instead) => ({
+const toSchemaIssue = ({ expected, key }: Instead) => ({
   path: key === undefined ? [] : key.split("."),
   issue: `expected ${expected}`
 })
 
-const issueOfRefusal = (refusal: Refusal) => (typeof refusal === "string" ? refusal : issueOf(refusal))
+const issueOfRefusal = (refusal: Refusal) => (typeof refusal === "string" ? refusal : toSchemaIssue(refusal))
 
-const checkOf = <Given>(read: Read<Given, unknown>) =>
+const toSchemaFilter = <Given>(read: Read<Given, unknown>) =>
   Schema.makeFilter((given: Given) =>
     Result.match(read(given), { onFailure: issueOfRefusal, onSuccess: () => undefined })
   )
 
 /** Removes the backquotes of Markdown, which editors and terminals would show. */
-const plain = (markdown: string): string => markdown.replaceAll("`", "")
+const withoutBackquotes = (markdown: string): string => markdown.replaceAll("`", "")
 
-const aboutOf = ({ about, expected }: Field) => {
-  const defaultText = about.default ?? (typeof about.otherwise === "string" ? plain(about.otherwise) : about.otherwise)
-  return { description: plain(about.description), expected, ...(defaultText !== undefined && { default: defaultText }) }
+const describeField = ({ about, expected }: Field) => {
+  const defaultText =
+    about.default ?? (typeof about.otherwise === "string" ? withoutBackquotes(about.otherwise) : about.otherwise)
+  return {
+    description: withoutBackquotes(about.description),
+    expected,
+    ...(defaultText !== undefined && { default: defaultText })
+  }
 }
 
 const hasLength =
@@ -61,19 +66,19 @@ export type FileForms = Readonly<Record<string, Decoder>>
 /** Returns the schema of an option in a configuration file, or `undefined` if it can only be set in code. */
 const schemaOfField = (field: Field, fileForm?: Decoder): Decoder | undefined => {
   const { kind } = field
-  const about = aboutOf(field)
+  const about = describeField(field)
   switch (kind._tag) {
     case "Text":
       return kind.read === undefined
         ? schemas.text(about)
-        : schemas.trimmed(schemas.annotated(Schema.String.check(checkOf(readText(kind.read))), about))
+        : schemas.trimmed(schemas.annotated(Schema.String.check(toSchemaFilter(readText(kind.read))), about))
     case "Secret": {
       const secret = schemas.annotated(secretText, about)
-      return kind.read === undefined ? secret : secret.check(checkOf(kind.read))
+      return kind.read === undefined ? secret : secret.check(toSchemaFilter(kind.read))
     }
     case "Duration": {
       const duration = schemas.duration(about)
-      return kind.read === undefined ? duration : duration.check(checkOf(kind.read))
+      return kind.read === undefined ? duration : duration.check(toSchemaFilter(kind.read))
     }
     case "Flag":
       return schemas.flag(about)
@@ -98,7 +103,7 @@ const schemaOfField = (field: Field, fileForm?: Decoder): Decoder | undefined =>
       return schemas.annotated(words.length === 0 ? struct : Schema.Union([...words, struct]), about)
     }
     case "Value":
-      return fileForm && schemas.annotated(fileForm.check(checkOf(kind.read)), about)
+      return fileForm && schemas.annotated(fileForm.check(toSchemaFilter(kind.read)), about)
   }
 }
 
@@ -133,7 +138,9 @@ export const schemasOf = <F extends Fields>({ fields }: Struct<F>, fileForms: Fi
 
 /** Returns the schema of an object of options in a file, with its rules. */
 export const schemaOf = <Given>(struct: StructOf<Given>, fileForms?: FileForms): Schema.Decoder<Given> => {
-  const [first, ...others] = struct.rules.map((rule) => Schema.makeFilter((given: object) => rule(given).map(issueOf)))
+  const [first, ...others] = struct.rules.map((rule) =>
+    Schema.makeFilter((given: object) => rule(given).map(toSchemaIssue))
+  )
   const schema = Schema.Struct<Readonly<Record<string, Decoder>>>(schemasOf(struct, fileForms))
   // The schema decodes to the same type as the options in code, but TypeScript can't infer that.
   return (first === undefined

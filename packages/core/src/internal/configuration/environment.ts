@@ -64,7 +64,7 @@ export const scalarOf = (kinds: ReadonlySet<Kind>, text: string): boolean | numb
 }
 
 /** Converts the text of a variable to the type that the schema expects. Other texts remain strings, which the schema refuses. */
-const valueOf = (
+const parseVariable = (
   ast: SchemaAST.AST,
   given: string,
   text = trimText(given)
@@ -80,7 +80,7 @@ const valueOf = (
   const item = itemOf(ast)
   if (item !== undefined && (text.includes(",") || !accepts("text")) && kindsOf(item).has("text")) {
     const parts = text.split(",").map(trimText)
-    return { value: parts.filter((part) => part !== "").map((part) => valueOf(item, part)?.value) }
+    return { value: parts.filter((part) => part !== "").map((part) => parseVariable(item, part)?.value) }
   }
   return { value: given }
 }
@@ -104,7 +104,7 @@ export const readEnvironment = (variables: ReadonlyArray<Variable>): Effect.Effe
     for (const variable of variables) {
       const text = yield* Effect.mapError(readVariable(variable.name), (error) => unreadable(variable.name, error))
       if (text === undefined) continue
-      const read = valueOf(variable.ast, isVerbatim(variable) ? text : trimText(text))
+      const read = parseVariable(variable.ast, isVerbatim(variable) ? text : trimText(text))
       if (read !== undefined) values.push({ variable, value: read.value })
       else
         problems.push({ key: variable.name, value: "not valid JSON", expected: `${expectedOf(variable.ast)}, as JSON` })
@@ -183,5 +183,5 @@ export const warningOf = ({ meant, name }: UnknownVariable): string =>
  * Turns a probably misspelt variable into an extra item for a configuration error, since it may be why an option is
  * missing.
  */
-export const problemOf = ({ meant, name }: UnknownVariable): ReadonlyArray<Problem> =>
+export const misspellingProblem = ({ meant, name }: UnknownVariable): ReadonlyArray<Problem> =>
   meant === undefined ? [] : [{ key: name, value: unknownOption, expected: meant }]

@@ -36,7 +36,7 @@ const sentence = (label: string, value: unknown): ReadonlyArray<string> =>
   value === undefined ? [] : [`${label}: ${typeof value === "string" ? value : JSON.stringify(value)}.`]
 
 /** The description that editors show: the option, the expected value and the default. */
-const aboutOf = (node: Json, ast: SchemaAST.AST): Json => {
+const editorDescription = (node: Json, ast: SchemaAST.AST): Json => {
   const text = descriptionOf(ast)
   const value = defaultOf(ast)
   if (text === "" && value === undefined) return {}
@@ -67,29 +67,29 @@ const simplified = (node: Json): Json => {
 }
 
 /** Adds descriptions and defaults from the annotations to a JSON Schema. */
-const decorated = (given: unknown, ast: SchemaAST.AST): unknown => {
+const withDescriptions = (given: unknown, ast: SchemaAST.AST): unknown => {
   if (!isObject(given)) return given
   const { default: _default, description: _description, ...node } = simplified(given)
   const { anyOf, items, properties } = node
   const below = isObject(properties)
     ? Object.entries(properties).map(([key, value]) => {
         const type = astAt(ast, [key])
-        return [key, type === undefined ? value : decorated(value, type)]
+        return [key, type === undefined ? value : withDescriptions(value, type)]
       })
     : []
   const item = itemOf(ast)
   return {
     ...node,
-    ...aboutOf(node, ast),
-    ...(Array.isArray(anyOf) && { anyOf: anyOf.map((each) => memberOf(each, ast)) }),
+    ...editorDescription(node, ast),
+    ...(Array.isArray(anyOf) && { anyOf: anyOf.map((each) => unionMemberSchema(each, ast)) }),
     ...(isObject(properties) && { properties: Object.fromEntries(below) }),
-    ...(isObject(items) && item !== undefined && { items: decorated(items, item) })
+    ...(isObject(items) && item !== undefined && { items: withDescriptions(items, item) })
   }
 }
 
 /** The schema of a member of a union, without the description of the union. */
-const memberOf = (member: unknown, ast: SchemaAST.AST): unknown => {
-  const result = decorated(member, ast)
+const unionMemberSchema = (member: unknown, ast: SchemaAST.AST): unknown => {
+  const result = withDescriptions(member, ast)
   if (!isObject(result)) return result
   const { default: _default, description: _description, ...rest } = result
   return rest
@@ -137,7 +137,7 @@ export const jsonSchemaOf = (plugins: Plugins): Json => {
     own: entrySchema
   })
   const document = JsonSchema.toDocumentDraft07(Schema.toJsonSchemaDocument(whole, { onExcessProperty: "error" }))
-  const parts = decorated(document.schema, whole.ast)
+  const parts = withDescriptions(document.schema, whole.ast)
   const options = partOf(parts, "options")
   const own = propertiesOf(partOf(parts, "own"))
   const found = propertiesOf(partOf(parts, "entries"))

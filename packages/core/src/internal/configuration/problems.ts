@@ -60,7 +60,7 @@ const valueAt = (value: unknown, path: Path): unknown =>
     value
   )
 
-const messageOf = (issue: SchemaIssue.Issue): string | undefined => {
+const annotatedMessage = (issue: SchemaIssue.Issue): string | undefined => {
   const { annotations } = issue as { readonly annotations?: { readonly message?: unknown } }
   return typeof annotations?.message === "string" ? annotations.message : undefined
 }
@@ -116,7 +116,7 @@ export const problemsOf = (
       case "UnexpectedKey":
         return [unknown(path)]
       default:
-        return [wrong(path, messageOf(at))]
+        return [wrong(path, annotatedMessage(at))]
     }
   }
   const found = new Map<string, Problem>()

@@ -25,17 +25,17 @@ const annotation = (ast: AST, key: string): unknown => {
 }
 
 /** Returns the members of a union, except `undefined`. For any other schema, it returns just that schema. */
-const membersOf = (ast: AST): ReadonlyArray<AST> => {
+const unionMembers = (ast: AST): ReadonlyArray<AST> => {
   const encoded = encodedOf(ast)
   return encoded._tag === "Union"
-    ? encoded.types.flatMap(membersOf).filter((member) => encodedOf(member)._tag !== "Undefined")
+    ? encoded.types.flatMap(unionMembers).filter((member) => encodedOf(member)._tag !== "Undefined")
     : [ast]
 }
 
 /** The options of an object, by their keys in the file. */
 export const fieldsOf = (ast: AST): ReadonlyArray<{ readonly name: string; readonly type: AST }> => {
   const seen = new Map<string, AST>()
-  for (const member of membersOf(ast)) {
+  for (const member of unionMembers(ast)) {
     const encoded = encodedOf(member)
     if (encoded._tag !== "Objects") continue
     for (const { name, type } of encoded.propertySignatures) if (typeof name === "string") seen.set(name, type)
@@ -45,7 +45,7 @@ export const fieldsOf = (ast: AST): ReadonlyArray<{ readonly name: string; reado
 
 /** The schema of a key of an object, or of an item of a list. */
 const childOf = (ast: AST, key: PropertyKey): AST | undefined => {
-  for (const member of membersOf(ast)) {
+  for (const member of unionMembers(ast)) {
     const encoded = encodedOf(member)
     if (encoded._tag === "Objects") {
       const found = encoded.propertySignatures.find(({ name }) => name === key) ?? encoded.indexSignatures[0]
@@ -71,7 +71,7 @@ const kindOfLiteral = (literal: unknown): Kind =>
 
 export const kindsOf = (ast: AST): ReadonlySet<Kind> =>
   new Set(
-    membersOf(ast).map((member): Kind => {
+    unionMembers(ast).map((member): Kind => {
       const encoded = encodedOf(member)
       switch (encoded._tag) {
         case "String":
@@ -95,7 +95,7 @@ export const kindsOf = (ast: AST): ReadonlySet<Kind> =>
 
 /** The schema of the items, if a list is allowed. */
 export const itemOf = (ast: AST): AST | undefined => {
-  const list = membersOf(ast)
+  const list = unionMembers(ast)
     .map(encodedOf)
     .find((member) => member._tag === "Arrays")
   return list === undefined ? undefined : childOf(list, 0)
@@ -133,7 +133,7 @@ export const isSecret = (ast: AST): boolean =>
 export const isInSecret = (ast: AST, path: ReadonlyArray<PropertyKey>): boolean =>
   path.some((_, depth) => {
     const above = astAt(ast, path.slice(0, depth))
-    return above !== undefined && membersOf(above).some(isSecret)
+    return above !== undefined && unionMembers(above).some(isSecret)
   })
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
@@ -142,7 +142,7 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 /** Whether the value may contain a secret, at any depth. */
 export const holdsSecret = (ast: AST, seen = new Set<AST>()): boolean => {
   if (isSecret(ast)) return true
-  return membersOf(ast).some((member) => {
+  return unionMembers(ast).some((member) => {
     const encoded = encodedOf(member)
     if (seen.has(encoded)) return false
     seen.add(encoded)
@@ -194,7 +194,7 @@ export const expectedOf = (ast: AST): string => {
 export const descriptionOf = (ast: AST): string => {
   const own = annotation(ast, "description")
   if (typeof own === "string") return own
-  const [only, ...others] = encodedOf(ast)._tag === "Union" ? membersOf(ast) : []
+  const [only, ...others] = encodedOf(ast)._tag === "Union" ? unionMembers(ast) : []
   return only === undefined || others.length > 0 || only === ast ? "" : descriptionOf(only)
 }
 
@@ -202,7 +202,7 @@ export const descriptionOf = (ast: AST): string => {
 export const defaultOf = (ast: AST): unknown => {
   const own = annotation(ast, defaultAnnotation)
   if (own !== undefined) return own
-  const members = encodedOf(ast)._tag === "Union" ? membersOf(ast).filter((member) => member !== ast) : []
+  const members = encodedOf(ast)._tag === "Union" ? unionMembers(ast).filter((member) => member !== ast) : []
   return members.map(defaultOf).find((value) => value !== undefined)
 }
 

@@ -36,7 +36,7 @@ interface Attempt {
   readonly node?: DiagnosedNode | undefined
 }
 
-const report = (peer: Peer, address: string | undefined, { node, steps }: Attempt): Diagnosis => ({
+const toDiagnosis = (peer: Peer, address: string | undefined, { node, steps }: Attempt): Diagnosis => ({
   peer: PeerModule.format(peer),
   address,
   ok: steps.every((step) => step.ok),
@@ -52,7 +52,9 @@ export const diagnose = (context: DialContext, peer: Peer): Effect.Effect<Diagno
   Effect.gen(function* () {
     const resolved = yield* Effect.exit(addressesOf(context, peer))
     if (Exit.isFailure(resolved)) {
-      return report(peer, undefined, { steps: [brokenBy("resolve", "name_unknown", Cause.squash(resolved.cause))] })
+      return toDiagnosis(peer, undefined, {
+        steps: [brokenBy("resolve", "name_unknown", Cause.squash(resolved.cause))]
+      })
     }
     const steps: Array<DiagnosisStep> = []
     let node: DiagnosedNode | undefined
@@ -64,9 +66,9 @@ export const diagnose = (context: DialContext, peer: Peer): Effect.Effect<Diagno
       node = attempt.node ?? node
       if (!attempt.steps.every((step) => step.ok)) continue
       const lost = (yield* losesLargePackets(context, address)) ? [broken("connect", "large_packets_lost")] : []
-      return report(peer, text, { steps: [...steps.slice(-attempt.steps.length - 1), ...lost], node })
+      return toDiagnosis(peer, text, { steps: [...steps.slice(-attempt.steps.length - 1), ...lost], node })
     }
-    return report(peer, resolved.value.length === 1 ? steps[0]?.detail : undefined, { steps, node })
+    return toDiagnosis(peer, resolved.value.length === 1 ? steps[0]?.detail : undefined, { steps, node })
   })
 
 const addressesOf = ({ resolver, transport }: DialContext, peer: Peer) =>

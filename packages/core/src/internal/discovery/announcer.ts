@@ -7,7 +7,7 @@ import { LookupFailed } from "../../DiscoveryError.ts"
 import { monotonicMillis } from "../../LocalMachine.ts"
 import type { LocalNode } from "../../LocalNode.ts"
 import { withTimeout } from "./poll.ts"
-import { entryOf } from "./registryEntries.ts"
+import { ownEntry } from "./registryEntries.ts"
 import { asDiscoveryError } from "./source.ts"
 
 /** What the lookups need to know about this node's entry in a registry. */
@@ -52,7 +52,7 @@ export const makeAnnouncer = Effect.fnUntraced(function* (
 
   const announce = Effect.gen(function* () {
     isDue.closeUnsafe()
-    const entry = entryOf(self)
+    const entry = ownEntry(self)
     if (entry.addresses.length === 0) return yield* Effect.fail("it has no address that other nodes can connect to")
     hasAttempted = true
     const result = yield* withTimeout(registry.announce(entry), timeout)
@@ -77,7 +77,7 @@ export const makeAnnouncer = Effect.fnUntraced(function* (
   })
 
   yield* Effect.addFinalizer(() =>
-    Effect.suspend(() => (hasAttempted ? registry.withdraw(entryOf(self)) : Effect.void)).pipe(
+    Effect.suspend(() => (hasAttempted ? registry.withdraw(ownEntry(self)) : Effect.void)).pipe(
       Effect.timeout(withdrawTimeout),
       Effect.catchCause(() =>
         Effect.logDebug(`cannot withdraw this node, so it stays listed in ${place} until its lease expires`)
@@ -91,7 +91,7 @@ export const makeAnnouncer = Effect.fnUntraced(function* (
     isFailing: () => warning !== undefined,
     lostAt: () => lostAt,
     onLookup: (isListed) => {
-      const isCurrent = isListed && listedAddresses === entryOf(self).addresses.join(" ")
+      const isCurrent = isListed && listedAddresses === ownEntry(self).addresses.join(" ")
       if (!isCurrent && warning === undefined) isDue.openUnsafe()
     }
   }

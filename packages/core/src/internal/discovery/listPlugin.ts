@@ -14,7 +14,7 @@ import { clip } from "../../unstable/Foreign.ts"
 import { isRecord, kindOf } from "../options/optionValues.ts"
 import { pluginCalls } from "./pluginCalls.ts"
 import { pollLookups } from "./poll.ts"
-import { maxAddresses, maxEntries, peersOf } from "./registryEntries.ts"
+import { maxAddresses, maxEntries, parsePeers } from "./registryEntries.ts"
 import type { ListSettings } from "./registryPluginOptions.ts"
 
 const operations = { names: ["list"], expected: "an object with the function list" }
@@ -22,22 +22,22 @@ const operations = { names: ["list"], expected: "an object with the function lis
 const expectedEntry =
   'expected entries such as { addresses: ["10.0.0.7:4370"] }, with either a node name such as "b@web-2" or no name'
 
-const textOf = (value: unknown): string => (typeof value === "string" ? `"${clip(value, 300)}"` : kindOf(value))
+const describeValue = (value: unknown): string => (typeof value === "string" ? `"${clip(value, 300)}"` : kindOf(value))
 
 /** Returns the peers of an entry, or what is wrong with it. Its other fields may be secret, so they are never quoted. */
 const readEntry = (entry: unknown, protocol: string): ReadonlyArray<Peer> | string => {
-  if (!isRecord(entry)) return `is ${textOf(entry)}`
+  if (!isRecord(entry)) return `is ${describeValue(entry)}`
   const { addresses, name } = entry
-  if (!Array.isArray(addresses)) return `has ${textOf(addresses)} in place of an array of addresses`
+  if (!Array.isArray(addresses)) return `has ${describeValue(addresses)} in place of an array of addresses`
   if (addresses.length === 0) return "has no addresses"
   const complete = addresses
     .slice(0, maxAddresses)
     .map((text: unknown) => (typeof text === "string" && !text.includes("://") ? `${protocol}://${clip(text)}` : text))
-  const peers = peersOf(name, complete)
+  const peers = parsePeers(name, complete)
   if (peers.length > 0) return peers
-  return peersOf(undefined, complete).length > 0
-    ? `has the name ${textOf(name)}`
-    : `has the address ${textOf(addresses[0])}`
+  return parsePeers(undefined, complete).length > 0
+    ? `has the name ${describeValue(name)}`
+    : `has the address ${describeValue(addresses[0])}`
 }
 
 /** Opens the plugin while the stream runs, and polls its list. */

@@ -31,7 +31,7 @@ export interface PluginCalls {
   ) => Effect.Effect<Client, never, Scope.Scope>
 }
 
-const checked = <Client>(client: Client, { expected, names }: Operations): Client => {
+const requireOperations = <Client>(client: Client, { expected, names }: Operations): Client => {
   const absent = names.find((name) => typeof (client as Record<string, unknown> | null)?.[name] !== "function")
   if (absent === undefined) return client
   // If `open` is an async function, its rejection must not end the process.
@@ -62,7 +62,9 @@ export const pluginCalls = (settings: Readonly<Record<string, unknown>>): Plugin
     call,
     open: (open, operations) =>
       Effect.acquireRelease(
-        Effect.orDie(Effect.try({ try: () => checked(open(revealed as never), operations), catch: detailOf })),
+        Effect.orDie(
+          Effect.try({ try: () => requireOperations(open(revealed as never), operations), catch: detailOf })
+        ),
         (client) => call(() => client.close?.()).pipe(Effect.timeout(closeTimeout), Effect.ignoreCause)
       )
   }

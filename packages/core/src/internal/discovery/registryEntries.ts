@@ -14,7 +14,7 @@ export const maxAddresses = 8
 const maxLength = 256
 
 /** Builds this node's registry entry from its current addresses, which can change if the listener is reopened. */
-export const entryOf = ({ addresses, cluster, instance, name }: LocalNode): OwnEntry => ({
+export const ownEntry = ({ addresses, cluster, instance, name }: LocalNode): OwnEntry => ({
   cluster,
   instance,
   name,
@@ -27,7 +27,7 @@ const isText = (value: unknown): value is string => typeof value === "string" &&
  * Converts an entry's name and addresses to peers. It skips addresses that can't be dialled, which a later release may
  * have written in a new format.
  */
-export const peersOf = (name: unknown, addresses: unknown): ReadonlyArray<Peer> => {
+export const parsePeers = (name: unknown, addresses: unknown): ReadonlyArray<Peer> => {
   const node = isText(name) ? Result.getOrUndefined(NodeName.parse(name)) : undefined
   if ((name !== undefined && name !== null && node === undefined) || !Array.isArray(addresses)) return []
   return addresses.slice(0, maxAddresses).flatMap((text: unknown) => {
@@ -41,6 +41,6 @@ export const peersByInstance = (entries: ReadonlyArray<unknown>): Map<string, Re
   new Map(
     Array.from(entries, (entry) => {
       const { addresses, instance, name } = (entry ?? {}) as Partial<Record<keyof RegistryEntry, unknown>>
-      return isText(instance) ? [instance, peersOf(name, addresses)] : ["an entry without a valid instance", []]
+      return isText(instance) ? [instance, parsePeers(name, addresses)] : ["an entry without a valid instance", []]
     })
   )

@@ -65,7 +65,7 @@ const numberAt = (record: Readonly<Record<string, unknown>>, key: string): numbe
 const listAt = (record: Readonly<Record<string, unknown>>, key: string): ReadonlyArray<unknown> =>
   Array.isArray(record[key]) ? record[key] : []
 
-const failureOf = (value: unknown): PeerFailure | undefined => {
+const decodeFailure = (value: unknown): PeerFailure | undefined => {
   if (!isReadonlyObject(value)) return undefined
   const [address] = addressOf(value["address"])
   return {
@@ -77,11 +77,11 @@ const failureOf = (value: unknown): PeerFailure | undefined => {
   }
 }
 
-const peerOf = (value: unknown): ReadonlyArray<PeerStatus> => {
+const decodePeer = (value: unknown): ReadonlyArray<PeerStatus> => {
   if (!isReadonlyObject(value) || !states.has(value["state"])) return []
   const [name, failure, nextTryAt, heldBecause] = [
     textAt(value, "name"),
-    failureOf(value["failure"]),
+    decodeFailure(value["failure"]),
     numberAt(value, "nextTryAt"),
     textAt(value, "heldBecause")
   ]
@@ -99,7 +99,7 @@ const peerOf = (value: unknown): ReadonlyArray<PeerStatus> => {
   ]
 }
 
-const linkOf = (value: unknown): ReadonlyArray<LinkStatus> => {
+const decodeLink = (value: unknown): ReadonlyArray<LinkStatus> => {
   if (!isReadonlyObject(value) || typeof value["name"] !== "string") return []
   const waiting = isReadonlyObject(value["waiting"]) ? value["waiting"] : {}
   const rtt = numberAt(value, "rtt")
@@ -119,9 +119,9 @@ export const decodeReport = (text: string): Peers | undefined => {
     const value: unknown = JSON.parse(text)
     if (!isReadonlyObject(value) || !Array.isArray(value["peers"])) return undefined
     return {
-      peers: value["peers"].flatMap(peerOf),
+      peers: value["peers"].flatMap(decodePeer),
       omitted: numberAt(value, "omitted") ?? 0,
-      links: listAt(value, "links").flatMap(linkOf)
+      links: listAt(value, "links").flatMap(decodeLink)
     }
   } catch {
     return undefined

@@ -44,7 +44,7 @@ export const refuseLastRun = (
  * Converts the result of `lastRun` to milliseconds. An invalid value is an error, and must not be taken for "never
  * ran".
  */
-const millisOf = (last: LastRun): Effect.Effect<number | undefined, OptionInvalid> => {
+const lastRunToMillis = (last: LastRun): Effect.Effect<number | undefined, OptionInvalid> => {
   if (last === undefined || last === null) return Effect.succeed(undefined)
   const millis = typeof last === "number" ? last : (last as Partial<Date>).getTime?.()
   return Number.isNaN(new Date(millis ?? NaN).getTime())
@@ -60,5 +60,5 @@ export const readLastRun = <E, R>(
 ): Effect.Effect<number | undefined, E | OptionInvalid, R> => {
   const text = `${memory.source} of the schedule ${name} has not returned a time within ${timeout / 1_000} s, so no run can start; calling it again`
   const orElse = () => Effect.andThen(logSafely("Warn", text), readLastRun(name, memory, 2 * timeout))
-  return Effect.timeoutOrElse(Effect.flatMap(memory.lastRun, millisOf), { duration: timeout, orElse })
+  return Effect.timeoutOrElse(Effect.flatMap(memory.lastRun, lastRunToMillis), { duration: timeout, orElse })
 }

@@ -71,7 +71,7 @@ export const makeAcceptor = (engine: Engine): ((listener: Listener) => Effect.Ef
         if (evicted !== undefined) evict(engine, evicted)
         const [oldest = entry] = unauthenticated
         timer.set(oldest.timeoutAt)
-        const served = serve(engine, entry, () => unauthenticated.delete(entry))
+        const served = runIncoming(engine, entry, () => unauthenticated.delete(entry))
         entry.fiber = fork(
           Effect.ensuring(
             served,
@@ -102,9 +102,9 @@ const timeOut = (engine: Engine, entry: Handshaking): void => {
   abort(engine, entry)
 }
 
-const serve = (engine: Engine, entry: Handshaking, onEnd: () => void): Effect.Effect<void> => {
+const runIncoming = (engine: Engine, entry: Handshaking, onEnd: () => void): Effect.Effect<void> => {
   const { link } = entry
-  return handshakeOf(engine, entry).pipe(
+  return answerHandshake(engine, entry).pipe(
     Effect.onInterrupt(() => Effect.sync(() => engine.dropLink(link))),
     Effect.exit,
     Effect.flatMap((exit) => {
@@ -118,7 +118,7 @@ const serve = (engine: Engine, entry: Handshaking, onEnd: () => void): Effect.Ef
   )
 }
 
-const handshakeOf = (engine: Engine, entry: Handshaking): Effect.Effect<Handshake, TransportError> => {
+const answerHandshake = (engine: Engine, entry: Handshaking): Effect.Effect<Handshake, TransportError> => {
   const { link } = entry
   return respond({
     connection: link.connection,

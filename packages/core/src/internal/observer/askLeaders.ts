@@ -6,7 +6,7 @@ import type { ScheduleQuery, Schedules } from "../../Observer.ts"
 import type { Peer } from "../../Peer.ts"
 import { capabilities } from "../../protocol/wire/identity.ts"
 import { decodeSchedules, schedulesQuestion } from "../events/scheduleReports.ts"
-import { type Inquiry, peersOf } from "./askNode.ts"
+import { type Inquiry, waysToReach } from "./askNode.ts"
 import { readJobs } from "./participants.ts"
 
 /** The maximum number of leaders that are asked at the same time. */
@@ -24,7 +24,7 @@ export const askLeaders = Effect.fnUntraced(function* (
   const answers = yield* Effect.forEach(
     members.filter(({ name }) => names.has(name)),
     (member) =>
-      Effect.firstSuccessOf(peersOf(member, reached).map((peer) => ask(peer, inquiry))).pipe(
+      Effect.firstSuccessOf(waysToReach(member, reached).map((peer) => ask(peer, inquiry))).pipe(
         Effect.result,
         Effect.map((answer) => ({ leader: member.name, answer }))
       ),

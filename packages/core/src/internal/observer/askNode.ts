@@ -32,7 +32,7 @@ export const peersInquiry: Inquiry<Peers> = { capability: capabilities.reports, 
  * Returns the addresses at which to try a member, as peers: the one that has worked before, or else those it
  * advertises.
  */
-export const peersOf = ({ addresses, name }: Member, reached?: ReadonlyMap<string, Peer>): ReadonlyArray<Peer> => {
+export const waysToReach = ({ addresses, name }: Member, reached?: ReadonlyMap<string, Peer>): ReadonlyArray<Peer> => {
   const known = reached?.get(name)
   if (known !== undefined) return [known]
   return addresses.length > 0 ? addresses.map((address) => ({ name, address })) : [{ name }]
@@ -49,7 +49,7 @@ export const askNode = <A>(
   return Effect.gen(function* () {
     const link = yield* dialNode(context, peer, subject, attempt)
     if ((link.node.capabilities & capability) === 0n) return yield* notConnected(subject, "capability_missing")
-    const text = yield* Effect.timeoutOrElse(answer(link, subject, question), {
+    const text = yield* Effect.timeoutOrElse(requestReport(link, subject, question), {
       duration: answerTimeout,
       orElse: () => Effect.fail(failed(subject, Reason.sentence("hangs", `no response within ${answerTimeout} ms`)))
     })
@@ -57,7 +57,7 @@ export const askNode = <A>(
   }).pipe(Effect.scoped)
 }
 
-const answer = Effect.fnUntraced(function* ({ connection, rest }: NodeLink, subject: string, question: string) {
+const requestReport = Effect.fnUntraced(function* ({ connection, rest }: NodeLink, subject: string, question: string) {
   connection.limitFrames(maxLinkFrame)
   const ended = (error: { readonly reason: { readonly message: string } }) =>
     failed(subject, `the link closed: ${error.reason.message}`)

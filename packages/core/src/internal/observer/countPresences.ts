@@ -9,7 +9,7 @@ import { maxKeyLength } from "../../protocol/presence/entries.ts"
 import { announcedSession, metadataKeyOf } from "../../protocol/presence/names.ts"
 import { capabilities } from "../../protocol/wire/identity.ts"
 import { type Counts, decodeCounts, type Question } from "../events/presenceReports.ts"
-import { type Inquiry, peersOf } from "./askNode.ts"
+import { type Inquiry, waysToReach } from "./askNode.ts"
 import { participantsByName } from "./participants.ts"
 
 /** How many nodes are asked at most when counting presences, and after how many failed requests the counting stops. */
@@ -35,7 +35,7 @@ export const countPresences = Effect.fnUntraced(function* (
   const query = Effect.fnUntraced(function* (member: Member) {
     const { name } = member
     const answer = yield* Effect.result(
-      Effect.firstSuccessOf(peersOf(member, reached).map((peer) => ask(peer, inquiry)))
+      Effect.firstSuccessOf(waysToReach(member, reached).map((peer) => ask(peer, inquiry)))
     )
     queried.set(
       name,
