@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { ByteWriter, concat, toHex, utf8 } from "../../../src/protocol/wire/bytes.ts"
-import { decodeIdentity, encodeIdentity, type Identity, identityField } from "../../../src/protocol/wire/identity.ts"
+import { decodeIdentity, encodeIdentity, type Identity, recordFields } from "../../../src/protocol/wire/identity.ts"
 import { alice } from "../handshake/handshakePair.ts"
 import { property, type Random } from "../random.ts"
 
@@ -94,28 +94,28 @@ describe("the record of an identity", () => {
 
   const address = (text: string) => concat(Uint8Array.of(text.length), utf8(text))
   const malformed: ReadonlyArray<readonly [what: string, type: number, value: Uint8Array]> = [
-    ["a name of 256 bytes", identityField.name, utf8("n".repeat(256))],
-    ["a name with a blank", identityField.name, utf8("a b@h")],
-    ["a name that is not ASCII", identityField.name, utf8("ä@h")],
-    ["an instance of 15 bytes", identityField.instance, new Uint8Array(15)],
-    ["an instance of 17 bytes", identityField.instance, new Uint8Array(17)],
-    ["a generation of 7 bytes", identityField.generation, new Uint8Array(7)],
-    ["a generation of 9 bytes", identityField.generation, new Uint8Array(9)],
-    ["a generation of 2^53", identityField.generation, u64(2n ** 53n)],
-    ["an attempt of 3 bytes", identityField.attempt, new Uint8Array(3)],
-    ["an attempt of 5 bytes", identityField.attempt, new Uint8Array(5)],
-    ["a cluster of 65 bytes", identityField.cluster, utf8("c".repeat(65))],
-    ["a cluster that is not UTF-8", identityField.cluster, Uint8Array.of(0xff)],
-    ["a dialed name of 256 bytes", identityField.dialed, utf8("n".repeat(256))],
-    ["capabilities of 4 bytes", identityField.capabilities, new Uint8Array(4)],
-    ["9 addresses", identityField.addresses, concat(...Array.from({ length: 9 }, () => address("tcp://h:1")))],
-    ["an empty address", identityField.addresses, Uint8Array.of(0)],
-    ["an address that is cut", identityField.addresses, address("tcp://h:1").subarray(0, 9)],
-    ["an address that is not ASCII", identityField.addresses, concat(Uint8Array.of(1), Uint8Array.of(0x80))],
-    ["a version of 65 bytes", identityField.appVersion, utf8("v".repeat(65))],
-    ["a version that is not UTF-8", identityField.appVersion, Uint8Array.of(0xc3)],
-    ["required capabilities of 9 bytes", identityField.required, new Uint8Array(9)],
-    ["a known generation of 2^53", identityField.knownGeneration, u64(2n ** 53n)]
+    ["a name of 256 bytes", recordFields.name[0], utf8("n".repeat(256))],
+    ["a name with a blank", recordFields.name[0], utf8("a b@h")],
+    ["a name that is not ASCII", recordFields.name[0], utf8("ä@h")],
+    ["an instance of 15 bytes", recordFields.instance[0], new Uint8Array(15)],
+    ["an instance of 17 bytes", recordFields.instance[0], new Uint8Array(17)],
+    ["a generation of 7 bytes", recordFields.generation[0], new Uint8Array(7)],
+    ["a generation of 9 bytes", recordFields.generation[0], new Uint8Array(9)],
+    ["a generation of 2^53", recordFields.generation[0], u64(2n ** 53n)],
+    ["an attempt of 3 bytes", recordFields.attempt[0], new Uint8Array(3)],
+    ["an attempt of 5 bytes", recordFields.attempt[0], new Uint8Array(5)],
+    ["a cluster of 65 bytes", recordFields.cluster[0], utf8("c".repeat(65))],
+    ["a cluster that is not UTF-8", recordFields.cluster[0], Uint8Array.of(0xff)],
+    ["a dialed name of 256 bytes", recordFields.dialed[0], utf8("n".repeat(256))],
+    ["capabilities of 4 bytes", recordFields.capabilities[0], new Uint8Array(4)],
+    ["9 addresses", recordFields.addresses[0], concat(...Array.from({ length: 9 }, () => address("tcp://h:1")))],
+    ["an empty address", recordFields.addresses[0], Uint8Array.of(0)],
+    ["an address that is cut", recordFields.addresses[0], address("tcp://h:1").subarray(0, 9)],
+    ["an address that is not ASCII", recordFields.addresses[0], concat(Uint8Array.of(1), Uint8Array.of(0x80))],
+    ["a version of 65 bytes", recordFields.appVersion[0], utf8("v".repeat(65))],
+    ["a version that is not UTF-8", recordFields.appVersion[0], Uint8Array.of(0xc3)],
+    ["required capabilities of 9 bytes", recordFields.required[0], new Uint8Array(9)],
+    ["a known generation of 2^53", recordFields.knownGeneration[0], u64(2n ** 53n)]
   ]
 
   it.for(malformed)("is malformed with %s", ([, type, value]) => {
@@ -123,12 +123,12 @@ describe("the record of an identity", () => {
   })
 
   it("may have values of the maximum lengths", () => {
-    assert.isTrue(decodeIdentity(replaced(identityField.name, utf8("n".repeat(255)))).ok)
-    assert.isTrue(decodeIdentity(replaced(identityField.cluster, utf8("c".repeat(64)))).ok)
-    assert.isTrue(decodeIdentity(replaced(identityField.appVersion, utf8("v".repeat(64)))).ok)
-    assert.isTrue(decodeIdentity(replaced(identityField.generation, u64(2n ** 53n - 1n))).ok)
+    assert.isTrue(decodeIdentity(replaced(recordFields.name[0], utf8("n".repeat(255)))).ok)
+    assert.isTrue(decodeIdentity(replaced(recordFields.cluster[0], utf8("c".repeat(64)))).ok)
+    assert.isTrue(decodeIdentity(replaced(recordFields.appVersion[0], utf8("v".repeat(64)))).ok)
+    assert.isTrue(decodeIdentity(replaced(recordFields.generation[0], u64(2n ** 53n - 1n))).ok)
     const eight = concat(...Array.from({ length: 8 }, () => address("x".repeat(255))))
-    assert.isTrue(decodeIdentity(replaced(identityField.addresses, eight)).ok)
+    assert.isTrue(decodeIdentity(replaced(recordFields.addresses[0], eight)).ok)
   })
 
   it("is malformed if it is cut, unless complete fields remain", () => {
