@@ -1,7 +1,7 @@
 import { createServer, type ServerResponse } from "node:http"
 import type { AddressInfo } from "node:net"
 import { readPage } from "../src/internal/page.ts"
-import type { Links, Node, Presences, Update } from "../src/internal/update.ts"
+import type { Breakdown, Figures, Links, Node, Presences, Update } from "../src/internal/update.ts"
 
 /** The links of every node. */
 const links: Links = {
@@ -29,13 +29,16 @@ const presences: Presences = {
   }
 }
 
+const breakdown: Breakdown = { calls: [], topics: [], names: [] }
+
 /** Serves the page with updates from a test instead of a cluster. */
 export class Feed {
   readonly #server = createServer((request, response) => {
-    if (/^\/(links\?node|presences\?name)=/.test(request.url ?? "")) {
+    if (/^\/(links|presences)\?/.test(request.url ?? "")) {
       response.writeHead(200, { "content-type": "application/json" })
       return void response.end(JSON.stringify(request.url?.startsWith("/links") ? links : presences))
     }
+    if (request.url?.startsWith("/activity")) return void response.end(JSON.stringify(breakdown))
     if (request.url !== "/events") {
       response.writeHead(200, readPage().headers)
       return void response.end(readPage().html)
@@ -77,11 +80,27 @@ export const node = (index: number, more: Partial<Node> = {}): Node => ({
   startedAt: Date.now() - 60_000,
   addresses: [`tls://10.0.0.${index}:4370`],
   metadata: { role: "web" },
+  appKeys: ["role"],
   version: "2.4.0",
   ...more
 })
 
 export const nameOf = (index: number): string => `web-${index}@10.0.0.${index}`
+
+/** The figures of a cluster with `size` nodes. `busyOf` returns the load of a node by its index. */
+export const figures = (size: number, busyOf: (index: number) => number, at = Date.now()): Figures => ({
+  at,
+  span: 30_000,
+  isFlawless: true,
+  loads: Array.from({ length: size }, (_, index) => {
+    const busy = busyOf(index + 1)
+    return { name: nameOf(index + 1), busy, latest: busy, memory: 100 * 1_048_576, calls: 12, failed: 0 }
+  }),
+  older: [],
+  calls: [],
+  topics: [],
+  troubles: []
+})
 
 /** A healthy cluster with `size` nodes. */
 export const healthy = (size: number): Update => {
@@ -93,7 +112,11 @@ export const healthy = (size: number): Update => {
     nodes: Object.fromEntries(indexes.map((index) => [nameOf(index), node(index)])),
     views: Object.fromEntries(indexes.map((index) => [nameOf(index), { differs: {} }])),
     absent: {},
-    jobs: { report: { leaders: [nameOf(1), nameOf(2)], waiting: 0 }, bills: { leaders: [], waiting: 2 } },
-    happened: []
+    jobs: {
+      report: { leaders: [nameOf(1), nameOf(2)], waiting: 0, candidates: [] },
+      bills: { leaders: [], waiting: 2, candidates: [nameOf(1), nameOf(2)] }
+    },
+    happened: [],
+    figures: figures(size, (index) => index / 200)
   }
 }

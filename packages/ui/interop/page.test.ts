@@ -1,8 +1,8 @@
-import axe from "axe-core"
-import type { Browser, BrowserContextOptions, Page } from "playwright-core"
+/** The page with updates from the test, for the states that real nodes would take too long to reach. */
+import type { Browser } from "playwright-core"
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest"
-import { launch, shoot } from "./browser.ts"
-import { Feed, healthy, nameOf, node } from "./feed.ts"
+import { choose, expectUsable, launch, lookUp, open, read, says, titled, usePhone } from "./browser.ts"
+import { Feed, figures, healthy, nameOf, node } from "./feed.ts"
 
 let browser: Browser
 let feed: Feed
@@ -16,122 +16,120 @@ beforeEach(async () => {
 })
 afterEach(() => feed.close())
 
-/** Opens the page. An error in it, or a request to another server, fails the test. */
-const open = async (options: BrowserContextOptions = {}): Promise<Page> => {
-  const page = await (await browser.newContext({ viewport: { width: 1280, height: 900 }, ...options })).newPage()
-  const wrong: Array<string> = []
-  const { origin } = new URL(feed.url)
-  page.on("pageerror", (error) => wrong.push(error.message))
-  page.on("request", (request) => {
-    if (!request.url().startsWith(origin) && !request.url().startsWith("data:")) wrong.push(request.url())
-  })
-  page.on("close", () => expect(wrong).toEqual([]))
-  await page.goto(feed.url)
+const openWith = async (size: number) => {
+  feed.send(healthy(size))
+  const page = await open(browser, feed.url)
+  await titled(page, `All ${size} nodes are up and see each other`)
   return page
 }
 
-const titled = (page: Page, title: string) => expect.poll(() => page.title(), { timeout: 20_000 }).toBe(title)
-
-const sizes = [3, 10, 30, 100]
-const devices = [
-  { colorScheme: "light", viewport: { width: 1280, height: 900 } },
-  { colorScheme: "dark", viewport: { width: 390, height: 844 } }
-] as const
+const names = "#nodes button.name"
 
 describe("the page", () => {
-  it.each(sizes.flatMap((size) => devices.map((device) => ({ size, ...device }))))(
-    "fits $size nodes in $viewport.width pixels, $colorScheme, and is accessible",
-    async ({ size, ...device }) => {
-      feed.send(healthy(size))
-      const page = await open({ ...device, bypassCSP: true })
-      await titled(page, `All ${size} nodes are up and see each other`)
-      const gone = nameOf(2)
-      const absent = { was: "down", since: Date.now(), why: "it stopped.", sources: ["dns"], addresses: [] } as const
-      const doubt = { [nameOf(1)]: { differs: { [nameOf(3)]: "suspect" } } } as const
-      feed.send({
-        at: Date.now(),
-        nodes: { [gone]: null },
-        views: { [gone]: null, ...doubt },
-        absent: { [gone]: absent }
-      })
-      await titled(page, `✕ ${size - 1} of ${size} nodes are up; web-2 is down`)
-      await page.locator("#rows button", { hasText: nameOf(3) }).click()
-      await expect
-        .poll(() => page.locator("#links").innerText())
-        .toBe("The slowest of 9 links\nTo\tRound trip\tWaiting\nweb-1\t1.2 s\t2.9 MiB\nweb-3\t12 ms\t0 B")
-      await page.locator("#presence").waitFor()
-      await shoot(page, `scripted-${size}-${device.colorScheme}`, true)
-      expect(await page.evaluate("document.documentElement.scrollWidth")).toBeLessThanOrEqual(device.viewport.width)
-      await page.addScriptTag({ content: axe.source })
-      expect(await page.evaluate("axe.run().then(({ violations }) => violations.map(({ id }) => id))")).toEqual([])
-      await page.close()
-    }
-  )
+  it("shows the problems and the busiest of 100 nodes, on a desktop and on a phone", async () => {
+    const page = await openWith(100)
+    await says(page, "#summary", /^All run 2\.4\.0\. No calls are failing, and no messages are being dropped\.$/)
+    const gone = nameOf(2)
+    const absent = { was: "down", since: Date.now(), why: "it stopped.", sources: ["dns"], addresses: [] } as const
+    const differs = { [nameOf(3)]: "suspect", [nameOf(4)]: "unseen" } as const
+    const views = { [gone]: null, [nameOf(1)]: { differs } }
+    feed.send({ at: Date.now(), nodes: { [gone]: null }, views, absent: { [gone]: absent } })
+    await titled(page, "✕ 99 of 100 nodes are up; web-2 is down")
+    expect(await read(page, names)).toBe("web-4\nweb-2\nweb-3\nweb-100\nweb-99")
+    expect(await page.locator("#versions tbody .tile").count()).toBe(99)
+    expect(await page.locator("#map, #matrix").count()).toBe(2)
+    await choose(page, "#nodes", "web-3")
+    await says(page, "#detail tr", /^Slowest links\|Round trip\|Waiting\nweb-1\|1\.2 s\|2\.9 MiB\nweb-3\|12 ms\|0$/)
+    await expectUsable(page)
+    await usePhone(page)
+    await expectUsable(page)
 
-  it("can be used by keyboard: Tab focuses a node, arrows move on, Enter opens its details, Escape returns", async () => {
-    feed.send(healthy(3))
-    const page = await open()
-    await titled(page, "All 3 nodes are up and see each other")
-    const focused = () => page.evaluate("document.activeElement.dataset.node ?? document.activeElement.id")
-    await page.keyboard.press("Tab")
-    expect(await focused()).toBe(nameOf(1))
-    await page.keyboard.press("ArrowRight")
-    expect(await focused()).toBe(nameOf(2))
-    await page.keyboard.press("Enter")
-    expect(await focused()).toBe("detail-name")
-    expect(await page.locator("#detail").innerText()).toContain("Seen by 2 of 2 other nodes, and sees 2 of 2.")
     await page.keyboard.press("Escape")
-    expect(await focused()).toBe(nameOf(2))
-    expect(await page.locator("#detail").isHidden()).toBe(true)
-    await page.close()
+    await page.getByRole("button", { name: "Show all 100" }).click()
+    await says(page, names, /^(web-\d+\n){99}web-1$/)
+    await page.getByRole("searchbox", { name: "Filter" }).fill("WEB-10")
+    await says(page, names, /^web-10\nweb-100$/)
   })
 
-  it("shows markup in names and metadata as text", async () => {
-    const name = `<img/src=x/onerror=document.title='taken'>@10.0.0.9`
-    const markup = `"><img src=x onerror="document.title='taken'">`
-    feed.send(healthy(2))
+  it("keeps the order of the rows, the focus and a selection while the figures change", async () => {
+    const page = await openWith(13)
+    const first = page.locator(names).first()
+    await first.focus()
+    await first.selectText()
+    const selected = await page.evaluate("String(getSelection())")
+    const reverse = (at: number) => feed.send({ at, figures: figures(13, (index) => 0.5 - index / 100, at) })
+    reverse(Date.now() + 60_000)
+    await says(page, "#nodes tbody tr", /^web-13\|2\.4\.0\|37%/)
+    expect(await page.evaluate("[document.activeElement.textContent, String(getSelection())]")).toEqual([
+      "web-13",
+      selected
+    ])
+    expect(selected).toBe("web-13")
+    await first.blur()
+    reverse(Date.now() + 62_000)
+    await says(page, "#nodes tbody tr", /^web-1leads report\|2\.4\.0\|49%/)
+  })
+
+  it("shows markup in every text from a node as text", async () => {
+    const markup = `"><img src=x onerror="document.title='taken'">\u202e`
+    const [name, key] = [`${markup}@10.0.0.9`, `call.${markup}`]
+    const page = await openWith(3)
+    const words = [{ key }, " is failing on ", { name }, { text: markup }]
+    const trouble = {
+      kind: "failing",
+      name: key,
+      since: 0,
+      nodes: [],
+      headline: words,
+      detail: words,
+      fix: ""
+    } as const
     feed.send({
       at: Date.now(),
-      nodes: { [name]: node(9, { version: markup, metadata: { role: markup } }) },
-      views: { [name]: { differs: {} } }
+      cluster: markup,
+      nodes: { [name]: node(9, { version: markup, addresses: [markup], metadata: { role: markup } }) },
+      views: { [name]: { differs: {} } },
+      processes: { [name]: { hostname: markup, pid: 7, script: markup, runtime: markup, label: markup } },
+      jobs: { [markup]: { leaders: [name], waiting: 0, candidates: [] } },
+      happened: [{ id: 1, at: 0, kind: "leader", nodes: [name], job: markup, from: name, by: 0 }],
+      figures: {
+        ...figures(3, () => 0),
+        calls: [{ name: key, nodes: 1 }],
+        topics: [{ name: `topics.${markup}`, nodes: 1 }],
+        troubles: [trouble]
+      }
     })
-    const page = await open()
-    await titled(page, "All 3 nodes are up and see each other")
-    await page.locator("#rows button", { hasText: "<img" }).click()
-    expect(await page.locator("#detail").innerText()).toContain(markup)
+    const shown = `${markup.slice(0, -1)}\\u202e`
+    await titled(page, `◆ ${shown} is failing on ${shown}`)
+    await choose(page, "#nodes", shown)
+    await says(page, "#detail", `role=${shown}`)
     expect(await page.locator("img").count()).toBe(0)
-    await page.close()
+    expect(await read(page, "#page")).not.toContain("\u202e")
+    await usePhone(page)
+    expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390)
   })
 
   it("shows unknown entries as unknown, and marks a job without a leader or with two", async () => {
-    feed.send(healthy(3))
-    const page = await open()
-    await titled(page, "All 3 nodes are up and see each other")
-    const says = (part: string, text: string) =>
-      expect.poll(() => page.locator(part).innerText(), { timeout: 20_000 }).toBe(text)
-    await page.getByRole("searchbox").fill("ann")
-    await page.keyboard.press("Enter")
-    await says("#found", "“ann” is on web-1, and may be on web-2.")
-    await says("#presences", "online\t3\t1,234 on 2 members\nrooms\t1\tunknown")
-    await says("#counts", "web-1\t1,234\nweb-2\tunknown\nweb-3\t0")
-    await says("#leaders", "bills\tnone\t2\nreport\tweb-1 and web-2 at the same time\t0")
+    const page = await openWith(3)
+    await lookUp(page, "ann")
+    await says(page, "#found p", /^In online, “ann” is on web-1, and may be on web-2\.$/m)
+    await says(page, "#presence tbody tr", /^online\|3\|1,234 on 2 nodes\nrooms\|1\|unknown$/)
+    await choose(page, "#presence", "online")
+    await says(page, "#detail tbody tr", /^web-1\|1,234\nweb-2\|unknown\nweb-3\|0$/)
+    await says(page, "#jobs tbody tr", /^report\|web-1 and web-2 at the same time\|2\nbills\|none\|2$/)
     feed.close()
-    await says("#counts-source", "These counts are out of date, because the server is not responding.")
-    await page.close()
+    await says(page, "#presence", "These counts are out of date, because the server is not responding.")
   })
 
   it("turns grey with the time of the last update when the server ends, and continues when it is back", async () => {
-    feed.send(healthy(3))
-    const page = await open()
-    await titled(page, "All 3 nodes are up and see each other")
+    const page = await openWith(3)
     const port = Number(new URL(feed.url).port)
     feed.close()
     await titled(page, "? No updates")
-    expect(await page.locator("#lost").innerText()).toMatch(/^No updates have arrived since \d\d:\d\d:\d\d\./)
+    await says(page, "#lost", /^No updates have arrived since \d\d:\d\d:\d\d\./)
     feed = await Feed.start(port)
     feed.send(healthy(4))
     await titled(page, "All 4 nodes are up and see each other")
     expect(await page.locator("#lost").isHidden()).toBe(true)
-    await page.close()
   })
 })

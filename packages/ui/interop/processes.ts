@@ -29,9 +29,20 @@ export interface NodeOptions {
   readonly job?: string
   /** A schedule for which it is a candidate. */
   readonly schedule?: string
+  /** The address of the `@gc/node` that it runs. Default: the one in this repository. */
+  readonly library: string
+  /** Whether gc generates its name. */
+  readonly isUnnamed?: boolean
+  readonly metadata?: Readonly<Record<string, string>>
+  /** The procedures that it serves and keeps calling. */
+  readonly serves?: Readonly<Record<string, "answers" | "throws">>
+  /** A set of topics in which it overfills a subscription of its own. */
+  readonly floods?: string
 }
 
 const cookie = `hex:${"5a".repeat(32)}`
+
+const library = new URL("../../node/src/index.ts", import.meta.url).href
 
 /** Nodes on this machine, each in its own process, and the page that shows them. */
 export class Processes {
@@ -68,8 +79,8 @@ export class Processes {
   /** Starts a node. It lists all nodes by default. */
   start(name: string, options: Partial<NodeOptions> = {}): void {
     const port = this.ports.get(name) ?? 0
-    const given = { name, port, cookie, version: "2.4.0", peers: [...this.ports.values()], ...options }
-    const program = node(new URL("./node.ts", import.meta.url), JSON.stringify(given))
+    const given = { name, port, cookie, library, version: "2.4.0", peers: [...this.ports.values()], ...options }
+    const program = node(new URL("./node.mjs", import.meta.url), JSON.stringify(given))
     this.running.set(name, new Child(program, { name }))
   }
 

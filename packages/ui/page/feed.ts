@@ -10,8 +10,6 @@ const delays = { first: 500, last: 10_000 }
 /** The callbacks of the feed. */
 export interface Listener {
   readonly take: (update: Update) => void
-  /** Called after each update: the connection works. */
-  readonly live: () => void
   /** Called when the connection is lost. */
   readonly lost: (why: string) => void
 }
@@ -33,7 +31,7 @@ const readEvents = async (body: ReadableStream<Uint8Array>, onData: () => void, 
 const sleep = (length: number) => new Promise((resolve) => setTimeout(resolve, length))
 
 /** Receives updates for as long as the page is open. Ends if the token is refused. */
-export const follow = async (token: string, { live, lost, take }: Listener): Promise<void> => {
+export const follow = async (token: string, { lost, take }: Listener): Promise<void> => {
   let receivedAt = 0
   let delay = delays.first
   for (;;) {
@@ -53,7 +51,6 @@ export const follow = async (token: string, { live, lost, take }: Listener): Pro
       if (!answer.ok || answer.body === null) throw new Error(await answer.text())
       await readEvents(answer.body, onData, (data) => {
         take(JSON.parse(data) as Update)
-        live()
         delay = delays.first
       })
     } catch {

@@ -1,6 +1,7 @@
 import type { Absent, Difference } from "../src/internal/update.ts"
 import type { Known } from "./known.ts"
-import { byName, count, cut, list, type Part } from "./words.ts"
+import { troubleOf, troubleProblems } from "./troubles.ts"
+import { asSentence, byName, count, list, type Part } from "./words.ts"
 
 /** A problem of the cluster, with its cause and remedy. */
 export interface Problem {
@@ -11,8 +12,16 @@ export interface Problem {
   /** The nodes between which the cause shows; it stands before `why`. */
   readonly when?: ReadonlyArray<Part>
   readonly why?: string
-  readonly remedy?: string
+  readonly remedy?: ReadonlyArray<Part>
+  readonly since?: number
   readonly absent?: Absent
+}
+
+/** The members that run one version of the app, and their latest start. The version is empty if they have none. */
+interface Version {
+  readonly version: string
+  readonly names: ReadonlyArray<string>
+  readonly startedAt: number
 }
 
 /** Two nodes of which at least one does not see the other. */
@@ -30,6 +39,8 @@ export interface Judgement {
   readonly level: Level
   /** The state in one sentence. */
   readonly verdict: ReadonlyArray<Part>
+  /** Which nodes are up and see each other, if the verdict is about something else. */
+  readonly aside: ReadonlyArray<Part>
   readonly problems: ReadonlyArray<Problem>
   /** The members. */
   readonly names: ReadonlyArray<string>
@@ -43,10 +54,8 @@ export interface Judgement {
   readonly unseenBy: ReadonlyMap<string, number>
   /** For each node, the number of nodes that wait for a reply from it. */
   readonly silent: ReadonlyMap<string, number>
-  /** The version of the node that started last. */
-  readonly newest: string
-  /** The running versions, if there are several. */
-  readonly versions: string
+  /** The running versions, beginning with that of the node that started last. */
+  readonly versions: ReadonlyArray<Version>
 }
 
 /** Whether this difference means that a node does not see the other. */
@@ -76,23 +85,17 @@ const componentsOf = (
   return components.toSorted((a, b) => b.length - a.length || byName(a[0] ?? "", b[0] ?? ""))
 }
 
-const versionsOf = ({ nodes }: Known): Pick<Judgement, "newest" | "versions"> => {
-  const found = new Map<string, { readonly nodes: number; readonly latest: number }>()
-  for (const { startedAt, version = "" } of nodes.values()) {
-    const { latest, nodes: running } = found.get(version) ?? { nodes: 0, latest: 0 }
-    found.set(version, { nodes: running + 1, latest: Math.max(latest, startedAt) })
-  }
-  const [newest, second, ...more] = [...found].toSorted(([, a], [, b]) => b.latest - a.latest)
-  if (newest === undefined || second === undefined) return { newest: newest?.[0] ?? "", versions: "" }
-  const named = (version: string) => (version === "" ? "an unspecified version" : cut(version))
-  const texts = [newest, second, ...more]
-    .slice(0, 4)
-    .map(([version, { nodes: running }]) => `${running} of ${nodes.size} nodes run ${named(version)}`)
-  return {
-    newest: newest[0],
-    versions: `${texts.join(", ")}${more.length > 2 ? ", and the rest run other versions" : ""}.`
-  }
-}
+const versionsOf = ({ nodes }: Known): ReadonlyArray<Version> =>
+  [...Map.groupBy(nodes, ([, { version = "" }]) => version)]
+    .map(([version, members]) => ({
+      version,
+      names: members.map(([name]) => name),
+      startedAt: Math.max(...members.map(([, { startedAt }]) => startedAt))
+    }))
+    .toSorted((a, b) => b.startedAt - a.startedAt)
+
+const remedyOf = ({ remedy }: { readonly remedy?: string }): Pick<Problem, "remedy"> =>
+  remedy === undefined ? {} : { remedy: [{ text: asSentence(remedy) }] }
 
 /** Why one of two nodes cannot connect to the other, as that node reports it. */
 const obstacleBetween = ({ views }: Known, pairs: ReadonlyArray<Pair>): Pick<Problem, "when" | "why" | "remedy"> => {
@@ -102,7 +105,9 @@ const obstacleBetween = ({ views }: Known, pairs: ReadonlyArray<Pair>): Pick<Pro
       [b, a]
     ] as const) {
       const found = views.get(from)?.obstacles?.[to]
-      if (found !== undefined) return { ...found, when: ["when ", { name: from }, " connects to ", { name: to }, ", "] }
+      if (found === undefined) continue
+      const when = ["when ", { name: from }, " connects to ", { name: to }, ", "]
+      return { when, why: found.why, ...remedyOf(found) }
     }
   }
   return {}
@@ -120,9 +125,10 @@ const splitProblem = (
     key: "split",
     isBad: true,
     what: [...list(first), first.length === 1 ? " has " : " have ", ...rest],
-    remedy:
+    remedy: [
       "Check the routes and firewalls between them, and make sure that discovery lists every node on each " +
-      "side. You don't need to restart any node.",
+        "side. You don't need to restart any node."
+    ],
     ...(broken.length === 0 && { why: "the nodes on each side can still see each other." }),
     ...obstacleBetween(known, blind)
   }
@@ -137,9 +143,10 @@ const pairProblem = (known: Known, pair: Pair): Problem => ({
   key: `pair ${pair.a} ${pair.b}`,
   isBad: true,
   what: pairVerdict(pair),
-  remedy:
+  remedy: [
     "Look for something that affects only these two nodes, such as a firewall rule, a route or the address that " +
-    "one of them advertises.",
+      "one of them advertises."
+  ],
   ...obstacleBetween(known, [pair])
 })
 
@@ -148,7 +155,8 @@ const absentProblem = ([name, absent]: readonly [string, Absent]): Problem => ({
   isBad: absent.was !== "left",
   what: [{ name }, absent.was === "never" ? " cannot join" : absent.was === "left" ? " left" : " is down"],
   why: absent.why,
-  ...(absent.remedy !== undefined && { remedy: absent.remedy }),
+  ...remedyOf(absent),
+  since: absent.since,
   absent
 })
 
@@ -217,7 +225,10 @@ const verdictOf = (
 export const judge = (known: Known): Judgement => {
   const { absent: all, nodes, views } = known
   const names = [...nodes.keys()].toSorted(byName)
-  const absent = new Map([...all].filter(([name]) => !nodes.has(name)).toSorted(([a], [b]) => byName(a, b)))
+  // A node that has left, and that no discovery lists, is not missing.
+  const isMissing = ([name, { sources, was }]: readonly [string, Absent]) =>
+    !nodes.has(name) && (was !== "left" || sources.length > 0)
+  const absent = new Map([...all].filter(isMissing).toSorted(([a], [b]) => byName(a, b)))
   const blind: Array<Pair> = []
   const unlinked = new Set<string>()
   const [unseenBy, silent] = [new Map<string, number>(), new Map<string, number>()]
@@ -250,7 +261,7 @@ export const judge = (known: Known): Judgement => {
             isBad: true,
             what: [`${broken.length} pairs of nodes do not see each other`],
             why: "each pair is marked below, under “Which nodes see each other”.",
-            remedy: "If the marks fill a row or a column, check that node. If they are scattered, check the network."
+            remedy: ["If the marks fill a row or a column, check that node. If they are scattered, check the network."]
           }
         ]
   const unasked = [...views].flatMap(([name, { error }]): ReadonlyArray<Problem> => {
@@ -264,18 +275,23 @@ export const judge = (known: Known): Judgement => {
       }
     ]
   })
+  const troubles = troubleProblems(known.figures)
   const problems = [
     ...(groups.length > 1 ? [splitProblem(known, { blind, broken, groups })] : []),
     ...absences.filter(({ isBad }) => isBad),
     ...pairs,
     ...silentProblems(silent, names.length - 1),
+    ...troubles,
     ...absences.filter(({ isBad }) => !isBad),
     ...unasked
   ]
   const isEmpty = names.length === 0
   const level = problems.some(({ isBad }) => isBad) ? "bad" : problems.length > 0 ? "soft" : isEmpty ? "none" : "ok"
   const found = { names, groups, blind, broken, unseenBy, silent }
-  return { ...found, level, problems, verdict: verdictOf(found, absent), ...versionsOf(known) }
+  const membership = verdictOf(found, absent)
+  const headline = level === "soft" && silent.size === 0 ? troubles[0]?.headline : undefined
+  const [verdict, aside] = headline === undefined ? [membership, []] : [headline, membership]
+  return { ...found, level, problems, verdict, aside, versions: versionsOf(known) }
 }
 
 /** The state of a node in a word or two. */
@@ -284,5 +300,6 @@ export const stateOf = (known: Known, { silent, unseenBy }: Judgement, name: str
   if (absent !== undefined) return { left: "left", never: "cannot join", down: "down" }[absent.was]
   if (silent.has(name)) return "silent"
   const by = unseenBy.get(name)
-  return by === undefined ? "up" : `not seen by ${by}`
+  if (by !== undefined) return `not seen by ${by}`
+  return troubleOf(known.figures, name) === undefined ? "up" : "overloaded"
 }

@@ -1,4 +1,13 @@
-import type { Absent, Happening, Job, Node, Update, View } from "../src/internal/update.ts"
+import type { Absent, Figures, Happening, Job, Node, Process, Start, Update, View } from "../src/internal/update.ts"
+
+/** A value in a chart. */
+interface Point {
+  readonly at: number
+  readonly value: number
+}
+
+/** The milliseconds that a chart covers. */
+export const chartSpan = 120_000
 
 /** The state of the cluster, as received from the server. */
 export interface Known {
@@ -8,7 +17,12 @@ export interface Known {
   readonly views: Map<string, View>
   readonly absent: Map<string, Absent>
   readonly jobs: Map<string, Job>
+  readonly processes: Map<string, Process>
   happened: ReadonlyArray<Happening>
+  starts: ReadonlyArray<Start>
+  figures: Figures
+  /** The points of each chart, by the name of its node, call or set of topics. Only a node's name contains an `@`. */
+  readonly charts: Map<string, ReadonlyArray<Point>>
 }
 
 export const unknown = (): Known => ({
@@ -18,7 +32,11 @@ export const unknown = (): Known => ({
   views: new Map(),
   absent: new Map(),
   jobs: new Map(),
-  happened: []
+  processes: new Map(),
+  happened: [],
+  starts: [],
+  figures: { at: 0, span: 0, isFlawless: false, loads: [], older: [], calls: [], topics: [], troubles: [] },
+  charts: new Map()
 })
 
 const change = <A>(map: Map<string, A>, changes: Readonly<Record<string, A | null>> = {}): void => {
@@ -28,10 +46,22 @@ const change = <A>(map: Map<string, A>, changes: Readonly<Record<string, A | nul
   }
 }
 
+const extendCharts = (charts: Known["charts"], { at, calls, loads, topics }: Figures): void => {
+  const totals = [...calls, ...topics].map(({ figures, name }) => ({ name, latest: figures?.latest }))
+  for (const { latest, name } of [...loads, ...totals]) {
+    if (latest !== undefined) charts.set(name, [...(charts.get(name) ?? []), { at, value: latest }])
+  }
+  for (const [name, points] of charts) {
+    const recent = points.filter((point) => point.at >= at - chartSpan)
+    if (recent.length === 0) charts.delete(name)
+    else charts.set(name, recent)
+  }
+}
+
 /** Applies an update to the state. */
 export const apply = (known: Known, update: Update): void => {
   if (update.reset) {
-    for (const map of [known.nodes, known.views, known.absent, known.jobs]) map.clear()
+    for (const map of [known.nodes, known.views, known.absent, known.jobs, known.processes]) map.clear()
     known.happened = []
   }
   known.cluster = update.cluster ?? known.cluster
@@ -40,6 +70,12 @@ export const apply = (known: Known, update: Update): void => {
   change(known.views, update.views)
   change(known.absent, update.absent)
   change(known.jobs, update.jobs)
+  change(known.processes, update.processes)
+  known.starts = update.starts ?? known.starts
+  if (update.figures !== undefined) {
+    if (update.figures.at !== known.figures.at) extendCharts(known.charts, update.figures)
+    known.figures = update.figures
+  }
   const happened = new Map(known.happened.map((each) => [each.id, each]))
   for (const each of update.happened ?? []) happened.set(each.id, each)
   known.happened = [...happened.values()].filter(({ nodes }) => nodes.length > 0).slice(-200)

@@ -1,4 +1,3 @@
-import { byId, make, put } from "./elements.ts"
 import { type Judgement, stateOf } from "./judge.ts"
 import type { Known } from "./known.ts"
 import { layOut, type Spot } from "./layout.ts"
@@ -21,6 +20,17 @@ export interface Shown {
   readonly chosen: string | undefined
 }
 
+const make = (
+  tag: string,
+  attributes: Readonly<Record<string, string | number>> = {},
+  ...children: ReadonlyArray<Element | string>
+): Element => {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag)
+  for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
+  element.append(...children)
+  return element
+}
+
 /** The maximum number of nodes in a ring with lines for its links. In a larger one, they would fill the ring. */
 const maxMeshed = 16
 
@@ -31,11 +41,10 @@ const shapeOf = (state: string, size: number): string => {
     : `M${-size} 0a${size} ${size} 0 1 0 ${2 * size} 0a${size} ${size} 0 1 0 ${-2 * size} 0`
 }
 
-const classOf = ({ judgement, known }: Shown, name: string, state: string): string => {
+const classOf = ({ known }: Shown, name: string, state: string): string => {
   const node = known.nodes.get(name)
   if (node === undefined) return state === "left" ? "absent left" : "absent"
-  if (state === "silent") return "silent"
-  return judgement.versions !== "" && (node.version ?? "") !== judgement.newest ? "older" : ""
+  return state === "silent" ? "silent" : ""
 }
 
 const lineBetween = (a: Dot | undefined, b: Dot | undefined): string =>
@@ -46,7 +55,7 @@ const pairsOf = (names: ReadonlyArray<string>): ReadonlyArray<readonly [string, 
 
 /** The picture of the cluster: the nodes, which move to their places, and the links between them. */
 export class Picture {
-  readonly #map = byId("map")
+  readonly #map: SVGSVGElement
   readonly #isCalm = matchMedia("(prefers-reduced-motion:reduce)")
   readonly #dots = new Map<string, Dot>()
   readonly #mesh = make("path", { class: "mesh" })
@@ -61,11 +70,11 @@ export class Picture {
   #frame = 0
   #last = 0
 
-  constructor(choose: (name: string) => void) {
+  constructor(map: SVGSVGElement, choose: (name: string) => void) {
+    this.#map = map
     this.#map.append(this.#mesh, this.#chosenLinks, this.#broken, this.#rifts, this.#captions, this.#nodes)
     this.#map.addEventListener("click", (event) => {
-      if ((event.target as Element).closest("[data-node]") !== null) return
-      const name = this.#nearest(event)
+      const name = (event.target as Element).closest<SVGElement>("[data-node]")?.dataset["node"] ?? this.#nearest(event)
       if (name !== undefined) choose(name)
     })
     this.#map.addEventListener("keydown", (event) => this.#key(event, choose))
@@ -108,12 +117,6 @@ export class Picture {
   #reach(name: string | undefined): void {
     this.#reachable = name
     for (const [each, { element }] of this.#dots) element.setAttribute("tabindex", each === name ? "0" : "-1")
-  }
-
-  /** Focuses a node. */
-  focus(name: string): void {
-    const dot = this.#dots.get(name)
-    if (dot?.element instanceof SVGElement) dot.element.focus()
   }
 
   /** Draws the state. With `atOnce`, nodes move without an animation. */
@@ -184,7 +187,7 @@ export class Picture {
     shape.setAttribute("d", shapeOf(state, size))
     const arm = size * 0.45
     cross.setAttribute("d", `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`)
-    put(label, hasLabel || name === chosen ? plain(shorten(name)) : "")
+    label.textContent = hasLabel || name === chosen ? plain(shorten(name)) : ""
     const [cos, sin, far] = [Math.cos(angle), Math.sin(angle), size + 8]
     const isUpright = !isRadial && Math.abs(cos) < 0.25
     const isFlipped = cos < -0.001

@@ -1,5 +1,7 @@
-/** A part of a sentence: text, or the name of a node. */
-export type Part = string | { readonly name: string }
+import type { Part as SentPart } from "../src/internal/update.ts"
+
+/** A part of a sentence. Besides the parts that the server sends, it can be a name from gc's API. */
+export type Part = SentPart | { readonly code: string }
 
 /** Compares names. Numbers in them are compared by value. */
 export const byName = new Intl.Collator("en", { numeric: true }).compare
@@ -8,45 +10,100 @@ export const count = (number: number, one: string, many = `${one}s`): string =>
   `${number.toLocaleString("en")} ${number === 1 ? one : many}`
 
 /** Names as a list in a sentence: "a, b and 3 more". */
-export const list = (names: ReadonlyArray<string>, most = 3): ReadonlyArray<Part> => {
+export const list = (
+  names: ReadonlyArray<string>,
+  most = 3,
+  partOf = (name: string): Part => ({ name })
+): ReadonlyArray<Part> => {
   const shown = names.length <= most + 1 ? names : names.slice(0, most)
   const rest = names.length - shown.length
   const parts = shown.flatMap((name, index): ReadonlyArray<Part> => {
-    if (index === 0) return [{ name }]
-    return [index === shown.length - 1 && rest === 0 ? " and " : ", ", { name }]
+    if (index === 0) return [partOf(name)]
+    return [index === shown.length - 1 && rest === 0 ? " and " : ", ", partOf(name)]
   })
   return rest > 0 ? [...parts, ` and ${rest} more`] : parts
 }
 
-/** A duration in milliseconds as text. */
-export const millis = (length: number): string =>
-  length < 1_000 ? `${length.toFixed(length < 10 ? 1 : 0)} ms` : `${(length / 1_000).toFixed(1)} s`
+/** A figure and its unit. */
+export type Quantity = readonly [figure: string, unit: string]
 
-export const bytes = (size: number): string =>
-  size < 1_024
-    ? `${size} B`
-    : size < 1_048_576
-      ? `${Math.round(size / 1_024)} KiB`
-      : `${(size / 1_048_576).toFixed(1)} MiB`
+/** A number with one decimal below 10, and none above. A small number never reads as 0. */
+export const figure = (value: number): string => {
+  if (value === 0) return "0"
+  if (value < 0.05) return "<0.1"
+  return value < 9.95 ? value.toFixed(1) : Math.round(value).toLocaleString("en")
+}
+
+/** A share from 0 to 1 in per cent. A small share never reads as 0. */
+export const percent = (share: number): string => `${share < 0.0095 ? figure(share * 100) : Math.round(share * 100)}%`
+
+export const millis = (length: number): Quantity =>
+  length < 999.5 ? [figure(length), "ms"] : [figure(length / 1_000), "s"]
+
+export const bytes = (size: number): Quantity => {
+  if (size < 1_024) return [String(size), size === 0 ? "" : "B"]
+  return size < 1_048_576 ? [figure(size / 1_024), "KiB"] : [figure(size / 1_048_576), "MiB"]
+}
+
+const timeUnits = [
+  { length: 86_400_000, short: "d", long: "day" },
+  { length: 3_600_000, short: "h", long: "hour" },
+  { length: 60_000, short: "min", long: "minute" }
+]
+
+/** A duration in the largest unit that fits into it twice, such as "74 s" and "74 seconds". */
+export const duration = (length: number): { readonly short: string; readonly long: string } => {
+  const unit = timeUnits.find((each) => length >= 2 * each.length) ?? { length: 1_000, short: "s", long: "second" }
+  // A node's clock may be ahead of the server's.
+  const number = Math.max(0, Math.floor(length / unit.length))
+  return { short: `${number} ${unit.short}`, long: count(number, unit.long) }
+}
+
+/** The time that the figures cover, as in "the last 30 seconds". */
+export const period = (span: number): string => `the last ${count(Math.round(span / 1_000), "second")}`
+
+/** The name that the app gave to a call or a set of topics, without the prefix of its key. */
+export const withoutPrefix = (key: string): string => key.slice(key.indexOf(".") + 1)
 
 /** The text with a capital at the beginning and a full stop at the end. */
 export const asSentence = (text: string): string =>
   `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?!]$/.test(text) ? "" : "."}`
 
 /** The text, without its middle if it is long. */
-export const cut = (text: string): string => (text.length > 22 ? `${text.slice(0, 12)}…${text.slice(-9)}` : text)
+export const cut = (text: string, most = 22): string =>
+  text.length > most ? `${text.slice(0, most - 10)}…${text.slice(-9)}` : text
 
 const baseOf = (name: string): string => name.split("@")[0] ?? ""
 const hostOf = (name: string): string => name.split("@").slice(1).join("@")
 
-/** Shortens names to the part before or after the `@`, if that distinguishes all of them. Other texts are not changed. */
-export const shortener = (names: ReadonlyArray<string>): ((text: string) => string) => {
-  const all = new Set(names)
+/**
+ * Creates the function that returns what the page calls a node. A node with a generated name has a label from the server.
+ * Other names are shortened to the part before or after the `@`, if that keeps them distinct.
+ */
+export const labeller = (
+  names: ReadonlyArray<string>,
+  processes: ReadonlyMap<string, { readonly label?: string }>
+): ((name: string) => string) => {
+  const labelOf = (name: string) => processes.get(name)?.label
+  const all = [...new Set(names)].filter((name) => name.includes("@"))
+  const taken = new Set(all.map(labelOf))
+  const named = all.filter((name) => labelOf(name) === undefined)
   const part = [baseOf, hostOf].find(
-    (of) => names.every((name) => of(name) !== "") && new Set(names.map(of)).size === all.size
+    (of) =>
+      named.every((name) => of(name) !== "" && !taken.has(of(name))) && new Set(named.map(of)).size === named.length
   )
-  return (text) => (all.has(text) ? cut(part === undefined ? text : part(text)) : text)
+  return (name) => labelOf(name) ?? (part !== undefined && name.includes("@") ? part(name) : name)
 }
+
+/** A sentence as plain text. */
+export const textOf = (parts: ReadonlyArray<Part>, label: (name: string) => string): string =>
+  parts
+    .map((part) => {
+      if (typeof part === "string") return part
+      if ("name" in part) return label(part.name)
+      return "key" in part ? withoutPrefix(part.key) : "code" in part ? part.code : part.text
+    })
+    .join("")
 
 const hidden = /(?![\t\n])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 

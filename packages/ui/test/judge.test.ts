@@ -1,14 +1,16 @@
 import { assert, describe, it } from "@effect/vitest"
 import { judge, stateOf } from "../page/judge.ts"
 import { apply, type Known, unknown } from "../page/known.ts"
-import { list, plain, shortener } from "../page/words.ts"
-import type { Absent, Difference, Node, Update } from "../src/internal/update.ts"
+import { summaryOf } from "../page/summary.ts"
+import { duration, figure, labeller, list, percent, plain, textOf as textWith } from "../page/words.ts"
+import type { Absent, Difference, Figures, Node, Trouble, Update } from "../src/internal/update.ts"
 
 const node = (version = "1.0.0", startedAt = 1_000): Node => ({
   instance: "00",
   startedAt,
   addresses: ["tls://10.0.0.1:4370"],
   metadata: {},
+  appKeys: [],
   version
 })
 
@@ -34,13 +36,29 @@ const absent = (was: Absent["was"], why = "of a reason."): Absent => ({
   addresses: []
 })
 
-const textOf = (parts: ReturnType<typeof judge>["verdict"]): string =>
-  parts.map((part) => (typeof part === "string" ? part : part.name)).join("")
+const textOf = (parts: ReturnType<typeof judge>["verdict"]): string => textWith(parts, (name) => name)
 
 const verdict = (known: Known) => {
   const judged = judge(known)
   return [judged.level, textOf(judged.verdict), ...judged.problems.map(({ what }) => textOf(what))]
 }
+
+const summary = (known: Known) => textOf(summaryOf(known, judge(known)))
+
+/** An update with figures that cover the given nodes. */
+const measured = (names: string, more: Partial<Figures> = {}): Partial<Update> => ({
+  figures: { ...unknown().figures, loads: names.split("").map((name) => ({ name, calls: 0, failed: 0 })), ...more }
+})
+
+const overloaded = (name: string): Trouble => ({
+  kind: "overloaded",
+  name,
+  since: 0,
+  nodes: [],
+  headline: [{ name }, " is overloaded"],
+  detail: [{ name }, " was busy."],
+  fix: "Add processes."
+})
 
 const blind = { unseen: "unseen" } as const
 
@@ -58,6 +76,31 @@ describe("the verdict on a cluster", () => {
       "with a node that left",
       cluster("ab", {}, { absent: { c: absent("left") } }),
       ["soft", "2 of 3 nodes are up; c left", "c left"]
+    ],
+    [
+      "with a node that left, and that no discovery lists",
+      cluster("ab", {}, { absent: { c: { ...absent("left"), sources: [] } } }),
+      ["ok", "Both nodes are up and see each other"]
+    ],
+    [
+      "with an overloaded node",
+      cluster("abc", {}, measured("abc", { troubles: [overloaded("a")] })),
+      ["soft", "a is overloaded", "a was busy."]
+    ],
+    [
+      "with three overloaded nodes",
+      cluster("abc", {}, measured("abc", { troubles: ["a", "b", "c"].map(overloaded) })),
+      ["soft", "3 nodes are overloaded", "a, b and c are overloaded."]
+    ],
+    [
+      "with an overloaded node and a silent one",
+      cluster("abc", { a: { c: "suspect" } }, measured("abc", { troubles: [overloaded("a")] })),
+      ["soft", "c is silent", "c is silent", "a was busy."]
+    ],
+    [
+      "with an overloaded node and one that is down",
+      cluster("ab", {}, { absent: { c: absent("down") }, ...measured("ab", { troubles: [overloaded("a")] }) }),
+      ["bad", "2 of 3 nodes are up; c is down", "c is down", "a was busy."]
     ],
     [
       "with a wrong cookie",
@@ -117,23 +160,61 @@ describe("the verdict on a cluster", () => {
     assert.strictEqual(stateOf(known, judge(known), "b"), "not seen by 1")
   })
 
-  it("lists the running versions, with that of the latest start first", () => {
-    const nodes = { a: node("1.0.0", 1), b: node("2.0.0", 2), c: node("1.0.0", 1) }
-    const { newest, versions } = judge(cluster("abc", {}, { nodes }))
-    assert.deepStrictEqual([newest, versions], ["2.0.0", "1 of 3 nodes run 2.0.0, 2 of 3 nodes run 1.0.0."])
-  })
-
   it("accepts any node name, even __proto__", () => {
     const known = cluster("a", {}, { nodes: JSON.parse('{"__proto__": {"startedAt": 1}}') })
     assert.strictEqual(judge(known).names.length, 2)
   })
 })
 
+describe("the line below the headline", () => {
+  const nodes = { a: node("1.0.0", 1), b: node("2.0.0", 2_000), c: node("2.0.0", 1) }
+
+  it.each<[string, Partial<Update>]>([
+    ["All run 1.0.0. Waiting for the nodes to report their activity.", {}],
+    ["All run 1.0.0. No calls are failing, and no messages are being dropped.", measured("abc", { isFlawless: true })],
+    ["All 3 nodes are up and see each other. All run 1.0.0.", measured("abc", { troubles: [overloaded("a")] })],
+    ["2 of 3 nodes run 2.0.0, and the last one started 3 seconds ago.", { nodes, ...measured("abc") }],
+    [
+      "All run 1.0.0. The figures leave out 1 node that runs gc 0.1.0 or older, and 1 node without a recent report.",
+      measured("a", { older: ["b"] })
+    ]
+  ])("can be: %s", (expected, update) => assert.strictEqual(summary(cluster("abc", {}, update)), expected))
+})
+
+describe("figures on the page", () => {
+  it("never show a small number as 0", () => {
+    assert.deepStrictEqual([0, 0.01, 2.14, 9.96, 14_380.4].map(figure), ["0", "<0.1", "2.1", "10", "14,380"])
+    assert.deepStrictEqual([0.0001, 0.004, 0.08].map(percent), ["<0.1%", "0.4%", "8%"])
+  })
+
+  it("show a start that lies in the future, by the server's clock, as just now", () => {
+    assert.deepStrictEqual(
+      [-500, 74_000, 10_800_000].map((each) => duration(each).short),
+      ["0 s", "74 s", "3 h"]
+    )
+  })
+
+  it("stay in a chart for two minutes", () => {
+    const known = unknown()
+    for (const at of [1_000, 60_000, 122_000]) {
+      apply(known, { at, ...measured("", { at, loads: [{ name: "a", latest: 0.5, calls: 0, failed: 0 }] }) })
+    }
+    assert.deepStrictEqual(
+      known.charts.get("a")?.map(({ at }) => at),
+      [60_000, 122_000]
+    )
+    apply(known, { at: 250_000, ...measured("", { at: 250_000 }) })
+    assert.strictEqual(known.charts.size, 0)
+  })
+})
+
 describe("names on the page", () => {
   it("are shortened as far as they stay distinct", () => {
-    assert.strictEqual(shortener(["a@10.0.0.1", "b@10.0.0.1"])("a@10.0.0.1"), "a")
-    assert.strictEqual(shortener(["a@10.0.0.1", "a@10.0.0.2"])("a@10.0.0.1"), "10.0.0.1")
-    assert.strictEqual(shortener(["a@x", "b@x", "a@y"])("a@x"), "a@x")
+    const labels = (...names: ReadonlyArray<string>) => names.map(labeller(names, new Map([["n@1", { label: "web" }]])))
+    assert.deepStrictEqual(labels("a@10.0.0.1", "b@10.0.0.1", "10.0.0.2:4370"), ["a", "b", "10.0.0.2:4370"])
+    assert.deepStrictEqual(labels("a@10.0.0.1", "a@10.0.0.2"), ["10.0.0.1", "10.0.0.2"])
+    assert.deepStrictEqual(labels("a@x", "b@x", "a@y"), ["a@x", "b@x", "a@y"])
+    assert.deepStrictEqual(labels("n@1", "web@x"), ["web", "x"])
   })
 
   it("are listed up to three, and the rest is counted", () => {

@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import type { ClusterEvent } from "@gc/core/ClusterEvent"
 import type { Member } from "@gc/core/Member"
+import type { Activity } from "@gc/core/Observer"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import * as Reason from "@gc/core/Reason"
@@ -256,5 +257,69 @@ describe("the overview of all reports", () => {
     const { state, until } = overview.state(1_000)
     assert.deepStrictEqual([state.absent["b@b"]?.was, until], ["left", 11_000])
     assert.deepStrictEqual(Object.keys(overview.state(11_000).state.absent), [])
+  })
+})
+
+describe("the events of the overview", () => {
+  const update = (overview: Overview, name: string, metadata: Member["metadata"], at: number) => {
+    for (const by of ["a@a", "b@b"])
+      overview.onEvent(by, { _tag: "Updated", member: member(name, 1, { metadata }) }, at)
+    return overview.state(at).state
+  }
+
+  it("name the new leader of a job and the one before it, instead of their changes of metadata", () => {
+    const overview = meshOf("a", "b")
+    update(overview, "a", { "oldest.digest": "1 runs" }, 1_000)
+    update(overview, "b", { "oldest.digest": "2 idle" }, 2_000)
+    update(overview, "a", {}, 3_000)
+    const { happened } = update(overview, "b", { "oldest.digest": "2 runs" }, 4_000)
+    assert.deepStrictEqual(
+      happened.map(({ from, job, kind, nodes }) => [kind, nodes, job, from]),
+      [
+        ["leader", ["a@a"], "digest", undefined],
+        ["leader", ["b@b"], "digest", "a@a"]
+      ]
+    )
+  })
+
+  it("include a change of the app's own metadata", () => {
+    const { happened, nodes } = update(meshOf("a", "b"), "a", { zone: "eu", "call.price": "1" }, 1_000)
+    assert.deepStrictEqual([happened.map(({ kind }) => kind), nodes["a@a"]?.appKeys], [["updated"], ["zone"]])
+  })
+
+  it("begin with the latest five start times, and without the leaders that there already were", () => {
+    const overview = new Overview()
+    const starts = { a: 10_000, b: 20_000, c: 30_000, d: 40_000, e: 50_000, f: 60_000, g: 61_000 }
+    const leader = { metadata: { "oldest.digest": "1 runs" } }
+    for (const [name, at] of Object.entries(starts))
+      overview.onEvent("a@a", up(name, at, name === "a" ? leader : {}), 90_000)
+    overview.onEvent("a@a", { _tag: "Synced" }, 90_000)
+    const { state } = overview.state(90_000)
+    assert.deepStrictEqual(
+      state.starts.map(({ nodes }) => nodes.join()),
+      ["b@b", "c@c", "d@d", "e@e", "f@f,g@g"]
+    )
+    assert.deepStrictEqual(state.happened, [])
+  })
+})
+
+describe("the label of a node with a generated name", () => {
+  it("is its host name, with as much more as tells it apart, and stays the same once it is down", () => {
+    const overview = meshOf("a")
+    const join = (digit: string, hostname: string, pid: number, name = `node-${digit.repeat(8)}`) => {
+      const node = member(name, 1, { instance: digit.repeat(32) })
+      const report = { _tag: "Activity", at: 0, memory: 0, stalledTime: 0, calls: [], topics: [] } as const
+      overview.onEvent("a@a", { _tag: "Up", member: node }, 0)
+      overview.onActivity(node, { ...report, hostname, pid, script: "", runtime: "" } satisfies Activity)
+      return node
+    }
+    const labels = () => Object.values(overview.state(0).state.processes).map(({ label }) => label)
+    const first = join("1", "web", 7)
+    join("2", "web", 6, "chosen")
+    assert.deepStrictEqual(labels(), ["web", undefined])
+    overview.onEvent("a@a", { _tag: "Down", member: first, reason: "closed" }, 0)
+    join("3", "web", 8)
+    join("4", "web", 7)
+    assert.deepStrictEqual(labels(), ["web", undefined, "web:8", "web:44444444"])
   })
 })

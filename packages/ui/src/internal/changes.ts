@@ -1,4 +1,4 @@
-import type { Happening, State, Update } from "./update.ts"
+import type { Figures, Happening, State, Update } from "./update.ts"
 
 type Group = Readonly<Record<string, object>>
 
@@ -26,19 +26,21 @@ const changedEvents = (before: ReadonlyArray<Happening>, now: ReadonlyArray<Happ
 /** The update that takes a page from `before` to `now`; `undefined` if nothing has changed. */
 export const changes = (before: State, now: State, at: number): Update | undefined => {
   const parts: Record<string, unknown> = {}
-  for (const part of ["nodes", "views", "absent", "jobs"] as const) {
+  for (const part of ["nodes", "views", "absent", "jobs", "processes"] as const) {
     const found = changed(before[part], now[part])
     if (found !== undefined) parts[part] = found
   }
+  if (!isSame(before.starts, now.starts)) parts["starts"] = now.starts
   const happened = changedEvents(before.happened, now.happened)
   if (happened.length > 0) parts["happened"] = happened
   return Object.keys(parts).length === 0 ? undefined : { at, ...parts }
 }
 
 /** The update with the whole state, for a new page. */
-export const everything = (cluster: string, state: State, at: number): Update => ({
+export const everything = (cluster: string, state: State, figures: Figures | undefined, at: number): Update => ({
   reset: true,
   at,
   cluster,
-  ...state
+  ...state,
+  ...(figures !== undefined && { figures })
 })

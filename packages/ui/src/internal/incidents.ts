@@ -1,4 +1,6 @@
-import type { Happening, Kind } from "./update.ts"
+import type { Member } from "@gc/core/Member"
+import type { JobStatus } from "@gc/core/Observer"
+import type { Happening, Kind, Start } from "./update.ts"
 
 /** A change of a node, and the nodes that reported it. */
 interface Incident {
@@ -9,6 +11,7 @@ interface Incident {
   readonly instance: string
   readonly why: string | undefined
   readonly reporters: Set<string>
+  readonly handover?: Pick<Happening, "job" | "from">
 }
 
 /** The maximum number of incidents to keep. */
@@ -20,10 +23,19 @@ const maxReportDelay = 15_000
 /** The same change of several nodes is one line if it happens within this many milliseconds. */
 const mergeWithin = 2_000
 
+/** The number of lines with start times, and the maximum number of nodes whose start is remembered. */
+const [shownStarts, maxStarts] = [5, 1_024]
+
 /** The events that all nodes report, each of them once. */
 export class Incidents {
   #list: Array<Incident> = []
   #ids = 0
+  /** The nodes that were already running when the server began to watch them, by instance. */
+  readonly #starts = new Map<string, { readonly name: string; readonly at: number }>()
+  /** The leaders of each job, and the latest one, which is remembered while the job has none. */
+  #jobs:
+    | ReadonlyMap<string, { readonly leaders: ReadonlyArray<string>; readonly latest: string | undefined }>
+    | undefined
 
   add(
     by: string,
@@ -40,8 +52,45 @@ export class Incidents {
       return
     }
     const { instance, name } = node
-    this.#list.push({ id: ++this.#ids, at, kind, name, instance, why, reporters: new Set([by]) })
+    if (kind === "up" || kind === "restarted") this.#starts.delete(instance)
+    this.#push({ at, kind, name, instance, why, reporters: new Set([by]) })
+  }
+
+  #push(incident: Omit<Incident, "id">): void {
+    this.#list.push({ id: ++this.#ids, ...incident })
     if (this.#list.length > maxIncidents) this.#list = this.#list.slice(-maxIncidents)
+  }
+
+  /** Notes the start of a node that nobody was seen to report as new. If a node does so later, that event replaces it. */
+  addStart({ generation, instance, name }: Pick<Member, "generation" | "instance" | "name">): void {
+    if (this.#starts.size < maxStarts) this.#starts.set(instance, { name, at: generation })
+  }
+
+  /** Adds an event for each new leader. The first call only notes the leaders that there are. */
+  onJobs(jobs: ReadonlyArray<JobStatus>, at: number): void {
+    const before = this.#jobs
+    this.#jobs = new Map(
+      jobs.map(({ leaders, name }) => [name, { leaders, latest: leaders[0] ?? before?.get(name)?.latest }])
+    )
+    if (before === undefined) return
+    for (const { leaders, name: job } of jobs) {
+      const { latest, leaders: earlier = [] } = before.get(job) ?? {}
+      const handover = latest === undefined || leaders.includes(latest) ? { job } : { job, from: latest }
+      for (const name of leaders.filter((each) => !earlier.includes(each))) {
+        this.#push({ at, kind: "leader", name, instance: "", why: undefined, reporters: new Set(), handover })
+      }
+    }
+  }
+
+  /** The latest start times, the oldest first. */
+  starts(): ReadonlyArray<Start> {
+    const lines: Array<{ readonly at: number; readonly nodes: Array<string> }> = []
+    for (const { at, name } of [...this.#starts.values()].toSorted((a, b) => a.at - b.at)) {
+      const line = lines.at(-1)
+      if (line !== undefined && at - line.at <= mergeWithin) line.nodes.push(name)
+      else lines.push({ at, nodes: [name] })
+    }
+    return lines.slice(-shownStarts)
   }
 
   /** Whether this incarnation of a node has had such a change. */
@@ -53,8 +102,8 @@ export class Incidents {
   happenings(): ReadonlyArray<Happening> {
     const lines: Array<{ readonly first: Incident; readonly names: Array<string>; readonly sign: string }> = []
     for (const incident of this.#list) {
-      const { at, kind, name, reporters, why } = incident
-      const sign = JSON.stringify([kind, why, [...reporters].toSorted()])
+      const { at, handover, kind, name, reporters, why } = incident
+      const sign = JSON.stringify([kind, why, handover, [...reporters].toSorted()])
       const line = lines.findLast((each) => each.sign === sign && at - each.first.at <= mergeWithin)
       if (line === undefined) lines.push({ first: incident, names: [name], sign })
       else if (!line.names.includes(name)) line.names.push(name)
@@ -65,6 +114,7 @@ export class Incidents {
       kind: first.kind,
       nodes: names,
       ...(first.why !== undefined && { why: first.why }),
+      ...first.handover,
       by: first.reporters.size
     }))
   }

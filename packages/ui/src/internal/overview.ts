@@ -2,10 +2,12 @@ import * as Address from "@gc/core/Address"
 import type { Diagnosis } from "@gc/core/Cluster"
 import type { ClusterEvent, DownReason } from "@gc/core/ClusterEvent"
 import type { Member } from "@gc/core/Member"
-import { type Heard, jobsOf, type ScheduleStatus, type Silent, type Synced } from "@gc/core/Observer"
+import { type Activity, type Heard, jobsOf, type ScheduleStatus, type Silent, type Synced } from "@gc/core/Observer"
 import type * as Peer from "@gc/core/Peer"
 import type { PeerStatus } from "@gc/core/PeerStatus"
+import * as OwnMetadata from "@gc/core/unstable/OwnMetadata"
 import { Incidents } from "./incidents.ts"
+import { Processes } from "./processes.ts"
 import { type Cause, causeOf, failureOf, obstacleOf } from "./reasons.ts"
 import type { Absent, Difference, Kind, Node, Obstacle, State, View } from "./update.ts"
 
@@ -78,6 +80,7 @@ export class Overview {
   /** The peers that each node misses, by their names or addresses. */
   readonly #missedBy = new Map<string, ReadonlyMap<string, PeerStatus>>()
   readonly #incidents = new Incidents()
+  readonly #processes = new Processes()
   #schedules: ReadonlyArray<ScheduleStatus> = []
   #present: ReadonlyMap<string, Member> = new Map()
 
@@ -118,13 +121,24 @@ export class Overview {
     }
   }
 
+  /** Handles what a node reports about its process. */
+  onActivity(node: Member, activity: Activity): void {
+    this.#processes.onActivity(node, activity)
+  }
+
   #apply(by: string, report: Report, event: ClusterEvent, at: number): void {
     const { member } = event
     const before = this.#known.get(member.name)
     const isNew = before === undefined || before.generation < member.generation
-    if (report.isSynced) this.#addIncident(by, event, before, at)
+    // The event of a new leader, for example, says more than that its metadata has changed.
+    const isOwnChange = event._tag === "Updated" && hasSameEntries(member, report.members.get(member.name))
+    if (report.isSynced && !isOwnChange) this.#addIncident(by, event, before, at)
+    if (!report.isSynced && isNew) this.#incidents.addStart(member)
     if (isNew || before.instance === member.instance) this.#known.set(member.name, member)
-    if (isNew && before !== undefined) this.#earlier.set(member.name, before)
+    if (isNew && before !== undefined) {
+      this.#earlier.set(member.name, before)
+      this.#processes.onRestart(member.name)
+    }
     switch (event._tag) {
       case "Down":
       case "Left":
@@ -302,13 +316,22 @@ export class Overview {
     const seen = record(views.map(([name, { members }]) => [name, this.#view(name, members, found, at, expires)]))
     for (const [name, error] of this.#errors)
       if (found.has(name) && !(name in seen)) seen[name] = { differs: {}, error }
+    const running = jobsOf([...found.values()])
+    if (found.size > 0) this.#incidents.onJobs(running, at)
     const jobs = record(
-      jobsOf([...found.values()]).map(({ leaders, name, waiting }) => {
+      running.map(({ leaders, name, waiting }) => {
         const schedule = this.#schedules.find((each) => each.name === name && leaders.includes(each.leader))
-        return [name, { leaders, waiting: waiting.length, ...(schedule && { schedule }) }]
+        return [name, { leaders, waiting: waiting.length, candidates: waiting, ...(schedule && { schedule }) }]
       })
     )
-    return { state: { nodes, views: seen, absent, jobs, happened: this.#incidents.happenings() }, until }
+    const [happened, starts] = [this.#incidents.happenings(), this.#incidents.starts()]
+    const mentioned = new Set([
+      ...[...happened, ...starts].flatMap((line) => line.nodes),
+      ...happened.map(({ from }) => from)
+    ])
+    const listed = new Set([...found.keys(), ...Object.keys(absent)])
+    const processes = record(this.#processes.current(found, listed, (name) => mentioned.has(name)))
+    return { state: { nodes, views: seen, absent, jobs, happened, starts, processes }, until }
   }
 
   #forget(name: string): void {
@@ -375,6 +398,7 @@ export class Overview {
         const why =
           was === "left" && by.length > 0 ? "it left the cluster, but a discovery source still lists it." : cause.why
         const nextTryAt = was === "left" ? undefined : this.#nextTryOf(key, expires)
+        const version = was === "never" ? undefined : this.#known.get(key)?.appVersion
         absent[key] = {
           was,
           since,
@@ -382,7 +406,8 @@ export class Overview {
           why,
           sources: by,
           addresses,
-          ...(nextTryAt !== undefined && { nextTryAt })
+          ...(nextTryAt !== undefined && { nextTryAt }),
+          ...(version !== undefined && { version })
         }
       }
     }
@@ -399,11 +424,21 @@ export class Overview {
   }
 }
 
+const appEntriesOf = (metadata: Member["metadata"]): ReadonlyArray<readonly [string, string]> =>
+  OwnMetadata.summarise(metadata).entries
+
+/** Checks whether the app's entries in the metadata are the same as before. */
+const hasSameEntries = (now: Member, before: Member | undefined): boolean => {
+  const [entries, earlier] = [appEntriesOf(now.metadata), new Map(appEntriesOf(before?.metadata ?? {}))]
+  return entries.length === earlier.size && entries.every(([key, value]) => earlier.get(key) === value)
+}
+
 const nodeOf = ({ addresses, appVersion, generation, instance, metadata }: Member): Node => ({
   instance,
   startedAt: generation,
   addresses: addresses.map(Address.format),
   metadata,
+  appKeys: appEntriesOf(metadata).map(([key]) => key),
   ...(appVersion !== undefined && { version: appVersion })
 })
 

@@ -9,7 +9,19 @@ export interface Node {
   readonly startedAt: number
   readonly addresses: ReadonlyArray<string>
   readonly metadata: Readonly<Record<string, string>>
+  /** The keys of `metadata` that the app has set. The others belong to gc. */
+  readonly appKeys: ReadonlyArray<string>
   readonly version?: string
+}
+
+/** The process of a node that has reported its activity. */
+export interface Process {
+  readonly hostname: string
+  readonly pid: number
+  readonly script: string
+  readonly runtime: string
+  /** What the page calls the node. It is only set if gc has generated the node's name. */
+  readonly label?: string
 }
 
 /** The state of a node at another one that does not see it as alive; `unseen`: it is not a member there. */
@@ -43,6 +55,8 @@ export interface Absent {
   readonly addresses: ReadonlyArray<string>
   /** The time at which a node dials it next. */
   readonly nextTryAt?: number
+  /** The version that it ran last. */
+  readonly version?: string
 }
 
 /** A change of one or more nodes. One without nodes has been merged into another. */
@@ -54,6 +68,15 @@ export interface Happening {
   readonly why?: string
   /** The number of nodes that reported it. */
   readonly by: number
+  /** The job that has a new leader, and its previous leader if that is known. */
+  readonly job?: string
+  readonly from?: string
+}
+
+/** Nodes that started at about the same time, before the server began to watch them. */
+export interface Start {
+  readonly at: number
+  readonly nodes: ReadonlyArray<string>
 }
 
 export type Kind =
@@ -67,6 +90,7 @@ export type Kind =
   | "down"
   | "left"
   | "name_conflict"
+  | "leader"
 
 /** A job that runs on one member at a time. */
 export interface Job {
@@ -74,6 +98,8 @@ export interface Job {
   readonly leaders: ReadonlyArray<string>
   /** The number of other participants. */
   readonly waiting: number
+  /** The names of those participants. */
+  readonly candidates: ReadonlyArray<string>
   /** Set if the job is a schedule, and its leader has reported it. */
   readonly schedule?: Schedule
 }
@@ -89,6 +115,101 @@ export interface Schedule {
   readonly next?: number
 }
 
+/** The load of a node. */
+export interface Load {
+  /** The share of the time for which the event loop was busy, from 0 to 1. Some runtimes don't measure it. */
+  readonly busy?: number | undefined
+  /** The same share in the last few seconds, for the chart. */
+  readonly latest?: number | undefined
+  /** The resident memory in bytes. */
+  readonly memory?: number | undefined
+  /** The calls that it served per second. */
+  readonly calls: number
+  /** The number of calls that failed or were cancelled on it, or that it made and nobody served. */
+  readonly failed: number
+}
+
+/** The calls of one name, on one node or on all. The four outcomes are counts. */
+export interface CallFigures {
+  readonly answered: number
+  readonly failed: number
+  readonly cancelled: number
+  readonly unserved: number
+  /** The calls that were served per second, and the same rate in the last few seconds. */
+  readonly rate: number
+  readonly latest?: number | undefined
+  /** The share of the calls that were not answered, from 0 to 1. */
+  readonly failing: number
+  /** In milliseconds. It is missing if no call was served. */
+  readonly meanTime?: number | undefined
+  readonly running: number
+}
+
+/** The messages of one set of topics, on one node or on all. */
+export interface TopicFigures {
+  /** Messages per second. `latest` is the rate of publishing in the last few seconds. */
+  readonly published: number
+  readonly latest?: number | undefined
+  readonly received: number
+  readonly dropped: number
+  readonly queuedBytes: number
+}
+
+/** A call or a set of topics, named by its metadata key, such as `call.price` or `topics.chat`. */
+export interface Total<Figures> {
+  readonly name: string
+  /** The number of nodes that serve the call, or have opened the set. */
+  readonly nodes: number
+  /** Missing if none of those nodes reports its activity. */
+  readonly figures?: Figures | undefined
+}
+
+/** A part of a sentence: gc's own words, a node, the key of a call or a set of topics, or a text from a node. */
+export type Part = string | { readonly name: string } | { readonly key: string } | { readonly text: string }
+
+/** A problem that the figures show. */
+export interface Trouble {
+  readonly kind: "overloaded" | "failing" | "dropping"
+  /** The name of the node, or the key of the call or the set of topics. */
+  readonly name: string
+  readonly since: number
+  /** The nodes on which calls fail or messages are dropped. It is empty if no node stands out. */
+  readonly nodes: ReadonlyArray<string>
+  /** Set if several versions serve the name, and all failures are on this one. */
+  readonly version?: string | undefined
+  readonly headline: ReadonlyArray<Part>
+  readonly detail: ReadonlyArray<Part>
+  readonly fix: string
+}
+
+/** What the cluster has been doing recently. */
+export interface Figures {
+  readonly at: number
+  /** The milliseconds that the figures cover. It grows to 30 seconds after the server has begun to watch. */
+  readonly span: number
+  /** Whether every member reports, no call has failed, and no message has been dropped. */
+  readonly isFlawless: boolean
+  /** The members whose activity is known. */
+  readonly loads: ReadonlyArray<Load & { readonly name: string }>
+  /** The members that will never report, because they run release 0.1.0 or older. */
+  readonly older: ReadonlyArray<string>
+  readonly calls: ReadonlyArray<Total<CallFigures>>
+  readonly topics: ReadonlyArray<Total<TopicFigures>>
+  readonly troubles: ReadonlyArray<Trouble>
+}
+
+/** The answer of `./activity`: the rows by node of a call or a set of topics, and the names that a node takes part in. */
+export interface Breakdown {
+  readonly calls: ReadonlyArray<{
+    readonly node: string
+    /** Whether the node serves the name. Otherwise, it has only made calls that found no server. */
+    readonly isServer: boolean
+    readonly figures?: CallFigures | undefined
+  }>
+  readonly topics: ReadonlyArray<{ readonly node: string; readonly figures?: TopicFigures | undefined }>
+  readonly names: ReadonlyArray<string>
+}
+
 /** The state that the page shows. */
 export interface State {
   readonly nodes: Readonly<Record<string, Node>>
@@ -98,6 +219,10 @@ export interface State {
   readonly jobs: Readonly<Record<string, Job>>
   /** The events, the oldest first. */
   readonly happened: ReadonlyArray<Happening>
+  /** The latest start times, the oldest first. */
+  readonly starts: ReadonlyArray<Start>
+  /** Also contains the nodes that are gone, for as long as the page mentions them. */
+  readonly processes: Readonly<Record<string, Process>>
 }
 
 /** The slowest links of a node, and the number of all. */
@@ -113,7 +238,7 @@ export interface Links {
 }
 
 /** The totals of a presence. */
-export interface Totals {
+interface Totals {
   readonly name: string
   readonly members: number
   /** The number of members whose entries are counted. */
@@ -152,4 +277,8 @@ export interface Update {
   readonly jobs?: Changes<Job>
   /** New events, and those that replace one with the same id. */
   readonly happened?: ReadonlyArray<Happening>
+  readonly starts?: ReadonlyArray<Start>
+  readonly processes?: Changes<Process>
+  /** Sent every 2 seconds, and always complete. */
+  readonly figures?: Figures
 }

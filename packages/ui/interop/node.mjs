@@ -1,0 +1,43 @@
+/** Runs the node that the argument describes (see `NodeOptions`), until the process is asked to end. */
+const options = JSON.parse(process.argv[2])
+const { advertise, cookie, job, metadata, name, peers, port, presences = {}, schedule, version } = options
+const { join } = await import(options.library)
+
+const cluster = await join(
+  {
+    cluster: "orders",
+    ...(!options.isUnnamed && { node: `${name}@127.0.0.1` }),
+    cookie,
+    appVersion: version,
+    metadata,
+    // A node is only ever down because its process has exited, however slow the machine is.
+    detector: { heartbeat: "1 second", suspectAfter: "3 seconds", downAfter: "10 minutes" },
+    transport: { tcp: { host: "127.0.0.1", port, advertise } },
+    discovery: { static: { nodes: peers.map((peer) => `tcp://127.0.0.1:${peer}`) } }
+  },
+  { settle: 0 }
+)
+
+for (const [each, keys] of Object.entries(presences)) {
+  const presence = cluster.presence(each)
+  for (const key of keys) presence.publish(key, "personal data")
+}
+if (job !== undefined) cluster.leader(job, { settle: 0 })
+if (schedule !== undefined) {
+  // The run of this year never ends.
+  const lastRun = () => Date.now() - 366 * 86_400_000
+  cluster.schedule(schedule, { cron: "@yearly", catchUp: "400 days", settle: 0, lastRun }, () => new Promise(() => {}))
+}
+
+for (const [procedure, outcome] of Object.entries(options.serves ?? {})) {
+  cluster.serve(procedure, () => {
+    if (outcome === "throws") throw new Error("personal data")
+  })
+  setInterval(() => void cluster.call(procedure).catch(() => {}), 200)
+}
+if (options.floods !== undefined) {
+  const topics = cluster.topics(options.floods)
+  // Nothing reads this subscription, which holds 4 MiB.
+  await topics.subscribe("photos")
+  setInterval(() => topics.publish("photos", "x".repeat(200_000)), 100)
+}

@@ -1,0 +1,164 @@
+/** The cards of the calls and of the sets of topics, and their details. */
+import type { VNode } from "preact"
+import type { Breakdown, CallFigures, TopicFigures, Total } from "../src/internal/update.ts"
+import { Cell, Name, none, Trend } from "./parts.tsx"
+import { usePolled } from "./polling.ts"
+import { useShown } from "./shown.ts"
+import { Card, type Column, type Row, Table } from "./table.tsx"
+import { troubleOf } from "./troubles.ts"
+import { bytes, count, figure, millis, percent, period, withoutPrefix } from "./words.ts"
+
+const Title = ({ name }: { readonly name: string }): VNode => (
+  <td>
+    <span class="who">
+      <Name kind="activity" name={name} />
+      {name.startsWith("rpc.") && <small>rpc</small>}
+    </span>
+  </td>
+)
+
+const failingOf = (figures: CallFigures | undefined): string | undefined =>
+  figures && (figures.failing === 0 ? "0" : percent(figures.failing))
+
+const callColumns: ReadonlyArray<Column> = [
+  ["Servers", "wide"],
+  ["Calls/s", "trend"],
+  ["Mean time", "wide"],
+  ["Running", "wide"],
+  ["Failing"]
+]
+
+export const Calls = (): VNode => {
+  const { known } = useShown()
+  const rows = known.figures.calls.map(({ figures, name, nodes }): Row => {
+    const isFailing = troubleOf(known.figures, name) !== undefined
+    const cells = (
+      <>
+        <Title name={name} />
+        <Cell value={String(nodes)} wide />
+        <Trend name={name} value={figures && figure(figures.rate)} />
+        <Cell value={figures && (figures.meanTime === undefined ? none : millis(figures.meanTime))} wide />
+        <Cell value={figures?.running.toLocaleString("en")} wide />
+        <Cell value={failingOf(figures)} alarm={isFailing} />
+      </>
+    )
+    return { key: name, tone: isFailing ? "soft" : "", title: withoutPrefix(name), load: figures?.rate, cells }
+  })
+  return <Card title="Calls" columns={callColumns} rows={rows} />
+}
+
+const topicColumns: ReadonlyArray<Column> = [
+  ["Nodes", "wide"],
+  ["Published/s", "trend"],
+  ["Received/s", "wide"],
+  ["Queued", "wide"],
+  ["Dropped/s"]
+]
+
+export const Topics = (): VNode => {
+  const { known } = useShown()
+  const rows = known.figures.topics.map(({ figures, name, nodes }): Row => {
+    const isDropping = troubleOf(known.figures, name) !== undefined
+    const cells = (
+      <>
+        <Title name={name} />
+        <Cell value={String(nodes)} wide />
+        <Trend name={name} value={figures && figure(figures.published)} />
+        <Cell value={figures && figure(figures.received)} wide />
+        <Cell value={figures && bytes(figures.queuedBytes)} wide />
+        <Cell value={figures && figure(figures.dropped)} alarm={isDropping} />
+      </>
+    )
+    return { key: name, tone: isDropping ? "soft" : "", title: withoutPrefix(name), load: figures?.published, cells }
+  })
+  return <Card title="Topics" columns={topicColumns} rows={rows} />
+}
+
+const aboutCalls = ({ answered, cancelled, failed, unserved }: CallFigures, span: number): string => {
+  const all = answered + cancelled + failed + unserved
+  if (all === 0) return `There were no calls in ${period(span)}.`
+  const some = (number: number) => (number === 0 ? "none" : number.toLocaleString("en"))
+  const served = unserved === 0 ? "all found a server" : `${some(unserved)} found no server`
+  const stopped = cancelled === 0 ? "None timed out" : `Callers cancelled ${some(cancelled)} or let them time out`
+  return `Of ${count(all, "call")} in ${period(span)}, ${some(failed)} failed. ${stopped}, and ${served}.`
+}
+
+const aboutTopics = ({ published, received }: TopicFigures, span: number): string =>
+  `In ${period(span)}, the nodes published ${figure(published)} messages per second, and received ${figure(received)}.`
+
+const unreported = "None of its nodes reports its activity."
+
+interface DetailsProps<Figures> {
+  readonly total: Total<Figures>
+}
+
+/** The servers of a call, and the callers that found none. */
+export const CallDetails = ({ total }: DetailsProps<CallFigures>): VNode => {
+  const { known, label } = useShown()
+  const { calls = [] } = usePolled<Breakdown>("activity", { name: total.name }).answer ?? {}
+  const trouble = troubleOf(known.figures, total.name)
+  const servers = calls
+    .filter(({ isServer }) => isServer)
+    .map(({ figures, node }): Row => {
+      const isFailing =
+        trouble !== undefined && (trouble.nodes.length > 0 ? trouble.nodes.includes(node) : (figures?.failing ?? 0) > 0)
+      const cells = (
+        <>
+          <td>
+            <Name kind="node" name={node} />
+          </td>
+          <Cell value={figures && figure(figures.rate)} />
+          <Cell value={figures && (figures.meanTime === undefined ? none : millis(figures.meanTime))} wide />
+          <Cell value={failingOf(figures)} alarm={isFailing} />
+        </>
+      )
+      return { key: node, tone: isFailing ? "soft" : "", title: label(node), load: figures?.rate, cells }
+    })
+  const callers = calls.flatMap(({ figures, node }): ReadonlyArray<Row> => {
+    if (figures === undefined || figures.unserved === 0) return []
+    const cells = (
+      <>
+        <td>
+          <Name kind="node" name={node} />
+        </td>
+        <Cell value={figures.unserved.toLocaleString("en")} />
+      </>
+    )
+    return [{ key: node, tone: "", title: label(node), load: figures.unserved, cells }]
+  })
+  return (
+    <>
+      <p>{total.figures === undefined ? unreported : aboutCalls(total.figures, known.figures.span)}</p>
+      {servers.length > 0 && (
+        <Table first="Server" columns={[["Calls/s"], ["Time", "wide"], ["Failing"]]} rows={servers} />
+      )}
+      {callers.length > 0 && <Table first="Caller" columns={[["No server"]]} rows={callers} />}
+    </>
+  )
+}
+
+/** The nodes that have opened a set of topics. */
+export const TopicDetails = ({ total }: DetailsProps<TopicFigures>): VNode => {
+  const { known, label } = useShown()
+  const { topics = [] } = usePolled<Breakdown>("activity", { name: total.name }).answer ?? {}
+  const rows = topics.map(({ figures, node }): Row => {
+    const isDropping = (figures?.dropped ?? 0) > 0
+    const cells = (
+      <>
+        <td>
+          <Name kind="node" name={node} />
+        </td>
+        <Cell value={figures && figure(figures.published)} wide />
+        <Cell value={figures && figure(figures.received)} />
+        <Cell value={figures && figure(figures.dropped)} alarm={isDropping} />
+      </>
+    )
+    return { key: node, tone: isDropping ? "soft" : "", title: label(node), load: figures?.received, cells }
+  })
+  return (
+    <>
+      <p>{total.figures === undefined ? unreported : aboutTopics(total.figures, known.figures.span)}</p>
+      {rows.length > 0 && <Table first="Per second" columns={[["Out", "wide"], ["In"], ["Dropped"]]} rows={rows} />}
+    </>
+  )
+}

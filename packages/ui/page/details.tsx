@@ -1,0 +1,183 @@
+/** The details of whatever the reader has chosen: a card beside the tables, or a sheet on a narrow screen. */
+import type { ComponentChildren, VNode } from "preact"
+import { useLayoutEffect, useRef } from "preact/hooks"
+import type { Absent, Breakdown, Links, Node } from "../src/internal/update.ts"
+import { CallDetails, TopicDetails } from "./activity.tsx"
+import { isBlind } from "./judge.ts"
+import { Cell, Foreign, Name, none, Sentence } from "./parts.tsx"
+import { usePolled } from "./polling.ts"
+import { PresenceDetails } from "./presences.tsx"
+import { type Choice, type Shown, useShown } from "./shown.ts"
+import { type Row, Table } from "./table.tsx"
+import { asSentence, bytes, list, millis, type Part, when, withoutPrefix } from "./words.ts"
+
+/** The maximum number of calls, sets of topics or jobs that the details of a node name. */
+const maxNamed = 20
+
+interface FactProps {
+  readonly term: string
+  readonly parts: ReadonlyArray<Part>
+  readonly isCode?: boolean
+}
+
+const Fact = ({ isCode = false, parts, term }: FactProps): VNode | null =>
+  parts.length === 0 ? null : (
+    <>
+      <dt>{term}</dt>
+      <dd class={isCode ? "code" : undefined}>
+        <Sentence parts={parts} />
+      </dd>
+    </>
+  )
+
+const lines = (texts: ReadonlyArray<string | undefined>): ReadonlyArray<Part> =>
+  texts.flatMap((text, index) => (text === undefined ? [] : [...(index === 0 ? [] : ["\n"]), { text }]))
+
+const processOf = ({ known }: Shown, name: string): ReadonlyArray<Part> => {
+  const process = known.processes.get(name)
+  if (process === undefined) {
+    return [known.figures.older.includes(name) ? "unknown, because it runs gc 0.1.0 or older" : "unknown"]
+  }
+  const { hostname, pid, runtime, script } = process
+  return [
+    ...(script === "" ? [] : [{ text: script }, ", "]),
+    `pid ${pid} on `,
+    { text: hostname },
+    ", ",
+    { text: runtime }
+  ]
+}
+
+const viewOf = ({ judgement, known }: Shown, name: string): string => {
+  const others = judgement.names.filter((each) => each !== name)
+  const seenBy = others.filter((each) => !isBlind(known.views.get(each)?.differs[name])).length
+  const view = known.views.get(name)
+  const blind = Object.values(view?.differs ?? {}).filter(isBlind).length
+  const sees =
+    view === undefined || view.error !== undefined ? "" : `, and sees ${others.length - blind} of ${others.length}`
+  return others.length === 0 ? "This is the only node." : `Seen by ${seenBy} of ${others.length} other nodes${sees}.`
+}
+
+const SlowestLinks = ({ name }: { readonly name: string }): VNode | null => {
+  const { answer, hasFailed } = usePolled<Links>("links", { node: name })
+  if (answer === undefined || hasFailed || answer.slowest.length === 0) return null
+  const rows = answer.slowest.map((link, place): Row => {
+    const cells = (
+      <>
+        <td>
+          <Name kind="node" name={link.name} />
+        </td>
+        <Cell value={link.rtt === undefined ? none : millis(link.rtt)} />
+        <Cell value={bytes(link.waiting)} />
+      </>
+    )
+    return { key: link.name, tone: "", title: link.name, place, cells }
+  })
+  return (
+    <Table
+      first={answer.total > rows.length ? "Slowest links" : "Links"}
+      columns={[["Round trip"], ["Waiting"]]}
+      rows={rows}
+    />
+  )
+}
+
+const MemberDetails = ({ name, node }: { readonly name: string; readonly node: Node }): VNode => {
+  const shown = useShown()
+  const { known } = shown
+  const { names = [] } = usePolled<Breakdown>("activity", { name }).answer ?? {}
+  const keysOf = (areTopics: boolean) =>
+    list(
+      names.filter((key) => key.startsWith("topics.") === areTopics),
+      maxNamed,
+      (key) => ({ key })
+    )
+  const jobsOf = (role: "leaders" | "candidates") =>
+    list(
+      [...known.jobs].flatMap(([job, each]) => (each[role].includes(name) ? [job] : [])),
+      maxNamed,
+      (text) => ({ text })
+    )
+  const version = node.version === undefined ? [] : [", with version ", { text: node.version }]
+  return (
+    <>
+      <p>{viewOf(shown, name)}</p>
+      <dl>
+        <Fact term="Process" parts={processOf(shown, name)} />
+        <Fact term="Node" parts={lines([name])} isCode />
+        <Fact term="Address" parts={lines(node.addresses)} isCode />
+        <Fact term="Started" parts={[when(node.startedAt, known.at), ...version]} />
+        <Fact term="Serves" parts={keysOf(false)} />
+        <Fact term="Topics" parts={keysOf(true)} />
+        <Fact term="Leads" parts={jobsOf("leaders")} />
+        <Fact term="Candidate" parts={jobsOf("candidates")} />
+        <Fact term="Metadata" parts={lines(node.appKeys.map((key) => `${key}=${node.metadata[key]}`))} isCode />
+        <Fact term="Instance" parts={lines([node.instance])} isCode />
+      </dl>
+      <SlowestLinks name={name} />
+    </>
+  )
+}
+
+const AbsentDetails = ({ absent, name }: { readonly name: string; readonly absent: Absent }): VNode => {
+  const shown = useShown()
+  const { addresses, detail, remedy, since, sources, version, was, why } = absent
+  return (
+    <>
+      <p>
+        <Foreign text={asSentence(why)} />
+      </p>
+      <dl>
+        <Fact term="Fix" parts={lines([remedy && asSentence(remedy)])} />
+        <Fact term="What failed" parts={lines([detail && asSentence(detail)])} />
+        <Fact term="Since" parts={[when(since, shown.known.at)]} />
+        {was !== "never" && <Fact term="Process" parts={processOf(shown, name)} />}
+        <Fact term="Node" parts={lines([name])} isCode />
+        <Fact term="Address" parts={lines(addresses)} isCode />
+        <Fact term="Version" parts={lines([version])} />
+        <Fact term="Found by" parts={lines(sources)} />
+      </dl>
+    </>
+  )
+}
+
+const contentOf = (shown: Shown, { kind, name }: Choice): ComponentChildren => {
+  const { known } = shown
+  if (kind === "presence") return <PresenceDetails name={name} />
+  if (kind === "activity") {
+    const call = known.figures.calls.find((each) => each.name === name)
+    if (call !== undefined) return <CallDetails total={call} />
+    const topics = known.figures.topics.find((each) => each.name === name)
+    return topics === undefined ? <p>No node uses this name any more.</p> : <TopicDetails total={topics} />
+  }
+  const [node, absent] = [known.nodes.get(name), known.absent.get(name)]
+  if (node !== undefined) return <MemberDetails name={name} node={node} />
+  if (absent !== undefined) return <AbsentDetails name={name} absent={absent} />
+  return (
+    <>
+      <p>This node is no longer a member.</p>
+      <dl>
+        <Fact term="Process" parts={processOf(shown, name)} />
+        <Fact term="Node" parts={lines([name])} isCode />
+      </dl>
+    </>
+  )
+}
+
+export const Details = ({ choice }: { readonly choice: Choice }): VNode => {
+  const shown = useShown()
+  const heading = useRef<HTMLHeadingElement>(null)
+  useLayoutEffect(() => heading.current?.focus(), [choice])
+  const { kind, name } = choice
+  return (
+    <section id="detail" aria-label="Details">
+      <h2 ref={heading} tabIndex={-1}>
+        <Foreign text={kind === "node" ? shown.label(name) : kind === "activity" ? withoutPrefix(name) : name} />
+      </h2>
+      <button id="close" type="button" onClick={() => shown.choose(undefined)}>
+        Close
+      </button>
+      {contentOf(shown, choice)}
+    </section>
+  )
+}

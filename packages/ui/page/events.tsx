@@ -1,0 +1,86 @@
+import type { ComponentChildren, VNode } from "preact"
+import type { Happening, Kind } from "../src/internal/update.ts"
+import { Foreign, Glyph, Sentence, type Sign } from "./parts.tsx"
+import { useShown } from "./shown.ts"
+import { byName, list, when } from "./words.ts"
+
+const maxEvents = 14
+
+const texts: Readonly<Record<Exclude<Kind, "leader">, readonly [one: string, several: string, sign: Sign]>> = {
+  up: ["joined", "joined", "ok"],
+  restarted: ["restarted", "restarted", "ok"],
+  updated: ["changed its metadata", "changed their metadata", "none"],
+  suspected: ["is silent", "are silent", "soft"],
+  recovered: ["is responding again", "are responding again", "ok"],
+  unreachable: ["can only be reached by some nodes", "can only be reached by some nodes", "soft"],
+  reachable: ["is reachable again", "are reachable again", "ok"],
+  down: ["is down", "are down", "bad"],
+  left: ["left", "left", "left"],
+  name_conflict: ["shares its name with another node", "share their names with other nodes", "bad"]
+}
+
+/** Events that nodes can report differently, so the number of reporters is shown. */
+const disputable: ReadonlySet<Kind> = new Set(["down", "suspected", "recovered", "unreachable", "reachable"])
+
+interface LineProps {
+  readonly at: number
+  readonly sign: Sign
+  readonly nodes: ReadonlyArray<string>
+  readonly children: ComponentChildren
+}
+
+const Line = ({ at, children, nodes, sign }: LineProps): VNode => {
+  const { known, label } = useShown()
+  return (
+    <li>
+      <time dateTime={new Date(at).toJSON()}>{when(at, known.at)}</time>
+      <Glyph sign={sign} />
+      <span>
+        <Sentence parts={list(nodes.toSorted((a, b) => byName(label(a), label(b))))} /> {children}
+      </span>
+    </li>
+  )
+}
+
+const Event = ({ at, by, from, job = "", kind, nodes, why }: Happening): VNode => {
+  const all = useShown().judgement.names.length
+  if (kind === "leader") {
+    return (
+      <Line at={at} sign="lead" nodes={nodes}>
+        {from === undefined ? "is the leader of " : "took over "}
+        <b>
+          <Foreign text={job} />
+        </b>
+        {from !== undefined && <Sentence parts={[" from ", { name: from }]} />}
+      </Line>
+    )
+  }
+  const [one, several, sign] = texts[kind]
+  return (
+    <Line at={at} sign={sign} nodes={nodes}>
+      {nodes.length === 1 ? one : several}
+      {why !== undefined && <Sentence parts={[": ", { text: why.replace(/\.$/, "") }]} />}
+      {disputable.has(kind) && by < all - 1 && <small>{`reported by ${by} of ${all}`}</small>}
+    </Line>
+  )
+}
+
+/** Lists the latest events, the newest first. */
+export const Events = (): VNode | null => {
+  const { happened, starts } = useShown().known
+  const lines = [
+    ...starts.map(({ at, nodes }) => (
+      <Line key={`start ${at}`} at={at} sign="none" nodes={nodes}>
+        started
+      </Line>
+    )),
+    ...happened.map((happening) => <Event key={happening.id} {...happening} />)
+  ]
+  if (lines.length === 0) return null
+  return (
+    <section id="events" aria-label="Events">
+      <h2>Events</h2>
+      <ol>{lines.slice(-maxEvents).toReversed()}</ol>
+    </section>
+  )
+}

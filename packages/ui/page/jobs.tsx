@@ -1,0 +1,60 @@
+import type { VNode } from "preact"
+import type { Schedule } from "../src/internal/update.ts"
+import { Cell, Clipped, Name, none, Sentence } from "./parts.tsx"
+import { useShown } from "./shown.ts"
+import { Card, type Column, type Row } from "./table.tsx"
+import { list, plain, when } from "./words.ts"
+
+const lastRunOf = ({ isStored, last }: Schedule, now: number): string => {
+  if (!isStored) return "last run not stored"
+  // Without `lastRun`, a new leader doesn't know when the previous one ran the schedule.
+  return last === undefined ? "none known" : when(last, now)
+}
+
+const nextRunOf = ({ next, since, state }: Schedule, now: number): string | undefined => {
+  if (state === "waiting") return next === undefined ? undefined : when(next, now)
+  return `${state === "running" ? "running" : "reading lastRun"} since ${when(since, now)}`
+}
+
+/** Shows the leader of each job, and the progress of each schedule. A job without a leader, or with several, is marked. */
+export const Jobs = (): VNode => {
+  const { known, label } = useShown()
+  const hasSchedules = [...known.jobs.values()].some(({ schedule }) => schedule !== undefined)
+  const rows = [...known.jobs].map(([name, { leaders, schedule, waiting }]): Row => {
+    const [leader, second] = leaders
+    const cells = (
+      <>
+        <td title={schedule && plain(`${schedule.cron} (${schedule.timeZone})`)}>
+          <span class="name">
+            <Clipped text={name} />
+          </span>
+        </td>
+        <td class={leaders.length === 1 ? "text" : "text alarm"}>
+          {leader === undefined && "none"}
+          {leader !== undefined && second === undefined && <Name kind="node" name={leader} />}
+          {second !== undefined && <Sentence parts={[...list(leaders), " at the same time"]} />}
+        </td>
+        <Cell value={String(leaders.length + waiting)} wide />
+        {hasSchedules && (
+          <>
+            <Cell value={schedule ? lastRunOf(schedule, known.at) : none} alarm={schedule?.isStored === false} wide />
+            <Cell value={schedule ? nextRunOf(schedule, known.at) : none} wide />
+          </>
+        )}
+      </>
+    )
+    const tone = second !== undefined ? "bad" : leader === undefined || schedule?.isStored === false ? "soft" : ""
+    return { key: name, tone, title: name, texts: [...leaders, ...leaders.map(label)], cells }
+  })
+  const times: ReadonlyArray<Column> = [
+    ["Last run", "wide"],
+    ["Next run", "wide"]
+  ]
+  return (
+    <Card
+      title="Jobs"
+      columns={[["Leader", "long"], ["Candidates", "wide"], ...(hasSchedules ? times : [])]}
+      rows={rows}
+    />
+  )
+}

@@ -1,0 +1,44 @@
+/** Receives the updates of the server, and renders the page after each of them. */
+import { render } from "preact"
+import { follow } from "./feed.ts"
+import { judge } from "./judge.ts"
+import { apply, type Known, unknown } from "./known.ts"
+import { Page } from "./page.tsx"
+import { token } from "./polling.ts"
+import { labeller, plain, textOf } from "./words.ts"
+
+const known: Known = unknown()
+let outage = ""
+let isDue = false
+
+const signs = { bad: "✕ ", soft: "◆ ", ok: "", none: "" }
+
+const show = (): void => {
+  isDue = false
+  const judgement = judge(known)
+  const mentioned = [...known.happened, ...known.starts].flatMap(({ nodes }) => nodes)
+  const label = labeller([...known.nodes.keys(), ...known.absent.keys(), ...mentioned], known.processes)
+  document.title = outage === "" ? signs[judgement.level] + plain(textOf(judgement.verdict, label)) : "? No updates"
+  render(
+    <Page known={known} judgement={judgement} label={label} outage={outage} />,
+    document.getElementById("page") as HTMLElement
+  )
+}
+
+/** Uses a timer, because a tab in the background gets no animation frames, but its title has to change. */
+const showSoon = (): void => {
+  if (!isDue) setTimeout(show, 30)
+  isDue = true
+}
+
+void follow(token, {
+  take: (update) => {
+    apply(known, update)
+    outage = ""
+    showSoon()
+  },
+  lost: (why) => {
+    outage = why
+    showSoon()
+  }
+})

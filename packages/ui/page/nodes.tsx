@@ -1,0 +1,161 @@
+/** The cards of the nodes and of their versions. */
+import type { VNode } from "preact"
+import type { Load } from "../src/internal/update.ts"
+import { stateOf } from "./judge.ts"
+import type { Known } from "./known.ts"
+import { maxRows } from "./order.ts"
+import { Cell, Clipped, Foreign, Glyph, Name, none, Trend } from "./parts.tsx"
+import { type Shown, useShown } from "./shown.ts"
+import { Card, type Column, type Row } from "./table.tsx"
+import { troubleOf } from "./troubles.ts"
+import { bytes, cut, duration, figure, plain } from "./words.ts"
+
+const loadsOf = ({ figures }: Known): ReadonlyMap<string, Load> =>
+  new Map(figures.loads.map((load) => [load.name, load]))
+
+const toneOf = (state: string): Row["tone"] => {
+  if (state === "up") return ""
+  if (state === "left") return "gone"
+  return state === "silent" || state === "overloaded" ? "soft" : "bad"
+}
+
+const signs = { "": "ok", gone: "left", soft: "soft", bad: "bad" } as const
+
+/** The most important fact about a node: its problem, the jobs that it leads, or else its script. */
+const noteOf = ({ known }: Shown, name: string, state: string): VNode => {
+  if (known.nodes.has(name) && state !== "up") return <span class="tag problem">{state}</span>
+  const [job, ...more] = [...known.jobs].filter(([, { leaders }]) => leaders.includes(name)).map(([each]) => each)
+  if (job !== undefined) {
+    return <span class="tag">leads {more.length > 0 ? `${more.length + 1} jobs` : <Foreign text={cut(job)} />}</span>
+  }
+  return (
+    <small>
+      <Foreign text={known.processes.get(name)?.script ?? ""} />
+    </small>
+  )
+}
+
+const rowOf = (shown: Shown, name: string, load: Load | undefined, hasVersions: boolean): Row => {
+  const { judgement, known, label } = shown
+  const node = known.nodes.get(name)
+  const version = (node ?? known.absent.get(name))?.version
+  const state = stateOf(known, judgement, name)
+  const tone = toneOf(state)
+  const figures =
+    node === undefined ? (
+      <>
+        <Cell value={state} alarm={tone === "bad"} />
+        <Cell value={none} wide />
+        <Cell value={none} wide />
+        <Cell value={none} />
+      </>
+    ) : (
+      <>
+        <Trend
+          name={name}
+          value={load?.busy === undefined ? undefined : `${Math.round(load.busy * 100)}%`}
+          top={1}
+          alarm={troubleOf(known.figures, name) !== undefined}
+        />
+        <Cell value={load?.memory === undefined ? undefined : bytes(load.memory)} wide />
+        <Cell value={load && figure(load.calls)} wide />
+        <Cell value={duration(known.at - node.startedAt).short} />
+      </>
+    )
+  const cells = (
+    <>
+      <td>
+        <span class="who">
+          <Glyph sign={signs[tone]} meaning={state} />
+          <Name kind="node" name={name} />
+          {noteOf(shown, name, state)}
+        </span>
+      </td>
+      {hasVersions && (
+        <td class="wide" title={version && plain(version)}>
+          <Foreign text={version ?? none} />
+        </td>
+      )}
+      {figures}
+    </>
+  )
+  const place = judgement.versions.findIndex((each) => each.version === (version ?? ""))
+  return { key: name, tone, place, title: label(name), texts: [name, version ?? ""], load: load?.busy, cells }
+}
+
+export const Nodes = (): VNode => {
+  const shown = useShown()
+  const { absent, nodes } = shown.known
+  const loads = loadsOf(shown.known)
+  const hasVersions = [...nodes.values(), ...absent.values()].some(({ version }) => version !== undefined)
+  const names = [...new Set([...nodes.keys(), ...absent.keys()])]
+  const rows = names.map((name) => rowOf(shown, name, loads.get(name), hasVersions))
+  const expected = rows.filter(({ tone }) => tone !== "gone").length
+  const columns: ReadonlyArray<Column> = [
+    ...(hasVersions ? [["Version", "wide"] as const] : []),
+    ["Event loop", "trend"],
+    ["Memory", "wide"],
+    ["Calls/s", "wide"],
+    ["Up for"]
+  ]
+  const total = expected === nodes.size ? String(expected) : `${nodes.size} of ${expected}`
+  return <Card title="Nodes" total={total} columns={columns} rows={rows} />
+}
+
+/** The kinds of tile, in the order in which they are shown. */
+const tiles = ["bad", "soft", "busy", "active", "idle", "unknown", "gone"] as const
+
+const tileOf = (tone: Row["tone"], busy: number | undefined): (typeof tiles)[number] => {
+  if (tone !== "") return tone
+  if (busy === undefined) return "unknown"
+  return busy >= 0.6 ? "busy" : busy >= 0.25 ? "active" : "idle"
+}
+
+export const Versions = (): VNode | null => {
+  const { judgement, known, label } = useShown()
+  if (judgement.versions.length < 2 && judgement.names.length <= maxRows) return null
+  const loads = loadsOf(known)
+  const blamed = known.figures.troubles.map(({ version }) => version)
+  const rows = judgement.versions.map(({ names, startedAt, version }, index): Row => {
+    const gone = [...known.absent].filter(([, each]) => each.was !== "never" && (each.version ?? "") === version)
+    const kinds = [...names, ...gone.map(([name]) => name)]
+      .map((name) => tileOf(toneOf(stateOf(known, judgement, name)), loads.get(name)?.busy))
+      .toSorted((a, b) => tiles.indexOf(a) - tiles.indexOf(b))
+    const measured = names.flatMap((name) => loads.get(name) ?? [])
+    const failed = measured.reduce((sum, load) => sum + load.failed, 0)
+    const cells = (
+      <>
+        <td>
+          <span class="who">
+            <span class="name">
+              <Clipped text={version || "no version"} />
+            </span>
+            <span class="tiles" aria-hidden="true">
+              {kinds.map((kind, place) => (
+                <i key={place} class={`tile ${kind}`} />
+              ))}
+            </span>
+          </span>
+        </td>
+        <Cell value={String(names.length)} />
+        <Cell value={[duration(known.at - startedAt).short, "ago"]} wide />
+        <Cell
+          value={measured.length === 0 ? undefined : failed.toLocaleString("en")}
+          alarm={blamed.includes(version)}
+        />
+      </>
+    )
+    return { key: version, tone: "", title: version, place: index, texts: [...names, ...names.map(label)], cells }
+  })
+  return (
+    <Card title="Versions" columns={[["Nodes"], ["Last start", "wide"], ["Failed calls"]]} rows={rows}>
+      <p class="rest legend" aria-hidden="true">
+        <span>Each tile is a node.</span>
+        <span>
+          idle <i class="tile idle" /> <i class="tile active" /> <i class="tile busy" /> busy
+          <i class="tile unknown" /> unknown
+        </span>
+      </p>
+    </Card>
+  )
+}

@@ -1,0 +1,93 @@
+/** The layout of the page, with the state that belongs to the reader: the filter and the chosen details. */
+import type { VNode } from "preact"
+import { useLayoutEffect, useRef, useState } from "preact/hooks"
+import { Calls, Topics } from "./activity.tsx"
+import { Details } from "./details.tsx"
+import { Events } from "./events.tsx"
+import { Headline } from "./headline.tsx"
+import { Jobs } from "./jobs.tsx"
+import { Nodes, Versions } from "./nodes.tsx"
+import { Foreign } from "./parts.tsx"
+import { Presence } from "./presences.tsx"
+import { type Choice, type Shown, ShownContext } from "./shown.ts"
+import { Views } from "./views.tsx"
+import { count, period } from "./words.ts"
+
+interface PageProps extends Pick<Shown, "judgement" | "known" | "label"> {
+  /** Why no updates are arriving, or an empty string while they are. */
+  readonly outage: string
+}
+
+/** Keeps track of the chosen details. When they close, the focus returns to the element that opened them. */
+const useChoice = (): Pick<Shown, "choose" | "chosen"> => {
+  const [chosen, setChosen] = useState<Choice | undefined>(undefined)
+  const opener = useRef<HTMLElement | null>(null)
+  const choose = (choice: Choice | undefined): void => {
+    const focused = document.activeElement as HTMLElement | null
+    if (choice === undefined) {
+      opener.current?.focus()
+      opener.current = null
+    } else if (focused?.closest("#detail") === null) opener.current = focused
+    setChosen(choice)
+  }
+  useLayoutEffect(() => {
+    const onKey = ({ key }: KeyboardEvent) => void (key === "Escape" && choose(undefined))
+    document.addEventListener("keydown", onKey)
+    return () => document.removeEventListener("keydown", onKey)
+  }, [])
+  return { chosen, choose }
+}
+
+const { timeZone } = Intl.DateTimeFormat().resolvedOptions()
+
+export const Page = ({ judgement, known, label, outage }: PageProps): VNode => {
+  const { choose, chosen } = useChoice()
+  const [filter, setFilter] = useState("")
+  const matches = (texts: ReadonlyArray<string>) => texts.some((text) => text.toLowerCase().includes(filter))
+  const answered = [...known.views.values()].filter(({ error }) => error === undefined).length
+  const { span } = known.figures
+  return (
+    <ShownContext.Provider value={{ known, judgement, label, chosen, choose, matches }}>
+      <div id="lost" role="alert" hidden={outage === ""}>
+        {outage}
+      </div>
+      <header>
+        <b>
+          <Foreign text={known.cluster} />
+        </b>
+        <span id="asked">
+          {answered > 0 && `${outage === "" ? "live, " : ""}as seen by ${count(answered, "node")}`}
+        </span>
+        <input
+          type="search"
+          aria-label="Filter"
+          placeholder="Filter"
+          spellcheck={false}
+          onInput={(event) => setFilter(event.currentTarget.value.trim().toLowerCase())}
+        />
+      </header>
+      <main class={outage === "" ? undefined : "stale"}>
+        <Headline />
+        <div class="columns">
+          <div class="column">
+            <Views />
+            <Versions />
+            <Nodes />
+            <Calls />
+            <Topics />
+            <Jobs />
+          </div>
+          <div class="column" id="side">
+            {chosen !== undefined && <Details key={`${chosen.kind} ${chosen.name}`} choice={chosen} />}
+            <Events />
+            <Presence />
+          </div>
+        </div>
+      </main>
+      <footer>
+        {span > 0 && `Figures cover ${period(span)}, and charts the last 2 minutes. `}
+        Times are in {timeZone}. This page is read-only and never changes the cluster.
+      </footer>
+    </ShownContext.Provider>
+  )
+}

@@ -1,0 +1,128 @@
+/** The card of the presences, the lookup of a key, and the details of one presence. */
+import type { VNode } from "preact"
+import { useState } from "preact/hooks"
+import type { Counts, Presences } from "../src/internal/update.ts"
+import { Cell, Name, Sentence } from "./parts.tsx"
+import { usePolled } from "./polling.ts"
+import { useShown } from "./shown.ts"
+import { Card, type Row, Table } from "./table.tsx"
+import { byName, count, list, type Part } from "./words.ts"
+
+/** The maximum number of nodes that the answer to a lookup names. */
+const maxNamed = 20
+
+/** The maximum number of presences in which a key is looked up. Each lookup connects to a node. */
+const maxSearched = 5
+
+const outdated = "These counts are out of date, because the server is not responding."
+
+/** The answer to a lookup, after the key. It never denies a key to a node whose entries are unknown. */
+const answerOf = ({ participants }: Counts): ReadonlyArray<Part> => {
+  const namesOf = (hasKey: boolean | undefined) =>
+    participants.flatMap((member) => (member.hasKey === hasKey ? [member.node] : [])).toSorted(byName)
+  const [holders, unknown] = [namesOf(true), namesOf(undefined)]
+  if (holders.length + unknown.length === 0) return [" is not on any node."]
+  const sure = holders.length > 0 ? [" is on ", ...list(holders, maxNamed)] : []
+  const unsure = unknown.length > 0 ? [sure.length > 0 ? ", and" : "", " may be on ", ...list(unknown)] : []
+  return [...sure, ...unsure, "."]
+}
+
+const Found = ({ name, wanted }: { readonly name: string; readonly wanted: string }): VNode => {
+  const chosen = usePolled<Presences>("presences", { name, key: wanted }).answer?.chosen
+  const answer = chosen?.name === name ? answerOf(chosen) : [" is being looked up."]
+  return (
+    <p>
+      <Sentence parts={["In ", { text: name }, ", “", { text: wanted }, "”", ...answer]} />
+    </p>
+  )
+}
+
+const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => {
+  const [wanted, setWanted] = useState("")
+  return (
+    <>
+      <form
+        id="find"
+        onSubmit={(event) => {
+          event.preventDefault()
+          setWanted(event.currentTarget.querySelector("input")?.value ?? "")
+        }}
+      >
+        <input
+          type="search"
+          maxLength={256}
+          autocomplete="off"
+          spellcheck={false}
+          aria-label="Key"
+          placeholder="Which node has this key?"
+          onInput={(event) => event.currentTarget.value === "" && setWanted("")}
+        />
+        <button>Look up</button>
+      </form>
+      <div id="found" role="status">
+        {wanted !== "" && names.slice(0, maxSearched).map((name) => <Found key={name} name={name} wanted={wanted} />)}
+        {wanted !== "" && names.length > maxSearched && (
+          <p class="dim">To search another presence, filter by its name.</p>
+        )}
+      </div>
+    </>
+  )
+}
+
+export const Presence = (): VNode => {
+  const { matches } = useShown()
+  const { answer, hasFailed } = usePolled<Presences>("presences")
+  const all = answer?.all ?? []
+  const rows = all.map(({ counted, entries, members, name }): Row => {
+    const cells = (
+      <>
+        <td>
+          <Name kind="presence" name={name} />
+        </td>
+        <Cell value={String(members)} />
+        <Cell
+          value={
+            entries === undefined
+              ? undefined
+              : [entries.toLocaleString("en"), counted < members ? `on ${count(counted, "node")}` : ""]
+          }
+        />
+      </>
+    )
+    return { key: name, tone: "", title: name, load: entries, cells }
+  })
+  return (
+    <Card title="Presence" columns={[["Nodes"], ["Entries"]]} rows={rows}>
+      {hasFailed && <p class="rest">{outdated}</p>}
+      <Lookup names={all.map(({ name }) => name).filter((name) => matches([name]))} />
+    </Card>
+  )
+}
+
+/** The number of entries that each node has in a presence. */
+export const PresenceDetails = ({ name }: { readonly name: string }): VNode | null => {
+  const { label } = useShown()
+  const { answer, hasFailed } = usePolled<Presences>("presences", { name })
+  if (answer === undefined) return null
+  if (answer.chosen?.name !== name) return <p>No node has this presence any more.</p>
+  const { failure = "", participants, seenBy } = answer.chosen
+  const rows = participants.map(({ entries, node }): Row => {
+    const cells = (
+      <>
+        <td>
+          <Name kind="node" name={node} />
+        </td>
+        <Cell value={entries?.toLocaleString("en")} />
+      </>
+    )
+    return { key: node, tone: "", title: label(node), load: entries, cells }
+  })
+  const source =
+    seenBy === undefined ? ["No member has responded. ", { text: failure }] : ["As seen by ", { name: seenBy }]
+  return (
+    <>
+      <p>{hasFailed ? outdated : <Sentence parts={[...source, "."]} />}</p>
+      <Table first="Node" columns={[["Entries"]]} rows={rows} />
+    </>
+  )
+}

@@ -1,0 +1,44 @@
+/** The line below the headline: which versions run, and how complete the figures are. */
+import type { Judgement } from "./judge.ts"
+import type { Known } from "./known.ts"
+import { count, cut, duration, type Part } from "./words.ts"
+
+const aboutVersions = ({ at }: Known, { names, versions }: Judgement): ReadonlyArray<Part> => {
+  const [newest] = versions
+  if (newest === undefined) return []
+  const version = newest.version === "" ? "an unspecified version" : { text: cut(newest.version) }
+  if (versions.length === 1)
+    return newest.version === "" ? [] : [names.length === 1 ? "It runs " : "All run ", version, "."]
+  if (versions.length > 2) return [`The nodes run ${versions.length} versions.`]
+  const { length } = newest.names
+  const ago = `${duration(at - newest.startedAt).long} ago`
+  return [
+    `${length} of ${names.length} nodes ${length === 1 ? "runs" : "run"} `,
+    version,
+    `, and ${length === 1 ? "it" : "the last one"} started ${ago}.`
+  ]
+}
+
+const aboutFigures = ({ figures }: Known, { names }: Judgement): ReadonlyArray<Part> => {
+  const measured = new Set(figures.loads.map(({ name }) => name))
+  const missing = names.filter((name) => !measured.has(name))
+  const older = missing.filter((name) => figures.older.includes(name)).length
+  const quiet = missing.length - older
+  if (names.length === 0) return []
+  if (quiet === names.length) return ["Waiting for the nodes to report their activity."]
+  if (missing.length > 0) {
+    const reasons = [
+      ...(older > 0 ? [`${count(older, "node that runs", "nodes that run")} gc 0.1.0 or older`] : []),
+      ...(quiet > 0 ? [`${count(quiet, "node")} without a recent report`] : [])
+    ]
+    return [`The figures leave out ${reasons.join(", and ")}.`]
+  }
+  return figures.isFlawless ? ["No calls are failing, and no messages are being dropped."] : []
+}
+
+export const summaryOf = (known: Known, judgement: Judgement): ReadonlyArray<Part> => {
+  const aside = judgement.aside.length === 0 ? [] : [...judgement.aside, "."]
+  return [aside, aboutVersions(known, judgement), aboutFigures(known, judgement)]
+    .filter((sentence) => sentence.length > 0)
+    .flatMap((sentence, index) => (index === 0 ? sentence : [" ", ...sentence]))
+}

@@ -1,0 +1,53 @@
+/** Lists the problems that the server has found in the figures. */
+import type { Figures, Trouble } from "../src/internal/update.ts"
+import { list, type Part } from "./words.ts"
+
+interface Wording {
+  readonly headline: ReadonlyArray<Part>
+  readonly what: ReadonlyArray<Part>
+}
+
+interface Listed extends Wording {
+  readonly key: string
+  readonly isBad: false
+  readonly since: number
+  readonly remedy: ReadonlyArray<Part>
+}
+
+/** More problems of one kind than this are merged into one. */
+const maxApart = 2
+
+/** Gives each different fix once. */
+const remedyOf = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Part> =>
+  [...new Set(troubles.map(({ fix }) => fix))]
+    .join(" ")
+    .split(/(handlerError|\w+\(\))/)
+    .map((piece, index) => (index % 2 === 0 ? piece : { code: piece }))
+
+const merged = (kind: Trouble["kind"], names: ReadonlyArray<string>): Wording => {
+  const keys = list(names, 3, (key) => ({ key }))
+  if (kind === "overloaded") {
+    return { headline: [`${names.length} nodes are overloaded`], what: [...list(names), " are overloaded."] }
+  }
+  return kind === "failing"
+    ? { headline: [`Calls to ${names.length} names are failing`], what: ["Calls to ", ...keys, " are failing."] }
+    : { headline: [`${names.length} sets of topics are dropping messages`], what: [...keys, " are dropping messages."] }
+}
+
+/** The problems that the figures show, in the order in which they take the headline. */
+export const troubleProblems = ({ troubles }: Figures): ReadonlyArray<Listed> =>
+  [...Map.groupBy(troubles, ({ kind }) => kind)].flatMap(([kind, found]): ReadonlyArray<Listed> => {
+    if (found.length <= maxApart) {
+      return found.map((each) => {
+        const { detail: what, headline, name, since } = each
+        return { key: `${kind} ${name}`, isBad: false, since, headline, what, remedy: remedyOf([each]) }
+      })
+    }
+    const names = found.map(({ name }) => name)
+    const since = Math.min(...found.map((each) => each.since))
+    return [{ key: kind, isBad: false, since, remedy: remedyOf(found), ...merged(kind, names) }]
+  })
+
+/** The problem of a node, a call or a set of topics, if it has one. */
+export const troubleOf = ({ troubles }: Figures, name: string): Trouble | undefined =>
+  troubles.find((each) => each.name === name)

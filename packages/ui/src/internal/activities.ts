@@ -1,0 +1,157 @@
+import type { Member } from "@gc/core/Member"
+import type { Activity, NoActivity } from "@gc/core/Observer"
+import * as Rates from "@gc/core/unstable/Rates"
+import type { Breakdown, CallFigures, Figures, Part, TopicFigures, Trouble } from "./update.ts"
+
+/** The maximum number of calls, of sets of topics and of problems that a page receives. */
+const maxRows = 500
+
+/** A point in a chart is measured over this many reports, so that it shows a change sooner than the figure beside it. */
+const reportsPerPoint = 3
+
+/** A full period is a little shorter than 30 seconds, depending on the times of the reports. The page doesn't let that flicker. */
+const steady = (period: number): number => (period >= 27_000 && period < 30_000 ? 30_000 : period)
+
+const topicsPrefix = "topics."
+
+/** The recent reports of a node. There are none if it runs an older release. */
+interface Recent {
+  readonly reports: ReadonlyArray<Activity>
+  readonly receivedAt: number
+}
+
+const callFiguresOf = (row: Rates.CallRow | Rates.CallOnNode, latest?: number): CallFigures | undefined => {
+  const { answered = 0, cancelled = 0, failed = 0, failing = 0, meanTime, perSecond, running = 0, unserved = 0 } = row
+  if (perSecond === undefined) return undefined
+  return { answered, failed, cancelled, unserved, rate: perSecond, latest, failing, meanTime, running }
+}
+
+const topicFiguresOf = (row: Rates.TopicsRow | Rates.TopicsOnNode, latest?: number): TopicFigures | undefined => {
+  const {
+    lostPerSecond: dropped = 0,
+    publishedPerSecond: published,
+    queuedBytes = 0,
+    receivedPerSecond: received = 0
+  } = row
+  return published === undefined ? undefined : { published, latest, received, dropped, queuedBytes }
+}
+
+const nameOf = (problem: Rates.Problem): string => {
+  if (problem.kind === "overloaded") return problem.node
+  return problem.kind === "dropping" ? topicsPrefix + problem.name : problem.name
+}
+
+/**
+ * Describes a problem in the words of `gcluster stats`. Each text from a node is replaced with a numbered mark first, so
+ * that the page can show it apart from those words.
+ */
+const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | "fix"> => {
+  const marked: Array<Part> = []
+  const mark = (part: Part) => `\n${marked.push(part) - 1}\n`
+  const { detail, fix, headline } = Rates.describe(
+    {
+      ...problem,
+      period: steady(problem.period),
+      // The fix depends on whether the name belongs to @gc/rpc.
+      ...("name" in problem && {
+        name: (nameOf(problem).startsWith("rpc.") ? "rpc." : "") + mark({ key: nameOf(problem) })
+      }),
+      ...("version" in problem && problem.version !== undefined && { version: mark({ text: problem.version }) })
+    },
+    (name) => mark({ name })
+  )
+  const partsOf = (text: string) =>
+    text.split("\n").flatMap((piece, index) => (index % 2 === 0 ? piece || [] : (marked[Number(piece)] ?? [])))
+  return { headline: partsOf(headline), detail: partsOf(detail), fix }
+}
+
+/** Turns the activity that the nodes report into the figures of the page. Times are milliseconds since 1970. */
+export class Activities {
+  readonly #history = new Rates.History()
+  /** By instance. */
+  readonly #recent = new Map<string, Recent>()
+  /** The time at which each current problem was first seen, by its name. */
+  #since: ReadonlyMap<string, number> = new Map()
+  #measured: Rates.Figures | undefined
+
+  onReport(node: Pick<Member, "instance">, report: Activity | NoActivity, at: number): void {
+    const earlier = this.#recent.get(node.instance)?.reports ?? []
+    const reports = report._tag === "Activity" ? [...earlier, report].slice(-reportsPerPoint) : []
+    this.#recent.set(node.instance, { reports, receivedAt: at })
+    if (report._tag === "Activity") this.#history.add(node, report, at)
+  }
+
+  /** Forgets a node's recent reports when the link to it has closed. */
+  onLinkEnd({ instance }: Pick<Member, "instance">): void {
+    this.#recent.delete(instance)
+  }
+
+  measure(members: ReadonlyArray<Member>, at: number): Figures {
+    const measured = (this.#measured = this.#history.figuresOf(members, at))
+    const latest = this.#latest(members, at)
+    const problems = measured.problems.slice(0, maxRows)
+    this.#since = new Map(problems.map(nameOf).map((name) => [name, this.#since.get(name) ?? at]))
+    const bounded = <Row extends { readonly name: string }>(rows: ReadonlyArray<Row>) =>
+      rows.filter(({ name }, index) => index < maxRows || this.#since.has(name))
+    return {
+      at,
+      span: steady(Math.max(0, ...measured.nodes.map(({ period = 0 }) => period))),
+      isFlawless: measured.isFlawless,
+      loads: measured.nodes.flatMap(({ busy, callsPerSecond: calls = 0, failures: failed = 0, memory, name, period }) =>
+        period === undefined ? [] : [{ name, busy, latest: latest.get(name), memory, calls, failed }]
+      ),
+      older: members.filter(({ instance }) => this.#recent.get(instance)?.reports.length === 0).map(({ name }) => name),
+      calls: bounded(
+        measured.calls.map((row) => ({
+          name: row.name,
+          nodes: row.servers,
+          figures: callFiguresOf(row, latest.get(row.name))
+        }))
+      ),
+      topics: bounded(
+        measured.topics.map((row) => {
+          const name = topicsPrefix + row.name
+          return { name, nodes: row.nodes, figures: topicFiguresOf(row, latest.get(name)) }
+        })
+      ),
+      troubles: problems.map((problem) => ({
+        kind: problem.kind,
+        name: nameOf(problem),
+        since: this.#since.get(nameOf(problem)) ?? at,
+        nodes: problem.kind === "overloaded" ? [] : problem.nodes,
+        version: problem.kind === "failing" ? problem.version : undefined,
+        ...wordsOf(problem)
+      }))
+    }
+  }
+
+  /** The newest point of each chart. */
+  #latest(members: ReadonlyArray<Member>, at: number): ReadonlyMap<string, number | undefined> {
+    const history = new Rates.History()
+    for (const [instance, { receivedAt, reports }] of this.#recent) {
+      for (const report of reports) history.add({ instance }, report, receivedAt)
+    }
+    const { calls, nodes, topics } = history.figuresOf(members, at)
+    return new Map([
+      ...nodes.map(({ busy, name }) => [name, busy] as const),
+      ...calls.map(({ name, perSecond }) => [name, perSecond] as const),
+      ...topics.map(({ name, publishedPerSecond }) => [topicsPrefix + name, publishedPerSecond] as const)
+    ])
+  }
+
+  /** Breaks the last measurement down for one call, set of topics or node. */
+  breakdown(name: string): Breakdown {
+    const { callsByNode, nodes = [], topicsByNode } = this.#measured ?? {}
+    const topics = name.startsWith(topicsPrefix) ? topicsByNode?.get(name.slice(topicsPrefix.length)) : undefined
+    const opened = [...(topicsByNode ?? [])].filter(([, rows]) => rows.some(({ node }) => node === name))
+    return {
+      calls: (callsByNode?.get(name) ?? []).map((row) => ({
+        node: row.node,
+        isServer: row.isServer,
+        figures: callFiguresOf(row)
+      })),
+      topics: (topics ?? []).map((row) => ({ node: row.node, figures: topicFiguresOf(row) })),
+      names: [...(nodes.find((row) => row.name === name)?.serves ?? []), ...opened.map(([each]) => topicsPrefix + each)]
+    }
+  }
+}

@@ -1,0 +1,71 @@
+import { assert, describe, it } from "@effect/vitest"
+import type { Member } from "@gc/core/Member"
+import * as NodeName from "@gc/core/NodeName"
+import type { Activity, CallCounts } from "@gc/core/Observer"
+import { Activities } from "../src/internal/activities.ts"
+
+const member = (name: string, appVersion: string): Member => ({
+  name: NodeName.make(`${name}@${name}`),
+  instance: name.repeat(32),
+  generation: 1,
+  addresses: [],
+  metadata: { "rpc.search": "1", "topics.chat": "1" },
+  appVersion,
+  state: "alive",
+  self: false
+})
+
+const report = (at: number, counts: Partial<CallCounts>, name = "rpc.search"): Activity => ({
+  _tag: "Activity",
+  at,
+  hostname: "web",
+  pid: 7,
+  script: "server.js",
+  runtime: "node 24",
+  memory: 1,
+  stalledTime: 0,
+  calls: [{ name, isServed: true, answered: 0, failed: 0, cancelled: 0, unserved: 0, running: 0, time: 0, ...counts }],
+  topics: []
+})
+
+describe("the figures of the page", () => {
+  it("keep the texts from nodes apart from the words of a problem, and remember when it began", () => {
+    const activities = new Activities()
+    const [a, b] = [member("a", "1.0"), member("b", "2\n0\n")]
+    const troublesAt = (at: number) => {
+      activities.onReport(a, report(at, { answered: at }), at)
+      activities.onReport(b, report(at, { failed: at / 100 }), at)
+      return activities.measure([a, b], at).troubles
+    }
+    assert.deepStrictEqual(troublesAt(0), [])
+    troublesAt(2_000)
+    const key = { key: "rpc.search" }
+    assert.deepInclude(troublesAt(4_000)[0], {
+      since: 2_000,
+      headline: [key, " is failing on ", { name: "b@b" }],
+      detail: [key, " failed 40 times in the last 4 seconds, and only on nodes that run ", { text: "2\n0\n" }, "."],
+      fix: "Find the error in the servers' logs."
+    })
+  })
+
+  it("give a chart the rate of the last few seconds, and the table that of the last 30", () => {
+    const activities = new Activities()
+    const a = member("a", "1.0")
+    for (let at = 0; at <= 30_000; at += 2_000)
+      activities.onReport(a, report(at, { answered: Math.min(at, 15_000) }), at)
+    assert.deepInclude(activities.measure([a], 30_000).calls[0]?.figures, { rate: 500, latest: 0 })
+  })
+
+  it("list a node of an older release as a server, without figures", () => {
+    const activities = new Activities()
+    const old = member("a", "1.0")
+    activities.onReport(old, { _tag: "NoActivity" }, 0)
+    const { calls, loads, older } = activities.measure([old], 0)
+    assert.deepStrictEqual([loads, older, calls], [[], ["a@a"], [{ name: "rpc.search", nodes: 1, figures: undefined }]])
+    assert.deepStrictEqual(activities.breakdown("rpc.search").calls, [
+      { node: "a@a", isServer: true, figures: undefined }
+    ])
+    assert.deepStrictEqual(activities.breakdown("topics.chat").topics, [{ node: "a@a", figures: undefined }])
+    assert.deepStrictEqual(activities.breakdown("a@a").names, ["rpc.search", "topics.chat"])
+  })
+})
