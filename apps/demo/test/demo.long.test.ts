@@ -85,6 +85,32 @@ describe("the demo", () => {
     )
   }
 
+  it.live("serves a live page with --ui, which shows the three faults of one node, and ends its processes", () =>
+    Effect.gen(function* () {
+      const demo = yield* start(node(program, "--ui", "--json", "--nodes", "2"))
+      const line = yield* demo.until("it printed the address", ({ lines }) => lines[0])
+      const { pids, url } = JSON.parse(line) as { readonly url: string; readonly pids: Record<string, number> }
+      const faults = [
+        '"overloaded","name":"web-1@',
+        '"failing","name":"call.checkout"',
+        '"dropping","name":"topics.chat"'
+      ]
+      const received = yield* Effect.promise(async (signal) => {
+        const headers = { authorization: `Bearer ${new URL(url).hash.slice(1)}` }
+        let text = ""
+        for await (const bytes of (await fetch(new URL("events", url), { headers, signal })).body ?? []) {
+          text += Buffer.from(bytes).toString()
+          if (faults.every((fault) => text.includes(fault))) break
+        }
+        return text
+      })
+      for (const fault of faults) assert.include(received, fault)
+      demo.child.signal("SIGINT")
+      assert.strictEqual((yield* demo.ended).code, 130)
+      yield* allGone(Object.values(pids))
+    })
+  )
+
   it.live("rejects a wrong option in one line", () =>
     Effect.gen(function* () {
       const { code, stderr, stdout } = yield* run("--nodes", "300")
