@@ -37,7 +37,7 @@ describe("the page", () => {
     await titled(page, "✕ 99 of 100 nodes are up; web-2 is down")
     expect(await read(page, names)).toBe("web-4\nweb-2\nweb-3\nweb-100\nweb-99")
     expect(await page.locator("#versions tbody .tile").count()).toBe(99)
-    expect(await page.locator("#map, #matrix").count()).toBe(2)
+    expect(await page.locator("#matrix").count()).toBe(1)
     await choose(page, "#nodes", "web-3")
     await says(page, "#detail tr", /^Slowest links\|Round trip\|Waiting\nweb-1\|1\.2 s\|2\.9 MiB\nweb-3\|12 ms\|0$/)
     await expectUsable(page)

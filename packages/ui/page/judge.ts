@@ -174,6 +174,24 @@ const silentProblems = (silent: ReadonlyMap<string, number>, others: number): Re
   })
 }
 
+/** The members that others see, but to which the server behind the page can't connect. */
+const unaskedProblems = ({ nodes, views }: Known): ReadonlyArray<Problem> => {
+  const found = [...views].flatMap(([name, { error }]) =>
+    error === undefined || !nodes.has(name) ? [] : [{ name, error }]
+  )
+  const groups = found.length > 2 ? [found] : found.map((each) => [each])
+  return groups.map((group) => {
+    const names = group.map(({ name }) => name)
+    const what = [...list(names), ` ${names.length === 1 ? "is" : "are"} not responding to this page's queries`]
+    return {
+      key: `view ${names[0]}`,
+      isBad: false,
+      what,
+      why: `${names.length === 1 ? "" : "for example, "}${group[0]?.error}.`
+    }
+  })
+}
+
 const verdictOf = (
   { broken, groups, names, silent }: Pick<Judgement, "broken" | "groups" | "names" | "silent">,
   absent: ReadonlyMap<string, Absent>
@@ -201,7 +219,7 @@ const verdictOf = (
   if (gone.length > 1) return [`${gone.length} of ${total} nodes are missing`]
   const [pair] = broken
   if (pair !== undefined) {
-    return broken.length === 1 ? pairVerdict(pair) : [`${broken.length} pairs of nodes do not see each other`]
+    return broken.length === 1 ? pairVerdict(pair) : [`${count(broken.length, "pair")} of nodes do not see each other`]
   }
   if (absent.size > 0) {
     const [name = ""] = absent.keys()
@@ -259,22 +277,11 @@ export const judge = (known: Known): Judgement => {
           {
             key: "pairs",
             isBad: true,
-            what: [`${broken.length} pairs of nodes do not see each other`],
+            what: [`${count(broken.length, "pair")} of nodes do not see each other`],
             why: "each pair is marked below, under “Which nodes see each other”.",
             remedy: ["If the marks fill a row or a column, check that node. If they are scattered, check the network."]
           }
         ]
-  const unasked = [...views].flatMap(([name, { error }]): ReadonlyArray<Problem> => {
-    if (error === undefined || !nodes.has(name)) return []
-    return [
-      {
-        key: `view ${name}`,
-        isBad: false,
-        what: [{ name }, " is not responding to this page's queries"],
-        why: `${error}.`
-      }
-    ]
-  })
   const troubles = troubleProblems(known.figures)
   const problems = [
     ...(groups.length > 1 ? [splitProblem(known, { blind, broken, groups })] : []),
@@ -283,7 +290,7 @@ export const judge = (known: Known): Judgement => {
     ...silentProblems(silent, names.length - 1),
     ...troubles,
     ...absences.filter(({ isBad }) => !isBad),
-    ...unasked
+    ...unaskedProblems(known)
   ]
   const isEmpty = names.length === 0
   const level = problems.some(({ isBad }) => isBad) ? "bad" : problems.length > 0 ? "soft" : isEmpty ? "none" : "ok"

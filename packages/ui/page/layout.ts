@@ -31,9 +31,6 @@ interface Box {
 /** The maximum number of nodes in a ring with horizontal labels. Larger rings have them along the radius. */
 const maxHorizontal = 14
 
-/** The maximum number of nodes in a ring in which all have labels. */
-const maxLabelled = 60
-
 /** The height of the row of nodes that cannot join, below the rings. */
 const shelfHeight = 64
 
@@ -73,7 +70,7 @@ export const layOut = (
   width: number,
   height: number
 ): Layout => {
-  const { groups, names, silent, unseenBy } = judgement
+  const { groups, names, silent } = judgement
   const away = [...known.absent].filter(([name]) => !known.nodes.has(name))
   const outside = away
     .filter(([, { was }]) => was === "never")
@@ -98,11 +95,10 @@ export const layOut = (
     const isRadial = ring.length > maxHorizontal
     const radiusWithin = (side: number, above: number) =>
       Math.min(box.width / 2 - side - 6, (box.height - 26) / 2 - above)
-    const beside = ring.length <= maxLabelled ? longest : 14
     const gapOf = (radius: number) => (2 * Math.PI * radius) / ring.length
     // If there is no space for both, nodes that can be distinguished matter more than labels, which the table has as well.
-    const isMute = ring.length > 1 && gapOf(radiusWithin(beside, isRadial ? beside : 46)) < 9
-    const [side, above] = isMute ? [14, 14] : [beside, isRadial ? beside : 46]
+    const isMute = ring.length > 1 && gapOf(radiusWithin(longest, isRadial ? longest : 46)) < 9
+    const [side, above] = isMute ? [14, 14] : [longest, isRadial ? longest : 46]
     const radius = ring.length === 1 ? 0 : Math.max(18, radiusWithin(side, above))
     const [cx, cy] = [box.x + box.width / 2, box.y + (box.height - 26) / 2]
     const size = ring.length === 1 ? 11 : Math.max(3, Math.min(11, gapOf(radius) * 0.34))
@@ -116,7 +112,7 @@ export const layOut = (
         size: isMarked ? Math.max(7, size) : size,
         angle: ring.length === 1 ? 0 : angle,
         isRadial,
-        hasLabel: !isMute && (ring.length <= maxLabelled || isMarked || (groups.length === 1 && unseenBy.has(name)))
+        hasLabel: !isMute
       })
     })
     const living = groups[index]?.length ?? 0

@@ -105,7 +105,9 @@ export const Nodes = (): VNode => {
 /** The kinds of tile, in the order in which they are shown. */
 const tiles = ["bad", "soft", "busy", "active", "idle", "unknown", "gone"] as const
 
-const tileOf = (tone: Row["tone"], busy: number | undefined): (typeof tiles)[number] => {
+const tileOf = (state: string, busy: number | undefined): (typeof tiles)[number] => {
+  // A node that some others don't see is still running, so it doesn't get the cross of one that is down.
+  const tone = state.startsWith("not seen") ? "" : toneOf(state)
   if (tone !== "") return tone
   if (busy === undefined) return "unknown"
   return busy >= 0.6 ? "busy" : busy >= 0.25 ? "active" : "idle"
@@ -119,7 +121,7 @@ export const Versions = (): VNode | null => {
   const rows = judgement.versions.map(({ names, startedAt, version }, index): Row => {
     const gone = [...known.absent].filter(([, each]) => each.was !== "never" && (each.version ?? "") === version)
     const kinds = [...names, ...gone.map(([name]) => name)]
-      .map((name) => tileOf(toneOf(stateOf(known, judgement, name)), loads.get(name)?.busy))
+      .map((name) => tileOf(stateOf(known, judgement, name), loads.get(name)?.busy))
       .toSorted((a, b) => tiles.indexOf(a) - tiles.indexOf(b))
     const measured = names.flatMap((name) => loads.get(name) ?? [])
     const failed = measured.reduce((sum, load) => sum + load.failed, 0)

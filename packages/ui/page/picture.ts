@@ -123,8 +123,7 @@ export class Picture {
   draw(shown: Shown, atOnce: boolean): void {
     this.#shown = shown
     const { judgement, known, shorten } = shown
-    this.#map.classList.toggle("small", judgement.names.length > 14)
-    this.#map.classList.toggle("tall", judgement.names.length > 40)
+    this.#map.classList.toggle("tall", judgement.names.length > 14)
     const { clientHeight, clientWidth } = this.#map
     const { captions, rifts, spots } = layOut(known, judgement, shorten, clientWidth, clientHeight)
     const isFirst = this.#dots.size === 0

@@ -10,6 +10,9 @@ import { cut, list, plain } from "./words.ts"
 /** The maximum number of sentences. Nodes that do not see the same others share one. */
 const maxSentences = 6
 
+/** The maximum number of nodes on the map. With more, it would have no room for their names. */
+const maxMapped = 40
+
 /** The width that the matrix is drawn for, in pixels. It shrinks on a narrower screen. */
 const matrixWidth = 360
 
@@ -121,8 +124,9 @@ const Matrix = (): VNode => {
 
 /** Only appears while some pair of nodes doesn't see each other. */
 export const Views = (): VNode | null => {
-  const { blind, broken, groups, silent } = useShown().judgement
+  const { blind, broken, groups, names, silent } = useShown().judgement
   if (blind.length === 0) return null
+  const hasMap = names.length <= maxMapped
   const isFew = blind.length <= 3 && silent.size === 0
   // If whole parts don't see each other, the map and the headline already say so.
   const isSaid = broken.length === 0 && groups.length > 1 && !isFew
@@ -130,9 +134,9 @@ export const Views = (): VNode | null => {
     <section id="views" aria-label="Which nodes see each other">
       <h2>Which nodes see each other</h2>
       <div>
-        <NodeMap />
+        {hasMap ? <NodeMap /> : <Sentences />}
         <div>
-          {!isSaid && <Sentences />}
+          {hasMap && !isSaid && <Sentences />}
           {!isFew && <Matrix />}
           <p class="dim">
             {isFew ? "All other pairs see each other." : "Each row shows how one node sees the others."}

@@ -160,6 +160,12 @@ describe("the verdict on a cluster", () => {
     assert.strictEqual(stateOf(known, judge(known), "b"), "not seen by 1")
   })
 
+  it("reports more than two nodes that the page cannot query as one problem", () => {
+    const view = { differs: {}, error: "no answer" }
+    const known = cluster("abcd", {}, { views: { a: view, b: view, c: view } })
+    assert.deepStrictEqual(verdict(known).slice(2), ["a, b and c are not responding to this page's queries"])
+  })
+
   it("accepts any node name, even __proto__", () => {
     const known = cluster("a", {}, { nodes: JSON.parse('{"__proto__": {"startedAt": 1}}') })
     assert.strictEqual(judge(known).names.length, 2)
