@@ -10,8 +10,8 @@ import { webSocketOptions, wireOver } from "./sockets.ts"
 import type { Streams } from "./streams.ts"
 
 /**
- * Returns the URL of an address. Without a path it gets the path of this node, because all nodes of a cluster have the
- * same one. The interface of an IPv6 address has no place in a URL.
+ * Returns the WebSocket URL for an address. A missing path defaults to this node's own, because the nodes of a cluster
+ * normally share one. The zone of an IPv6 address is removed, because URLs don't allow it.
  */
 const urlOf = (settings: Settings, streams: Streams, { host, path, port }: Address.Address): string =>
   Address.format({
@@ -35,7 +35,10 @@ const reasonOf = (error: Error): Transport.TransportReason => {
   return new Transport.TransportFailed({ detail, taken: true, cause: error })
 }
 
-/** Requests the upgrade on a socket, and creates the wire within the `open` event: it misses no byte and no error. */
+/**
+ * Requests the WebSocket upgrade on a socket. The `Wire` is created inside the `open` event, so that it misses no byte
+ * or error.
+ */
 const upgraded = (
   settings: Settings,
   streams: Streams,

@@ -2,7 +2,7 @@ import type { Boot } from "@gc/core/Plugin"
 import * as StreamTls from "@gc/core/StreamTls"
 import * as Effect from "effect/Effect"
 
-/** Reads the option `caFile` into a list, whose only item follows the file. @internal */
+/** Loads the `caFile` option into an array with one item, which is replaced whenever the file changes. @internal */
 export const followRoots = (caFile: string, { files, path }: Boot) => {
   const key = `${path}.caFile`
   return StreamTls.followFiles<Array<Uint8Array>>({

@@ -10,7 +10,8 @@ import { resolve } from "./settings.ts"
 import { webStreams } from "./streams.ts"
 
 /**
- * Frames in the messages of WebSockets, which run over the sockets of `makers` or of the program's own server.
+ * Validates the options, and describes how frames travel in WebSocket messages, over gc's own sockets or the app's HTTP
+ * server.
  *
  * @internal
  */

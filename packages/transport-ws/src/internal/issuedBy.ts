@@ -6,9 +6,9 @@ const block = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g
 const maxChain = 10
 
 /**
- * Returns the function that tells whether one of these roots has issued a certificate, directly or through intermediate
- * ones. TLS has already accepted the certificate, but the program's server may trust more authorities than the cluster
- * does.
+ * Returns a function that checks whether one of these roots has issued a certificate, directly or through
+ * intermediates. TLS has already accepted the certificate, but the app's server may trust more authorities than the
+ * cluster does.
  *
  * @internal
  */

@@ -7,7 +7,7 @@ type Done = (error?: Error | null) => void
 /** The first byte of a binary message in one frame (RFC 6455 section 5.2). */
 const wholeBinary = 0x82
 const isMasked = 0x80
-/** The length field of a header that has the length in its next two bytes. */
+/** The value of a WebSocket header's length field which means that the real length is in the next two bytes. */
 const lengthFollows = 126
 
 /**
@@ -16,19 +16,19 @@ const lengthFollows = 126
  */
 const longestHeader = 8
 
-/** The longest write that uses a slab of the pool: the length of the slabs of core, in bytes. */
+/** The longest write that uses a pooled buffer, in bytes. It matches the largest write buffer of core's `Outbox`. */
 const longestPooled = 65_536
 
 /**
- * The longest write that is copied into memory of its own length, in bytes. Longer ones use a slab, or are written
- * without a copy.
+ * The longest write that is copied into a buffer of exactly its size, in bytes. Longer ones use a pooled buffer, or
+ * aren't copied.
  */
 const longestCopy = 4_096
 
-/** The maximum of free slabs that the process keeps: 1 MiB. */
+/** How many unused write buffers the process keeps, which is 1 MiB in total. */
 const maxFree = 16
 
-/** The same memory as bytes and as words. */
+/** A write buffer, viewed both as bytes and as 32-bit words, so that four bytes can be masked at a time. */
 interface Slab {
   readonly bytes: Uint8Array
   readonly words: Int32Array
@@ -81,7 +81,7 @@ const applyMask = ({ bytes, words }: Slab, from: number, length: number, key: nu
   for (let index = 0; index < length; index++) bytes[from + index]! ^= keyBytes[key * 4 + (index & 3)]!
 }
 
-/** Copies bytes into a slab as messages, and returns the end of the last one. */
+/** Copies bytes into a write buffer as WebSocket messages, and returns the offset after the last one. */
 const copyAsMessages = (slab: Slab, source: Uint8Array, masks: boolean): number => {
   const { bytes } = slab
   let end = 0
@@ -100,7 +100,10 @@ const copyAsMessages = (slab: Slab, source: Uint8Array, masks: boolean): number 
   return end
 }
 
-/** Writes bytes as messages without a copy, for the side that does not mask. */
+/**
+ * Writes bytes as WebSocket messages without copying them. Only the server can do this, because a client has to mask
+ * its bytes.
+ */
 const writePieces = (socket: Socket, source: Uint8Array, done: Done | undefined): void => {
   socket.cork()
   for (let at = 0; at < source.length; at += maxMessage) {

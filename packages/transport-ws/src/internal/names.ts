@@ -8,9 +8,9 @@ export const subprotocol = "gc.1"
 export const alpn = "http/1.1"
 
 /**
- * The maximum length of a message, in bytes. Messages are pieces of the byte stream: one may have many frames, and a
- * long frame takes several. So an unauthenticated peer takes little memory, and each message of a long frame shows that
- * the peer is alive.
+ * The maximum length of a WebSocket message, in bytes. Messages are just pieces of gc's byte stream, so one may contain
+ * many frames, and a long frame takes several. Keeping them short limits the memory that an unauthenticated peer can
+ * use, and shows that a peer is alive while a long frame arrives.
  *
  * @internal
  */

@@ -1,7 +1,10 @@
 import type { Socket } from "node:net"
 import type { WebSocket } from "ws"
 
-/** The bounds of the idle time, in milliseconds. TCP counts it in seconds, too, and a timer overflows above the maximum. */
+/**
+ * The bounds for the idle time before a ping, in milliseconds. TCP's keep-alive also needs at least a second, and a
+ * timer overflows above the maximum.
+ */
 const minIdleTime = 1000
 const maxIdleTime = 2 ** 31 - 1
 
@@ -19,7 +22,7 @@ export const pingWhenIdle = (ws: WebSocket, socket: Socket, idleTime: number): v
     const isIdle = socket.bytesRead === bytesRead || socket.bytesWritten === bytesWritten
     bytesRead = socket.bytesRead
     bytesWritten = socket.bytesWritten
-    // Behind unwritten bytes, pings would only pile up.
+    // Don't ping while earlier bytes are still unwritten, because the pings would only pile up behind them.
     if (isIdle && socket.writableLength === 0) ws.ping()
   }
   const timer = setInterval(check, Math.min(Math.max(idleTime, minIdleTime), maxIdleTime) / 2).unref()

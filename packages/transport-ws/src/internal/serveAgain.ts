@@ -5,7 +5,10 @@ import { closeAfterResponse, type Upgrade } from "./upgrades.ts"
 /** The timeout for receiving a whole request, in milliseconds: the default of Node's servers. */
 const requestTimeout = 300_000
 
-/** The maximum length of the headers, in bytes. The program's server has already applied its own limit. */
+/**
+ * The maximum size of a request's headers, in bytes. It is generous, because the app's server has already applied its
+ * own limit.
+ */
 const maxHeaderSize = 1_048_576
 
 const headOf = ({ httpVersion, method, rawHeaders, url }: http.IncomingMessage): string => {

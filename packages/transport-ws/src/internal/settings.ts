@@ -11,7 +11,7 @@ export interface Settings extends StreamOptions.StreamSettings {
   readonly ca: Options["ca"]
 }
 
-/** Reads the options of a program into settings. @internal */
+/** Validates the options that an app has passed, and converts them into settings. @internal */
 export const resolve = (given: Options): StreamOptions.Checked<Settings> =>
   Result.gen(function* () {
     const values = yield* StreamOptions.read(options, given)

@@ -25,7 +25,8 @@ export const webSocketOptions = {
 } as const
 
 /**
- * Creates the wire over a WebSocket. `masks`: whether this end dialed, because the client masks its messages.
+ * Wraps a WebSocket in a `Wire`, which turns it into a gc connection. Set `masks` if this end dialled, because a
+ * WebSocket client has to mask its messages.
  *
  * @internal
  */

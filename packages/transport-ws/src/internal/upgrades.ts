@@ -14,8 +14,8 @@ export interface Upgrade {
 }
 
 /**
- * Returns an upgrade request with its socket. The stream that Node emits with the event is not the socket if the
- * request has a body, from Node 26 on.
+ * Bundles an upgrade request with its socket. The stream that comes with the event can't be used, because from Node.js
+ * 26 on it isn't the socket if the request has a body.
  *
  * @internal
  */

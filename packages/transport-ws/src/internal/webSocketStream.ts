@@ -47,7 +47,10 @@ export class WebSocketStream extends EventEmitter implements ByteStream {
     socket.on("close", () => this.emit("close"))
   }
 
-  /** 0 for the side that masks, because it writes copies. */
+  /**
+   * The number of unwritten bytes that the socket may still read from the caller's memory. It is 0 for a client, which
+   * writes masked copies.
+   */
   get writableLength(): number {
     return this.#masks ? 0 : this.#socket.writableLength
   }

@@ -10,7 +10,10 @@ const undecodable = NodeMetric.counter({
   formerly: ["gc_channel_undecodable_total", "Messages that did not fit the channel's schema, by channel"]
 })
 
-/** The maximum number of channels of a node whose series begin at 0. A program may open a new channel for each job. */
+/**
+ * For how many channels of a node the metric is initialised to 0. There is a limit, because an app may open a channel
+ * per job.
+ */
 const maxStarted = 64
 
 const startedChannels = new WeakMap<LocalNode, Set<string>>()

@@ -2,19 +2,19 @@ import { frameCost } from "../../protocol/channel/sendWindow.ts"
 import type { Message } from "../../Channel.ts"
 import type { CreditSource } from "../link/incomingChannels.ts"
 
-/** Consecutive messages of one sender, whose credit is released together. */
+/** Consecutive unread messages from one sender, and the total credit to release for them. */
 export interface Run {
   readonly origin: CreditSource
   cost: number
 }
 
-/** Messages that a program borrows, and the credit to release afterwards. */
+/** Messages that a reader uses without copying them, and the credit to release when it has finished. */
 export interface Lent {
   readonly messages: ReadonlyArray<Message<Uint8Array>>
   readonly runs: ReadonlyArray<Run>
 }
 
-/** The bytes of credit that are released before all messages of a sender are read. */
+/** Credit is released once this many bytes have been read, even if more messages from the same sender follow. */
 const minRelease = 64 * 1024
 
 /** Borrowed messages that are read one by one. The memory of each can be reused once it is read. */
@@ -23,7 +23,7 @@ export class LentQueue {
   readonly #runs: ReadonlyArray<Run>
   #at = 0
   #run = 0
-  /** The credit of the messages that are read but not released. */
+  /** The total cost of the messages that have been read, but whose credit hasn't been released yet. */
   #read = 0
 
   constructor({ messages, runs }: Lent) {
@@ -31,7 +31,7 @@ export class LentQueue {
     this.#runs = runs
   }
 
-  /** Passes the next message to `read`, which must not keep its bytes. There must be one. */
+  /** Passes the next message to `read`, which must not keep its bytes. The queue must not be empty. */
   next<A>(read: (message: Message<Uint8Array>) => A): A {
     const message = this.#messages[this.#at++] as Message<Uint8Array>
     const run = this.#runs[this.#run] as Run

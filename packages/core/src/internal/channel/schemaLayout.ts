@@ -1,17 +1,17 @@
 import * as SchemaAST from "effect/SchemaAST"
 import type { Field, Layout } from "../../protocol/channel/layouts.ts"
 
-/** The compact layout of the messages of a schema. */
+/** The structure of a schema's messages in the compact binary format. */
 export interface SchemaLayout {
   readonly layout: Layout
-  /** Whether the layout covers the whole schema: a value with this layout is a valid message. Otherwise the schema still has to decode it. */
+  /** Whether every value with this layout is a valid message. If not, the schema still has to decode and check it. */
   readonly isWhole: boolean
 }
 
 /** The maximum number of schema nodes to read. A node counts each time it is used. */
 const maxNodes = 4_096
 
-/** Returns the layout of a schema, or `undefined` if its messages can only be JSON. */
+/** Derives the binary layout of a schema's messages. Returns `undefined` if they can only be sent as JSON. */
 export const schemaLayout = (ast: SchemaAST.AST): SchemaLayout | undefined => {
   const encoded = SchemaAST.toEncoded(ast)
   const reader = new Reader()
@@ -20,7 +20,7 @@ export const schemaLayout = (ast: SchemaAST.AST): SchemaLayout | undefined => {
 }
 
 class Reader {
-  /** Whether the schema has checks that the layout does not cover. */
+  /** Whether the schema has checks beyond the types of its values, such as a minimum length. */
   hasRules = false
   #nodes = 0
 
@@ -75,7 +75,10 @@ class Reader {
     return { _tag: "Struct", fields }
   }
 
-  /** Returns the layout of a union if a value determines its member. Schema, which tries the members in order, then selects the same one. */
+  /**
+   * Returns the layout of a union, provided that no value is ambiguous between its members. Otherwise, the compact
+   * codec could pick a different member than Schema does.
+   */
   #union(ast: SchemaAST.Union, isOptional: boolean): Layout | undefined {
     const members: Array<Layout> = []
     for (const type of ast.types) {
@@ -92,14 +95,14 @@ class Reader {
   }
 }
 
-/** Whether no struct or array matches two members. Strings and numbers may: the result is the same. */
+/** Whether no struct or array can match two members of a union. For strings and numbers, an overlap is harmless. */
 const areDistinct = (members: ReadonlyArray<Layout>): boolean => {
   if (members.filter(({ _tag }) => _tag === "Array").length > 1) return false
   const structs = members.filter((member) => member._tag === "Struct")
   return structs.length < 2 || (structs[0]?.fields ?? []).some(({ name }) => isTag(name, structs))
 }
 
-/** Whether each struct has a literal of its own in this field. */
+/** Whether the field `name` tells these structs apart, because each requires a different literal in it. */
 const isTag = (name: string, structs: ReadonlyArray<Extract<Layout, { readonly _tag: "Struct" }>>): boolean => {
   const literals = new Set<unknown>()
   for (const { fields } of structs) {

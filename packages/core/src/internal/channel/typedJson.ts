@@ -11,7 +11,10 @@ import { jsonWithin, Oversize } from "../../unstable/Foreign.ts"
 export interface JsonConversion {
   /** Returns the JSON of a value, with a leading space if it is converted. */
   readonly stringify: (value: unknown) => Effect.Effect<string | Oversize, Schema.SchemaError>
-  /** Restores a value from parsed JSON. Older nodes, and programs without a schema, send dates without the space. */
+  /**
+   * Restores a value from parsed JSON. `isMarked` says whether the text began with the space that marks converted JSON.
+   * Older nodes, and apps without a schema, send dates without that space.
+   */
   readonly restore: (parsed: unknown, isMarked: boolean) => Effect.Effect<unknown, Schema.SchemaError>
 }
 
@@ -44,7 +47,8 @@ export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConver
           const converted = jsonWithin(json, limit)
           return Effect.succeed(converted instanceof Oversize ? converted : ` ${converted}`)
         },
-        // The codec refuses an instance in a field of `Schema.Unknown`, where plain JSON calls `toJSON`.
+        // Effect's JSON codec rejects a class instance in a `Schema.Unknown` field. Plain JSON can still call its
+        // `toJSON`.
         onFailure: (error) => {
           const other = plainText(value)
           return other === undefined ? Effect.fail(error) : Effect.succeed(other)
@@ -116,6 +120,9 @@ const partsOf = (ast: SchemaAST.AST): ReadonlyArray<SchemaAST.AST> | undefined =
   }
 }
 
-/** JSON omits a field that is `undefined`, which an optional field allows. */
+/**
+ * Returns the types of an optional field apart from `undefined`, which needs no conversion because JSON omits the
+ * field.
+ */
 const withoutUndefined = (ast: SchemaAST.AST): ReadonlyArray<SchemaAST.AST> =>
   SchemaAST.isUnion(ast) ? ast.types.flatMap(withoutUndefined) : SchemaAST.isUndefined(ast) ? [] : [ast]

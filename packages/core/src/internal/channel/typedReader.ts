@@ -32,9 +32,12 @@ export const typedMessages = <A>(
     })
     return Effect.andThen(countSkipped, failures++ % warnEvery === 0 ? warning : Effect.void)
   }
-  /** Only the next message, so that a consumer that ends leaves the others to the next one. */
+  /** Reads a single message, so that a consumer that stops leaves all later messages for the next consumer. */
   type Next = Effect.Effect<readonly [Message<A>]>
-  /** The messages whose consumer was interrupted while the effects of their schema ran. */
+  /**
+   * Messages whose consumer was interrupted while their asynchronous schema was decoding them. The next consumer
+   * retries them.
+   */
   const interrupted = new Set<Next>()
   const decodeOne = (message: Message<Uint8Array>): Next => {
     const decoded = decode(message.message)

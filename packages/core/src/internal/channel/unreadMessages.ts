@@ -8,7 +8,7 @@ import type { Lent, Run } from "./lentQueue.ts"
 
 export type Batch = Arr.NonEmptyReadonlyArray<Message<Uint8Array>>
 
-/** At least one message. */
+/** Borrowed messages, of which there is at least one. */
 interface LentBatch extends Lent {
   readonly messages: Batch
 }
@@ -19,18 +19,21 @@ export const release = (runs: ReadonlyArray<Run>, lent = false): void => {
 
 const copied = (message: Message<Uint8Array>): Message<Uint8Array> => ({ ...message, message: message.message.slice() })
 
-/** The credit that a node advances for messages without a reader, in bytes, on all channels together. */
+/** How many bytes of messages without a reader a node keeps without slowing down their senders, over all channels. */
 const maxAdvance = 32 * 1024 * 1024
 
-/** Pays for messages that have no reader, so that their senders get their credit back and need not wait. */
+/**
+ * A node's allowance for messages that have no reader. Charging them to it returns the credit to their senders, who
+ * then needn't wait.
+ */
 export class Advance implements CreditSource {
   #used = 0
 
   readonly release = (cost: number): void => void (this.#used -= cost)
 
   /**
-   * Returns the credit to `origin`, if there is room and the memory of the messages is not about to be reused. Returns
-   * the source that pays for the messages from now on.
+   * Charges messages to this allowance and returns their credit to `origin`, unless the allowance is full or their
+   * memory is only borrowed. Returns the source to release once they are read.
    */
   cover(origin: CreditSource, cost: number): CreditSource {
     if (origin === this || origin.isLent === true || this.#used + cost > maxAdvance) return origin
@@ -59,16 +62,16 @@ export class UnreadMessages {
     else this.#runs.push((this.#last = { origin, cost }))
   }
 
-  /** Removes and returns all messages, and releases their credit. There must be one. */
+  /** Removes and returns all messages, and releases their credit. There must be at least one. */
   take(): Batch {
     const { messages, runs } = this.lend()
-    // The memory of lent messages is reused, so the program gets copies.
+    // The memory of borrowed messages is reused, so the app gets copies.
     const taken = runs.some(({ origin }) => origin.isLent === true) ? Arr.map(messages, copied) : messages
     release(runs)
     return taken
   }
 
-  /** Removes and returns all messages, whose credit must be released later. There must be one. */
+  /** Removes and returns all messages, whose credit the caller must release later. There must be at least one. */
   lend(): LentBatch {
     const lent = { messages: this.#messages as Arr.NonEmptyArray<Message<Uint8Array>>, runs: this.#runs }
     this.#messages = []
@@ -84,7 +87,7 @@ export class UnreadMessages {
     this.#last = this.#runs.at(-1)
   }
 
-  /** Returns the credit of the messages to their senders, as far as `advance` has room. */
+  /** Charges the unread messages to `advance` as far as it has room, which returns their credit to their senders. */
   coverBy(advance: Advance): void {
     this.#runs = this.#runs.map(({ cost, origin }) => ({ cost, origin: advance.cover(origin, cost) }))
     this.#last = this.#runs.at(-1)

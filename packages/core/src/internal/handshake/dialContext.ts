@@ -14,7 +14,10 @@ import { handshakeTimeout } from "./runHandshake.ts"
 /** The transport, keys and identity with which a node or an observer dials. */
 export interface DialContext extends DialKeys {
   readonly cluster: string
-  /** The keys that nodes of the first release derive from the same cookie, if they differ. */
+  /**
+   * The keys that release 0.0.1, which doesn't trim cookies, derives from the same cookie. `undefined` if they are the
+   * same.
+   */
   readonly olderKeys: DialKeys | undefined
   readonly transport: Transport["Service"]
   readonly resolver: NameResolver

@@ -8,7 +8,10 @@ import { TransportError } from "../../TransportError.ts"
 import type { DialContext } from "./dialContext.ts"
 import type { Handshake } from "./runHandshake.ts"
 
-/** The same context with the keys of older nodes; `undefined` if these are the same. */
+/**
+ * Returns the context with the keys that release 0.0.1 derives from the cookie, or `undefined` if those are no
+ * different.
+ */
 export const withOlderKeys = (context: DialContext): DialContext | undefined =>
   context.olderKeys && { ...context, ...context.olderKeys }
 

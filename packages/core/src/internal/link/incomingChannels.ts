@@ -7,16 +7,16 @@ import { ReceiveBudget, ReceiveWindow } from "../../protocol/channel/receiveWind
 
 /** Returns credit to the sender when messages are read or dropped. */
 export interface CreditSource {
-  /** Whether the memory of the messages is reused after `release`, so that a reader must copy what it keeps. */
+  /** Whether the memory of the messages is reused after `release`. If so, a reader must copy whatever it keeps. */
   readonly isLent?: boolean
   /**
-   * Releases messages. `cost` is their credit: their bytes, and `frameCost` for each. `lent` means that the program has borrowed them, and
-   * keeps none.
+   * Releases messages that were read or dropped. `cost` is their size plus `frameCost` for each. `lent` is `true` if
+   * the reader only borrowed their bytes, in which case the channel's next messages are not copied either.
    */
   readonly release: (cost: number, lent?: boolean) => void
 }
 
-/** The smallest message whose own memory is freed, in bytes. */
+/** The smallest message, in bytes, whose buffer is freed as soon as it is read instead of by the garbage collector. */
 const worthFreeing = 4 * 1024
 
 /** The channel of a received message. */
@@ -24,7 +24,9 @@ export interface Origin extends CreditSource {
   readonly name: string
 }
 
-/** The messages of a channel in one chunk of memory, which the program borrows. */
+/**
+ * The origin of a channel's messages that are views into one received chunk. Releasing them lets the chunk be freed.
+ */
 class LentMessages implements Origin {
   readonly name: string
   readonly isLent = true
@@ -47,12 +49,15 @@ export class IncomingChannel implements Origin {
   readonly name: string
   readonly window: ReceiveWindow
   readonly release: (cost: number, lent?: boolean) => void
-  /** Whether the program borrowed, and released, the last messages that it read. */
+  /**
+   * Whether the last reader only borrowed its messages. If so, new messages are views of the received bytes, not
+   * copies.
+   */
   #lends = false
   #lent: LentMessages | undefined
-  /** Whether DRAIN was received, and is not answered. */
+  /** Whether the peer has sent DRAIN for this channel, and is still waiting for DRAINED. */
   isAsked = false
-  /** The span of the next message. */
+  /** The tracing span that the peer has announced for the next message. */
   span: SpanContext | undefined
 
   constructor(id: number, name: string, window: ReceiveWindow, settle: (channel: IncomingChannel) => void) {
@@ -66,14 +71,20 @@ export class IncomingChannel implements Origin {
     }
   }
 
-  /** Lends a message in this memory. Returns `undefined` if the message must be copied. */
+  /**
+   * Keeps `memory` alive for a message that is a view into it. Returns `undefined` if the message must be copied
+   * instead.
+   */
   lend(memory: LentMemory, cost: number): LentMessages | undefined {
     if (!this.#lends || !memory.lend(cost)) return undefined
     if (this.#lent?.memory !== memory) this.#lent = new LentMessages(this, memory)
     return this.#lent
   }
 
-  /** Lends a message that has its own memory. */
+  /**
+   * Returns the origin for a message that has a buffer to itself. If the message is large and the reader only borrows
+   * messages, releasing it frees that buffer.
+   */
   lendWhole({ buffer, length }: Uint8Array): Origin {
     if (!this.#lends || length < worthFreeing || !(buffer instanceof ArrayBuffer)) return this
     const memory = new LentMemory([buffer])
@@ -110,7 +121,10 @@ export class IncomingChannels {
     this.#onMessage = onMessage
   }
 
-  /** Whether a message that refers to a chunk was kept since the last call. */
+  /**
+   * Whether a message that points into a received chunk was kept since the last call. If so, the chunk must not be
+   * reused.
+   */
   keepsChunk(): boolean {
     const keeps = this.#budget.keepsChunk
     this.#budget.keepsChunk = false
@@ -124,12 +138,15 @@ export class IncomingChannels {
     return !hasReceived
   }
 
-  /** Whether the program has read all messages. */
+  /** Whether the app has read all received messages. */
   get isDrained(): boolean {
     return [...this.#channels.values()].every(({ window }) => window.isDrained)
   }
 
-  /** Handles CHANNEL. Returns `false` if the number has unread messages, or if there are too many channels. */
+  /**
+   * Handles a CHANNEL frame, which assigns a number to a channel. Returns `false` if the number's previous channel
+   * still has unread messages, or if there are too many channels.
+   */
   open(id: number, name: string): boolean {
     const former = this.#channels.get(id)
     if (former === undefined ? this.#channels.size >= maxChannelsPerLink : !former.window.isDrained) return false
@@ -139,7 +156,10 @@ export class IncomingChannels {
     return true
   }
 
-  /** Handles DRAIN: answers once all messages are read. Returns `false` if the channel is unknown, or the last DRAIN unanswered. */
+  /**
+   * Handles a DRAIN frame, which is answered once the app has read all of the channel's messages. Returns `false` if
+   * the channel is unknown, or if the previous DRAIN hasn't been answered yet.
+   */
   drain(id: number): boolean {
     const channel = this.#channels.get(id)
     if (channel === undefined || channel.isAsked) return false
@@ -155,7 +175,10 @@ export class IncomingChannels {
     return channel !== undefined
   }
 
-  /** Handles DATA in these bytes from `start` to `end`, and in `memory` if it can be lent. Returns the violation, if any. */
+  /**
+   * Handles the DATA frame in `bytes` from `start` to `end`. Pass `memory` if readers may borrow those bytes. Returns a
+   * description of the error if the peer has broken the protocol.
+   */
   data(bytes: Uint8Array, start: number, end: number, memory?: LentMemory): string | undefined {
     const id = ((bytes[start + 1] as number) << 8) | (bytes[start + 2] as number)
     const flags = bytes[start + 3] as number
@@ -167,7 +190,7 @@ export class IncomingChannels {
     const { window } = receiving
     const from = start + dataHeadLength
     const isWhole = window.isWhole && flags === 0
-    // In a chunk, the length of a frame precedes it.
+    // A frame that lies in a shared chunk follows its length prefix, so it never starts at 0.
     const isInChunk = isWhole && start > 0
     const lent = memory !== undefined && isInChunk ? receiving.lend(memory, end - from + frameCost) : undefined
     const received = window.receive(bytes, from, end, flags === 1, lent?.memory.bufferOf(bytes))
@@ -182,8 +205,8 @@ export class IncomingChannels {
   }
 
   /**
-   * Handles the messages that follow DATA in its chunk, as long as they are complete, on the same channel, and within the credit. Returns
-   * the end of the last one.
+   * A fast path for the DATA frames that follow the previous one in the same chunk. Handles them as long as they are
+   * complete messages of the same channel and within its credit. Returns the offset after the last one.
    */
   following(bytes: Uint8Array, from: number, memory?: LentMemory): number {
     const channel = this.#last
@@ -203,7 +226,10 @@ export class IncomingChannels {
     return run.end
   }
 
-  /** Grants credit to a channel, and to those that waited for it. */
+  /**
+   * Sends any credit that is due for this channel and for those that were waiting for memory, and answers a pending
+   * DRAIN.
+   */
   readonly #settle = (channel: IncomingChannel): void => {
     this.#grant(channel.window)
     for (const woken of this.#budget.woken()) this.#grant(woken)

@@ -3,30 +3,36 @@ import { maxChannelsPerLink } from "../../protocol/channel/sendWindow.ts"
 import { encodeLinkFrame } from "../../protocol/wire/linkFrames.ts"
 import type { OutboundFrame } from "../../Transport.ts"
 
-/** The layouts of typed channels that the two ends of a link announce to each other (GC/1 section 4.6). */
+/**
+ * Tracks which binary layout each end of a link can decode on each typed channel. Messages are only sent in the compact
+ * format if the receiver has announced the sender's layout, and as JSON otherwise (GC/1 section 4.6).
+ */
 export class LinkLayouts {
-  /** Whether the peer reads LAYOUT. */
+  /** Whether the peer understands LAYOUT frames. */
   isEnabled = false
-  /** The layouts that the peer reads, by channel. */
+  /** The number of the binary layout that the peer can decode, by channel name. */
   readonly #received = new Map<string, number>()
-  /** The channels whose layout the peer knows. */
+  /** The channels for which this node has announced a layout to the peer. */
   readonly #announced = new Set<string>()
-  /** The layouts to send, by channel. */
+  /** The layout numbers that still have to be announced, by channel name. */
   readonly #unsent = new Map<string, number>()
 
-  /** Whether the peer reads compact messages with this layout on a channel. */
+  /** Whether the peer has announced that it can decode the compact format with this layout number on a channel. */
   reads(channel: string, layout: number): boolean {
     return this.#received.get(channel) === layout
   }
 
-  /** Handles LAYOUT. Returns `false` if there are too many. */
+  /** Records a LAYOUT frame from the peer. Returns `false` if the peer has announced layouts for too many channels. */
   onLayout(channel: string, layout: number): boolean {
     if (layout === noLayout) this.#received.delete(channel)
     else this.#received.set(channel, layout)
     return this.#received.size <= maxChannelsPerLink
   }
 
-  /** Announces the layout that this node reads on a channel. Limited to the number of channels that a link can have. */
+  /**
+   * Queues a LAYOUT frame that tells the peer what this node can decode on a channel. Does nothing beyond
+   * `maxChannelsPerLink` channels.
+   */
   announce(channel: string, layout: number): void {
     const isNew = !this.#announced.has(channel)
     if (!this.isEnabled || (isNew && (layout === noLayout || this.#announced.size >= maxChannelsPerLink))) return

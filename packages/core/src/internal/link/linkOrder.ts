@@ -4,7 +4,7 @@ import type { Origin } from "./incomingChannels.ts"
 
 /** The link whose messages are ordered. */
 export interface OrderedLink {
-  /** Whether it can still deliver messages. */
+  /** Whether the link can still deliver messages. */
   readonly canDeliver: () => boolean
   readonly isStopped: () => boolean
   readonly deliver: (channel: Origin, message: Uint8Array, span: SpanContext | undefined) => void
@@ -13,8 +13,8 @@ export interface OrderedLink {
 }
 
 /**
- * Keeps messages in order when a link replaces another one to the same incarnation. The messages of the new link are held back until the old
- * one is read to its end.
+ * Keeps messages in order when one link to a peer replaces another. The new link's messages are held back until the old
+ * link has been read to its end.
  */
 export class LinkOrder {
   readonly #link: OrderedLink
@@ -38,7 +38,7 @@ export class LinkOrder {
     else this.#link.deliver(channel, message, span)
   }
 
-  /** Drops held and further messages, because a newer incarnation has replaced the sender. */
+  /** Drops the held messages and all further ones, because their sender has restarted. */
   discardMessages(): void {
     this.#isDiscarding = true
     for (const [channel, message] of this.#held.splice(0)) channel.release(message.length + frameCost)
@@ -59,7 +59,10 @@ export class LinkOrder {
     this.#release()
   }
 
-  /** Handles the end of the link: the links that follow it deliver their messages. */
+  /**
+   * Called when the link stops. Unless it is still holding messages back itself, the links that waited for it deliver
+   * theirs.
+   */
   end(): void {
     if (this.#waitsFor.size > 0) return
     for (const follower of this.#followers) follower.#stopWaitingFor(this)

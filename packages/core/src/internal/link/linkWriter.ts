@@ -7,7 +7,7 @@ import { type DirectSender, directSenderOf } from "../transport/fastPath.ts"
 
 type Batch = ReadonlyArray<OutboundFrame>
 
-/** The frames that a link has to write. */
+/** Supplies the frames that a `LinkWriter` writes. */
 export interface WriteSource {
   /** Whether there will be no more frames. */
   readonly hasEnded: () => boolean
@@ -19,34 +19,41 @@ export interface WriteSource {
 
 const emptyBatch: Batch = []
 
-/** A turn writes once before its end when it has gathered messages with this credit, so that the peer can start to work. */
+/**
+ * Once messages of this many bytes are queued in one turn of the event loop, they are written early, so that the peer
+ * can start on them. This happens at most once per turn.
+ */
 const earlyBytes = 4 * 1024
 
 /**
- * After this many turns in a row with one send each, as in round trips, the first send of a turn is written at once. A turn with more
- * costs one more write then, and ends the row.
+ * After this many consecutive turns of the event loop with a single send each, as in request and reply, a turn's first
+ * send is written immediately. A turn with several sends then costs one extra write, and resets the count.
  */
 const minSingleTurns = 8
 
 /**
- * Writes the frames of a link. Frames from one turn of the event loop are written together at its end, or once the connection has room. A
- * fiber writes instead if the connection has a wrapper, and at the end.
+ * Writes the frames of a link. Frames from one turn of the event loop are written together at its end, or once the
+ * connection has room. It normally writes to the socket directly. A fiber only takes over if the app has wrapped the
+ * connection, if the connection rejects a direct write, or when the link ends.
  */
 export class LinkWriter {
   readonly #connection: Connection
   readonly #source: WriteSource
   readonly #direct: DirectSender | undefined
-  /** Starts or resumes the fiber. Only set while none writes: a turn can write without it then. */
+  /**
+   * Starts or resumes the writing fiber. It is only set while nothing is writing, which is when a direct write is
+   * allowed.
+   */
   #wake: (() => void) | undefined
   #isScheduled = false
   #hasWrittenEarly = false
   #gathered = 0
-  /** The number of sends in this turn. */
+  /** The number of sends in this turn of the event loop. */
   #sends = 0
   #singleTurns = 0
   /** Whether there may be more frames since the source created its last batch. */
   #hasMore = false
-  /** The batch that precedes all others, because it was set apart or the connection did not accept it synchronously. */
+  /** A batch that must be written before all others, because of `setApart` or because a direct write of it failed. */
   #first: Batch = []
 
   constructor(connection: Connection, source: WriteSource) {
@@ -62,7 +69,10 @@ export class LinkWriter {
     this.notify()
   }
 
-  /** Schedules a write. `bytes` is the credit of the new messages. */
+  /**
+   * Schedules a write for the end of this turn of the event loop, or writes early. `bytes` is the cost of the new
+   * messages.
+   */
   notify(bytes = 0): void {
     this.#hasMore = true
     if (this.#wake === undefined) return
@@ -77,14 +87,15 @@ export class LinkWriter {
     this.#write()
   }
 
-  /** Whether this turn writes at its end. */
+  /** Whether a write is scheduled for the end of this turn of the event loop. */
   get isScheduled(): boolean {
     return this.#isScheduled
   }
 
   /**
-   * Gives the frames so far, and those that `add` queues, a write of their own at the end of this turn. The peer then hands them to its
-   * app before it reads what follows. Their memory must not belong to the app.
+   * Puts the frames queued so far, and those that `add` queues, into a separate write. The peer then delivers them to
+   * its app before anything that is sent later. The messages must be copies, because the app may reuse its memory
+   * meanwhile.
    */
   setApart(add: (() => void) | undefined): void {
     const mayHaveOthers = this.#isScheduled
@@ -122,7 +133,7 @@ export class LinkWriter {
     try {
       isIdle = this.#writeBatches(isFlush)
     } finally {
-      // Also after a defect, so that the link can still be closed.
+      // This also runs after an exception, so that the link can still be closed.
       if (isIdle) this.#wake = wake
     }
     if (!isIdle) wake()

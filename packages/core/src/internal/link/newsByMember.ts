@@ -6,7 +6,9 @@ import type * as Pull from "effect/Pull"
 import * as Stream from "effect/Stream"
 import type { NodeName } from "../../NodeName.ts"
 
-/** A subscriber with its unread news: one entry for each member, so that there are never more than members. */
+/**
+ * A subscriber and its unread updates. It keeps one per member, so its memory is bounded by the size of the cluster.
+ */
 class Subscriber<A> {
   readonly unread = new Map<string, A>()
   readonly arrived = Latch.makeUnsafe()
@@ -21,7 +23,7 @@ class Subscriber<A> {
   })
 }
 
-/** Publishes news about members. News of one member that a subscriber has not read yet are merged. */
+/** Publishes updates about members. If a subscriber hasn't read a member's previous update yet, the two are merged. */
 export class NewsByMember<A> {
   readonly #merge: (unread: A, latest: A) => A
   readonly #subscribers = new Set<Subscriber<A>>()
@@ -39,7 +41,7 @@ export class NewsByMember<A> {
     }
   }
 
-  /** Ends every subscription once it is read. */
+  /** Ends all subscriptions, each after its remaining updates have been read. */
   end(): void {
     this.#ended = true
     for (const subscriber of this.#subscribers) {

@@ -65,7 +65,8 @@ export const advertising = (
   let addresses: ReadonlyArray<Address.Address> = []
   return () => {
     const now = read()
-    // Without carrier, an interface lists no address. Peers would dial themselves at loopback once it is back.
+    // Keep the last addresses while the network is down. If loopback were advertised instead, peers would later dial
+    // themselves.
     if (now === hosts || (now.length === 0 && hosts !== undefined)) return addresses
     hosts = now
     addresses = (now.length > 0 ? now : [loopbackOf(bound)]).map(addressOf)
@@ -73,7 +74,10 @@ export const advertising = (
   }
 }
 
-/** Returns the warning for a listener on the IP address `bound` that other machines cannot reach, although its options say so. */
+/**
+ * Returns a warning if other machines can't reach the listener although its options suggest that they should: `host`
+ * has resolved to loopback, or `advertise` selects none of this machine's addresses.
+ */
 export const loopbackWarning = (
   { advertise, host }: { readonly advertise: Advertise | undefined; readonly host: string | undefined },
   bound: string

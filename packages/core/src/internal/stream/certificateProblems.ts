@@ -34,7 +34,10 @@ const isCurrent = ({ validFromDate, validToDate }: X509Certificate, now: number)
 const isIssuer = (issuer: X509Certificate, of: X509Certificate): boolean =>
   (issuer.ca || issuer.subject === issuer.issuer) && of.checkIssued(issuer) && of.verify(issuer.publicKey)
 
-/** Whether a certificate ends a chain. OpenSSL trusts an intermediate one only together with its root. */
+/**
+ * Whether a certificate is a trusted, self-signed root. OpenSSL doesn't trust an intermediate certificate without its
+ * root.
+ */
 const isRoot = (certificate: X509Certificate, roots: ReadonlyArray<X509Certificate>): boolean =>
   certificate.subject === certificate.issuer && roots.some((root) => root.raw.equals(certificate.raw))
 
@@ -64,12 +67,14 @@ export const certificateProblems = (
       problems.push({ reason, part: roots.includes(certificate) ? "ca" : "cert", seen: `${quoted(subject)}, ${seen}` })
     if (validToDate.getTime() < now) add("certificate_expired", `on ${validToDate.toISOString()}`)
     if (validFromDate.getTime() > now) add("certificate_not_yet_valid", `from ${validFromDate.toISOString()}`)
-    // `keyUsage` of Node is the extended key usage. A certificate without one has every purpose.
+    // In Node.js, `keyUsage` is the extended key usage. A certificate without that extension may be used for any
+    // purpose.
     const missing = Object.entries(usages).flatMap(([id, name]) => (keyUsage?.includes(id) === false ? [name] : []))
     if (missing.length > 0) add("certificate_usage", `without ${missing.join(" and ")}`)
     if (isRoot(certificate, roots)) break
     unused.delete(certificate)
-    // A renewed authority may stand beside its expired certificate.
+    // The list may contain both an authority's expired certificate and its renewed one, so prefer one that is valid
+    // now.
     const issuers = [...unused].filter((each) => isIssuer(each, certificate))
     next = issuers.find((each) => isCurrent(each, now)) ?? issuers[0]
     if (next === undefined) add("certificate_foreign", `issued by ${quoted(issuer)}`)
@@ -85,7 +90,7 @@ export const certificateProblems = (
   return problems
 }
 
-/** The problems of the dates only, which count in every security mode. */
+/** Finds only the certificates that have expired or aren't valid yet, which matters in every security mode. */
 export const dateProblems: typeof certificateProblems = (material, now) =>
   certificateProblems(material, now).filter(
     ({ reason }) => reason === "certificate_expired" || reason === "certificate_not_yet_valid"
@@ -94,8 +99,8 @@ export const dateProblems: typeof certificateProblems = (material, now) =>
 const logged = new WeakMap<TlsMaterial, ReadonlyArray<string>>()
 
 /**
- * Logs the problems that the last call for this material did not have. They are warnings, because the clocks and the
- * authorities of the peers decide.
+ * Logs the problems of these certificates that the previous call didn't report. They are only warnings, because each
+ * peer decides by its own clock and root certificates.
  */
 export const warnOfProblems = Effect.fnUntraced(function* (
   material: TlsMaterial,

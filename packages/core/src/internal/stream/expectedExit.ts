@@ -16,7 +16,10 @@ import { hasPsk } from "./tlsRuntime.ts"
 
 let isExpected = false
 let hook: AsyncHook | undefined
-/** The number of times that the hook has been enabled. */
+/**
+ * How often the hook has been enabled. It lets a fallback `setImmediate` tell whether a newer request has replaced its
+ * own.
+ */
 let requests = 0
 const waiting = new Set<() => void>()
 
@@ -24,7 +27,8 @@ const waiting = new Set<() => void>()
 export const expectExit = (expected: boolean): void => {
   // Bun and Deno have a TLS of their own, and no such hook.
   isExpected = expected && hasPsk(process.versions)
-  // A process that exits without a goodbye would lose the writes that are waiting. This listener follows that of the goodbye.
+  // Flush the waiting writes if the process exits without leaving. Adding the listener again puts it after the one that
+  // says goodbye.
   process.off("exit", runWaiting)
   if (isExpected) process.on("exit", runWaiting)
 }
@@ -38,7 +42,10 @@ const runWaiting = (): void => {
   for (const write of writes) write()
 }
 
-/** Calls `write` once, within this turn of the event loop or the next, at a moment when it will be done before the app runs again. */
+/**
+ * Calls `write` once, in this turn of the event loop or the next, at a moment when the write completes before the app
+ * runs again.
+ */
 export const writeBetweenTurns = (write: () => void): void => {
   const isFirst = waiting.size === 0
   waiting.add(write)
@@ -47,6 +54,7 @@ export const writeBetweenTurns = (write: () => void): void => {
   hook ??= createHook({ destroy: runWaiting })
   hook.enable()
   new AsyncResource("gc.write", { requireManualDestroy: true }).emitDestroy()
-  // These keep the event loop turning, which the hook alone would not. The first may still precede the hook.
+  // The hook alone wouldn't keep the event loop running. Two immediates are needed, because the first may run before
+  // the hook.
   setImmediate(() => setImmediate(() => asked === requests && runWaiting()))
 }

@@ -8,7 +8,7 @@ import type { Files } from "../../Plugin.ts"
 import { renewalInterval } from "./certificates.ts"
 import { pemText } from "./pem.ts"
 
-/** Whether a text ends within a PEM block. OpenSSL would use the blocks before it. */
+/** Whether a file ends in the middle of a PEM block. OpenSSL would silently use only the blocks before it. */
 const isCutOff = (pem: string): boolean => pem.lastIndexOf("-----BEGIN") > pem.lastIndexOf("-----END")
 
 /**
@@ -31,20 +31,20 @@ export const followFiles = Effect.fnUntraced(function* <A extends object>(option
   readonly paths: ReadonlyArray<string>
   readonly files: Files
   readonly load: Effect.Effect<A, ConfigurationError>
-  /** Returns the reason to keep the loaded properties in place of the next ones. Default: none. */
+  /** Returns a reason to reject the newly loaded properties and keep the current ones. Default: accept them all. */
   readonly objection?: (loaded: A, next: A, now: number) => string | undefined
 }): Effect.fn.Return<A, ConfigurationError> {
   const { files, key, load, objection, paths } = options
   const read = Effect.forEach(paths, (path) =>
     Effect.match(files.read(key, path), { onFailure: ({ message }) => message, onSuccess: pemText })
   )
-  // A digest, because one of the files may be a private key.
+  // Only a hash of the files is kept for comparison, because one of them may be a private key.
   const digestOf = (texts: ReadonlyArray<string>) => createHash("sha256").update(texts.join()).digest("hex")
   let last = digestOf(yield* read)
   let used: string | undefined = last
   let warning: string | undefined
   const loaded = yield* load
-  /** Returns the reason if it changes nothing. */
+  /** Loads the files again and applies them. Returns the reason if they can't be used. */
   const renew = Effect.gen(function* () {
     const next = yield* load
     const problem = objection?.(loaded, next, yield* Clock.currentTimeMillis)

@@ -21,22 +21,25 @@ export interface Advertise {
   readonly path?: string | undefined
 }
 
-/** Returns the selector of a network or of `%` and an interface, or `undefined` for a host. */
+/**
+ * For a network such as `10.20.0.0/16` or an interface such as `%eth0`, returns a filter for this machine's addresses.
+ * Returns `undefined` for a host.
+ */
 export const selectorOf = (place: string): Selector | undefined =>
   place.startsWith("%") ? (_, device) => device === place.slice(1) : networkOf(place)
 
 const isOwnName = (name: string): boolean => name === hostname().toLowerCase()
 
 /**
- * Whether a text names an interface. The name of this machine is a host, even if a VPN has named an interface after it. Reading the
- * interfaces takes milliseconds, so it is skipped for IP addresses.
+ * Whether a string names a network interface. This machine's own name counts as a host, even if a VPN has named an
+ * interface after it. Listing the interfaces takes milliseconds, so it is skipped for IP addresses.
  */
 const isDevice = (text: string): boolean =>
   !/^(\d+\.){3}\d|^\[|::/.test(text) && ownDevices().includes(text.toLowerCase()) && !isOwnName(text.toLowerCase())
 
 const asName = "if you mean a host name, add a dot at the end"
 
-/** Common mistakes in place of a host, with the reason. The first match counts. */
+/** Patterns for values that are often given as a host by mistake, each with its explanation. The first match wins. */
 const mistakes: ReadonlyArray<readonly [pattern: RegExp, reason: string]> = [
   [/\$|^%.*%$|\{\{|^<.*>$/, "gc does not expand variables or templates, so write the value itself"],
   [
@@ -48,10 +51,13 @@ const mistakes: ReadonlyArray<readonly [pattern: RegExp, reason: string]> = [
   [/\//, 'this is not a valid network such as "10.20.0.0/16"']
 ]
 
-/** The names that Linux, macOS and VPNs give to interfaces, and that hosts hardly have. */
+/** Matches the typical names of network interfaces on Linux, macOS and VPNs, which are unlikely to be host names. */
 const deviceName = /^((eth|wlan|wg|u?tun|tap|bond|docker|virbr|tailscale)\d+|en0|(en[ops]|wlp)\d[a-z\d]*)$/
 
-/** Reads a host into its canonical form, a network, or an interface of this machine. */
+/**
+ * Parses a host, a network or an interface of this machine. A host is made canonical, and an interface gets the prefix
+ * `%`.
+ */
 const readPlace = (text: string): Result.Result<string, string> => {
   if (isDevice(text)) return Result.succeed(`%${text.toLowerCase()}`)
   if (networkOf(text) !== undefined) return Result.succeed(text)
@@ -67,13 +73,16 @@ const readPlace = (text: string): Result.Result<string, string> => {
 
 const withPort = /^(\[[^\]]*\]|[^:]*):([0-9]+)$/
 
-/** The words for the default of an option. */
+/** Matches the words by which a user asks for an option's default. */
 const automatic = /^(auto|automatic|default)$/i
 
-/** The words for every address. */
+/** Matches the words that a user might write to mean all addresses. */
 const every = /^(\*|any|all)$/i
 
-/** Reads the option `host` into a host, or `undefined` for the default. A network or an interface gives its first address. */
+/**
+ * Parses the `host` option, and returns `undefined` for the default. A network or an interface stands for this
+ * machine's first address there.
+ */
 export const readHost = (text: string): Result.Result<string | undefined, string> => {
   if (automatic.test(text)) return Result.succeed(undefined)
   if (every.test(text)) return Result.fail('to listen on every address, write "::" or "0.0.0.0"')
@@ -94,7 +103,7 @@ export const readHost = (text: string): Result.Result<string | undefined, string
  * @since 0.1.0
  */
 export const readAdvertise = (given: string): Result.Result<Advertise, string> => {
-  // The security mode decides on the protocol.
+  // A leading protocol is ignored, because the security mode determines it.
   const text = given.replace(/^(?:tcp|tls):\/\/([^/]+)\/?$/i, "$1")
   // The name of an interface may have a colon: `eth0:1`.
   const [, place = text, digits] = (!isDevice(text) && withPort.exec(text)) || []

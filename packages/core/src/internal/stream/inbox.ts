@@ -10,20 +10,20 @@ import { type FrameSink, setReadInto } from "../transport/fastPath.ts"
 type Batch = NonEmptyReadonlyArray<Uint8Array>
 type Receive = Effect.Effect<Batch, Transport.TransportError>
 
-/** The maximum of unread bytes before `open`. 0 pauses the socket after its first chunk. */
+/** How many unread bytes are buffered before `open` is called. With 0, the socket is paused after its first chunk. */
 const maxBeforeOpen = 0
-/** The maximum of unread bytes after `open`. */
+/** How many unread bytes are buffered after `open` is called, before the socket is paused. */
 const maxUndelivered = 262_144
 /**
- * The maximum of unread chunks. A chunk of one byte takes as much memory as a hundred bytes, and over WebSocket the
- * peer chooses its length.
+ * How many unread chunks are buffered before the socket is paused. Even a one-byte chunk takes about a hundred bytes of
+ * memory, and over WebSocket the peer chooses their length.
  */
 const maxChunks = 2048
 const handshakeFrame = 4096
 
 /**
- * Whether a chunk has its memory to itself. Node 26 leaves up to a quarter of that memory empty, whereas `Buffer` puts
- * several small parts into one `ArrayBuffer`.
+ * Whether a chunk is the only user of its `ArrayBuffer`. Node.js 26 leaves up to a quarter of such a buffer empty, so
+ * filling more than half counts. Small chunks may share the pool of `Buffer`.
  */
 const fills = ({ buffer, byteOffset, length }: Uint8Array): boolean =>
   byteOffset === 0 && length * 2 > buffer.byteLength
@@ -38,17 +38,17 @@ export class Inbox {
   readonly #decoder = new FrameDecoder()
   /** Whether chunks have memory of their own, which can be freed as soon as they are read. */
   readonly #exclusive: boolean
-  /** The memory of the chunks received since all bytes were last cut into frames. */
+  /** The buffers of the chunks that have arrived since frames were last handed out. */
   #chunkMemory: Array<ArrayBuffer> = []
-  /** Whether one of these chunks shares its memory. */
+  /** Whether a chunk that arrived since frames were last handed out shares its buffer, which must then not be freed. */
   #isShared = false
   readonly #lending: Lending = { bytes: 0 }
   #maxFrame = handshakeFrame
   #maxUndelivered = maxBeforeOpen
   #received = 0
-  /** `#received` at the last `batchEnd`. */
+  /** The value of `#received` when the sink's `batchEnd` was last called. */
   #reported = 0
-  /** The number of chunks received since frames were last cut. */
+  /** How many chunks have arrived since the decoder last looked for a frame. */
   #chunks = 0
   #discarding = false
   /** Resumes the fiber that waits in `receive`. Called when a frame is complete or the stream has ended. */
@@ -93,7 +93,7 @@ export class Inbox {
 
   readonly receive: Receive = Effect.suspend(() => {
     if (this.#waiting !== undefined) return Effect.fail(this.#failure(new Transport.ConcurrentReceive({})))
-    // Frames are removed in the last step only, which returns them: an interruption loses none.
+    // Frames are only removed by the effect that returns them, so an interruption can't lose any.
     if (this.#peek() === true) return this.#takeFrames
     const end = this.#endReason()
     if (end !== undefined) return Effect.fail(this.#failure(end))
@@ -194,7 +194,7 @@ export class Inbox {
   #push(chunk: Uint8Array): void {
     this.#received += chunk.length
     if (this.#discarding) return
-    // A Uint8Array, because each frame is a view of it, and views of a Buffer cost twice as much.
+    // Frames are views of this chunk, and views of a plain Uint8Array cost half as much as those of a Buffer.
     this.#decoder.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length))
     this.#chunks++
     if (this.#exclusive && fills(chunk) && chunk.buffer instanceof ArrayBuffer) this.#chunkMemory.push(chunk.buffer)

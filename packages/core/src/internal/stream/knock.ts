@@ -16,7 +16,10 @@ export interface KnockingSocket {
 /** A function that opens a TCP connection without TLS, such as `net.connect`. @category models @since 0.1.0 */
 export type ConnectTcp = (options: { readonly host: string; readonly port: number }) => KnockingSocket
 
-/** Makes the `Knock` of a transport over TCP. It fails for host names: a slow DNS server would look like a dead machine. */
+/**
+ * Creates the TCP probe for a transport, which checks whether anything listens at an address. It only probes IP
+ * addresses, because a slow DNS server would look like a dead machine.
+ */
 export const knockBy =
   (connect: ConnectTcp): Knock =>
   (address, timeout, onResult) => {
@@ -31,12 +34,13 @@ export const knockBy =
     }
     const end = (result: KnockResult): void => {
       if (isOver) return
-      // After a reset, the listener can tell that the connection is over before it reads from it.
+      // A reset tells the listener that the connection is over before it reads from it.
       if (result === "accepted") socket.resetAndDestroy()
       cancel()
       onResult(result)
     }
-    // After a pause, timers run before the answers that have arrived are read.
+    // If this process was paused, the timer fires before a waiting answer is read. `setImmediate` lets the answer go
+    // first.
     const timer = setTimeout(() => setImmediate(end, "unanswered"), timeout).unref()
     socket.once("connect", () => end("accepted"))
     socket.on("error", (error) => end(knockResult(error)))

@@ -6,10 +6,12 @@ const textOf = (pem: string | Uint8Array): string =>
 
 const block = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \1-----/g
 
-/** Empty lines after the last block. Deno rejects a key that they follow. */
+/** Matches empty lines after the last PEM block, because Deno rejects a key that is followed by them. */
 const blankEnd = /(-----)\n\s+$/
 
-/** White space, and line ends as shells and `.env` files may leave them: a backslash and a letter. */
+/**
+ * Matches white space, and the literal `\n` and `\r` that shells and `.env` files may leave in place of line breaks.
+ */
 const space = /\s|\\[nr]/g
 
 /**

@@ -10,13 +10,13 @@ export interface RenewingServer {
   setSecureContext?(options: TlsMode["server"]): unknown
 }
 
-/** The milliseconds between checks of an unchanged certificate, which expires at some time. */
+/** How often an unchanged certificate is checked for expiry, in milliseconds. */
 const checkInterval = 60_000
 
 /**
- * Passes each change of `material` to a server until the scope closes, and warns if peers will refuse the certificate.
- * `served` is the copy that the server was created with. Unless `isMutual`, only the dates are checked: the dialers
- * have other roots.
+ * Updates a server whenever its certificates in `material` are renewed, until the scope closes, and warns if peers will
+ * refuse them. `served` is the copy that the server was created with. Unless `isMutual` is set, only the dates are
+ * checked, because diallers then use their own root certificates.
  */
 export const followCertificate = Effect.fnUntraced(function* (options: {
   readonly server: RenewingServer

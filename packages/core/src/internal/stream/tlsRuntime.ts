@@ -1,5 +1,6 @@
 /**
- * What `node:tls` can do in Node.js, Bun and Deno. They ignore the options that they lack, so gc has to go by name.
+ * What `node:tls` can do in Node.js, Bun and Deno. They silently ignore options that they lack, so gc has to go by the
+ * runtime's name and version.
  */
 
 /** The part of `process.versions` that tells the runtimes apart. */
@@ -15,15 +16,17 @@ const isBefore = (version: string, least: string): boolean => {
 export const hasPsk = ({ bun, deno }: Versions): boolean => bun === undefined && deno === undefined
 
 /**
- * The name of the hybrid key exchange in `ecdhCurve`, if the runtime can be given it. With the question mark, OpenSSL
- * ignores a group that its providers lack. Deno ignores the whole option.
+ * Returns the name of the post-quantum key exchange for `ecdhCurve`, if the runtime accepts one. A leading question
+ * mark makes OpenSSL ignore it if it isn't available. Deno ignores the whole option.
  */
 export const hybridGroup = ({ bun, openssl = "0" }: Versions): string | undefined => {
   if (bun !== undefined) return "X25519MLKEM768"
   return isBefore(openssl, "3.5") ? undefined : "?X25519MLKEM768"
 }
 
-/** The oldest versions that gc's attacks on TLS have been run against. Older ones may skip checks without saying so. */
+/**
+ * The oldest versions of Bun and Deno that have passed gc's security tests of TLS. Older ones may silently skip checks.
+ */
 const oldest = [
   ["bun", "Bun", "1.5.0"],
   ["deno", "Deno", "2.9.6"]

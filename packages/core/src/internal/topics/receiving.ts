@@ -5,20 +5,22 @@ import { limits } from "../../protocol/topics/limits.ts"
 import type { Mailbox, NodeHandle } from "../nodeHandle.ts"
 
 /**
- * Passes the frames of one name to its exchange, and lets the event loop turn whenever the exchange pauses. The frames that follow
- * stay in the mailbox meanwhile, so the credit of the channel bounds them, and their publishers slow down.
+ * Passes received frames to an `Exchange`, and yields to the event loop whenever the exchange pauses a long delivery.
+ * Later frames stay in the mailbox meanwhile, where the channel's credit bounds them and slows down their publishers.
  */
 export class Receiving {
   readonly #handle: NodeHandle
   readonly #exchange: Exchange
   readonly #mailbox: Mailbox
   readonly #receive: (from: string, frame: Uint8Array) => void
-  /** A frame of this node to itself that waits for its turn. */
+  /** A frame that this node has sent to itself, and that hasn't been handled yet. */
   #own: Uint8Array | undefined
-  /** Resumes the sender of that frame, who sends no other before. */
+  /** Resumes the sender once the frame in `#own` is handled. It sends no other frame until then. */
   #onOwnHandled: (() => void) | undefined
   #isAwaitingTurn = false
-  /** Whether listeners are running. What they cause to arrive has to wait until they have returned. */
+  /**
+   * Whether frames are being delivered. Frames that arrive because of a listener have to wait until it has returned.
+   */
   #isReading = false
 
   constructor(
@@ -43,7 +45,7 @@ export class Receiving {
     } finally {
       this.#isReading = false
     }
-    // Most names have little to repeat, and need no turn in which to start counting again.
+    // Yielding resets the count of `repeatedBytes`. That isn't worth a fiber while the count is far below its limit.
     if (this.#isAwaitingTurn || this.#exchange.repeatedBytes < limits.turnBytes / 8) return
     this.#isAwaitingTurn = true
     this.#handle.fork(Effect.map(Effect.yieldNow, this.#onTurn))
@@ -68,7 +70,7 @@ export class Receiving {
     this.read(true)
   }
 
-  /** Returns `false` if there was nothing to do. */
+  /** Handles the next frame, with this node's own first. Returns `false` if there was nothing to do. */
   #readNext(): boolean {
     const own = this.#own
     const onHandled = this.#onOwnHandled

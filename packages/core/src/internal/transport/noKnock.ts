@@ -1,6 +1,6 @@
 import type { Knock } from "../../Transport.ts"
 
-/** The `Knock` of a transport that has none for an address. It fails at once. */
+/** Stands in for the TCP probe of a transport that can't probe an address. It reports `failed` immediately. */
 export const noKnock: Knock = (_address, _timeout, onResult) => {
   onResult("failed")
   return () => {}

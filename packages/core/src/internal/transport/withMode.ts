@@ -3,7 +3,10 @@ import * as Layer from "effect/Layer"
 import type { Address } from "../../Address.ts"
 import { type LinkSecurity, type SecurityMode, Transport } from "../../Transport.ts"
 
-/** The `LinkSecurity` of a diagnosis, which also tries modes that the cluster does not use. */
+/**
+ * Security settings whose mode `withMode` must not override. A diagnosis uses them to try modes that the cluster
+ * doesn't use.
+ */
 interface ExplicitMode extends LinkSecurity {
   readonly explicit: true
 }
@@ -17,8 +20,8 @@ export const withExplicitMode = (security: LinkSecurity, mode: SecurityMode): Li
 const isExplicit = (security: LinkSecurity): boolean => "explicit" in security
 
 /**
- * Returns a transport that uses this security mode instead of the cluster's. Only `withExplicitMode` dials in another
- * one.
+ * Returns a transport that uses this security mode instead of the cluster's. Only a dial with `withExplicitMode` can
+ * override it.
  */
 export const withMode = <E>(layer: Layer.Layer<Transport, E>, mode: SecurityMode): Layer.Layer<Transport, E> =>
   Layer.effect(

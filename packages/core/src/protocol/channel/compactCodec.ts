@@ -6,20 +6,22 @@ import { ValueWriter } from "./valueWriter.ts"
 /** The first byte of a compact message. JSON never begins with it. */
 const compactMark = 1
 
-/** The length of a compact message before its value, in bytes: the mark and the number of the layout. */
+/** The length of a compact message's header, in bytes: `compactMark`, followed by the layout's number. */
 const headLength = 5
 
-/** Writes and reads the values of one layout. */
+/** Writes and reads values of one type in the compact binary format. */
 interface ValueCodec {
-  /** Returns false if the value does not fit the layout. */
+  /** Writes a value. Returns `false` if it doesn't have the expected type. */
   readonly write: (writer: ValueWriter, value: unknown) => boolean
-  /** Throws a `MalformedError`. */
+  /** Reads a value. Throws a `MalformedError` if the bytes are invalid. */
   readonly read: (reader: ValueReader) => unknown
 }
 
-/** Encodes values of one layout as compact messages, and decodes these. */
+/**
+ * Encodes and decodes messages in the compact format, a binary alternative to JSON that leaves out the names of fields.
+ */
 export interface CompactCodec {
-  /** The number of the layout. */
+  /** A hash of the values' structure, by which two nodes check that they use the same one. */
   readonly layout: number
   /**
    * Encodes a value. Returns `undefined` if it does not fit the layout, has a string that UTF-8 cannot represent,
@@ -33,14 +35,14 @@ export interface CompactCodec {
 /** The writer that all codecs share. `undefined` while it is in use. */
 let idle: ValueWriter | undefined
 
-/** The codec of a layout. */
+/** Creates the binary codec for values with the structure that `layout` describes. */
 export const compactCodec = (layout: Layout): CompactCodec => {
   const { read, write } = codecOf(layout)
   const number = layoutNumber(layout)
   return {
     layout: number,
     encode: (value, limit) => {
-      // A getter of the value may encode another value.
+      // The shared writer is taken while in use, because a getter on the value could encode another message.
       const writer = idle ?? new ValueWriter()
       idle = undefined
       try {
@@ -63,7 +65,7 @@ export const compactCodec = (layout: Layout): CompactCodec => {
   }
 }
 
-/** Whether a message is compact, not JSON. */
+/** Whether a message is in the compact binary format rather than JSON. */
 export const isCompact = (message: Uint8Array): boolean => message[0] === compactMark
 
 const codecOf = (layout: Layout): ValueCodec => {

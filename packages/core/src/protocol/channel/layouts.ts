@@ -9,13 +9,13 @@ export type Layout =
   | { readonly _tag: "Literal"; readonly value: string | number | boolean | null }
   | { readonly _tag: "Array"; readonly item: Layout }
   /**
-   * Has at least one field. So every value takes a byte, and an array never has more items than the message has bytes.
+   * A struct has at least one field. Every value therefore takes at least one byte, which bounds the length of arrays.
    */
   | { readonly _tag: "Struct"; readonly fields: ReadonlyArray<Field> }
   /** Members may be of the same kind: the message says which one it uses. */
   | { readonly _tag: "Union"; readonly members: ReadonlyArray<Layout> }
 
-/** A field of a struct. Its name must not exist on every object, as `__proto__` does. */
+/** A field of a struct. Its name must not be one that every object inherits, such as `__proto__`. */
 export interface Field {
   readonly name: string
   readonly isOptional: boolean
@@ -24,7 +24,7 @@ export interface Field {
   readonly layout: Layout
 }
 
-/** A layout as a string. Only equal layouts have equal strings. */
+/** Returns the canonical string for a layout. Two layouts have the same string only if they are equal. */
 export const layoutText = (layout: Layout): string => {
   switch (layout._tag) {
     case "Number":
@@ -47,10 +47,10 @@ export const layoutText = (layout: Layout): string => {
 const fieldText = ({ isOptional, layout, name }: Field): string =>
   `${JSON.stringify(name)}${isOptional ? "?" : ""}:${layoutText(layout)}`
 
-/** The layout in LAYOUT of a channel that accepts only JSON. */
+/** The layout number that a node announces for a channel on which it only accepts JSON. */
 export const noLayout = 0
 
-/** The number by which two nodes recognize that they have the same layout. */
+/** Returns a 32-bit hash of a layout, by which two nodes recognise that they have the same one. */
 export const layoutNumber = (layout: Layout): number =>
   u32At(
     createHash("sha256")

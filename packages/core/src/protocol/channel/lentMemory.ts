@@ -1,37 +1,40 @@
-/** The maximum memory that the borrowed messages of one connection keep, in bytes. Beyond it, messages are copied. */
+/**
+ * How many bytes of a connection's received memory may be kept alive by messages that point into it. Beyond that,
+ * messages are copied.
+ */
 export const maxLent = 1024 * 1024
 
 const none: ReadonlyArray<ArrayBuffer> = []
 
-/** The memory that is borrowed in this process now, by its buffers. */
+/** The owner of each buffer that unreleased messages currently point into. */
 const lentBy = new WeakMap<ArrayBufferLike, LentMemory>()
 
-/** The number of borrowed memories. While it is 0, sent bytes need no check. */
+/** How many `LentMemory` objects have unreleased messages. While it is 0, `noteSent` can skip its lookup. */
 let lentNow = 0
 
 /**
- * Called with bytes that are sent. If they are borrowed, their memory is not freed, because they may be written after
- * they are released.
+ * Call this for every message that the app sends. If the app is forwarding bytes that it has only borrowed, their
+ * memory is left to the garbage collector, because they may be written after they are released.
  */
 export const noteSent = (bytes: Uint8Array): void => {
   if (lentNow > 0) lentBy.get(bytes.buffer)?.keep()
 }
 
-/** The memory that the borrowed messages of one connection keep. */
+/** Counts the bytes of a connection's received memory that borrowed messages are keeping alive. */
 export interface Lending {
   bytes: number
 }
 
 /**
- * The memory of received frames, from which programs borrow messages. It is freed once all frames are processed and the
- * last borrowed message is released. If it were left to the garbage collector, V8 would collect its whole heap again
- * and again.
+ * The memory of received frames, whose messages are lent to readers as views instead of being copied. It is freed once
+ * all frames are processed and the last message is released. Leaving that to the garbage collector would make V8
+ * collect its whole heap again and again.
  */
 export class LentMemory {
   #buffers: ReadonlyArray<ArrayBuffer>
   readonly #lending: Lending
   readonly #bytes: number
-  /** The credit of the borrowed messages that are not released yet. */
+  /** The total cost of the messages that are lent and not yet released. */
   #lent = 0
   #isRead = false
   #isKept = false
@@ -48,7 +51,10 @@ export class LentMemory {
     this.#bytes = bytes
   }
 
-  /** Lends a message of this credit. Returns false if too much is borrowed already. */
+  /**
+   * Records that a message with this cost points into the memory. Returns `false` if the connection has lent too much
+   * already.
+   */
   lend(cost: number): boolean {
     if (this.#lent === 0) {
       if (this.#lending.bytes >= maxLent) return false
@@ -60,7 +66,9 @@ export class LentMemory {
     return true
   }
 
-  /** The `buffer` of a chunk, read only once: V8 takes longer for it than for all other work on a small message. */
+  /**
+   * Returns `chunk.buffer` from a cache, because that getter takes V8 longer than all other work on a small message.
+   */
   bufferOf(chunk: Uint8Array): ArrayBufferLike {
     if (this.#buffer === undefined || this.#chunk !== chunk) {
       this.#chunk = chunk
@@ -69,7 +77,7 @@ export class LentMemory {
     return this.#buffer
   }
 
-  /** Releases messages of this credit. No code may use them any more. */
+  /** Releases lent messages with this total cost. Their bytes must not be used afterwards. */
   giveBack(cost: number): void {
     this.#lent -= cost
     if (this.#lent > 0) return
@@ -93,7 +101,7 @@ export class LentMemory {
   #free(): void {
     if (!this.#isRead || this.#lent > 0) return
     if (!this.#isKept) for (const buffer of this.#buffers) buffer.transfer(0)
-    // A channel refers to this object until it lends again.
+    // A channel keeps this object until its next message, so drop the references to the buffers.
     this.#buffers = none
     this.#chunk = this.#buffer = undefined
   }

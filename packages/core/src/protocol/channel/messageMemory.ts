@@ -2,27 +2,30 @@ import { concat, uninitialized } from "../wire/bytes.ts"
 import { worthSending } from "./sendWindow.ts"
 import { dataHeadLength, maxPayload } from "../wire/frames.ts"
 
-/** The size of the memory that small unread messages of a channel share, in bytes. */
+/** The size of a slab, in bytes. A slab is a buffer that the small unread messages of a channel share. */
 const slabBytes = 8 * 1024
 
-/** The largest message that shares memory, in bytes. */
+/** The largest received message that is copied into a shared slab, in bytes. */
 export const maxPacked = 2 * 1024
 
 /** The largest array whose bytes V8 stores in its own heap, in bytes. Such an array is the cheapest copy. */
 export const maxInHeap = 64
 
-/** The memory of the frames of a link. */
+/** Tracks whether the memory in which a link's frames arrive can be freed or reused. */
 export interface FrameMemory {
   /**
    * Whether frames come from a `FrameDecoder` whose chunks no other code uses. Their memory is then freed at once,
    * because garbage outside of the heap makes V8 collect the whole heap again and again.
    */
   readonly recycles: boolean
-  /** Set when a message or a piece is kept that is a view of a chunk. */
+  /** Set when a kept message or piece points into a received chunk, which must then not be reused. */
   keepsChunk: boolean
 }
 
-/** Whether the frame whose payload begins at `start` has memory of its own. In a chunk, its length comes before it. */
+/**
+ * Whether the frame whose payload begins at `start` has a buffer to itself. In a shared chunk, a length prefix would
+ * precede it.
+ */
 export const hasOwnMemory = (bytes: Uint8Array, start: number): boolean =>
   bytes.byteOffset === 0 && start <= dataHeadLength
 
@@ -57,7 +60,7 @@ export class Slab {
 export class Pieces {
   readonly #memory: FrameMemory
   #pieces: Array<Uint8Array> = []
-  /** Frames that only this message refers to. */
+  /** The frames whose buffers only this message uses, so that they can be freed once its pieces are joined. */
   #own: Array<Uint8Array> = []
   #tail: Uint8Array | undefined
   #tailSize = 0

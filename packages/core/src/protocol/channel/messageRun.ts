@@ -3,21 +3,21 @@ import { frameLengthAt, prefixLength } from "../wire/frameDecoder.ts"
 import { dataHeadLength, frameType } from "../wire/frames.ts"
 import { frameCost } from "./sendWindow.ts"
 
-/** The length of the prefix and the head before each message in a chunk, in bytes. */
+/** The bytes that precede each message in a received chunk: the length prefix and the header of the DATA frame. */
 const headLength = prefixLength + dataHeadLength
 
 /** Complete messages of one channel that follow each other in a chunk. */
 export interface MessageRun {
   readonly count: number
-  /** Their total credit. */
+  /** The total credit that the messages cost. */
   readonly cost: number
-  /** The end of the last one. */
+  /** The offset in the chunk at which the last message ends. */
   readonly end: number
 }
 
 /**
- * Finds the messages of a channel that begin at `from`: as many as cost at most `room`, in frames of at most `maxFrame`
- * bytes.
+ * Finds the consecutive complete messages of a channel that start at offset `from`. It stops before their total cost
+ * would exceed `room`, or at a frame of more than `maxFrame` bytes.
  */
 export const messageRunAt = (
   chunk: Uint8Array,

@@ -3,17 +3,21 @@ import type { MessageRun } from "./messageRun.ts"
 import { type FrameMemory, hasOwnMemory, maxInHeap, maxPacked, Pieces, Slab } from "./messageMemory.ts"
 
 /**
- * The result of a piece: the complete message, `undefined` if more pieces follow, or a string that explains an error.
+ * The result of receiving a DATA frame: the complete message, `undefined` if more pieces follow, or a string that
+ * describes the peer's error.
  */
 export type Received = Uint8Array | undefined | string
 
-/** The part of a window that is worth a CREDIT frame. */
+/** The fraction of a channel's window that must be owed to the sender before a CREDIT frame is sent. */
 const worthGranting = 1 / 2
 
 /** The number of channels that may be full of unread messages before the large messages of the others have to wait. */
 const fullChannels = 8
 
-/** The number of unread windows on a link beyond which a channel that is not read gets one window instead of two. */
+/**
+ * Once a link's unread messages add up to this many initial windows, a channel that isn't being read may only fill one
+ * window instead of two.
+ */
 const crowdedWindows = 64
 
 const none: ReadonlyArray<never> = []
@@ -22,16 +26,16 @@ const none: ReadonlyArray<never> = []
 const wakeAtOnce = 64
 
 /**
- * Shares the memory of a link among its channels. It decides which of them get credit for an unfinished message that
- * exceeds their window.
+ * Shares a link's memory among its channels. A message that is larger than its channel's window needs extra credit, and
+ * this class decides which channels get that.
  *
- * While unfinished messages hold more than a largest message and a window, only one channel may exceed its window. It
- * keeps its turn until its message is complete, and the channel that has waited for longest is next. While more is
- * unread than eight full channels can hold, no other channel may exceed its window, and no turn begins.
+ * Once unfinished messages take up more than `maxMessageSize` plus one window, channels take turns. Only one may exceed
+ * its window, until its message is complete, and the one that has waited longest is next. While more is unread than
+ * eight full channels can hold, no new turn begins, and no other channel may exceed its window.
  *
- * With n channels, unfinished messages and outstanding credit take at most two largest messages and n + 1 windows. With
- * unread messages, it is at most `fullChannels` + 2 largest messages and n + `crowdedWindows` + 2 `fullChannels` + 1
- * windows. Both grow by the credit that channels have beyond their windows, at most `maxLinkExtra`.
+ * With n channels, unfinished messages and outstanding credit take at most 2 × `maxMessageSize` plus n + 1 windows.
+ * Including unread messages, the bound is (`fullChannels` + 2) × `maxMessageSize` plus n + `crowdedWindows` + 2 ×
+ * `fullChannels` + 1 windows. The enlarged windows of fast channels add at most `maxLinkExtra` to both.
  */
 export class ReceiveBudget implements FrameMemory {
   readonly maxMessageSize: number
@@ -53,8 +57,8 @@ export class ReceiveBudget implements FrameMemory {
   }
 
   /**
-   * Gives another window to a channel that is read as fast as it fills. Returns false if the other channels have them
-   * all.
+   * Reserves memory to enlarge the window of a fast channel. Returns `false` if the link's allowance for that is used
+   * up.
    */
   lendWindow(): boolean {
     if (this.#extra >= maxLinkExtra) return false
@@ -62,7 +66,7 @@ export class ReceiveBudget implements FrameMemory {
     return true
   }
 
-  /** Takes back the additional windows of a channel that has ended. */
+  /** Takes back the bytes that `lendWindow` reserved for a channel that has ended. */
   returnWindows(bytes: number): void {
     this.#extra -= bytes
   }
@@ -72,7 +76,7 @@ export class ReceiveBudget implements FrameMemory {
     this.#partial += bytes
   }
 
-  /** Records a complete message. `partial` is the size of its earlier pieces, `unread` its credit. */
+  /** Records that a message is complete. `partial` is the size of its earlier pieces, and `unread` is its cost. */
   finished(window: ReceiveWindow, partial: number, unread: number): void {
     this.#partial -= partial
     this.#unread += unread
@@ -80,14 +84,14 @@ export class ReceiveBudget implements FrameMemory {
     if (this.#turn === window) this.#turn = undefined
   }
 
-  /** Records that messages of this credit were read or dropped. */
+  /** Records that messages with this total cost were read or dropped. */
   consumed(unread: number): void {
     this.#unread -= unread
   }
 
   /**
-   * Whether so much is unread on the link that this channel gets a second window only while it is read, or has its
-   * turn.
+   * Whether the link has so many unread messages that this channel's own unread ones reduce its credit. The channel
+   * whose turn it is to finish a large message is exempt.
    */
   isCrowded(window: ReceiveWindow): boolean {
     return this.#unread > crowdedWindows * initialWindow && window !== this.#turn
@@ -106,7 +110,8 @@ export class ReceiveBudget implements FrameMemory {
   }
 
   /**
-   * Removes a channel from those that wait for credit. It waits for its own reader, and must not hold up the others.
+   * Removes a channel from the queue for extra credit, because it is waiting for its own reader and must not hold up
+   * the others.
    */
   stopWaiting(window: ReceiveWindow): void {
     this.#waiting.delete(window)
@@ -129,12 +134,12 @@ export class ReceiveBudget implements FrameMemory {
 
 /**
  * The receiving half of a channel on one link. It joins the pieces of messages, and decides when the sender gets
- * credit.
+ * credit. `sendWindow.ts` explains the idea.
  *
- * A window is 256 KiB at first. It grows if the channel is read as fast as it fills, so that sender and reader need not
- * take turns. Credit is given for half a window at a time, because each CREDIT costs a write and a read. While unread
- * messages hold 256 KiB, the sender gets none. So a channel takes at most two windows, its additional credit, one
- * largest message and the rest of two slabs. `ReceiveBudget` limits the number of channels with a large message.
+ * The window starts at 256 KiB, and grows if the app reads as fast as messages arrive, so that the sender needn't stop
+ * and wait. Credit is granted half a window at a time, because each CREDIT frame costs a write and a read. While 256
+ * KiB are unread, the sender gets none. A channel therefore takes at most two initial windows, the growth of its
+ * window, one message of the maximum size and the unused parts of two slabs.
  */
 export class ReceiveWindow {
   readonly id: number
@@ -148,9 +153,9 @@ export class ReceiveWindow {
   #outstanding = initialWindow
   #extra = 0
   #window = initialWindow
-  /** The minimum credit that is worth a frame. */
+  /** The smallest amount of credit for which a CREDIT frame is sent, in bytes. */
   #worth = initialWindow * worthGranting
-  /** The credit of the messages that were read since the window last grew. */
+  /** The total cost of the messages that the app has read since the last attempt to enlarge the window. */
   #read = 0
 
   constructor(id: number, budget: ReceiveBudget) {
@@ -160,8 +165,8 @@ export class ReceiveWindow {
   }
 
   /**
-   * Processes a DATA frame. Its payload is in `bytes` from `start` to `end`; `bytes` must not be a `Buffer`. `lent` is
-   * the memory of the payload if it is a complete message that the program borrows.
+   * Processes a DATA frame whose payload is in `bytes` from `start` to `end`. `bytes` must not be a `Buffer`. To get a
+   * complete message as a view instead of a copy, pass the buffer of `bytes` as `lent`.
    */
   receive(bytes: Uint8Array, start: number, end: number, more: boolean, lent?: ArrayBufferLike): Received {
     const length = end - start
@@ -193,13 +198,16 @@ export class ReceiveWindow {
     return message
   }
 
-  /** The total credit that the next complete messages may cost before CREDIT is due or the credit is used up. */
+  /**
+   * How much the next complete messages may cost in total, before a CREDIT frame is due or the sender's credit runs
+   * out.
+   */
   get room(): number {
     if (this.#size > 0) return 0
     return this.#held >= initialWindow ? this.#outstanding : Math.min(this.#outstanding, this.#worth - this.#owed - 1)
   }
 
-  /** Processes complete messages that cost at most `room`. */
+  /** Accounts for several complete messages at once. Their total cost must not exceed `room`. */
   accept({ cost, count }: MessageRun): void {
     this.#outstanding -= cost
     this.#owed += cost
@@ -231,14 +239,14 @@ export class ReceiveWindow {
     return this.#size === 0 && this.#held === 0
   }
 
-  /** Returns the additional credit of the channel, because another one takes its place. */
+  /** Gives the growth of this window back to the link's budget. Call it when another channel takes over the number. */
   end(): void {
     this.#budget.returnWindows(this.#extra)
   }
 
   /**
-   * Copies the payload if it is a small part of the memory that it arrived in, so that an unread message keeps no more
-   * alive.
+   * Returns a message's bytes. They are copied if they are a small part of the buffer that they arrived in, so that an
+   * unread message doesn't keep a large buffer alive.
    */
   copy(bytes: Uint8Array, start: number, end: number): Uint8Array {
     const length = end - start
@@ -247,16 +255,16 @@ export class ReceiveWindow {
       if (!hasOwnMemory(bytes, start)) this.#budget.keepsChunk = true
       return new Uint8Array(bytes.buffer, bytes.byteOffset + start, length)
     }
-    // The first unread message has memory of its own: a slab gains nothing while messages are read one by one.
+    // The first unread message gets its own copy, because a shared slab only pays off once messages pile up.
     if (this.#held === 0 || length > maxPacked) return bytes.slice(start, end)
     this.#slab ??= new Slab()
     return this.#slab.copy(bytes, start, end)
   }
 
   /**
-   * The credit to give now: 0 while too much is unread, or if it is not worth a frame. An unfinished message and the
-   * credit to continue it take one window, and the budget decides about more. On a crowded link, unread messages of the
-   * channel count, too, and a channel that is not read gets only its window.
+   * Returns the credit to grant to the sender now, and records it as granted. It is 0 while too much is unread, or if
+   * the amount isn't worth a frame. An unfinished message counts against the window, and `ReceiveBudget` decides
+   * whether it may exceed it. If much is unread on the whole link, the channel's unread messages count too.
    */
   credit(): number {
     if (this.#held >= initialWindow) return 0
@@ -279,7 +287,10 @@ export class ReceiveWindow {
     this.#worth = this.#window * worthGranting
   }
 
-  /** The credit to give, of which `within` fits into the window. */
+  /**
+   * Returns the credit to grant. That is `within`, the part that fits into the window, or everything owed if a large
+   * message may exceed the window.
+   */
   #grantable(within: number, waitsForReader: boolean): number {
     if (within >= this.#worth) return within
     if (!waitsForReader) return this.#budget.mayExceedWindow(this) ? this.#owed : 0

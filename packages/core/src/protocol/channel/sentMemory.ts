@@ -1,16 +1,18 @@
 import { worthSending } from "./sendWindow.ts"
 
-/** The largest message that shares its memory with others, in bytes. The memory of larger ones is reused. */
+/**
+ * The largest encoded message that shares a buffer with others, in bytes. Larger ones get their own buffer from a pool.
+ */
 export const maxShared = 16 * 1024
 
-/** The maximum memory that is kept for the next messages, in bytes and in pieces. */
+/** The limits of the pool of buffers for outgoing messages: their total size in bytes, and their number. */
 const maxFreeBytes = 2 * 1024 * 1024
 const maxFree = 64
 
-/** The number of bytes that are still to be written of each message with memory of its own. */
+/** For each buffer that returns to the pool after sending, how many bytes of its message are still unwritten. */
 const unwritten = new WeakMap<ArrayBufferLike, number>()
 
-/** Memory for the next messages. The last one used is taken first. */
+/** The pool of unused buffers for outgoing messages. The most recently used one is taken first. */
 const free: Array<Buffer<ArrayBuffer>> = []
 let freeBytes = 0
 
@@ -24,8 +26,8 @@ export const takeMemory = (size: number): Buffer<ArrayBuffer> => {
 }
 
 /**
- * Keeps unused memory for the next messages, and frees the oldest piece beyond the limit. If that were left to the
- * garbage collector, memory outside of the heap would make V8 collect the whole heap again and again.
+ * Returns a buffer to the pool, and frees the oldest ones if the pool is full. Leaving them to the garbage collector
+ * would make V8 collect its whole heap again and again.
  */
 export const giveMemory = (memory: Buffer<ArrayBuffer>): void => {
   if (memory.length > maxFreeBytes) return void memory.buffer.transfer(0)
@@ -39,8 +41,8 @@ export const giveMemory = (memory: Buffer<ArrayBuffer>): void => {
 }
 
 /**
- * Marks a message that is sent over one link only, and that no other code uses. Its memory is reused once all of it is
- * written. Large messages from a `ValueWriter` have memory of their own.
+ * Returns a large message's buffer to the pool once all of it has been written. The message must come from a
+ * `ValueWriter`, be sent over only one link, and not be used by any other code.
  */
 export const reuseOnceWritten = ({ buffer, length }: Uint8Array): void => {
   if (length > maxShared) unwritten.set(buffer, length)
@@ -55,14 +57,17 @@ export const keepOnceWritten = ({ buffer, length }: Uint8Array): void => {
 }
 
 /**
- * Called with bytes that were copied to be written. Only the last piece of a large message is short enough for that,
- * and it begins far behind the first.
+ * Like `written`, for short bytes that were copied into a write buffer. Of a pooled message, only the last piece can be
+ * that short, so bytes near the start of their buffer skip the lookup.
  */
 export const copied = (bytes: Uint8Array): void => {
   if (bytes.byteOffset >= worthSending) written(bytes)
 }
 
-/** Called with bytes that were written: a message, a piece of one, or any others. */
+/**
+ * Records that bytes were written to a socket. If they complete a message marked by `reuseOnceWritten`, its buffer
+ * returns to the pool.
+ */
 export const written = ({ buffer, length }: Uint8Array): void => {
   const left = unwritten.get(buffer)
   if (left === undefined) return

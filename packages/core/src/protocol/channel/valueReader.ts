@@ -11,7 +11,7 @@ const { latin1Slice } = Buffer.prototype as unknown as {
 }
 
 /**
- * The maximum number of arrays and structs in a message. Each may take a hundred times as much memory as it has bytes.
+ * The maximum number of arrays and structs in a message. Once decoded, each can take a hundred times its encoded size.
  */
 export const maxObjects = 4_194_304
 
@@ -38,20 +38,20 @@ export class ValueReader {
       throw new MalformedError(`found ${this.#bytes.length - this.#at} extra bytes at the end`)
   }
 
-  /** Counts an array or a struct. Throws beyond the maximum. */
+  /** Counts the start of an array or a struct. Throws if the message has more than `maxObjects` of them. */
   begins(): void {
     if (++this.#objects > maxObjects)
       throw new MalformedError(`the message contains more than ${maxObjects} arrays and structs`)
   }
 
-  /** A byte with the value 0 or 1. */
+  /** Reads a boolean, which is a byte with the value 0 or 1. */
   flag(): boolean {
     const value = this.#u8()
     if (value > 1) throw new MalformedError(`expected a flag of 0 or 1, but got ${value}`)
     return value === 1
   }
 
-  /** Throws for any byte except 0. */
+  /** Reads the byte that stands for a literal value. Throws unless it is 0. */
   zero(): void {
     const value = this.#u8()
     if (value !== 0) throw new MalformedError(`expected 0 for a literal, but got ${value}`)
@@ -71,7 +71,7 @@ export class ValueReader {
     throw new MalformedError("an integer is longer than 32 bits")
   }
 
-  /** The number of values that follow. Each has at least one byte. */
+  /** Reads the length of an array. Throws if fewer bytes remain, because each item takes at least one. */
   count(): number {
     const count = this.varint()
     this.#require(count)

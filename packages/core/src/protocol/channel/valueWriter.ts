@@ -2,7 +2,10 @@ import { isWellFormed, putU32 } from "../wire/bytes.ts"
 import { giveMemory, maxShared, takeMemory } from "./sentMemory.ts"
 import { maxObjects } from "./valueReader.ts"
 
-/** The free space behind the first long part of a message, for short parts that follow, in bytes. */
+/**
+ * Extra bytes allocated when a message first outgrows the shared buffer, so that short fields after a long one still
+ * fit.
+ */
 const spareBytes = 1024
 
 /** The maximum length of a varint, in bytes. */
@@ -15,17 +18,22 @@ const nothing = Buffer.alloc(0)
 
 /** Writes compact messages (GC/1 section 4.6), one after the other. Small ones share memory. */
 export class ValueWriter {
-  /** The memory that small messages share, because allocating some for each is slow, and the start of its free part. */
+  /** The buffer that small messages share, because allocating one for each is slow, and the offset of its free part. */
   #slab = nothing
   #free = 0
-  /** The memory of the current message, which is the slab while the message is small, and its start and end there. */
+  /**
+   * The buffer that holds the current message, and the message's start and end in it. A small message is in `#slab`.
+   */
   #bytes = nothing
   #start = 0
   #at = 0
   #objects = 0
   #limit = Infinity
 
-  /** Begins a message. It replaces one that was not taken. Once it is certain to exceed `limit`, no more strings or arrays fit. */
+  /**
+   * Starts a new message, and discards an unfinished one. Writing strings and arrays fails once the message is certain
+   * to exceed `limit` bytes.
+   */
   begin(limit = Infinity): void {
     this.#limit = limit
     if (this.#bytes !== this.#slab) giveMemory(this.#bytes)
@@ -34,7 +42,10 @@ export class ValueWriter {
     this.#objects = 0
   }
 
-  /** Counts an array or a struct. Returns false beyond the maximum, because a reader would refuse the message. */
+  /**
+   * Counts the start of an array or a struct. Returns `false` if the message would have more of them than a reader
+   * accepts, or if `items` more bytes would exceed its size limit.
+   */
   begins(items = 0): boolean {
     return ++this.#objects <= maxObjects && this.length + items <= this.#limit
   }
@@ -77,7 +88,10 @@ export class ValueWriter {
     this.#varint(value)
   }
 
-  /** An integer of up to 31 bits as a varint of at least 1, any other number as 0 and eight bytes. */
+  /**
+   * Writes a number. A signed integer of up to 31 bits becomes a non-zero varint, and any other number a 0 followed by
+   * a 64-bit float.
+   */
   number(value: number): void {
     this.#reserve(9)
     if ((value << 1) >> 1 === value && !Object.is(value, -0)) {

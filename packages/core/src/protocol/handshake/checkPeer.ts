@@ -4,8 +4,8 @@ import type { Identity } from "../wire/identity.ts"
 import { isNodeName, isSameName } from "../wire/names.ts"
 
 /**
- * The maximum time by which a generation may be ahead of the receiver's clock, in milliseconds: 24 hours (GC/1 section
- * 1).
+ * How far a peer's generation, which is its start time, may be ahead of this node's clock, in milliseconds (GC/1
+ * section 1).
  */
 export const maxGenerationAheadMs = 86_400_000
 

@@ -51,12 +51,14 @@ export type Retry =
   | { readonly kind: "atOnce" }
   | { readonly kind: "unlessHeld"; readonly ms: number }
 
-/** The consequence of a refusal. */
+/** What a node does after its handshake was refused. */
 export interface Refusal {
   readonly retry: Retry
 }
 
-/** Every reason of a refusal (GC/1 section 2.6). `unknown` stands for reasons that a later version has added. */
+/**
+ * When to dial again, for each reason of a refusal (GC/1 section 2.6). `unknown` covers reasons from later versions.
+ */
 export const refusals: { readonly [Name in CodeName | "unknown"]: Refusal } = {
   version_unsupported: { retry: { kind: "backoffCap" } },
   busy: { retry: { kind: "backoff" } },
@@ -85,8 +87,8 @@ const names: ReadonlyMap<number, CodeName> = new Map(
 /** The name of a code; `undefined` for one that a later version has added. */
 export const codeName = (code: number): CodeName | undefined => names.get(code)
 
-/** The refusal with this code. */
+/** Returns the rule for dialling again after a refusal with this code. */
 export const refusalOf = (code: number): Refusal => refusals[codeName(code) ?? "unknown"]
 
-/** Whether a code may stand in a REJECT. */
+/** Whether a code is allowed in an unauthenticated REJECT frame. */
 export const isRejectCode = (code: number): code is RejectCode => code >= 1 && code <= 5

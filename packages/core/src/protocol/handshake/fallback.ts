@@ -29,7 +29,10 @@ const types = { proof: 0xf0, again: 0xf1, nothing_in_common: 0xf2, wrong_key: 0x
 /** The length of the part of a request that precedes its MAC: the type, the hash of the identity and the nonce. */
 const headLength = 1 + 2 * keyLength
 
-/** The request of a dialer that offered a pre-shared key and was shown the certificate. The answer is the same byte. */
+/**
+ * The request to start again without a pre-shared key, sent by a dialler that offered one but got the fallback
+ * certificate. The listener confirms it with the same byte.
+ */
 export const again: Uint8Array = Uint8Array.of(types.again)
 
 const label = utf8("gch1 fallback")

@@ -45,7 +45,7 @@ export const helloMagic = 0x47434831
 /** The length of the MAC at the end of AUTH, WELCOME and READY, in bytes. */
 export const macLength = 32
 
-/** The MAC of a frame that is not sealed yet. */
+/** A placeholder for a frame's MAC, which `seal` overwrites. */
 export const noMac = new Uint8Array(macLength)
 
 const mac = bytes(macLength)
@@ -64,7 +64,7 @@ const rejectCode: Field<RejectCode> = {
   }
 }
 
-/** At most 30 s, because an unauthenticated frame must not cause a longer delay. */
+/** The retry delay in a REJECT frame. It is capped at 30 s, because the frame isn't authenticated. */
 const rejectDelay: Field<number> = {
   write: u32.write,
   read: (reader) => Math.min(u32.read(reader), maxRejectDelayMs)
@@ -97,7 +97,9 @@ export const encodeHandshakeFrame = (frame: AnyOf<Frames>): Frame => {
   return encoded
 }
 
-/** The reason why a frame cannot be the one that is due, if there is one. */
+/**
+ * Checks that a frame has the expected type and isn't too large. Returns the problem, or `undefined` if there is none.
+ */
 export const frameProblem = (frame: Frame, tag: keyof Frames): string | undefined => {
   if (frame.length > maxHandshakeFrame) return `a handshake frame of ${frame.length} bytes is too large`
   const [type] = frames[tag]
@@ -105,8 +107,8 @@ export const frameProblem = (frame: Frame, tag: keyof Frames): string | undefine
 }
 
 /**
- * Decodes the frame that is due. Never throws. The caller judges the values, and verifies the MAC of AUTH, WELCOME and
- * READY before it calls this.
+ * Decodes a handshake frame of the expected type, and never throws. The caller validates the values, and must verify
+ * the MAC of AUTH, WELCOME and READY before calling this.
  */
 export const decodeHandshakeFrame = <Tag extends keyof Frames>(
   tag: Tag,

@@ -1,3 +1,18 @@
+/**
+ * The handshake: turns a connection into a link (GC/1 section 2). This file is the side that dials, and `responder.ts`
+ * is the side that accepts. Both are pure state machines, which `internal/handshake/runHandshake.ts` drives.
+ *
+ * Each node has to prove that it knows the cookie without sending it, and may then still refuse the other:
+ *
+ * - HELLO and CHALLENGE agree on a version, and exchange random nonces.
+ * - AUTH contains the identity of the initiator, WELCOME that of the responder and its decision, and READY the decision
+ *   of the initiator.
+ *
+ * Those three frames end with a MAC that covers all earlier frames and the TLS session, if there is one, so they can't
+ * be replayed on another connection. `th2`, `th3` and `th4` are the hashes of this transcript after two, three and four
+ * frames. A MAC is verified before its frame is decoded, and the responder only reveals its identity after a valid
+ * AUTH.
+ */
 import { accepted, codes, type Decision, type RejectCode } from "./decisions.ts"
 import { type Frame, frameType, wireHash } from "../wire/frames.ts"
 import {
@@ -27,7 +42,7 @@ import {
 import { decodeIdentity, encodeIdentity, type Identity } from "../wire/identity.ts"
 import { clusterTag, type Keys } from "./keys.ts"
 
-/** HELLO is sent, CHALLENGE is due. */
+/** The initiator has sent HELLO, and is waiting for CHALLENGE. */
 export interface AwaitingChallenge {
   readonly _tag: "AwaitingChallenge"
   readonly config: HandshakeConfig
@@ -36,21 +51,21 @@ export interface AwaitingChallenge {
   readonly helloHash: Uint8Array
 }
 
-/** AUTH is sent, WELCOME is due. */
+/** The initiator has sent AUTH, and is waiting for WELCOME. */
 export interface AwaitingWelcome {
   readonly _tag: "AwaitingWelcome"
   readonly keys: Keys
   readonly th3: Uint8Array
 }
 
-/** WELCOME accepts this node. The verdict of the caller on the peer is due, see {@link ready}. */
+/** The peer's WELCOME has accepted this node. The caller now has to accept or refuse the peer with {@link ready}. */
 export interface Deciding {
   readonly _tag: "Deciding"
   readonly keys: Keys
   readonly th4: Uint8Array
 }
 
-/** The state of the dialing side while a frame is due. */
+/** The state of the dialling side while it is waiting for a frame. */
 export type InitiatorState = AwaitingChallenge | AwaitingWelcome
 
 /** Send the frame, and wait for the next one. */

@@ -12,7 +12,7 @@ export interface Keys {
   readonly ready: Uint8Array
   /** The pre-shared key of TLS. */
   readonly psk: Uint8Array
-  /** The root of the keys for beacons. */
+  /** The key from which the keys for gossip's UDP beacons are derived. */
   readonly udp: Uint8Array
 }
 
@@ -56,8 +56,8 @@ export const hkdf = (key: Uint8Array, salt: Uint8Array, info: string, length = k
   new Uint8Array(hkdfSync("sha256", key, salt, info, length))
 
 /**
- * Derives `K_root` from a cookie and its cluster. A passphrase takes 32 MiB and about 100 ms in a worker thread: derive
- * it once, at the start.
+ * Derives the root key, from which all others follow, from a cookie and the cluster's name. For a passphrase, this
+ * takes 32 MiB and about 100 ms in a worker thread, so do it once at startup.
  */
 export const deriveRoot = (cookie: Cookie, cluster: string): Promise<Uint8Array> => {
   const salt = concat(utf8("gch1 root\0"), utf8(cluster))
@@ -70,11 +70,11 @@ export const deriveRoot = (cookie: Cookie, cluster: string): Promise<Uint8Array>
   })
 }
 
-/** Derives a key from `K_root` for one purpose. */
+/** Derives the key for one purpose from the root key. */
 export const deriveKey = (root: Uint8Array, info: string): Uint8Array => hkdf(root, new Uint8Array(0), info)
 
 /**
- * Derives all keys from `K_root`. Under mTLS without a cookie, `K_root` is 32 bytes of the TLS exporter
+ * Derives all keys from the root key. Under mutual TLS without a cookie, the root key is 32 bytes from the TLS exporter
  * (`EXPORTER-gch1-key`, empty context), so the keys belong to a single connection.
  */
 export const deriveKeys = (root: Uint8Array): Keys => {

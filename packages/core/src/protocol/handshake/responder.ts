@@ -29,21 +29,24 @@ import {
 import { decodeIdentity, encodeIdentity, type Identity, padded } from "../wire/identity.ts"
 import { clusterTag } from "./keys.ts"
 
-/** HELLO is due. */
+/** The responder is waiting for HELLO, the first frame. */
 export interface AwaitingHello {
   readonly _tag: "AwaitingHello"
   readonly config: HandshakeConfig
   readonly nonce: Uint8Array
 }
 
-/** CHALLENGE is sent, AUTH is due. */
+/** The responder has sent CHALLENGE, and is waiting for AUTH. */
 interface AwaitingAuth {
   readonly _tag: "AwaitingAuth"
   readonly entry: KeyringEntry
   readonly th2: Uint8Array
 }
 
-/** The peer is authenticated. The verdict of the caller is due, see {@link welcome}. No frame may arrive until then. */
+/**
+ * The peer is authenticated. The caller now has to accept or refuse it with {@link welcome}, and no frame may arrive
+ * until then.
+ */
 export interface Deciding {
   readonly _tag: "Deciding"
   readonly entry: KeyringEntry
@@ -51,7 +54,7 @@ export interface Deciding {
   readonly peer: Identity
 }
 
-/** WELCOME accepts the peer. READY is due. */
+/** The responder has accepted the peer in WELCOME, and is waiting for READY. */
 export interface AwaitingReady {
   readonly _tag: "AwaitingReady"
   readonly entry: KeyringEntry
@@ -59,7 +62,7 @@ export interface AwaitingReady {
   readonly peer: Identity
 }
 
-/** WELCOME has refused the peer. No more frames are due. */
+/** The responder has refused the peer in WELCOME, and expects no more frames. */
 export interface Closed {
   readonly _tag: "Closed"
 }
@@ -104,7 +107,7 @@ export const accept = (options: { readonly config: HandshakeConfig; readonly non
   return { _tag: "AwaitingHello", config: options.config, nonce: options.nonce }
 }
 
-/** Processes a frame of the dialing side. Any frame that is not due is malformed. */
+/** Processes a frame from the dialling side. A frame of an unexpected type fails the handshake as malformed. */
 export const receive = (state: ResponderState, frame: Frame): ResponderStep => {
   switch (state._tag) {
     case "AwaitingHello":

@@ -12,7 +12,10 @@ export interface HandshakeConfig {
   readonly cluster: string
   /** The protection of the connection. The handshake fails unless both sides are configured for the same mode. */
   readonly mode: Mode
-  /** 32 bytes: all zeros in mode 0, else the TLS exporter `EXPORTER-Channel-Binding` (empty context). */
+  /**
+   * Ties the handshake to its TLS session: 32 bytes from the exporter `EXPORTER-Channel-Binding` (empty context), or
+   * zeros without TLS.
+   */
   readonly channelBinding: Uint8Array
   /** The keys of one or two cookies, with different labels. A node dials with the first and accepts both. */
   readonly keyring: ReadonlyArray<KeyringEntry>
@@ -41,7 +44,7 @@ export interface Refused {
   /** One of `codes`, or a number that a later version has added. */
   readonly code: number
   readonly retryAfterMs: number
-  /** With `stale_incarnation`: the generation of this node's name that the peer knows. */
+  /** If the code is `stale_incarnation`, the newer generation that the peer has seen under this node's name. */
   readonly knownGeneration?: number
 }
 
@@ -63,15 +66,17 @@ export const assertNonce = (nonce: Uint8Array): void => {
   if (nonce.length !== keyLength) throw new RangeError(`a nonce must be ${keyLength} bytes long`)
 }
 
-/** TH2 = H(H(HELLO) ‖ CHALLENGE ‖ CB). */
+/**
+ * Hashes the first two frames of a handshake together with the TLS channel binding. The MAC of AUTH covers this hash.
+ */
 export const hashChallenge = (helloHash: Uint8Array, challenge: Frame, channelBinding: Uint8Array): Uint8Array =>
   updateWithFrame(createHash("sha256").update(helloHash), challenge).update(channelBinding).digest()
 
-/** TH3 = H(TH2 ‖ AUTH), TH4 = H(TH3 ‖ WELCOME). */
+/** Extends the hash of a handshake's frames by the next one, which is AUTH or WELCOME. */
 export const hashNext = (previous: Uint8Array, frame: Frame): Uint8Array =>
   updateWithFrame(createHash("sha256").update(previous), frame).digest()
 
-/** The prefixes of the MACs. */
+/** The label with which the input of each MAC starts, so that the MAC of one frame can't pass for another's. */
 export type MacPurpose = "gch1 auth" | "gch1 welcome" | "gch1 ready"
 
 const secrets = new WeakMap<Uint8Array, KeyObject>()
@@ -103,7 +108,8 @@ export const isSealed = (key: Uint8Array, purpose: MacPurpose, transcript: Uint8
   constantTimeEqual(mac(key, purpose, transcript, frame), frame.subarray(frame.length - macLength))
 
 /**
- * The id of a connection, the same on both sides: HKDF(K_root, salt TH4, `gch1 conn-id`, 16) as 32 hexadecimal digits.
+ * Derives the id of a connection from the root key and the hash of its handshake. It is 32 hexadecimal digits, and the
+ * same on both sides.
  */
 export const connectionId = (keys: Keys, transcript: Uint8Array): string =>
   toHex(hkdf(keys.root, transcript, "gch1 conn-id", 16))

@@ -98,8 +98,8 @@ interface Origin {
 }
 
 /**
- * The origins of hosts. Parsing an IPv6 address takes longer than choosing, and a flood must not cause it for each
- * waiting connection again.
+ * Caches the network and site of each connection's host, so that a flood doesn't parse every waiting address again for
+ * each new connection.
  */
 const origins = new WeakMap<Unproven, Origin>()
 
@@ -112,7 +112,9 @@ const originOf = (connection: Unproven): Origin => {
   return origin
 }
 
-/** The connections of the largest group, or of all groups of that size. */
+/**
+ * Groups connections by site or by network, and returns those in the largest group, or in all groups that tie for it.
+ */
 const largestGroup = <U extends Unproven>(waiting: ReadonlyArray<U>, by: keyof Origin): ReadonlyArray<U> => {
   const groups = new Map<string, Array<U>>()
   for (const each of waiting) {

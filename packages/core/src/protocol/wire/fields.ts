@@ -15,19 +15,22 @@ export const encode = <A>(field: Field<A>, value: A, capacity?: number): Uint8Ar
   return writer.finish()
 }
 
-/** Decodes a value that fills the bytes. Never throws: missing, additional and meaningless bytes are malformed. */
+/**
+ * Decodes a value that takes up all of `bytes`. It never throws, and returns a reason if bytes are missing, left over
+ * or invalid.
+ */
 export const decode = <A>(field: Field<A>, bytes: Uint8Array): Parsed<A> =>
   parsing(() => new ByteReader(bytes).part(bytes.length, field.read))
 
 export const u8: Field<number> = { write: (writer, value) => writer.u8(value), read: (reader) => reader.u8() }
 export const u16: Field<number> = { write: (writer, value) => writer.u16(value), read: (reader) => reader.u16() }
 export const u32: Field<number> = { write: (writer, value) => writer.u32(value), read: (reader) => reader.u32() }
-/** 64 bits, at most 2^53−1. */
+/** An unsigned 64-bit integer that is read as a number, and must therefore be at most 2^53−1. */
 export const u64: Field<number> = {
   write: (writer, value) => writer.u64(BigInt(value)),
   read: (reader) => reader.safeU64()
 }
-/** 64 bits, all of which count. */
+/** An unsigned 64-bit integer that is read as a bigint, for sets of flags. */
 export const bits64: Field<bigint> = { write: (writer, value) => writer.u64(value), read: (reader) => reader.u64() }
 
 export const flag: Field<boolean> = {
@@ -71,7 +74,7 @@ export const bytes16: Field<Uint8Array> = {
   read: (reader) => reader.bytes(reader.u16())
 }
 
-/** All bytes up to the end. */
+/** A field that takes all remaining bytes. */
 export const rest: Field<Uint8Array> = {
   write: (writer, value) => writer.bytes(value),
   read: (reader) => reader.bytes(reader.remaining)
@@ -117,19 +120,22 @@ const stringOf =
     }
   }
 
-/** A string of printable ASCII up to the end. */
+/** A field that takes all remaining bytes as a string of printable ASCII. */
 export const ascii = stringOf("ascii")
 
-/** A string in UTF-8 up to the end. */
+/** A field that takes all remaining bytes as a string in UTF-8. */
 export const text = stringOf("utf8")
 
-/** A length in one byte, then a field that ends there. */
+/** Prefixes a field with its length in one byte. */
 export const sized8 = <A>(field: Field<A>): Field<A> => ({
   write: (writer, value) => writer.sized(1, () => field.write(writer, value)),
   read: (reader) => reader.part(reader.u8(), field.read)
 })
 
-/** A list of values, with `count` before them, or up to the end. */
+/**
+ * A list of values. If `count` is given, it encodes their number before them. Otherwise, the list takes all remaining
+ * bytes.
+ */
 export const list = <A>(
   item: Field<A>,
   { count, max, what }: { readonly count?: Field<number>; readonly max: number; readonly what: string }
@@ -186,10 +192,10 @@ export interface Kinds {
   readonly [tag: string]: readonly [number: number, fields: Fields]
 }
 
-/** The value with this tag. */
+/** The decoded type of the frame or event with this tag. */
 export type KindOf<K extends Kinds, Tag extends keyof K> = { readonly _tag: Tag } & ValueOf<K[Tag][1]>
 
-/** A value with any of the tags. */
+/** The decoded type of any frame or event in the table `K`. */
 export type AnyOf<K extends Kinds> = { readonly [Tag in keyof K]: KindOf<K, Tag> }[keyof K]
 
 /** The number of a frame or event in one byte, then its fields. */

@@ -20,11 +20,11 @@ export interface EmptyFrame {
 /** The length of the prefix before each frame, in bytes. */
 export const prefixLength = 4
 const firstCapacity = 1024
-/** Memory for a frame up to this length is reserved early, because growing it in steps costs one copy each. */
+/** Up to this length, a frame's buffer grows in large steps, because each step costs a copy. */
 const linkCapacity = maxLinkFrame
 /**
- * Memory is reserved for this multiple of the bytes that have arrived, up to that length and beyond it. A false prefix
- * gains little.
+ * An incomplete frame's buffer is at most this many times the bytes that have arrived: `growth` up to `linkCapacity`,
+ * and `longGrowth` beyond it. A peer therefore can't reserve much memory just by announcing a long frame.
  */
 const growth = 64
 const longGrowth = 4

@@ -70,7 +70,7 @@ export const readMetadata = (reader: ByteReader): Metadata => {
   return metadata
 }
 
-/** Metadata up to the end. */
+/** The field for a node's metadata, which takes all remaining bytes. */
 export const metadataField: Field<Metadata> = {
   write: (writer, value) => writer.bytes(encodeMetadata(value)),
   read: readMetadata

@@ -5,23 +5,28 @@ import { isDigitsOnly } from "./hosts.ts"
 import { capabilities, type Identity, maxAddresses } from "./identity.ts"
 import { hostOf, isNodeName, maxNodeNameBytes } from "./names.ts"
 
-/** A node that the sender of PEERS holds a link to. */
+/** An entry in a PEERS frame, which lists the nodes that its sender has a link to. */
 export interface PeerEntry {
-  /** Canonical, as all names on the wire. */
+  /** The node's name in its canonical form, like all names on the wire. */
   readonly name: string
-  /** 32 lower-case hexadecimal digits. */
+  /** The random id of this run of the node, as 32 lower-case hexadecimal digits. */
   readonly instance: string
-  /** Milliseconds since 1970, at most 2^53−1. */
+  /** When this run of the node started, in milliseconds since 1970, at most 2^53−1. */
   readonly generation: number
-  /** At most 8, canonical. */
+  /** Up to 8 addresses of the node, in their canonical form. */
   readonly addresses: ReadonlyArray<string>
 }
 
-/** Whether a peer reads every entry. Otherwise it closes a link that brings it one that `isReadByAll` excludes. */
+/**
+ * Whether a peer accepts host names that consist only of digits. Older ones close the link, so they may only be sent
+ * entries that pass `isReadByAll`.
+ */
 export const readsAllPeers = (peer: Pick<Identity, "capabilities">): boolean =>
   (peer.capabilities & capabilities.digitHosts) !== 0n
 
-/** Whether every peer can read an entry: no host in it consists of digits only. */
+/**
+ * Whether nodes of every release can read an entry, which requires that none of its host names consists only of digits.
+ */
 export const isReadByAll = ({ addresses, name }: Pick<PeerEntry, "name" | "addresses">): boolean =>
   !isDigitsOnly(hostOf(name)) &&
   !addresses.some((text) => {
@@ -33,7 +38,7 @@ export const isReadByAll = ({ addresses, name }: Pick<PeerEntry, "name" | "addre
 export const peerLength = (peer: PeerEntry): number =>
   peer.addresses.reduce((length, address) => length + 1 + utf8Length(address), 1 + utf8Length(peer.name) + 16 + 8 + 1)
 
-/** A string behind its length, checked and made canonical when it is read. */
+/** A field for a string with a one-byte length prefix, which `canonical` validates and normalises when it is read. */
 const checked = (what: string, max: number, canonical: (text: string) => string | undefined): Field<string> => {
   const { read, write } = sized8(ascii({ what, max }))
   return {
@@ -66,13 +71,16 @@ const maxDecoded = 1_024
 /** Recently decoded entries, by their bytes: in a mesh, all neighbours send the same ones. */
 const decoded = new Map<string, PeerEntry>()
 
-/** Passes over an entry. */
+/** Advances the reader past one peer entry, without decoding it. */
 const skip = (reader: ByteReader): void => {
   reader.bytes(reader.u8() + 16 + 8)
   for (let left = reader.u8(); left > 0; left--) reader.bytes(reader.u8())
 }
 
-/** A node in PEERS, or the member of an EVENT. The same bytes are read as the same object. */
+/**
+ * The field for a node in a PEERS or EVENT frame. Decoded entries are cached, so the same bytes usually return the same
+ * object.
+ */
 export const peerEntry: Field<PeerEntry> = {
   write: entry.write,
   read: (reader) => {

@@ -1,12 +1,14 @@
 import { type ByteReader, MalformedError } from "./bytes.ts"
 import type { Field } from "./fields.ts"
 
-/** Unknown fields of this type or a higher one are skipped. Those below are malformed (GC/1 section 2.4). */
+/**
+ * An unknown field is skipped if its type is at least this number, and makes the record malformed otherwise (GC/1
+ * section 2.4).
+ */
 const firstOptionalType = 128
 
 /**
- * A field of a record: its type and its encoding. A third value marks a field that may be absent, and is its value
- * then.
+ * A field of a record: its number on the wire, its encoding and, if it is optional, the default for when it is absent.
  */
 type RecordField<A> =
   | readonly [type: number, field: Field<A>]
