@@ -51,6 +51,9 @@ const measured = Effect.fnUntraced(function* (members: ReadonlyArray<Member>, re
   })
   const eventsOf = (host: string | undefined): Stream.Stream<unknown, ConnectError> => {
     if (host === "refusing") return Stream.fail(new ConnectError({ peer: host, reason: "refused", detail: "refused" }))
+    if (host === "blocked") {
+      return Stream.fail(new ConnectError({ peer: host, reason: "failed", detail: "no response within 5000 ms" }))
+    }
     if (host === "old") return Stream.concat(Stream.make({ _tag: "NoActivity" }), Stream.never)
     if (host === "frozen") return Stream.concat(Stream.make({ _tag: "Synced" }), Stream.never)
     return Stream.map(Stream.zipWithIndex(Stream.tick("2 seconds")), ([, index]) =>
@@ -128,6 +131,13 @@ describe("gcluster stats", () => {
       assert.deepStrictEqual([figures.dials.most, lines.length, hint], [8, 31, ""])
       assert.notInclude(lines[0], "VERSION")
       assert.include(lines[1], "web-1 \\u001b[2J 41")
+    })
+  )
+
+  it.effect("suggests a blocked event loop if a node doesn't finish the handshake", () =>
+    Effect.gen(function* () {
+      const { reasons } = yield* measured([member("a", ["blocked"])])
+      assert.include(reasons.get("a@web"), "its event loop may be blocked")
     })
   )
 

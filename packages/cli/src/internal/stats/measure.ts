@@ -16,6 +16,9 @@ const maxDials = 8
 /** The milliseconds that a node has for its reports, and that all nodes together have for accepting the observer. */
 const [reportTimeout, dialTimeout] = [10_000, 30_000]
 
+/** A handshake takes several turns of the event loop, so a node that keeps blocking it for seconds can't finish one. */
+const tooSlow = "it did not respond in time; its event loop may be blocked, or a firewall may be dropping the packets"
+
 export interface Measured {
   readonly members: ReadonlyArray<Member>
   readonly figures: Figures
@@ -64,7 +67,11 @@ export const measure = Effect.fnUntraced(function* (
     }).pipe(
       Effect.scoped,
       Effect.catch((error) =>
-        Effect.succeed(Cause.isDone(error) || Cause.isTimeoutError(error) ? "it did not respond in time" : error.detail)
+        Effect.succeed(
+          Cause.isDone(error) || Cause.isTimeoutError(error) || error.detail.startsWith("no response")
+            ? tooSlow
+            : error.detail
+        )
       )
     )
 
