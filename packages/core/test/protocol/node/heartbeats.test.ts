@@ -26,6 +26,22 @@ describe("the heartbeats of a node in a small cluster", () => {
   })
 })
 
+describe("the heartbeats of a node with one link", () => {
+  it.each([
+    [16, 1_175],
+    [17, 1_300]
+  ])("come early only if discovery lists at most 16 nodes (%i nodes: at %i ms)", (listed, time) => {
+    const node = new Bench({ peerExchange: false })
+    node.lookup(Array.from({ length: listed }, (_, index) => ({ name: `p${index}@host` })))
+    node.pass(300)
+    const link = node.accept(peer("p0@host"))
+    // Without dials in progress, no other tick falls into the time by which a heartbeat may be early.
+    for (const target of node.state.targets.values()) target.isOnHold = true
+    node.answerDials("refused")
+    expect(heartbeatTimes(node, [link], 1)).toEqual([time])
+  })
+})
+
 describe("the heartbeats of a node in a ring", () => {
   it("stay a whole interval apart, so that the nodes of a large cluster don't all work at once", () => {
     const { neighbours, node } = inRing(8, 8)
