@@ -12,12 +12,12 @@ const leftOut: Readonly<Record<string, ReadonlyArray<string>>> = {
     "may be read by its group only if it belongs to root",
     "is created for its owner only",
     "can come from a file that only its owner can read",
-    "that are unreadable, or readable by other users",
+    "if they are unreadable, or readable by other users",
     "with a key that other users can read",
     "are missing if their file is not executable"
   ],
   "Windows has no FIFOs, devices or Unix sockets in its file system": [
-    "that is a pipe fails at once",
+    "fails at once if it, or its cookieFile, is a named pipe",
     "fails at once if it is a pipe or a device",
     "has plain mode only on a Unix socket"
   ],

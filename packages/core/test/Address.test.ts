@@ -110,7 +110,7 @@ describe("Address", () => {
     ["tcp://[::]:4370", false, false],
     ["tcp://rosa:4370", true, false],
     ["memory://anywhere:1", true, true]
-  ])("%s: isDialable is %s, isLoopback is %s", (text, dialable, loopback) => {
+  ])("classifies %s as dialable: %s, and as loopback: %s", (text, dialable, loopback) => {
     const address = Address.parseUnsafe(text)
     assert.strictEqual(Address.isDialable(address), dialable)
     assert.strictEqual(Address.isLoopback(address), loopback)

@@ -111,7 +111,7 @@ describe("environment variables", () => {
     })
   )
 
-  it.effect("replace the cookieFile of the file by a cookie, and the other way round", () =>
+  it.effect("override the file's cookieFile with GC_COOKIE, and its cookie with GC_COOKIE_FILE", () =>
     Effect.gen(function* () {
       const path = file(join(yield* folder, "cookie"), "a passphrase of many words")
       const named = JSON.stringify({ cluster: "orders", cookieFile: "/nowhere" })
@@ -224,7 +224,7 @@ describe("environment variables", () => {
     })
   )
 
-  it.effect("that cannot be read fail, and do not count as absent", () =>
+  it.effect("fail the configuration if the ConfigProvider fails, instead of counting as absent", () =>
     Effect.gen(function* () {
       const broken = ConfigProvider.make(() =>
         Effect.fail(new ConfigProvider.SourceError({ message: "the vault is closed" }))

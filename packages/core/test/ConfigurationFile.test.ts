@@ -75,7 +75,7 @@ describe("a configuration file", () => {
     })
   )
 
-  it.effect("accepts gen_cluster's interval, infinity, and detector times", () =>
+  it.effect('accepts refresh_interval_ms, "infinity" and durations for the detector', () =>
     Effect.gen(function* () {
       const text = JSON.stringify({
         ...minimal,
@@ -148,7 +148,7 @@ describe("a configuration file", () => {
     })
   )
 
-  it.effect("that is missing or empty is no configuration", () =>
+  it.effect("counts as no configuration if it is missing or empty", () =>
     Effect.gen(function* () {
       for (const text of [
         undefined,
@@ -170,7 +170,7 @@ describe("a configuration file", () => {
     Effect.map(readSome(`\ufeff${sample}`), (found) => assert.strictEqual(found.options.cluster, "orders"))
   )
 
-  it.effect("that cannot be read fails with its path, the reason and the remedy", () =>
+  it.effect("fails with its path, the reason and the remedy if it cannot be read", () =>
     Effect.gen(function* () {
       const place = yield* folder
       mkdirSync(join(place, "gc.d"))
@@ -193,7 +193,7 @@ describe("a configuration file", () => {
     })
   )
 
-  it.effect("that is invalid JSON fails with the line and column, without quoting its text", () =>
+  it.effect("fails with the line and column if it is invalid JSON, without quoting its text", () =>
     Effect.gen(function* () {
       const at = (text: string) =>
         Effect.map(Effect.flip(read(text)), (error) => error.message.replace(/^.*gc\.json:/, ""))

@@ -61,7 +61,7 @@ describe("an option of a third-party plugin", () => {
     ["that Effect's own schema redacts", token],
     ["of a type that is not known", token.annotate({ representation: { id: "effect/schema/Sealed", payload: null } })],
     ["of a type without a name", token.annotate({ representation: undefined })]
-  ] as const)("%s is treated as a secret", ([, token]) =>
+  ] as const)("is treated as a secret if it is a value %s", ([, token]) =>
     Effect.gen(function* () {
       const text = JSON.stringify({ ...minimal, discovery: { own: { token: secretText } } })
       const said = yield* problems(text, { plugins: own(Schema.Struct({ token })) })
@@ -69,7 +69,7 @@ describe("an option of a third-party plugin", () => {
     })
   )
 
-  it.effect("that is part of a secret is a secret, too", () =>
+  it.effect("is hidden in errors if it is nested in a secret", () =>
     Effect.gen(function* () {
       const login = Schema.RedactedFromValue(
         Schema.Struct({ word: Schema.Literal("x"), pins: Schema.Array(Schema.Int) })
@@ -83,7 +83,7 @@ describe("an option of a third-party plugin", () => {
     })
   )
 
-  it.effect("of a Schema.Class is shown in errors", () =>
+  it.effect("is shown in errors if it is a field of a Schema.Class", () =>
     Effect.gen(function* () {
       class Place extends Schema.Class<Place>("Place")({ zone: Schema.Literal("a") }) {}
       const text = JSON.stringify({ ...minimal, discovery: { own: { place: { zone: "b" } } } })
@@ -92,7 +92,7 @@ describe("an option of a third-party plugin", () => {
     })
   )
 
-  it.effect("whose schema throws fails with the name of the plugin", () =>
+  it.effect("fails with the name of the plugin if its schema throws", () =>
     Effect.gen(function* () {
       const thrower = Schema.makeFilter(() => Effect.runSync(Effect.die("thrown")))
       const schema = Schema.Struct({ a: Schema.String.check(thrower) })
@@ -106,7 +106,7 @@ describe("an option of a third-party plugin", () => {
     })
   )
 
-  it.effect("whose layer never finishes is logged, and ends with the program", () =>
+  it.effect("causes a log line if the plugin's layer hangs, which can still be interrupted", () =>
     Effect.gen(function* () {
       const lines: Array<string> = []
       const logs = Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])
@@ -131,7 +131,7 @@ describe("an option of a third-party plugin", () => {
     })
   )
 
-  it.effect("whose plugin has the key of another one is refused", () =>
+  it.effect("is refused if two plugins have the same key", () =>
     Effect.gen(function* () {
       const twice = { discovery: [listPlugin, registryPlugin, listPlugin], transport: [tcpPlugin] }
       assert.deepStrictEqual(yield* problems(JSON.stringify(minimal), { plugins: twice }), [
@@ -140,7 +140,7 @@ describe("an option of a third-party plugin", () => {
     })
   )
 
-  it.effect("is checked by all rules that do not use another, wrong option", () =>
+  it.effect("is still checked by a rule if another option is wrong, unless the rule reads that one", () =>
     Effect.gen(function* () {
       const schema = Schema.Struct({
         port: Schema.optionalKey(Schema.Int),
@@ -163,8 +163,8 @@ describe("an option of a third-party plugin", () => {
   )
 })
 
-describe("a file", () => {
-  it.effect("with 1,000 wrong options fails with the first 100, and says that there are more", () =>
+describe("a configuration file", () => {
+  it.effect("reports the first 100 of 1,000 wrong options, and says that there are more", () =>
     Effect.gen(function* () {
       const many = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`k${index}`, 1]))
       for (const text of [
@@ -180,7 +180,7 @@ describe("a file", () => {
     })
   )
 
-  it.effect("that is a pipe fails at once", () =>
+  it.effect("fails at once if it, or its cookieFile, is a named pipe", () =>
     Effect.gen(function* () {
       const place = yield* folder
       const pipe = join(place, "pipe")

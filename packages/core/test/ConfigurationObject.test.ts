@@ -37,7 +37,7 @@ describe("an object as the configuration", () => {
     })
   )
 
-  it.effect("yields to environment variables", () =>
+  it.effect("is overridden by environment variables", () =>
     Effect.gen(function* () {
       const found = yield* read({ ...minimal, node: "a@127.0.0.1" }, { GC_NODE_NAME: "b@127.0.0.1" })
       assert.strictEqual(found.options.node, "b@127.0.0.1")

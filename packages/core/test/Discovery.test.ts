@@ -15,7 +15,7 @@ import { collect, context, found, lookupFailed, record, scripted, type Step } fr
 
 const forever: Step = [0, "waits"]
 
-describe("make", () => {
+describe("Discovery.make", () => {
   it.effect("adds the name of the source to every lookup and peer, and replaces any other", () =>
     Effect.gen(function* () {
       const peer: Peer.Peer = { name: NodeName.make("b@rosa"), source: "somebody else" }
@@ -87,7 +87,7 @@ describe("make", () => {
   )
 })
 
-describe("empty", () => {
+describe("Discovery.empty", () => {
   it.effect("returns the empty set, and ends", () =>
     Effect.gen(function* () {
       assert.deepStrictEqual((yield* record(Discovery.empty)).lines, ["0 empty: nobody", "0 end"])
@@ -95,7 +95,7 @@ describe("empty", () => {
   )
 })
 
-describe("filter", () => {
+describe("Discovery.filter", () => {
   const notC = (peer: Peer.Peer): boolean => peer.name !== "c@rosa"
 
   it.effect("removes peers from every set, and passes failed lookups on", () =>
@@ -119,7 +119,7 @@ describe("filter", () => {
     })
   )
 
-  it.effect("that throws breaks only its source", () =>
+  it.effect("fails only the lookup of the affected source if its predicate throws", () =>
     Effect.gen(function* () {
       const merged = Discovery.merge(scripted("a", [[0, ["c@rosa"]]]), scripted("b", [[0, []], forever]))
       const { lines } = yield* record(
@@ -132,7 +132,7 @@ describe("filter", () => {
   )
 })
 
-describe("mapPeers", () => {
+describe("Discovery.mapPeers", () => {
   const nameless = (peer: Peer.Peer): Peer.Peer =>
     peer.address === undefined ? { address: Address.make("tcp", "proxy", 1), source: "forged" } : peer
 
@@ -163,7 +163,7 @@ describe("mapPeers", () => {
   )
 })
 
-describe("withLastGood", () => {
+describe("Discovery.withLastGood", () => {
   it.effect("replaces a failed lookup by the last good set, and passes failures on until there is one", () =>
     Effect.gen(function* () {
       const a = scripted("a", [
@@ -230,7 +230,7 @@ describe("withLastGood", () => {
 
 class Registry extends Context.Service<Registry, { readonly url: string }>()("test/Registry") {}
 
-describe("types", () => {
+describe("the types of Discovery", () => {
   it("allow a source, and a composed one, as the Discovery service", () => {
     expectTypeOf<Discovery.Discovery["Service"]>().toEqualTypeOf<Discovery.Source>()
     expectTypeOf(Discovery.merge(Discovery.empty)).toEqualTypeOf<Discovery.Source>()

@@ -37,7 +37,7 @@ const options = { arbitrary: { runs: 60 } }
 
 describe("the combinators of discoveries", () => {
   it.effect.prop(
-    "empty is neutral in merge",
+    "merging a source with Discovery.empty doesn't change its lookups",
     [source],
     ([a]) =>
       Effect.gen(function* () {
@@ -90,7 +90,7 @@ describe("the combinators of discoveries", () => {
   )
 
   it.effect.prop(
-    "filter and mapPeers go through merge",
+    "filter and mapPeers give the same result before and after a merge",
     [source, source],
     ([a, b]) =>
       Effect.gen(function* () {
@@ -104,7 +104,7 @@ describe("the combinators of discoveries", () => {
   )
 
   it.effect.prop(
-    "mapPeers of nothing changes nothing; two filters are one",
+    "mapPeers with the identity changes nothing, and neither does repeating a filter",
     [source],
     ([a]) =>
       Effect.gen(function* () {
@@ -118,7 +118,7 @@ describe("the combinators of discoveries", () => {
   )
 
   it.effect.prop(
-    "withLastGood twice is withLastGood, and never changes a last good set",
+    "withLastGood keeps the last set of peers, and applying it twice changes nothing",
     [source],
     ([a]) =>
       Effect.gen(function* () {
@@ -130,7 +130,7 @@ describe("the combinators of discoveries", () => {
   )
 
   it.effect.prop(
-    "orElse of an empty source is empty",
+    "orElse finds no peers if its first source is Discovery.empty",
     [source],
     ([a]) =>
       Effect.gen(function* () {

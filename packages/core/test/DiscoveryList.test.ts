@@ -121,7 +121,7 @@ describe("a discovery that only reads a list", () => {
     })
   )
 
-  it.effect("says so if open() returns no list", () =>
+  it.effect("reports an error if open() returns no list function", () =>
     Effect.map(
       run(() => ({})),
       ({ last }) => assert.include(last(), 'no function "list"; open() must return an object')
@@ -141,7 +141,7 @@ describe("a discovery that only reads a list", () => {
 })
 
 describe("Cluster.layerEnvironment", () => {
-  it.effect("lists the wrong field of each plugin without Effect, and says how to convert one with looks()", () =>
+  it.effect("names the invalid field of each plain plugin, and says how to convert one with looks()", () =>
     Effect.gen(function* () {
       const generator = { kind: "discovery", key: "file", plain: 1, looks: () => {} }
       const discovery = [plugin, { ...plugin, open: undefined }, generator] as never

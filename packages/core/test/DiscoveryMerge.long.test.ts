@@ -10,7 +10,7 @@ import { collect, context, found, record, scripted, type Step, unionOf } from ".
 
 const forever: Step = [0, "waits"]
 
-describe("merge", () => {
+describe("Discovery.merge", () => {
   it.effect("has the lookups of all sources, each with the name of its source", () =>
     Effect.gen(function* () {
       const a = scripted("a", [[0, ["b@rosa"]], [200, ["b@rosa", "c@rosa"]], forever])
@@ -205,7 +205,7 @@ describe("merge", () => {
     assert.deepStrictEqual(names, ["a#2", "a", "a#3"])
   })
 
-  it.effect("without sources returns the empty set, and ends", () =>
+  it.effect("returns the empty set and ends if it has no sources", () =>
     Effect.gen(function* () {
       for (const source of [Discovery.merge(), Discovery.empty, Discovery.merge(Discovery.empty, Discovery.merge())]) {
         const { lines } = yield* record(source)
@@ -214,7 +214,7 @@ describe("merge", () => {
     })
   )
 
-  it.effect("with one source restarts it when it breaks", () =>
+  it.effect("restarts a broken source even if it is the only one", () =>
     Effect.gen(function* () {
       const merged = Discovery.merge(scripted("a", [[0, "breaks"]], [[0, ["b@rosa"]]]))
       assert.strictEqual(merged.name, "a")

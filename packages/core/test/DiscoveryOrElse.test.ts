@@ -16,7 +16,7 @@ const neverRun = Discovery.make({
   }
 })
 
-describe("orElse", () => {
+describe("Discovery.orElse", () => {
   it.effect("returns the lookups of the first source, and does not run the second, while the first succeeds", () =>
     Effect.gen(function* () {
       const a = scripted("a", [[0, ["c@rosa"]], [10, ["d@rosa"]], forever])

@@ -31,7 +31,7 @@ const refused = new Error("connect ECONNREFUSED 127.0.0.1:80")
 const cyclic = new Error("again")
 cyclic.cause = cyclic
 
-describe("poll", () => {
+describe("Discovery.poll", () => {
   it.effect.each([
     [refused, refused.message],
     [new TypeError("fetch failed", { cause: refused }), `fetch failed: ${refused.message}`],
@@ -104,7 +104,7 @@ describe("poll", () => {
     })
   )
 
-  it.effect("with an infinite interval retries with backoff until the first success, and ends", () =>
+  it.effect("retries with backoff until the first success and then ends, if the interval is infinite", () =>
     Effect.gen(function* () {
       const lookup = inTurn(Effect.fail("one"), Effect.fail("two"), Effect.fail("three"), finds("b@rosa"))
       const { lines } = yield* record(polling(lookup)).pipe(refreshing(Duration.infinity))
@@ -119,7 +119,7 @@ describe("poll", () => {
     })
   )
 
-  it.effect("with an infinite interval retries at least every 30 seconds", () =>
+  it.effect("retries a failed lookup at least every 30 seconds if the interval is infinite", () =>
     Effect.gen(function* () {
       const { lines } = yield* record(polling(Effect.fail("no"), { interval: "Infinity" }))
       yield* TestClock.adjust("10 minutes")
@@ -169,7 +169,7 @@ describe("poll", () => {
     })
   )
 
-  it.effect("keeps a DiscoveryError, and adds its name to a bare reason", () =>
+  it.effect("passes a DiscoveryError on, and wraps a bare reason in one with the source's name", () =>
     Effect.gen(function* () {
       const reason = new Discovery.EntryInvalid({ entry: "?", expected: "a name" })
       const whole = new Discovery.DiscoveryError({ source: "inner", reason })

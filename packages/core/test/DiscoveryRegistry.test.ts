@@ -83,7 +83,7 @@ describe("a node in a registry", () => {
   it.effect.each([
     [0, "300 announce"],
     [Infinity, "27000 announce"]
-  ] as const)("is renewed at a sensible rate with a lease of %s", ([lease, renewal]) =>
+  ] as const)("is renewed neither constantly nor never if the lease is %s", ([lease, renewal]) =>
     Effect.gen(function* () {
       const { calls } = yield* start({ lease, interval: Duration.infinity })
       yield* TestClock.adjust("30 seconds")
@@ -168,7 +168,7 @@ describe("a node in a registry", () => {
 type Started = Effect.Success<ReturnType<typeof start>>
 
 describe("a node that is missing from a registry", () => {
-  it.effect("is removed by the next lookup if there is no sign of loss", () =>
+  it.effect("is removed by the next lookup if nothing suggests that the registry has lost data", () =>
     Effect.gen(function* () {
       const { entries, last } = yield* start()
       entries.delete("b")
@@ -201,7 +201,7 @@ describe("a node that is missing from a registry", () => {
     })
   )
 
-  it.effect("is removed after one lease even if the signs of loss never stop", () =>
+  it.effect("is removed after one lease even if the registry keeps losing its entries", () =>
     Effect.gen(function* () {
       const { entries, last } = yield* start()
       for (let round = 0; round < 20; round++) {
@@ -214,7 +214,7 @@ describe("a node that is missing from a registry", () => {
 })
 
 describe("the content of a registry", () => {
-  it.effect("is ignored and logged once where it doesn't describe a node", () =>
+  it.effect("is ignored, with one log line, for entries that don't describe a node", () =>
     Effect.gen(function* () {
       const { entries, last, logs } = yield* start()
       const { addresses } = b
@@ -256,7 +256,7 @@ describe("the content of a registry", () => {
     })
   )
 
-  it.effect("fails a lookup beyond 4,096 entries, and at most as many missing nodes are kept", () =>
+  it.effect("fails a lookup beyond 4,096 entries, and at most 4,096 missing nodes are kept", () =>
     Effect.gen(function* () {
       const { entries, last, lookups } = yield* start()
       for (const round of [1, 2, 3]) {
@@ -408,7 +408,7 @@ describe("a registry that is written with promises", () => {
   )
 })
 
-it.effect("says that a configuration needs Plugin.registry around a plugin without dependencies", () =>
+it.effect("a configuration rejects a plain registry plugin, and says to wrap it in Plugin.registry", () =>
   Effect.gen(function* () {
     const plugin = { kind: "discovery", key: "book", plain: 2, options: {}, open: () => ({}) }
     const error = yield* Effect.flip(

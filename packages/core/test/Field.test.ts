@@ -144,7 +144,7 @@ describe("options", () => {
     assert.include(sentenceOf(given), says)
   })
 
-  it("accept null as absent where nullAsAbsent says so", () => {
+  it("treat null as absent only in fields that are wrapped in nullAsAbsent", () => {
     const port = Field.nullAsAbsent(Field.port({ description: "A port.", default: 8500 }))
     const host = Field.nullAsAbsent(Field.text({ description: "A host.", otherwise: "every host" }))
     const read = Field.struct({ port, host }).read({ port: null, host: null })
@@ -198,7 +198,7 @@ describe("a positive duration", () => {
   })
 })
 
-describe("the entry of a configuration", () => {
+describe("a plugin's entry in a configuration file", () => {
   const described = {
     ...plugins,
     discovery: [
@@ -214,7 +214,7 @@ describe("the entry of a configuration", () => {
   }
   const file = (own: object) => JSON.stringify({ ...minimal, discovery: { own } })
 
-  it.effect("passes the same options as a program", () =>
+  it.effect("is decoded to the same options that a program would pass", () =>
     Effect.gen(function* () {
       const text = file({ url: "u", even: "four", every: "infinity", retry: { pause: "1 second" }, tags: "a" })
       const { discoveries } = yield* readSome(text, { plugins: described })
@@ -272,7 +272,7 @@ describe("the entry of a configuration", () => {
   })
 })
 
-describe("a record", () => {
+describe("a record field", () => {
   const headers = Field.struct({
     headers: Field.record(Field.text({ description: "The value of a header.", expected: "a header value" }), {
       description: "The headers of each request.",

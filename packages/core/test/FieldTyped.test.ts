@@ -30,7 +30,7 @@ describe("a field", () => {
     expect(valueOf(Field.duration(about), text)).toBeUndefined()
   })
 
-  it("says that a number or a flag is wrong because it is a string", () => {
+  it("suggests a conversion if a number or a boolean is given as a string", () => {
     const whyOf = (field: Field.Field, given: unknown) =>
       Result.match(field.read(given, "option"), { onFailure: ({ why }) => why, onSuccess: () => "accepted" })
     expect(["4371", "http", Number.NaN].map((given) => whyOf(Field.port(about), given))).toEqual([

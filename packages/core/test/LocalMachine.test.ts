@@ -95,7 +95,7 @@ describe("LocalMachine", () => {
     [5_000, 1_250],
     [100, 250],
     [Infinity, 3_000]
-  ])("gives each address of a host a quarter of a timeout of %d ms within bounds: %d ms", (timeout, share) => {
+  ])("turns a connect timeout of %d ms into %d ms for each address: a quarter, within bounds", (timeout, share) => {
     assert.deepStrictEqual(LocalMachine.addressTimeout(timeout), { autoSelectFamilyAttemptTimeout: share })
   })
 

@@ -29,7 +29,7 @@ describe("a NodeMetric", () => {
     expect(seriesOf(context)).toEqual(["drops_total s full 0", "drops_total s late 2", "dropped s late 2"])
   })
 
-  it("writes its former name at once, and its name with the attributes of the node once that has a name", () => {
+  it("updates its old metric name at once, and its new, labelled one once the node is named", () => {
     const context = joining()
     drops.add(context, 1, { reason: "full" })
     expect(seriesOf(context)).toEqual(["dropped full 1"])
@@ -38,14 +38,14 @@ describe("a NodeMetric", () => {
     expect(seriesOf(context)).toEqual(["dropped full 2", "drops_total orders a@rosa full 2"])
   })
 
-  it("keeps at most 1,000 updates for a node without a name", () => {
+  it("buffers at most 1,000 updates until the node has a name", () => {
     const context = joining()
     for (let count = 0; count < 1_100; count++) drops.add(context, 1)
     nameNode(context, { cluster: "orders", node: "a@rosa" })
     expect(seriesOf(context)).toEqual(["dropped 1100", "drops_total orders a@rosa 1000"])
   })
 
-  it("sets a gauge and adds to it, under both names", () => {
+  it("sets a gauge and adds to it, under its old and its new metric name", () => {
     const context = outside()
     const names = NodeMetric.gauge({ name: "names", description: "Names", formerly: ["listed", "Listed ones"] })
     names.set(context, 7)

@@ -65,7 +65,7 @@ describe("NodeName", () => {
     })
   )
 
-  it("has a type of its own", () => {
+  it("is a branded string, to which a plain string is not assignable", () => {
     expectTypeOf<NodeName.NodeName>().toExtend<string>()
     expectTypeOf<string>().not.toExtend<NodeName.NodeName>()
   })

@@ -32,7 +32,7 @@ describe("OwnMetadata.summarise", () => {
     expect(OwnMetadata.summarise(metadata)).toEqual({ counts: ["entities", "socket.io"], entries: [] })
   })
 
-  it("says that there are more names if the node has a list", () => {
+  it('says "more than 2 names" if a node announces two names and a list of further ones', () => {
     const summary = OwnMetadata.summarise({ "call.a": "3", "call.b": "3", "gc.names": "2 00000000" })
     expect(summary).toEqual({ counts: ["more than 2 names"], entries: [] })
   })

@@ -48,7 +48,7 @@ describe("the type of Program.run", () => {
     expectTypeOf<Effect.Effect<void, never, Transport>>().not.toExtend<Parameter<Transport>>()
   })
 
-  it("accepts what the released type accepted", () => {
+  it("still accepts every program that it accepted in earlier releases", () => {
     type Released = <A, E>(program: Effect.Effect<A, E, Scope.Scope>) => void
     expectTypeOf<typeof Program.run>().toExtend<Released>()
     expectTypeOf<Effect.Effect<void>>().toExtend<Parameter<never>>()

@@ -65,7 +65,7 @@ describe("the figures of a cluster", () => {
     expect(figures).toMatchObject({ unknown: 0, problems: [], isFlawless: false })
   })
 
-  it("are unknown rather than 0 for what only a node without reports has", () => {
+  it("are unknown rather than 0 for a name that only a node without reports serves", () => {
     const old = member("old", { "call.price": "3", "topics.chat": "1", "call.centre": "north" })
     const figures = measure([old], [a, { call: { isServed: false, unserved: 5 } }])
     expect(figures.nodes[0]).toEqual({ name: "old", serves: ["call.price"] })
@@ -76,7 +76,7 @@ describe("the figures of a cluster", () => {
     expect(figures).toMatchObject({ unknown: 1, problems: [] })
   })
 
-  it("are only flawless if every member reports", () => {
+  it("have isFlawless set only if every member reports, and nothing has failed", () => {
     expect(measure([a, { call: { answered: 5 } }]).isFlawless).toBe(true)
     expect(measure([a, { call: { answered: 5 } }], [b]).isFlawless).toBe(false)
     expect(measure([a, { topics: { dropped: 1 } }]).isFlawless).toBe(false)
@@ -107,7 +107,7 @@ describe("the figures of a cluster", () => {
     expect(history.figuresOf([a], 12_001).nodes).toEqual([{ name: "a", serves: [] }])
   })
 
-  it("include a pause that was longer than the period", () => {
+  it("show a node as overloaded after it has stalled for 38 s between two reports", () => {
     const history = new Rates.History()
     history.add(a, report(0), 0)
     history.add(a, report(40, { stalledTime: 38_000 }), 40_000)
@@ -142,7 +142,7 @@ describe("the problems of a cluster", () => {
     expect(Rates.describe(figures.problems[0]!, (node) => `web-${node}`).headline).toBe("price is failing on web-b")
   })
 
-  it("name a version only if it has all the failures, and every other server reports", () => {
+  it("blame an app version only if it has all the failures, and every other server reports", () => {
     const versionOf = (...others: ReadonlyArray<Node>) =>
       wordsOf(measure([member("a", {}, "2.5.0"), { call: { failed: 9 } }], ...others))[0]?.detail.split("seconds")[1]
     const earlier = member("b", { "call.price": "3" }, "2.4.0")
@@ -157,7 +157,7 @@ describe("the problems of a cluster", () => {
     [{ call: { isServed: false, unserved: 9 } }, "Start a node that serves"],
     [{ topics: { overflowed: 2, dropped: 1 } }, "the loop that reads"],
     [{ topics: { dropped: 1 } }, "drain()"]
-  ])("have the fix for their most common cause: %j", (totals, fix) => {
+  ])("suggest the fix for their most common cause: %j", (totals, fix) => {
     expect(wordsOf(measure([a, totals]))).toMatchObject([{ fix: expect.stringContaining(fix) }])
   })
 

@@ -45,7 +45,7 @@ describe("the table of reasons", () => {
     (reason) => assert.property(inDiagnoses, broken("hello", reason).reason ?? "none")
   )
 
-  it("has the texts of a wrong cookie for errors, diagnoses and logs", () => {
+  it("gives errors, diagnoses and logs the same explanation of a wrong cookie", () => {
     const { detail, remedy } = Reason.explain("wrong_cookie")
     const alert = Object.assign(new Error("alert"), { code: "ERR_SSL_TLSV1_ALERT_DECRYPT_ERROR" })
     const step = rejection(codes.auth_failed, true)
@@ -62,7 +62,7 @@ describe("the table of reasons", () => {
     assert.deepStrictEqual([step.reason, step.detail, step.remedy], ["wrong_cookie", `${detail} (auth_failed)`, remedy])
   })
 
-  it("says what was seen behind the meaning, and nothing of a remedy where there is none", () => {
+  it("appends the observed error code to the explanation, and omits a missing remedy", () => {
     assert.deepStrictEqual(Reason.explain("refused", "ECONNREFUSED"), {
       detail: `${Reason.explain("refused").detail} (ECONNREFUSED)`,
       remedy: Reason.explain("refused").remedy
@@ -70,7 +70,7 @@ describe("the table of reasons", () => {
     assert.strictEqual(Reason.sentence("observer"), Reason.explain("observer").detail)
   })
 
-  it("does not know the words of others", () => {
+  it("recognises only its own reasons, and not unknown words or toString", () => {
     assert.deepStrictEqual(["wrong_cookie", "no_shelf", "toString"].map(Reason.isReason), [true, false, false])
   })
 })
@@ -79,7 +79,7 @@ it.each([
   ["darwin", "EHOSTUNREACH", true],
   ["darwin", "ENETUNREACH", false],
   ["linux", "EHOSTUNREACH", false]
-])("on %s, the fix for %s mentions the permission for the local network: %s", (value, code, expected) => {
+])("on %s, the remedy for %s mentions macOS's Local Network permission: %s", (value, code, expected) => {
   const { platform } = process
   Object.defineProperty(process, "platform", { value })
   try {

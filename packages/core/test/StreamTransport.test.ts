@@ -58,7 +58,7 @@ const roundTrip = Effect.fnUntraced(function* (
   return addressOf(listener)
 })
 
-describe("a transport without makers for TLS", () => {
+describe("a stream transport without factories for TLS sockets", () => {
   const transport = StreamTransport.make({ name: "test", plain: "test", makers })(local)
 
   it.live("connects in plain mode", () =>
@@ -98,7 +98,7 @@ describe("a transport without makers for TLS", () => {
   )
 })
 
-describe("a transport with makers for TLS", () => {
+describe("a stream transport with factories for TLS sockets", () => {
   const make = StreamTransport.make({ ...names, makers: tlsMakers })
 
   it.live("advertises the protocol of the mode, and dials both with TLS", () =>

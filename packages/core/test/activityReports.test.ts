@@ -35,7 +35,7 @@ describe("a report of activity", () => {
     expect(decodeActivity(text)?.topics.length).toBeGreaterThan(100)
   })
 
-  it("loses the fields of later releases", () => {
+  it("is decoded without the fields that only later releases know", () => {
     const later = { ...valid, _tag: "Up", later: 1, calls: [{ ...call, later: 1 }] }
     expect(decode(later)).toStrictEqual({ _tag: "Activity", ...valid })
   })

@@ -4,7 +4,7 @@ import { decodeSchedules } from "../src/internal/events/scheduleReports.ts"
 
 const withField = (depth: number) => `{"later":${"[".repeat(depth)}${"]".repeat(depth)}}`
 
-it.each([decodeCounts, decodeSchedules])("a report may be 64 levels deep, so that observers can print it", (decode) => {
+it.each([decodeCounts, decodeSchedules])("a report is only decoded if it is at most 64 levels deep", (decode) => {
   assert.deepStrictEqual(decode(withField(63)), [])
   assert.isUndefined(decode(withField(64)))
   assert.isUndefined(decode(withField(30_000)))

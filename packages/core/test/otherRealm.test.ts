@@ -10,7 +10,7 @@ const failed = (code: string, fields: object = {}): Error =>
 const severalFailed = (...errors: ReadonlyArray<Error>): Error =>
   runInNewContext("Object.assign(new AggregateError(errors), { code: errors[0].code })", { errors })
 
-describe("an error of another realm", () => {
+describe("an error from another JavaScript realm", () => {
   it("has a code and a message", () => {
     const error = failed("ENOENT")
     assert.isFalse(error instanceof Error)
@@ -20,7 +20,7 @@ describe("an error of another realm", () => {
     assert.strictEqual(LocalMachine.errorMessage(severalFailed(error)), "ENOENT")
   })
 
-  it("has the reason of the same error of this realm", () => {
+  it("is mapped to the same transport reason as an error from this realm", () => {
     const tags = (...errors: ReadonlyArray<Error>) => errors.map((error) => openReason(error)._tag)
     assert.deepStrictEqual(
       tags(

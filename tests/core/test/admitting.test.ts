@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import * as TestClock from "effect/testing/TestClock"
 import { makeWorld, seenBy } from "./support/world.ts"
 
-it.effect.each(["incoming", "outgoing"])("admit decides about %s connections", (direction) =>
+it.effect.each(["incoming", "outgoing"])("the option admit can refuse a node on %s connections", (direction) =>
   Effect.gen(function* () {
     const world = yield* makeWorld()
     const [own, theirs] = direction === "outgoing" ? [["web", "other"], []] : [[], ["a"]]

@@ -177,7 +177,7 @@ describe("updateMetadata", () => {
 })
 
 describe("leave", () => {
-  it.effect("leaves once and at once, and every call returns", () =>
+  it.effect("succeeds if it is called several times, also concurrently", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const nodes = yield* world.startAll(["a", "b", "c"])

@@ -79,9 +79,9 @@ const run = (seed: number, options: { readonly cuts: boolean; readonly sizes: nu
     }
   }).pipe(Effect.scoped, Effect.provide(TestClock.layer()))
 
-describe("messages", () => {
+describe("the messages of a channel", () => {
   for (const sizes of [200, 60_000]) {
-    it.effect(`of up to ${sizes} bytes are not lost, duplicated or reordered when links are replaced`, () =>
+    it.effect(`are not lost, duplicated or reordered when links are replaced (up to ${sizes} bytes)`, () =>
       Effect.gen(function* () {
         let replaced = 0
         for (const seed of [1, 9, 16, 27]) {

@@ -17,7 +17,7 @@ describe("a node whose clock is wrong at the start", () => {
     [3 * day, "clock_behind", "clock_ahead"]
   ] as const) {
     for (const dialer of ["a", "pi"]) {
-      it.effect(`by ${wrongBy / day} days is named in both logs, and joins once it is set, if ${dialer} dials`, () =>
+      it.effect(`is logged by both nodes, and joins once it is set (${wrongBy / day} days, ${dialer} dials)`, () =>
         Effect.gen(function* () {
           const world = yield* makeToday
           world.wallOffsets.set("pi", wrongBy)
@@ -35,7 +35,7 @@ describe("a node whose clock is wrong at the start", () => {
     }
   }
 
-  it.effect("keeps its members if all clocks were ahead, also through a new link and a restart", () =>
+  it.effect("keeps its members, even through a restart, after all clocks are corrected from ahead", () =>
     Effect.gen(function* () {
       const world = yield* makeToday
       for (const host of ["a", "b"]) world.wallOffsets.set(host, 3 * day)
@@ -55,7 +55,7 @@ describe("a node whose clock is wrong at the start", () => {
 })
 
 describe("a node whose clock is days behind for a moment", () => {
-  it.effect("has its generation again afterwards, and logs nothing at the next link", () =>
+  it.effect("keeps its original generation, and logs no warning when it reconnects", () =>
     Effect.gen(function* () {
       const world = yield* makeToday
       const [a, b] = yield* world.startAll(["a", "b"])
@@ -72,7 +72,7 @@ describe("a node whose clock is days behind for a moment", () => {
 })
 
 describe("a node whose machine has slept", () => {
-  it.effect("admits a node that has started since, and reports moments in today's time", () =>
+  it.effect("admits a node that started during the sleep, and reports times by the current clock", () =>
     Effect.gen(function* () {
       const world = yield* makeToday
       const laptop = yield* world.start("laptop", { peers: ["nobody"] })
@@ -89,7 +89,7 @@ describe("a node whose machine has slept", () => {
     })
   )
 
-  it.effect("dates the gap in its messages from before the sleep", () =>
+  it.effect("reports a message gap that begins before the sleep", () =>
     Effect.gen(function* () {
       const world = yield* makeToday
       const [laptop] = yield* world.startAll(["laptop", "b"])
@@ -105,8 +105,8 @@ describe("a node whose machine has slept", () => {
   )
 })
 
-describe("a process with the memory of another", () => {
-  it.effect("returns after the first one has left, as from a snapshot", () =>
+describe("a process that is restored from a memory snapshot of a node", () => {
+  it.effect("joins with the same instance id after the original has left", () =>
     Effect.gen(function* () {
       const world = yield* makeToday
       const others = yield* world.startAll(["a", "b"])
@@ -121,7 +121,7 @@ describe("a process with the memory of another", () => {
     })
   )
 
-  it.effect("has its own metadata after the first one was down", () =>
+  it.effect("is seen with its own metadata if it joins after the original was declared down", () =>
     Effect.gen(function* () {
       const world = yield* makeToday
       const a = yield* world.start("a")
@@ -137,7 +137,7 @@ describe("a process with the memory of another", () => {
     })
   )
 
-  it.effect("has its own metadata if it returns before the first one is down", () =>
+  it.effect("is seen with its own metadata if it joins before the original is declared down", () =>
     Effect.gen(function* () {
       const world = yield* makeToday
       const a = yield* world.start("a")
@@ -156,7 +156,7 @@ describe("a process with the memory of another", () => {
     })
   )
 
-  it.effect("is a name conflict in both logs while the first one runs, and takes its place afterwards", () =>
+  it.effect("is logged as a name conflict while the original runs, and replaces it afterwards", () =>
     Effect.gen(function* () {
       const world = yield* makeToday
       const a = yield* world.start("a")

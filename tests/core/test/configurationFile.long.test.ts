@@ -135,7 +135,7 @@ describe("a program that starts from a configuration file", () => {
     })
   )
 
-  it.effect("looks and dials once with an infinite interval, unless reconnect is set", () =>
+  it.effect("looks up and dials only once with an infinite interval, unless reconnect is set", () =>
     Effect.gen(function* () {
       for (const key of ["refreshInterval", "refresh_interval_ms"]) {
         const machine = yield* makeMachine()

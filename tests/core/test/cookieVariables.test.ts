@@ -95,7 +95,7 @@ describe("a node with GC_COOKIE and ~/.gc.cookie", () => {
   it.effect.each([
     ["a cookie", fresh, fresh],
     ["a labelled cookie", JSON.stringify([{ label: "k1", cookie: fresh }]), [{ label: "k1", cookie: fresh }]]
-  ] as const)("dials again with the variable if it has %s that differs", ([, GC_COOKIE, cookie]) =>
+  ] as const)("dials again with GC_COOKIE if that has %s that differs from the file", ([, GC_COOKIE, cookie]) =>
     Effect.gen(function* () {
       inHome(".gc.cookie", old)
       const { meets } = yield* start({ GC_COOKIE }, { peers: ["b"] })
@@ -130,12 +130,12 @@ describe("a node with GC_COOKIE and ~/.gc.cookie", () => {
   )
 })
 
-describe("GC_COOKIE has no effect", () => {
+describe("an invalid GC_COOKIE", () => {
   it.effect.each([
     ["the cookie option", (): Settings => ({ cookie: old })],
     ["the cookieFile option", (): Settings => ({ cookieFile: inHome("secret", old) })],
     ["mtls", (): Settings => ({ security: "mtls" })]
-  ] as const)("with %s", ([, settings]) =>
+  ] as const)("is ignored without a warning if the node uses %s", ([, settings]) =>
     Effect.gen(function* () {
       assert.deepStrictEqual((yield* start({ GC_COOKIE: "too short" }, settings())).warnings, [])
     })

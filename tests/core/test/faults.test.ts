@@ -27,8 +27,8 @@ const but = (
   change: Partial<Transport.Transport["Service"]>
 ): Transport.Transport["Service"] => ({ ...transport, ...change })
 
-describe("a cluster continues, and logs the error, after", () => {
-  it.effect("a failed listener", () =>
+describe("a node with a faulty transport or discovery", () => {
+  it.effect("logs a failed listener, and still connects by dialing", () =>
     logged((has) =>
       Effect.gen(function* () {
         const world = yield* makeWorld()
@@ -47,7 +47,7 @@ describe("a cluster continues, and logs the error, after", () => {
     )
   )
 
-  it.effect("a dial with a defect", () =>
+  it.effect("logs a defect in a dial, and connects with a later dial", () =>
     logged((has) =>
       Effect.gen(function* () {
         const world = yield* makeWorld()
@@ -64,7 +64,7 @@ describe("a cluster continues, and logs the error, after", () => {
     )
   )
 
-  it.effect("a connection with a defect", () =>
+  it.effect("logs a defect in a connection, and reconnects", () =>
     logged((has) =>
       Effect.gen(function* () {
         const world = yield* makeWorld()
@@ -88,7 +88,7 @@ describe("a cluster continues, and logs the error, after", () => {
     )
   )
 
-  it.effect("a defect of its discovery, which runs again", () =>
+  it.effect("logs a defect in its discovery, and runs the discovery again", () =>
     logged((has) =>
       Effect.gen(function* () {
         const world = yield* makeWorld()

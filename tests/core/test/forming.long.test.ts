@@ -113,7 +113,7 @@ describe("new nodes", () => {
 describe("several clusters in one process", () => {
   const names = ["a", "b", "c"]
 
-  it.effect("with different names stay separate, even if discovery lists all nodes", () =>
+  it.effect("stay separate if their names differ, even if discovery lists all nodes", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const hosts = ["red-a", "red-b", "blue-a", "blue-b"]
@@ -132,7 +132,7 @@ describe("several clusters in one process", () => {
     })
   )
 
-  it.effect("with one name but different cookies stay separate", () =>
+  it.effect("stay separate if they have the same name but different cookies", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const hosts = ["red-a", "red-b", "blue-a", "blue-b"]

@@ -22,8 +22,8 @@ const cluster = Effect.gen(function* () {
   return { network, started, world, join }
 })
 
-describe("20 nodes that open a leader together", () => {
-  it.effect("have only one leader, although their metadata takes longer than settle to arrive", () =>
+describe("a leader election among 20 nodes that start it together", () => {
+  it.effect("elects only one leader, even if metadata takes longer than settle to arrive", () =>
     Effect.gen(function* () {
       const { join, network, started } = yield* cluster
       yield* network.latency({ latency: "300 millis", jitter: "200 millis" })
@@ -39,7 +39,7 @@ describe("20 nodes that open a leader together", () => {
     })
   )
 
-  it.effect("know who leads as soon as settle has passed, and write only a few times to each link", () =>
+  it.effect("is decided as soon as settle has passed, with only a few writes to each link", () =>
     Effect.gen(function* () {
       const { join, started, world } = yield* cluster
       const before = world.writes()
@@ -58,7 +58,7 @@ describe("20 nodes that open a leader together", () => {
     })
   )
 
-  it.effect("get no new metadata from a follower that has paused, which waits only for the leader", () =>
+  it.effect("lets a briefly paused follower confirm with the leader alone, without new metadata", () =>
     Effect.gen(function* () {
       const { join, network, started } = yield* cluster
       const leaders = yield* Effect.forEach(started, (node) => join(node))
@@ -86,7 +86,7 @@ describe("20 nodes that open a leader together", () => {
     })
   )
 
-  it.effect("are all asked by a follower that has paused for so long that they may have declared it down", () =>
+  it.effect("makes a follower wait for all members after a pause in which it may have been down", () =>
     Effect.gen(function* () {
       const { join, network, started } = yield* cluster
       const leaders = yield* Effect.forEach(started, (node) => join(node))
@@ -106,7 +106,7 @@ describe("20 nodes that open a leader together", () => {
     })
   )
 
-  it.effect("wait for the oldest candidate if it pauses briefly while they settle", () =>
+  it.effect("waits for the oldest candidate if that pauses briefly during settle", () =>
     Effect.gen(function* () {
       const { join, network, started } = yield* cluster
       const [oldest, next, ...others] = started as [TestNode, TestNode, ...Array<TestNode>]

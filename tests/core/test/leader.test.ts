@@ -62,8 +62,8 @@ const three = Effect.fnUntraced(function* () {
   return { world, nodes: nodes as [TestNode, TestNode, TestNode] }
 })
 
-describe("a job on one node", () => {
-  it("has its former name, too", () => assert.strictEqual(Oldest.run, Leader.run))
+describe("a job that Leader.run keeps on one node", () => {
+  it("is also available under its former name, Oldest.run", () => assert.strictEqual(Oldest.run, Leader.run))
 
   it.effect("runs on the first participant, then on the next one after that leaves, and only on participants", () =>
     Effect.gen(function* () {
@@ -105,7 +105,7 @@ describe("a job on one node", () => {
     })
   )
 
-  it.effect("does not start before a member that has not confirmed its metadata is down", () =>
+  it.effect("does not start until a paused member, which may be a candidate, is declared down", () =>
     Effect.gen(function* () {
       const { nodes, world } = yield* three()
       const { running, take } = watched()
@@ -120,7 +120,7 @@ describe("a job on one node", () => {
     })
   )
 
-  it.effect("follows a test clock of its own, which its node does not use", () =>
+  it.effect("follows a TestClock that is provided to the job alone, and not to its node", () =>
     Effect.gen(function* () {
       const { nodes } = yield* three()
       const own = yield* TestClock.make()
@@ -217,7 +217,7 @@ describe("a job on one node", () => {
     })
   )
 
-  it.effect("moves when its node restarts, and returns only after the new runner leaves", () =>
+  it.effect("moves when its node restarts, and returns only after the new leader leaves", () =>
     Effect.gen(function* () {
       const { nodes, world } = yield* three()
       const [a, b] = nodes
@@ -241,7 +241,7 @@ describe("a job on one node", () => {
     })
   )
 
-  it.effect("moves at once to a newcomer that has seen it run", () =>
+  it.effect("moves without delay to a new candidate when the leader that it has seen leaves", () =>
     Effect.gen(function* () {
       const { nodes } = yield* three()
       const [a, b] = nodes
@@ -350,7 +350,7 @@ const second = Effect.map(Clock.currentTimeMillis, (now) => Math.floor(now / 1_0
 const advanceTo = (seconds: number) =>
   Effect.flatMap(Clock.currentTimeMillis, (now) => TestClock.adjust(seconds * 1_000 - now))
 
-describe("a leader whose process stands still", () => {
+describe("a leader whose process is paused", () => {
   /** Three nodes write a report each minute. `a` leads. */
   const reporting = Effect.fnUntraced(function* (count = 3) {
     const world = yield* makeWorld()
@@ -373,7 +373,7 @@ describe("a leader whose process stands still", () => {
   })
   const withoutTimes = (log: ReadonlyArray<string>) => log.map((line) => line.replace(/^\d+ /, ""))
 
-  it.effect("does not repeat the report of its successor, which keeps the job", () =>
+  it.effect("doesn't repeat periodic work that its successor has done, and stops its job", () =>
     Effect.gen(function* () {
       const { log, pause } = yield* reporting()
       yield* pause(40, 70)
@@ -382,7 +382,7 @@ describe("a leader whose process stands still", () => {
     })
   )
 
-  it.effect.each([3, 1])("goes on with a report that became due if nobody has taken over, among %i", (count) =>
+  it.effect.each([3, 1])("does the work that became due if no node has taken over, with %i nodes", (count) =>
     Effect.gen(function* () {
       const { log, pause } = yield* reporting(count)
       yield* pause(57.5, 61.5)
@@ -392,7 +392,7 @@ describe("a leader whose process stands still", () => {
     })
   )
 
-  it.effect("goes on if its members have died meanwhile", () =>
+  it.effect("continues its job if the other members have died meanwhile", () =>
     Effect.gen(function* () {
       const { log, nodes, pause, world } = yield* reporting(2)
       yield* advanceTo(57)
@@ -404,7 +404,7 @@ describe("a leader whose process stands still", () => {
     })
   )
 
-  it.effect("is unsure at once after its machine has slept, which only the wall clock shows", () =>
+  it.effect("stops claiming to lead until it has rechecked, after a sleep that only the wall clock shows", () =>
     Effect.gen(function* () {
       const { nodes, world } = yield* three()
       const leader = yield* on(nodes[0], Leader.make("report"))
@@ -451,7 +451,7 @@ describe("a schedule", () => {
       Effect.all([world.network.pause("a"), TestClock.adjust("20 seconds"), world.network.resume("a")])
   }
 
-  it.effect.each(Object.keys(faults))("has each run once, in order, if its leader %s", (fault) =>
+  it.effect.each(Object.keys(faults))("performs each run once, in order, if its leader %s", (fault) =>
     Effect.gen(function* () {
       // A run that is in progress at an orderly end must finish before the next leader reads the table.
       const given = yield* scheduled(fault.startsWith("stands") ? Effect.void : Effect.sleep("500 millis"))

@@ -51,7 +51,7 @@ const makeCluster = Effect.fnUntraced(function* () {
 describe("a candidate that is still connecting to the members", () => {
   const jobs = { job: running(), schedule: scheduled }
 
-  it.effect.each(["job", "schedule"] as const)("leaves a %s to a leader that is far away", (kind) =>
+  it.effect.each(["job", "schedule"] as const)("doesn't take a %s over from a leader with high latency", (kind) =>
     Effect.gen(function* () {
       const { finish, join, network, old, stand, wait } = yield* makeCluster()
       yield* Effect.andThen(stand(old, jobs[kind]), wait)
@@ -63,7 +63,7 @@ describe("a candidate that is still connecting to the members", () => {
     })
   )
 
-  it.effect("waits for the list of a seed that it reaches just before settle ends", () =>
+  it.effect("waits for the member list of a seed node that it reaches just before settle ends", () =>
     Effect.gen(function* () {
       const { finish, join, network, old, seed, stand, wait } = yield* makeCluster()
       yield* Effect.andThen(stand(old), wait)
@@ -83,7 +83,7 @@ describe("a candidate that is still connecting to the members", () => {
     })
   )
 
-  it.effect("goes on waiting when it reaches minMembers after settle", () =>
+  it.effect("keeps waiting for a distant leader if it reaches minMembers only after settle", () =>
     Effect.gen(function* () {
       const { finish, join, network, old, stand, wait } = yield* makeCluster()
       yield* Effect.andThen(stand(old), wait)

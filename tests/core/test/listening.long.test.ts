@@ -56,7 +56,7 @@ describe("a broken listener", () => {
     ["fails", broke],
     ["dies by a defect", Effect.die(new Error("the interface went away"))]
   ] as const) {
-    it.effect(`that ${what} is reopened with growing delays and one log line, while links stay`, () => {
+    it.effect(`is reopened with growing delays and one log line if it ${what}, while links stay`, () => {
       const logs: Array<string> = []
       const logger = Logger.make(({ logLevel, message }) => void logs.push(`${logLevel} ${String(message)}`))
       return Effect.gen(function* () {
@@ -105,7 +105,7 @@ describe("a broken listener", () => {
     })
   )
 
-  it.effect("that keeps failing is reopened with growing delays", () =>
+  it.effect("is reopened with growing delays if it keeps failing", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const { snap, transport, tries } = fragile(world.network.transport("a", { port: 4370 }))
@@ -119,7 +119,7 @@ describe("a broken listener", () => {
     })
   )
 
-  it.effect("on port 0 advertises its new port", () =>
+  it.effect("advertises its new port after it is reopened on port 0", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const { snap, transport } = fragile(world.network.transport("a", { port: 0 }))

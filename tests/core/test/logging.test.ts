@@ -51,8 +51,8 @@ const makeNodes = Effect.gen(function* () {
   return { network, start }
 })
 
-describe("the log of a node has", () => {
-  it.effect("a line for each state of a member", () =>
+describe("the log of a node", () => {
+  it.effect("has a line for each change of a member's state", () =>
     Effect.gen(function* () {
       const { network, start } = yield* makeNodes
       const { source } = yield* TestDiscovery.make({ peers: peersOf(["a", "b", "c"]) })
@@ -84,7 +84,7 @@ describe("the log of a node has", () => {
     })
   )
 
-  it.effect("at most ten changes of a member a minute, then a summary", () =>
+  it.effect("has at most ten changes of a member a minute, and then a summary", () =>
     Effect.gen(function* () {
       const { network, start } = yield* makeNodes
       const { source } = yield* TestDiscovery.make({ peers: peersOf(["a", "b"]) })
@@ -102,7 +102,7 @@ describe("the log of a node has", () => {
     })
   )
 
-  it.effect("the causes of failed dials and lookups, with growing intervals", () =>
+  it.effect("repeats the causes of failed dials and lookups at growing intervals", () =>
     Effect.gen(function* () {
       const { start } = yield* makeNodes
       const name = NodeName.make("x@rosa")
@@ -125,7 +125,7 @@ describe("the log of a node has", () => {
     })
   )
 
-  it.effect("the error of a channel's schema on one line", () =>
+  it.effect("has the error of a channel's schema on one line", () =>
     Effect.gen(function* () {
       const { start } = yield* makeNodes
       const { source } = yield* TestDiscovery.make({ peers: peersOf(["a", "b"]) })
@@ -141,7 +141,7 @@ describe("the log of a node has", () => {
     })
   )
 
-  it.effect("the cause of a failed connect", () =>
+  it.effect("has the cause of a failed connect", () =>
     Effect.gen(function* () {
       const { start } = yield* makeNodes
       const a = yield* start("a", (yield* TestDiscovery.make({ peers: [] })).source)
@@ -153,7 +153,7 @@ describe("the log of a node has", () => {
     })
   )
 
-  it.effect("each cause of a failed source, at most once a minute, and its recovery", () =>
+  it.effect("has each failure of a discovery at most once a minute, and its recovery", () =>
     Effect.gen(function* () {
       const { start } = yield* makeNodes
       let lookup = (): Effect.Effect<ReadonlyArray<Peer.Peer>, Discovery.LookupFailed> => Effect.succeed([])

@@ -26,7 +26,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("that restarts before the others notice is down, then up", () =>
+  it.effect("is reported as Down and then Up if it restarts before the others notice", () =>
     Effect.gen(function* () {
       const { a, b, c, network, world } = yield* mesh()
       yield* network.partition([["c"]])
@@ -49,7 +49,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("that leaves is Left at all members within 250 ms, without being suspected", () =>
+  it.effect("is reported as Left by all members within 250 ms of leaving, without being suspected", () =>
     Effect.gen(function* () {
       const { a, b, c } = yield* mesh()
       yield* c.cluster.leave
@@ -61,7 +61,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("that leaves and restarts is another incarnation", () =>
+  it.effect("is reported as Left and then Up if it leaves and restarts", () =>
     Effect.gen(function* () {
       const { a, b, c, world } = yield* mesh()
       yield* c.stop
@@ -74,7 +74,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("whose links all break reconnects within a second, without events", () =>
+  it.effect("reconnects within a second, without events, if all its links break", () =>
     Effect.gen(function* () {
       const { a, b, c, network } = yield* mesh()
       yield* network.cut("a", "c")
@@ -86,7 +86,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("that pauses is down for the others, declares none of them down, and is up as soon as it resumes", () =>
+  it.effect("is down for the others while it pauses, declares none down, and is up once it resumes", () =>
     Effect.gen(function* () {
       const { a, b, c, network } = yield* mesh()
       yield* network.pause("c")
@@ -102,7 +102,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("that one member cannot reach is unreachable there, not down", () =>
+  it.effect("is unreachable, not down, for the only member that cannot reach it", () =>
     Effect.gen(function* () {
       const { a, b, c, network } = yield* mesh()
       yield* network.blackhole(["a", "c"])

@@ -38,7 +38,7 @@ const mesh = Effect.fnUntraced(function* (names: ReadonlyArray<string> = ["a", "
 const nodesOf = (...names: ReadonlyArray<string>) => names.map((name) => ({ node: `${name}@${name}` }))
 
 describe("an observer that counts presences", () => {
-  it.effect("dials no node if none has a presence, and one node for all presences that it has", () =>
+  it.effect("dials no node if there is no presence, and asks a node once for all its presences", () =>
     Effect.gen(function* () {
       const { a, b, c, count, world } = yield* mesh()
       const before = world.dials()
@@ -84,7 +84,7 @@ describe("an observer that counts presences", () => {
     })
   )
 
-  it.effect("queries the next participant if one is gone, and has no count for entries that it lacks", () =>
+  it.effect("asks the next node if one is gone, and has no count for the entries of the lost one", () =>
     Effect.gen(function* () {
       const { a, b, count, members, world } = yield* mesh()
       yield* open(a, "online", "ann")
@@ -132,7 +132,7 @@ describe("an observer that counts presences", () => {
     })
   )
 
-  it.effect("has no count from a node that has only the metadata of a presence", () =>
+  it.effect("reports a failure instead of a count if a node announces a presence that isn't open", () =>
     Effect.gen(function* () {
       const { a, count } = yield* mesh()
       yield* a.cluster.updateMetadata({ "presence.online": "1 7", "presence.note": "of the program" })

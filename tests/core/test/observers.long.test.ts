@@ -128,41 +128,39 @@ describe("an observer", () => {
     })
   )
 
-  it.effect(
-    "that reads slowly receives merged events, delays no other one, and receives every change after catching up",
-    () =>
-      Effect.gen(function* () {
-        const { a, b, c, world } = yield* mesh({ window: 16_384 })
-        const gate = yield* Latch.make()
-        const slow = yield* watch(yield* observerOn(world, "w"), "a", gate.await)
-        const quick = yield* watch(yield* observerOn(world, "q"), "a")
-        yield* TestClock.adjust("1 second")
-        const changes = 1_500
-        const padding = "x".repeat(2_000)
-        for (let change = 1; change <= changes; change++) {
-          yield* b.cluster.updateMetadata({ change: String(change), padding })
-          yield* TestClock.adjust("10 millis")
-          if (change === 700) yield* c.cluster.leave
-        }
-        const updates = (events: ReadonlyArray<{ readonly _tag: string }>) =>
-          events.filter(({ _tag }) => _tag === "Updated").length
-        assert.strictEqual(updates(a.events), changes)
-        assert.strictEqual(updates(quick.events()), changes, "another observer receives every event")
-        assert.lengthOf(slow.received, 0)
-        yield* gate.open
-        yield* TestClock.adjust("5 seconds")
-        assertGrammar(slow.events())
-        assert.isBelow(updates(slow.events()), 200)
-        assert.deepStrictEqual(
-          slow.texts().filter((text) => !text.startsWith("Updated")),
-          [...snapshot, "Left c@c"]
-        )
-        assert.strictEqual(slow.events().at(-1)?.member.metadata["change"], String(changes))
-        yield* b.cluster.updateMetadata({ change: "last" })
-        yield* TestClock.adjust("1 second")
-        assert.deepStrictEqual({ ...slow.events().at(-1)?.member.metadata }, { change: "last" })
-        assert.strictEqual(yield* valueOf("gc_events_total", "a@a", "events_lagged"), 1)
-      }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
+  it.effect("gets merged events while it reads slowly, delays no other one, and then catches up", () =>
+    Effect.gen(function* () {
+      const { a, b, c, world } = yield* mesh({ window: 16_384 })
+      const gate = yield* Latch.make()
+      const slow = yield* watch(yield* observerOn(world, "w"), "a", gate.await)
+      const quick = yield* watch(yield* observerOn(world, "q"), "a")
+      yield* TestClock.adjust("1 second")
+      const changes = 1_500
+      const padding = "x".repeat(2_000)
+      for (let change = 1; change <= changes; change++) {
+        yield* b.cluster.updateMetadata({ change: String(change), padding })
+        yield* TestClock.adjust("10 millis")
+        if (change === 700) yield* c.cluster.leave
+      }
+      const updates = (events: ReadonlyArray<{ readonly _tag: string }>) =>
+        events.filter(({ _tag }) => _tag === "Updated").length
+      assert.strictEqual(updates(a.events), changes)
+      assert.strictEqual(updates(quick.events()), changes, "another observer receives every event")
+      assert.lengthOf(slow.received, 0)
+      yield* gate.open
+      yield* TestClock.adjust("5 seconds")
+      assertGrammar(slow.events())
+      assert.isBelow(updates(slow.events()), 200)
+      assert.deepStrictEqual(
+        slow.texts().filter((text) => !text.startsWith("Updated")),
+        [...snapshot, "Left c@c"]
+      )
+      assert.strictEqual(slow.events().at(-1)?.member.metadata["change"], String(changes))
+      yield* b.cluster.updateMetadata({ change: "last" })
+      yield* TestClock.adjust("1 second")
+      assert.deepStrictEqual({ ...slow.events().at(-1)?.member.metadata }, { change: "last" })
+      assert.strictEqual(yield* valueOf("gc_events_total", "a@a", "events_lagged"), 1)
+    }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
   )
 
   it.effect("is never a member, neighbour, witness or dial target, whatever its name is", () =>
@@ -208,7 +206,7 @@ describe("an observer", () => {
   )
 })
 
-describe("a node", () => {
+describe("a node with observers", () => {
   it.effect("drops paused and dead observers, and counts the others", () =>
     Effect.gen(function* () {
       const { a, network, world } = yield* mesh()
@@ -236,7 +234,7 @@ describe("a node", () => {
     }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
   )
 
-  it.effect("that leaves notifies a slow observer, and waits a moment for it to read", () =>
+  it.effect("tells a slow observer that it leaves, and waits a moment for it to read", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld({ window: 16_384 })
       const a = yield* world.start("a")
@@ -256,7 +254,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("that is silent for three seconds is reported as Silent to observers with hearing, until it replies", () =>
+  it.effect("is reported as Silent by an observer's hear after 3 s of silence, until it replies", () =>
     Effect.gen(function* () {
       const { network, world } = yield* mesh()
       const { hear } = yield* observerOn(world, "w")
@@ -282,7 +280,7 @@ describe("a node", () => {
     })
   )
 
-  it.effect("that is silent for ten seconds loses its observers", () =>
+  it.effect("loses its observers if it is silent for ten seconds", () =>
     Effect.gen(function* () {
       const { network, world } = yield* mesh()
       const watching = yield* watch(yield* observerOn(world, "w"), "a")

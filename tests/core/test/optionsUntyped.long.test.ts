@@ -114,7 +114,7 @@ describe("the options of a program without type checks", () => {
   )
 })
 
-describe("admit", () => {
+describe("the option admit", () => {
   const thrown = () => {
     throw new Error("no list of nodes")
   }
@@ -128,7 +128,7 @@ describe("admit", () => {
     ["a text", () => "yes", "did not return true or false"],
     ["an error", thrown, "the admit option threw"]
   ] as const) {
-    it.effect(`that returns ${kind} refuses all nodes, with one warning a minute`, () => {
+    it.effect(`refuses all nodes, with one warning a minute, if it returns ${kind}`, () => {
       const logs: Array<string> = []
       const logger = Logger.make(({ logLevel, message }) => void logs.push(`${logLevel} ${String(message)}`))
       return Effect.gen(function* () {
@@ -166,7 +166,7 @@ describe("a wrong call in a program without type checks", () => {
     })
   )
 
-  it.effect("fails at once if it waits for a wrong value", () =>
+  it.effect("fails at once if awaitMembers gets an invalid timeout or invalid members", () =>
     Effect.gen(function* () {
       const { awaitMembers } = yield* joined({})
       const late = yield* Effect.flip(awaitMembers(2, { timeout: "5 parsecs" as never }))

@@ -118,7 +118,7 @@ describe("a day with a start, rolling updates and scaling", () => {
   }
 })
 
-describe("within half a minute, the log names", () => {
+describe("the log of a node that cannot connect to its peer", () => {
   const afterHalfAMinute = Effect.fnUntraced(function* (
     fault: (platform: Effect.Success<ReturnType<typeof makePlatform>>) => Effect.Effect<unknown, ClusterError, Scope>
   ) {
@@ -130,7 +130,7 @@ describe("within half a minute, the log names", () => {
     return platform.running[0]?.warnings.join("\n") ?? ""
   })
 
-  it.effect("a port on which nothing listens", () =>
+  it.effect("reports a refused connection within 30 s if nothing listens on the port", () =>
     Effect.map(
       afterHalfAMinute(({ world }) =>
         world.start("other", { transport: world.network.transport("other", { port: 4371 }) })
@@ -139,7 +139,7 @@ describe("within half a minute, the log names", () => {
     )
   )
 
-  it.effect("a firewall", () =>
+  it.effect("reports a missing answer within 30 s if a firewall drops the packets", () =>
     Effect.map(
       afterHalfAMinute(({ world }) =>
         Effect.andThen(world.start("other"), world.network.blackhole(["host-0", "other"]))
@@ -148,7 +148,7 @@ describe("within half a minute, the log names", () => {
     )
   )
 
-  it.effect("a wrong cookie", () =>
+  it.effect("reports a wrong cookie within 30 s", () =>
     Effect.map(
       afterHalfAMinute(({ world }) => world.start("other", { cookie: `hex:${"ab".repeat(32)}` })),
       (log) => assert.include(log, Reason.explain("wrong_cookie").detail)

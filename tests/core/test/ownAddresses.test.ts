@@ -41,7 +41,7 @@ const knowsNewAddress = (node: TestNode): Effect.Effect<boolean> =>
   )
 
 describe("a node whose machine can get other addresses", () => {
-  it.effect("reads them every 10 s while it is idle, and then announces a new one", () =>
+  it.effect("reads its addresses every 10 s while it is idle, and announces a new one", () =>
     Effect.gen(function* () {
       const { addAddress, b, machine } = yield* idlePair
       machine.reads = 0
@@ -52,7 +52,7 @@ describe("a node whose machine can get other addresses", () => {
     })
   )
 
-  it.effect("announces a new one within a second of any other change", () =>
+  it.effect("announces a new address within a second of a change of its metadata", () =>
     Effect.gen(function* () {
       const { a, addAddress, b } = yield* idlePair
       addAddress()
@@ -61,7 +61,7 @@ describe("a node whose machine can get other addresses", () => {
     })
   )
 
-  it.effect("gives its present ones in a handshake, however long it has been idle", () =>
+  it.effect("sends its current addresses in a handshake, however long it has been idle", () =>
     Effect.gen(function* () {
       const { addAddress, world } = yield* startMachine
       yield* TestClock.adjust("5 seconds")

@@ -51,7 +51,7 @@ describe("a node behind a tunnel that drops large packets", () => {
     })
   )
 
-  it.effect("names the path in its log once, if messages break its links", () =>
+  it.effect("warns once about the MTU if large messages break its links", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const transport = wrapped(world.network.transport("far", { port: 4370 }), behindTunnel)
@@ -71,7 +71,7 @@ describe("a node behind a tunnel that drops large packets", () => {
   )
 })
 
-describe("the test for large packets", () => {
+describe("the probe for lost large packets", () => {
   /** Delays each batch of frames: by `small` milliseconds if it fits into a packet, and otherwise by `large`. */
   const delayed =
     (small: number, large: number) =>
@@ -94,11 +94,11 @@ describe("the test for large packets", () => {
     return (yield* Fiber.join(diagnosis)).steps.filter(({ ok }) => !ok).map(({ detail }) => detail)
   })
 
-  it.effect("does not blame the MTU for a full line, which delays small packets too", () =>
+  it.effect("does not blame the MTU for a congested network, which delays small packets too", () =>
     Effect.map(problemsWith(500, 4_000), (problems) => assert.deepStrictEqual(problems, []))
   )
 
-  it.effect("finds a tunnel that drops them, with a round trip of 300 ms", () =>
+  it.effect("detects a tunnel that drops large packets, with a round trip of 300 ms", () =>
     Effect.map(problemsWith(300, Infinity), (problems) => assert.match(problems.join(), /drops large ones/))
   )
 })

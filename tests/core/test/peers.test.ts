@@ -13,7 +13,7 @@ const short = (all: ReadonlyArray<PeerStatus>) =>
   all.map(({ addresses, failure, name, state }) => [name ?? addresses[0]?.host, state, failure?.reason])
 
 describe("the peers of a node", () => {
-  it.effect("are the connected and the missing ones, with the cause and the next attempt", () =>
+  it.effect("list connected and missing peers, with the cause of a failure and the next attempt", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const a = yield* world.start("a", { peers: ["a", "b", "c", "x"] })
@@ -41,7 +41,7 @@ describe("the peers of a node", () => {
     })
   )
 
-  it.effect("have the reason for which one is held", () =>
+  it.effect("say why a disconnected peer is not dialed again", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const a = yield* world.start("a", { peers: ["a", "b"] })

@@ -18,7 +18,7 @@ const opened = Effect.fnUntraced(function* (settings: Settings = {}) {
   return { ...started, atA: yield* openNumbers(started.a), atB: yield* openNumbers(started.b) }
 })
 
-describe("the entries of a member", () => {
+describe("the presence entries of a member", () => {
   it.effect("reach a member that joins later, followed by each change", () =>
     Effect.gen(function* () {
       const { atA, atB, world } = yield* opened()
@@ -45,7 +45,7 @@ describe("the entries of a member", () => {
     })
   )
 
-  it.effect("have the value that was written last, and end with the last publication of their key", () =>
+  it.effect("show the latest value of a key, and disappear when its last publication ends", () =>
     Effect.gen(function* () {
       const { atA, atB } = yield* opened()
       const { lines } = yield* follow(atB)
@@ -59,7 +59,7 @@ describe("the entries of a member", () => {
     })
   )
 
-  it.effect.each(["leaves", "is killed", "closes its presence"] as const)("end when it %s", (how) =>
+  it.effect.each(["leaves", "is killed", "closes its presence"] as const)("are removed when the member %s", (how) =>
     Effect.gen(function* () {
       const { a, b, world } = yield* pair()
       const [atA, atB] = [yield* held(openNumbers(a)), yield* openNumbers(b)]
@@ -91,7 +91,7 @@ describe("the entries of a member", () => {
     })
   )
 
-  it.effect("end in a partition, and return with their present values", () =>
+  it.effect("are removed during a partition, and return with their current values", () =>
     Effect.gen(function* () {
       const { atA, atB, network } = yield* opened()
       const changes = yield* follow(atB)
@@ -109,7 +109,7 @@ describe("the entries of a member", () => {
     })
   )
 
-  it.effect("stay while it is unreachable, and `synced` does not wait for it then", () =>
+  it.effect("stay while the member is unreachable, and `synced` does not wait for it", () =>
     Effect.gen(function* () {
       const { network, started } = yield* nodes(["a", "b", "c"])
       const [a, b] = started as [TestNode, TestNode]
@@ -131,7 +131,7 @@ describe("the entries of a member", () => {
     })
   )
 
-  it.effect("are never seen without it in `members`, or after the `Up` of its next incarnation", () =>
+  it.effect("are only visible while the incarnation that published them is in `members`", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const b = yield* world.start("b")
@@ -177,7 +177,7 @@ describe("the entries of a member", () => {
     })
   )
 
-  it.effect("reach a reader whose session changes without a gap in its metadata", () =>
+  it.effect("reach a reader that reopens its presence without its metadata entry disappearing", () =>
     Effect.gen(function* () {
       const { a, b } = yield* pair()
       yield* (yield* openNumbers(a)).publish("x", 1)
@@ -192,8 +192,8 @@ describe("the entries of a member", () => {
   )
 })
 
-describe("after a link has broken", () => {
-  it.effect("the value that was in flight arrives, without another write", () =>
+describe("a presence whose link has broken", () => {
+  it.effect("delivers the value that was in flight, without another write", () =>
     Effect.gen(function* () {
       const { atA, atB, b, network } = yield* opened()
       const { lines } = yield* follow(atB)
@@ -215,7 +215,7 @@ describe("after a link has broken", () => {
     })
   )
 
-  it.effect("a write without a link arrives within 100 ms of the next one, which only the reader can dial", () =>
+  it.effect("delivers a write from the outage within 100 ms after the reader has reconnected", () =>
     Effect.gen(function* () {
       const { network, start } = yield* makeWorld()
       const a = yield* start("a", {
@@ -240,7 +240,7 @@ describe("after a link has broken", () => {
   )
 })
 
-describe("a subscriber", () => {
+describe("a subscriber to a presence", () => {
   it.effect("sees only states that the member had, whatever happens to its links", () =>
     Effect.gen(function* () {
       const { atA, atB, network } = yield* opened()
@@ -261,7 +261,7 @@ describe("a subscriber", () => {
     })
   )
 
-  it.effect("that is slow gets the latest value of each key, and nothing of entries that came and went", () =>
+  it.effect("gets only the latest value of each key if it is slow, and no short-lived entries", () =>
     Effect.gen(function* () {
       const { atA, atB } = yield* opened()
       const { lines } = yield* follow(atB, () => Effect.sleep("5 seconds"))
@@ -278,7 +278,7 @@ describe("a subscriber", () => {
   )
 })
 
-describe("a member that writes often", () => {
+describe("a member that often writes to a presence", () => {
   it.effect("sends the first change at once, and then one message in 20 ms", () =>
     Effect.gen(function* () {
       const { atA, atB } = yield* opened()
@@ -294,7 +294,7 @@ describe("a member that writes often", () => {
     })
   )
 
-  it.effect("keeps no more for a reader that hangs once its link is full, and does not delay the others", () =>
+  it.effect("queues nothing more for a hung reader once its link is full, and does not delay others", () =>
     Effect.gen(function* () {
       const { network, started } = yield* nodes(["a", "b", "c"], { detector: "erlang" })
       const [atA, atB, atC] = yield* Effect.forEach(started, (node) => on(node, Presence.make("x", Schema.String)))

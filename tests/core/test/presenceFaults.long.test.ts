@@ -24,10 +24,10 @@ const participate = Effect.fnUntraced(function* (node: TestNode) {
   return { node, presence, changes, values, write, end }
 })
 
-describe("all members and subscribers of a presence agree", { timeout: 120_000 }, () => {
+describe("the members and subscribers of a presence", { timeout: 120_000 }, () => {
   const seeds = Array.from({ length: 20 }, (_, index) => index + 1)
 
-  it.effect.each(seeds)("after cuts, partitions, pauses, restarts and reopened presences (seed %i)", (seed) =>
+  it.effect.each(seeds)("agree after cuts, partitions, pauses, restarts and reopening (seed %i)", (seed) =>
     Effect.gen(function* () {
       const world = yield* makeWorld({ seed, latency: 1 + seed, jitter: seed % 5 })
       const { network } = world
@@ -78,7 +78,7 @@ describe("all members and subscribers of a presence agree", { timeout: 120_000 }
     }).pipe(Random.withSeed(seed))
   )
 
-  it.effect("among twenty members with 250 entries each, after cuts and a partition", () =>
+  it.effect("agree among twenty members with 250 entries each, after cuts and a partition", () =>
     Effect.gen(function* () {
       const twenty = Array.from({ length: 20 }, (_, index) => `n${index}`)
       const { network, started } = yield* nodes(twenty)

@@ -30,7 +30,7 @@ describe("opening a presence", () => {
     })
   )
 
-  it.effect("is the only way to read its channel", () =>
+  it.effect("is the only way to use its reserved channel, which openChannel refuses", () =>
     Effect.gen(function* () {
       const { cluster } = yield* alone
       assert.include(yield* messageOf(cluster.openChannel("gc/presence/x")), "gc reserves this channel for a presence")
@@ -96,7 +96,7 @@ describe("publishing an entry", () => {
   )
 })
 
-describe("a reader", () => {
+describe("a node that reads a presence", () => {
   /** The node a announces the session 7, and sends messages by hand. */
   const byHand = Effect.fnUntraced(function* (announced = "1 7") {
     const { a, b } = yield* pair()

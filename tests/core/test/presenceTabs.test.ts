@@ -14,8 +14,8 @@ const pair = Effect.gen(function* () {
   return { own, seen }
 }).pipe(quietly)
 
-describe("an entry with several publications", () => {
-  it.effect("returns to the value of the open one that was written last, whichever of them ends", () =>
+describe("a presence key that one node has published several times", () => {
+  it.effect("falls back to the latest value of the remaining publications when one of them ends", () =>
     Effect.gen(function* () {
       const { own, seen } = yield* pair
       const tab = (value: string) => held(own.publish("ada", value))
@@ -31,7 +31,7 @@ describe("an entry with several publications", () => {
     })
   )
 
-  it.effect("keeps its value if the older one no longer fits into the presence", () =>
+  it.effect("keeps its value if the older value to fall back to no longer fits into the presence", () =>
     Effect.gen(function* () {
       const { own, seen } = yield* pair
       const large = yield* held(own.publish("ada", "x".repeat(4_000)))

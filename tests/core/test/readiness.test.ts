@@ -52,7 +52,7 @@ describe("a server with Readiness.around", () => {
     })
   )
 
-  it.effect("stays ready if a node that it has only used for a while leaves", () =>
+  it.effect("stays ready when a temporary node that it has started leaves", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const visit = Effect.scoped(world.start("visitor"))

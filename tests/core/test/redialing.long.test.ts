@@ -92,7 +92,7 @@ describe("redialing", () => {
 })
 
 describe("discovery", () => {
-  it.effect("that fails changes nothing", () =>
+  it.effect("removes no member while its lookups fail", () =>
     Effect.gen(function* () {
       const discovery = yield* TestDiscovery.make({ peers: peersOf(names) })
       const { a, b, c } = yield* mesh({ peers: discovery.source, onRemoved: "disconnect" })
@@ -132,7 +132,7 @@ describe("discovery", () => {
     })
   )
 
-  it.effect('disconnects it after three lookups with onRemoved: "disconnect"', () =>
+  it.effect('disconnects an unlisted member after three lookups with onRemoved: "disconnect"', () =>
     Effect.gen(function* () {
       const { a, b, c, lookups } = yield* unlisted({ onRemoved: "disconnect" })
       yield* lookups(2)
@@ -149,7 +149,7 @@ describe("discovery", () => {
     })
   )
 
-  it.effect("disconnects it after disconnectAfter, unless it is listed again", () =>
+  it.effect("disconnects an unlisted member after disconnectAfter, unless it is listed again", () =>
     Effect.gen(function* () {
       const { a, b, c, discovery, lookups } = yield* unlisted({ onRemoved: { disconnectAfter: "30 seconds" } })
       yield* lookups(5)

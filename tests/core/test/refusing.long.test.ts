@@ -63,8 +63,8 @@ const healthy = Effect.fnUntraced(function* () {
   return { world, a, b, assertUnaffected }
 })
 
-describe("a healthy cluster is not affected by", () => {
-  it.effect("a node with another cookie, which is refused with a remedy, and counted", () =>
+describe("a healthy cluster", () => {
+  it.effect("refuses and counts a node with another cookie, and both sides log the remedy", () =>
     observed((logs) =>
       Effect.gen(function* () {
         const { assertUnaffected, world } = yield* healthy()
@@ -84,7 +84,7 @@ describe("a healthy cluster is not affected by", () => {
     )
   )
 
-  it.effect("a node of another cluster", () =>
+  it.effect("refuses a node of another cluster, and is not affected by it", () =>
     observed((logs) =>
       Effect.gen(function* () {
         const { assertUnaffected, world } = yield* healthy()
@@ -99,7 +99,7 @@ describe("a healthy cluster is not affected by", () => {
     )
   )
 
-  it.effect("a second node with the same name, which is refused, with a NameConflict on both", () =>
+  it.effect("refuses a second node with a member's name, and both sides get a NameConflict", () =>
     observed((logs) =>
       Effect.gen(function* () {
         const { a, b, world } = yield* healthy()
@@ -120,7 +120,7 @@ describe("a healthy cluster is not affected by", () => {
     )
   )
 
-  it.effect("two new nodes with one name, of which one joins", () =>
+  it.effect("admits only one of two new nodes with the same name", () =>
     Effect.gen(function* () {
       const { a, b, world } = yield* healthy()
       const first = yield* world.start("x1", { peers: ["a", "b"], node: "x@x" })
@@ -135,7 +135,7 @@ describe("a healthy cluster is not affected by", () => {
     })
   )
 
-  it.effect("garbage, silent connections and incomplete handshakes", () =>
+  it.effect("closes connections that send garbage, nothing or an incomplete handshake", () =>
     observed(() =>
       Effect.gen(function* () {
         const { assertUnaffected, world } = yield* healthy()

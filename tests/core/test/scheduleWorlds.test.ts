@@ -178,7 +178,7 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
 
 describe.each(memories)("a schedule that remembers its last run with %s", (memory) => {
   it.effect.each(seedsIn(process.env["GC_SCHEDULE_SEEDS"] ?? "7-9"))(
-    "starts each run once, logs each failure and recovers, in world %i",
+    "starts each run once, logs each failure and recovers from random faults (seed %i)",
     (seed) => Random.withSeed(world(memory, seed), `${memory} ${seed}`)
   )
 })

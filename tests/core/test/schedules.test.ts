@@ -10,7 +10,7 @@ const noon = "2027-05-12T12:00:00Z"
 const nightly = "0 3 * * *"
 const yesterday = "2027-05-11T03:00:00Z"
 
-describe("a run that has ended without storing its time", () => {
+describe("a scheduled run that has ended without storing its time", () => {
   const unstored = Effect.gen(function* () {
     const world = yield* scheduling(noon)
     const runs = table(yesterday)
@@ -85,7 +85,7 @@ describe("a run that has ended without storing its time", () => {
     })
   )
 
-  it.effect("is started again if the mark comes from a clock that is far ahead", () =>
+  it.effect("is started again if the member that announces it as done has a clock far ahead", () =>
     Effect.gen(function* () {
       const { join, nodes, now, pass, runs } = yield* unstored
       yield* nodes.c.cluster.annotate("passed.mail", String(now() + 120_000))
@@ -121,7 +121,7 @@ describe("a schedule", () => {
     })
   )
 
-  it.effect.each(["leaves", "withdraws"])("counts a new expression from the moment when the old leader %s", (how) =>
+  it.effect.each(["leaves", "withdraws"])("runs a new cron expression only for times after the old leader %s", (how) =>
     Effect.gen(function* () {
       const { nodes, on: start, pass, run, schedule, warnings } = yield* scheduling("2027-05-12T12:00:30Z")
       const runs = table("2027-05-12T03:00:00Z")

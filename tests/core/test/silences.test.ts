@@ -8,12 +8,12 @@ import * as TestClock from "effect/testing/TestClock"
 import { mesh } from "./support/mesh.ts"
 import { allSee, eventsAbout, makeWorld, type TestNode, until } from "./support/world.ts"
 
-describe("a pause just below downAfter - 1.5 * heartbeat", () => {
+describe("a member that pauses for just less than downAfter - 1.5 * heartbeat", () => {
   it.effect.each([
     { detector: "lan", heartbeat: 1_000, limit: 4_500 },
     { detector: "wan", heartbeat: 3_000, limit: 15_500 },
     { detector: { heartbeat: 500, suspectAfter: 1_000, downAfter: 1_500 }, heartbeat: 500, limit: 750 }
-  ] as const)("never gets a member declared down, unlike a longer one ($limit ms)", ({ detector, heartbeat, limit }) =>
+  ] as const)("is never declared down, unlike after a longer pause ($limit ms)", ({ detector, heartbeat, limit }) =>
     Effect.gen(function* () {
       const { a, b, network } = yield* mesh({ detector })
       const pause = (millis: number, after: number) =>
@@ -56,7 +56,7 @@ describe("a member that is unreachable", () => {
     })
   )
 
-  it.effect("stays the only leader, and if it withdraws, is replaced once it is reachable", () =>
+  it.effect("stays the only leader, and if it withdraws, is replaced only once it is reachable", () =>
     Effect.gen(function* () {
       const { a, b, c, network } = yield* mesh()
       const candidate = ({ cluster }: TestNode) =>

@@ -50,7 +50,7 @@ it.effect("a tracer receives spans for joining, dialing and the handshake, and n
   })
 )
 
-it.effect("the trace of a join ends with it: each dial and lookup afterwards begins a new one", () =>
+it.effect("dials and lookups after a join each begin a new trace, instead of extending the join's", () =>
   Effect.gen(function* () {
     const { spans, tracer } = recorder()
     const world = yield* makeWorld({ seed: 1 })

@@ -116,7 +116,7 @@ describe("a typed channel", () => {
   )
 
   for (const [how, schema] of Object.entries(throwing)) {
-    it.effect(`skips a message at which its schema throws when it ${how}`, () =>
+    it.effect(`skips a message if its schema throws while it ${how}`, () =>
       Effect.gen(function* () {
         const { a, b } = yield* pair()
         const [raw, to] = [yield* openBytes(a, "throwing"), yield* on(b, Channel.make("throwing", schema))]

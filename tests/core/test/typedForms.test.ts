@@ -22,7 +22,7 @@ const undecodable = Effect.map(Metric.snapshot, (all) => {
 })
 
 describe("typed messages", () => {
-  it.effect("are compact once both nodes know that their layouts are equal, and at once on the same node", () =>
+  it.effect("use the compact format once both nodes know that their schemas match, and locally", () =>
     Effect.gen(function* () {
       const { a, b } = yield* pair()
       const [from, to] = [yield* openSamples(a), yield* openSamples(b)]
@@ -84,7 +84,7 @@ describe("typed messages", () => {
     })
   )
 
-  it.effect("are skipped and counted if they are incomplete or have another layout", () =>
+  it.effect("are skipped and counted if they are incomplete or encoded for another schema", () =>
     Effect.gen(function* () {
       const { a, b } = yield* pair()
       const [raw, to] = [yield* openBytes(a, "samples"), yield* openSamples(b)]
@@ -123,7 +123,7 @@ describe("typed messages", () => {
     })
   )
 
-  it.effect("that do not fit fail with the error of the schema, in sends and broadcasts, even without members", () =>
+  it.effect("fail send and broadcast with the schema's error if they don't match it", () =>
     Effect.gen(function* () {
       const { a, b } = yield* pair()
       yield* openSamples(b)
@@ -138,7 +138,7 @@ describe("typed messages", () => {
     })
   )
 
-  it.effect("arrive on more channels than a link can announce layouts for", () =>
+  it.effect("arrive even on 1,100 channels, more than a link can announce compact formats for", () =>
     Effect.gen(function* () {
       const { a, b } = yield* pair()
       const channels = yield* Effect.forEach(Array.from({ length: 1_100 }), (_, index) =>

@@ -57,7 +57,7 @@ describe("a member that does not read a channel", () => {
     })
   )
 
-  it.effect("keeps its link and its other channels going beside 3,000 such channels, and warns once", () =>
+  it.effect("keeps its link and open channels working despite 3,000 unread ones, and warns once", () =>
     Effect.gen(function* () {
       const { a, b, breaks, millisOf, warnings } = yield* pair
       const [orders, sender] = [yield* b.openChannel("orders"), yield* a.openSender("orders")]
@@ -77,7 +77,7 @@ describe("an open channel", () => {
   const unread = (warnings: ReadonlyArray<string>): number =>
     warnings.filter((line) => line.startsWith("nothing has read this open channel")).length
 
-  it.effect("that nothing reads causes one warning after 30 to 60 seconds, and keeps its messages", () =>
+  it.effect("warns once after 30 to 60 seconds if nothing reads it, and keeps its messages", () =>
     Effect.gen(function* () {
       const { a, b, run, warnings } = yield* pair
       const channel = yield* b.openChannel("moves")
@@ -96,7 +96,7 @@ describe("an open channel", () => {
   it.effect.each([
     ["stops in the middle of a batch", Effect.die("a bad message"), 1],
     ["is slow", Effect.sleep("20 seconds"), 0]
-  ] as const)("causes a warning only if its reader is gone (it %s)", ([, handle, expected]) =>
+  ] as const)("causes a warning if its reader is gone, but not if it is slow (the reader %s)", ([, handle, expected]) =>
     Effect.gen(function* () {
       const { a, b, run, warnings } = yield* pair
       const open = (cluster: Cluster["Service"]) =>

@@ -30,12 +30,12 @@ const job = Effect.fnUntraced(function* (from: TestNode, to: TestNode, number: n
   assert.strictEqual(message.message.length, number % 100)
 })
 
-describe("a channel for each job, to a node that never frees channel numbers", () => {
+describe("opening many short-lived channels to a node that never frees channel numbers", () => {
   for (const [name, other] of [
     ["a", "z"],
     ["z", "a"]
   ] as const) {
-    it.effect(`continues on another link when one is used up, from ${name} to ${other}`, () =>
+    it.effect(`continues on a new link when the numbers run out, from ${name} to ${other}`, () =>
       Effect.gen(function* () {
         yield* neverFree
         const world = yield* makeWorld()
@@ -49,7 +49,7 @@ describe("a channel for each job, to a node that never frees channel numbers", (
     )
   }
 
-  it.effect("fails after 5 s without another link, while other channels continue", () =>
+  it.effect("fails a send after 5 s if no new link can be opened, while other channels continue", () =>
     Effect.gen(function* () {
       yield* neverFree
       const world = yield* makeWorld()

@@ -93,7 +93,7 @@ export const closing = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("by a reset of the peer fails receive with Reset, and send with Closed", () =>
+    it.live("fails receive with Reset and send with Closed if the peer resets it", () =>
       Effect.gen(function* () {
         const { raw, server } = yield* rawPair(subject)
         const receiving = yield* Effect.forkChild(reasonOf(server.receive), { startImmediately: true })
@@ -105,7 +105,7 @@ export const closing = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("by a reset of the peer fails a waiting send", () =>
+    it.live("fails a waiting send if the peer resets it", () =>
       Effect.gen(function* () {
         const { raw, server } = yield* rawPair(subject)
         const sending = yield* Effect.forkChild(reasonOf(Effect.forever(server.send([new Uint8Array(60_000)]))), {
@@ -167,7 +167,7 @@ export const closing = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("together with its connections leaves no socket open", () =>
+    it.live("leaves no socket open if its connections are closed too", () =>
       Effect.gen(function* () {
         const before = openSockets()
         yield* Effect.scoped(Effect.andThen(pair(subject), ({ client }) => client.send([numbered(1, 10)])))

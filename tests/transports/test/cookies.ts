@@ -81,7 +81,7 @@ export const cookies = (subject: TransportUnderTest): void => {
         ).pipe(quietly)
     )
 
-    it.live("is tried with its blank after a peer has refused it, without further effect", () =>
+    it.live("is tried again with the blank after a refusal, which changes nothing in the node", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const port = yield* secureServer(subject, servingKey(Buffer.alloc(32, 8)), (wire) => void wire.rest())

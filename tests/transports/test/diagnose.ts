@@ -33,7 +33,7 @@ export const diagnoses = (subject: TransportUnderTest): void => {
   const portOf = (server: net.Server): number => (server.address() as net.AddressInfo).port
 
   describe("diagnose", () => {
-    it.live("succeeds for a healthy peer, without connecting to it", () =>
+    it.live("succeeds for a healthy peer, without making it a member", () =>
       Effect.gen(function* () {
         const a = yield* join(subject, { node: "a@127.0.0.1" })
         const b = yield* join(subject, { node: "b@127.0.0.1" })
@@ -89,8 +89,8 @@ export const diagnoses = (subject: TransportUnderTest): void => {
     )
   })
 
-  describe("admission", () => {
-    it.live("in mtls mode requires the name of the node in its certificate", () =>
+  describe("the admission of a node", () => {
+    it.live("requires the name of the node in its certificate in mtls mode", () =>
       Effect.gen(function* () {
         const mtls = { security: "mtls" } as const
         const a = yield* join(subject, { ...mtls, node: "a@127.0.0.1" }, { tls: material("node-a") })

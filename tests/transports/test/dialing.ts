@@ -139,7 +139,7 @@ export const dialing = (subject: TransportUnderTest): void => {
       assert.strictEqual(streamReason("no error at all")._tag, "TransportFailed")
     })
 
-    it("of a TLS handshake have the problem, where it is known", () => {
+    it("name the problem of a failed TLS handshake, where it is known", () => {
       const problems: Record<string, string | undefined> = {
         ERR_SSL_WRONG_VERSION_NUMBER: "no_tls",
         ERR_SSL_PACKET_LENGTH_TOO_LONG: "no_tls",
@@ -168,7 +168,7 @@ export const dialing = (subject: TransportUnderTest): void => {
       }
     })
 
-    it("of several addresses count as refused only if each address answered", () => {
+    it("count as Refused for several addresses only if one refused and none timed out", () => {
       const of = (...codes: ReadonlyArray<string>) => openReason(new AggregateError(codes.map(withCode)))._tag
       assert.strictEqual(of("ECONNREFUSED", "ECONNREFUSED"), "Refused")
       assert.strictEqual(of("ENETUNREACH", "ECONNREFUSED"), "Refused")

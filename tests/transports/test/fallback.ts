@@ -28,7 +28,7 @@ export const fallbacks = (subject: TransportUnderTest): void => {
       })
     )
 
-  describe("two nodes on Node.js", () => {
+  describe("two nodes on Node.js, which don't need the fallback for pre-shared keys,", () => {
     it.live("send the same handshake with and without the fallback, on a single connection", () =>
       Effect.gen(function* () {
         /** The extensions of both hellos, apart from their random parts, and the listener's first records. */
@@ -51,7 +51,7 @@ export const fallbacks = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("don't use the fallback if an attacker answers the first connection, and passes on the second", () =>
+    it.live("refuse the fallback if an attacker asks for it and then relays the second connection", () =>
       Effect.gen(function* () {
         const ports = [yield* listener(() => {}), yield* listen()]
         const port = yield* serving(
@@ -67,7 +67,7 @@ export const fallbacks = (subject: TransportUnderTest): void => {
   })
 
   describe("a listener on Node.js", () => {
-    it.live("counts a connection that only announces another one", () =>
+    it.live("counts a connection as dropped if it only announces that the dialer will reconnect", () =>
       Effect.gen(function* () {
         const port = yield* listen()
         const { socket } = yield* Effect.promise(() => F.open(subject, port))
@@ -89,7 +89,7 @@ export const fallbacks = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("shows no certificate for another server name, or if pskFallback is false", () =>
+    it.live("sends no certificate for another server name, or if pskFallback is false", () =>
       Effect.gen(function* () {
         for (const [options, servername] of [
           [local, "a.test"],
@@ -103,7 +103,7 @@ export const fallbacks = (subject: TransportUnderTest): void => {
   })
 
   describe("a dialer on Node.js", () => {
-    it.live("connects again without its pre-shared key, and uses the binding of the fallback", () =>
+    it.live("reconnects without its pre-shared key for the fallback, and uses that channel binding", () =>
       Effect.gen(function* () {
         let binding: Buffer | undefined
         const port = yield* listener((socket, request) => {

@@ -64,7 +64,7 @@ export const floods = (subject: TransportUnderTest): void => {
     for (const security of ["plain", "psk"] as const) {
       for (const { begins, from, what } of kinds) {
         it.live(
-          `${what}, do not delay a join beyond a second in ${security} mode`,
+          `don't delay a join beyond a second in ${security} mode, even those ${what}`,
           () =>
             quietly(
               Effect.gen(function* () {

@@ -66,7 +66,7 @@ export const frames = (subject: TransportUnderTest): void => {
   })
 
   describe("frames", () => {
-    it.live("of all lengths arrive unchanged, in both directions at once", () =>
+    it.live("arrive unchanged at all lengths, in both directions at once", () =>
       Effect.gen(function* () {
         const { client, server } = yield* pair(subject)
         yield* Effect.all(
@@ -77,7 +77,7 @@ export const frames = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("of each length arrive when they are sent alone", () =>
+    it.live("arrive at every length when they are sent alone", () =>
       Effect.gen(function* () {
         const { client, server } = yield* pair(subject)
         server.limitFrames(maxFrame)
@@ -89,7 +89,7 @@ export const frames = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("of concurrent senders arrive in their batches", () =>
+    it.live("stay together in their batches if several senders send at once", () =>
       Effect.gen(function* () {
         const { client, server } = yield* pair(subject, { ...local, highWaterMark: 4096 })
         const batch = (sender: number) =>
@@ -126,7 +126,7 @@ export const frames = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("count as received with each byte, before they are complete", () =>
+    it.live("add to bytesReceived with each byte, before they are complete", () =>
       Effect.gen(function* () {
         const { raw, server } = yield* rawPair(subject)
         raw.stream.write(declared(10))
@@ -137,8 +137,8 @@ export const frames = (subject: TransportUnderTest): void => {
     )
   })
 
-  describe("a frame of length", () => {
-    it.live("0 fails each receive with FrameMalformed", () =>
+  describe("a received frame", () => {
+    it.live("fails every receive with FrameMalformed if its length is 0", () =>
       Effect.gen(function* () {
         const { raw, server } = yield* rawPair(subject)
         raw.stream.write(Buffer.concat([declared(0), onWire(numbered(1, 3))]))
@@ -147,7 +147,7 @@ export const frames = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("1 and at the limit is received, also right before one that is too long", () =>
+    it.live("is delivered if it has 1 byte or the maximum length, even right before a longer one", () =>
       Effect.gen(function* () {
         const { raw, server } = yield* rawPair(subject)
         const good = [numbered(1, 1), numbered(2, 4096)]
@@ -159,7 +159,7 @@ export const frames = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("above the limit is refused at its length prefix, and received once the limit is raised", () =>
+    it.live("is refused at its length prefix if it is too long, and delivered once the limit is raised", () =>
       Effect.gen(function* () {
         const { raw, server } = yield* rawPair(subject)
         const frame = numbered(9, 5000)
@@ -172,7 +172,7 @@ export const frames = (subject: TransportUnderTest): void => {
     )
 
     for (const length of [4097, 16_777_217, 2 ** 31, 2 ** 32 - 1]) {
-      it.live(`${length} takes no memory, however much of it arrives`, () =>
+      it.live(`is not buffered if it declares ${length} bytes, however much of it arrives`, () =>
         Effect.gen(function* () {
           const { raw, server } = yield* rawPair(subject)
           raw.stream.write(declared(length))
@@ -188,7 +188,7 @@ export const frames = (subject: TransportUnderTest): void => {
       )
     }
 
-    it.live("above the limit does not stop sending", () =>
+    it.live("doesn't stop the connection from sending if it is too long", () =>
       Effect.gen(function* () {
         const { raw, server } = yield* rawPair(subject)
         raw.stream.write("GET / HTTP/1.1\r\n\r\n")
@@ -200,7 +200,7 @@ export const frames = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("and content at random is received or fails with a typed error", () =>
+    it.live("is delivered or fails with a typed error if its length and content are random", () =>
       Effect.gen(function* () {
         const listener = yield* subject.make(local).listen(plain)
         for (let seed = 1; seed <= 20; seed++) {

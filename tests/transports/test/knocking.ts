@@ -69,7 +69,7 @@ export const knocking = (subject: TransportUnderTest): void => {
 
   const downOf = ({ events }: Node) => events.find((event) => event._tag === "Down")
 
-  describe("a knock", () => {
+  describe("a knock, which tests whether a port is open,", () => {
     it.live("is accepted by a listener, refused by a closed port, and fails for a host name", () =>
       Effect.gen(function* () {
         const { address, stop } = yield* start(subject, "a")
@@ -82,7 +82,7 @@ export const knocking = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("that is cancelled has no result, and leaves no socket", () =>
+    it.live("has no result and leaves no socket open if it is cancelled", () =>
       Effect.gen(function* () {
         const { address } = yield* start(subject, "a")
         const before = openSockets()
@@ -111,7 +111,7 @@ export const knocking = (subject: TransportUnderTest): void => {
       })
     }
 
-    it.live("that has ended while the listener was paused displaces no pending connection", () =>
+    it.live("displaces no pending connection if it has ended while the listener was paused", () =>
       Effect.gen(function* () {
         const transport = subject.make({ host: "127.0.0.1", port: 0, maxPending: 1 })
         const { address } = yield* start(subject, "a", { transport })
@@ -129,8 +129,8 @@ export const knocking = (subject: TransportUnderTest): void => {
     )
   })
 
-  describe("after a lost link", () => {
-    it.live("a refused knock marks the member as down, without a dial", () =>
+  describe("a node that has lost its link to a member", () => {
+    it.live("marks the member as down, without a dial, if a knock finds its port closed", () =>
       Effect.gen(function* () {
         const { a, between, steps } = yield* throughProxy(true)
         between.close()
@@ -140,7 +140,7 @@ export const knocking = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("an accepted knock is followed by the dial, and the member stays", () =>
+    it.live("dials again and keeps the member if a knock finds its port open", () =>
       Effect.gen(function* () {
         const { a, between, steps } = yield* throughProxy(true)
         between.cut()
@@ -150,7 +150,7 @@ export const knocking = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("a transport whose dial is replaced dials without a knock", () =>
+    it.live("dials without first knocking at the port if the transport's dial is replaced", () =>
       Effect.gen(function* () {
         const { a, between, steps } = yield* throughProxy(false)
         between.close()

@@ -102,7 +102,7 @@ export const lending = (subject: TransportUnderTest): void => {
       )
     }
 
-    it.live("become values of typed channels that stay intact while readers come and go", () =>
+    it.live("are decoded by typed channels to values that stay intact while readers come and go", () =>
       Effect.gen(function* () {
         const { a, b, isUndisturbed } = yield* healthy(subject, "plain")
         const on = <A, E, R>({ cluster }: typeof a, effect: Effect.Effect<A, E, R | Cluster.Cluster>) =>
@@ -132,7 +132,7 @@ export const lending = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("can be sent on, to others and to this node, which takes longer than the effect of the consumer", () =>
+    it.live("stay intact if they are forwarded, to others or this node, beyond the consumer's effect", () =>
       Effect.gen(function* () {
         const { a, b, isUndisturbed } = yield* healthy(subject, "plain")
         const there = yield* b.cluster.openChannel("there")

@@ -70,7 +70,7 @@ export const certificates = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("of another authority, or expired, are refused by the dialer", () =>
+    it.live("are refused by the dialer if they are expired or from another authority", () =>
       Effect.gen(function* () {
         for (const [name, ca, expected, problem] of [
           ["foreign", "ca", /UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER/, "certificate_untrusted"],
@@ -85,7 +85,7 @@ export const certificates = (subject: TransportUnderTest): void => {
       }).pipe(quietly)
     )
 
-    it.live("of another authority, expired or missing are refused by the listener, and counted", () =>
+    it.live("are refused and counted by the listener if they are expired, foreign or missing", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const listener = yield* subject.make(node("node-a")).listen(mtls)
@@ -126,7 +126,7 @@ export const certificates = (subject: TransportUnderTest): void => {
       }).pipe(quietly)
     )
 
-    it.live("of the same authority do not admit a service with another protocol", () =>
+    it.live("don't admit a service with another protocol, even from the same authority", () =>
       Effect.gen(function* () {
         const certificate = { key: fixture("node-b.key"), cert: fixture("node-b.pem") }
         for (const spoken of [{}, { ALPNProtocols: ["h2"] }]) {
@@ -138,7 +138,7 @@ export const certificates = (subject: TransportUnderTest): void => {
       }).pipe(quietly)
     )
 
-    it.live("that are missing, malformed or do not match their key fail listen and dial, without showing the key", () =>
+    it.live("fail listen and dial, hiding the key, if they are missing, malformed or mismatched", () =>
       Effect.gen(function* () {
         const listener = yield* subject.make(node("node-a")).listen(mtls)
         const wrong: ReadonlyArray<readonly [StreamOptions, RegExp]> = [

@@ -42,7 +42,7 @@ export const observers = (subject: TransportUnderTest): void => {
 
   describe("an observer", () => {
     for (const { name, node, options, own } of modes) {
-      it.live(`in mode ${name} gets the members, their changes, and the end when the node leaves`, () =>
+      it.live(`gets the members, their changes, and the end when the node leaves, in ${name} mode`, () =>
         Effect.gen(function* () {
           const a = yield* join(subject, { ...node, node: "a@127.0.0.1" }, own("node-a"))
           const b = yield* join(subject, { ...node, node: "b@b.test" }, own("node-b"))
@@ -64,7 +64,7 @@ export const observers = (subject: TransportUnderTest): void => {
       )
     }
 
-    it.live("without the cookie or a certificate of the cluster gets nothing", () =>
+    it.live("gets nothing without the cookie or a certificate of the cluster", () =>
       Effect.gen(function* () {
         const psk = yield* join(subject, { node: "a@127.0.0.1" })
         const plain = yield* join(subject, { node: "b@127.0.0.1", security: "plain" })

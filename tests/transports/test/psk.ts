@@ -66,7 +66,7 @@ export const preSharedKeys = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("that is wrong or unknown is refused, and both ends report the reason without the key", () => {
+    it.live("is refused if it is wrong or unknown, and both ends say why without showing the key", () => {
       const log = new Array<string>()
       const logger = Logger.make(({ message }) => void log.push(String(message)))
       return withOwnMetrics(

@@ -122,7 +122,7 @@ export const renewal = (subject: TransportUnderTest): void => {
       ],
       ["an expired certificate", nodeFiles("expired"), /has expired \("CN=expired"/],
       ["a certificate that is not valid yet", nodeFiles("future", "root"), /not valid yet \("CN=future"/]
-    ])("with %s are logged once, and the last good ones stay until the next renewal", ([, contents, says]) =>
+    ])("are logged once if they contain %s, and the last good ones stay in use", ([, contents, says]) =>
       withLog(
         Effect.fnUntraced(function* (lines) {
           const { address, folder, transport } = yield* started()
@@ -169,7 +169,7 @@ export const renewal = (subject: TransportUnderTest): void => {
     )
   })
 
-  describe("a certificate that peers refuse", () => {
+  describe("a node's own certificate", () => {
     const root = material("chained", "root")
     it.effect.each<readonly [what: string, own: TlsMaterial, says: RegExp]>([
       ["has expired", material("expired"), /has expired \("CN=expired", on 2024-01-02/],
@@ -186,7 +186,7 @@ export const renewal = (subject: TransportUnderTest): void => {
         material("chained", "middle"),
         /not issued by any of the root .*"CN=middle", issued by "CN=root"/
       ]
-    ])("because it %s is logged once when the node listens", ([, own, says]) =>
+    ])("is logged once when the node listens if it %s", ([, own, says]) =>
       withLog(
         Effect.fnUntraced(function* (lines) {
           const transport = subject.make({ ...local, tls: own })
@@ -200,7 +200,7 @@ export const renewal = (subject: TransportUnderTest): void => {
       )
     )
 
-    it.effect("because it is for another node is logged when that joins", () =>
+    it.effect("is logged when the node joins if it was issued for another node", () =>
       withLog(
         Effect.fnUntraced(function* (lines) {
           for (const name of ["a@a.test", "a@c.test"]) {
@@ -229,7 +229,7 @@ export const renewal = (subject: TransportUnderTest): void => {
       )
     )
 
-    it.live("is not one with an intermediate, in cert or in ca", () =>
+    it.live("is accepted if its intermediate is given in cert or in ca", () =>
       Effect.gen(function* () {
         for (const own of [
           { ...root, cert: chained },

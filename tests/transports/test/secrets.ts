@@ -86,11 +86,11 @@ export const secrecy = (subject: TransportUnderTest): void => {
 
   const at = (cluster: Cluster.Service) => Peer.fromAddress(cluster.self.addresses[0]!)
 
-  describe("logs, errors and values never contain the cookie or its keys", () => {
+  describe("logs, errors and values", () => {
     for (const security of ["plain", "psk", "mtls"] as const) {
       if (!hasMode(subject, security)) continue
       for (const [what, given] of cookies) {
-        it.live(`with ${what} in ${security} mode`, () => {
+        it.live(`never contain the cookie or its keys, with ${what} in ${security} mode`, () => {
           const { captureLogs, lines, show } = capturing()
           return Effect.gen(function* () {
             const path = pathOf(yield* folder, "cookie")
@@ -119,7 +119,7 @@ export const secrecy = (subject: TransportUnderTest): void => {
       }
     }
 
-    it.live("with invalid options", () => {
+    it.live("never contain the cookie or its keys if the options are invalid", () => {
       const { captureLogs, lines, show } = capturing()
       return Effect.gen(function* () {
         const path = pathOf(yield* folder, "cookie")
@@ -140,7 +140,7 @@ export const secrecy = (subject: TransportUnderTest): void => {
       }).pipe(captureLogs)
     })
 
-    it("and the search finds secrets in each representation", () => {
+    it("are searched for secrets in a way that finds each encoding, as a control", () => {
       for (const secret of everySecret) {
         const bytes = Buffer.from(secret)
         for (const shown of [

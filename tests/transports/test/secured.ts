@@ -116,7 +116,7 @@ export const securedStreams = (subject: TransportUnderTest): void => {
         })
       )
 
-      it.live("fails to a peer that is silent or without TLS, and leaves no socket open", () =>
+      it.live("cannot be opened to a peer that is silent or lacks TLS, and leaves no socket open", () =>
         Effect.gen(function* () {
           const silent = yield* bareServer(subject, (socket) => socket.resume().on("end", () => socket.destroy()))
           const talking = yield* bareServer(subject, (socket) => socket.end("220 mail.example ESMTP\r\n"))
@@ -190,7 +190,7 @@ export const securedStreams = (subject: TransportUnderTest): void => {
         )
       )
 
-      it.live("succeeds while silent peers occupy all pending places", () =>
+      it.live("succeeds even if silent peers have filled maxPending", () =>
         withOwnMetrics(
           Effect.gen(function* () {
             const listener = yield* subject.make({ ...options, maxPending: 4 }).listen(security)

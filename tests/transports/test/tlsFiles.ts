@@ -59,7 +59,7 @@ export const tlsFiles = (subject: TransportUnderTest): void => {
           'tls.caFile is "*/no.pem", which cannot be read (it does not exist): expected the path of a file'
         ]
       ]
-    ])("that are %s fail the configuration, which names them", ([, entry, says]) =>
+    ])("fail the configuration, which names them, if they are %s", ([, entry, says]) =>
       Effect.gen(function* () {
         const said = yield* problems(configured(subject, entry, { "open.key": "hunter2" }))
         const bare = said.map((text) => text.replace(/"\/.*\/(.*)"/, '"*/$1"'))
@@ -68,7 +68,7 @@ export const tlsFiles = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.effect("that are not used cause a warning", () =>
+    it.effect("cause a warning if the security mode doesn't use them", () =>
       Effect.gen(function* () {
         const { warnings } = yield* configured(subject, { port: 0, tls: files }, nodeFiles("node-a"))
         assert.deepStrictEqual(warnings, [
@@ -110,7 +110,7 @@ export const tlsFiles = (subject: TransportUnderTest): void => {
         /keyFile is ".*open\.key", .*0644.*: expected .*chmod 600/,
         { keyFile: "open.key" }
       ]
-    ])("%s fail the start of the transport", ([, beside, says, tls]) =>
+    ])("fail the start of the transport %s", ([, beside, says, tls]) =>
       Effect.gen(function* () {
         const read = configured(subject, { security: "mtls", tls: { ...files, ...tls } }, { ...pem, ...beside })
         const said = yield* problems(Effect.flatMap(read, transportOf))
@@ -121,7 +121,7 @@ export const tlsFiles = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.effect("that are all invalid are reported together", () =>
+    it.effect("are reported together if they are all invalid", () =>
       Effect.gen(function* () {
         const beside = { "node.pem": "hunter2", "node.key": "hunter2", "ca.pem": "hunter2" }
         const read = configured(subject, { tls: files }, beside)
@@ -133,7 +133,7 @@ export const tlsFiles = (subject: TransportUnderTest): void => {
       })
     )
 
-    it.live("with an expired certificate are accepted, with a warning that names it", () =>
+    it.live("are accepted with a warning that names the certificate if it has expired", () =>
       Effect.gen(function* () {
         const lines: Array<string> = []
         const logs = Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])

@@ -52,11 +52,11 @@ const warnings = () => {
 }
 
 export const transferring = (subject: TransportUnderTest): void => {
-  describe.concurrent(`a program that transfers the memory of messages sent over ${subject.name}`, () => {
+  describe.concurrent(`a program that transfers the buffers of messages sent over ${subject.name}`, () => {
     for (const security of ["plain", "psk"] as const) {
       for (const together of [1, 7]) {
         const how = together === 1 ? "one by one" : "many at once"
-        it.live(`${how} in ${security} mode damages no other message`, () => {
+        it.live(`damages no other message if it sends them ${how} in ${security} mode`, () => {
           const { keep, lines } = warnings()
           const check = Effect.gen(function* () {
             const { a, b } = yield* healthy(subject, security)
@@ -106,7 +106,7 @@ export const transferring = (subject: TransportUnderTest): void => {
       }
     }
 
-    it.live("in the middle of one gets an error, and continues over another link", () => {
+    it.live("gets an error if a message is only partly sent, and continues over another link", () => {
       const { keep, lines } = warnings()
       const check = Effect.gen(function* () {
         const { a, b } = yield* healthy(subject, "psk")

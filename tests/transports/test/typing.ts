@@ -65,7 +65,7 @@ export const typing = (subject: TransportUnderTest): void => {
       )
     }
 
-    it.live("never change for a wrapper around the connection that keeps the sent frames", () =>
+    it.live("don't overwrite sent frames that a wrapper around the connection has kept", () =>
       Effect.gen(function* () {
         const b = yield* start(subject, "b")
         const inner = subject.make({ host: "127.0.0.1", port: 0 })

@@ -62,20 +62,18 @@ const dialed = Effect.fnUntraced(function* (
 describe("a dial", () => {
   const context = contextWith(true)
 
-  it.effect(
-    "goes on with the keys of older nodes where the new ones are refused, once the first stream is closed",
-    () =>
-      Effect.gen(function* () {
-        for (const refusal of [rejected(codes.auth_failed), insecure("wrong_key")]) {
-          const { closed, labels, said } = yield* dialed(context, refusal, open)
-          assert.deepStrictEqual(labels, ["new", "older"])
-          assert.deepStrictEqual(closed, ["new"])
-          assert.strictEqual(said, open)
-        }
-      })
+  it.effect("retries with the keys of older nodes after a refused key, once the first stream is closed", () =>
+    Effect.gen(function* () {
+      for (const refusal of [rejected(codes.auth_failed), insecure("wrong_key")]) {
+        const { closed, labels, said } = yield* dialed(context, refusal, open)
+        assert.deepStrictEqual(labels, ["new", "older"])
+        assert.deepStrictEqual(closed, ["new"])
+        assert.strictEqual(said, open)
+      }
+    })
   )
 
-  it.effect("is tried twice at most, and then tells of the first refusal", () =>
+  it.effect("is tried at most twice, and reports the first refusal if both attempts fail", () =>
     Effect.gen(function* () {
       const first = rejected(codes.auth_failed)
       const { labels, said } = yield* dialed(context, first, rejected(codes.auth_failed))
@@ -84,7 +82,7 @@ describe("a dial", () => {
     })
   )
 
-  it.effect("is tried once where no key was refused, or older nodes have the same", () =>
+  it.effect("is not retried if no key was refused, or if older nodes use the same keys", () =>
     Effect.gen(function* () {
       for (const answer of [
         open,

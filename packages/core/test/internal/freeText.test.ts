@@ -25,7 +25,7 @@ describe("trimText", () => {
     }
   })
 
-  it("is preceded by decoding, for UTF-8 and UTF-16 only", () => {
+  it("gets its text from decodeText, which accepts only UTF-8 and UTF-16", () => {
     for (const bytes of [
       Buffer.from("größer"),
       Buffer.from("\ufeffgrößer"),
@@ -46,7 +46,7 @@ describe("the text of a cookie", () => {
   const phrase = "correct horse battery staple"
   const cookie = { _tag: "Passphrase", text: phrase } as const
 
-  it("has a second cookie if the first version reads another one from it", () => {
+  it("also yields the untrimmed cookie if the first release would have used that", () => {
     assert.deepStrictEqual(parseCookieText(phrase), { ok: true, value: { cookie } })
     assert.deepStrictEqual(parseCookieText(`${phrase} `), {
       ok: true,
@@ -103,7 +103,7 @@ describe("the text of a cookie", () => {
     }
   })
 
-  it("is refused in a legacy code page, and has no guessable key in UTF-16", () => {
+  it("is refused in Latin-1, and is read from UTF-16 with a warning and no second cookie", () => {
     const text = "zwölf große Vögel"
     assert.isUndefined(parseCookieFile(Buffer.from(text, "latin1")))
     const read = parseCookieFile(Buffer.from(`\ufeff${text}`, "utf16le"))
@@ -111,7 +111,7 @@ describe("the text of a cookie", () => {
     assert.isTrue(read?.ok === true && read.value.asWritten === undefined && read.value.warning !== undefined)
   })
 
-  it("is accepted with a warning if it has lost letters", () => {
+  it("is accepted with a warning if it contains Unicode replacement characters", () => {
     const read = parseCookieText("zw\ufffdlf gro\ufffde V\ufffdgel")
     assert.include(read.ok && read.value.warning, "may be easy to guess")
   })

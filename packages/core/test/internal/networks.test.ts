@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { networkOf } from "../../src/internal/networks.ts"
 
-describe("a network", () => {
+describe("a network in CIDR notation", () => {
   it.each([
     ["10.20.0.0/16", "10.20.255.1", "10.21.0.1"],
     ["10.20.30.0/23", "10.20.31.255", "10.20.32.0"],
@@ -18,7 +18,7 @@ describe("a network", () => {
   })
 
   it.each(["10.0.0.0", "10.0.0.0/33", "10.0.0/8", "rosa/8", "fdaa::/129", "/8", "10.0.0.0/", "10.0.0.0/8/8", "::g/8"])(
-    "%s is none",
+    "is not parsed from the invalid text %s",
     (text) => assert.isUndefined(networkOf(text))
   )
 })

@@ -33,7 +33,7 @@ const meaning = (options: Options) =>
     name
   }))
 
-describe("a string has the same meaning", () => {
+describe("whitespace or quotes around a configured string", () => {
   const expected: unknown = {
     appVersion: "1.2",
     cluster: "orders",
@@ -42,7 +42,7 @@ describe("a string has the same meaning", () => {
     name: "a@rosa"
   }
 
-  it.effect.each(Object.entries(forms))("with %s around it, in options, files and variables", ([, form]) =>
+  it.effect.each(Object.entries(forms))("are ignored in options, files and variables: %s", ([, form]) =>
     Effect.gen(function* () {
       const given = { ...written(form), cookie: form(cookie) }
       assert.deepStrictEqual(yield* meaning(given), expected)
@@ -61,7 +61,7 @@ describe("a string has the same meaning", () => {
     })
   )
 
-  it.effect("and a warning about the cluster name, which older nodes do not trim", () =>
+  it.effect("cause a warning for the cluster name, which older nodes do not trim", () =>
     Effect.gen(function* () {
       for (const found of [
         yield* readSome(JSON.stringify({ cluster: "orders " })),

@@ -35,7 +35,7 @@ export const impostors = (subject: TransportUnderTest): void => {
 
   describe("a client without the key", () => {
     for (const [what, options] of clients) {
-      it.live(`with ${what} is refused before GCH/1, and nothing changes`, () =>
+      it.live(`is refused before gc's handshake if it has ${what}, and nothing changes`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
             const victim = yield* startVictim(subject)
@@ -54,7 +54,7 @@ export const impostors = (subject: TransportUnderTest): void => {
       )
     }
 
-    it.live("that speaks GCH/1 without TLS is refused, although it has the cookie", () =>
+    it.live("is refused if it starts gc's handshake without TLS, although it has the cookie", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject)
@@ -73,7 +73,7 @@ export const impostors = (subject: TransportUnderTest): void => {
       )
     )
 
-    it.live("is admitted once it has the key, so the key is the reason for the refusals above", () =>
+    it.live("is admitted once it has the key, as a control for the refusals above", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject)
@@ -102,7 +102,7 @@ export const impostors = (subject: TransportUnderTest): void => {
 
   describe("a server without the key", () => {
     for (const [what, options] of servers) {
-      it.live(`with ${what} is refused, receives no GCH/1, and nothing changes`, () =>
+      it.live(`is refused before gc's handshake if it has ${what}, and nothing changes`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
             const received: Array<Buffer> = []
@@ -117,7 +117,7 @@ export const impostors = (subject: TransportUnderTest): void => {
       )
     }
 
-    it.live("and without TLS is refused, and receives no GCH/1", () =>
+    it.live("is refused before gc's handshake if it doesn't use TLS", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const bytes: Array<Buffer> = []

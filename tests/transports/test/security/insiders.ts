@@ -50,7 +50,7 @@ export const insiders = (subject: TransportUnderTest): void => {
 
   describe("an identity with a valid MAC", () => {
     for (const [what, identity] of oversize) {
-      it.live(`with ${what} is refused, whichever side dials, and nothing changes`, () =>
+      it.live(`is refused if it has ${what}, whichever side dials, and nothing changes`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
             const victim = yield* startVictim(subject, { security: "plain" })
@@ -75,7 +75,7 @@ export const insiders = (subject: TransportUnderTest): void => {
       )
     }
 
-    it.live("with an unknown field below 128, a missing or a repeated one is refused, and nothing changes", () =>
+    it.live("is refused if a field is missing, repeated, or unknown and below 128", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject, { security: "plain" })
@@ -96,7 +96,7 @@ export const insiders = (subject: TransportUnderTest): void => {
       )
     )
 
-    it.live("with unknown fields from 128 on is accepted, and the fields are ignored", () =>
+    it.live("is accepted if it has unknown fields from 128 on, which are ignored", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject, { security: "plain" })
@@ -117,8 +117,8 @@ export const insiders = (subject: TransportUnderTest): void => {
     throw new Error(`there is no field ${type}`)
   }
 
-  describe("metadata", () => {
-    it.live("with keys such as __proto__ is stored like any other, and changes no object of the node", () =>
+  describe("the metadata of a peer", () => {
+    it.live("stores keys such as __proto__ like any other, and changes no object of the node", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const entries = ["__proto__", "constructor", "prototype", "toString", "hasOwnProperty"]
@@ -138,7 +138,7 @@ export const insiders = (subject: TransportUnderTest): void => {
       )
     )
 
-    it.live("with the key __proto__ reaches other members as an entry", () =>
+    it.live("reaches other members with __proto__ as an ordinary entry", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const metadata = JSON.parse('{"__proto__":"mine","zone":"z1"}') as Record<string, string>
@@ -153,7 +153,7 @@ export const insiders = (subject: TransportUnderTest): void => {
       )
     )
 
-    it.live("that is invalid ends the link before the member is up", () =>
+    it.live("ends the link before the member is up if it is invalid", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject, { security: "plain" })

@@ -71,7 +71,7 @@ export const meddlingObservers = (subject: TransportUnderTest): void => {
 
   describe("an observer", () => {
     for (const [what, frame] of forbidden) {
-      it.live(`that sends ${what} loses its link, and its further frames are ignored`, () =>
+      it.live(`loses its link if it sends ${what}, and its further frames are ignored`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
             const victim = yield* startVictim(subject, { security: "plain", detector: "test" })
@@ -97,7 +97,7 @@ export const meddlingObservers = (subject: TransportUnderTest): void => {
       )
     )
 
-    it.live("that requests acknowledgements without reading them loses its link", () =>
+    it.live("loses its link if it requests acknowledgements without reading them", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject, { security: "plain" })
@@ -117,7 +117,7 @@ export const meddlingObservers = (subject: TransportUnderTest): void => {
   })
 
   describe("a member", () => {
-    it.live("that sends EVENT loses its link", () =>
+    it.live("loses its link if it sends an EVENT frame, which is only for observers", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject, { security: "plain", detector: "test" })
@@ -134,7 +134,7 @@ export const meddlingObservers = (subject: TransportUnderTest): void => {
       )
     )
 
-    it.live("is never a peer that accepts a dial as an observer, and nothing changes", () =>
+    it.live("is refused as malformed if it answers a dial with the identity of an observer", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject, { security: "plain" })

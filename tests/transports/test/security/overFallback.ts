@@ -40,7 +40,7 @@ export const overFallback = (subject: TransportUnderTest): TransportUnderTest =>
 })
 
 export const attacksOverFallback = (subject: TransportUnderTest): void => {
-  describe("over the fallback", () => {
+  describe("over the fallback for runtimes without pre-shared keys", () => {
     for (const suite of [impostors, relays, replays, bitFlips, places, cookies, secrecy]) {
       suite(overFallback(subject))
     }

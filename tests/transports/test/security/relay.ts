@@ -70,7 +70,7 @@ export const relays = (subject: TransportUnderTest): void => {
 
   describe("a relay over a second TLS connection", () => {
     for (const { options, server, own, to, what } of streams) {
-      it.live(`with the credentials of a node is refused at both ends: ${what}`, () =>
+      it.live(`is refused at both ends, even with the credentials of a node: ${what}`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
             const a = yield* startVictim(subject, { ...options, node: "a@127.0.0.1" }, own[0])
@@ -177,13 +177,13 @@ export const relays = (subject: TransportUnderTest): void => {
     }
   })
 
-  describe("another cluster", () => {
+  describe("a node of another cluster with the same cookie", () => {
     for (const [security, mode] of [
       ["plain", 0],
       ["psk", 1]
     ] as const) {
       if (!hasMode(subject, security)) continue
-      it.live(`with the same cookie is refused by its tag, its keys and its name, in ${security} mode`, () =>
+      it.live(`is refused by its cluster tag, its keys and its cluster name, in ${security} mode`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
             const victim = yield* startVictim(subject, { security })

@@ -112,7 +112,7 @@ export const replays = (subject: TransportUnderTest): void => {
   describe("a recorded frame", () => {
     for (const [mode, security] of modes.entries()) {
       if (!hasMode(subject, security)) continue
-      it.live(`in an otherwise valid handshake is refused, in ${security} mode`, () =>
+      it.live(`is refused in an otherwise valid handshake, in ${security} mode`, () =>
         withOwnMetrics(
           Effect.gen(function* () {
             const play = (node: Victim, tamper: Tamper, meta?: Buffer) =>
@@ -195,45 +195,43 @@ export const replays = (subject: TransportUnderTest): void => {
         )
       )
 
-      it.live(
-        `from a dial are refused as the AUTH of another connection, and as its WELCOME, in ${security} mode`,
-        () =>
-          withOwnMetrics(
-            Effect.gen(function* () {
-              const victim = yield* startVictim(subject, { security })
-              let answered: number | undefined
-              // The node dials the attacker, which sends the node's AUTH to the node's own listener, and back as
-              // WELCOME.
-              const act = (wire: Wire) => {
-                const turned = async () => {
-                  const hello = (await wire.next())!
-                  const target = await reach(subject, victim.port, security)
-                  target.send(hello)
-                  const challenge = (await target.next())!
-                  wire.send(challenge)
-                  const auth = await wire.next()
-                  if (auth === undefined) return
-                  if (mode === 1) assert.notDeepEqual(bindingOf(wire), bindingOf(target))
-                  target.send(auth)
-                  const answer = await target.next()
-                  answered = G.typeOf(answer)
-                  const back = Buffer.from(auth)
-                  back[4] = 4
-                  wire.send(back)
-                  await wire.rest()
-                  target.socket.destroy()
-                }
-                void turned().then(() => wire.socket.destroy())
+      it.live(`are refused as another connection's AUTH or WELCOME, in ${security} mode`, () =>
+        withOwnMetrics(
+          Effect.gen(function* () {
+            const victim = yield* startVictim(subject, { security })
+            let answered: number | undefined
+            // The node dials the attacker, which sends the node's AUTH to the node's own listener, and back as
+            // WELCOME.
+            const act = (wire: Wire) => {
+              const turned = async () => {
+                const hello = (await wire.next())!
+                const target = await reach(subject, victim.port, security)
+                target.send(hello)
+                const challenge = (await target.next())!
+                wire.send(challenge)
+                const auth = await wire.next()
+                if (auth === undefined) return
+                if (mode === 1) assert.notDeepEqual(bindingOf(wire), bindingOf(target))
+                target.send(auth)
+                const answer = await target.next()
+                answered = G.typeOf(answer)
+                const back = Buffer.from(auth)
+                back[4] = 4
+                wire.send(back)
+                await wire.rest()
+                target.socket.destroy()
               }
-              const port = yield* mode === 0
-                ? plainServer(subject, act)
-                : secureServer(subject, servingKey(secrets.psk), act)
-              yield* victim.unchangedBy(Effect.flip(victim.connect(port, security)), 1)
-              // Without TLS there is no channel binding, so the node answers with a MAC that it dialed itself. In TLS
-              // the bindings differ.
-              assert.strictEqual(answered, mode === 0 ? 4 : 0x7f)
-            })
-          )
+              void turned().then(() => wire.socket.destroy())
+            }
+            const port = yield* mode === 0
+              ? plainServer(subject, act)
+              : secureServer(subject, servingKey(secrets.psk), act)
+            yield* victim.unchangedBy(Effect.flip(victim.connect(port, security)), 1)
+            // Without TLS there is no channel binding, so the node answers with a MAC that it dialed itself. In TLS
+            // the bindings differ.
+            assert.strictEqual(answered, mode === 0 ? 4 : 0x7f)
+          })
+        )
       )
     }
 
@@ -252,7 +250,7 @@ export const replays = (subject: TransportUnderTest): void => {
   })
 
   describe("an unchanged handshake", () => {
-    it.live("is accepted, so the changes are the reason for the refusals above", () =>
+    it.live("is accepted, as a control for the refusals above", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const victim = yield* startVictim(subject, { security: "plain" })

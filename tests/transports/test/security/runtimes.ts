@@ -94,7 +94,7 @@ export const runtimes = (subject: TransportUnderTest): void => {
 
   describe.each(allRuntimes)("a dialer on %s", { timeout: 120_000 }, (runtime) => {
     for (const other of allRuntimes) {
-      it.live(`proves either cookie to a listener on ${other}, with ${exchanges[runtime][other]}`, () =>
+      it.live(`authenticates with either cookie to a listener on ${other}, using ${exchanges[runtime][other]}`, () =>
         Effect.gen(function* () {
           const keys = [["gc1:new", 9] as const, ["gc1:me", 7] as const]
           const tape = yield* tap(yield* Effect.promise(() => listen(other, { keys })))
@@ -158,7 +158,7 @@ export const runtimes = (subject: TransportUnderTest): void => {
       )
     }
 
-    it.live("gives its proof to a server that has the private key of the certificate", () =>
+    it.live("sends its proof of the key to a server that has the certificate's private key", () =>
       Effect.map(
         isDeceivedBy({ chain: [member], sign: (data) => sign("sha256", data, F.certificate.key) }),
         assert.isTrue
@@ -205,7 +205,7 @@ export const runtimes = (subject: TransportUnderTest): void => {
       assert.oneOf(await answerTo(port, () => Buffer.alloc(2 ** 20, 0xf0)), ["f4", "f2", ""])
     })
 
-    it("requires the exchange of a dialer that offers the TLS session of a proven connection", async () => {
+    it("still requires proof of the key from a dialer that resumes a proven TLS session", async () => {
       const port = await listen(runtime)
       const { shown, socket } = await F.open(subject, port)
       const request = F.requestOf("gc1:me", key, shown)

@@ -71,8 +71,8 @@ describe("a mailbox", () => {
   })
 })
 
-describe("borrowed messages", () => {
-  it.effect("use the credit of their senders until the effect ends, and later ones wait", () =>
+describe("messages that a reader borrows with consume", () => {
+  it.effect("hold their senders' credit until the reader's effect ends, while later ones wait", () =>
     Effect.gen(function* () {
       const { credit, deliver, mailbox } = opened()
       const done = yield* Deferred.make<string>()
@@ -122,7 +122,7 @@ describe("borrowed messages", () => {
     })
   )
 
-  it("are read once, or kept for the next reader, wherever the first is interrupted", async () => {
+  it("are read once or kept for the next reader, at whatever step a reader is interrupted", async () => {
     const outcomes = new Set<number>()
     for (let at = 1; at <= 12; at++) {
       const { credit, deliver, mailbox } = opened()

@@ -99,8 +99,8 @@ const unionKind = (random: Random, inner: () => Kind): Kind => {
   }
 }
 
-describe("the formats of a typed message", () => {
-  it("accept and decode the same messages as the schema and JSON", () => {
+describe("the codec of typed messages", () => {
+  it("accepts and decodes the same messages in both formats as the schema does with JSON", () => {
     const seen = { compact: 0, refused: 0, json: 0 }
     property(700, (random) => {
       const { make, schema } = anyKind(random, 3)
@@ -140,7 +140,7 @@ describe("the formats of a typed message", () => {
     "a field __proto__": Schema.Struct(Object.fromEntries([["__proto__", Schema.String]])) as unknown as AnySchema
   }
   for (const [what, schema] of Object.entries(jsonAlone)) {
-    it(`is only JSON for ${what}`, () => assert.strictEqual(messageCodec(schema).layout, noLayout))
+    it(`has no compact format for ${what}`, () => assert.strictEqual(messageCodec(schema).layout, noLayout))
   }
 
   it("keeps NaN, -0 and infinite numbers only in the compact format", () => {
@@ -148,7 +148,7 @@ describe("the formats of a typed message", () => {
     assert.deepStrictEqual(isSync(codec.decode(compact ?? assert.fail())), Exit.succeed([Number.NaN, -0, Infinity]))
   })
 
-  it("is checked by a schema with more rules than a layout", () => {
+  it("rejects a compact message that has the right shape but breaks a rule of the schema", () => {
     const schema = Schema.Struct({ port: Schema.Int })
     const { compact } = formsOf(Schema.Struct({ port: Schema.Number }), { port: 0.5 })
     assert.isTrue(Exit.isFailure(isSync(messageCodec(schema).decode(compact ?? assert.fail()))))

@@ -7,8 +7,8 @@ const online: KeysByNode = [
   ["b@b", new Set(["eve"])]
 ]
 
-describe("the report of presences", () => {
-  it("contains no key, not even that of the question", () => {
+describe("a node's report on its presences for an observer", () => {
+  it("reveals no key of an entry, not even the one that the observer asked for", () => {
     for (const question of ["{}", '{"name":"online"}', '{"name":"online","key":"eve"}']) {
       const text = answerQuestion(question, [["online", online]])
       assert.strictEqual(decodeCounts(text)?.[0]?.entries, 3)
@@ -28,7 +28,7 @@ describe("the report of presences", () => {
     assert.isBelow(counts?.nodes.length ?? Infinity, 1_025)
   })
 
-  it.for(["{", "null", "[]", '{"name":7}', '{"name":"other"}'])("is empty for the question %s", (question) => {
+  it.for(["{", "null", "[]", '{"name":7}', '{"name":"other"}'])("is empty for the unusable question %s", (question) => {
     assert.deepStrictEqual(decodeCounts(answerQuestion(question, [["online", online]])), [])
   })
 
@@ -38,7 +38,7 @@ describe("the report of presences", () => {
     '{"presences":[null]}',
     '{"presences":[{"name":"x","entries":"\\u001b","counted":1,"nodes":[]}]}',
     '{"presences":[{"name":"x","entries":1,"counted":1,"nodes":[["a@a",-1,true]]}]}'
-  ])("is malformed as %s", (text) => {
+  ])("is rejected by the decoder if it is malformed: %s", (text) => {
     assert.isUndefined(decodeCounts(text))
   })
 })

@@ -17,7 +17,7 @@ const releasedOf = (expression: string, zone: string) => {
 describe.each(zones)("a schedule in %s, on both nights when the clocks change", (zone) => {
   const nights = nightsOf(zone, 2027)
 
-  it.each(dailyExpressions)("runs %s when the model of cron does, whenever a leader takes over", (expression) => {
+  it.each(dailyExpressions)("runs %s like a reference model, whenever a leader takes over", (expression) => {
     assert.lengthOf(nights, 2)
     const next = nextOf(expression, zone)
     for (const night of nights) {

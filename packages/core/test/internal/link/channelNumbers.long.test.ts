@@ -92,7 +92,7 @@ class Wires {
   }
 }
 
-describe("channel numbers", () => {
+describe("the numbers that identify channels on a link", () => {
   it("are reused, so that many channels in turn deliver their messages", () => {
     const wires = new Wires()
     for (let job = 0; job < 2_500; job++) {
@@ -119,7 +119,7 @@ describe("channel numbers", () => {
     assert.deepStrictEqual(wires.came.get("late"), ["waits"])
   })
 
-  it("without messages are free at once, also on links to nodes of the first version", () => {
+  it("are freed at once if all messages were cancelled, also on links to the first release", () => {
     for (const answersDrain of [true, false]) {
       const wires = new Wires(answersDrain)
       const large = new Uint8Array(300_000)
@@ -134,7 +134,7 @@ describe("channel numbers", () => {
     }
   })
 
-  it("end after 1,024 channels on a link to a node of the first version: another channel waits for a new link, or is refused", () => {
+  it("run out after 1,024 channels if the peer never frees them, so a further channel waits or is refused", () => {
     const wires = new Wires(false)
     for (let id = 0; id < maxChannelsPerLink; id++) {
       wires.push(`job-${id}`, "one")

@@ -84,7 +84,7 @@ const someData = (random: Random): Uint8Array => {
 }
 
 describe("incoming channels", () => {
-  it("read consecutive messages as they read single ones", () => {
+  it("give the same results whether a chunk's messages are read together or one by one", () => {
     property(60, (random) => {
       const maxMessageSize = random.pick([1_000, 100_000, 10_000_000])
       const [together, oneByOne] = [true, false].map((way) => new Receiver(way, maxMessageSize)) as [Receiver, Receiver]

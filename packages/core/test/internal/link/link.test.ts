@@ -35,7 +35,7 @@ const deaf: LinkListener = {
 }
 
 describe("a link", () => {
-  it.effect("writes the next message of a sender at once after one was dropped", () =>
+  it.effect("writes a sender's next message at once after its previous one was dropped", () =>
     Effect.gen(function* () {
       const written: Array<OutboundFrame> = []
       const send: Connection["send"] = () => Effect.never

@@ -84,8 +84,8 @@ const giveUp = Effect.gen(function* () {
   return { next, old, outcomes, table }
 })
 
-describe("a retired link", () => {
-  it.effect("closes after a second, and the next link within 5 s sends its messages", () =>
+describe("a link that is being closed", () => {
+  it.effect("closes after a second, and passes its unsent messages to a new link within 5 s", () =>
     Effect.gen(function* () {
       const { next, old, outcomes, table } = yield* giveUp
       yield* TestClock.adjust("1 second")
@@ -134,7 +134,7 @@ describe("a retired link", () => {
     })
   )
 
-  it.effect("is reported as broken again if messages accepted after its end are lost", () =>
+  it.effect("is reported as broken a second time if messages sent after it closed are lost", () =>
     Effect.gen(function* () {
       const { old, table } = yield* giveUp
       const broken: Array<string> = []
@@ -159,8 +159,8 @@ describe("a retired link", () => {
   )
 })
 
-describe("a link that stood in for a stopped one", () => {
-  it.effect("is usable when it becomes current after a third link", () =>
+describe("a link that carried messages in place of a closed one", () => {
+  it.effect("is still usable if another link becomes the current one before it does", () =>
     Effect.gen(function* () {
       const { old, table } = yield* linkInUse
       const [second, third] = [table.make(connection), table.make(connection)]
@@ -182,7 +182,7 @@ describe("a link that ends during its handshake", () => {
     return link
   }
 
-  it.effect("is no break and no gap, because it has carried no message", () =>
+  it.effect("reports neither a broken link nor a message gap, because it has carried no message", () =>
     Effect.gen(function* () {
       const { breaks, gaps, table } = yield* emptyTable
       const [givenUp, kept] = [handshaking(table), handshaking(table)]
@@ -196,7 +196,7 @@ describe("a link that ends during its handshake", () => {
     })
   )
 
-  it.effect.each(["before", "after"])("is a gap if it began %s the end of a link that was read to its end", (when) =>
+  it.effect.each(["before", "after"])("reports a message gap if it began %s the previous link closed cleanly", (when) =>
     Effect.gen(function* () {
       const { gaps, next, old, table } = yield* linkInUse
       const early = when === "before" ? handshaking(table) : undefined
@@ -209,7 +209,7 @@ describe("a link that ends during its handshake", () => {
   )
 })
 
-describe("changes of metadata in one turn", () => {
+describe("three changes of metadata in one turn of the event loop", () => {
   const meta = (version: number): LinkFrame => ({ _tag: "Meta", version, metadata: {} })
 
   /** Returns the frames that `act` makes one of `size` links write: the version of each META, and the tags of others. */
@@ -239,7 +239,7 @@ describe("changes of metadata in one turn", () => {
   it.effect.each([
     [15, [1, 2, 3]],
     [16, [3]]
-  ] as const)("are sent over one of %i links as the versions %j", ([size, versions]) =>
+  ] as const)("are sent, by a node with %i links, as the versions %j", ([size, versions]) =>
     Effect.gen(function* () {
       const written = yield* writtenBy(size, (table, { id }) => {
         for (const version of [1, 2, 3]) table.sendControl(id, meta(version))

@@ -66,7 +66,7 @@ const make = Effect.fnUntraced(function* (room: number, longest = Infinity, hasF
 const turn = Effect.promise(() => Promise.resolve())
 
 describe("the frames of a link", () => {
-  it.effect("are written together at the end of the turn", () =>
+  it.effect("are written together at the end of the event loop's turn", () =>
     Effect.gen(function* () {
       const { say, written } = yield* make(10)
       say(1)
@@ -80,7 +80,7 @@ describe("the frames of a link", () => {
     })
   )
 
-  it.effect("are written once before the end of the turn if there are many", () =>
+  it.effect("are written early, once per turn, when 4 KiB are waiting", () =>
     Effect.gen(function* () {
       const { say, writer, written } = yield* make(10)
       say(1)
@@ -96,7 +96,7 @@ describe("the frames of a link", () => {
     })
   )
 
-  it.effect("are written at once after eight turns with one send each, until a turn has more", () =>
+  it.effect("skip batching after eight turns with a single send each, until a turn has more", () =>
     Effect.gen(function* () {
       const { say, writer, written } = yield* make(100)
       /** Sends in one turn, and returns the number of writes before its end, and in all of it. */
@@ -151,7 +151,7 @@ describe("the frames of a link", () => {
     })
   )
 
-  it.effect("stay in order if more arrive while a batch is created, and without room", () =>
+  it.effect("stay in order if more arrive while a batch is built, or the connection is full", () =>
     Effect.gen(function* () {
       const { ended, fiber, say, waiting, whenAsked, written } = yield* make(2)
       let said = 0
@@ -181,7 +181,7 @@ describe("the frames of a link", () => {
   )
 })
 
-describe("a writer without a fiber", () => {
+describe("a link writer that has no fiber yet", () => {
   const started = Effect.fnUntraced(function* (room: number) {
     const made = yield* make(room, Infinity, false)
     const forks = { count: 0 }
@@ -189,7 +189,7 @@ describe("a writer without a fiber", () => {
     return { ...made, forks }
   })
 
-  it.effect("requests one only when the connection refuses a batch", () =>
+  it.effect("forks a fiber only when the connection refuses a batch", () =>
     Effect.gen(function* () {
       const { forks, say, written } = yield* started(1)
       say(1)
@@ -203,7 +203,7 @@ describe("a writer without a fiber", () => {
     })
   )
 
-  it.effect("requests one at the end, also after a defect", () =>
+  it.effect("forks a fiber when the link ends, even after a defect", () =>
     Effect.gen(function* () {
       const { ended, forks, say, whenAsked, writer } = yield* started(9)
       whenAsked(() => assert.fail("a defect"))

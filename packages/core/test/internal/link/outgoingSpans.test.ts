@@ -22,8 +22,8 @@ const sent = (readsSpans: boolean): ReadonlyArray<string> => {
   })
 }
 
-describe("the span of a message", () => {
-  it("precedes the message, once, if the peer reads it", () =>
+describe("the tracing span of a message", () => {
+  it("is sent once before the message if the peer supports spans", () =>
     assert.deepStrictEqual(sent(true), ["Channel", "Span", "Data 1", "Span", "Data 1", "Data 1", "Span", "Data 1"]))
 
   it("is never sent to a node that does not know the frame", () =>

@@ -29,7 +29,7 @@ const run = async (before: string, ...flags: ReadonlyArray<string>): Promise<str
 }
 
 describe("trimMemory", { timeout: 60_000 }, () => {
-  it("collects once for all nodes of a process, when the number of members has stopped changing", async () => {
+  it("collects garbage once per process, after the number of members has stopped changing", async () => {
     assert.strictEqual(await run(""), "15\ncollected\n")
   })
 

@@ -71,7 +71,7 @@ const open = Effect.fnUntraced(function* (exclusive: boolean) {
 const isFilled = (bytes: Uint8Array, size: number): boolean =>
   bytes.length === size && bytes.every((byte) => byte === 1)
 
-describe("the inbox", () => {
+describe("the inbox of received bytes", () => {
   it.effect("frees a chunk whose messages were copied, which stay intact", () =>
     Effect.gen(function* () {
       const read = yield* open(true)
@@ -84,7 +84,7 @@ describe("the inbox", () => {
     })
   )
 
-  it.effect("frees a chunk that leaves a part of its memory empty", () =>
+  it.effect("frees a chunk that nearly fills its buffer, but not one that may share its buffer", () =>
     Effect.gen(function* () {
       const whole = data(1, 60)
       const [memory, shared] = [new ArrayBuffer(whole.length + 20), new ArrayBuffer(whole.length * 2)]
@@ -109,7 +109,7 @@ describe("the inbox", () => {
     })
   )
 
-  it.effect("frees a chunk that ends within a frame, but none with shared memory", () =>
+  it.effect("frees a chunk that ends within a frame, unless its buffer is shared", () =>
     Effect.gen(function* () {
       const whole = data(1, 60)
       const read = yield* open(true)

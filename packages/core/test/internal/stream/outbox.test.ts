@@ -60,7 +60,7 @@ describe("the outbox of a process that is expected to exit", () => {
   }
   const frames = [numbered(1, 10), numbered(2, 10)] as const
 
-  it("writes to an encrypted stream between two turns, before any immediate", async () => {
+  it("combines writes to an encrypted stream, and flushes them before any setImmediate callback", async () => {
     const { outbox, written } = expecting(true)
     await new Promise((resolve) => setTimeout(resolve))
     const atImmediate = new Promise((resolve) => setImmediate(() => resolve([...written])))
@@ -69,7 +69,7 @@ describe("the outbox of a process that is expected to exit", () => {
     assert.deepStrictEqual(await atImmediate, [allOf(frames)])
   })
 
-  it("adds the frames that are waiting to the last write", () => {
+  it("includes the waiting frames in its last write before the exit", () => {
     const { outbox, written } = expecting(true)
     outbox.trySend([frames[0]])
     const write = outbox.beginLastWrite()
@@ -85,7 +85,7 @@ describe("the outbox of a process that is expected to exit", () => {
   })
 })
 
-describe("the outbox", () => {
+describe("the outbox of a stream", () => {
   for (const length of [60, 4096, 8192, 8193, 65_536]) {
     it(`accepts at most its high water mark and one batch of ${length} bytes`, async () => {
       const { stream, drain, written } = slowStream()
@@ -183,7 +183,7 @@ describe("the outbox", () => {
     )
   })
 
-  it("uses the smallest slab with room for the batch", async () => {
+  it("uses the smallest pooled buffer that has room for the batch", async () => {
     const chunks: Array<Buffer> = []
     const stream = new Duplex({
       read: () => {},
@@ -207,7 +207,7 @@ describe("the outbox", () => {
     )
   })
 
-  it("reuses slabs only after their bytes were written", async () => {
+  it("reuses a pooled buffer only after its bytes were written", async () => {
     const { stream, drain, written } = slowStream()
     const other = slowStream()
     const outbox = new Outbox(stream, 262_144, notChanged)
@@ -229,7 +229,7 @@ describe("the outbox", () => {
     assert.isTrue(Buffer.concat(other.written).equals(allOf(neighbours)))
   })
 
-  it("has room for large bodies only between writes, and notifies the sender", async () => {
+  it("accepts large bodies only between writes, and notifies the sender when it has room", async () => {
     const { drain, stream } = slowStream()
     const outbox = new Outbox(stream, 100_000, notChanged)
     const notified: Array<string> = []
@@ -249,7 +249,7 @@ describe("the outbox", () => {
     assert.deepStrictEqual(notified, ["none"])
   })
 
-  it("reports transferred memory, before and during a write", async () => {
+  it("reports a body whose ArrayBuffer was transferred before or during its write", async () => {
     for (const isWritten of [true, false]) {
       const { drain, stream, written } = slowStream()
       let changed = 0

@@ -27,13 +27,13 @@ describe("runtimeProblem", () => {
 })
 
 describe("hybridGroup", () => {
-  it("names no group to an OpenSSL that would refuse it", () => {
+  it("returns a hybrid key exchange group only for OpenSSL 3.5 and later", () => {
     const groups = ["3.0.17+quic", "3.5.0", "3.10.1", "4.0.0"].map((openssl) => hybridGroup({ openssl }) !== undefined)
     assert.deepStrictEqual(groups, [false, true, true, true])
   })
 })
 
-describe("the certificate of the fallback", () => {
+describe("the certificate for runtimes without pre-shared keys", () => {
   it("is a valid one for its own key, and has a single name", () => {
     const { cert, raw } = fallbackCertificate()
     const read = new X509Certificate(cert)

@@ -50,7 +50,7 @@ const verdict = (to: BeaconReceiver, bytes: Uint8Array, wall = sentAt, now = 0, 
 }
 const instanceOf = (index: number) => index.toString(16).padStart(32, "0")
 
-describe("a beacon", () => {
+describe("a gossip beacon", () => {
   it("equals the recorded one, byte for byte", () => {
     assert.strictEqual(toHex(udp), expected["K_udp"])
     assert.strictEqual(toHex(deriveBeaconKey(udp, beacon.instance)), expected["beaconKey"])
@@ -152,12 +152,12 @@ describe("a beacon", () => {
     )
   })
 
-  it("of this node itself is recognized", () => {
+  it("is recognised if this node has sent it itself", () => {
     assert.strictEqual(verdict(receiver(), seal({ instance: own.instance })), "Own")
     assert.strictEqual(verdict(receiver(), seal({ instance: own.instance }, { root: new Uint8Array(32) })), "tag")
   })
 
-  it("from another time is reported with the difference of the clocks, and its sender is not remembered", () => {
+  it("is reported with the clock skew if that is too large, and its sender is not remembered", () => {
     const to = receiver()
     assert.strictEqual(verdict(to, seal(), sentAt + beaconLimits.skew + 1), "Skewed")
     assert.strictEqual(verdict(to, seal(), sentAt - beaconLimits.skew - 1), "Skewed")
@@ -168,7 +168,7 @@ describe("a beacon", () => {
   })
 })
 
-describe("a replayed beacon", () => {
+describe("a replayed gossip beacon", () => {
   it("is refused, in whatever order the last 64 beacons arrived", () => {
     const to = receiver()
     const at = (index: number) => verdict(to, seal({}, { counter: 1_000n + BigInt(index) }))
@@ -209,7 +209,7 @@ describe("a replayed beacon", () => {
     assert.strictEqual(to.size, 2)
   })
 
-  it("is opened with either key of a label, and nodes recognize their own beacons", () => {
+  it("is detected even if two keys share a label, and a node still recognises its own beacons", () => {
     const other = new Uint8Array(32).fill(7)
     const to = new BeaconReceiver(own, [
       { label, key: other },
@@ -221,7 +221,7 @@ describe("a replayed beacon", () => {
     assert.strictEqual(verdict(to, seal({}, { counter: 6n, root: new Uint8Array(32) })), "tag")
   })
 
-  it("is detected by the window in the same way as by a plain set", () => {
+  it("is detected by the sliding window exactly as by a set of all seen counters", () => {
     let seed = 1
     const next = (below: number) => {
       seed = (seed * 48_271) % 2_147_483_647
@@ -244,8 +244,8 @@ describe("a replayed beacon", () => {
   })
 })
 
-describe("unknown senders", () => {
-  it("have 200 beacons opened per second, half of them from one host; known senders have no such limit", () => {
+describe("unknown senders of beacons", () => {
+  it("get at most 200 beacons decrypted per second, and 100 per host, unlike known senders", () => {
     const to = receiver()
     assert.strictEqual(verdict(to, seal({}, { counter: 1n })), "Heard")
     const count = (host: string, now: number) => {
@@ -274,7 +274,7 @@ describe("unknown senders", () => {
   })
 })
 
-describe("known senders", () => {
+describe("known senders of beacons", () => {
   it("are ignored after 2,000 forged beacons in their names, until the next second", () => {
     const to = receiver()
     let honest = 0n
@@ -291,8 +291,8 @@ describe("known senders", () => {
   })
 })
 
-describe("without a cookie", () => {
-  it("beacons are plain text, and prove nothing", () => {
+describe("beacons without a cookie", () => {
+  it("are sent as plain text, and their content counts as an unproven claim", () => {
     const open = new BeaconReceiver(own, [])
     const plain = encodeBeacon(beacon, { clusterTag: clusterTag(cluster), label: "", key: undefined, counter: 1n })
     assert.deepStrictEqual(open.receive(plain, "h", sentAt, 0), { _tag: "Claimed", beacon })

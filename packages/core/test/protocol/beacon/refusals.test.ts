@@ -15,7 +15,7 @@ const beacon = { name: "a@host", instance: "11".repeat(16), generation: 1, clust
 const tag = clusterTag("orders")
 const plain = encodeBeacon(beacon, { clusterTag: tag, label: "", key: undefined, counter: 1n })
 
-describe("a plain beacon", () => {
+describe("an unencrypted gossip beacon", () => {
   it("is refused if its content is cut", () => {
     const receiver = new BeaconReceiver({ cluster: "orders", instance: "ff".repeat(16) }, [])
     expect(receiver.receive(plain.subarray(0, -1), "host", 1, 0)).toEqual({ _tag: "Refused", reason: "malformed" })
@@ -29,7 +29,7 @@ describe("a plain beacon", () => {
     expect(Math.max(...sizes)).toBeLessThanOrEqual(maxBeaconBytes)
   })
 
-  it("is not opened if its header claims encryption", () => {
+  it("is refused if its header claims encryption", () => {
     const head = readBeaconHeader(plain, tag, 0) as BeaconHeader
     expect(openBeacon(plain, head, undefined)).toEqual(beacon)
     expect(openBeacon(plain, { ...head, suite: 1 }, undefined)).toBe("tag")
@@ -47,7 +47,7 @@ describe("a plain beacon", () => {
 })
 
 describe("a beacon of a new sender", () => {
-  it("is heard while those of known senders are ignored because of forgeries", () => {
+  it("is accepted while beacons of known senders are ignored because of forgeries", () => {
     const key = new Uint8Array(32)
     const receiver = new BeaconReceiver({ cluster: "orders", instance: "ff".repeat(16) }, [{ label: "k0", key }])
     const sealed = (instance: string, counter: bigint, by = deriveBeaconKey(key, instance)) =>
@@ -61,8 +61,8 @@ describe("a beacon of a new sender", () => {
   })
 })
 
-describe("an encrypted beacon", () => {
-  it("opens only with the key of its sender", () => {
+describe("an encrypted gossip beacon", () => {
+  it("can only be decrypted with the key of its sender", () => {
     const key = new Uint8Array(32).fill(1)
     const packet = encodeBeacon(beacon, { clusterTag: tag, label: "", key, counter: 1n })
     const head = readBeaconHeader(packet, tag, 1) as BeaconHeader

@@ -22,14 +22,14 @@ const makeChoice = (loads: Record<string, number> = {}) => {
   return { choice, choose, clock, fail }
 }
 
-describe("the choice of a server", () => {
-  it("is the only one, or none", () => {
+describe("the choice of a server for a call", () => {
+  it("returns the only server, or undefined if there is none", () => {
     const { choice } = makeChoice()
     expect(choice.choose("orders", [])).toBeUndefined()
     expect(choice.choose("orders", ["a"])).toBe("a")
   })
 
-  it("is the one with less load of two different ones", () => {
+  it("picks the less loaded of two random servers", () => {
     const { choose } = makeChoice({ a: 3, b: 2, c: 1 })
     const chosen = [0, 0.5, 0.9].map((first) => [0, 0.9].map((second) => choose(first, second)).join(""))
     expect(chosen).toEqual(["bc", "cb", "cc"])
@@ -41,12 +41,12 @@ describe("the choice of a server", () => {
     expect(ofTwo.choose("orders", ["a", "b"])).toBe("b")
   })
 
-  it("is the first of two with the same load", () => {
+  it("picks the first of two random servers if their loads are equal", () => {
     const { choose } = makeChoice()
     expect([choose(0), choose(0.5), choose(0.9)]).toEqual(servers)
   })
 
-  it("is not the second one if that has failed more often, whatever its load", () => {
+  it("keeps the first of two random servers if the second has failed more often, whatever its load", () => {
     const { choose, fail } = makeChoice({ a: 9 })
     fail("b", 1)
     expect(choose()).toBe("a")
@@ -65,14 +65,14 @@ describe("the choice of a server", () => {
     expect(choose()).toBe("a")
   })
 
-  it("does not avoid a server for another one that fails, too", () => {
+  it("still picks a failing server if the alternative is failing too", () => {
     const { choose, fail } = makeChoice()
     fail("a", 5)
     fail("b", 5)
     expect(choose()).toBe("a")
   })
 
-  it("forgets the failures of a server after a success, and with the server", () => {
+  it("forgets the failures of a server after a success, or when the server is removed", () => {
     const { choice, choose, fail } = makeChoice()
     fail("a", 5)
     choice.note("a", "orders", false)

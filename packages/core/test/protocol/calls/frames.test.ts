@@ -47,56 +47,56 @@ describe("a call", () => {
     expect([...harmless, ...others].filter(mayHaveRun)).toEqual(others)
   })
 
-  it("is later than the 2³¹ − 1 numbers before its own, also across 2³²", () => {
+  it("counts as later than the 2³¹ − 1 call numbers before its own, even when they wrap around", () => {
     expect([isLater(1, 0), isLater(0, 2 ** 32 - 1), isLater(2 ** 31 - 1, 0)]).toEqual([true, true, true])
     expect([isLater(1, 1), isLater(0, 1), isLater(2 ** 31, 0)]).toEqual([false, false, false])
   })
 })
 
-describe("a frame of a caller", () => {
+describe("a frame that a caller sends", () => {
   it.for<Body>(["ä!", Uint8Array.of(0xc3, 0xa4, 0x21), [Uint8Array.of(0xc3), Uint8Array.of(0xa4, 0x21)]])(
-    "has the name and the payload %j after its head",
+    "contains the header, the name and the payload %j",
     (body) => {
       expect(toHex(format.request(callOf(body)))).toBe(frame("00", "026162c3a421"))
       expect(toHex(format.more(callOf(), body))).toBe(frame("01", "c3a421"))
     }
   )
 
-  it("is only a head for a cancellation", () => {
+  it("consists of only the header if it cancels a call", () => {
     expect(toHex(format.cancel(callOf("payload")))).toBe(frame("02"))
   })
 
-  it("lists the number of each call and its further payloads in a query", () => {
+  it("lists each call's number and count of further payloads if it queries open calls", () => {
     const calls = [1, 2].map((number) => Object.assign(callOf(), { number, more: number + 4 }))
     expect(toHex(format.query(calls, 7))).toBe(frame("03", "00000001000000050000000200000006"))
   })
 
-  it.for(["ab", "a", "abc", "ax", "xb", ""])("has its own name if the likely one is %j", (likely) => {
+  it.for(["ab", "a", "abc", "ax", "xb", ""])("is decoded with its real name if the decoder's guess is %j", (likely) => {
     expect(nameOf(format.request(callOf("c")), likely)).toBe("ab")
     expect(nameOf(format.request(callOf()), likely)).toBe("ab")
   })
 
-  it.for(["", "02", "0261"])("has no name if it ends after %j", (body) => {
+  it.for(["", "02", "0261"])("is decoded without a name if it is cut off after %j", (body) => {
     expect(nameOf(fromHex(frame("00", body))!, "ab")).toBeUndefined()
   })
 })
 
-describe("a frame of a server", () => {
+describe("a frame that a server sends", () => {
   it.for([
     [frame("00", "01abcd"), ["answer", 7, 1, "abcd"]],
     [frame("01", "abcd"), ["part", 7, "abcd"]],
     [frame("02", "01"), ["refusal", 7, "busy", undefined]],
     [frame("02", "036e6f"), ["refusal", 7, "unsendable", "no"]],
     [frame("04"), ["goodbye", 7]]
-  ] as const)("%s reaches its handler", ([hex, seen]) => {
+  ] as const)("is decoded and passed to the handler of its kind: %s", ([hex, seen]) => {
     expect(read(hex)).toEqual({ seen, problem: undefined })
   })
 
-  it("has its first byte between its head and its payload", () => {
+  it("has the given leading byte between its header and its payload", () => {
     expect(toHex(write(0, incarnationOf(incarnation), 7, 1, "!"))).toBe(frame("00", "0121"))
   })
 
-  it("has the count of parts or the fate of each call in a tally", () => {
+  it("says for each queried call how many parts were sent, or that it ended or never arrived", () => {
     expect(read(frame("03", "000000010000000900000002ffffffff00000003fffffffe")).seen).toEqual([
       "tally",
       [
@@ -107,12 +107,12 @@ describe("a frame of a server", () => {
     ])
   })
 
-  it.for(["ff02030405060708", "01020304050607ff"])("is ignored if it is for the incarnation %s", (other) => {
+  it.for(["ff02030405060708", "01020304050607ff"])("is ignored if it is for another incarnation: %s", (other) => {
     expect(read(frame("00", "01", other))).toEqual({ seen: [], problem: undefined })
   })
 
   it.for([frame("00"), frame("02"), frame("02", "05"), frame("05", "0000000000000000")])(
-    "%s fails its call as unreadable",
+    "fails its call as unreadable if it is incomplete or of an unknown kind: %s",
     (hex) => {
       const problem = `received an unknown or incomplete frame (kind ${Number(hex.slice(0, 2))}, ${hex.length / 2} bytes)`
       expect(read(hex)).toEqual({ seen: ["unreadable", 7, problem], problem })
@@ -123,7 +123,7 @@ describe("a frame of a server", () => {
     ["", "kind none, 0 bytes"],
     [frame("04").slice(0, -2), "kind 4, 12 bytes"],
     [frame("03", "00000001"), "kind 3, 17 bytes"]
-  ] as const)("%j is reported, and fails no call", ([hex, what]) => {
+  ] as const)("is reported without failing a call if it is too short to name one: %j", ([hex, what]) => {
     expect(read(hex)).toEqual({ seen: [], problem: `received an unknown or incomplete frame (${what})` })
   })
 })

@@ -6,7 +6,7 @@ const servers = ["node@a", "node@b", "node@c"]
 const keys = Array.from({ length: 3_000 }, (_, index) => `room:${index}`)
 
 describe("serverOfKey", () => {
-  it("makes the choices that every release has to make", () => {
+  it("maps fixed keys to fixed servers, so that all releases agree", () => {
     const hosts = keys.slice(0, 24).map((key) => serverOfKey(key, servers)?.at(-1))
     expect(hosts.join("")).toBe("bbaabbacacababacaccaaacc")
     expect(serverOfKey("é😀", servers)).toBe("node@b")

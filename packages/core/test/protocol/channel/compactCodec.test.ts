@@ -81,8 +81,8 @@ const malformed: ReadonlyArray<readonly [what: string, layout: Layout, hex: stri
 const messageOf = (layout: Layout, hex: string): Uint8Array =>
   fromHex(`01${layoutNumber(layout).toString(16).padStart(8, "0")}${hex}`) ?? assert.fail("no hex")
 
-describe("a compact message", () => {
-  it.for(examples)("of %s encodes %o", ([text, layout, value, hex]) => {
+describe("a message in the compact binary format", () => {
+  it.for(examples)("is encoded to the expected bytes and back for the type %s: %o", ([text, layout, value, hex]) => {
     assert.strictEqual(layoutText(layout), text)
     const codec = compactCodec(layout)
     const message = codec.encode(value) ?? assert.fail("it has none")
@@ -100,7 +100,7 @@ describe("a compact message", () => {
     assert.throws(() => compactCodec(layout).decode(messageOf(layout, hex)), MalformedError)
   })
 
-  it("is refused if it has another layout or is cut", () => {
+  it("is refused if it was encoded for another schema or is truncated", () => {
     const message = compactCodec(n).encode(1) ?? assert.fail()
     assert.throws(() => compactCodec(s).decode(message), "a different layout")
     for (let length = 0; length < message.length; length++)
@@ -112,7 +112,7 @@ describe("a compact message", () => {
     assert.throws(() => JSON.parse("\u0001"))
   })
 
-  it("has its own bytes, whatever the number and the length of the messages", () => {
+  it("is not overwritten by later messages, whatever their number and length", () => {
     const codec = compactCodec(array(s))
     const values = [10, 5_000, 20_000, 1_025, 300_000, 0, 63, 64, 8_191, 8_192].flatMap((length) => [
       ["x".repeat(length)],
@@ -132,7 +132,7 @@ describe("a compact message", () => {
     )
   })
 
-  it("starts at the beginning of the memory of a message that failed", () => {
+  it("reuses the buffer of a message whose encoding failed", () => {
     const codec = compactCodec(array(s))
     let end = 0
     while (end < 16_000) {

@@ -3,13 +3,13 @@ import type { Layout } from "../../../src/protocol/channel/layouts.ts"
 import { maxObjects, ValueReader } from "../../../src/protocol/channel/valueReader.ts"
 import { compactCodec } from "../../../src/protocol/channel/compactCodec.ts"
 
-describe("the compact form", () => {
-  it("does not exist for a value that is not the boolean or the literal of its layout", () => {
+describe("the compact binary format", () => {
+  it("refuses to encode a value of the wrong type as a boolean or a literal", () => {
     expect(compactCodec({ _tag: "Boolean" }).encode(1)).toBeUndefined()
     expect(compactCodec({ _tag: "Literal", value: 1 }).encode("1")).toBeUndefined()
   })
 
-  it.for([63, 64, 8_191, 8_192, 2 ** 20 - 1, 2 ** 20])("keeps a string of %i characters", (length) => {
+  it.for([63, 64, 8_191, 8_192, 2 ** 20 - 1, 2 ** 20])("encodes a string of %i characters intact", (length) => {
     const codec = compactCodec({ _tag: "Text" })
     const text = `a${"b".repeat(length - 2)}c`
     const bytes = Buffer.from(codec.encode(text)!)
@@ -20,7 +20,7 @@ describe("the compact form", () => {
     expect(new ValueReader(Uint8Array.of(2 * 2 + 1, 0xc3, 0xa9), 0).text()).toBe("\xc3\xa9")
   })
 
-  it("does not exist for a string or an array that is certain to exceed the limit", () => {
+  it("refuses to encode a string or an array that is certain to exceed the size limit", () => {
     const head = 5
     const text = compactCodec({ _tag: "Text" })
     const flags = compactCodec({ _tag: "Array", item: { _tag: "Boolean" } })
@@ -31,13 +31,13 @@ describe("the compact form", () => {
     ])
   })
 
-  it("does not exist for a string in place of a struct", () => {
+  it("refuses to encode a string in place of a struct", () => {
     expect(compactCodec({ _tag: "Struct", fields: [] }).encode("a")).toBeUndefined()
   })
 })
 
 describe("a compact message with too many arrays and structs", () => {
-  it("is not written, and the next one is", () => {
+  it("is refused by the encoder, which still encodes the next message", () => {
     const inner: Layout = { _tag: "Struct", fields: [{ name: "a", isOptional: true, layout: { _tag: "Boolean" } }] }
     const row = Array.from({ length: 4_096 }, () => ({}))
     const rows = Array.from({ length: maxObjects / row.length }, () => row)
@@ -45,7 +45,7 @@ describe("a compact message with too many arrays and structs", () => {
     expect([rows, [row]].map((value) => codec.encode(value) !== undefined)).toEqual([false, true])
   })
 
-  it("is not read", () => {
+  it("makes the decoder throw", () => {
     const reader = new ValueReader(new Uint8Array(0), 0)
     for (let count = 0; count < maxObjects; count++) reader.begins()
     expect(() => reader.begins()).toThrow(`the message contains more than ${maxObjects} arrays and structs`)

@@ -99,7 +99,7 @@ class LinkModel {
 }
 
 describe("the channels of a link", () => {
-  it("hold at most two of the largest messages and a window for each channel from a peer whose messages never end", () => {
+  it("buffer a bounded amount for a peer that never finishes its messages, and let one continue at a time", () => {
     const link = new LinkModel(64)
     const endless = (id: number): boolean => {
       const { outstanding, partial } = link.channels[id] as Model
@@ -154,7 +154,7 @@ describe("the channels of a link", () => {
     assert.isTrue(link.channels.every(({ delivered }) => delivered > 0))
   })
 
-  it("hold one window each instead of two if many are unread, and one that is read continues", () => {
+  it("buffer about one credit window each if many are unread, and one that is read continues", () => {
     const link = new LinkModel(200)
     for (let id = 0; id < 200; id++) for (let each = 0; each < 8; each++) link.push(id, 100_000)
     link.run(() => false)
@@ -167,7 +167,7 @@ describe("the channels of a link", () => {
     assert.isTrue(link.channels.every(({ delivered }) => delivered === 8))
   })
 
-  it("deliver everything within their memory, in any order of events", () => {
+  it("deliver every message within their memory limit, in any order of events", () => {
     property(15, (random: Random) => {
       const count = 1 + random.int(25)
       const link = new LinkModel(count)

@@ -16,7 +16,7 @@ import {
 
 const isFreed = (buffer: ArrayBufferLike): boolean => buffer.byteLength === 0
 
-describe("borrowed memory", () => {
+describe("the memory of received chunks that readers borrow", () => {
   it("is freed once its frames are processed and its last message is released", () => {
     const buffer = new ArrayBuffer(100)
     const lending = { bytes: 0 }
@@ -39,7 +39,7 @@ describe("borrowed memory", () => {
     expect(isFreed(buffer)).toBe(true)
   })
 
-  it.for([true, false])("is kept only if a part of it is sent while it is borrowed: %s", (isBorrowed) => {
+  it.for([true, false])("stays allocated only if a part is sent on while it is borrowed: %s", (isBorrowed) => {
     const buffer = new ArrayBuffer(100)
     const [memory, other] = [new LentMemory([buffer]), new LentMemory([])]
     other.lend(1)
@@ -53,7 +53,7 @@ describe("borrowed memory", () => {
     expect(isFreed(buffer)).toBe(!isBorrowed)
   })
 
-  it("is limited to 1 MiB for a connection, but further messages of a borrowed chunk are free", () => {
+  it("is limited to 1 MiB per connection, and counts a chunk only once for all its messages", () => {
     const lending = { bytes: 0 }
     const first = new LentMemory([new ArrayBuffer(maxLent - 1), new ArrayBuffer(1)], lending)
     const second = new LentMemory([new ArrayBuffer(1)], lending)
@@ -63,7 +63,7 @@ describe("borrowed memory", () => {
     second.giveBack(1)
   })
 
-  it("returns the buffer of each chunk", () => {
+  it("returns the right ArrayBuffer from bufferOf when chunks alternate", () => {
     const memory = new LentMemory([])
     const [one, other] = [new Uint8Array(1), new Uint8Array(1)]
     for (const chunk of [one, one, other, one]) expect(memory.bufferOf(chunk)).toBe(chunk.buffer)
@@ -71,7 +71,7 @@ describe("borrowed memory", () => {
 })
 
 describe("small unread messages", () => {
-  it("share 8 KiB, side by side", () => {
+  it("are copied next to each other into shared buffers of 8 KiB", () => {
     const slab = new Slab()
     const copies = [1, 2, 3, 4, 5].map((fill) => slab.copy(new Uint8Array(2_050).fill(fill), 2, 2_050))
     expect(copies.map(({ byteOffset }) => byteOffset)).toEqual([0, 2_048, 4_096, 6_144, 0])
@@ -80,14 +80,14 @@ describe("small unread messages", () => {
 })
 
 describe("the pieces of a message", () => {
-  it("are joined in order if the small ones exceed a frame", () => {
+  it("are joined in order even if many small ones add up to more than a frame", () => {
     const pieces = new Pieces({ recycles: false, keepsChunk: false })
     const message = Uint8Array.from({ length: 70_000 }, (_, index) => index % 251)
     for (let at = 0; at < message.length; at += 10_000) pieces.add(message, at, at + 10_000)
     expect(Buffer.compare(pieces.take(), message)).toBe(0)
   })
 
-  it.for([true, false])("free their own memory only if the link recycles it: %s", (recycles) => {
+  it.for([true, false])("have their buffers freed after joining only if the link recycles memory: %s", (recycles) => {
     const memory = { recycles, keepsChunk: false }
     const pieces = new Pieces(memory)
     const own = new Uint8Array(worthSending)
@@ -122,7 +122,7 @@ describe("the memory of a sent message", () => {
     expect(isReused(message)).toBe(false)
   })
 
-  it("is not reused if it is shared, or sent again", () => {
+  it("is not reused if it is in a buffer shared by small messages, or is sent again", () => {
     for (const message of [messageOf(maxShared), messageOf(maxShared + 1)]) {
       if (message.length > maxShared) keepOnceWritten(message)
       written(message)
@@ -130,7 +130,7 @@ describe("the memory of a sent message", () => {
     }
   })
 
-  it("is reused if a shared part of it is sent again", () => {
+  it("is still reused if only a small part of it is sent again", () => {
     const message = messageOf(maxShared + 1)
     keepOnceWritten(message.subarray(0, maxShared))
     written(message)
@@ -147,7 +147,7 @@ describe("the memory of a sent message", () => {
     [64, 100],
     [2, 1024 * 1024],
     [1, 2 * 1024 * 1024]
-  ] as const)("is kept for %i messages of %i bytes, and the oldest is freed beyond that", ([count, size]) => {
+  ] as const)("is pooled for %i messages of %i bytes, and the oldest is freed beyond that", ([count, size]) => {
     const all = Array.from({ length: count + 1 }, () => Buffer.allocUnsafeSlow(size))
     for (const memory of all) giveMemory(memory)
     expect(all.map(({ buffer }) => isFreed(buffer))).toEqual(all.map((_, index) => index === 0))
@@ -161,12 +161,12 @@ describe("the memory of a sent message", () => {
     expect([isFreed(large.buffer), takeMemory(100) === small]).toEqual([true, true])
   })
 
-  it("is named in an error with the remedy if it changes while it is written", () => {
+  it("causes an error that advises sending a copy if it changes while it is written", () => {
     expect(String(new ChangedBytes())).toMatch(/^ChangedBytes: .* send a copy/)
   })
 })
 
-describe("a message that outgrows its memory", () => {
+describe("the buffer of a message that is being encoded", () => {
   const written = (...lengths: ReadonlyArray<number>) => {
     const writer = new ValueWriter()
     writer.begin()
@@ -174,14 +174,14 @@ describe("a message that outgrows its memory", () => {
     return writer.take()
   }
 
-  it("leaves that memory to the next messages", () => {
+  it("returns to the pool when the message outgrows it", () => {
     const memory = Buffer.allocUnsafeSlow(50_000)
     giveMemory(memory)
     written(40_000, 100_000)
     expect(takeMemory(memory.length) === memory).toBe(true)
   })
 
-  it("leaves its memory to the next messages if it is never taken", () => {
+  it("returns to the pool if the message is abandoned", () => {
     const memory = Buffer.allocUnsafeSlow(50_000)
     giveMemory(memory)
     const writer = new ValueWriter()
@@ -191,7 +191,7 @@ describe("a message that outgrows its memory", () => {
     expect(takeMemory(memory.length) === memory).toBe(true)
   })
 
-  it("gets twice what it needs, so that it is copied seldom", () => {
+  it("grows to twice the needed size, so that the message is seldom copied", () => {
     const { buffer, length } = written(1_000_000, 1_500_000)
     expect(buffer.byteLength).toBeGreaterThanOrEqual(2 * length)
   })

@@ -75,7 +75,7 @@ describe("the sending half of a channel", () => {
     assert.isNotEmpty(drain(window))
   })
 
-  it("charges empty messages for their frames", () => {
+  it("charges credit for the frame of an empty message", () => {
     const window = new Sender()
     for (let index = 0; index < 10_000; index++) window.push(message(0))
     assert.lengthOf(drain(window), initialWindow / frameCost)
@@ -113,7 +113,7 @@ describe("the sending half of a channel", () => {
 })
 
 describe("messages that are sent together", () => {
-  it("share the head of their frames, except those that have to be split, and are all reported as sent at once", () => {
+  it("share one frame header unless they have to be split, and are reported as sent together", () => {
     const done: Array<Outgoing> = []
     const window = new SendWindow<Outgoing>(
       3,
@@ -139,7 +139,7 @@ describe("messages that are sent together", () => {
     assert.strictEqual(window.queued, 0)
   })
 
-  it("are dropped after a cancellation, except one of which a piece is sent", () => {
+  it("are dropped when they are cancelled, except one that is partly sent", () => {
     const window = new Sender()
     const [cut, untouched] = [outgoing(10, initialWindow, 20, 30), outgoing(40)]
     const [, begun] = cut.messages
@@ -156,7 +156,7 @@ describe("messages that are sent together", () => {
     assert.strictEqual(cut.messages.at(-1), begun)
   })
 
-  it("are not returned by a cancellation or a change of the link if they are sent already", () => {
+  it("leave only their unsent rest to be cancelled or moved to another link", () => {
     for (const isCancelled of [true, false]) {
       const window = new Sender()
       const batch = outgoing(initialWindow - 6 * frameCost, 1, 20_000, 30)
@@ -229,7 +229,7 @@ describe("messages whose memory is transferred or resized before they are sent",
     assert.deepStrictEqual([window.changed, window.queued, window.waiting], [["dropped"], 0, 0])
   })
 
-  it("are cut after a sent piece, and nothing follows it", () => {
+  it("stop the channel from sending anything more if one was already partly sent", () => {
     const window = new Sender()
     const [long, next] = [outgoing(initialWindow * 2), outgoing(5)]
     window.push(long)
@@ -244,7 +244,7 @@ describe("messages whose memory is transferred or resized before they are sent",
 })
 
 describe("the receiving half of a channel", () => {
-  it("gives no credit while a window of messages is unread", () => {
+  it("grants no credit while a full receive window of messages is unread", () => {
     const window = receiveWindow()
     const size = 10_000
     let received = 0
@@ -271,7 +271,7 @@ describe("the receiving half of a channel", () => {
     assert.strictEqual(large.take(new Uint8Array(41), true), "the peer sent a message of more than 100 bytes")
   })
 
-  it("keeps no more memory alive than a message needs", () => {
+  it("copies a small message out of its chunk, but returns a large one as a view", () => {
     const window = receiveWindow()
     const read = new Uint8Array(65_536)
     for (const size of [10, 64, 65, 3_000]) {
@@ -283,7 +283,7 @@ describe("the receiving half of a channel", () => {
     assert.strictEqual(whole.buffer, read.buffer, "and copies no large one")
   })
 
-  it("joins the smallest pieces", () => {
+  it("assembles a message that arrives one byte at a time", () => {
     const window = receiveWindow()
     const size = 20_000
     for (let index = 0; index < size; index++) {
@@ -392,7 +392,7 @@ describe("the sending and the receiving half", () => {
     })
   })
 
-  it("return unfinished messages when their link is replaced", () => {
+  it("return exactly the undelivered messages when their link is replaced", () => {
     property(100, (random) => {
       const model = new Model()
       for (let step = 0; step < 60; step++) {

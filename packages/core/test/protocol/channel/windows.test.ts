@@ -18,7 +18,7 @@ const data = (channel: number, length: number, more = false) =>
 
 const receiver = (budget = new ReceiveBudget(1_000_000)) => new ReceiveWindow(0, budget)
 
-describe("a run of messages in a chunk", () => {
+describe("a run of consecutive whole messages in a chunk", () => {
   const two = concat(data(3, 5), data(3, 0))
   const run = { count: 2, cost: 5 + 2 * frameCost, end: two.length }
 
@@ -33,13 +33,13 @@ describe("a run of messages in a chunk", () => {
     expect(messageRunAt(concat(two, next), two.length, 3, 100, 1_000)).toBeUndefined()
   })
 
-  it("costs no more than the room", () => {
+  it("includes only as many messages as the available credit allows", () => {
     expect(messageRunAt(two, 0, 3, 100, run.cost)).toEqual(run)
     expect(messageRunAt(two, 0, 3, 100, run.cost - 1)?.count).toBe(1)
     expect(messageRunAt(two, 0, 3, 100, frameCost + 4)).toBeUndefined()
   })
 
-  it("shows the payload of each message", () => {
+  it("passes the start and end of each payload to eachMessage", () => {
     const shown: Array<number> = []
     eachMessage(concat(two, data(4, 1)), 0, run, (start, end) => shown.push(start, end))
     expect(shown).toEqual([8, 13, 21, 21])
@@ -47,7 +47,7 @@ describe("a run of messages in a chunk", () => {
 })
 
 describe("the receiving half of a channel", () => {
-  it("has room for a run until credit is due, and accounts for it as for single messages", () => {
+  it("accepts a run of messages until it has to grant credit, and counts it like single ones", () => {
     const window = receiver()
     expect(window.room).toBe(initialWindow / 2 - 1)
     window.accept({ count: 3, cost: window.room, end: 0 })
@@ -59,7 +59,7 @@ describe("the receiving half of a channel", () => {
     expect(window.isDrained).toBe(true)
   })
 
-  it("has room for its remaining credit while a window is unread", () => {
+  it("accepts a run up to the sender's remaining credit while a whole window is unread", () => {
     const window = receiver()
     window.accept({ count: 1, cost: initialWindow / 2, end: 0 })
     window.credit()
@@ -67,7 +67,7 @@ describe("the receiving half of a channel", () => {
     expect(window.room).toBe(initialWindow / 2)
   })
 
-  it("has no room for a run, and is not drained, in the middle of a message", () => {
+  it("accepts no run of messages, and is not drained, in the middle of a message", () => {
     const window = receiver()
     window.receive(new Uint8Array(1), 0, 1, true)
     expect([window.room, window.isDrained, window.isWhole]).toEqual([0, false, false])
@@ -80,7 +80,7 @@ describe("the receiving half of a channel", () => {
     expect(message.buffer).toBe(chunk.buffer)
   })
 
-  it("keeps a chunk of which a message is at least a quarter", () => {
+  it("keeps the chunk instead of copying a message that fills at least a quarter of it", () => {
     const budget = new ReceiveBudget(1_000)
     const chunk = new Uint8Array(400)
     expect([receiver(budget).copy(chunk, 8, 107).buffer === chunk.buffer, budget.keepsChunk]).toEqual([false, false])
@@ -88,7 +88,7 @@ describe("the receiving half of a channel", () => {
     expect([receiver(budget).copy(chunk, 8, 108).buffer === chunk.buffer, budget.keepsChunk]).toEqual([true, true])
   })
 
-  it("returns its additional credit to the link when it ends", () => {
+  it("returns its extra credit to the link's budget when the channel ends", () => {
     const budget = new ReceiveBudget(1_000_000)
     const window = receiver(budget)
     window.accept({ count: 1, cost: initialWindow, end: 0 })
@@ -100,7 +100,7 @@ describe("the receiving half of a channel", () => {
     expect([budget.lendWindow(), budget.lendWindow()]).toEqual([true, false])
   })
 
-  it("widens its window once for each window that is read", () => {
+  it("grants extra credit only once for each full window that is read", () => {
     const window = receiver()
     window.accept({ count: 1, cost: initialWindow, end: 0 })
     window.consumed(initialWindow)
@@ -116,7 +116,7 @@ describe("the receiving half of a channel", () => {
     expect([third === second, later === second]).toEqual([true, false])
   })
 
-  it("counts messages without a sign", () => {
+  it("keeps the message count unsigned above 2^31", () => {
     const window = receiver()
     window.accept({ count: 2 ** 31, cost: 0, end: 0 })
     window.receive(new Uint8Array(0), 0, 0, false)
@@ -131,7 +131,7 @@ describe("the sending half of a channel", () => {
     expect([window.fill([], Infinity, 10), window.waiting]).toEqual([14, 1])
   })
 
-  it("sends SPAN before each message of a span, and not before its further pieces", () => {
+  it("sends a SPAN frame before each traced message, but not before its further pieces", () => {
     const window = new Sender()
     const span = { traceId: "1".repeat(32), spanId: "2".repeat(16) }
     window.push(outgoing(1))
@@ -143,7 +143,7 @@ describe("the sending half of a channel", () => {
     expect(sent).toEqual([1, spanFrame, 2, spanFrame, 65_536, 4_464])
   })
 
-  it("sends nothing after it was cut", () => {
+  it("sends nothing more after the buffer of a partly sent message was transferred", () => {
     const window = new Sender()
     const message = new Uint8Array(70_000)
     window.push(outgoingOf(message))
@@ -175,7 +175,7 @@ describe("the sending half of a channel", () => {
     expect(window.ready).toBe(false)
   })
 
-  it("cuts a message in the middle of its batch that was shortened after its first piece", () => {
+  it("aborts a message in the middle of its batch if it shrinks after its first piece was sent", () => {
     const window = new Sender()
     const memory = new ArrayBuffer(70_000, { maxByteLength: 70_000 })
     window.push(outgoingOf(new Uint8Array(1), new Uint8Array(memory), new Uint8Array(3)))
@@ -184,7 +184,7 @@ describe("the sending half of a channel", () => {
     expect([window.next(), window.changed]).toEqual([undefined, ["cut"]])
   })
 
-  it("begins with the first byte of the next message after a half-sent one was taken", () => {
+  it("starts the next message at its first byte after takeUnsent removed a partly sent one", () => {
     const window = new Sender()
     window.push(outgoing(70_000))
     window.next()
@@ -194,12 +194,12 @@ describe("the sending half of a channel", () => {
   })
 })
 
-describe("the budget of a link", () => {
+describe("the receive budget that the channels of a link share", () => {
   it("allows messages of 16 MiB by default", () => {
     expect(defaultMaxMessageSize).toBe(2 ** 24)
   })
 
-  it("gives no channel a turn while unfinished messages are within its limit", () => {
+  it("exempts no channel from the limit on unread bytes while few messages are unfinished", () => {
     const budget = new ReceiveBudget(1_000_000)
     const window = receiver(budget)
     expect(budget.mayExceedWindow(window)).toBe(true)
@@ -207,7 +207,7 @@ describe("the budget of a link", () => {
     expect(budget.isCrowded(window)).toBe(true)
   })
 
-  it("gives a channel no second window on a crowded link until it is read", () => {
+  it("gives a channel no more credit until it is read, if the link holds many unread bytes", () => {
     const budget = new ReceiveBudget(defaultMaxMessageSize)
     receiver(budget).accept({ count: 1, cost: 65 * initialWindow, end: 0 })
     const window = receiver(budget)

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { codeName, codes, isRejectCode, refusalOf } from "../../../src/protocol/handshake/decisions.ts"
 
-describe("the codes of refusals", () => {
+describe("the codes with which a handshake is refused", () => {
   it("equal the numbers on the wire", () => {
     assert.deepStrictEqual(
       Object.values(codes),
@@ -10,7 +10,7 @@ describe("the codes of refusals", () => {
     for (const [name, code] of Object.entries(codes)) assert.strictEqual(codeName(code), name)
   })
 
-  it("define the next dial", () => {
+  it("determine when the peer is dialed again", () => {
     for (const code of [1, 4, 5]) assert.deepStrictEqual(refusalOf(code).retry, { kind: "backoffCap" })
     for (const code of [2, 3]) assert.deepStrictEqual(refusalOf(code).retry, { kind: "backoff" })
     assert.deepStrictEqual(refusalOf(0x106).retry, { kind: "after", ms: 30_000 })
@@ -23,12 +23,12 @@ describe("the codes of refusals", () => {
     for (const code of [0x107, 0x109]) assert.deepStrictEqual(refusalOf(code).retry, { kind: "retryAfter", ms: 30_000 })
   })
 
-  it("lead to the ordinary backoff if a later version has added them", () => {
+  it("lead to the ordinary backoff if they are unknown to this version", () => {
     assert.isUndefined(codeName(0x10a))
     assert.deepStrictEqual(refusalOf(0x10a).retry, { kind: "backoff" })
   })
 
-  it("are valid in REJECT up to 5", () => {
+  it("are valid in a REJECT frame only from 1 to 5", () => {
     assert.deepStrictEqual([0, 1, 5, 6, 0x101].map(isRejectCode), [false, true, true, false, false])
   })
 })

@@ -20,7 +20,7 @@ const refused = (problem: keyof typeof types): Outcome => ({ _tag: "Refused", pr
 
 const refusal = (problem: keyof typeof types) => ({ outcome: refused(problem), answer: Uint8Array.of(types[problem]) })
 
-describe("the fallback", () => {
+describe("the fallback for runtimes without pre-shared keys in TLS", () => {
   it.each([old, fresh])("proves the key $identity to both ends, with one channel binding", (key) => {
     const sent = requestOf(key, certificate, nonce)
     const proven = { _tag: "Proven", identity: key.identity, channelBinding: sent.binding } as const
@@ -38,13 +38,13 @@ describe("the fallback", () => {
     assert.throws(() => requestOf(old, certificate, nonce.subarray(1)), RangeError)
   })
 
-  it("lets a dialer announce another connection", () => {
+  it("lets a dialer announce that it will connect again", () => {
     assert.deepStrictEqual(heard(again), { outcome: { _tag: "Again" }, answer: Uint8Array.of(0xf1) })
     assert.deepStrictEqual(readAnswer(again, undefined)?.outcome, { _tag: "Again" })
   })
 })
 
-describe("readRequest", () => {
+describe("readRequest, which checks a dialer's proof of the key,", () => {
   it("waits for the rest of a request", () => {
     for (let length = 0; length < 97; length++) assert.isUndefined(heard(request.bytes.subarray(0, length)))
   })
@@ -77,13 +77,13 @@ describe("readRequest", () => {
   })
 })
 
-describe("readAnswer", () => {
+describe("readAnswer, which checks a listener's proof of the key,", () => {
   it("waits for the rest of an answer", () => {
     for (let length = 0; length < 33; length++) assert.isUndefined(readAnswer(answer.subarray(0, length), request))
     assert.isUndefined(readAnswer(new Uint8Array(0), undefined))
   })
 
-  it("returns the bytes behind a proof, and none behind a refusal", () => {
+  it("returns the bytes that follow a proof, but none that follow a refusal", () => {
     assert.deepStrictEqual([...readAnswer(concat(answer, Uint8Array.of(5, 6)), request)!.rest], [5, 6])
     assert.isEmpty([...readAnswer(Uint8Array.of(0xf3, 5), request)!.rest])
   })

@@ -102,7 +102,7 @@ describe("a handshake", () => {
     }
   })
 
-  it("refuses impossible configurations", () => {
+  it("throws a RangeError for an invalid mode, channel binding, keyring or nonce", () => {
     const entry = { label: "k0", keys: keysOf("cookie") }
     const wrong: ReadonlyArray<Partial<HandshakeConfig>> = [
       { mode: 0 },
@@ -121,7 +121,7 @@ describe("a handshake", () => {
   })
 })
 
-describe("HELLO", () => {
+describe("the HELLO frame of a handshake", () => {
   const hellos: ReadonlyArray<readonly [what: string, hello: Frame, code: number]> = [
     ["only later versions", helloWith({ verMin: 2, verMax: 3 }), codes.version_unsupported],
     ["no version", helloWith({ verMin: 2, verMax: 1 }), codes.malformed],
@@ -134,13 +134,13 @@ describe("HELLO", () => {
     ["a short nonce", shorter(helloWith({})), codes.malformed],
     ["a long nonce", longer(helloWith({})), codes.malformed]
   ]
-  it.for(hellos)("with %s is rejected", ([, hello, code]) => {
+  it.for(hellos)("is rejected if it has %s", ([, hello, code]) => {
     const step = Responder.receive(accept(), hello)
     assert.deepStrictEqual(verdict(step), ["Failed", code])
     assert.deepStrictEqual(step._tag === "Failed" && step.reject, rejectOf(code))
   })
 
-  it("of a later version may look different behind its versions", () => {
+  it("is refused as an unsupported version, not as malformed, if a later version changes its fields", () => {
     const hello = Uint8Array.of(1, 0x47, 0x43, 0x48, 0x31, 2, 9)
     assert.deepStrictEqual(verdict(Responder.receive(accept(), hello)), ["Failed", codes.version_unsupported])
   })
@@ -151,7 +151,7 @@ describe("HELLO", () => {
   })
 })
 
-describe("CHALLENGE", () => {
+describe("the CHALLENGE frame of a handshake", () => {
   const challengeWith = (change: Partial<HandshakeFrameOf<"Challenge">>) =>
     encodeHandshakeFrame({ _tag: "Challenge", version: 1, suite: 1, mode: 1, nonce: bytes32("Nr"), ...change })
   const challenges = [
@@ -161,7 +161,7 @@ describe("CHALLENGE", () => {
     ["an unknown mode", challengeWith({ mode: 7 }), codes.auth_failed],
     ["a short nonce", shorter(challengeWith({})), codes.malformed]
   ] as const
-  it.for(challenges)("with %s ends the handshake", ([, challenge, code]) => {
+  it.for(challenges)("ends the handshake if it has %s", ([, challenge, code]) => {
     const step = Initiator.receive(begin().state, challenge)
     assert.deepStrictEqual(verdict(step), ["Failed", code])
   })
@@ -206,7 +206,7 @@ describe("a frame out of order", () => {
   })
 })
 
-describe("REJECT", () => {
+describe("the REJECT frame of a handshake", () => {
   it("is accepted by the initiator before CHALLENGE and before WELCOME", () => {
     const reject = rejectOf(codes.busy, 250)
     const [sent] = runPair().initiator
@@ -230,7 +230,7 @@ describe("REJECT", () => {
   })
 })
 
-describe("WELCOME", () => {
+describe("the WELCOME frame of a handshake", () => {
   it("omits the parts of an identity that belong to a dialer", () => {
     const acceptor = { ...bob, attempt: 5, dialed: "c@h", knownGeneration: 1 }
     const [, welcomed] = runPair({ acceptor }).initiator
@@ -260,8 +260,8 @@ describe("WELCOME", () => {
   })
 })
 
-describe("a malformed identity with a correct MAC", () => {
-  it("is never too long: the longest identity fits into a frame", () => {
+describe("the identity in a handshake", () => {
+  it("fits into a frame even with eight addresses of the maximum length", () => {
     const addresses = Array.from({ length: 8 }, () => "x".repeat(255))
     assert.isBelow(encodeIdentity({ ...alice, addresses }).length, 4096)
     assert.strictEqual(runPair({ dialer: { ...alice, addresses } }).responder.at(-1)?._tag, "Ready")
@@ -271,7 +271,7 @@ describe("a malformed identity with a correct MAC", () => {
     ["a name with a blank", { ...alice, name: "a b@h" }],
     ["an address with a blank", { ...alice, addresses: ["a b"] }]
   ]
-  it.for(unsound)("ends the handshake for %s", ([, identity]) => {
+  it.for(unsound)("ends the handshake despite a correct MAC if it has %s", ([, identity]) => {
     assert.deepStrictEqual(verdict(runPair({ dialer: identity }).responder.at(-1)), ["Failed", codes.malformed])
     assert.deepStrictEqual(verdict(runPair({ acceptor: identity }).initiator.at(-1)), ["Failed", codes.malformed])
   })

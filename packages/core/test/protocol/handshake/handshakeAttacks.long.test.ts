@@ -55,7 +55,7 @@ describe("a handshake with a single flipped bit", () => {
   const cases = scenarios.flatMap(([what, options, changed]) =>
     changed.map((message) => [message, what, options] as const)
   )
-  it.for(cases)("in %s of one %s is refused", ([message, , options]) => {
+  it.for(cases)("is refused if the bit is in %s of a handshake %s", ([message, , options]) => {
     const bits = (frameFrom(runPair(options), message).length + 4) * 8
     let flips = 0
     for (let bit = 0; bit < bits; bit++) {
@@ -70,7 +70,7 @@ describe("a handshake with a single flipped bit", () => {
     assert.strictEqual(flips, bits)
   })
 
-  it("succeeds without the flip, so the test above can fail", () => {
+  it("succeeds if no bit is flipped, as a control for the test above", () => {
     for (const message of messages) assert.isNotEmpty(believed(runPair(), message))
   })
 })
@@ -80,17 +80,17 @@ const replacing = (changes: Partial<Record<Message, Frame>>) => (message: Messag
   return frame === undefined ? wire : concat(Uint8Array.of(0, 0, frame.length >> 8, frame.length & 255), frame)
 }
 
-describe("a replay", () => {
+describe("a handshake with replayed frames", () => {
   const recorded = runPair()
   const again = { ni: bytes32("another Ni"), nr: bytes32("another Nr") }
 
-  it("of a whole dialer is refused because of the new nonce", () => {
+  it("is refused if all frames of the dialer are replayed, because the nonce is new", () => {
     const changes = { HELLO: frameFrom(recorded, "HELLO"), AUTH: frameFrom(recorded, "AUTH") }
     const result = runPair({ nr: again.nr, tamper: replacing(changes) })
     assert.deepStrictEqual(tags(result.responder), ["Send", "Failed"])
   })
 
-  it("of a whole responder is refused because of the new nonce", () => {
+  it("is refused if all frames of the responder are replayed, because the nonce is new", () => {
     const changes = { CHALLENGE: frameFrom(recorded, "CHALLENGE"), WELCOME: frameFrom(recorded, "WELCOME") }
     const hello = Initiator.start({ config, identity: alice, nonce: again.ni })
     const sent = Initiator.receive(hello.state, changes.CHALLENGE)
@@ -99,20 +99,20 @@ describe("a replay", () => {
     assert.strictEqual(step._tag === "Failed" && step.code, codes.auth_failed)
   })
 
-  it.for(messages)("of only %s is refused", (message) => {
+  it.for(messages)("is refused if only %s is replayed", (message) => {
     const result = runPair({ ...again, tamper: replacing({ [message]: frameFrom(recorded, message) }) })
     assert.deepStrictEqual(believed(result, message), [])
   })
 
-  it("of a READY that accepted instead of one that refused is refused", () => {
+  it("is refused if a recorded, accepting READY replaces one that refuses", () => {
     const tamper = replacing({ READY: frameFrom(recorded, "READY") })
     const result = runPair({ ...again, tamper, ready: { decision: codes.name_conflict } })
     assert.deepStrictEqual(tags(result.responder), ["Send", "Authenticated", "Failed"])
   })
 })
 
-describe("a reflection", () => {
-  it("of the initiator's own frames is refused, unchanged and with other types", () => {
+describe("a handshake with reflected frames", () => {
+  it("is refused if the initiator gets its own frames back, unchanged or with other types", () => {
     const hello = Initiator.start({ config, identity: alice, nonce: bytes32("Ni") })
     assert.strictEqual(Initiator.receive(hello.state, hello.frame)._tag, "Failed")
     const echo = concat(Uint8Array.of(frameType.challenge, 1, 1, 1), bytes32("Ni"))
@@ -124,13 +124,13 @@ describe("a reflection", () => {
     assert.strictEqual(Initiator.receive(sent.state, retyped)._tag, "Failed")
   })
 
-  it("of a dialer to its own listener returns self_connect", () => {
+  it("returns self_connect if a dialer reaches its own listener", () => {
     const [, authenticated] = runPair({ acceptor: alice }).responder
     if (authenticated?._tag !== "Authenticated") throw new Error("both ends hold the cookie")
     assert.strictEqual(checkPeer(alice, authenticated.peer, alice.generation), codes.self_connect)
   })
 
-  it("of WELCOME as AUTH and the reverse is refused, because each direction has its own key", () => {
+  it("is refused if WELCOME and AUTH are swapped, because each direction has its own key", () => {
     const recorded = runPair()
     const auth = frameFrom(recorded, "AUTH").slice()
     const welcome = frameFrom(recorded, "WELCOME").slice()
@@ -193,7 +193,7 @@ describe("a handshake between two nodes with different settings", () => {
     assert.strictEqual(differing(config, config, patched("HELLO", modeAt.HELLO, Uint8Array.of(0))), codes.auth_failed)
   })
 
-  it("is refused if an attacker makes a plain node believe in the mode of the other, and the reverse", () => {
+  it("is refused between a TLS node and a plain one, even if an attacker rewrites both modes", () => {
     const lie = (toResponder: number, toInitiator: number) => (sent: Message, wire: Uint8Array) => {
       const first = patched("HELLO", modeAt.HELLO, Uint8Array.of(toResponder))(sent, wire)
       return patched("CHALLENGE", modeAt.CHALLENGE, Uint8Array.of(toInitiator))(sent, first)

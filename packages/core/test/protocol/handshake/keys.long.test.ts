@@ -18,11 +18,11 @@ const cookie = (text: string): Cookie => {
 }
 
 describe("cookies", () => {
-  it("have 32 raw bytes after hex:", () => {
+  it('are read as 32 raw bytes if they begin with "hex:"', () => {
     assert.deepStrictEqual(cookie(`hex:${"aB".repeat(32)}`), { _tag: "Raw", bytes: new Uint8Array(32).fill(0xab) })
   })
 
-  it("are passphrases of at least 16 characters in normal form C otherwise", () => {
+  it("are read as passphrases in Unicode normal form C if they have at least 16 characters", () => {
     assert.deepStrictEqual(cookie("pa\u0308sswo\u0308rd-pass-12"), {
       _tag: "Passphrase",
       text: "p\u00e4ssw\u00f6rd-pass-12"
@@ -37,12 +37,9 @@ describe("cookies", () => {
     }
   )
 
-  it.for([62, 63, 65, 66, 0])(
-    "that begin with hex: and have %i digits are refused, not used as passphrases",
-    (digits) => {
-      assert.isFalse(parseCookie(`hex:${"a".repeat(digits)}`).ok)
-    }
-  )
+  it.for([62, 63, 65, 66, 0])('are refused, not used as passphrases, if "hex:" is followed by %i digits', (digits) => {
+    assert.isFalse(parseCookie(`hex:${"a".repeat(digits)}`).ok)
+  })
 
   it("are never quoted in an error", () => {
     for (const text of ["secret-secret", `hex:${"5ec2e7".repeat(5)}`, "hex:secret-secret-secret"]) {
@@ -53,7 +50,7 @@ describe("cookies", () => {
   })
 })
 
-describe("keys", () => {
+describe("the keys that are derived from a cookie", () => {
   it.for(handshakeVectors)("equal those of the vector: $what", async (vector) => {
     const keys = deriveKeys(await deriveRoot(cookie(vector.cookie), vector.cluster))
     const derived = {
@@ -68,7 +65,7 @@ describe("keys", () => {
     for (const [key, value] of Object.entries(derived)) assert.strictEqual(value, vector.expect[key], key)
   })
 
-  it("of a passphrase do not depend on its Unicode normal form", async () => {
+  it("are the same for every Unicode normal form of a passphrase", async () => {
     const text = "pässwörd of the cluster"
     const vector = handshakeVectors.find((candidate) => candidate.cookie.normalize("NFC") === text)
     const roots = await Promise.all(

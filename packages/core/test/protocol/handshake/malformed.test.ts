@@ -18,34 +18,34 @@ const transcript = bytes32("a transcript")
 /** A frame that has only its type and room for a MAC. */
 const bare = (type: number) => Uint8Array.of(type, ...new Uint8Array(32))
 
-describe("a frame with a correct MAC and without its fields is malformed", () => {
-  it("as AUTH", () => {
+describe("a handshake frame with a correct MAC but no fields", () => {
+  it("is refused as malformed if it is AUTH", () => {
     const frame = seal(keys.initiator, "gch1 auth", transcript, bare(frameType.auth))
     const step = Responder.receive({ _tag: "AwaitingAuth", entry, th2: transcript }, frame)
     expect(step).toMatchObject({ code: codes.malformed })
   })
 
-  it("as WELCOME", () => {
+  it("is refused as malformed if it is WELCOME", () => {
     const frame = seal(keys.responder, "gch1 welcome", transcript, bare(frameType.welcome))
     const step = Initiator.receive({ _tag: "AwaitingWelcome", keys, th3: transcript }, frame)
     expect(step).toMatchObject({ _tag: "Failed", code: codes.malformed })
   })
 
-  it("as READY", () => {
+  it("is refused as malformed if it is READY", () => {
     const frame = seal(keys.ready, "gch1 ready", transcript, bare(frameType.ready))
     const step = Responder.receive({ _tag: "AwaitingReady", entry, th4: transcript, peer: alice }, frame)
     expect(step).toMatchObject({ _tag: "Failed", code: codes.malformed })
   })
 })
 
-describe("HELLO", () => {
+describe("the HELLO frame of a handshake", () => {
   it("is refused if it ends before its versions", () => {
     expect(decodeHelloVersions(Uint8Array.of(frameType.hello, 0x47)).ok).toBe(false)
   })
 })
 
-describe("WELCOME", () => {
-  it("is padded only if AUTH is, so that both directions need packets of full size", () => {
+describe("the WELCOME frame of a handshake", () => {
+  it("is padded to full packet size only if the dialer's AUTH frame is", () => {
     const sizes = (dialer: typeof alice) => {
       const { frames } = runPair({ dialer })
       return [frames.get("AUTH")!.length, frames.get("WELCOME")!.length].map((size) => size > 3_000 && size < 3_100)
@@ -75,7 +75,7 @@ describe("deriving a key from a passphrase", () => {
 })
 
 describe("a frame that is only a MAC", () => {
-  it("is not sealed, because it has no type", () => {
+  it("fails verification, because it has no type byte", () => {
     const frame = seal(keys.initiator, "gch1 auth", transcript, new Uint8Array(32))
     expect(isSealed(keys.initiator, "gch1 auth", transcript, frame)).toBe(false)
   })

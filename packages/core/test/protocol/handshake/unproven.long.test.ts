@@ -12,8 +12,8 @@ const filled = (first: Unproven, next: (now: number) => Unproven): UnprovenConne
   return table
 }
 
-describe("the connection that makes room for a new one", () => {
-  it("does not exist if there are no connections", () => {
+describe("a listener that evicts an unauthenticated connection to make room", () => {
+  it("evicts nothing when no connection is pending", () => {
     assert.isUndefined(makesRoom([]))
   })
 
@@ -45,22 +45,22 @@ describe("the connection that makes room for a new one", () => {
     ["one without a known host, if most are such", [one(undefined, 0, 9), one("a", 0, 1), one(undefined, 0, 8)], 2]
   ]
   for (const [what, waiting, index] of rules) {
-    it(`is ${what}`, () => assert.strictEqual(makesRoom(waiting), waiting[index]))
+    it(`evicts ${what}`, () => assert.strictEqual(makesRoom(waiting), waiting[index]))
   }
 
-  it("is never one with a complete first message, while a flood from the same host sends nothing", () => {
+  it("keeps one that has sent its first message, during a silent flood from the same host", () => {
     const patient = one("a", 1, 0)
     const table = filled(patient, (now) => one("a", 0, now))
     assert.isTrue(table.has(patient))
   })
 
-  it("is never the only one of a host, while a flood from three others makes the same progress", () => {
+  it("keeps the only one of a host, during a flood from three others with the same progress", () => {
     const alone = one("b", 1, 0)
     const table = filled(alone, (now) => one(`a${now % 3}`, 1, now))
     assert.isTrue(table.has(alone))
   })
 
-  it("is never the only one of a host, while a flood uses new /64s of a site", () => {
+  it("keeps the only one of a host, during a flood from many /64 networks of one site", () => {
     const alone = one("b", 0, 0)
     const table = filled(alone, (now) => one(`2001:db8:0:${(now % 256).toString(16)}::1`, 1, now))
     assert.isTrue(table.has(alone))

@@ -56,7 +56,7 @@ const replay = async (vector: HandshakeVector) => {
   })
 }
 
-describe("the vectors of GCH/1", () => {
+describe("the test vectors of the handshake", () => {
   it.for(handshakeVectors)("$what: equal every frame, byte for byte", async (vector) => {
     const { frames } = await replay(vector)
     for (const message of messages) {
@@ -117,7 +117,7 @@ describe("the vectors of GCH/1", () => {
     assert.strictEqual(last.retryAfterMs, 1000)
   })
 
-  it.for(rejectVectors)("$what", (vector) => {
+  it.for(rejectVectors)("$what: equal the encoded REJECT frame, which decodes again", (vector) => {
     const reject = { _tag: "Reject", code: 2, retryAfterMs: 250 } as const
     const frame = encodeHandshakeFrame(reject)
     assert.strictEqual(toHex(withPrefix(frame)), vector.expect.REJECT)

@@ -19,7 +19,7 @@ const makeReplica = () => {
   return { replica, read, change, keys: () => [...replica.entries.values.keys()] }
 }
 
-describe("a replica", () => {
+describe("the replica of a member's presence entries", () => {
   it("loses its entries with a malformed message, and then accepts only a whole map", () => {
     const { change, keys, read, replica } = makeReplica()
     expect([replica.isAwaited, change(0, { a: 1 }), replica.isAwaited]).toEqual([true, undefined, false])
@@ -48,7 +48,7 @@ describe("a presence", () => {
     expect(metadataKeyOf("users")).toBe("presence.users")
   })
 
-  it("encodes one message for all readers in the same state", () => {
+  it("encodes a single message for all readers that have the same state", () => {
     const published = new Published(7, () => {})
     expect(published.since(0)).toBe(published.since(0))
   })
@@ -57,7 +57,7 @@ describe("a presence", () => {
     expect([1, 10, 100].map(sendInterval)).toEqual([20, 20, 200])
   })
 
-  it("counts each change once, also after it has shortened its log", () => {
+  it("increments its state number once per change, even after trimming its change log", () => {
     const published = new Published<string>(7, () => {})
     for (let count = 0; count < 3_000; count++)
       published.entries.set("a", measure("a", `${count}`, "") as Value<string>)

@@ -52,7 +52,7 @@ describe("the codecs of bytes", () => {
     assert.strictEqual(new ByteReader(Uint8Array.of(0xef, 0xbb, 0xbf)).utf8(3), "\ufeff")
   })
 
-  it("throw errors that are not about the input", () => {
+  it("rethrow a defect instead of reporting it as malformed input", () => {
     assert.throws(
       () =>
         parsing(() => {

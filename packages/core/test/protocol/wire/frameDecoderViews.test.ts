@@ -17,21 +17,21 @@ const shown = (decoder: FrameDecoder, skip = 0) => {
 }
 
 describe("peeking at a frame", () => {
-  it.for([[[0, 0, 0, 2, 7, 8]], [[0, 0], [0, 2, 7], [8]]])("leaves it in the decoder: %j", (chunks) => {
+  it.for([[[0, 0, 0, 2, 7, 8]], [[0, 0], [0, 2, 7], [8]]])("leaves the frame in the decoder: %j", (chunks) => {
     const decoder = decoderOf(...chunks)
     expect([decoder.peek(max), decoder.peek(max), decoder.buffered]).toEqual([true, true, 6])
     expect(decoder.next(max)).toEqual(Uint8Array.of(7, 8))
     expect([decoder.peek(max), decoder.buffered]).toEqual([undefined, 0])
   })
 
-  it("reports one that is too large", () => {
+  it("reports a frame that is too large", () => {
     expect(decoderOf([0, 0, 0, 11]).peek(max)).toEqual({ _tag: "TooLarge", length: 11, max })
     expect(decoderOf([1, 0, 0, 1, 7, 7]).peek(max)).toEqual({ _tag: "TooLarge", length: 2 ** 24 + 1, max })
   })
 })
 
-describe("showing each frame", () => {
-  it("shows the peeked one, those in a chunk and those across chunks, in order", () => {
+describe("iterating over the frames of a decoder", () => {
+  it("visits a peeked frame, frames within a chunk and frames across chunks, in order", () => {
     const decoder = decoderOf([0, 0, 0], [1, 1, 0, 0, 0, 1, 2], [0, 0, 0, 1, 3, 0, 0, 0, 2, 4], [5, 0, 0])
     decoder.peek(max)
     expect(shown(decoder)).toEqual([[1], [2], [3], [4, 5]])
@@ -42,7 +42,7 @@ describe("showing each frame", () => {
     expect(shown(decoderOf([0, 0, 0, 1, 1, 0, 0, 0, 1, 2, 0, 0, 0, 1, 3]), 5)).toEqual([[1], [3]])
   })
 
-  it("copies no frame that is complete in a chunk, up to the longest", () => {
+  it("doesn't copy a frame that is complete in one chunk, even at the maximum length", () => {
     const starts: Array<number> = []
     decoderOf([0, 0, 0, 1, 1], [0, 0, 0, 1, 2, 0, 0, 0, 2, 3, 4]).each(2, (_bytes, start, end) => {
       starts.push(start)

@@ -164,7 +164,7 @@ describe("a link frame", () => {
   })
 })
 
-describe("DATA", () => {
+describe("a DATA frame", () => {
   it("is decoded to a view, and its head can be encoded separately", () => {
     const frame = concat(dataHead(0x0102, true), utf8("hello"))
     const result = decodeLinkFrame(frame)
@@ -181,7 +181,7 @@ describe("DATA", () => {
   })
 })
 
-describe("PEERS", () => {
+describe("a PEERS frame", () => {
   it("has at most 512 entries with at most 8 addresses", () => {
     const peers = (count: number): LinkFrame => ({ _tag: "Peers", peers: Array.from({ length: count }, () => peer) })
     const full = encodeLinkFrame(peers(512))
