@@ -13,7 +13,7 @@ import type { Streams } from "./streams.ts"
  * Returns the WebSocket URL for an address. A missing path defaults to this node's own, because the nodes of a cluster
  * normally share one. The zone of an IPv6 address is removed, because URLs don't allow it.
  */
-const urlOf = (settings: Settings, streams: Streams, { host, path, port }: Address.Address): string =>
+const webSocketUrl = (settings: Settings, streams: Streams, { host, path, port }: Address.Address): string =>
   Address.format({
     protocol: streams.protocol,
     host: host.replace(/%.*$/, ""),
@@ -22,7 +22,7 @@ const urlOf = (settings: Settings, streams: Streams, { host, path, port }: Addre
   })
 
 /** Returns the reason behind an error of `ws`, of Node's HTTP client or of the socket. */
-const reasonOf = (error: Error): Transport.TransportReason => {
+const dialErrorReason = (error: Error): Transport.TransportReason => {
   const code = "code" in error && typeof error.code === "string" ? error.code : ""
   if (code.startsWith("HPE_")) {
     const detail = `the peer does not speak HTTP (${code}); check whether the address belongs to a different transport`
@@ -50,14 +50,14 @@ const upgraded = (
     const fail = (reason: Transport.TransportReason) => resume(Effect.fail(reason))
     const reset = () => fail(new Transport.Reset({ code: "ECONNRESET" }))
     if (socket.closed) return reset()
-    socket.on("error", (error) => fail(reasonOf(error)))
+    socket.on("error", (error) => fail(dialErrorReason(error)))
     socket.once("close", reset)
-    const ws = new WebSocket(urlOf(settings, streams, address), [subprotocol], {
+    const ws = new WebSocket(webSocketUrl(settings, streams, address), [subprotocol], {
       ...webSocketOptions,
       maxHeaderSize: 16_384,
       createConnection: () => socket
     })
-    ws.on("error", (error) => fail(reasonOf(error)))
+    ws.on("error", (error) => fail(dialErrorReason(error)))
     ws.on("unexpected-response", (_request, response) => {
       response.resume()
       fail(new Transport.UpgradeRefused({ status: response.statusCode ?? 0 }))

@@ -11,8 +11,8 @@ const isMasked = 0x80
 const lengthFollows = 126
 
 /**
- * The longest header, with a length and a mask, in bytes. Like `maxMessage` it is a multiple of 4, so that whole words
- * can be masked.
+ * The longest WebSocket header that gc writes, in bytes. Like `maxMessage`, it is a multiple of 4, so that messages
+ * stay aligned for masking.
  */
 const longestHeader = 8
 
@@ -49,7 +49,7 @@ const keys = new Int32Array(1_024)
 const keyBytes = new Uint8Array(keys.buffer)
 let nextKey = keys.length
 
-/** Returns the index of an unused random mask. */
+/** Returns the index in `keys` of a random WebSocket mask that hasn't been used yet. */
 const takeKey = (): number => {
   if (nextKey === keys.length) {
     randomFillSync(keys)

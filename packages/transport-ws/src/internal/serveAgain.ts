@@ -11,7 +11,7 @@ const requestTimeout = 300_000
  */
 const maxHeaderSize = 1_048_576
 
-const headOf = ({ httpVersion, method, rawHeaders, url }: http.IncomingMessage): string => {
+const formatRequestHead = ({ httpVersion, method, rawHeaders, url }: http.IncomingMessage): string => {
   let head = `${method} ${url} HTTP/${httpVersion}\r\n`
   for (let at = 0; at < rawHeaders.length; at += 2) head += `${rawHeaders[at]}: ${rawHeaders[at + 1]}\r\n`
   return `${head}\r\n`
@@ -42,6 +42,6 @@ export const serveAgain = (server: HttpServer, upgrade: Upgrade): void => {
     if (served?.complete !== true) socket.destroy()
   }, requestTimeout).unref()
   socket.once("close", () => clearTimeout(deadline))
-  socket.unshift(Buffer.concat([Buffer.from(headOf(request), "latin1"), head]))
+  socket.unshift(Buffer.concat([Buffer.from(formatRequestHead(request), "latin1"), head]))
   web.emit("connection", socket)
 }

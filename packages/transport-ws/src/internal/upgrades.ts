@@ -66,7 +66,7 @@ export const closeAfterResponse = (socket: Socket & { readonly _httpMessage?: Se
 const aKey = /^[+/0-9A-Za-z]{22}==$/
 
 /** Returns the status and the reason for refusing a request, or `undefined` if it can come from a node. */
-const refusalOf = (
+const reasonToRefuse = (
   { headers, method }: IncomingMessage,
   { allowedOrigins }: Settings
 ): readonly [status: number, detail: string] | undefined => {
@@ -103,7 +103,7 @@ export const acceptUpgrade = (
   notices: Notices,
   opened: (ws: WebSocket) => void
 ): boolean => {
-  const refusal = refusalOf(upgrade.request, settings)
+  const refusal = reasonToRefuse(upgrade.request, settings)
   if (refusal !== undefined) {
     const [status, detail] = refusal
     notices.refused(detail)

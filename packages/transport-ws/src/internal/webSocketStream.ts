@@ -8,7 +8,7 @@ import { writeMessages } from "./messageWriter.ts"
 /** The error codes of `ws` for a peer that violates the protocol. */
 const malformed = /^WS_ERR_/
 
-const reasonOf = (error: Error): Error =>
+const toStreamError = (error: Error): Error =>
   "code" in error && typeof error.code === "string" && malformed.test(error.code)
     ? new FrameMalformed({ detail: `${error.message} (${error.code})` })
     : error
@@ -37,7 +37,7 @@ export class WebSocketStream extends EventEmitter implements ByteStream {
       if (isBinary) this.emit("data", data)
       else this.#refuse("a text message")
     })
-    ws.on("error", (error) => this.#fail(reasonOf(error)))
+    ws.on("error", (error) => this.#fail(toStreamError(error)))
     socket.on("error", (error) => this.#fail(error))
     // The listener of `ws` was added before this one, so it has already read the chunk.
     socket.on("data", () => {

@@ -41,7 +41,7 @@ export class LentQueue {
     try {
       return read(message)
     } finally {
-      // `read` may have dropped the other messages.
+      // If `read` has closed the channel, `drop` has already released the credit.
       if (this.#read > 0 && (run.cost === 0 || this.#read >= minRelease)) this.#release(run)
     }
   }

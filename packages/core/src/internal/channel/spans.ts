@@ -12,7 +12,7 @@ const isTraced = (fiber: Fiber.Fiber<unknown, unknown>): boolean => fiber.getRef
 
 const [traceDigits, spanDigits] = [/^[\da-f]{32}$/, /^[\da-f]{16}$/]
 
-const spanOf = (fiber: Fiber.Fiber<unknown, unknown>): SpanContext | undefined => {
+const recordedSpan = (fiber: Fiber.Fiber<unknown, unknown>): SpanContext | undefined => {
   const span = Context.getOrUndefined(fiber.context, Tracer.ParentSpan)
   if (span === undefined || !span.sampled || !isTraced(fiber)) return undefined
   const { spanId, traceId } = span
@@ -26,7 +26,7 @@ export const spanReader = (): ((fiber: Fiber.Fiber<unknown, unknown>) => SpanCon
   return (fiber) => {
     if (fiber.context !== context) {
       context = fiber.context
-      span = spanOf(fiber)
+      span = recordedSpan(fiber)
     }
     return span
   }

@@ -24,7 +24,7 @@ export const convertedMark = 32
 /** Returns the conversion of a schema, or `undefined` if JSON has all of its types. */
 export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConversion | undefined => {
   const encoded = Schema.toEncoded(schema)
-  if (!hasOtherTypes(encoded.ast)) return undefined
+  if (!hasNonJsonTypes(encoded.ast)) return undefined
   const matches = Schema.is(encoded)
   const codec = Schema.toCodecJson(encoded)
   const encode = Schema.encodeUnknownEffect(codec)
@@ -74,10 +74,10 @@ const isPlain = (value: unknown): boolean => {
 const maxNodes = 65_536
 
 /** Whether a schema has a type that JSON lacks. */
-const hasOtherTypes = (root: SchemaAST.AST): boolean => {
+const hasNonJsonTypes = (root: SchemaAST.AST): boolean => {
   const nodes = new Set([root])
   for (const ast of nodes) {
-    const parts = partsOf(ast)
+    const parts = childSchemas(ast)
     if (parts === undefined || nodes.size > maxNodes) return true
     for (const part of parts) nodes.add(part)
   }
@@ -85,7 +85,7 @@ const hasOtherTypes = (root: SchemaAST.AST): boolean => {
 }
 
 /** Returns the schemas inside a schema, or `undefined` if JSON lacks its type. */
-const partsOf = (ast: SchemaAST.AST): ReadonlyArray<SchemaAST.AST> | undefined => {
+const childSchemas = (ast: SchemaAST.AST): ReadonlyArray<SchemaAST.AST> | undefined => {
   switch (ast._tag) {
     case "BigInt":
     case "Symbol":

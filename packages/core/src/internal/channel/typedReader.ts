@@ -9,7 +9,7 @@ import { isDone, type MessageCodec } from "./messageCodec.ts"
 import { messageSourceOf } from "./messageSource.ts"
 import { logSafely } from "../../unstable/LogLines.ts"
 
-/** One warning is logged for this many messages that do not decode. */
+/** Only one in this many messages that can't be decoded is logged. */
 const warnEvery = 1_000
 
 const skippedWarning = "skipped a message that does not match the channel's schema; use the same schema on all nodes"
@@ -43,16 +43,17 @@ export const typedMessages = <A>(
     const decoded = decode(message.message)
     return isDone(decoded) ? Effect.succeed(withValue(message, decoded.value)) : decodeLater(message, decoded)
   }
-  const leave = (again: Next): void => {
+  const keepForNextConsumer = (again: Next): void => {
     interrupted.add(again)
     wakeAll()
   }
   const decodeLater = ({ from, span }: Message<Uint8Array>, decoded: Effect.Effect<A, unknown>): Next => {
     const again: Next = Effect.matchCauseEffect(
-      Effect.onInterrupt(decoded, () => Effect.sync(() => leave(again))),
+      Effect.onInterrupt(decoded, () => Effect.sync(() => keepForNextConsumer(again))),
       {
         onFailure: (cause) => {
-          // The schema itself was interrupted, not the consumer.
+          // Decoding failed, or the schema interrupted itself. The consumer wasn't interrupted, so the message isn't
+          // retried.
           interrupted.delete(again)
           return Effect.andThen(skip(from, cause), next)
         },

@@ -33,7 +33,7 @@ export interface AddressOrName {
 }
 
 /** The target as text, for logs and errors. */
-export const textOf = ({ address, name }: AddressOrName): string => address ?? name ?? ""
+export const describeTarget = ({ address, name }: AddressOrName): string => address ?? name ?? ""
 
 /** The shortest timeout for one of several addresses, in milliseconds. */
 const minConnectTime = 500
@@ -43,7 +43,7 @@ export const dialFailure = (
   context: DialContext,
   target: AddressOrName,
   reason: TransportError["reason"]
-): TransportError => new TransportError({ transport: context.transport.name, address: textOf(target), reason })
+): TransportError => new TransportError({ transport: context.transport.name, address: describeTarget(target), reason })
 
 /** Connects to the first address that accepts. The time is divided among the addresses, so a silent one leaves some for the next. */
 export const connect = Effect.fnUntraced(function* (context: DialContext, target: AddressOrName) {

@@ -15,11 +15,11 @@ import type { Handshake } from "./runHandshake.ts"
 export const withOlderKeys = (context: DialContext): DialContext | undefined =>
   context.olderKeys && { ...context, ...context.olderKeys }
 
-const isOtherKey = (error: unknown): boolean =>
+const isWrongKeyError = (error: unknown): boolean =>
   error instanceof TransportError && error.reason._tag === "SecurityFailed" && error.reason.problem === "wrong_key"
 
 const wasRefused = (exit: Exit.Exit<{ readonly handshake: Handshake }, unknown>): boolean => {
-  if (Exit.isFailure(exit)) return Option.exists(Cause.findErrorOption(exit.cause), isOtherKey)
+  if (Exit.isFailure(exit)) return Option.exists(Cause.findErrorOption(exit.cause), isWrongKeyError)
   const { handshake } = exit.value
   return (handshake._tag === "Rejected" || handshake._tag === "Failed") && handshake.code === codes.auth_failed
 }

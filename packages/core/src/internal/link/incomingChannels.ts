@@ -17,7 +17,7 @@ export interface CreditSource {
 }
 
 /** The smallest message, in bytes, whose buffer is freed as soon as it is read instead of by the garbage collector. */
-const worthFreeing = 4 * 1024
+const minFreedBytes = 4 * 1024
 
 /** The channel of a received message. */
 export interface Origin extends CreditSource {
@@ -53,10 +53,10 @@ export class IncomingChannel implements Origin {
    * Whether the last reader only borrowed its messages. If so, new messages are views of the received bytes, not
    * copies.
    */
-  #lends = false
+  #readerBorrows = false
   #lent: LentMessages | undefined
   /** Whether the peer has sent DRAIN for this channel, and is still waiting for DRAINED. */
-  isAsked = false
+  isDrainRequested = false
   /** The tracing span that the peer has announced for the next message. */
   span: SpanContext | undefined
 
@@ -65,7 +65,7 @@ export class IncomingChannel implements Origin {
     this.name = name
     this.window = window
     this.release = (cost, lent = false) => {
-      this.#lends = lent
+      this.#readerBorrows = lent
       window.consumed(cost)
       settle(this)
     }
@@ -76,7 +76,7 @@ export class IncomingChannel implements Origin {
    * instead.
    */
   lend(memory: LentMemory, cost: number): LentMessages | undefined {
-    if (!this.#lends || !memory.lend(cost)) return undefined
+    if (!this.#readerBorrows || !memory.lend(cost)) return undefined
     if (this.#lent?.memory !== memory) this.#lent = new LentMessages(this, memory)
     return this.#lent
   }
@@ -86,7 +86,7 @@ export class IncomingChannel implements Origin {
    * messages, releasing it frees that buffer.
    */
   lendWhole({ buffer, length }: Uint8Array): Origin {
-    if (!this.#lends || length < worthFreeing || !(buffer instanceof ArrayBuffer)) return this
+    if (!this.#readerBorrows || length < minFreedBytes || !(buffer instanceof ArrayBuffer)) return this
     const memory = new LentMemory([buffer])
     memory.lend(length + frameCost)
     memory.end()
@@ -152,7 +152,7 @@ export class IncomingChannels {
     if (former === undefined ? this.#channels.size >= maxChannelsPerLink : !former.window.isDrained) return false
     former?.window.end()
     if (this.#last === former) this.#last = undefined
-    this.#channels.set(id, new IncomingChannel(id, name, new ReceiveWindow(id, this.#budget), this.#settle))
+    this.#channels.set(id, new IncomingChannel(id, name, new ReceiveWindow(id, this.#budget), this.#updateCredit))
     return true
   }
 
@@ -162,13 +162,16 @@ export class IncomingChannels {
    */
   drain(id: number): boolean {
     const channel = this.#channels.get(id)
-    if (channel === undefined || channel.isAsked) return false
-    channel.isAsked = true
-    this.#answer(channel)
+    if (channel === undefined || channel.isDrainRequested) return false
+    channel.isDrainRequested = true
+    this.#answerDrain(channel)
     return true
   }
 
-  /** Handles SPAN. Returns `false` if the channel is unknown. */
+  /**
+   * Records the tracing span that the peer announces for a channel's next message. Returns `false` if the channel is
+   * unknown.
+   */
   span({ id, spanId, traceId }: SpanFrame): boolean {
     const channel = this.#channels.get(id)
     if (channel !== undefined) channel.span = { traceId, spanId }
@@ -195,7 +198,7 @@ export class IncomingChannels {
     const lent = memory !== undefined && isInChunk ? receiving.lend(memory, end - from + frameCost) : undefined
     const received = window.receive(bytes, from, end, flags === 1, lent?.memory.bufferOf(bytes))
     if (typeof received === "string") return received
-    this.#settle(receiving)
+    this.#updateCredit(receiving)
     if (received === undefined) return undefined
     const { span } = receiving
     if (span !== undefined) receiving.span = undefined
@@ -230,15 +233,15 @@ export class IncomingChannels {
    * Sends any credit that is due for this channel and for those that were waiting for memory, and answers a pending
    * DRAIN.
    */
-  readonly #settle = (channel: IncomingChannel): void => {
+  readonly #updateCredit = (channel: IncomingChannel): void => {
     this.#grant(channel.window)
     for (const woken of this.#budget.woken()) this.#grant(woken)
-    if (channel.isAsked) this.#answer(channel)
+    if (channel.isDrainRequested) this.#answerDrain(channel)
   }
 
-  #answer(channel: IncomingChannel): void {
+  #answerDrain(channel: IncomingChannel): void {
     if (!channel.window.isDrained) return
-    channel.isAsked = false
+    channel.isDrainRequested = false
     this.#drained(channel.id, channel.window.received)
   }
 

@@ -127,7 +127,7 @@ export class LinkWriter {
   #write(isFlush = false): void {
     const wake = this.#wake
     if (wake === undefined) return
-    // `next` may resume a sender that sends at once, and calls this again.
+    // Block nested writes, because `next` may resume a sender that immediately sends again.
     this.#wake = undefined
     let isIdle = true
     try {

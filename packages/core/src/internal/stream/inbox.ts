@@ -25,7 +25,7 @@ const handshakeFrame = 4096
  * Whether a chunk is the only user of its `ArrayBuffer`. Node.js 26 leaves up to a quarter of such a buffer empty, so
  * filling more than half counts. Small chunks may share the pool of `Buffer`.
  */
-const fills = ({ buffer, byteOffset, length }: Uint8Array): boolean =>
+const ownsItsBuffer = ({ buffer, byteOffset, length }: Uint8Array): boolean =>
   byteOffset === 0 && length * 2 > buffer.byteLength
 
 /**
@@ -197,7 +197,8 @@ export class Inbox {
     // Frames are views of this chunk, and views of a plain Uint8Array cost half as much as those of a Buffer.
     this.#decoder.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length))
     this.#chunks++
-    if (this.#exclusive && fills(chunk) && chunk.buffer instanceof ArrayBuffer) this.#chunkMemory.push(chunk.buffer)
+    if (this.#exclusive && ownsItsBuffer(chunk) && chunk.buffer instanceof ArrayBuffer)
+      this.#chunkMemory.push(chunk.buffer)
     else this.#isShared = true
     this.#wake()
     if (this.#waiting === undefined && this.#isFull()) this.#socket.pause()

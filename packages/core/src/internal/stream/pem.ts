@@ -1,7 +1,7 @@
 import { decodeText } from "../options/freeText.ts"
 
 /** Decodes PEM bytes. Blocks are ASCII, whatever the encoding of the text around them. */
-const textOf = (pem: string | Uint8Array): string =>
+const decodePem = (pem: string | Uint8Array): string =>
   typeof pem === "string" ? pem : (decodeText(pem) ?? new TextDecoder("latin1").decode(pem))
 
 const block = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \1-----/g
@@ -35,4 +35,4 @@ const rewrite = (whole: string, label: string, body: string): string => {
  * @since 0.1.0
  */
 export const pemText = (pem: string | Uint8Array): string =>
-  textOf(pem).replace(block, rewrite).replace(blankEnd, "$1\n")
+  decodePem(pem).replace(block, rewrite).replace(blankEnd, "$1\n")

@@ -12,7 +12,7 @@ export type Layout =
    * A struct has at least one field. Every value therefore takes at least one byte, which bounds the length of arrays.
    */
   | { readonly _tag: "Struct"; readonly fields: ReadonlyArray<Field> }
-  /** Members may be of the same kind: the message says which one it uses. */
+  /** A union's members may have the same type, because the message contains the index of the one that it uses. */
   | { readonly _tag: "Union"; readonly members: ReadonlyArray<Layout> }
 
 /** A field of a struct. Its name must not be one that every object inherits, such as `__proto__`. */

@@ -38,7 +38,7 @@ export class LentMemory {
   #lent = 0
   #isRead = false
   #isKept = false
-  /** The chunk of the last borrowed message, and its `buffer`. */
+  /** The cache of `bufferOf`: the last chunk that it was called with, and that chunk's `buffer`. */
   #chunk: Uint8Array | undefined
   #buffer: ArrayBufferLike | undefined
 
@@ -87,7 +87,10 @@ export class LentMemory {
     this.#free()
   }
 
-  /** Leaves the memory to the garbage collector, because something refers to it for longer. */
+  /**
+   * Prevents this memory from being freed early, because something still points into it. The garbage collector frees it
+   * instead.
+   */
   keep(): void {
     this.#isKept = true
   }

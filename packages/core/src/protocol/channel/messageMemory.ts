@@ -56,7 +56,10 @@ export class Slab {
   }
 }
 
-/** The pieces of an unfinished message. Small ones are joined at once, so that none keeps more memory than it needs. */
+/**
+ * Collects the pieces of an unfinished message. Small pieces are copied together, so that they don't keep large buffers
+ * alive.
+ */
 export class Pieces {
   readonly #memory: FrameMemory
   #pieces: Array<Uint8Array> = []

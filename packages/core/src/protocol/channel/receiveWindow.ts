@@ -11,7 +11,7 @@ export type Received = Uint8Array | undefined | string
 /** The fraction of a channel's window that must be owed to the sender before a CREDIT frame is sent. */
 const worthGranting = 1 / 2
 
-/** The number of channels that may be full of unread messages before the large messages of the others have to wait. */
+/** How many channels may be full of unread messages before large messages on the link's other channels have to wait. */
 const fullChannels = 8
 
 /**
@@ -22,7 +22,7 @@ const crowdedWindows = 64
 
 const none: ReadonlyArray<never> = []
 
-/** The maximum number of channels that get credit at once when there is room again. */
+/** The maximum number of waiting channels that get credit together when the link has memory to spare again. */
 const wakeAtOnce = 64
 
 /**
@@ -117,7 +117,7 @@ export class ReceiveBudget implements FrameMemory {
     this.#waiting.delete(window)
   }
 
-  /** The number of waiting channels that can get credit now. */
+  /** How many of the channels that are waiting for extra credit may get it now. */
   get #free(): number {
     if (this.#unread > this.#unreadLimit) return 0
     if (this.#partial <= this.#partialLimit) return wakeAtOnce

@@ -3,8 +3,8 @@ import { MalformedError } from "../wire/bytes.ts"
 const utf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true })
 
 /**
- * `latin1Slice` of Node.js, for any `Uint8Array`. Creating a `Buffer` would move the bytes of a small message out of
- * V8's heap.
+ * Node's `latin1Slice`, which works on any `Uint8Array`. Wrapping a small message in a `Buffer` to decode it would move
+ * its bytes out of V8's heap, which is slow.
  */
 const { latin1Slice } = Buffer.prototype as unknown as {
   readonly latin1Slice: (this: Uint8Array, start: number, end: number) => string

@@ -19,7 +19,7 @@ export const codes = {
 /** The name of a reason, as in logs, events, errors and metrics. */
 export type CodeName = keyof typeof codes
 
-/** The number of a reason. */
+/** The number on the wire of a reason to refuse a handshake. */
 export type Code = (typeof codes)[CodeName]
 
 /** The reasons that an unauthenticated REJECT can have. */

@@ -76,7 +76,7 @@ const frames = {
   Challenge: [frameType.challenge, { version: u8, suite: u8, mode: u8, nonce }],
   Auth: [frameType.auth, { identity: bytes16, mac }],
   Welcome: [frameType.welcome, { identity: bytes16, decision: u16, retryAfterMs: u32, mac }],
-  /** `knownGeneration` is 0 unless the decision is `stale_incarnation`. */
+  /** The initiator's decision on the responder. `knownGeneration` is 0 unless that decision is `stale_incarnation`. */
   Ready: [frameType.ready, { decision: u16, retryAfterMs: u32, knownGeneration: u64, mac }],
   /** An unauthenticated refusal, from the responder only. */
   Reject: [frameType.reject, { code: rejectCode, retryAfterMs: rejectDelay }]

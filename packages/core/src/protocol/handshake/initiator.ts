@@ -68,7 +68,7 @@ export interface Deciding {
 /** The state of the dialling side while it is waiting for a frame. */
 export type InitiatorState = AwaitingChallenge | AwaitingWelcome
 
-/** Send the frame, and wait for the next one. */
+/** Tells the caller to send `frame`, and to wait for the peer's next one. */
 interface Send {
   readonly _tag: "Send"
   readonly state: InitiatorState

@@ -70,7 +70,7 @@ export interface Closed {
 /** The state of the accepting side. */
 export type ResponderState = AwaitingHello | AwaitingAuth | Deciding | AwaitingReady | Closed
 
-/** Send the frame, and wait for the next one. */
+/** Tells the caller to send `frame`, and to wait for the peer's next one. */
 interface Send {
   readonly _tag: "Send"
   readonly state: AwaitingAuth
@@ -90,7 +90,7 @@ interface Authenticated {
 interface Ready {
   readonly _tag: "Ready"
   readonly peer: Identity
-  /** 32 hexadecimal digits, the same on both sides. */
+  /** Returns the id of the connection: 32 hexadecimal digits, which are the same on both sides. */
   readonly connectionId: () => string
 }
 

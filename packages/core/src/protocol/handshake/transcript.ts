@@ -85,7 +85,7 @@ const secrets = new WeakMap<Uint8Array, KeyObject>()
  * The `KeyObject` of a key. `createHmac` would create one from the bytes each time, which takes twice as long as the
  * MAC.
  */
-const secretOf = (key: Uint8Array): KeyObject => {
+const cachedKeyObject = (key: Uint8Array): KeyObject => {
   const known = secrets.get(key)
   if (known !== undefined) return known
   const secret = createSecretKey(key)
@@ -94,7 +94,11 @@ const secretOf = (key: Uint8Array): KeyObject => {
 }
 
 const mac = (key: Uint8Array, purpose: MacPurpose, transcript: Uint8Array, frame: Frame): Uint8Array =>
-  updateWithFrame(createHmac("sha256", secretOf(key)).update(purpose).update(transcript), frame, macLength).digest()
+  updateWithFrame(
+    createHmac("sha256", cachedKeyObject(key)).update(purpose).update(transcript),
+    frame,
+    macLength
+  ).digest()
 
 /** Writes the MAC into the last 32 bytes of a frame. */
 export const seal = (key: Uint8Array, purpose: MacPurpose, transcript: Uint8Array, frame: Frame): Frame => {

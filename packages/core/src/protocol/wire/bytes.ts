@@ -9,10 +9,10 @@ export interface Refusal {
   readonly reason: string
 }
 
-/** A {@link Parsed} with a value. */
+/** Creates the result of a parser that has succeeded. */
 export const parsed = <A>(value: A): Parsed<A> => ({ ok: true, value })
 
-/** A {@link Parsed} without a value, and the reason. */
+/** Creates the result of a parser that has rejected its input for this reason. */
 export const refused = (reason: string): Refusal => ({ ok: false, reason })
 
 /** Thrown by {@link ByteReader} and caught by {@link parsing}. It never leaves a codec. */
@@ -155,17 +155,17 @@ export class ByteWriter {
     return this
   }
 
-  /** A length in one byte, then the bytes. */
+  /** Writes the length of `value` in one byte, followed by its bytes. */
   bytes8(value: Uint8Array): this {
     return this.u8(value.length).bytes(value)
   }
 
-  /** A length in two bytes, then the bytes. */
+  /** Writes the length of `value` in two bytes, followed by its bytes. */
   bytes16(value: Uint8Array): this {
     return this.u16(value.length).bytes(value)
   }
 
-  /** A length in 1 or 2 bytes, then all that `write` appends. */
+  /** Writes whatever `write` appends, preceded by its length in `size` bytes. */
   sized(size: 1 | 2, write: (writer: ByteWriter) => unknown): this {
     const at = this.#reserve(size, 0, 0)
     write(this)

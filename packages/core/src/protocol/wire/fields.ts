@@ -100,7 +100,7 @@ interface StringBounds {
   readonly max: number
 }
 
-const stringOf =
+const stringField =
   (encoding: "ascii" | "utf8") =>
   ({ max, min = 0, what }: StringBounds): Field<string> => {
     const problem = (length: number): string | undefined =>
@@ -121,10 +121,10 @@ const stringOf =
   }
 
 /** A field that takes all remaining bytes as a string of printable ASCII. */
-export const ascii = stringOf("ascii")
+export const ascii = stringField("ascii")
 
 /** A field that takes all remaining bytes as a string in UTF-8. */
-export const text = stringOf("utf8")
+export const text = stringField("utf8")
 
 /** Prefixes a field with its length in one byte. */
 export const sized8 = <A>(field: Field<A>): Field<A> => ({
@@ -187,7 +187,10 @@ export const struct = <F extends Fields>(fields: F): Field<ValueOf<F>> => {
   }
 }
 
-/** The frames or events of a protocol by tag: the number of each on the wire, and the fields that follow it. */
+/**
+ * A table of a protocol's frames or events. Each tag maps to its number on the wire, and the fields that follow that
+ * number.
+ */
 export interface Kinds {
   readonly [tag: string]: readonly [number: number, fields: Fields]
 }
@@ -198,7 +201,10 @@ export type KindOf<K extends Kinds, Tag extends keyof K> = { readonly _tag: Tag 
 /** The decoded type of any frame or event in the table `K`. */
 export type AnyOf<K extends Kinds> = { readonly [Tag in keyof K]: KindOf<K, Tag> }[keyof K]
 
-/** The number of a frame or event in one byte, then its fields. */
+/**
+ * Creates the field for any frame or event in a table. It consists of the number in one byte, followed by that kind's
+ * fields.
+ */
 export const union = <K extends Kinds>(kinds: K): Field<AnyOf<K>> => {
   const all = Object.entries(kinds).map(([tag, [number, fields]]) => ({ tag, number, entries: Object.entries(fields) }))
   const byTag = new Map<unknown, (typeof all)[number]>(all.map((kind) => [kind.tag, kind]))

@@ -4,8 +4,8 @@ const hostName = /^[a-z0-9_-]+(\.[a-z0-9_-]+)*\.?$/
 const endsInNumber = /(^|\.)([0-9]+|0x[0-9a-f]*)\.?$/
 
 /**
- * A single label of 11 digits or more, which no resolver takes for a 32-bit address. Docker gives such a name to one
- * container in 280.
+ * Matches a host name of 11 or more digits, which is too long to be an IPv4 address. One in 280 Docker containers has
+ * such a name.
  */
 const digitsOnly = /^[0-9]{11,}\.?$/
 
@@ -54,7 +54,7 @@ const parseIpv6 = (text: string): Parsed<string> => {
   const [address = "", zone, ...rest] = text.split("%")
   if (ipv6(address) === undefined) return refused(`"${text}" is not a valid IPv6 address`)
   if (zone === undefined) return parsed(address.toLowerCase())
-  // A node name would lose a dot at the end of the zone.
+  // A zone must not end with a dot, because node names drop a final dot from their host.
   if (rest.length > 0 || !/^[\w.~-]*[\w~-]$/.test(zone)) return refused(`"${text}" has a malformed zone`)
   return parsed(`${address.toLowerCase()}%${zone}`)
 }

@@ -2,7 +2,7 @@ import { type ByteReader, ByteWriter, isWellFormed, MalformedError, utf8 } from 
 import type { Field } from "./fields.ts"
 
 /**
- * The metadata of a node: strings by key, set by its program. Keys match `^[A-Za-z0-9_.-]{1,64}$`, and all of it has at
+ * The metadata of a node: strings by key, set by its app. Keys match `^[A-Za-z0-9_.-]{1,64}$`, and all of it has at
  * most 4 KiB encoded (GC/1 sections 4.3 and 7). Decoded records have no prototype, so `__proto__` is a key like any
  * other.
  */
