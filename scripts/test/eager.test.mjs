@@ -45,7 +45,7 @@ const run = async (plugins) => {
   return { lazy: lazy.toSorted((a, b) => a.localeCompare(b)), stderr, stdout }
 }
 
-it("V8 compiles the marked functions with their module, except methods", async () => {
+it("markEager makes V8 compile functions when their module loads, except for methods", async () => {
   const all = ["innerArrow", "namedExpression", "outerArrow", "plainMethod"]
   expect((await run([markPure])).lazy).toEqual(all)
   const marksArrows = Number.parseInt(process.versions.node) >= 24
@@ -53,7 +53,7 @@ it("V8 compiles the marked functions with their module, except methods", async (
   expect(lazy.filter((name) => marksArrows || !name.endsWith("Arrow"))).toEqual(["plainMethod"])
 })
 
-it("marked functions keep their names, and their lines in the source map", async () => {
+it("markEager preserves the names of functions, and their lines in the source map", async () => {
   const { stderr, stdout } = await run([markPure, markEager])
   expect(stdout).toBe("outerArrow\n")
   expect(stderr).toMatch(/at fail \(.*module\.ts:14:/)

@@ -49,9 +49,9 @@ const endsWithTested = (range) => {
 /** A package that is one build has its own effect inside. */
 const libraries = packages().filter(({ manifest }) => !isOneBuild(manifest))
 
-describe("the range of effect", () => {
+describe("the version range of the dependency on effect", () => {
   it.each(libraries)(
-    "of $folder ends with the tested minor version if it uses anything unstable",
+    "ends at the tested minor version if $folder uses an unstable part of Effect",
     ({ folder, manifest }) => {
       const unstable = new Set(sourceFiles(`${folder}/src`).flatMap((file) => unstableIn(read(file))))
       const ranges = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies })

@@ -12,8 +12,8 @@ const names = metrics.flatMap((metric) => metric.names)
 
 const page = read("docs/reference/metrics.md")
 
-describe("the metrics", () => {
-  it("in the table are exactly those that the sources name", () => {
+describe("gc's metrics", () => {
+  it("are all listed in the manual's table, which lists no others", () => {
     const sources = globSync("packages/*/src/**/*.ts", { cwd: root }).map(read).join("\n")
     const named = [...sources.matchAll(/\bname: ["`](gc_[\w${}]+)/g)].flatMap(([, name]) =>
       ["tcp", "ws"].map((transport) => name.replace("${transport}", transport))
@@ -23,14 +23,14 @@ describe("the metrics", () => {
     expect(namesIn(table)).toEqual(new Set(named))
   })
 
-  it("are all made by NodeMetric", () => {
+  it("are all created through NodeMetric, and never with Effect's Metric directly", () => {
     const files = globSync("packages/*/src/**/*.ts", { cwd: root })
     expect(
       files.filter((file) => /\bMetric\.(counter|gauge|frequency|histogram|summary|timer)/.test(read(file)))
     ).toEqual([join("packages/core/src/NodeMetric.ts")])
   })
 
-  it("that were renamed are exactly those in the table, and no collector gives an old one a new name", () => {
+  it("are listed as renamed exactly if they were, and no old name plus _total collides with a current one", () => {
     const listed = [...page.matchAll(/^\| (`gc_[^|]*)\|.* → .*/gm)].flatMap(([row, prefixes]) =>
       [...prefixes.matchAll(/gc_\w*/g)].flatMap(([prefix]) =>
         [...row.matchAll(/`(\w+)` → `(\w+)`/g)].map(([, old, name]) => ({
@@ -46,7 +46,7 @@ describe("the metrics", () => {
     for (const { formerly } of listed) expect(names).not.toContain(`${formerly}_total`)
   })
 
-  it("and refusals in the alerts and the dashboard exist", () => {
+  it("include every name that the alerts and the dashboard query, whose refusal codes exist too", () => {
     const dashboard = JSON.parse(read("docs/deploy/observability/dashboard.json"))
     const queries = dashboard.panels.flatMap(({ targets }) => targets.map(({ expr }) => expr))
     expect(queries.length).toBeGreaterThan(8)

@@ -27,7 +27,7 @@ const keysIn = (page) =>
   })
 
 describe("the reference of the configuration", () => {
-  it("has all keys", () => {
+  it("lists exactly the keys that a configuration file accepts", () => {
     const of = (kind) => plugins.filter((plugin) => plugin.kind === kind)
     const rows = reference({ discovery: of("discovery"), transport: of("transport"), resolver: of("resolver") })
     const isEntry = /^(?:transport|discovery|resolver)\.\w+$/
@@ -46,7 +46,7 @@ describe.each(packages())("the README of $folder", ({ folder }) => {
   })
 })
 
-describe.each(packages())("$folder", ({ manifest }) => {
+describe.each(packages())("the package in $folder", ({ manifest }) => {
   it("depends on ranges, so that users get fixes of its dependencies without a release", () => {
     // The check of the manifests decides which packages need the exact version of core.
     const { "@gc/core": _core, ...others } = { ...manifest.dependencies, ...manifest.peerDependencies }
@@ -55,7 +55,7 @@ describe.each(packages())("$folder", ({ manifest }) => {
   })
 })
 
-describe.each(packages().filter(({ manifest }) => isOneBuild(manifest)))("$folder", ({ manifest }) => {
+describe.each(packages().filter(({ manifest }) => isOneBuild(manifest)))("the package in $folder", ({ manifest }) => {
   /** TypeScript 5 with `module: commonjs` ignores `exports`. */
   it("also has its entry point for CommonJS in main and types", () => {
     const { exports, main, types } = manifest.publishConfig

@@ -22,7 +22,7 @@ describe("the next version", () => {
     [["patch", "patch"], "0.9.10"],
     [["patch", "minor"], "0.10.0"],
     [["major", "minor"], "1.0.0"]
-  ])("after 0.9.9 and the changesets %j is %s", (bumps, expected) => {
+  ])("follows 0.9.9 and the changesets %j as %s", (bumps, expected) => {
     const files = bumps.map((bump, index) => [
       `.changeset/${index}.md`,
       `---\n"@gc/node": ${bump}\n---\n\nFixed: major outages.\n`

@@ -55,7 +55,7 @@ describe("the summary of the demo", () => {
     assert.deepStrictEqual(summary.steps.kill, kill)
   })
 
-  it("fails when a live node is declared down, or one that leaves", () => {
+  it("fails if a node is declared down although it is alive or has left cleanly", () => {
     for (const [step, wrong] of [
       [1, report("down", n3, n1)],
       [4, report("down", n1, n3)]

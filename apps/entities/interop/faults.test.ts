@@ -8,21 +8,21 @@ import { survives } from "../test/support/survives.ts"
 /** Processes start slowly on a busy machine. */
 const timeout = 180_000
 
-describe("with PostgreSQL no entity runs twice", () => {
+describe("entities that are stored in PostgreSQL", () => {
   it.live(
-    "when its process is killed or gets SIGTERM, another one joins, or the database is stopped",
+    "never run twice when a process is killed, gets SIGTERM or joins, or the database is stopped",
     () => survives({ database: "postgres" }, "kill", "join", "term", "join", "outage"),
     timeout
   )
 
   it.live(
-    "after the same faults on a busy machine",
+    "never run twice on a busy machine when a process is killed, gets SIGTERM or joins",
     () => survives({ database: "postgres", busy: 4 }, "kill", "join", "term", "join"),
     timeout
   )
 
   it.live(
-    "when its process is stopped until others run its entities, or cut off from them",
+    "never run twice when a process is suspended until others take over, or is cut off from them",
     () => survives({ database: "postgres", namespaces: true }, "freeze", "cut"),
     timeout
   )
@@ -30,7 +30,7 @@ describe("with PostgreSQL no entity runs twice", () => {
 
 describe("npm run entities -- --postgres", () => {
   it.live(
-    "shows all steps",
+    "completes all steps of the demo, and exits with 0",
     () =>
       Effect.gen(function* () {
         const { ended } = yield* start(node(new URL("../src/main.ts", import.meta.url), "--postgres"))

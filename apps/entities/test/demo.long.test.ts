@@ -27,7 +27,7 @@ describe("the demo of entities", () => {
     })
   )
 
-  it.live("prints lines for a log", () =>
+  it.live("prints plain lines without escape codes if stdout is not a terminal", () =>
     Effect.gen(function* () {
       const { code, stdout } = yield* run()
       assert.strictEqual(code, 0, stdout)

@@ -4,20 +4,20 @@ import { unavailable } from "@gc/harness/network"
 import * as Effect from "effect/Effect"
 import { survives } from "./support/survives.ts"
 
-describe("no entity runs twice", () => {
-  it.live("when its process is killed or gets SIGTERM, or another one joins", () =>
+describe("entities that are stored in SQLite", () => {
+  it.live("never run twice when a process is killed, gets SIGTERM or joins", () =>
     survives({ database: "sqlite" }, "kill", "join", "term", "join")
   )
 
-  it.live("after the same faults on a busy machine", () =>
+  it.live("never run twice on a busy machine when a process is killed, gets SIGTERM or joins", () =>
     survives({ database: "sqlite", busy: 4 }, "kill", "join", "term", "join")
   )
 
-  it.live("when its process is stopped until others run its entities, and continues", () =>
+  it.live("never run twice when a process is suspended until others take over, and then resumes", () =>
     survives({ database: "sqlite" }, "freeze")
   )
 
-  it.live("when its process is cut off from the others", (context) =>
+  it.live("never run twice when a process is cut off from the others", (context) =>
     Effect.gen(function* () {
       const reason = yield* unavailable
       if (reason !== undefined) return context.skip(reason)

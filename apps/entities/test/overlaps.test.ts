@@ -14,7 +14,7 @@ const found = (entries: ReadonlyArray<Entry>, fates: Readonly<Record<string, Fat
     ({ cart, from, lives, to }) => `${cart} ${lives.join(" ")} ${from}-${to}`
   )
 
-describe("overlapsIn", () => {
+describe("overlapsIn, which finds carts that ran twice at once", () => {
   it("ignores carts that move, and different carts that run at the same time", () => {
     const moved = journal("10 n1 +apples", "11 n2 +pears", "20 n1 -apples", "20 n2 +apples", "30 n2 -apples")
     assert.deepStrictEqual(found(moved), [])
@@ -30,7 +30,7 @@ describe("overlapsIn", () => {
     assert.deepStrictEqual(found(twice), ["apples n1 n1 12-20"])
   })
 
-  it("finds each pair of three runs at once", () => {
+  it("reports all three pairs if a cart runs in three processes at once", () => {
     const three = journal("10 n1 +apples", "11 n2 +apples", "12 n3 +apples")
     assert.deepStrictEqual(found(three), [
       "apples n1 n2 11-Infinity",
@@ -39,14 +39,14 @@ describe("overlapsIn", () => {
     ])
   })
 
-  it("ends the runs of a process with the process", () => {
+  it("counts a cart as stopped once its process has ended", () => {
     const takenOver = journal("10 n1 +apples", "20 n2 +apples")
     assert.deepStrictEqual(found(takenOver, { n1: { end: 15 } }), [])
     assert.deepStrictEqual(found(takenOver, { n1: { end: 22 } }), ["apples n1 n2 20-22"])
     assert.deepStrictEqual(found(takenOver), ["apples n1 n2 20-Infinity"])
   })
 
-  it("ignores the time in which a process was stopped", () => {
+  it("ignores the time for which a process was suspended", () => {
     const takenOver = journal("10 n1 +apples", "20 n2 +apples", "40 n1 -apples", "50 n2 -apples")
     const stopped = { n1: { stops: [{ from: 15, to: 35 }] } }
     assert.deepStrictEqual(found(takenOver, stopped), ["apples n1 n2 35-40"])

@@ -87,62 +87,64 @@ describe("promtool", () => {
 })
 
 describe("the alerts, on scrapes of nodes in a simulated network", { timeout: 120_000 }, () => {
-  it.effect("fire for refusals before and after the first scrape, for crashes and a missing node, and end", () =>
-    Effect.gen(function* () {
-      const network = yield* SimulatedNetwork.make({ latency: "1 millis" })
-      const registry = Context.make(Metric.MetricRegistry, new Map())
-      const peerAt = (host: string) => Peer.fromAddress(Address.make("memory", host, 4370))
-      const start = Effect.fnUntraced(function* (
-        host: string,
-        peers: Array<string>,
-        options?: Partial<Cluster.Options>
-      ) {
-        const scope = yield* Scope.fork(yield* Effect.scope)
-        const { source } = yield* TestDiscovery.make({ peers: peers.map(peerAt) })
-        const settings = { cluster: "orders", node: `n@${host}`, cookie: `hex:${"5a".repeat(32)}`, ...options }
-        const cluster = yield* Cluster.make(settings).pipe(
-          Effect.provideService(Transport, network.transport(host, { port: 4370 })),
-          Effect.provideService(Discovery, source),
-          Effect.provideContext(registry),
-          Scope.provide(scope)
-        )
-        return { cluster, crash: Effect.andThen(network.kill(host), Scope.close(scope, Exit.void)) }
-      })
-      const scrapes: Array<string> = []
-      const scrapeUntil = Effect.fnUntraced(function* (minutes: number) {
-        while (scrapes.length <= minutes * 4) {
-          yield* TestClock.adjust("15 seconds")
-          scrapes.push(PrometheusMetrics.formatUnsafe(registry))
+  it.effect(
+    "fire for refusals before and after the first scrape, for crashes and a missing node, and then resolve",
+    () =>
+      Effect.gen(function* () {
+        const network = yield* SimulatedNetwork.make({ latency: "1 millis" })
+        const registry = Context.make(Metric.MetricRegistry, new Map())
+        const peerAt = (host: string) => Peer.fromAddress(Address.make("memory", host, 4370))
+        const start = Effect.fnUntraced(function* (
+          host: string,
+          peers: Array<string>,
+          options?: Partial<Cluster.Options>
+        ) {
+          const scope = yield* Scope.fork(yield* Effect.scope)
+          const { source } = yield* TestDiscovery.make({ peers: peers.map(peerAt) })
+          const settings = { cluster: "orders", node: `n@${host}`, cookie: `hex:${"5a".repeat(32)}`, ...options }
+          const cluster = yield* Cluster.make(settings).pipe(
+            Effect.provideService(Transport, network.transport(host, { port: 4370 })),
+            Effect.provideService(Discovery, source),
+            Effect.provideContext(registry),
+            Scope.provide(scope)
+          )
+          return { cluster, crash: Effect.andThen(network.kill(host), Scope.close(scope, Exit.void)) }
+        })
+        const scrapes: Array<string> = []
+        const scrapeUntil = Effect.fnUntraced(function* (minutes: number) {
+          while (scrapes.length <= minutes * 4) {
+            yield* TestClock.adjust("15 seconds")
+            scrapes.push(PrometheusMetrics.formatUnsafe(registry))
+          }
+        })
+
+        yield* start("closed", [], { admit: () => false })
+        yield* start("a", [])
+        const { cluster: late } = yield* start("late", [])
+        yield* scrapeUntil(1)
+        const { cluster: early } = yield* start("early", [])
+        yield* Effect.forkScoped(Effect.flip(early.connect(peerAt("closed"))))
+        for (let crashes = 1; crashes <= 7; crashes++) {
+          const { crash } = yield* start(`b${crashes}`, ["a"])
+          yield* scrapeUntil(1 + crashes / 2 - 1 / 4)
+          yield* crash
+          yield* scrapeUntil(1 + crashes / 2)
         }
-      })
+        yield* scrapeUntil(7)
+        yield* Effect.forkScoped(Effect.flip(late.connect(peerAt("closed"))))
+        yield* start("c", ["absent"])
+        yield* scrapeUntil(9)
 
-      yield* start("closed", [], { admit: () => false })
-      yield* start("a", [])
-      const { cluster: late } = yield* start("late", [])
-      yield* scrapeUntil(1)
-      const { cluster: early } = yield* start("early", [])
-      yield* Effect.forkScoped(Effect.flip(early.connect(peerAt("closed"))))
-      for (let crashes = 1; crashes <= 7; crashes++) {
-        const { crash } = yield* start(`b${crashes}`, ["a"])
-        yield* scrapeUntil(1 + crashes / 2 - 1 / 4)
-        yield* crash
-        yield* scrapeUntil(1 + crashes / 2)
-      }
-      yield* scrapeUntil(7)
-      yield* Effect.forkScoped(Effect.flip(late.connect(peerAt("closed"))))
-      yield* start("c", ["absent"])
-      yield* scrapeUntil(9)
-
-      const flapping = 'alertname="GcMembersFlapping", node="n@a"'
-      // The nodes have one cluster name, but most of them never connect.
-      const split = 'alertname="GcClusterSplit"'
-      expectAlerts(scrapes, {
-        "1m": [],
-        "2m": [refused("n@early", "not_admitted")],
-        "7m": [flapping, split],
-        "9m": [flapping, split, refused("n@late", "not_admitted"), 'alertname="GcClusterTooSmall"']
-      })
-    }).pipe(Effect.provideService(References.MinimumLogLevel, "Error"))
+        const flapping = 'alertname="GcMembersFlapping", node="n@a"'
+        // The nodes have one cluster name, but most of them never connect.
+        const split = 'alertname="GcClusterSplit"'
+        expectAlerts(scrapes, {
+          "1m": [],
+          "2m": [refused("n@early", "not_admitted")],
+          "7m": [flapping, split],
+          "9m": [flapping, split, refused("n@late", "not_admitted"), 'alertname="GcClusterTooSmall"']
+        })
+      }).pipe(Effect.provideService(References.MinimumLogLevel, "Error"))
   )
 })
 
@@ -189,7 +191,7 @@ describe("a node with TCP, WebSocket, DNS, epmd and gossip", () => {
     expect(new Set(lines)).toEqual(new Set(released))
   })
 
-  it("has cluster and node on all other metrics, with the same counts as the released ones", () => {
+  it("labels all newer metrics with cluster and node, and counts the same in them as in the released ones", () => {
     const added = printed.series.filter(({ id }) => !releasedNames.has(id))
     for (const { attributes, id } of added) {
       expect({ id, ...attributes }).toMatchObject({ id, cluster: "orders", node: expect.stringMatching(/@10.77.0.1$/) })
@@ -205,7 +207,7 @@ describe("a node with TCP, WebSocket, DNS, epmd and gossip", () => {
     expect(countsOf(added).toSorted()).toEqual(old.toSorted())
   })
 
-  it("gets complaints of promtool only for released names", async ({ annotate }) => {
+  it("passes promtool's check of metrics, except for names that were already released", async ({ annotate }) => {
     const { output } = promtool(["check", "metrics"], printed.scrape)
     await annotate(output)
     const names = output

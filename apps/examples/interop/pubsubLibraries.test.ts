@@ -101,7 +101,7 @@ const expectClosed = async (subscription: Subscription<unknown> | undefined): Pr
   await eventually(() => isClosed).toBe(true)
 }
 
-describe("the page of adapters", () => {
+describe("the manual's page about adapters for pub/sub libraries", () => {
   it("names the versions that these tests run", () => {
     const manifest = readFileSync(join(root, "scripts/tools/pubsub/package.json"), "utf8")
     const { graphql: _, ...libraries } = (JSON.parse(manifest) as { devDependencies: Record<string, string> })
@@ -153,8 +153,8 @@ describe.each([
   ["GraphQL without an adapter", "resolvers.mjs"],
   ["the adapter for graphql-subscriptions", "apollo-resolvers.mjs"],
   ["the adapter for GraphQL Yoga", "yoga-resolvers.mjs"]
-])("%s", (_, file) => {
-  it("delivers a message once to the clients of its topic on both nodes", async () => {
+])("subscriptions that use %s", (_, file) => {
+  it("deliver a message once to the clients of its topic on both nodes", async () => {
     const { a, b } = await startPair<Resolvers>(file, "graphql")
     const [local, remote, other] = [await watch(a, "7"), await watch(b, "7"), await watch(b, "8")]
     await a.reportProgress("7", 10)
@@ -164,7 +164,7 @@ describe.each([
     await eventually(other.progress).toEqual([30])
   })
 
-  it("closes the subscription of a client that disconnects, and keeps the others", async () => {
+  it("are closed for a client that disconnects, and stay open for the others", async () => {
     const { a, b } = await startPair<Resolvers>(file, "graphql")
     const [leaving, staying] = [await watch(b, "7"), await watch(b, "7")]
     await leaving.stop()
@@ -173,7 +173,7 @@ describe.each([
     await eventually(staying.progress).toEqual([10])
   })
 
-  it("reads the database in place of a lost message, and then carries on", async () => {
+  it("send the value from the database in place of a lost message, and then carry on", async () => {
     const { a, b } = await startPair<Resolvers>(file, "graphql")
     const client = await watch(b, "7")
     a.loseNextMessage()

@@ -30,7 +30,7 @@ describe("the auction house", () => {
     }).pipe(Effect.provide(DatabaseLive))
   )
 
-  it.effect("reports once a minute, also after one of two nodes has left", () =>
+  it.effect("logs the number of bids once a minute, also after one of two nodes has left", () =>
     Effect.gen(function* () {
       const lines: Array<string> = []
       const logger = Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])
@@ -43,7 +43,7 @@ describe("the auction house", () => {
     }).pipe(Effect.provide(DatabaseLive))
   )
 
-  it("is quoted by the manual", () => {
+  it("has the same code as its excerpts in the manual", () => {
     const bare = (path: string) => readFileSync(join(root, path), "utf8").replaceAll(/^ +/gm, "")
     const pages = ["docs/recipes/entities-over-http.md", "docs/reference/entities.md"].map(bare).join("\n")
     const excerpts = [...pages.matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]

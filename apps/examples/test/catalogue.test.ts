@@ -29,7 +29,7 @@ const start = async () => {
 }
 
 describe("the catalogue", () => {
-  it("asks the same process for a product, and sees a change that another has made", async () => {
+  it("answers requests for a product from the process that owns it, with a price that another one has changed", async () => {
     const { change, net, owner, priceFrom } = await start()
     await change(300)
     await net.advance("1 second")

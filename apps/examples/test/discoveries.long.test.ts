@@ -34,8 +34,8 @@ const serveSrv = (name: string, ports: ReadonlyArray<number>) =>
     ({ close }) => Effect.sync(close)
   )
 
-describe("two nodes find each other", () => {
-  it.live("by DNS", () =>
+describe("two nodes of the discovery examples", () => {
+  it.live("find each other by DNS", () =>
     Effect.gen(function* () {
       const [first, second] = [yield* Effect.promise(freePort), yield* Effect.promise(freePort)]
       const domain = "_gc._tcp.web.example.org"
@@ -46,14 +46,14 @@ describe("two nodes find each other", () => {
     })
   )
 
-  it.live("by gossip", () =>
+  it.live("find each other by gossip", () =>
     Effect.gen(function* () {
       const group = `239.77.${(process.pid >> 8) & 255}.${process.pid & 255}`
       yield* assertMeet(yield* run("gossip", ["a", group]), yield* run("gossip", ["b", group]))
     })
   )
 
-  it.live("by epmd, which one of them serves", () =>
+  it.live("find each other by epmd, which one of them serves", () =>
     Effect.gen(function* () {
       const port = { ERL_EPMD_PORT: `${yield* Effect.promise(freePort)}` }
       yield* assertMeet(yield* run("epmd", ["a"], port), yield* run("epmd", ["b"], port))

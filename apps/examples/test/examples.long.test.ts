@@ -2,7 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import { run } from "./support/run.ts"
 
-describe.concurrent("the examples for a start", () => {
+describe.concurrent("the introductory examples", () => {
   it.live("run two nodes as layers of Effect programs, which greet each other", () =>
     Effect.gen(function* () {
       const a = yield* run("layer", ["a"])

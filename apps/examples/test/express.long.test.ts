@@ -29,7 +29,7 @@ describe("two Express servers", { concurrent: true }, () => {
     })
   )
 
-  it.live("end with 143 as process 1, which has no default action for signals", () =>
+  it.live("exit with code 143 on SIGTERM when they run as PID 1, which has no default action for signals", () =>
     Effect.gen(function* () {
       const home = yield* folder
       const running = yield* start([...machine, ...asFirst, ...node(program("mjs"))], {

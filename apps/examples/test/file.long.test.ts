@@ -51,7 +51,7 @@ describe.concurrent("a node with a configuration file", () => {
     })
   )
 
-  it.live("runs alone without the file, and reports all errors in a wrong one", () =>
+  it.live("runs without a cluster if the file is missing, and reports all errors of an invalid file", () =>
     Effect.gen(function* () {
       const place = yield* folder
       const alone = yield* run("file", [join(place, "none.json")], { GC_COOKIE: "" })

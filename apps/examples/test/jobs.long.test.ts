@@ -40,7 +40,7 @@ const three = Effect.fnUntraced(function* (file: string, args: ReadonlyArray<str
 /** A number of runs that lasts longer than `settle`, after which a node that does not see the leader would lead, too. */
 const beyondSettle = 5
 
-describe("three processes", { concurrent: true }, () => {
+describe("three processes of the examples for jobs", { concurrent: true }, () => {
   const files = extensions.flatMap((extension) => [`job.${extension}`, `cron.${extension}`])
 
   it.live.each(files)("run a job on one of them, and on one other after it is killed: %s", (file) =>
@@ -51,28 +51,30 @@ describe("three processes", { concurrent: true }, () => {
     })
   )
 
-  it.live.each(extensions)("do each run once, also those due while the leader dies: nightly.%s", (extension) =>
-    Effect.gen(function* () {
-      // A node that has not found the others yet would repeat runs.
-      const { home, leader, others } = yield* three(`nightly.${extension}`, ["* * * * * *"], beyondSettle)
-      const since = Date.parse(runsOf(leader).at(-1)?.replace("report of ", "") ?? "")
-      leader.child.signal("SIGSTOP")
-      // Two runs become due while no node does them.
-      yield* Effect.sleep("2 seconds")
-      yield* kill(leader)
-      yield* onlyRunner(others, beyondSettle)
-      yield* Effect.forEach(others, kill)
+  it.live.each(extensions)(
+    "do each scheduled run once, including those that fall due while the leader dies: nightly.%s",
+    (extension) =>
+      Effect.gen(function* () {
+        // A node that has not found the others yet would repeat runs.
+        const { home, leader, others } = yield* three(`nightly.${extension}`, ["* * * * * *"], beyondSettle)
+        const since = Date.parse(runsOf(leader).at(-1)?.replace("report of ", "") ?? "")
+        leader.child.signal("SIGSTOP")
+        // Two runs become due while no node does them.
+        yield* Effect.sleep("2 seconds")
+        yield* kill(leader)
+        yield* onlyRunner(others, beyondSettle)
+        yield* Effect.forEach(others, kill)
 
-      const printed = [leader, ...others].flatMap(runsOf).filter((run) => Date.parse(run.slice(10)) >= since)
-      assert.deepStrictEqual(printed, [...new Set(printed)])
-      const db = new DatabaseSync(join(home, "reports.sqlite"))
-      const stored = db.prepare("SELECT due FROM reports WHERE due >= ? ORDER BY due").all(since)
-      db.close()
-      assert.isAbove(stored.length, beyondSettle)
-      assert.deepStrictEqual(
-        stored.map((row) => row["due"]),
-        stored.map((_, index) => since + index * 1_000)
-      )
-    })
+        const printed = [leader, ...others].flatMap(runsOf).filter((run) => Date.parse(run.slice(10)) >= since)
+        assert.deepStrictEqual(printed, [...new Set(printed)])
+        const db = new DatabaseSync(join(home, "reports.sqlite"))
+        const stored = db.prepare("SELECT due FROM reports WHERE due >= ? ORDER BY due").all(since)
+        db.close()
+        assert.isAbove(stored.length, beyondSettle)
+        assert.deepStrictEqual(
+          stored.map((row) => row["due"]),
+          stored.map((_, index) => since + index * 1_000)
+        )
+      })
   )
 })

@@ -56,7 +56,7 @@ describe("Program.run", () => {
     })
   )
 
-  it.live("names the missing resource of the machine when that ends it", () =>
+  it.live("explains the cause and the fix when the program fails because it has run out of file descriptors", () =>
     Effect.gen(function* () {
       const program = yield* run(
         `import { openSync } from "node:fs"
@@ -80,18 +80,20 @@ describe("Program.run", () => {
     })
   )
 
-  it.live("treats two signals at once, as npm forwards them, as one", () =>
-    Effect.gen(function* () {
-      const program = yield* run(`
+  it.live(
+    "treats two signals in quick succession as one, because npm forwards a signal that the terminal also sends",
+    () =>
+      Effect.gen(function* () {
+        const program = yield* run(`
         const leave = Effect.andThen(Effect.sleep("100 millis"), say("left"))
         Program.run(Effect.addFinalizer(() => leave).pipe(Effect.andThen(say("ready")), Effect.andThen(Effect.never)))
       `)
-      yield* program.said("ready")
-      program.child.signal("SIGINT")
-      program.child.signal("SIGINT")
-      const { code, stdout } = yield* program.ended
-      assert.deepStrictEqual([code, stdout], [0, "ready\nleft\n"])
-    })
+        yield* program.said("ready")
+        program.child.signal("SIGINT")
+        program.child.signal("SIGINT")
+        const { code, stdout } = yield* program.ended
+        assert.deepStrictEqual([code, stdout], [0, "ready\nleft\n"])
+      })
   )
 
   it.live("leaves on SIGHUP, unless the program listens to it", () =>

@@ -57,7 +57,7 @@ const occupied = (port: number) =>
 
 const programs = [...shown, ...examples]
 
-describe("each program in documents and examples,", { concurrent: true }, () => {
+describe("the programs in the documents and examples", { concurrent: true }, () => {
   requireMachines()
 
   beforeAll(() => {
@@ -71,7 +71,7 @@ describe("each program in documents and examples,", { concurrent: true }, () => 
   const cases = programs.flatMap((program) =>
     (["SIGTERM", "SIGINT"] as const).map((signal) => [program.name, signal, program] as const)
   )
-  it.live.each(cases)("%s, leaves at %s as process 1", ([, signal, program]) =>
+  it.live.each(cases)("%s exits cleanly on %s when it runs as PID 1", ([, signal, program]) =>
     Effect.gen(function* () {
       const running = yield* run(program, yield* makeHome(), asFirst)
       yield* running.matched(/joined the cluster|http:\/\/127/)
@@ -90,14 +90,14 @@ describe("each program in documents and examples,", { concurrent: true }, () => 
       .filter(({ code }) => isFixed !== /port: 0\b|listen\(0\b/.test(code))
       .map((program) => [program.name, program] as const)
 
-  it.live.each(startsOf(false))("%s, rejects a cookie file that others can read", ([, program]) =>
+  it.live.each(startsOf(false))("%s rejects a cookie file that others can read", ([, program]) =>
     Effect.gen(function* () {
       const outcome = yield* (yield* run(program, yield* makeHome(0o644), [])).ended
       assertReason(outcome, /other users can read the cookie file .*; run chmod 600/)
     })
   )
 
-  it.live.each(startsOf(true))("%s, reports that its port is taken", ([, program]) =>
+  it.live.each(startsOf(true))("%s reports that its port is taken", ([, program]) =>
     Effect.gen(function* () {
       const port = Number(program.env["PORT"] ?? /listen\((\d+)/.exec(program.code)?.[1] ?? 4370)
       const outcome = yield* (yield* run(program, yield* makeHome(), occupied(port))).ended

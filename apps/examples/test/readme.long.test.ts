@@ -41,7 +41,7 @@ describe("the two programs of the README", () => {
     chatWith(codeOf("README.md", "ts")[0] ?? "")
   )
 
-  it.live("do the same after the diff, which makes the Effect program listen on port 4370 and query DNS", () =>
+  it.live("still greet each other after the README's diff, which makes the Effect program use port 4370 and DNS", () =>
     Effect.gen(function* () {
       // The machine has no DNS server, so chat.mjs is told where the other node listens.
       const both = yield* chatWith(chatWithDns(), { GC_DISCOVERY_STATIC_NODES: "127.0.0.1:4370" })

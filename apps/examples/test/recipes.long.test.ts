@@ -59,10 +59,10 @@ const connect = (port: number, path = "/") =>
     ({ socket }) => Effect.sync(() => socket.close())
   ).pipe(Effect.retry({ schedule: Schedule.spaced("100 millis"), times: 600 }))
 
-describe.each(extensions)("three processes of a recipe, *.%s,", (extension) => {
+describe.each(extensions)("three processes that run a recipe's .%s file", (extension) => {
   const other = extension === "ts" ? "mjs" : "ts"
 
-  it.live("list the users of all, drop those of a killed one, and are seen by the other program", () =>
+  it.live("list everyone's online users, drop those of a killed process, and share the list with the other API", () =>
     Effect.gen(function* () {
       const { start } = yield* makeCluster
       const file = `online.${extension}`
@@ -76,28 +76,32 @@ describe.each(extensions)("three processes of a recipe, *.%s,", (extension) => {
     })
   )
 
-  it.live("reach only the subscribers of a room, in either API, and report a gap when one of them is killed", () =>
-    Effect.gen(function* () {
-      const { start } = yield* makeCluster
-      const file = `rooms.${extension}`
-      const [red, killed, blue] = yield* Effect.all([
-        start(file, ["red"]),
-        start(`rooms.${other}`, ["red"]),
-        start(file, ["blue"])
-      ])
-      yield* repeatsUntilHeard(blue, blue, "ready")
-      yield* repeatsUntilHeard(killed, red, "hello")
-      yield* repeatsUntilHeard(red, killed, "welcome")
-      yield* red.said(": welcome")
-      const [name] = found(red, /(node-\S+): hello/g)
-      const from = red.child.stdout.length
-      yield* kill(killed)
-      yield* red.until("it reported a gap", () => found(red, /missed messages from (\S+)/g, from).includes(name ?? ""))
-      assert.notMatch(blue.child.stdout, /hello|welcome/)
-    })
+  it.live(
+    "send a message only to a room's subscribers, in either API, and report a gap when a publisher is killed",
+    () =>
+      Effect.gen(function* () {
+        const { start } = yield* makeCluster
+        const file = `rooms.${extension}`
+        const [red, killed, blue] = yield* Effect.all([
+          start(file, ["red"]),
+          start(`rooms.${other}`, ["red"]),
+          start(file, ["blue"])
+        ])
+        yield* repeatsUntilHeard(blue, blue, "ready")
+        yield* repeatsUntilHeard(killed, red, "hello")
+        yield* repeatsUntilHeard(red, killed, "welcome")
+        yield* red.said(": welcome")
+        const [name] = found(red, /(node-\S+): hello/g)
+        const from = red.child.stdout.length
+        yield* kill(killed)
+        yield* red.until("it reported a gap", () =>
+          found(red, /missed messages from (\S+)/g, from).includes(name ?? "")
+        )
+        assert.notMatch(blue.child.stdout, /hello|welcome/)
+      })
   )
 
-  it.live("forget a changed key, and all keys when one of them is killed or leaves", () =>
+  it.live("drop a changed key from their caches, and drop all keys when a process is killed or leaves", () =>
     Effect.gen(function* () {
       const { start } = yield* makeCluster
       const file = `cache.${extension}`

@@ -56,7 +56,7 @@ const joinWith = (cookieFile: string) =>
   )
 
 describe("a secret mounted into the node's container", () => {
-  it.live("with mode 0400 belongs to root, so the user of the node cannot read it", () =>
+  it.live("is unreadable for the node's user with mode 0400, because root owns it", () =>
     Effect.gen(function* () {
       const path = secretVolume(yield* openFolder, { mode: 0o400 })
       if (isRoot) assert.isFalse(isReadable(path))
@@ -64,7 +64,7 @@ describe("a secret mounted into the node's container", () => {
     })
   )
 
-  it.live("with the mode and the fsGroup of the manifests is accepted, but only if root owns it", () =>
+  it.live("is accepted with the mode and the fsGroup of the manifests, but only if root owns it", () =>
     Effect.gen(function* () {
       const given = { mode: volumes[0]?.secret.defaultMode ?? 0o644, fsGroup: pod.securityContext?.fsGroup ?? 0 }
       const path = secretVolume(yield* openFolder, given)
@@ -77,7 +77,7 @@ describe("a secret mounted into the node's container", () => {
     })
   )
 
-  it.live("with mode 0444 is readable for all users, which the node rejects", () =>
+  it.live("is rejected with mode 0444, because all users can read it", () =>
     Effect.gen(function* () {
       const path = secretVolume(yield* openFolder, { mode: 0o444 })
       assert.isTrue(isReadable(path))

@@ -64,7 +64,7 @@ for (const path of paths) {
       assert.strictEqual(service.spec.publishNotReadyAddresses, true)
     })
 
-    it("has the default port of nodes for the pod, the Service and the policy", () => {
+    it("uses gc's default port in the pod, the Service and the network policy", () => {
       const { containerPort, name = "", protocol } = node.ports?.[0] ?? {}
       assert.deepStrictEqual({ containerPort, protocol }, { containerPort: port, protocol: "TCP" })
       assert.deepStrictEqual(service.spec.ports, [{ name, port, targetPort: name, protocol: "TCP" }])

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { renameVariables } from "../src/olderVariables.ts"
 
-describe("the variables of earlier releases", () => {
+describe("the environment variables of earlier releases", () => {
   it("get their current names, and keep their defaults", () => {
     const { env, notes } = renameVariables({ GC_CLUSTER: "gc-a", GC_DNS_NAME: "gc-a", GC_PORT: "5000" })
     assert.deepStrictEqual(env, {
@@ -18,7 +18,7 @@ describe("the variables of earlier releases", () => {
     ])
   })
 
-  it("yield to the current ones", () => {
+  it("are ignored if the variable with the current name is set too", () => {
     const { env } = renameVariables({ GC_NODE_NAME: "new@rosa", GC_NODE: "old@rosa" })
     assert.deepStrictEqual(env, { GC_NODE_NAME: "new@rosa" })
   })

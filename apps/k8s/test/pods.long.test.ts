@@ -106,7 +106,7 @@ const inNamespace = (
 
 describe("three pods", () => {
   it.live(
-    "of a Deployment find each other by A records, also during a rolling update with older variables",
+    "find each other by A records in a Deployment, also during a rolling update with older variables",
     ({ skip }) =>
       inNamespace(
         "manifests/a.yaml",
@@ -154,7 +154,7 @@ describe("three pods", () => {
       )
   )
 
-  it.live("of a StatefulSet find each other by SRV records, also at a new address after a crash", ({ skip }) =>
+  it.live("find each other by SRV records in a StatefulSet, also at a new address after a crash", ({ skip }) =>
     inNamespace(
       "manifests/srv.yaml",
       `${network}.20`,

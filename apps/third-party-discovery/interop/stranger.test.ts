@@ -51,8 +51,8 @@ const develop = async () => {
   return run(folder, 200, "npm", "test")
 }
 
-describe("the template", () => {
-  it("is a package that passes the suite unchanged", { timeout: 480_000 }, async () => {
+describe("the template for a discovery package", () => {
+  it("passes the conformance suite without changes, and can be packed", { timeout: 480_000 }, async () => {
     assert.match(await develop(), /Tests +\d+ passed \| \d+ skipped/)
     await run(join(place, "author"), 60, "npm", "pack")
   })
@@ -85,7 +85,7 @@ const compile = (folder: string, ...args: ReadonlyArray<string>) => {
   return run(folder, 120, join(author, ".bin", "tsc"), ...options, ...args)
 }
 
-describe("that package", () => {
+describe("the discovery package that is built from the template", () => {
   const started: Array<Program> = []
   const folders = { promises: "", effect: "" }
   let etcd: Etcd
@@ -115,18 +115,22 @@ describe("that package", () => {
   const gcluster = (folder: string, name: string, ...args: ReadonlyArray<string>) =>
     start(started, folder, join(folder, "node_modules", ".bin", "gcluster"), args, env(name))
 
-  it("brings no Effect into a project with @gc/node, and types its options there", { timeout: 320_000 }, async () => {
-    const { folder, names } = await install("promises", "node")
-    folders.promises = folder
-    assert.deepStrictEqual(
-      names.filter((name) => /gc|effect/.test(name)),
-      ["@gc/node", "gc-discovery-etcd"]
-    )
-    writeFileSync(join(folder, "join.ts"), programs.join)
-    await compile(folder, "join.ts")
-  })
+  it(
+    "installs without Effect in a project with @gc/node, where its options are typed",
+    { timeout: 320_000 },
+    async () => {
+      const { folder, names } = await install("promises", "node")
+      folders.promises = folder
+      assert.deepStrictEqual(
+        names.filter((name) => /gc|effect/.test(name)),
+        ["@gc/node", "gc-discovery-etcd"]
+      )
+      writeFileSync(join(folder, "join.ts"), programs.join)
+      await compile(folder, "join.ts")
+    }
+  )
 
-  it("brings nothing into a project with Effect, and types its options there", { timeout: 320_000 }, async () => {
+  it("adds no other packages to a project with Effect, where its options are typed", { timeout: 320_000 }, async () => {
     const { folder, names } = await install("effect", "effect@4.1.0", "core", "transport-tcp", "cli", "ui")
     folders.effect = folder
     assert.sameMembers(names, ["@gc/cli", "@gc/core", "@gc/transport-tcp", "@gc/ui", "effect", "gc-discovery-etcd"])
@@ -138,7 +142,7 @@ describe("that package", () => {
   })
 
   it(
-    "lets @gc/node, Effect, a configuration file and both gclusters form a cluster",
+    "connects nodes started by join(), a layer, a configuration file, and the gcluster of @gc/node and @gc/cli",
     { timeout: 240_000 },
     async () => {
       const { effect, promises } = folders
@@ -161,22 +165,26 @@ describe("that package", () => {
     }
   )
 
-  it("can be used beside a package with Effect once @gc/cli is installed too", { timeout: 300_000 }, async () => {
-    const folder = folders.promises
-    writeFileSync(join(folder, "empty.js"), programs.effectPlugin)
-    configure(folder, { etcd: { package: "gc-discovery-etcd", url: etcd.url }, empty: { package: "./empty.js" } })
-    await gcluster(folder, "a", "config", "check").prints(/cannot load packages that use Effect; install effect and/)
-    // The flag stops npm from requesting each optional peer of @gc/cli in vain.
-    await run(folder, 180, "npm", "install", "--legacy-peer-deps", ...tarballsOf("effect@4.1.0", "core", "cli", "ui"))
-    const program = realpathSync(join(folder, "node_modules/@gc/cli/dist/bin.js"))
-    const cli = (name: string, ...args: ReadonlyArray<string>) =>
-      start(started, folder, process.execPath, [program, ...args], env(name))
-    // The project has no @gc/transport-tcp or @gc/discovery-dns, other than those inside @gc/node.
-    const [a, reference] = [cli("a", "start"), cli("c", "config", "reference")]
-    start(started, folder, process.execPath, ["join.ts"], env("b"))
-    await a.prints(/up +b@127/)
-    await reference.prints(/GC_DISCOVERY_DNS_DOMAIN/)
-  })
+  it(
+    "works in a project with @gc/node beside a plugin that uses Effect, once @gc/cli is installed too",
+    { timeout: 300_000 },
+    async () => {
+      const folder = folders.promises
+      writeFileSync(join(folder, "empty.js"), programs.effectPlugin)
+      configure(folder, { etcd: { package: "gc-discovery-etcd", url: etcd.url }, empty: { package: "./empty.js" } })
+      await gcluster(folder, "a", "config", "check").prints(/cannot load packages that use Effect; install effect and/)
+      // The flag stops npm from requesting each optional peer of @gc/cli in vain.
+      await run(folder, 180, "npm", "install", "--legacy-peer-deps", ...tarballsOf("effect@4.1.0", "core", "cli", "ui"))
+      const program = realpathSync(join(folder, "node_modules/@gc/cli/dist/bin.js"))
+      const cli = (name: string, ...args: ReadonlyArray<string>) =>
+        start(started, folder, process.execPath, [program, ...args], env(name))
+      // The project has no @gc/transport-tcp or @gc/discovery-dns, other than those inside @gc/node.
+      const [a, reference] = [cli("a", "start"), cli("c", "config", "reference")]
+      start(started, folder, process.execPath, ["join.ts"], env("b"))
+      await a.prints(/up +b@127/)
+      await reference.prints(/GC_DISCOVERY_DNS_DOMAIN/)
+    }
+  )
 })
 
 /** An Effect program that prints the events of the cluster that `layer` provides. */

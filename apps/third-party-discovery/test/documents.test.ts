@@ -18,7 +18,7 @@ describe("the guide to discovery packages", () => {
     for (const { code, file } of excerpts) assert.include(bare(read(file)), bare(code), file)
   })
 
-  it("shows the list that runs through the conformance suite", () => {
+  it("shows the same cloud discovery that is tested with the conformance suite", () => {
     const bodyOf = (text: string) => bare(/^ {2}key: "cloud",.*?^ {2}\}\)$/ms.exec(text)?.[0] ?? "")
     const tested = read("packages/testkit/test/cloud.suite.long.test.ts").replace(/\((await .*)\) as .*/, "$1")
     assert.include(bodyOf(tested), "announces: false")

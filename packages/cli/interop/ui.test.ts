@@ -99,7 +99,7 @@ describe("gcluster ui", () => {
     await problem(page, Reason.explain("wrong_cookie").detail)
   })
 
-  it("shows two halves that list only their own nodes as two rings", async () => {
+  it("shows the cluster as split if each half lists only its own nodes", async () => {
     const half = (name: string) => (["a", "b"].includes(name) ? ["a", "b"] : ["c", "d"])
     const { page, ui } = await start(["a", "b", "c", "d"], half)
     await titled(page, "✕ The cluster is split into groups of 2 and 2 nodes that do not see each other")

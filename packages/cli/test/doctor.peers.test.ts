@@ -67,24 +67,26 @@ describe("the peers that doctor checks", () => {
       })
     ))
 
-  it.each([true, false])("cause a finding about having found none only if a source has answered (%s)", (answered) =>
-    run(
-      Effect.gen(function* () {
-        const findings: Array<Finding> = []
-        yield* examinePeers({
-          peers: [],
-          own: new Set(),
-          node: undefined,
-          observer: { diagnose: () => Effect.never } as unknown as Observer,
-          answered,
-          report: (finding) => Effect.sync(() => void findings.push(finding))
+  it.each([true, false])(
+    "are reported as nobody_found if there are none, but only if a source has answered (%s)",
+    (answered) =>
+      run(
+        Effect.gen(function* () {
+          const findings: Array<Finding> = []
+          yield* examinePeers({
+            peers: [],
+            own: new Set(),
+            node: undefined,
+            observer: { diagnose: () => Effect.never } as unknown as Observer,
+            answered,
+            report: (finding) => Effect.sync(() => void findings.push(finding))
+          })
+          assert.deepStrictEqual(
+            findings.map(({ reason }) => reason),
+            answered ? ["nobody_found"] : []
+          )
         })
-        assert.deepStrictEqual(
-          findings.map(({ reason }) => reason),
-          answered ? ["nobody_found"] : []
-        )
-      })
-    )
+      )
   )
 
   it("are one peer if two sources list the same host and port, even with different protocols", () => {

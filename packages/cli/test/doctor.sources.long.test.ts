@@ -30,7 +30,7 @@ describe("doctor, checking discovery by DNS,", () => {
   it.each([
     ["refuses", nameServer("REFUSED"), "dns_refused"],
     ["is not there", Effect.map(freePort, (port) => `127.0.0.1:${port}`), "unreachable"]
-  ])("reports the same reason in both steps for a server that %s", (_, make, word) =>
+  ])("reports the same reason in the dns and discovery steps for a server that %s", (_, make, word) =>
     run(
       Effect.gen(function* () {
         const dns = { domain: "web.test.", servers: [yield* make] }

@@ -12,7 +12,7 @@ describe.concurrent("a path that drops packets above 1,300 bytes", () => {
     ["towards the node that dials", 0],
     ["towards the other node", 1]
   ] as const)(
-    "%s is named by doctor and in the log",
+    "is reported by doctor and in the log if it drops them %s",
     { timeout: 120_000 },
     async ([, side], { expect, onTestFinished }) => {
       const place = await Place.make()

@@ -29,7 +29,7 @@ describe("the list of jobs", () => {
       ]
     ))
 
-  it("adds the expression and the time zone in JSON, and leaves other jobs as they were", () => {
+  it("includes a schedule's cron expression and time zone in JSON, and no such fields for other jobs", () => {
     assert.deepInclude(records[2], { job: "new", cron: "0 3 * * *", timeZone: "UTC", last: null, state: "reading" })
     assert.deepStrictEqual(records[3], { job: "poll", leaders: ["a@web-1"], waiting: ["b@web-2"] })
   })

@@ -37,7 +37,7 @@ describe("a lost member", () => {
     expect(linesOfPeer({ ...lost("b"), state: "connected" }, undefined)).toContain("listed by search")
   })
 
-  it("causes a warning in doctor for an hour, which covers all lost members at once", () => {
+  it("causes a warning in doctor for an hour, and shares that warning with other lost members", () => {
     const peers = [lost("b"), lost("c", 30 * minutes), lost("d", 40 * minutes)]
     expect(checkLost("a@web", peers, 70 * minutes)).toMatchObject([
       { status: "warning", reason: "members_lost", detail: expect.stringContaining("(c@web, d@web)") },

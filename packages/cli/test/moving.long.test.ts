@@ -121,7 +121,7 @@ describe("a node that only its own machine can reach", () => {
   it.each([
     [{ host: "rosa" }, "loopback_name", "rosa resolves to 127.0.1.1"],
     [{ advertise: "10.99.0.0/16" }, "no_own_address", "10.99.0.0/16"]
-  ] as const)("because of %j says so in its log and in doctor", async (tcp, reason, seen) => {
+  ] as const)("warns in its log and in doctor if the cause is the option %j", async (tcp, reason, seen) => {
     const [path, hosts] = [join(folder, "gc.json"), join(folder, "hosts")]
     writeFileSync(path, JSON.stringify({ cluster: "dev", node: "a@rosa", cookie, transport: { tcp } }), { mode: 0o600 })
     writeFileSync(hosts, "127.0.1.1 rosa\n")

@@ -212,7 +212,7 @@ describe("a package that cannot be used", () => {
     },
     { what: "is not JavaScript", code: "export const plugin = (", says: "cannot load the package registry: " },
     { what: "lacks a package of its own", code: 'import "nowhere"', says: "Cannot find package 'nowhere'" }
-  ])("$what", async ({ code, says }) => {
+  ])("is refused with the reason if it $what", async ({ code, says }) => {
     place.install("registry", code)
     configured({ registry: { package: "registry" } })
     const said = await refused()

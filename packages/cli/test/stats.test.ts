@@ -105,23 +105,25 @@ describe("gcluster stats", () => {
     })
   )
 
-  it.effect("lists one name by node, with or without its prefix, and fails for a name that nobody has", () =>
-    Effect.gen(function* () {
-      const figures = yield* mixed
-      for (const name of ["price", "call.price"]) {
-        assert.deepStrictEqual(listByNode(figures, name).lines, [
-          "CALL        NODE   VERSION  CALLS/S  FAILED/S  CANCELLED/S  UNSERVED/S  MEAN MS  RUNNING",
-          "call.price  a@web  2.5.0    21       1.0       0            0           34       2",
-          "call.price  b@web  2.4.0    ?        ?         ?            ?           ?        ?"
-        ])
-      }
-      assert.include(listByNode(figures, "chat").lines, "chat is dropping messages")
-      assert.deepInclude(listByNode(figures, "topics.chat").records[0], { kind: "topics", node: "a@web", lost: 12 })
-      assert.match(
-        listByNode(figures, "prize").problems.join(),
-        /no member has a call or a set of topics named "prize"/
-      )
-    })
+  it.effect(
+    "breaks a call or a set of topics down by node, with or without its prefix, and fails for an unknown name",
+    () =>
+      Effect.gen(function* () {
+        const figures = yield* mixed
+        for (const name of ["price", "call.price"]) {
+          assert.deepStrictEqual(listByNode(figures, name).lines, [
+            "CALL        NODE   VERSION  CALLS/S  FAILED/S  CANCELLED/S  UNSERVED/S  MEAN MS  RUNNING",
+            "call.price  a@web  2.5.0    21       1.0       0            0           34       2",
+            "call.price  b@web  2.4.0    ?        ?         ?            ?           ?        ?"
+          ])
+        }
+        assert.include(listByNode(figures, "chat").lines, "chat is dropping messages")
+        assert.deepInclude(listByNode(figures, "topics.chat").records[0], { kind: "topics", node: "a@web", lost: 12 })
+        assert.match(
+          listByNode(figures, "prize").problems.join(),
+          /no member has a call or a set of topics named "prize"/
+        )
+      })
   )
 
   it.effect("dials at most 8 nodes at a time, leaves out what is empty, and escapes what nodes report", () =>

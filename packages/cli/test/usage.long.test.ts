@@ -27,7 +27,7 @@ const commands = [
 ]
 
 describe("the help", () => {
-  it.each(commands)("of gcluster %s has examples", async (command) => {
+  it.each(commands)("has a description and examples for gcluster %s", async (command) => {
     const { code, stderr, stdout } = await place.run([...command.split(" "), "--help"])
     assert.deepStrictEqual({ code, stderr }, { code: 0, stderr: "" })
     assert.match(stdout, /DESCRIPTION\n {2}\S/)
@@ -68,8 +68,8 @@ describe("wrong usage", () => {
 
 const has = (shell: string): boolean => spawnSync(shell, ["--version"]).status === 0
 
-describe("completions", () => {
-  it("for bash offer the commands, and the flags of a command", async () => {
+describe("shell completions", () => {
+  it("offer the commands, and the flags of a command, in bash", async () => {
     const { stdout } = await place.run(["--completions", "bash"])
     const offered = (line: string): ReadonlyArray<string> => {
       const words = line.split(" ")
@@ -89,7 +89,7 @@ printf '%s\\n' "\${COMPREPLY[@]}"`
   it.each([
     { shell: "zsh", marker: "#compdef gcluster" },
     { shell: "fish", marker: "complete -c gcluster" }
-  ])("for $shell list the commands, and are valid syntax if $shell is installed", async ({ marker, shell }) => {
+  ])("list the commands for $shell, and are valid syntax if $shell is installed", async ({ marker, shell }) => {
     const { code, stdout } = await place.run(["--completions", shell])
     assert.strictEqual(code, 0)
     assert.include(stdout, marker)

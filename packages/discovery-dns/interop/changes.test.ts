@@ -75,7 +75,7 @@ const distinct = (all: ReadonlyArray<Discovery.Lookup>): ReadonlyArray<string> =
   ...new Set(all.map((lookup) => JSON.stringify(seen(lookup))))
 ]
 
-describe.each(labs)("$name", ({ open }) => {
+describe.each(labs)("DNS discovery against $name", ({ open }) => {
   for (const ttl of [0, 1, 30]) {
     it.live(`finds all changed records at the next lookup with a TTL of ${ttl} s`, () =>
       Effect.gen(function* () {
@@ -161,7 +161,7 @@ describe.each(labs)("$name", ({ open }) => {
       })
   )
 
-  it.live("is queried in the same lookup if the first server is unreachable", () =>
+  it.live("queries the second server in the same lookup if the first is unreachable", () =>
     Effect.gen(function* () {
       const lab = yield* open(before)
       const startedAt = performance.now()

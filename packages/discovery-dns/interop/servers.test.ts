@@ -59,7 +59,7 @@ const check = Effect.fnUntraced(function* (lab: Lab, row: Row) {
   return found
 })
 
-describe.each(labs)("$name", ({ name, open }) => {
+describe.each(labs)("the DNS server $name", ({ name, open }) => {
   it.live("gives the expected result for every lookup in the table", () =>
     Effect.gen(function* () {
       const lab = yield* open(name === "named" ? { ...zone, aliases: { ...zone.aliases, ...namedAliases } } : zone)

@@ -48,7 +48,7 @@ describe("A and AAAA records", () => {
     })
   )
 
-  it.live("of several domains are combined, and an IP address is used as it is", () =>
+  it.live("are combined across several domains, and an IP address in place of a domain is used as it is", () =>
     Effect.gen(function* () {
       const { address } = yield* serving([a("a.shop", "10.0.0.1"), a("b.shop", "10.0.0.2")])
       const domain = ["a.shop", "b.shop", "none.shop", "10.0.0.9", "::1", "[fd00::9]"]

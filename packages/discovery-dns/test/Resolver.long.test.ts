@@ -80,7 +80,7 @@ describe("a datagram that does not answer the question", () => {
       (bytes: Buffer) => Buffer.from(bytes.toString("latin1").replace("shop", "slop"), "latin1")
     ],
     ["half a response", (bytes: Buffer) => bytes.subarray(0, 20)]
-  ] as const)("such as %s is ignored, and the resolver keeps waiting", ([, spoil]) =>
+  ] as const)("is ignored while the resolver keeps waiting: %s", ([, spoil]) =>
     Effect.gen(function* () {
       const forged = a("web.shop", "10.6.6.6")
       const server = yield* dnsServer((query) => [
@@ -242,7 +242,7 @@ describe("aliases", () => {
 })
 
 describe("an invalid name", () => {
-  it.effect.each(["", "a b", "a..b", "x".repeat(64)])('such as "%s" fails without a query', (name) =>
+  it.effect.each(["", "a b", "a..b", "x".repeat(64)])('fails without a query: "%s"', (name) =>
     Effect.gen(function* () {
       const resolver = yield* Resolver.make({ servers: ["127.0.0.1:1"] })
       assert.strictEqual((yield* reasonOf(resolver.resolve(name, "A")))._tag, "NameInvalid")
@@ -270,7 +270,7 @@ describe("a server that responds with an error", () => {
     [2, "SERVFAIL"],
     [5, "REFUSED"],
     [9, "RCODE 9"]
-  ] as const)("of code %d fails the lookup, and the error has the name, the code and the server", ([rcode, text]) =>
+  ] as const)("fails the lookup for code %d, and the error has the name, the code and the server", ([rcode, text]) =>
     Effect.gen(function* () {
       const server = yield* dnsServer(failing(rcode))
       const error = yield* Effect.flip((yield* using([server.address])).resolve("_gc._tcp.web.shop", "SRV"))

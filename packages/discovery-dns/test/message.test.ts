@@ -33,7 +33,7 @@ describe("a query", () => {
   })
 })
 
-describe("a response", () => {
+describe("a DNS response", () => {
   it("is decoded, with its names in lower case", () => {
     assert.deepStrictEqual(decodeResponse(response, 7, question), {
       rcode: 0,
@@ -75,12 +75,12 @@ describe("a response", () => {
     ],
     ["records of another name", withRecordsOf("web.shops"), 7, question, "question"],
     ["no bytes", Buffer.alloc(0), 7, question, "malformed"]
-  ] as const)("with %s is ignored", (_, bytes, id, wanted, mismatch) => {
+  ] as const)("is ignored for this fault: %s", (_, bytes, id, wanted, mismatch) => {
     assert.strictEqual(decodeResponse(bytes, id, wanted), mismatch)
   })
 
   it.each([1, 4])(
-    "that consists of its header is accepted with code %d, by which a server reports that it understood nothing",
+    "is accepted as a bare header with code %d, by which a server reports that it did not understand the query",
     (rcode) => {
       const bytes = encode({ type: "response", id: 7, flags: rcode })
       assert.deepInclude(decodeResponse(bytes, 7, question) as object, { rcode, answers: [] })
@@ -88,7 +88,7 @@ describe("a response", () => {
   )
 
   it.each([12 + 14, response.length - 2, response.length])(
-    "that is truncated after %d bytes is recognised by its question",
+    "is recognised as truncated if it has the flag and ends after %d bytes",
     (length) => {
       const bytes = changed(2, response[2]! | 0x02).subarray(0, length)
       assert.deepInclude(decodeResponse(bytes, 7, question) as object, { isTruncated: true, answers: [] })

@@ -62,7 +62,7 @@ describe("options", () => {
     })
   )
 
-  it.effect("from the environment are checked like others", () =>
+  it.effect("are validated as usual if they come from the environment", () =>
     Effect.gen(function* () {
       const layer = Dns.layerConfig({
         domain: Config.String("GC_DNS"),

@@ -89,9 +89,12 @@ describe("a name", () => {
     ["web", 0, ["web", "web.shop.svc.cluster.local", "web.svc.cluster.local"]],
     ["web.shop.", 5, ["web.shop"]],
     ["a.b.c.d.e.f", 5, ["a.b.c.d.e.f", "a.b.c.d.e.f.shop.svc.cluster.local", "a.b.c.d.e.f.svc.cluster.local"]]
-  ] as const)("%s with ndots:%d is looked up in this order", (name, ndots, expected) => {
-    assert.deepStrictEqual(candidates(name, search, ndots), expected)
-  })
+  ] as const)(
+    "%s with ndots:%d is tried with and without the search domains in the right order",
+    (name, ndots, expected) => {
+      assert.deepStrictEqual(candidates(name, search, ndots), expected)
+    }
+  )
 
   it("ignores a search domain with an empty last label", () => {
     assert.deepStrictEqual(parseResolvConf("search aaa.. a").search, ["a"])
@@ -124,7 +127,7 @@ describe("a name", () => {
     ["2001:db8::567:89ab", "b.a.9.8.7.6.5.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.8.b.d.0.1.0.0.2.ip6.arpa"],
     ["::1", `1.${"0.".repeat(31)}ip6.arpa`],
     ["::ffff:10.1.2.3", `3.0.2.0.1.0.a.0.f.f.f.f.${"0.".repeat(20)}ip6.arpa`]
-  ])("for the reverse lookup of %s is %s", (address, name) => assert.strictEqual(reverseName(address), name))
+  ])("%s has the reverse lookup name %s", (address, name) => assert.strictEqual(reverseName(address), name))
 })
 
 describe("the address of a server", () => {

@@ -64,23 +64,21 @@ describe("several servers", () => {
     })
   )
 
-  it.live(
-    "each get a share of lookupTimeout, however long patience is, and a silent one is queried last afterwards",
-    () =>
-      Effect.gen(function* () {
-        const servers = [yield* dnsServer(silent), yield* dnsServer(silent), yield* dnsServer(zone(web))]
-        const resolver = yield* using(
-          servers.map(({ address }) => address),
-          { patience: "5 seconds", lookupTimeout: "3 seconds" }
-        )
-        for (let lookup = 0; lookup < 2; lookup++) {
-          assert.deepStrictEqual((yield* resolver.resolve("web.shop", "A")).records, ["10.0.0.1"])
-        }
-        assert.deepStrictEqual(
-          servers.map(({ queries }) => queries.length),
-          [1, 1, 2]
-        )
-      })
+  it.live("share lookupTimeout even if the patience option is longer, and a silent one is queried last next time", () =>
+    Effect.gen(function* () {
+      const servers = [yield* dnsServer(silent), yield* dnsServer(silent), yield* dnsServer(zone(web))]
+      const resolver = yield* using(
+        servers.map(({ address }) => address),
+        { patience: "5 seconds", lookupTimeout: "3 seconds" }
+      )
+      for (let lookup = 0; lookup < 2; lookup++) {
+        assert.deepStrictEqual((yield* resolver.resolve("web.shop", "A")).records, ["10.0.0.1"])
+      }
+      assert.deepStrictEqual(
+        servers.map(({ queries }) => queries.length),
+        [1, 1, 2]
+      )
+    })
   )
 
   it.live("take turns at being queried first when `rotate` is set", () =>

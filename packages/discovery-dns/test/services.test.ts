@@ -65,7 +65,7 @@ describe("SRV records", () => {
     })
   )
 
-  it.live("with the target `.` or without an address are left out", () =>
+  it.live("are left out if their target is `.` or has no address", () =>
     Effect.gen(function* () {
       const server = yield* serving([srv(service, ".", 0)])
       for (const hostType of ["ip", "hostname"] as const) {
@@ -82,7 +82,7 @@ describe("SRV records", () => {
     })
   )
 
-  it.live("whose target is an IP address use it without a query", () =>
+  it.live("use a target that is an IP address without a query", () =>
     Effect.gen(function* () {
       const server = yield* serving([srv(service, "10.0.0.7", 4371), two[0]!, addresses[0]!])
       const options = { domain: service, type: "SRV", hostType: "ip", servers: [server.address] } as const

@@ -90,7 +90,7 @@ describe("an epmd", () => {
   )
 
   it.live(
-    "that sends an incomplete response is reported as Dropped or Malformed, and never as an empty list or a free name",
+    "is reported as Dropped or Malformed if its response is incomplete, never as an empty list or a free name",
     () =>
       Effect.gen(function* () {
         const epmd = yield* fakeEpmd

@@ -35,15 +35,15 @@ describe("a request", () => {
     })
   }
 
-  it("that is invalid is decoded as undefined", () => {
+  it("is decoded as undefined if it is invalid", () => {
     for (const body of ["", "00", "01 02", "7a", "7a 00 61", "78 9c41", "78 9c41 4d 00 0006 0005 0005 616c"]) {
       assert.isUndefined(codec.decodeRequest(hex(body)), body)
     }
   })
 })
 
-describe("the response", () => {
-  it("to a registration has a creation of 32 bits since version 6, and of 16 bits before", () => {
+describe("epmd's response", () => {
+  it("answers a registration with a 32-bit creation number since version 6, and a 16-bit one before", () => {
     assert.strictEqual(codec.encodeAlive(6, 0x6b02583d).toString("hex"), "76006b02583d")
     assert.strictEqual(codec.encodeAlive(6, undefined).toString("hex"), "760100000063")
     assert.strictEqual(codec.encodeAlive(5, 4).toString("hex"), "79000002")
@@ -53,7 +53,7 @@ describe("the response", () => {
     assert.deepStrictEqual(codec.decodeAlive(hex("760100000063")), { isRegistered: false, creation: 99 })
   })
 
-  it("to a registration is incomplete until its last byte", () => {
+  it("is decoded as incomplete until the last byte of a registration's result has arrived", () => {
     for (const [whole, length] of [
       ["76006b02583d", 6],
       ["79000002", 4]
@@ -64,7 +64,7 @@ describe("the response", () => {
     assert.isUndefined(codec.decodeAlive(hex("7900000200")))
   })
 
-  it("to PORT_PLEASE2 has the registered entry, or two bytes for an unknown name", () => {
+  it("answers PORT_PLEASE2 with the registered entry, or with two bytes for an unknown name", () => {
     const bytes = "77009c414d00000600050005616c7068610003677831"
     const entry = { ...alpha, extra: "gx1" }
     assert.strictEqual(codec.encodePort(entry).toString("hex"), bytes)
@@ -74,7 +74,7 @@ describe("the response", () => {
     for (const wrong of ["", "77", "7801", bytes.slice(0, -2)]) assert.isUndefined(codec.decodePort(hex(wrong)))
   })
 
-  it("to NAMES is decoded line by line, with the port at the end, and other lines are ignored", () => {
+  it("is decoded line by line for NAMES, with the port at the end, and other lines are ignored", () => {
     const text = [
       "name alpha at port 40001",
       "name a at port 5 at port 6",
@@ -99,7 +99,7 @@ describe("the response", () => {
     assert.isUndefined(codec.decodeNames(hex("000011")))
   })
 
-  it("to NAMES is invalid if it ends within a line or does not begin with a port", () => {
+  it("is invalid for NAMES if it ends within a line or does not begin with a port", () => {
     const [head, two] = [hex("00001111"), "name a at port 1\nname b at port 23\n"]
     assert.lengthOf(codec.decodeNames(Buffer.concat([head, Buffer.from(two)]))?.lines ?? [], 2)
     for (const cut of [1, 2, 3, 16]) {
@@ -109,7 +109,7 @@ describe("the response", () => {
     assert.isUndefined(codec.decodeNames(hex("00011111")))
   })
 
-  it("to DUMP ends each line with a NUL", () => {
+  it("ends each line with a NUL for DUMP", () => {
     assert.strictEqual(
       codec.encodeDump(0x1111, [{ name: "alpha", port: 40_001, handle: 5 }]).toString("latin1"),
       "\0\0\x11\x11active name     <alpha> at port 40001, fd = 5\n\0"

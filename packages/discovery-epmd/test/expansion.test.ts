@@ -7,7 +7,7 @@ import { Expansion, isLimited } from "../src/internal/expansion.ts"
 const external = ["203.0.113.7", "10.0.0.7"]
 const bridge = "172.17.0.1"
 
-describe("a node listens only on some addresses of its machine", () => {
+describe("isLimited, which tells whether a node listens on only some addresses of its machine,", () => {
   it.each<readonly [hosts: ReadonlyArray<string>, expected: boolean]>([
     [["127.0.0.1"], true],
     [["10.0.0.7"], true],
@@ -15,7 +15,7 @@ describe("a node listens only on some addresses of its machine", () => {
     [external, false],
     [["rosa"], false],
     [["198.51.100.1"], false]
-  ])("if it advertises %j: %s", (hosts, expected) => {
+  ])("judges the advertised hosts %j as %s", (hosts, expected) => {
     const addresses = hosts.map((host) => Address.make("tcp", host, 4_370))
     assert.strictEqual(isLimited(addresses, [...external, bridge], external), expected)
   })

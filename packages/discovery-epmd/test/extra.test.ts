@@ -15,7 +15,7 @@ describe("the extra field that a gc node registers", () => {
     assert.deepStrictEqual(extra.parse(`${text} and more`, registered), announced)
   })
 
-  it("has the same tag for a cluster as GC/1", () => {
+  it("derives the cluster's tag from its name as the protocol specifies", () => {
     assert.strictEqual(extra.tagOf("test"), "8005bc6a7ea934e0")
     assert.notStrictEqual(extra.tagOf("test"), extra.tagOf("other"))
   })

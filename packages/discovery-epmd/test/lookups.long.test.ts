@@ -194,7 +194,7 @@ describe("a lookup", () => {
     })
   )
 
-  it.live("with `daemon: false` fails until an epmd is running", () =>
+  it.live("fails with `daemon: false` until an epmd is running", () =>
     Effect.gen(function* () {
       const port = yield* freePort
       const lookups = yield* run(yield* Epmd.make({ port, daemon: false }), context)

@@ -56,7 +56,7 @@ describe("a wrong option", () => {
     )
   }
 
-  it.live("of a client or a daemon fails with OptionInvalid before anything is sent", () =>
+  it.live("makes a client or a daemon fail with OptionInvalid before anything is sent", () =>
     Effect.gen(function* () {
       const { port } = yield* Daemon.serve({ host: "127.0.0.1", port: 0 })
       const register = (node: object) => Client.register(node as Client.Node, "127.0.0.1", { port })
@@ -91,7 +91,7 @@ describe("a wrong option", () => {
     })
   )
 
-  it.effect("of the resolver is reported, too", () =>
+  it.effect("makes the resolver fail with the name of the option", () =>
     Effect.gen(function* () {
       for (const [options, says] of [
         [{ fallback: 1 }, 'option "fallback" is unknown'],
@@ -177,7 +177,7 @@ describe("the environment", () => {
   )
 })
 
-it.effect("tells the cluster that it announces the port, unless it does not register", () =>
+it.effect("the source declares that it announces the node's port, unless register is false", () =>
   Effect.gen(function* () {
     assert.isTrue((yield* Epmd.make()).announces)
     assert.isTrue((yield* Epmd.make({ hosts: ["127.0.0.1", "127.0.0.2"] })).announces)

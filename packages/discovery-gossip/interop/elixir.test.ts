@@ -54,7 +54,7 @@ const cases: ReadonlyArray<readonly [what: string, secret: string | undefined]> 
 ]
 
 describe("an Elixir node in the same group", () => {
-  it.live.each(cases)("%s exchanges names with a gc node, and they do not connect", ([, secret]) =>
+  it.live.each(cases)("exchanges names with a gc node %s, and they do not connect", ([, secret]) =>
     Effect.gen(function* () {
       const { group, elixir } = yield* startElixir(secret)
       const source = yield* Gossip.make({

@@ -54,7 +54,7 @@ describe("peers", () => {
     })
   )
 
-  it.live("that restart are replaced by their new incarnation, and late beacons of the old one are ignored", () =>
+  it.live("are replaced by their new incarnation when they restart, and late beacons of the old one are ignored", () =>
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       wire.send(beaconOf("b", { addresses: ["tcp://old:1"], generation: 1_000 }))
@@ -90,7 +90,7 @@ describe("peers", () => {
     })
   )
 
-  it.live("on one host share the port and find each other", () =>
+  it.live("share the port and find each other if they run on one host", () =>
     Effect.gen(function* () {
       const group = yield* freeGroup
       const names = ["a", "b", "c", "d"]
@@ -129,7 +129,7 @@ describe("a new node", () => {
 
 const replayed = beaconOf("r")
 
-describe("a packet that is ignored and counted:", () => {
+describe("the gossip source", () => {
   const flipped = beaconOf("x")
   flipped[flipped.length - 1]! ^= 1
   it.live.each<readonly [what: string, reason: string, packets: ReadonlyArray<Uint8Array>]>([
@@ -151,7 +151,7 @@ describe("a packet that is ignored and counted:", () => {
     ["an unencrypted beacon", "suite", [beaconOf("x", {}, { key: undefined })]],
     ["a beacon that is 40 s old", "skew", [beaconOf("x", { sentAt: Date.now() - 40_000 })]],
     ["a beacon of another node with the same name", "name", [beaconOf("a", { instance: "cd".repeat(16) })]]
-  ])("%s (%s)", ([, reason, packets]) =>
+  ])("ignores %s, and counts it under the reason '%s'", ([, reason, packets]) =>
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       const before = (yield* junkOf("a")).get(reason) ?? 0
@@ -165,7 +165,7 @@ describe("a packet that is ignored and counted:", () => {
     })
   )
 
-  it.live("a repeated beacon (replay)", () =>
+  it.live("ignores a repeated beacon, and counts it as a replay", () =>
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       const before = (yield* junkOf("a")).get("replay") ?? 0
@@ -182,7 +182,7 @@ describe("a packet that is ignored and counted:", () => {
     })
   )
 
-  it.live("a forged beacon of a known node, which keeps its address", () =>
+  it.live("ignores a forged beacon of a known node, which keeps its address", () =>
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       wire.send(beaconOf("b", { addresses: ["tcp://h:1"] }))
@@ -200,7 +200,7 @@ describe("a packet that is ignored and counted:", () => {
     })
   )
 
-  it.live("a beacon beyond the limit for unknown senders, while known ones are accepted", () =>
+  it.live("ignores and counts beacons beyond the limit for unknown senders, but still accepts known ones", () =>
     Effect.gen(function* () {
       const { running, wire } = yield* start("a")
       wire.send(beaconOf("b", { addresses: ["tcp://h:1"] }))

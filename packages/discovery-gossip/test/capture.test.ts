@@ -33,7 +33,7 @@ const hkdf = (key: Uint8Array, salt: Uint8Array | string, info: string) =>
   Buffer.from(hkdfSync("sha256", key, salt, info, 32))
 
 describe("a recorded packet", () => {
-  it("of gc can be decrypted as GC/1 specifies", () => {
+  it("can be decrypted as the protocol specifies if gc sent it", () => {
     const cookie = Buffer.from(Array.from({ length: 32 }, (_, index) => index))
     const root = hkdf(cookie, "gch1 root\0orders", "")
     const key = hkdf(hkdf(root, "", "gch1 udp"), beacon.subarray(16, 32), "gch1 beacon")
@@ -47,7 +47,7 @@ describe("a recorded packet", () => {
     assert.include(plain.toString("latin1"), "tls://127.0.0.1:4370")
   })
 
-  it("in the format of libcluster can be decoded", () => {
+  it("can be decoded if it has libcluster's format", () => {
     assert.strictEqual(decodeHeartbeat(heartbeat), "a@127.0.0.1")
   })
 })

@@ -29,16 +29,19 @@ const head = [131, 116, 0, 0, 0, 1]
 const node = [100, 0, 4, ...Buffer.from("node")]
 
 describe("a heartbeat recorded from libcluster", () => {
-  it.each(captured.entries)("$libcluster of $node is decoded, and encoded to the same bytes", (entry) => {
-    const datagram = bytes(entry.datagramHex)
-    const plain = entry.secret === null ? datagram : decrypt(datagram, entry.secret)
-    assert.strictEqual(hex(plain), entry.plainHex)
-    assert.strictEqual(decodeHeartbeat(plain!), entry.node)
-    assert.strictEqual(hex(encodeHeartbeat(entry.node)), entry.plainHex)
-    if (entry.secret === null) return
-    assert.strictEqual(hex(encrypt(plain!, entry.secret, datagram.subarray(0, 16))), entry.datagramHex)
-    assert.isUndefined(decrypt(datagram, "another secret") && decodeHeartbeat(decrypt(datagram, "another secret")!))
-  })
+  it.each(captured.entries)(
+    "is decoded, and encoded to the same bytes (libcluster $libcluster, node $node)",
+    (entry) => {
+      const datagram = bytes(entry.datagramHex)
+      const plain = entry.secret === null ? datagram : decrypt(datagram, entry.secret)
+      assert.strictEqual(hex(plain), entry.plainHex)
+      assert.strictEqual(decodeHeartbeat(plain!), entry.node)
+      assert.strictEqual(hex(encodeHeartbeat(entry.node)), entry.plainHex)
+      if (entry.secret === null) return
+      assert.strictEqual(hex(encrypt(plain!, entry.secret, datagram.subarray(0, 16))), entry.datagramHex)
+      assert.isUndefined(decrypt(datagram, "another secret") && decodeHeartbeat(decrypt(datagram, "another secret")!))
+    }
+  )
 })
 
 describe("a heartbeat", () => {
@@ -59,7 +62,7 @@ describe("a heartbeat", () => {
     assert.strictEqual(decodeHeartbeat(term(head, key, [119, 3, ...name])), "a@h")
   })
 
-  it("with another structure or missing bytes is ignored", () => {
+  it("is ignored if it has another structure or lacks bytes", () => {
     const name = [100, 0, 3, ...Buffer.from("a@h")]
     const others: ReadonlyArray<ReadonlyArray<number>> = [
       [131, 116, 0, 0, 0, 0],
@@ -89,7 +92,7 @@ describe("the format `libcluster`", () => {
     ["without a secret", undefined],
     ["with a secret", "somepassword"]
   ]
-  it.live.each(secrets)("%s exchanges names, without answers to new nodes", ([, secret]) =>
+  it.live.each(secrets)("exchanges names %s, and sends no extra beacon to answer a new node", ([, secret]) =>
     Effect.gen(function* () {
       const group = yield* freeGroup
       const wire = yield* tap(group)

@@ -44,7 +44,7 @@ describe("a wrong option", () => {
     [{ lease: "2 days" }, 'option "lease" is "2 days"'],
     [{ interval: "soon" }, 'option "interval" is "soon": expected a positive duration'],
     [{ timeout: 0 }, 'option "timeout" is 0: expected a positive duration']
-  ])("such as %j is reported with its name and value", ([options, says]) =>
+  ])("is reported with its name and value: %j", ([options, says]) =>
     Effect.gen(function* () {
       const { message } = yield* Effect.flip(Effect.provide(Postgres.make(options), postgres))
       assert.include(message, says)
@@ -62,7 +62,7 @@ describe("a wrong option", () => {
     })
   )
 
-  it.effect("in a file is reported by its key, without the password", () =>
+  it.effect("is reported by its key in a file, without the password", () =>
     Effect.gen(function* () {
       const said = yield* problemsOf({ url: "mysql://u:hidden@rosa/x", table: "", lease: 1, interval: 0 })
       assert.lengthOf(said, 4)

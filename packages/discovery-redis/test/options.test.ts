@@ -45,7 +45,7 @@ describe("a wrong option", () => {
     [{ lease: "2 days" }, 'option "lease" is "2 days"'],
     [{ interval: "soon" }, 'option "interval" is "soon": expected a positive duration'],
     [{ timeout: 0 }, 'option "timeout" is 0: expected a positive duration']
-  ])("such as %j is reported with its name and value", ([options, says]) =>
+  ])("is reported with its name and value: %j", ([options, says]) =>
     Effect.gen(function* () {
       const { message } = yield* Effect.flip(Redis.make(options))
       assert.include(message, says)
@@ -53,7 +53,7 @@ describe("a wrong option", () => {
     })
   )
 
-  it.effect.each(wrongUrls)("such as the url %s is reported without its value", (url) =>
+  it.effect.each(wrongUrls)("is reported without its value if it is the url %s", (url) =>
     Effect.gen(function* () {
       const { message } = yield* Effect.flip(Redis.make({ url: Redacted.make(url) }))
       assert.include(message, `option "url" is wrong: expected ${expectedUrl}`)
@@ -64,7 +64,7 @@ describe("a wrong option", () => {
     })
   )
 
-  it.effect("in a file is reported by its key", () =>
+  it.effect("is reported by its key if it is in a file", () =>
     Effect.gen(function* () {
       const said = yield* problemsOf({ urll: "redis://rosa", prefix: "", lease: 1, interval: 0, timeout: "soon" })
       for (const part of [

@@ -145,7 +145,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(page, "#presence, #jobs", /^$/)
   })
 
-  it("shows two halves that list only their own nodes as split, with a map for the keyboard", async () => {
+  it("shows the cluster as split if each half lists only its own nodes, and lets the keyboard move through the map", async () => {
     nodes = await Processes.of("a", "b", "c", "d")
     const all = [...nodes.ports]
     for (const half of [all.slice(0, 2), all.slice(2)]) {

@@ -29,7 +29,7 @@ const report = (at: number, counts: Partial<CallCounts>, name = "rpc.search"): A
 })
 
 describe("the figures of the page", () => {
-  it("keep the texts from nodes apart from the words of a problem, and remember when it began", () => {
+  it("describe a problem with the texts from nodes as separate parts, and keep the time at which it began", () => {
     const activities = new Activities()
     const [a, b] = [member("a", "1.0"), member("b", "2\n0\n")]
     const troublesAt = (at: number) => {
@@ -48,7 +48,7 @@ describe("the figures of the page", () => {
     })
   })
 
-  it("give a chart the rate of the last few seconds, and the table that of the last 30", () => {
+  it("include the rate of the last few seconds for a chart, and the rate of the last 30 seconds for the table", () => {
     const activities = new Activities()
     const a = member("a", "1.0")
     for (let at = 0; at <= 30_000; at += 2_000)

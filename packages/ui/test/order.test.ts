@@ -24,7 +24,7 @@ describe("the order of a table", () => {
     assert.strictEqual(keysOf(new Order().sort(rising, 0, false)), "13,12,11,10,9")
   })
 
-  it("follows the load only every 10 seconds", () => {
+  it("is updated to a changed load only every 10 seconds", () => {
     const order = new Order()
     order.sort(rising, 0, false)
     assert.strictEqual(keysOf(order.sort(falling, 9_999, false)), "13,12,11,10,9")

@@ -49,14 +49,14 @@ const down = (name: string, reason: "closed" | "timeout"): ClusterEvent => ({
 })
 
 describe("the overview of all reports", () => {
-  it("has no differences if all nodes see each other", () => {
+  it("reports no differences between the nodes' views if all nodes see each other", () => {
     const { state, until } = meshOf("a", "b", "c").state(1)
     assert.deepStrictEqual(Object.keys(state.nodes), ["a@a", "b@b", "c@c"])
     assert.deepStrictEqual({ ...state.views["a@a"]?.differs }, {})
     assert.deepStrictEqual([Object.keys(state.absent), state.happened, until], [[], [], Infinity])
   })
 
-  it("shows a difference after 2.5 seconds, but a suspicion at once", () => {
+  it("shows that a node doesn't see another only after 2.5 seconds, but shows a suspicion at once", () => {
     const overview = meshOf("a", "b", "c")
     overview.onEvent("a@a", down("b", "timeout"), 1_000)
     overview.onEvent("a@a", { _tag: "Suspected", member: member("c", 1, { state: "suspect" }) }, 1_000)
@@ -170,7 +170,7 @@ describe("the overview of all reports", () => {
     assert.isUndefined(overview.state(12_000).state.absent["c@c"]?.nextTryAt)
   })
 
-  it("sends an event without nodes after it was merged into another", () => {
+  it("withdraws an event that was merged into another by sending it again without nodes", () => {
     const overview = meshOf("a", "b", "c", "d")
     overview.onEvent("a@a", down("c", "closed"), 1_000)
     overview.onEvent("b@b", down("c", "closed"), 1_000)
@@ -287,7 +287,7 @@ describe("the events of the overview", () => {
     assert.deepStrictEqual([happened.map(({ kind }) => kind), nodes["a@a"]?.appKeys], [["updated"], ["zone"]])
   })
 
-  it("begin with the latest five start times, and without the leaders that there already were", () => {
+  it("start with the five latest start times of nodes, and don't announce leaders that already existed", () => {
     const overview = new Overview()
     const starts = { a: 10_000, b: 20_000, c: 30_000, d: 40_000, e: 50_000, f: 60_000, g: 61_000 }
     const leader = { metadata: { "oldest.digest": "1 runs" } }
@@ -304,7 +304,7 @@ describe("the events of the overview", () => {
 })
 
 describe("the label of a node with a generated name", () => {
-  it("is its host name, with as much more as tells it apart, and stays the same once it is down", () => {
+  it("is its host name, plus its pid or id if that is needed to tell it apart, and is kept once it is down", () => {
     const overview = meshOf("a")
     const join = (digit: string, hostname: string, pid: number, name = `node-${digit.repeat(8)}`) => {
       const node = member(name, 1, { instance: digit.repeat(32) })

@@ -27,7 +27,7 @@ const open = async (): Promise<{ readonly page: IncomingMessage; readonly respon
 const everything = (): Update => ({ reset: true, at: 7 })
 
 describe("an open page", () => {
-  it("that reads slowly gets no more updates, and then the whole state once it has read", async () => {
+  it("gets no updates while it reads too slowly, and gets the whole state once it has caught up", async () => {
     const { page, response } = await open()
     const viewers = new Viewers()
     viewers.add(response, everything)
@@ -49,7 +49,7 @@ describe("an open page", () => {
     viewers.end()
   })
 
-  it("gets nothing more after the end, even if it has not read everything", async () => {
+  it("gets no more updates after the server has ended its response, even if it has not read everything", async () => {
     const { page, response } = await open()
     vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] })
     const viewers = new Viewers()

@@ -42,8 +42,8 @@ describe("the command line", () => {
   })
 })
 
-describe("--against", () => {
-  it("alternates both builds of gc, and leaves out all others", () => {
+describe("the benchmark's --against flag", () => {
+  it("alternates between the current and the old build of gc, and leaves out other libraries", () => {
     const context = contextOf("--against", "old")
     expect(context.against).toBe(resolve("old"))
     expect(clusters(context)).toMatchObject([{ name: "gc" }, { name: "old gc", variant: "gc", old: true }])
@@ -56,12 +56,12 @@ describe("--against", () => {
     expect(names(links(context)).filter((name) => !name.includes("gc-"))).toStrictEqual([])
   })
 
-  it("includes the subjects that are named", () => {
+  it("also measures other contestants if --contestants names them", () => {
     const context = contextOf("--against", "old", "--contestants", "slab,gc-psk-send")
     expect(names(links(context))).toStrictEqual(["slab", "gc-psk-send", "old gc-psk-send"])
   })
 
-  it("gives each section all rounds", () => {
+  it("runs the full number of rounds even in sections that normally run fewer", () => {
     expect(
       [0, 1, 3].map((ofDefault) => roundsOf(contextOf("--against", "old", "--rounds", "4"), ofDefault))
     ).toStrictEqual([0, 4, 4])

@@ -24,8 +24,8 @@ const labelsOf = ({ measurements }: Section) =>
 const invalid = ({ measurements }: Section) =>
   measurements.filter(({ note, samples }) => note !== undefined || samples.some((sample) => !(sample > 0)))
 
-describe("the sections about clusters", () => {
-  it("measure the formation", { timeout: 120_000 }, async () => {
+describe("the benchmark's sections about clusters", () => {
+  it("measure how long a cluster takes to form", { timeout: 120_000 }, async () => {
     const section = await formation(context)
     expect(invalid(section)).toStrictEqual([])
     expect(labelsOf(section)).toStrictEqual([
@@ -92,7 +92,7 @@ describe("the sections about clusters", () => {
   })
 })
 
-describe("the section about imports", () => {
+describe("the benchmark's section about imports", () => {
   it("measures gc, and the modules of Effect that it uses", { timeout: 120_000 }, async () => {
     const section = await imports(context)
     expect(invalid(section)).toStrictEqual([])

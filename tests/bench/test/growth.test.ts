@@ -8,7 +8,7 @@ import { limitRemark, Samples } from "../src/samples.ts"
 import { roundsOf, schedule } from "../src/rounds.ts"
 
 describe("nodesPerProcess", () => {
-  it("gives the measured nodes a process each, and others at most 14 to one", () => {
+  it("gives each measured node its own process, and puts at most 14 of the others into one", () => {
     for (const size of [3, 10, 25, 50, 100]) {
       const nodes = nodesPerProcess(size)
       expect(nodes.slice(0, aloneNodes)).toStrictEqual([1, 1, 1])
@@ -51,8 +51,8 @@ describe("effectModules", () => {
   })
 })
 
-describe("samples", () => {
-  it("are grouped by subject, label and unit, with a note where a limit stands for a timeout", () => {
+describe("the benchmark's samples", () => {
+  it("are grouped by subject, label and unit, and a timeout is recorded as its limit with a note", () => {
     const samples = new Samples("formation")
     samples.addTime("gc", "3 processes", "ms", 12, 1_000)
     samples.addTime("gc", "3 processes", "ms", undefined, 1_000)
@@ -72,7 +72,7 @@ describe("samples", () => {
     ])
   })
 
-  it("are taken in fewer rounds where they are slow", () => {
+  it("are taken in proportionally fewer rounds in slow sections", () => {
     const signal = new AbortController().signal
     const context = { published: false, progress: () => {}, signal }
     const rounds = (rounds: number, quick: boolean) =>

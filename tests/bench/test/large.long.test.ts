@@ -31,7 +31,7 @@ const expectSteps = (section: Section, cluster: string, names: ReadonlyArray<str
   expect(column(section, stepUnits.down)[stepLabel(cluster, steps.all)]).toBe(0)
 }
 
-describe("the sections about large clusters", () => {
+describe("the benchmark's sections about large clusters", () => {
   it("measure a cluster that forms, elects a leader, grows and shrinks", { timeout: 180_000 }, async () => {
     const section = await large(context)
     expectSteps(section, largeLabel(5), [steps.form, steps.open, steps.idle, steps.join, steps.kill])

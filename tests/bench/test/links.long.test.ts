@@ -25,7 +25,7 @@ const context = (): RunContext & { readonly lines: Array<string> } => {
   return { published: false, quick: true, rounds: 1, lines, progress: (line) => void lines.push(line), signal }
 }
 
-describe("links", () => {
+describe("the benchmark of links", () => {
   it("measures all subjects without a failure", { timeout: 120_000 }, async () => {
     const tested = context()
     const section = await links(tested)
@@ -64,7 +64,7 @@ describe("links", () => {
   })
 })
 
-describe("the listening end", () => {
+describe("the receiving process of the benchmark", () => {
   it("rejects a message of another size", () => {
     const sink = new Sink()
     sink.expect("slab", "count", 64, 1)

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest"
 import { broadcastUnits } from "../src/labels.ts"
 import { socketIo } from "../src/socketIo/socketIo.ts"
 
-describe("the section about socket.io", () => {
+describe("the benchmark's section about socket.io", () => {
   it("measures broadcasts between three servers", { timeout: 120_000 }, async () => {
     const { signal } = new AbortController()
     const context = { published: false, subjects: ["gc-adapter"], quick: true, rounds: 1, progress: () => {}, signal }

@@ -3,7 +3,7 @@ import { fanOutUnits, topicLabels, topicUnits } from "../src/labels.ts"
 import { allPublish, fanOut } from "../src/topics/fanOut.ts"
 import { topics } from "../src/topics/topics.ts"
 
-describe("the section about topics", () => {
+describe("the benchmark's section about topics", () => {
   it("measures the messages and calls of gc and of bare TLS", { timeout: 180_000 }, async () => {
     const { signal } = new AbortController()
     const publishers = ["gc-topics", "gc-topics-effect", "gc-channel", "bare-tls"]
@@ -27,7 +27,7 @@ describe("the section about topics", () => {
   })
 })
 
-describe("the sections with one message for each request", () => {
+describe("the benchmark's sections about fan-out", () => {
   it.for([
     { run: fanOut, what: "2 nodes, 200 a second" },
     { run: allPublish, what: "2 nodes that all publish, 200 a second" }

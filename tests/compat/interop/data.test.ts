@@ -46,38 +46,42 @@ const commits = readdirSync(dataOf("."), { withFileTypes: true }).flatMap((each)
 )
 
 describe.each(commits)("data that nodes of %s stored", (commit) => {
-  it.live.each(Object.entries(lists))("in %s leads to a listed node until its lease ends", ([, list]) =>
-    Effect.gen(function* () {
-      const { lease, url } = yield* list(dataOf(commit))
-      yield* lease(3_600)
-      const nodes = yield* program("listed", [url])
-      yield* nodes.said("2 new nodes have met\nthe old node is known\n")
-      yield* lease(1)
-      const { code, stdout } = yield* nodes.ended
-      assert.deepStrictEqual([code, stdout.split("\n").at(-2)], [0, "the old node has expired"])
-    })
+  it.live.each(Object.entries(lists))(
+    "lets new nodes find an old node that is listed in %s, until its lease ends",
+    ([, list]) =>
+      Effect.gen(function* () {
+        const { lease, url } = yield* list(dataOf(commit))
+        yield* lease(3_600)
+        const nodes = yield* program("listed", [url])
+        yield* nodes.said("2 new nodes have met\nthe old node is known\n")
+        yield* lease(1)
+        const { code, stdout } = yield* nodes.ended
+        assert.deepStrictEqual([code, stdout.split("\n").at(-2)], [0, "the old node has expired"])
+      })
   )
 
-  it.live.each(Object.entries(databases))("in %s lets entities and workflows go on where they were", ([, database]) =>
-    Effect.gen(function* () {
-      const shop = yield* program("shop", ["new", yield* database(dataOf(commit))])
-      const { code, stderr, stdout } = yield* shop.ended
-      const said = stdout.split("\n").filter((line) => /^(book|begin|order)/.test(line))
-      assert.deepStrictEqual(
-        { code, said: said.toSorted() },
-        {
-          code: 0,
-          // Booking 1 was answered and the order was paid: neither is done again.
-          said: [
-            "booking 1 gives 10",
-            "booking 2 gives 20",
-            "books 2",
-            "order apples is shipped",
-            "order apples was paid with 7"
-          ]
-        },
-        stderr
-      )
-    })
+  it.live.each(Object.entries(databases))(
+    "lets entities and workflows in %s continue without repeating finished work",
+    ([, database]) =>
+      Effect.gen(function* () {
+        const shop = yield* program("shop", ["new", yield* database(dataOf(commit))])
+        const { code, stderr, stdout } = yield* shop.ended
+        const said = stdout.split("\n").filter((line) => /^(book|begin|order)/.test(line))
+        assert.deepStrictEqual(
+          { code, said: said.toSorted() },
+          {
+            code: 0,
+            // Booking 1 was answered and the order was paid: neither is done again.
+            said: [
+              "booking 1 gives 10",
+              "booking 2 gives 20",
+              "books 2",
+              "order apples is shipped",
+              "order apples was paid with 7"
+            ]
+          },
+          stderr
+        )
+      })
   )
 })

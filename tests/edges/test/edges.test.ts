@@ -3,7 +3,7 @@ import { otherModules, tried, untried } from "../src/coverage.ts"
 import { supervise } from "../src/supervise.ts"
 import { publicFunctions } from "../src/surface.ts"
 
-it("has a place for every public function that takes arguments", () => {
+it("the coverage list says for every public function with arguments whether awkward values are tried on it", () => {
   const listed = Object.entries(tried).flatMap(([module, byPlace]) =>
     Object.values(byPlace).flatMap((names) => names.split(" ").map((name) => `${module} ${name}`))
   )
@@ -11,6 +11,6 @@ it("has a place for every public function that takes arguments", () => {
   expect(new Set([...listed, ...Object.values(untried).flat()]), "see src/coverage.ts").toEqual(new Set(expected))
 })
 
-it("keeps its promise for a small sample of awkward values and callbacks", async () => {
+it("no node breaks on a small sample of awkward values and callbacks from the app", async () => {
   expect(await supervise({ seed: 1, count: 30 })).toEqual({ tried: 30, findings: [] })
 }, 240_000)

@@ -5,25 +5,25 @@ const table = new URL("support/faulty.ts", import.meta.url)
 const watched = new Watched(table, 60)
 afterAll(() => watched.close())
 
-describe("a parser with a fault", () => {
+describe("the fuzzer, given a faulty parser,", () => {
   it.for([
     ["crashes", /RangeError/],
     ["allocates", /allocated \d+ bytes/],
     ["cuts", /depends on the cuts/],
     ["loses", /strictly deep-equal/]
-  ] as const)("that %s is found", async ([name, problem]) => {
+  ] as const)("reports the fault of the parser named '%s'", async ([name, problem]) => {
     const { failure } = await watched.run({ name, seed: 1, count: 1_000 })
     assert.match(failure?.problem ?? "no failure", problem)
   })
 
-  it("fails with the same input for the same seed", async () => {
+  it("finds the same failing input for the same seed", async () => {
     const job = { name: "crashes", seed: 2, count: 1_000 }
     const first = await watched.run(job)
     assert.isDefined(first.failure)
     assert.deepStrictEqual((await watched.run(job)).failure?.input, first.failure.input)
   })
 
-  it("that hangs is ended, and its input is reported", async () => {
+  it("ends a parser that hangs, and reports the input", async () => {
     const { failure } = await new Watched(table, 5).run({ name: "hangs", seed: 1, count: 1_000 })
     assert.strictEqual(failure?.problem, "no result for 5 s")
     assert.include([...(failure?.input ?? [])], 0xff)

@@ -8,8 +8,8 @@ const seed = 1
 /** Reading a configuration takes as long as a hundred other inputs. */
 const countOf = (name: string): number => (["configuration", "variables"].includes(name) ? 40 : 200)
 
-describe("with valid, edited and random inputs, the parser", () => {
-  it.for(parsers)("$name keeps its properties", async (parser) => {
+describe("fuzzing with valid, edited and random inputs", () => {
+  it.for(parsers)("finds no fault in the parser $name", async (parser) => {
     const { counts, failure } = await runBatch(parser, seed, countOf(parser.name))
     if (failure !== undefined) assert.fail(describeFailure(parser.name, seed, failure))
     assert.isAbove(counts.valid.accepted, 0)
@@ -45,8 +45,8 @@ const found: ReadonlyArray<readonly [parser: string, what: string, input: Buffer
   ]
 ]
 
-describe("the parser", () => {
-  it.for(found)("%s refuses %s", async ([name, , input]) => {
+describe("inputs that once revealed a fault", () => {
+  it.for(found)("the parser %s refuses %s", async ([name, , input]) => {
     assert.isFalse(await parsers.find((each) => each.name === name)?.check(input))
   })
 })

@@ -13,7 +13,7 @@ afterEach(() => Promise.all(children.splice(0).map((child) => child.kill())))
 /** The arguments of a Node process that does nothing, as code. */
 const idling = JSON.stringify(["--eval", "setTimeout(() => {}, 1_000_000)"])
 
-describe("a child", () => {
+describe("a child process of the test harness", () => {
   it("lets a program wait for its output, write to stdin, and read all output at the end", async () => {
     const child = start(`
       console.log("ready 17")
@@ -27,7 +27,7 @@ describe("a child", () => {
     assert.deepStrictEqual(await child.ended, { code: 3, signal: null, stdout: "ready 17\n", stderr: "got hello\n\n" })
   })
 
-  it("fails a wait with its output when it ends or the timeout passes", async () => {
+  it("rejects a wait, quoting its output, if it ends first or the timeout passes", async () => {
     const failure = (wait: Promise<unknown>): Promise<string> =>
       wait.then(
         () => "it did not fail",

@@ -17,8 +17,8 @@ const start = ({ onTestFinished }: TestContext) => {
   return { problems, reports, worker }
 }
 
-describe.concurrent("a worker", () => {
-  it("answers orders, reports its warnings, and ends when it is dismissed", async (context) => {
+describe.concurrent("a worker process of the test harness", () => {
+  it("answers commands, reports its warnings, and exits when it is told to leave", async (context) => {
     const { problems, reports, worker } = start(context)
     const sums = await Promise.all([1, 2].map((one) => worker.ask({ order: "add", numbers: [one, 10] })))
     assert.deepStrictEqual(sums, [{ sum: 11 }, { sum: 12 }])
@@ -30,7 +30,7 @@ describe.concurrent("a worker", () => {
     assert.deepStrictEqual(problems, [])
   })
 
-  it("gives no answer when the timeout passes or it ends", async (context) => {
+  it("resolves a request with undefined if the timeout passes or the process ends", async (context) => {
     const { worker } = start(context)
     assert.isDefined(await worker.ask({ order: "add", numbers: [] }))
     assert.isUndefined(await worker.ask({ order: "ignore" }, 50))
@@ -40,7 +40,7 @@ describe.concurrent("a worker", () => {
     assert.isUndefined(await worker.ask({ order: "ignore" }))
   })
 
-  it("reports a failure when it fails or ends without an order", async (context) => {
+  it("is reported as failed if it fails, or exits without being told to leave", async (context) => {
     const [failing, ending] = [start(context), start(context)]
     failing.worker.tell({ order: "fail" })
     ending.worker.tell({ order: "exit" })
@@ -50,7 +50,7 @@ describe.concurrent("a worker", () => {
     assert.deepStrictEqual(ending.problems, ["the adder failed (exit code 7)"])
   })
 
-  it("ends when it is dismissed while stopped, and is killed when it hangs", async (context) => {
+  it("exits when it is told to leave while suspended, and is killed if it hangs", async (context) => {
     const [stopped, hanging] = [start(context), start(context)]
     await Promise.all([stopped, hanging].map(({ worker }) => worker.ask({ order: "add", numbers: [] })))
     stopped.worker.signal("SIGSTOP")

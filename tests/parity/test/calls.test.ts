@@ -105,7 +105,7 @@ const withServers = async <Host extends string>(
   return net
 }
 
-describe.each(formats)("a call, which Effect makes to %s,", (format) => {
+describe.each(formats)("a call, which the Effect app makes to %s,", (format) => {
   same(
     "avoids a server that hangs",
     expect.toSatisfy((timeouts: number) => timeouts > 0 && timeouts <= 8),
@@ -224,7 +224,7 @@ describe("a call", () => {
     }
   )
 
-  same("with a key goes to the same server", "bbaabbacacab".split(""), async (api) => {
+  same("goes to the same server for the same key", "bbaabbacacab".split(""), async (api) => {
     const net = await withServers(api, { a: () => "a", b: () => "b", c: () => "c" })
     return net.on("web", call(Array.from({ length: 12 }, (_, index) => ({ key: `room:${index}` }))))
   })
@@ -243,7 +243,7 @@ describe("a call", () => {
     }
   )
 
-  same("that no member serves is worth repeating", [{ reason: "notServed", retryable: true }], async (api) =>
+  same("fails with a retryable error if no member serves it", [{ reason: "notServed", retryable: true }], async (api) =>
     (await simulate(api, ["web"])).on("web", call())
   )
 

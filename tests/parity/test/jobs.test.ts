@@ -87,7 +87,7 @@ describe("the job of a leader", () => {
   )
 
   differs(
-    "its return to the node on which it has failed",
+    "whether it restarts on the only node after it has failed there",
     {
       node: ["a"],
       effect: ["a", "a"],
@@ -167,7 +167,7 @@ describe("the options of a schedule", () => {
   )
 })
 
-describe("schedules whose marks don't all fit into the metadata", () => {
+describe("schedules whose last runs don't all fit into the node's metadata", () => {
   type Host = (typeof hosts)[number]
 
   /** Starts schedules with long names, whose runs never store their time. Each has one run due within the first minute. */

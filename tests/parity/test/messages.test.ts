@@ -60,10 +60,10 @@ describe("a channel", () => {
   }
   const dropped = { outcome: "sent", logs: logged(/^dropped incoming messages/) }
 
-  same("that nothing reads drops its messages with a warning", dropped, (api) => unread(api, Layer.build(Audit.layer)))
+  same("drops its messages with a warning if nothing reads it", dropped, (api) => unread(api, Layer.build(Audit.layer)))
 
   differs(
-    "one from Channel.make that nothing reads",
+    "what happens if nothing reads a channel from Channel.make",
     {
       node: dropped,
       effect: { outcome: "pending", logs: logged(/^nothing has read this open channel/) },
@@ -114,7 +114,7 @@ describe("a channel", () => {
   )
 
   differs(
-    "its reader after the node has left",
+    "whether its reader ends after the node has left",
     {
       node: "ended",
       effect: "pending",
@@ -214,7 +214,7 @@ describe("a presence", () => {
   )
 
   differs(
-    "the report of a full one",
+    "how a full presence is reported",
     {
       node: { error: "PresenceFull", logs: logged(/^rejected an entry/) },
       effect: { error: "PresenceFull", logs: [] },

@@ -55,7 +55,7 @@ const healthCheck: Code<() => boolean> = {
   })
 }
 
-describe("starting", () => {
+describe("starting a node", () => {
   class Feed extends Topics.Service<Feed>()("Feed", { name: "feed", schema: Schema.String }) {}
 
   same("an app's own code starts after the node has met its peers", 2, async (api) => {
@@ -64,7 +64,7 @@ describe("starting", () => {
   })
 
   differs(
-    "the wait for peers without any feature",
+    "whether a node that uses no feature waits for its peers",
     { node: 2, effect: 1, because: "a test with TestClock would hang if Cluster.layer itself waited" },
     async (api) => (await start(api, [await start(api)])).on(memberCount)
   )
@@ -88,7 +88,7 @@ describe("starting", () => {
     return [before, isReady()]
   })
 
-  same("admit keeps a node out", 1, async (api) => {
+  same("the admit option keeps a rejected node out of the cluster", 1, async (api) => {
     const seed = await start(api, [], { admit: () => false })
     return (await start(api, [seed])).on(membersAfterDiscovery)
   })
@@ -119,7 +119,7 @@ describe("the environment", () => {
   })
 
   differs(
-    "the cookie if ~/.gc.cookie has another one than GC_COOKIE",
+    "which cookie is used if ~/.gc.cookie and GC_COOKIE disagree",
     {
       node: { uses: "the variable", logs: [] },
       effect: { uses: "the file", logs: [expect.stringMatching(/different cookies.*delete the file/)] },
@@ -137,7 +137,7 @@ describe("the environment", () => {
   )
 
   differs(
-    "the effect of other variables on options in the code",
+    "whether other variables override options in the code",
     {
       node: "web@127.0.0.1",
       effect: expect.stringMatching(/^node-/),
@@ -178,21 +178,25 @@ describe("a second node in one process", () => {
     [await start(api), await start(api), await start(api)].map(({ logs }) => logs)
   )
 
-  same("causes it if the other API has started the first node", [warning], async (api) => {
+  same("causes a warning even if the other API has started the first node", [warning], async (api) => {
     await start(api === "node" ? "effect" : "node")
     return (await start(api)).logs
   })
 
-  same("causes none with a name, in another cluster, after a leave or in a test", [], async (api) => {
-    await (await start(api)).stop()
-    const apps = [
-      await start(api),
-      await start(api, [], { options: { cookie, node: "b@127.0.0.1" } }),
-      await start(api, [], { options: { cookie, cluster: "other" } })
-    ]
-    vi.stubEnv("NODE_ENV", "test")
-    return [...apps, await start(api)].flatMap(({ logs }) => logs)
-  })
+  same(
+    "causes no warning if it has a name, joins another cluster, starts after a leave or runs in a test",
+    [],
+    async (api) => {
+      await (await start(api)).stop()
+      const apps = [
+        await start(api),
+        await start(api, [], { options: { cookie, node: "b@127.0.0.1" } }),
+        await start(api, [], { options: { cookie, cluster: "other" } })
+      ]
+      vi.stubEnv("NODE_ENV", "test")
+      return [...apps, await start(api)].flatMap(({ logs }) => logs)
+    }
+  )
 
   same(
     "is told which node has its port",
@@ -251,7 +255,7 @@ describe("a discovery that hangs while it closes", () => {
   )
 
   differs(
-    "the limit on one that the code provides",
+    "whether it is abandoned if the code provides it",
     {
       node: abandoned,
       effect: { hasStopped: false, logs: [] },

@@ -11,7 +11,7 @@ const program = (path: string, ...args: ReadonlyArray<string>) => node(new URL(p
 
 describe("npm run processes -- --only nemesis", () => {
   it.live(
-    "finds no violation in a minute of faults, nor when it checks the history again",
+    "finds no violation in a minute of random faults, nor in a second check of the recorded history",
     () =>
       Effect.gen(function* () {
         const logs = yield* folder

@@ -5,7 +5,7 @@ import { loopbackFleet } from "../src/scenarios/scenario.ts"
 
 const formed = Effect.tap(loopbackFleet(nodeCount), (fleet) => fleet.form)
 
-describe(`calls of ${callers} callers`, () => {
+describe(`calls between processes, made by ${callers} callers,`, () => {
   it.live("fail with `down` when their server is killed", () =>
     Effect.gen(function* () {
       const { calls, repeated } = yield* killServer(yield* formed, false)

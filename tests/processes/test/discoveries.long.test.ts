@@ -20,8 +20,8 @@ const assertFormed = (fleet: NodeFleet): void => {
   assertWithin([meshTime(fleet)], 1, meshBound)
 }
 
-describe("three nodes find each other", () => {
-  it.live("with DNS as their only source", () =>
+describe("three processes", () => {
+  it.live("find each other with DNS as their only source", () =>
     Effect.gen(function* () {
       const fleet = yield* listedFleet("scripted")
       yield* fleet.form
@@ -30,7 +30,7 @@ describe("three nodes find each other", () => {
     })
   )
 
-  it.live("with gossip as their only source, and ignore junk in their group", () =>
+  it.live("find each other with gossip as their only source, and ignore junk in their multicast group", () =>
     Effect.gen(function* () {
       const { fleet, source } = yield* groupFleet
       yield* fleet.form
@@ -42,19 +42,21 @@ describe("three nodes find each other", () => {
     })
   )
 
-  it.live("with epmd as their only source, and register again when the node that serves it is killed", () =>
-    Effect.gen(function* () {
-      const { fleet, holder, port } = yield* served(3)
-      yield* fleet.flush
-      assertFormed(fleet)
-      const survivors = fleet.live.filter((member) => member !== holder)
-      const of = pairs(survivors, [holder])
-      const killed = yield* fleet.kill(holder)
-      yield* registered(port, survivors)
-      yield* fleet.expect("Down at every survivor", () => allSaw(of, "Down", killed))
-      yield* fleet.flush
-      assertHistories(of, /^Up (Suspected )?Down:closed$/)
-      assertHistories(pairs(survivors, survivors), /^Up$/)
-    })
+  it.live(
+    "find each other with epmd as their only source, and register again when the node that serves it is killed",
+    () =>
+      Effect.gen(function* () {
+        const { fleet, holder, port } = yield* served(3)
+        yield* fleet.flush
+        assertFormed(fleet)
+        const survivors = fleet.live.filter((member) => member !== holder)
+        const of = pairs(survivors, [holder])
+        const killed = yield* fleet.kill(holder)
+        yield* registered(port, survivors)
+        yield* fleet.expect("Down at every survivor", () => allSaw(of, "Down", killed))
+        yield* fleet.flush
+        assertHistories(of, /^Up (Suspected )?Down:closed$/)
+        assertHistories(pairs(survivors, survivors), /^Up$/)
+      })
   )
 })

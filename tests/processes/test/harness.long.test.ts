@@ -44,7 +44,7 @@ describe("the harness", () => {
     })
   )
 
-  it("fails a row when a sample is above the bound or missing", () => {
+  it("marks a measurement as failed if a sample is above its bound or missing", () => {
     assert.isTrue(times("a", [1, 2], 2, { p99: 2 }).ok)
     assert.isFalse(times("a", [1, 2], 2, { p99: 1 }).ok)
     assert.isFalse(times("a", [1, 2], 3, { p99: 2 }).ok)

@@ -53,7 +53,7 @@ describe("a job on one of three processes", () => {
     180_000
   )
 
-  it("has its times summed by the number of nodes that run it", () => {
+  it("is measured by timeWith, which adds up the time for which no node or several nodes ran it", () => {
     const spans = [
       { from: 10, to: 20 },
       { from: 15, to: 30 },

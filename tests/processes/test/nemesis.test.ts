@@ -481,7 +481,7 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   ]
 }
 
-describe("the checker of nemesis", () => {
+describe("the checker of histories from runs with random faults", () => {
   for (const [name, steps] of Object.entries(accepted)) {
     it(`accepts ${name}`, () => assert.strictEqual(violationsOf(steps).join("\n"), ""))
   }
@@ -523,7 +523,7 @@ describe("the checker of nemesis", () => {
     }
   })
 
-  it("rejects a long run in which a kind of fault has spared Bun", () => {
+  it("rejects a long run in which some kind of fault never hit a node on Bun", () => {
     const comes: Fact = { is: "started", by: "n7.9", kind: "plain", isBun: true }
     const found = violationsOf([comes, fault("stop", "n7"), fault("kill", "n1")], 60).join("\n")
     assert.include(found, "too little: no Bun: hit by kill")
@@ -565,7 +565,7 @@ describe("the checker of nemesis", () => {
   })
 })
 
-describe("the plan of nemesis", () => {
+describe("the plan of a run with random faults", () => {
   const roundsOf = (seed: number) => Effect.replicateEffect(makePlan(seed, 20), faultKinds.length)
 
   it.effect("depends only on the seed, and has each kind of fault", () =>
@@ -580,7 +580,7 @@ describe("the plan of nemesis", () => {
     })
   )
 
-  it.effect("makes a node on Bun the victim of each kind of fault within two decks", () =>
+  it.effect("hits a node on Bun with each kind of fault within two passes through all kinds", () =>
     Effect.gen(function* () {
       for (const nodes of [8, 20]) {
         const rounds = yield* Effect.replicateEffect(makePlan(1, nodes), 2 * faultKinds.length)

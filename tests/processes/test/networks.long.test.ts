@@ -26,9 +26,9 @@ const inNamespaces =
   (context: TestContext): Effect.Effect<void, HarnessError, Scope.Scope> =>
     Effect.flatMap(unavailable, (reason) => (reason === undefined ? play : Effect.sync(() => context.skip(reason))))
 
-describe.concurrent("when packets are lost", () => {
+describe.concurrent("a cluster of processes that loses packets", () => {
   it.live(
-    "of one node in both directions, both sides see Down, and Up after healing",
+    "reports Down on both sides when one node is cut off, and Up after the network heals",
     inNamespaces(
       Effect.gen(function* () {
         const { fleet, network } = yield* formed(nodes)
@@ -51,7 +51,7 @@ describe.concurrent("when packets are lost", () => {
   )
 
   it.live(
-    "in one direction between two nodes, both see Unreachable, and no node sees Down",
+    "reports Unreachable, and never Down, when packets between two nodes are lost in one direction",
     inNamespaces(
       Effect.gen(function* () {
         const { fleet, network } = yield* formed(nodes)
@@ -77,7 +77,7 @@ describe.concurrent("when packets are lost", () => {
   )
 
   it.live(
-    "the detector quick declares a machine that is gone down by its knocks, and no stopped process with room in its backlog",
+    "declares a vanished machine down by the quick detector's TCP probes, but not a suspended process",
     inNamespaces(
       Effect.gen(function* () {
         const { gone, silences, pauses, undisturbed } = yield* playQuick(nodes, () => {})
@@ -95,7 +95,7 @@ describe.concurrent("when packets are lost", () => {
     [20, 10_000]
   ] as const) {
     it.live(
-      `at random (${percent} % of all), no live node is declared down, and a killed one is`,
+      `declares a killed node down, but no live one, when ${percent} % of all packets are lost at random`,
       inNamespaces(
         Effect.gen(function* () {
           const { fleet, network } = yield* formed(nodes)

@@ -14,7 +14,7 @@ describe("a rolling restart of ten nodes", () => {
     ["SIGTERM", "Left", /^Up Left$/]
   ] as const) {
     it.live(
-      `with ${signal} shows all others one ${end} of the old incarnation, and then one Up of the new one`,
+      `shows the others, after each ${signal}, one ${end} of the old incarnation and then one Up of the new one`,
       () =>
         Effect.gen(function* () {
           const fleet = yield* loopbackFleet(nodes)

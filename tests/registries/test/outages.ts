@@ -56,7 +56,7 @@ export const untilAllFail = (nodes: ReadonlyArray<Running>) =>
 /** Tests that nodes keep their peers while the server is unavailable, silent, or has lost its data. */
 export const outages = (name: string, open: Effect.Effect<Breakable, never, Scope.Scope>): void => {
   describe.concurrent(`nodes in ${name}`, () => {
-    whileRunning("keep their peers while it is stopped for two leases and restarted", () =>
+    whileRunning("keep their peers while the registry is stopped for two leases and restarted", () =>
       Effect.gen(function* () {
         const { kill, listed, sourceAt, start, url } = yield* open
         const nodes = yield* startThree(sourceAt, url)
@@ -74,7 +74,7 @@ export const outages = (name: string, open: Effect.Effect<Breakable, never, Scop
     )
 
     whileRunning(
-      "keep their peers while it is suspended for two leases, can stop meanwhile, and do not accumulate connections",
+      "keep their peers while the registry is suspended for two leases, can stop meanwhile, and leak no connections",
       () =>
         Effect.gen(function* () {
           const { connections, freeze, sourceAt, thaw, url } = yield* open
@@ -94,7 +94,7 @@ export const outages = (name: string, open: Effect.Effect<Breakable, never, Scop
         })
     )
 
-    whileRunning("keep their peers when it loses its data", () =>
+    whileRunning("keep their peers when the registry loses its data", () =>
       Effect.gen(function* () {
         const { listed, losses, sourceAt, url } = yield* open
         const nodes = yield* startThree(sourceAt, url)

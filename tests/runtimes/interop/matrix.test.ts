@@ -70,8 +70,8 @@ const expectFound = (discovery: object, known?: ReadonlyArray<Member>) =>
     await expectHandovers([...(known ?? []), ...members])
   })
 
-describe("discovery", () => {
-  it.live("through DNS", () =>
+describe("nodes on Node.js, Bun and Deno", () => {
+  it.live("find peers through DNS", () =>
     Effect.gen(function* () {
       const first = yield* Effect.promise(() => startAll(["node"], 4, {}))
       const records = first.map(({ address }) =>
@@ -85,7 +85,7 @@ describe("discovery", () => {
     })
   )
 
-  it.live.each(allRuntimes)("through the epmd daemon of a node on %s", (runtime) =>
+  it.live.each(allRuntimes)("find peers through the epmd daemon of a node on %s", (runtime) =>
     Effect.gen(function* () {
       const discovery = { epmd: { port: yield* Effect.promise(freePort), hosts: ["127.0.0.1"] } }
       const [daemon] = yield* Effect.promise(() => startAll([runtime], 4, { discovery }))
@@ -93,7 +93,7 @@ describe("discovery", () => {
     })
   )
 
-  it.live("through Redis", () =>
+  it.live("find peers through Redis", () =>
     Effect.gen(function* () {
       const port = `${yield* Effect.promise(freePort)}`
       const server = yield* start([
@@ -112,7 +112,9 @@ describe("discovery", () => {
     })
   )
 
-  it.live("through PostgreSQL", () => Effect.flatMap(postgres(), ({ url }) => expectFound({ postgres: { url } })))
+  it.live("find peers through PostgreSQL", () =>
+    Effect.flatMap(postgres(), ({ url }) => expectFound({ postgres: { url } }))
+  )
 })
 
 /** Copies a certificate of the transports' tests, its key and an authority into a folder, and returns the option `tls`. */
@@ -130,14 +132,14 @@ const copyCertificate = (name: string, authority: string, to = mkdtempSync(join(
   }
 }
 
-describe.for(["tcp", "ws"])("over %s", (key) => {
+describe.for(["tcp", "ws"])("nodes on different runtimes, connected over %s", (key) => {
   const withCertificate = (tls: object) => ({
     security: "mtls",
     reconnect: { initial: 100, max: 1_000 },
     transport: { [key]: { ...onLoopback, tls } }
   })
 
-  it("plain links connect all nine pairs, and Ctrl-C makes a node leave", async () => {
+  it("plain links connect all nine pairs of runtimes, and Ctrl-C makes a node leave", async () => {
     const members = await startPairs(allRuntimes, { security: "plain", transport: { [key]: onLoopback } })
     await expectFeatures(members)
     await expectHttp(members)
@@ -204,9 +206,13 @@ describe("rpc and entities, over WebSocket on the app's own server", () => {
       for (const child of children) expect((await child.stop("SIGTERM", 60_000)).code, `${child.stderr}`).toBe(0)
     })
 
-  it.live("work with PostgreSQL", () => Effect.flatMap(postgres(), ({ url }) => expectAnswers(url)))
+  it.live("answer from every runtime with PostgreSQL as the database", () =>
+    Effect.flatMap(postgres(), ({ url }) => expectAnswers(url))
+  )
 
-  it.live("work with SQLite", () => Effect.flatMap(folder, (path) => expectAnswers(join(path, "shop.sqlite"))))
+  it.live("answer from every runtime with SQLite as the database", () =>
+    Effect.flatMap(folder, (path) => expectAnswers(join(path, "shop.sqlite")))
+  )
 })
 
 describe.for(["bun", "deno"] as const)("gcluster on %s", (runtime) => {

@@ -43,12 +43,12 @@ const shows = (damage: (state: Open, node: SimNode, run: Run) => void, size?: nu
   return run.world.invariants.broken.join("\n")
 }
 
-describe("the audit of each step", () => {
-  it("finds nothing in a correct world", () => expect(shows(() => undefined)).toBe(""))
+describe("the simulator's check of a node's state after each step", () => {
+  it("finds no fault in a healthy cluster", () => expect(shows(() => undefined)).toBe(""))
 
-  it("finds nothing in a correct world of 30 nodes", () => expect(shows(() => undefined, 30)).toBe(""))
+  it("finds no fault in a healthy cluster of 30 nodes", () => expect(shows(() => undefined, 30)).toBe(""))
 
-  it("finds a second current link", () => {
+  it("finds two current links to the same peer", () => {
     const damage = (state: Open) => {
       const link = first(state.current)
       state.links.set(9_999, { ...link, id: 9_999 })
@@ -85,10 +85,10 @@ describe("the audit of each step", () => {
       })
     ).toContain("is never closed"))
 
-  it("finds a handshake that is not counted", () =>
+  it("finds a count of handshakes that differs from their real number", () =>
     expect(shows((state) => state.handshakesByName.set("n002@h002", 3))).toContain("the number of handshakes is wrong"))
 
-  it("finds an observer that is a neighbour or a member", () => {
+  it("finds an observer that is also recorded as a link or as a member", () => {
     const watch = (state: Open) => {
       const { id, peer } = first(state.current)
       state.observers.set(id, {
@@ -122,12 +122,12 @@ describe("the audit of each step", () => {
   it("finds a wrong number of members", () =>
     expect(shows((state) => state.liveCount++)).toMatch(/there are \d live members, not/))
 
-  it("finds an instance of another name", () =>
+  it("finds a member whose instance is recorded under another node's name", () =>
     expect(shows((state) => state.nameByInstance.set(first(state.members).instance, "x@h"))).toContain(
       "belongs to another name"
     ))
 
-  it("finds a generation that falls", () =>
+  it("finds a member whose generation has decreased", () =>
     expect(shows((state) => first(state.members).generation--)).toContain("fell from generation"))
 
   it("finds a member that returns after Left", () => {
@@ -142,12 +142,12 @@ describe("the audit of each step", () => {
     expect(shown).toContain("is suspect after left")
   })
 
-  it("finds a state without its event", () =>
+  it("finds a member whose state has changed without an event", () =>
     expect(
       shows((state) => Object.assign(first(state.members), { state: "unreachable", vouchedUntil: Infinity }))
     ).toContain("is unreachable after up"))
 
-  it("finds a member without an event", () =>
+  it("finds a member about which no event was published", () =>
     expect(
       shows((state) => {
         state.members.set("x@h", { ...first(state.members), name: "x@h", instance: "e".repeat(32), state: "down" })
@@ -167,12 +167,12 @@ describe("the audit of each step", () => {
         (first(state.targets).wrongAddresses = new Set(Array.from({ length: 17 }, (_, index) => String(index))))
     ],
     ["requests of a target", (state: Open) => (first(state.targets).requests = Array(1_025).fill({ id: 1, tries: 9 }))]
-  ] as const)("finds %s beyond their cap", (_what, damage) =>
+  ] as const)("finds more %s than the limit allows", (_what, damage) =>
     expect(shows(damage)).toContain("a table exceeds its cap")
   )
 })
 
-describe("overCap", () => {
+describe("overCap, the simulator's check of size limits,", () => {
   it.each([
     ["dials", limits.dials],
     ["candidates", limits.candidates],
@@ -185,7 +185,7 @@ describe("overCap", () => {
     ["nameByInstance", 0],
     ["current", 4_096],
     ["handshakesByName", maxUnauthenticated + limits.dials]
-  ] as const)("finds the table %s beyond its cap", (table, cap) => {
+  ] as const)("names the table %s if it has more entries than its limit", (table, cap) => {
     const { state } = formed()
     state[table].clear()
     fill(state[table], cap)

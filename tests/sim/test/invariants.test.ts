@@ -23,7 +23,7 @@ const broken = (
   return invariants.broken.length
 }
 
-describe("the invariants", () => {
+describe("the simulator's invariants for member events", () => {
   it("accept every sequence of events that the grammar allows", () => {
     expect(broken(["Up"], ["Suspected"], ["Recovered"], ["Updated"], ["Down"], ["Up"], ["Left"], ["Removed"])).toBe(0)
     expect(
@@ -48,7 +48,7 @@ describe("the invariants", () => {
         ["Up", "2", 4]
       ]
     ]
-  ] as const)("notice %s", (_what, events) => {
+  ] as const)("reject a sequence with %s", (_what, events) => {
     expect(broken(...events)).toBeGreaterThan(0)
   })
 })

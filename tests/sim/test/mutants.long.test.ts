@@ -4,7 +4,7 @@ import { mutants } from "../src/mutants.ts"
 
 describe("the simulator", () => {
   it.each(mutants.map((mutant) => [mutant.name, mutant] as const))(
-    "catches the mutant %s",
+    "detects the deliberate protocol bug %s",
     async (_name, mutant) => {
       const found = await hunt(mutant, 400)
       expect(found).toBeDefined()

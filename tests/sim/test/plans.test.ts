@@ -19,7 +19,7 @@ const threadMinutes = (plan: "short" | "default" | "long"): number => {
   return scenarios.reduce((sum, scenario) => sum + cost(scenario), 0) / 60
 }
 
-describe("the plans", () => {
+describe("the simulator's plans of which scenarios to run", () => {
   it.each(tabled)("run %s with 10, 50 and 200 nodes by default", (name) => {
     const plan = scenarioOf(name).plan.default
     for (const size of [10, 50, 200]) expect(plan[size]).toBeGreaterThan(0)
@@ -32,7 +32,7 @@ describe("the plans", () => {
     (name) => expect(scenarioOf(name).plan.long[500]).toBeGreaterThan(0)
   )
 
-  it("run twenty seeds of ten node-hours at 5 % loss", () => {
+  it("run the scenario with 5 % packet loss for at least twenty seeds", () => {
     const seeds = Object.values(scenarioOf("loss5").plan.default).reduce((sum, each) => sum + each, 0)
     expect(seeds).toBeGreaterThanOrEqual(20)
   })
@@ -43,7 +43,7 @@ describe("the plans", () => {
   })
 })
 
-describe("the report", () => {
+describe("the simulator's report", () => {
   it("adds up the node-hours, and those without a fault", () => {
     const row: Row = {
       scenario: "loss5",

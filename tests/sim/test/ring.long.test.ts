@@ -6,7 +6,7 @@ import { scenarioOf } from "../src/scenarios/index.ts"
 
 // From 17 nodes on, only four nodes watch each member, and the bounds for dead links are different.
 it.each(["gone-lan", "gone-quick", "pauses-lan", "watchers", "pair", "one-way"])(
-  "the scenario %s keeps its bounds with 20 nodes",
+  "the simulated scenario %s passes its checks and meets its targets with 20 nodes",
   (name) => {
     const scenario = scenarioOf(name)
     const { failed, figures } = summarize(scenario, 20, [runScenario(protocol, scenario, 20, 1)])

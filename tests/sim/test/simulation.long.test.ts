@@ -4,7 +4,7 @@ import { isMet, summarize } from "../src/report.ts"
 import { runScenario } from "../src/run.ts"
 import { scenarioOf, scenarios } from "../src/scenarios/index.ts"
 
-describe("the scenario", () => {
+describe("the simulated scenario", () => {
   it.each(["chaos", "half", "pause", "silent-loss20", "crash-loop"])(
     "%s has the same event log for the same seed, and another one for another seed",
     (name) => {
@@ -15,7 +15,7 @@ describe("the scenario", () => {
   )
 
   it.each(scenarios.map(({ name }) => name))(
-    "%s keeps its bounds with 10 nodes",
+    "%s passes its checks and meets its targets with 10 nodes",
     (name) => {
       const scenario = scenarioOf(name)
       const row = summarize(scenario, 10, [runScenario(protocol, scenario, 10, 1)])

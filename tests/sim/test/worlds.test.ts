@@ -5,17 +5,17 @@ import { generate, hasFault, upTo } from "../src/worlds/plan.ts"
 import { play } from "../src/worlds/play.ts"
 import { limits } from "../src/worlds/promise.ts"
 
-describe("the promise of healing", () => {
+describe("the manual's promise that a cluster heals after faults", () => {
   // The quick tests also run in a clone without the history, which holds the code of release 0.1.0.
   const plans = upTo(12)
     .map((index) => generate(index + 1, 6))
     .filter((plan) => !hasFault(plan, "released"))
 
-  it.each(plans)("holds in the world of seed $seed with up to six nodes", (plan) => {
+  it.each(plans)("holds in the random scenario of seed $seed, with up to six nodes", (plan) => {
     expect(play({ current, released: current }, plan).breaches).toEqual([])
   })
 
-  it.each(Object.entries(limits))("has its limit %s in the manual", (_, words) => {
+  it.each(Object.entries(limits))("includes the wording of the simulator's limit '%s'", (_, words) => {
     const manual = readFileSync(new URL("../../../docs/reference/membership.md", import.meta.url), "utf8")
     expect(manual.replaceAll(/\s+/g, " ")).toContain(words)
   })

@@ -14,10 +14,10 @@ const diagrams = globSync("**/*.md", { cwd: root, exclude: isOutput }).flatMap((
 })
 
 await describe("the Mermaid diagrams", () => {
-  void it("are found", () => assert.ok(diagrams.length > 0))
+  void it("number at least one, so the search for them works", () => assert.ok(diagrams.length > 0))
 
   for (const { name, text } of diagrams) void it(`${name} parses`, () => mermaid.parse(text))
 
-  void it("fail with an unclosed label", () =>
+  void it("fail this check if a label is not closed", () =>
     assert.rejects(mermaid.parse('flowchart LR\n  a["web-1" --- b'), /Unclosed node label/))
 })
