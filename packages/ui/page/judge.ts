@@ -9,7 +9,7 @@ export interface Problem {
   /** Whether somebody has to act. Other problems may pass by themselves. */
   readonly isBad: boolean
   readonly what: ReadonlyArray<Part>
-  /** The nodes between which the cause shows; it stands before `why`. */
+  /** Says between which two nodes the cause was observed. The page shows it before `why`. */
   readonly when?: ReadonlyArray<Part>
   readonly why?: string
   readonly remedy?: ReadonlyArray<Part>
@@ -17,7 +17,10 @@ export interface Problem {
   readonly absent?: Absent
 }
 
-/** The members that run one version of the app, and their latest start. The version is empty if they have none. */
+/**
+ * The members that run one version of the app, and the time at which the newest of them started. The version is empty
+ * for members that don't report one.
+ */
 interface Version {
   readonly version: string
   readonly names: ReadonlyArray<string>
@@ -48,7 +51,7 @@ export interface Judgement {
   readonly groups: ReadonlyArray<ReadonlyArray<string>>
   /** All pairs that do not see each other. */
   readonly blind: ReadonlyArray<Pair>
-  /** Those pairs whose nodes are in one group. */
+  /** The pairs that do not see each other although they are in the same group, so other nodes still connect them. */
   readonly broken: ReadonlyArray<Pair>
   /** For each node, the number of nodes that do not see it. */
   readonly unseenBy: ReadonlyMap<string, number>

@@ -96,7 +96,8 @@ export const layOut = (
     const radiusWithin = (side: number, above: number) =>
       Math.min(box.width / 2 - side - 6, (box.height - 26) / 2 - above)
     const gapOf = (radius: number) => (2 * Math.PI * radius) / ring.length
-    // If there is no space for both, nodes that can be distinguished matter more than labels, which the table has as well.
+    // If the ring is too small for both, drop the labels so that the nodes stay distinguishable. The table has the
+    // names too.
     const isMute = ring.length > 1 && gapOf(radiusWithin(longest, isRadial ? longest : 46)) < 9
     const [side, above] = isMute ? [14, 14] : [longest, isRadial ? longest : 46]
     const radius = ring.length === 1 ? 0 : Math.max(18, radiusWithin(side, above))

@@ -25,7 +25,10 @@ const show = (): void => {
   )
 }
 
-/** Uses a timer, because a tab in the background gets no animation frames, but its title has to change. */
+/**
+ * Schedules a render. It uses a timer, because a background tab gets no animation frames, but still has to update its
+ * title.
+ */
 const showSoon = (): void => {
   if (!isDue) setTimeout(show, 30)
   isDue = true

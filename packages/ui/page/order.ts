@@ -7,7 +7,7 @@ export interface Ranked {
   readonly tone: "bad" | "soft" | "" | "gone"
   /** The name that the row shows. */
   readonly title: string
-  /** The place of the row among those of its tone, if the table is not sorted by title. */
+  /** The row's position among the rows with the same `tone`, if the table is not sorted by title. */
   readonly place?: number
   /** How busy the row is, if that is known. */
   readonly load?: number | undefined

@@ -16,7 +16,10 @@ const maxSearched = 5
 
 const outdated = "These counts are out of date, because the server is not responding."
 
-/** The answer to a lookup, after the key. It never denies a key to a node whose entries are unknown. */
+/**
+ * Builds the rest of the sentence that says which nodes have a key. It never claims that a node lacks the key if that
+ * node's entries are unknown.
+ */
 const answerOf = ({ participants }: Counts): ReadonlyArray<Part> => {
   const namesOf = (hasKey: boolean | undefined) =>
     participants.flatMap((member) => (member.hasKey === hasKey ? [member.node] : [])).toSorted(byName)

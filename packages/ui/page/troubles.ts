@@ -17,7 +17,7 @@ interface Listed extends Wording {
 /** More problems of one kind than this are merged into one. */
 const maxApart = 2
 
-/** Gives each different fix once. */
+/** Collects the fixes of several problems, without duplicates. */
 const remedyOf = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Part> =>
   [...new Set(troubles.map(({ fix }) => fix))]
     .join(" ")
@@ -34,7 +34,7 @@ const merged = (kind: Trouble["kind"], names: ReadonlyArray<string>): Wording =>
     : { headline: [`${names.length} sets of topics are dropping messages`], what: [...keys, " are dropping messages."] }
 }
 
-/** The problems that the figures show, in the order in which they take the headline. */
+/** Lists the problems that the figures reveal, in their order of priority for the headline. */
 export const troubleProblems = ({ troubles }: Figures): ReadonlyArray<Listed> =>
   [...Map.groupBy(troubles, ({ kind }) => kind)].flatMap(([kind, found]): ReadonlyArray<Listed> => {
     if (found.length <= maxApart) {

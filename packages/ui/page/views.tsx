@@ -7,7 +7,7 @@ import { Picture } from "./picture.ts"
 import { type Shown, useShown } from "./shown.ts"
 import { cut, list, plain } from "./words.ts"
 
-/** The maximum number of sentences. Nodes that do not see the same others share one. */
+/** The maximum number of sentences about missing links. Nodes that miss the same peers share a sentence. */
 const maxSentences = 6
 
 /** The maximum number of nodes on the map. With more, it would have no room for their names. */
@@ -122,7 +122,7 @@ const Matrix = (): VNode => {
   )
 }
 
-/** Only appears while some pair of nodes doesn't see each other. */
+/** The card that shows which nodes see each other. It only appears while some pair of nodes doesn't. */
 export const Views = (): VNode | null => {
   const { blind, broken, groups, names, silent } = useShown().judgement
   if (blind.length === 0) return null

@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Argument from "effect/cli/Argument"
 import * as Command from "effect/cli/Command"
-import { nothing, placeOf, readPlace, wrong } from "../internal/context.ts"
+import { invalidConfiguration, nothingConfigured, placeOf, readPlace } from "../internal/context.ts"
 import { type CliFailure, failure } from "../internal/failure.ts"
 import { config as configFlag, json } from "../internal/flags.ts"
 import { print, printJson } from "../internal/output.ts"
@@ -38,7 +38,7 @@ const check = Command.make("check", {
       const place = placeOf(given.file)
       const told = (error: ConfigurationError | CliFailure) =>
         Effect.gen(function* () {
-          const cliFailure = error._tag === "CliFailure" ? error : wrong(error)
+          const cliFailure = error._tag === "CliFailure" ? error : invalidConfiguration(error)
           if (!given.json) return yield* cliFailure
           const problems =
             error._tag === "ConfigurationError" && error.reason._tag === "ValuesInvalid" ? error.reason.problems : []
@@ -46,7 +46,7 @@ const check = Command.make("check", {
           return yield* failure(cliFailure.kind, "")
         })
       const found = yield* readPlace(place).pipe(Effect.catch(told))
-      if (Option.isNone(found)) return yield* told(nothing(place))
+      if (Option.isNone(found)) return yield* told(nothingConfigured(place))
       if (given.json) return yield* printJson(recordOf(found.value))
       for (const line of linesOf(found.value)) yield* print(line)
     })

@@ -15,7 +15,10 @@ const reasons: Partial<Record<CliFailure["kind"], Reason>> = {
   package: "package_missing"
 }
 
-/** The number of file descriptors that the checks open at once. With fewer, they would report faults that do not exist. */
+/**
+ * The number of file descriptors that the checks need at once. If fewer are free, they would report faults that don't
+ * exist.
+ */
 const descriptors = 32
 
 export const doctor = Command.make("doctor", { config, for: listenFor, json }).pipe(

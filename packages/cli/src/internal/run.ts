@@ -34,7 +34,7 @@ const startFailure = (error: ClusterError | DiscoveryError | ConfigurationError)
   return failure(reason === "ListenFailed" ? "failed" : "configuration", error.message + hint)
 }
 
-/** The steps of this node that are reported. */
+/** The stages in the life of this node that a command prints. */
 export type Step = "started" | "leaving" | "left"
 
 /** What a command does while its node is running. */

@@ -9,8 +9,11 @@ const maxRows = 500
 /** A point in a chart is measured over this many reports, so that it shows a change sooner than the figure beside it. */
 const reportsPerPoint = 3
 
-/** A full period is a little shorter than 30 seconds, depending on the times of the reports. The page doesn't let that flicker. */
-const steady = (period: number): number => (period >= 27_000 && period < 30_000 ? 30_000 : period)
+/**
+ * Rounds a period of almost 30 seconds up to 30. Its exact length varies with the times of the reports, which would
+ * make the text on the page flicker.
+ */
+const roundPeriod = (period: number): number => (period >= 27_000 && period < 30_000 ? 30_000 : period)
 
 const topicsPrefix = "topics."
 
@@ -42,8 +45,8 @@ const nameOf = (problem: Rates.Problem): string => {
 }
 
 /**
- * Describes a problem in the words of `gcluster stats`. Each text from a node is replaced with a numbered mark first, so
- * that the page can show it apart from those words.
+ * Describes a problem in the same words as `gcluster stats`. Each text that comes from a node is first replaced with a
+ * numbered placeholder, so that the page can render it separately from gc's own words.
  */
 const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | "fix"> => {
   const marked: Array<Part> = []
@@ -51,7 +54,7 @@ const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | 
   const { detail, fix, headline } = Rates.describe(
     {
       ...problem,
-      period: steady(problem.period),
+      period: roundPeriod(problem.period),
       // The fix depends on whether the name belongs to @gc/rpc.
       ...("name" in problem && {
         name: (nameOf(problem).startsWith("rpc.") ? "rpc." : "") + mark({ key: nameOf(problem) })
@@ -68,7 +71,7 @@ const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | 
 /** Turns the activity that the nodes report into the figures of the page. Times are milliseconds since 1970. */
 export class Activities {
   readonly #history = new Rates.History()
-  /** By instance. */
+  /** The recent reports of each node, by its instance id. */
   readonly #recent = new Map<string, Recent>()
   /** The time at which each current problem was first seen, by its name. */
   #since: ReadonlyMap<string, number> = new Map()
@@ -95,7 +98,7 @@ export class Activities {
       rows.filter(({ name }, index) => index < maxRows || this.#since.has(name))
     return {
       at,
-      span: steady(Math.max(0, ...measured.nodes.map(({ period = 0 }) => period))),
+      span: roundPeriod(Math.max(0, ...measured.nodes.map(({ period = 0 }) => period))),
       isFlawless: measured.isFlawless,
       loads: measured.nodes.flatMap(({ busy, callsPerSecond: calls = 0, failures: failed = 0, memory, name, period }) =>
         period === undefined ? [] : [{ name, busy, latest: latest.get(name), memory, calls, failed }]
@@ -125,7 +128,7 @@ export class Activities {
     }
   }
 
-  /** The newest point of each chart. */
+  /** Computes the newest point of each chart. */
   #latest(members: ReadonlyArray<Member>, at: number): ReadonlyMap<string, number | undefined> {
     const history = new Rates.History()
     for (const [instance, { receivedAt, reports }] of this.#recent) {

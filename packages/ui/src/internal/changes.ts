@@ -18,7 +18,8 @@ const changedEvents = (before: ReadonlyArray<Happening>, now: ReadonlyArray<Happ
   const news = now.filter((each) => !isSame(old.get(each.id), each))
   const left = new Set(now.map(({ id }) => id))
   const oldest = now[0]?.id ?? Infinity
-  // Older ones have dropped out of the list, on the page as well.
+  // An event that has vanished was merged into another, unless it is older than the oldest one. The page drops those
+  // itself.
   const merged = before.filter(({ id }) => id > oldest && !left.has(id))
   return [...news, ...merged.map((each) => ({ ...each, nodes: [] }))]
 }

@@ -26,7 +26,9 @@ const mergeWithin = 2_000
 /** The number of lines with start times, and the maximum number of nodes whose start is remembered. */
 const [shownStarts, maxStarts] = [5, 1_024]
 
-/** The events that all nodes report, each of them once. */
+/**
+ * The history of events in the cluster. Many nodes report the same event, and their reports are merged into one entry.
+ */
 export class Incidents {
   #list: Array<Incident> = []
   #ids = 0
@@ -61,12 +63,15 @@ export class Incidents {
     if (this.#list.length > maxIncidents) this.#list = this.#list.slice(-maxIncidents)
   }
 
-  /** Notes the start of a node that nobody was seen to report as new. If a node does so later, that event replaces it. */
+  /**
+   * Records the start time of a node that was already running when watching began. If another node later reports it as
+   * new, that event replaces this record.
+   */
   addStart({ generation, instance, name }: Pick<Member, "generation" | "instance" | "name">): void {
     if (this.#starts.size < maxStarts) this.#starts.set(instance, { name, at: generation })
   }
 
-  /** Adds an event for each new leader. The first call only notes the leaders that there are. */
+  /** Adds an event for each job that has a new leader. The first call only records the current leaders. */
   onJobs(jobs: ReadonlyArray<JobStatus>, at: number): void {
     const before = this.#jobs
     this.#jobs = new Map(
@@ -93,7 +98,7 @@ export class Incidents {
     return lines.slice(-shownStarts)
   }
 
-  /** Whether this incarnation of a node has had such a change. */
+  /** Whether an event of this kind has been recorded for this incarnation of a node. */
   has(kind: Kind, { instance }: { readonly instance: string }): boolean {
     return this.#list.some((each) => each.kind === kind && each.instance === instance)
   }

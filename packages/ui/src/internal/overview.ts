@@ -8,10 +8,13 @@ import type { PeerStatus } from "@gc/core/PeerStatus"
 import * as OwnMetadata from "@gc/core/unstable/OwnMetadata"
 import { Incidents } from "./incidents.ts"
 import { Processes } from "./processes.ts"
-import { type Cause, causeOf, failureOf, obstacleOf } from "./reasons.ts"
+import { type Cause, causeOf, findFailedStep, obstacleOf } from "./reasons.ts"
 import type { Absent, Difference, Kind, Node, Obstacle, State, View } from "./update.ts"
 
-/** Nodes receive news one after another, so a difference counts only after this many milliseconds. */
+/**
+ * Nodes learn of a change at slightly different times, so a disagreement between them is only shown after this many
+ * milliseconds.
+ */
 const settleTime = 2_500
 
 /** Milliseconds for which a node that left is shown, unless a source lists it. */
@@ -20,7 +23,10 @@ const leftFor = 10_000
 /** Milliseconds for which a node that is down is shown, unless a source lists it. */
 const downFor = 600_000
 
-/** Milliseconds for which the time of a dial is shown after it. By then, a node has reported the time of the next one. */
+/**
+ * For how many milliseconds a planned dial is still shown after its time has passed. By then, the node has reported the
+ * time of its next dial.
+ */
 const dialedFor = 7_000
 
 /** The maximum number of nodes to remember, present and absent. */
@@ -59,10 +65,11 @@ const kinds: Partial<Readonly<Record<ClusterEvent["_tag"], Kind>>> = {
   NameConflict: "name_conflict"
 }
 
-const placeOf = ({ host, port }: Address.Address): string => `${host.includes(":") ? `[${host}]` : host}:${port}`
+const hostAndPort = ({ host, port }: Address.Address): string => `${host.includes(":") ? `[${host}]` : host}:${port}`
 
-/** The key of a peer that has not been seen as a node. */
-const keyOf = (peer: Peer.Peer): string => peer.name ?? (peer.address === undefined ? "" : placeOf(peer.address))
+/** Returns a peer's name, or else its `host:port`. This identifies a peer that has not been seen as a member. */
+const nameOrAddress = (peer: Peer.Peer): string =>
+  peer.name ?? (peer.address === undefined ? "" : hostAndPort(peer.address))
 
 /** Combines what all nodes report about each other with what discovery lists. Times are milliseconds since 1970. */
 export class Overview {
@@ -70,14 +77,19 @@ export class Overview {
   readonly #errors = new Map<string, string>()
   /** The latest incarnation of each name. */
   readonly #known = new Map<string, Member>()
-  /** The incarnation before it: a restarted node reports itself before others do. */
+  /**
+   * The previous incarnation of each name. It is needed because a restarted node reports itself before the others
+   * report it.
+   */
   readonly #earlier = new Map<string, Member>()
   readonly #gone = new Map<string, Gone>()
   readonly #listed = new Map<string, ReadonlyArray<Peer.Peer>>()
-  /** The nodes that answered at addresses that no node advertises. */
+  /**
+   * The name of the node that answered at each dialled `host:port`, which may be an address that no node advertises.
+   */
   readonly #aliases = new Map<string, string>()
   readonly #differing = new Map<string, { readonly how: Difference; readonly since: number }>()
-  /** The peers that each node misses, by their names or addresses. */
+  /** For each node, the peers that it should have a link to but doesn't, by their names or addresses. */
   readonly #missedBy = new Map<string, ReadonlyMap<string, PeerStatus>>()
   readonly #incidents = new Incidents()
   readonly #processes = new Processes()
@@ -95,7 +107,10 @@ export class Overview {
     this.#listed.set(source, peers)
   }
 
-  /** Lists the initial peers until a node is a member or a source lists any. Returns whether they are listed. */
+  /**
+   * Treats the peers of the `first` option as discovered, but only while there is no member and no source lists a peer.
+   * Returns whether that is the case.
+   */
   listFirst(first: ReadonlyArray<Peer.Peer>): boolean {
     this.#listed.delete("program")
     const isAlone = this.#present.size === 0 && [...this.#listed.values()].every((peers) => peers.length === 0)
@@ -130,7 +145,8 @@ export class Overview {
     const { member } = event
     const before = this.#known.get(member.name)
     const isNew = before === undefined || before.generation < member.generation
-    // The event of a new leader, for example, says more than that its metadata has changed.
+    // A change of only gc's own metadata isn't shown as an update. It has a better event, such as that of a new
+    // leader.
     const isOwnChange = event._tag === "Updated" && hasSameEntries(member, report.members.get(member.name))
     if (report.isSynced && !isOwnChange) this.#addIncident(by, event, before, at)
     if (!report.isSynced && isNew) this.#incidents.addStart(member)
@@ -174,7 +190,7 @@ export class Overview {
       each?.appVersion === undefined ? "an unspecified version" : `version ${each.appVersion}`
     )
     const why = last === undefined || old === now ? undefined : `now running ${now} instead of ${old}`
-    // Another node may have reported this incarnation before. The first report holds.
+    // If another node has already reported this incarnation as a restart, this report counts as the same restart.
     const isRestart = last !== undefined || this.#incidents.has("restarted", member)
     this.#incidents.add(by, isRestart ? "restarted" : "up", member, at, why)
   }
@@ -205,7 +221,8 @@ export class Overview {
   }
 
   /**
-   * The nodes to ask why links are missing: all that do not see a member, and one node that dials absent peers.
+   * Returns the nodes to ask why links are missing: every node that doesn't see some member, and one node that dials
+   * absent peers.
    */
   witnesses(): ReadonlyArray<string> {
     const partial = new Set<string>()
@@ -215,13 +232,13 @@ export class Overview {
     return [...partial].filter((name) => this.#reports.has(name))
   }
 
-  /** Handles the peers of a node: those to which it should be connected. */
+  /** Handles a node's report about the peers that it should be connected to. */
   onPeers(by: string, peers: ReadonlyArray<PeerStatus>): void {
     const missed = new Map<string, PeerStatus>()
     for (const peer of peers) {
       if (peer.state === "connected") continue
       const [address] = peer.addresses
-      const key = peer.name ?? (address === undefined ? undefined : (this.#nodeOf({ address }) ?? placeOf(address)))
+      const key = peer.name ?? (address === undefined ? undefined : (this.#nodeOf({ address }) ?? hostAndPort(address)))
       if (key !== undefined) missed.set(key, peer)
     }
     this.#missedBy.set(by, missed)
@@ -237,9 +254,9 @@ export class Overview {
     const { node, ok } = diagnosis
     if (node !== undefined && peer.address !== undefined) {
       if (this.#aliases.size >= maxNodes) this.#aliases.clear()
-      this.#aliases.set(placeOf(peer.address), node.name)
+      this.#aliases.set(hostAndPort(peer.address), node.name)
     }
-    const found = failureOf(diagnosis)
+    const found = findFailedStep(diagnosis)
     if (ok || found === undefined) {
       if (this.#gone.get(key)?.was === "never") this.#gone.delete(key)
       return
@@ -259,8 +276,9 @@ export class Overview {
   #nodeOf(peer: Peer.Peer): string | undefined {
     if (peer.name !== undefined && this.#known.has(peer.name)) return peer.name
     if (peer.address === undefined) return undefined
-    const place = placeOf(peer.address)
-    for (const [name, { addresses }] of this.#known) if (addresses.some((each) => placeOf(each) === place)) return name
+    const place = hostAndPort(peer.address)
+    for (const [name, { addresses }] of this.#known)
+      if (addresses.some((each) => hostAndPort(each) === place)) return name
     return this.#aliases.get(place)
   }
 
@@ -269,7 +287,7 @@ export class Overview {
     const sources = new Map<string, Array<string>>()
     for (const [source, peers] of this.#listed) {
       for (const peer of peers) {
-        const key = this.#nodeOf(peer) ?? keyOf(peer)
+        const key = this.#nodeOf(peer) ?? nameOrAddress(peer)
         const by = sources.get(key) ?? []
         if (!by.includes(source)) by.push(source)
         sources.set(key, by)
@@ -283,7 +301,7 @@ export class Overview {
     const missing = new Map<string, Missing>()
     for (const peers of this.#listed.values()) {
       for (const peer of peers) {
-        const key = this.#nodeOf(peer) ?? keyOf(peer)
+        const key = this.#nodeOf(peer) ?? nameOrAddress(peer)
         if (!this.#present.has(key)) missing.set(key, { key, peer })
       }
     }
@@ -383,7 +401,7 @@ export class Overview {
   #absent(found: ReadonlyMap<string, Member>, at: number, expires: (time: number) => boolean): State["absent"] {
     const sources = this.#sources()
     const absent: Record<string, Absent> = Object.create(null)
-    // If no other node reported the end of a node, it ended with its link.
+    // A node that has vanished without anyone reporting it counts as down, because the page's link to it has closed.
     for (const [name, member] of this.#known) {
       if (!found.has(name) && !this.#gone.has(name)) this.#markGone(member, "down", at, "closed")
     }
@@ -442,7 +460,7 @@ const nodeOf = ({ addresses, appVersion, generation, instance, metadata }: Membe
   ...(appVersion !== undefined && { version: appVersion })
 })
 
-/** A record by node names, one of which may be `__proto__`. */
+/** Creates a record whose keys are node names. This has to be safe for a node that is called `__proto__`. */
 const record = <A>(entries: ReadonlyArray<readonly [string, A]>): Record<string, A> => {
   const made: Record<string, A> = Object.create(null)
   for (const [name, value] of entries) made[name] = value

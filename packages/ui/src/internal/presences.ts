@@ -6,13 +6,16 @@ import * as Effect from "effect/Effect"
 import * as Semaphore from "effect/Semaphore"
 import type { Presences } from "./update.ts"
 
-/** The number of answers that are kept, and the milliseconds for which one serves all pages. */
+/** The number of answers that are cached, and for how many milliseconds all open pages share a cached answer. */
 const [capacity, timeToLive] = [64, 1_000]
 
 /** The maximum number of queries at once. Each takes one of the 16 places that a node has for observers. */
 const maxQueries = 2
 
-/** Creates the query for the counts of all presences, and of the one with this name, or else the first. */
+/**
+ * Creates a function that fetches the totals of all presences, and the counts by member of one: the named one, or else
+ * the first.
+ */
 export const queryPresences = Effect.fnUntraced(function* (
   observer: Observer,
   members: () => ReadonlyArray<Member>,

@@ -21,7 +21,7 @@ export class Processes {
     this.#entries.set(name, { id: name.startsWith(`node-${id}@`) && hostname !== "" ? id : undefined, process })
   }
 
-  /** Forgets the process of a name that a new process has taken, which may never report its own. */
+  /** Forgets a node's process after a restart, because the new process may never report its own details. */
   onRestart(name: string): void {
     this.#entries.delete(name)
   }

@@ -8,14 +8,20 @@ export interface Cause extends Obstacle {
   readonly detail?: string
 }
 
-/** The reason as the page shows it. A newer node may give one that this version does not know: then its own words. */
+/**
+ * Converts a reason code to the text that the page shows. For an unknown code from a newer node, it uses that node's
+ * own text.
+ */
 export const causeOf = (reason: string | undefined, { detail = "", remedy = "" } = {}): Cause => {
   const known = reason !== undefined && Reason.isReason(reason) ? Reason.explain(reason) : { detail, remedy }
   const advice = remedy || known.remedy
   return { why: `${known.detail}.`, ...(advice !== "" && { remedy: advice }) }
 }
 
-/** Reasons that also hold for a node that does not run or is busy. Any other one shows that it runs and cannot join. */
+/**
+ * The reasons that may only mean that a node isn't running or is busy. Any other reason shows that it runs but cannot
+ * join.
+ */
 const away: ReadonlySet<DiagnosisReason | undefined> = new Set([
   undefined,
   "name_unknown",
@@ -39,12 +45,12 @@ export const obstacleOf = ({ failure, heldBecause }: PeerStatus): Obstacle | und
 interface Found {
   readonly cause: Cause
   readonly reason: DiagnosisReason | undefined
-  /** Whether a node runs there that cannot join. */
+  /** Whether a node is running at the diagnosed address, but cannot join. */
   readonly isShutOut: boolean
 }
 
 /** The step of a diagnosis that failed; `undefined` if all succeeded. */
-export const failureOf = ({ steps }: Diagnosis): Found | undefined => {
+export const findFailedStep = ({ steps }: Diagnosis): Found | undefined => {
   const step = steps.findLast(({ ok }) => !ok)
   if (step === undefined) return undefined
   const { detail, reason } = step

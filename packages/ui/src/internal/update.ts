@@ -2,7 +2,7 @@
  * The messages from the server to the page. The page itself is compiled against these types.
  */
 
-/** A member. Its texts are from the node itself. */
+/** A member of the cluster. Its texts come from the node itself, so they are not trusted. */
 export interface Node {
   readonly instance: string
   /** The time of its start, in milliseconds since 1970. */
@@ -24,7 +24,7 @@ export interface Process {
   readonly label?: string
 }
 
-/** The state of a node at another one that does not see it as alive; `unseen`: it is not a member there. */
+/** How one node sees another that it doesn't consider alive. `unseen` means that the other is not among its members. */
 export type Difference = "suspect" | "unreachable" | "unseen"
 
 /** Why a node has no link to another one, as reported by the node. */
@@ -59,7 +59,10 @@ export interface Absent {
   readonly version?: string
 }
 
-/** A change of one or more nodes. One without nodes has been merged into another. */
+/**
+ * An event that concerns one or more nodes. An empty list of nodes withdraws an event that has been merged into
+ * another.
+ */
 export interface Happening {
   readonly id: number
   readonly at: number
@@ -225,7 +228,7 @@ export interface State {
   readonly processes: Readonly<Record<string, Process>>
 }
 
-/** The slowest links of a node, and the number of all. */
+/** The slowest links of a node, and its total number of links. */
 export interface Links {
   readonly total: number
   readonly slowest: ReadonlyArray<{
@@ -257,7 +260,10 @@ export interface Counts {
   readonly failure?: string
 }
 
-/** All presences, and the chosen one, or else the first. They contain neither keys nor values. */
+/**
+ * The totals of all presences, and the counts by member of the chosen one, or else the first. Keys and values are never
+ * sent.
+ */
 export interface Presences {
   readonly all: ReadonlyArray<Totals>
   readonly chosen?: Counts | undefined

@@ -1,18 +1,16 @@
-/**
- * A configuration as text or JSON: the node that it would start.
- */
+/** Describes the node that a configuration would start, as text or JSON. */
 import type { Configuration } from "@gc/core/Configuration"
 import * as Duration from "effect/Duration"
 import * as Redacted from "effect/Redacted"
 import { paint, printable } from "../output.ts"
 
 /** Converts settings to the form that a configuration file uses, and hides their secrets. */
-const shown = (value: unknown): unknown => {
+const toFileFormat = (value: unknown): unknown => {
   if (Redacted.isRedacted(value)) return "<redacted>"
   if (Duration.isDuration(value)) return Duration.isFinite(value) ? Duration.format(value) : "infinity"
-  if (Array.isArray(value)) return value.map(shown)
+  if (Array.isArray(value)) return value.map(toFileFormat)
   if (typeof value !== "object" || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, shown(each)]))
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, toFileFormat(each)]))
 }
 
 /** The output of `gcluster config check --json`. */
@@ -27,20 +25,20 @@ export const recordOf = (configuration: Configuration): Readonly<Record<string, 
     transport: configuration.transports.map(({ key, security, settings }) => ({
       key,
       security,
-      settings: shown(settings)
+      settings: toFileFormat(settings)
     })),
-    discovery: configuration.discoveries.map(({ key, settings }) => ({ key, settings: shown(settings) })),
+    discovery: configuration.discoveries.map(({ key, settings }) => ({ key, settings: toFileFormat(settings) })),
     resolver: configuration.resolver && {
       key: configuration.resolver.key,
-      settings: shown(configuration.resolver.settings)
+      settings: toFileFormat(configuration.resolver.settings)
     },
-    options: shown(options),
+    options: toFileFormat(options),
     warnings: configuration.warnings
   }
 }
 
 const inline = (settings: unknown): string => {
-  const entries = Object.entries(shown(settings) ?? {}).filter(([, value]) => value !== undefined)
+  const entries = Object.entries(toFileFormat(settings) ?? {}).filter(([, value]) => value !== undefined)
   return entries
     .map(([key, value]) => `${key}=${printable(typeof value === "string" ? value : JSON.stringify(value))}`)
     .join(" ")

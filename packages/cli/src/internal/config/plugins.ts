@@ -1,7 +1,7 @@
 import { named as namedBy } from "@gc/core/Configuration"
 import type { Plugins } from "@gc/core/Plugin"
 import * as Effect from "effect/Effect"
-import { type Place, placesOf, wrong } from "../context.ts"
+import { invalidConfiguration, type Place, placesOf } from "../context.ts"
 import type { CliFailure } from "../failure.ts"
 import { note } from "../output.ts"
 import { loadInstalled, loadNamed } from "../plugins.ts"
@@ -11,7 +11,7 @@ export const allPlugins = Effect.fnUntraced(function* (place: Place): Effect.fn.
   const { plugins, problems } = yield* loadInstalled(placesOf(place))
   for (const problem of problems) yield* note(`warning: skipping ${problem}`)
   if (!place.exists) return plugins
-  const named = yield* Effect.catchTag(namedBy(place.path), "ConfigurationError", wrong)
+  const named = yield* Effect.catchTag(namedBy(place.path), "ConfigurationError", invalidConfiguration)
   const beside = <A extends { readonly key: string }>(of: ReadonlyArray<A>, installed: ReadonlyArray<A> = []) => [
     ...installed.filter(({ key }) => !of.some((each) => each.key === key)),
     ...of

@@ -57,7 +57,7 @@ const keyFits = ({ certFile, key, keyFile }: Material, leaf: X509Certificate): F
 }
 
 /** Checks that the certificate is for this node: it needs its host as a DNS or IP name, or the URI `gc:` and the node name. */
-const names = ({ certFile, node }: Material, leaf: X509Certificate): Finding | undefined => {
+const checkCertifiedName = ({ certFile, node }: Material, leaf: X509Certificate): Finding | undefined => {
   if (node === undefined) return undefined
   const host = node.slice(node.indexOf("@") + 1)
   const alternatives = leaf.subjectAltName ?? ""
@@ -89,7 +89,7 @@ export const checkCertificates = (material: Material, now: number): ReadonlyArra
       .filter((root) => root.fingerprint256 !== leaf.fingerprint256 && chain.some((each) => each.checkIssued(root)))
       .map((root) => endsSoon(material.caFile, "the root certificate", root, now)),
     keyFits(material, leaf),
-    names(material, leaf)
+    checkCertifiedName(material, leaf)
   ].filter((each) => each !== undefined)
   if (problems.some(({ status }) => status === "failed")) return problems
   const until =

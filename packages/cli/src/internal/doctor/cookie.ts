@@ -23,8 +23,8 @@ const obstacleIn = (folder: string): Option.Option<string> => {
   }
 }
 
-/** The finding for a missing file. A node that starts creates the default one, if possible. */
-const missing = (path: string, isDefault: boolean): Finding => {
+/** Returns the finding for a missing cookie file. A starting node creates the default file itself, if it can. */
+const checkMissingFile = (path: string, isDefault: boolean): Finding => {
   const obstacle = isDefault ? obstacleIn(dirname(path)) : Option.none()
   if (Option.isSome(obstacle)) return failed("cookie", path, "cookie_unwritable", obstacle.value)
   const created = isDefault
@@ -49,7 +49,7 @@ export const checkCookie = ({ configuration, exposed, problem }: Prepared): Find
   if (!needsCookie(configuration))
     return ok("cookie", "", "no cookie is needed, because the nodes authenticate with certificates")
   if (cookie !== undefined) {
-    // The variable overrides the file.
+    // GC_COOKIE takes precedence over the cookie file.
     const about = process.env["GC_COOKIE"]?.trim() ? "GC_COOKIE" : configuration.source
     return problem === undefined
       ? ok("cookie", about, "the cookie is set in the configuration")
@@ -66,7 +66,7 @@ export const checkCookie = ({ configuration, exposed, problem }: Prepared): Find
     return failed("cookie", path, "no_home")
   }
   if (problem === undefined) return ok("cookie", path, protection(path))
-  if (!existsSync(path)) return missing(path, cookieFile === undefined)
+  if (!existsSync(path)) return checkMissingFile(path, cookieFile === undefined)
   return exposed === undefined
     ? failed("cookie", path, "cookie_wrong", problem)
     : failed("cookie", path, "cookie_exposed", `mode ${exposed}`)

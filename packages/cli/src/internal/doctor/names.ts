@@ -1,17 +1,19 @@
 import { failed, type Finding, ok, warning } from "./finding.ts"
 import type { Examined } from "./peers.ts"
 
-/** The identity of this node. */
+/** What is known about the node that doctor is checking. */
 export interface Own {
   /** The configured name; `undefined` if there is none. */
   readonly name: string | undefined
-  /** The instance of the node that already listens at its port; `undefined` if none does. */
+  /** The instance id of the node that already listens on the configured port; `undefined` if none does. */
   readonly instance: string | undefined
-  /** Whether its port is 0. Then a running node with its name may be this node itself. */
+  /**
+   * Whether the configured port is 0. In that case, a running node with the same name may be the checked node itself.
+   */
   readonly anyPort: boolean
 }
 
-/** The instances of each name, with their addresses. */
+/** Groups the nodes that answered by their name. Each name maps the instance ids that use it to their addresses. */
 const instancesOf = (examined: ReadonlyArray<Examined>): ReadonlyMap<string, ReadonlyMap<string, string>> => {
   const byName = new Map<string, Map<string, string>>()
   for (const { diagnosis } of examined) {

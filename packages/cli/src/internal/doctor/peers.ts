@@ -85,7 +85,7 @@ const examinePeer = Effect.fnUntraced(function* ({ peer, sources }: Listed, obse
   return { peer, sources, diagnosis, finding: findingOf(about, broken, sources) } satisfies Examined
 })
 
-/** `1 peer`, `2 peers`. */
+/** Formats a number of peers, such as `1 peer` or `2 peers`. */
 export const peerCountText = (peers: number): string => `${peers} ${peers === 1 ? "peer" : "peers"}`
 
 /**

@@ -22,22 +22,22 @@ import { addressOptions } from "./addressOptions.ts"
 import { queryRunningNode } from "./runningNode.ts"
 import { failed, type Finding, ok, skipped, warning } from "./finding.ts"
 
-/** The parts that a check of the ports of a transport needs. */
+/** What doctor needs to check the ports of one transport. */
 export interface Ports {
   readonly entry: ConfiguredTransport
   readonly transport: Transport["Service"]
   readonly allowPlaintext: boolean
-  /** Identifies the node that uses a port. Absent without a cookie. */
+  /** Used to find out which node is listening on a port. There is none without a cookie. */
   readonly observer: Observer | undefined
   /** The configured name of this node; `undefined` if there is none. */
   readonly node: string | undefined
-  /** Whether its certificate is invalid, so that it cannot be dialed. */
+  /** Whether this node's certificate is invalid, so that nobody can connect to it. */
   readonly isUncertified: boolean
   /** Whether the node picks a free port if its own is taken. */
   readonly mayMove?: Effect.Effect<boolean>
 }
 
-/** The findings, the addresses of this node, and its instance if it runs. */
+/** The result of the port checks: the findings, this node's addresses, and its instance id if it is already running. */
 export interface Found {
   readonly findings: ReadonlyArray<Finding>
   readonly addresses: ReadonlyArray<Address.Address>
@@ -48,8 +48,8 @@ export interface Found {
 const dialTimeout = "3 seconds"
 
 /**
- * How long to wait for the token. The doctor's own listener sends it immediately, so silence means that another program
- * has answered.
+ * How long to wait for the random token by which doctor recognises its own temporary listener. That listener sends it
+ * immediately, so silence means that another program has accepted the connection.
  */
 const tokenTimeout = "1 second"
 

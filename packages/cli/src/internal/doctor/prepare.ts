@@ -43,7 +43,10 @@ const build = (entry: ConfiguredTransport): Effect.Effect<Built, never, Scope.Sc
       : { entry, transport: undefined, problem: messageOf(Cause.squash(exit.cause)) }
   )
 
-/** The context of discovery sources without an observer: it has no keys. */
+/**
+ * Creates a context for discovery sources when there is no observer. It lacks the keys that are derived from the
+ * cookie.
+ */
 const contextWithoutKeys = (cluster: string): DiscoveryContext => ({
   self: {
     cluster,

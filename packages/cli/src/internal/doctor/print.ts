@@ -11,7 +11,7 @@ const words: Readonly<Record<Finding["status"], string>> = {
 
 const indent = " ".repeat(22)
 
-/** A text with its further lines indented. */
+/** Escapes a text, and indents every line after the first. */
 const lines = (text: string): string => printableLines(text).replaceAll("\n", `\n${indent}`)
 
 /** A finding as text: what was checked, what was found, and on its own line what to do. */

@@ -30,8 +30,14 @@ export interface Reached {
 
 const messageOfCause = (cause: Cause.Cause<unknown>): string => messageOf(Cause.squash(cause))
 
-/** The peers from the first lookup of each source, and from every lookup of sources that listen. It announces no node. */
-const found = ({ configuration, context }: Entrance, complain: (text: string) => void): Stream.Stream<Peer.Peer> => {
+/**
+ * Streams the peers that discovery finds, without announcing a node. It uses only the first lookup of each source,
+ * except for sources that listen for beacons.
+ */
+const discoverPeers = (
+  { configuration, context }: Entrance,
+  complain: (text: string) => void
+): Stream.Stream<Peer.Peer> => {
   const lookups = (key: string, source: Source) =>
     (listens(key) ? source.looks(context) : Stream.take(source.looks(context), 1)).pipe(
       Stream.flatMap((lookup) => {
@@ -88,12 +94,12 @@ export const reach = (entrance: Entrance, known: ReadonlyArray<Peer.Peer> = []):
         complain(brokenStep(diagnosis))
         return Option.none()
       })
-    // In this order, because the configured node is preferred to those that it lists.
+    // These are tried first, because the configured node is preferred to the peers that its discovery lists.
     const first = Stream.fromIterable([...known, ...entrance.first]).pipe(
       Stream.filter(isNew),
       Stream.mapEffect(diagnose, { concurrency })
     )
-    const others = found(entrance, complain).pipe(
+    const others = discoverPeers(entrance, complain).pipe(
       Stream.filter(isNew),
       Stream.mapEffect(diagnose, { concurrency, unordered: true })
     )

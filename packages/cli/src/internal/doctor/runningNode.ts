@@ -9,7 +9,7 @@ import { type Finding, ok, skipped, warning } from "./finding.ts"
 import { peerCountText } from "./peers.ts"
 import { nameOf } from "./printPeerStatus.ts"
 
-/** The time for which a lost member is a warning, in milliseconds. After that, it has most likely been replaced. */
+/** How long doctor warns about a lost member, in milliseconds. After that, the member has most likely been replaced. */
 const warnFor = 3_600_000
 
 const maxNames = 10

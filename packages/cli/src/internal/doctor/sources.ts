@@ -62,8 +62,8 @@ const last = (lookups: ReadonlyArray<Lookup>): Answer => {
   return lookup._tag === "Peers" ? { peers: lookup.peers } : noAnswer(lookup.error)
 }
 
-/** The last lookup within a duration. */
-const within = (source: Source, context: DiscoveryContext, length: Duration.Duration) =>
+/** Runs a source for the given time, and returns the result of its last lookup. */
+const lastLookupWithin = (source: Source, context: DiscoveryContext, length: Duration.Duration) =>
   Effect.suspend(() => {
     let lookups: ReadonlyArray<Lookup> = []
     return Stream.runForEach(source.looks(context), (lookup) => Effect.sync(() => void (lookups = [lookup]))).pipe(
@@ -83,7 +83,7 @@ const first = (source: Source, context: DiscoveryContext) =>
   )
 
 const lookUpBy = (key: string, source: Source, context: DiscoveryContext, length: Duration.Duration) => {
-  const lookup = listens(key) ? within(source, context, length) : first(source, context)
+  const lookup = listens(key) ? lastLookupWithin(source, context, length) : first(source, context)
   return Effect.exit(Effect.scoped(lookup)).pipe(
     Effect.map((exit): Seen => {
       const of = { key, source: source.name, listens: listens(key) }

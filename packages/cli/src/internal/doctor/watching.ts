@@ -91,8 +91,8 @@ const watchNode = (entrance: Entrance, by: Reached, state: { view: View | undefi
     return isSynced
   })
 
-/** The nodes to watch after one has ended: the other members, at their advertised addresses. */
-const others = (view: View | undefined, gone: Reached): ReadonlyArray<Peer.Peer> =>
+/** Returns the peers to try after the watched node has gone: the other members, at their advertised addresses. */
+const remainingPeers = (view: View | undefined, gone: Reached): ReadonlyArray<Peer.Peer> =>
   (view?.members ?? [])
     .filter(({ instance }) => instance !== gone.node.instance)
     .flatMap(({ addresses, name }) => addresses.slice(0, 1).map((address) => ({ name, address })))
@@ -105,7 +105,7 @@ export const watchCluster = (entrance: Entrance, output: Output): Effect.Effect<
     for (;;) {
       let delay = delays.first
       if (!(yield* watchNode(entrance, by, state, output))) yield* Effect.sleep(delay)
-      const known = others(state.view, by)
+      const known = remainingPeers(state.view, by)
       yield* output.say(`lost the link to ${by.node.name}; connecting to another node`)
       for (;;) {
         const next = yield* Effect.result(reach(entrance, known))

@@ -26,7 +26,10 @@ export interface Measured {
   readonly reasons: ReadonlyMap<string, string>
 }
 
-/** Watches all members at once. `reached` has the peers that have worked before, by the name of their member. */
+/**
+ * Collects activity reports from all members at once. `reached` maps a member's name to an address that has already
+ * worked.
+ */
 export const measure = Effect.fnUntraced(function* (
   observer: Pick<Observer, "observe">,
   members: ReadonlyArray<Member>,
@@ -45,7 +48,7 @@ export const measure = Effect.fnUntraced(function* (
     return known === undefined ? advertised : [known, ...advertised]
   }
 
-  /** Returns the reason that applies if the member turns out to have too few reports. */
+  /** Collects one member's reports. Returns the reason to print if the member turns out to have sent too few. */
   const watch = (member: Member): Effect.Effect<string> =>
     Effect.gen(function* () {
       const dial = dials.withPermit(Effect.firstSuccessOf(peersOf(member).map(open)))
