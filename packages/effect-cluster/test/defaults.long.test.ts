@@ -7,7 +7,7 @@ const guide = readFileSync(new URL("../../../docs/reference/entities.md", import
 const documented = (key: string): string =>
   new RegExp(`^\\| \`${key}\` \\| \`?(.*?)\`? \\|`, "m").exec(guide)?.[1] ?? ""
 
-describe("the guide to entities has Effect's default", () => {
+describe("the defaults in the reference for entities", () => {
   it.each(["shardsPerGroup", "availableShardGroups", "assignedShardGroups", "runnerShardWeight"] as const)(
     "for %s",
     (key) => expect(JSON.parse(documented(key))).toEqual(ShardingConfig.defaults[key])

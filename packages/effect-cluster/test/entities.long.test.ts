@@ -25,7 +25,7 @@ describe("entities", () => {
     })
   )
 
-  it.live("answer a node that runs none (layerClientOnly)", () =>
+  it.live("answer calls from a node that uses layerClientOnly and runs no entities itself", () =>
     Effect.gen(function* () {
       const { nodes } = yield* makeNodes("a", "b")
       const [a, b] = nodes as [TestNode, TestNode]

@@ -26,7 +26,7 @@ const warningsOf = (getRunners: Effect.Effect<never, PersistenceError>, times: n
   })
 
 describe("a warning about the database", () => {
-  it.effect("is logged once a minute while it fails, with its own message", () =>
+  it.effect("is logged once a minute while the database fails, and quotes the database's own error", () =>
     Effect.gen(function* () {
       const cause = new Error("of the client", { cause: new Error("disk is full") })
       const warnings = yield* warningsOf(Effect.fail(new PersistenceError({ cause })), 121, 1_000)

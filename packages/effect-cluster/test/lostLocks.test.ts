@@ -19,7 +19,7 @@ const fixture = () => {
 }
 
 describe("a warning about lost locks", () => {
-  it.effect("is logged when a refresh misses them, at most once a minute", () =>
+  it.effect("is logged when a refresh finds that locks are gone, at most once a minute", () =>
     Effect.gen(function* () {
       const { locks, refresh, storage, warnings } = fixture()
       for (const expected of [1, 1, 2]) {

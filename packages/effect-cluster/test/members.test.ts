@@ -19,7 +19,7 @@ const cases: ReadonlyArray<readonly [string, ClusterEvent, string | undefined]> 
   ["may still run after it was disconnected", { _tag: "Down", member, reason: "disconnected" }, undefined]
 ]
 
-describe("a runner", () => {
+describe("the state of a runner, as watchMembers records it", () => {
   it.effect.each(cases)("%s", ([, event, expected]) =>
     Effect.gen(function* () {
       const layer = Layer.mock(Cluster.Cluster)({ self: node, members: Effect.succeed([]), events: Stream.make(event) })

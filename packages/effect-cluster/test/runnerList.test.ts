@@ -67,7 +67,7 @@ describe("the list of runners", () => {
     })
   )
 
-  it.live("drops a killed runner once, with its locks if they are rows", () =>
+  it.live("removes a killed runner once, and also its locks if they are stored as rows", () =>
     Effect.gen(function* () {
       for (const areLocksRows of [true, false]) {
         const { lists, network, storage } = yield* three(areLocksRows)

@@ -12,7 +12,10 @@ const [a, b] = [RunnerAddress.make("a@a", 1), RunnerAddress.make("b@b", 1)]
 const shards = Array.from({ length: 100 }, (_, index) => ShardId.make("default", index + 1))
 
 describe("the locks of shards", () => {
-  /** Returns the number of shards that `acquire` got, and asserts the milliseconds that it took. */
+  /**
+   * Runs `acquire`, asserts that it takes `after` milliseconds, and returns the number of shards
+   * that it got.
+   */
   const acquiredAfter = Effect.fnUntraced(function* (
     acquire: ReturnType<typeof makeShardLocks>["acquire"],
     after: number
@@ -35,7 +38,7 @@ describe("the locks of shards", () => {
     })
   )
 
-  it.effect("are requested to the end of a slow query, even if Sharding stops waiting for it", () =>
+  it.effect("are still acquired if Sharding stops waiting during a slow query", () =>
     Effect.gen(function* () {
       const { service } = memoryStorage()
       const { acquire } = makeShardLocks({
@@ -50,7 +53,7 @@ describe("the locks of shards", () => {
   )
 
   it.effect(
-    "are no longer requested after 400 ms without a free one, after 1.5 s, or after half of Sharding's timeout",
+    "are no longer requested after 400 ms without progress, after 1.5 s in total, or after half of Sharding's timeout",
     () =>
       Effect.gen(function* () {
         const { service } = memoryStorage()

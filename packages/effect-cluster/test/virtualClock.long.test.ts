@@ -52,7 +52,7 @@ describe("under the test clock", () => {
     }).pipe(withDatabase)
   )
 
-  it.effect("two programs that are alone with one name and one database both log an error", () =>
+  it.effect("two unconnected programs with the same node name and database both log an error", () =>
     Effect.gen(function* () {
       const one = yield* TestNodes.make(["nohost"])
       const other = yield* TestNodes.make(["nohost"], { network: { seed: "other" } })
@@ -65,7 +65,7 @@ describe("under the test clock", () => {
     }).pipe(withDatabase)
   )
 
-  it.effect("a node that restarts in its cluster logs nothing about its earlier incarnation", () =>
+  it.effect("a node that restarts in its cluster logs nothing about its previous process", () =>
     Effect.gen(function* () {
       const { nodes, run, start } = yield* TestNodes.make(["a", "b"])
       for (const node of [nodes.a, nodes.b]) yield* node.build(RoomsLive)

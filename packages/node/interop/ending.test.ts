@@ -5,7 +5,10 @@ import { postgres } from "@gc/harness/postgres"
 import { runningTime } from "@gc/harness/pause"
 import * as Effect from "effect/Effect"
 
-/** Starts a server with its own listener for SIGTERM, sends it the signal, and returns its end. */
+/**
+ * Starts a server that handles SIGTERM itself, sends it the signal, and returns its exit code, its
+ * output and the time it took.
+ */
 const end = (discovery: object) =>
   Effect.acquireRelease(
     Effect.sync(() => {
@@ -32,14 +35,14 @@ const assertLeft = ({ code, seconds, stderr, stdout }: Effect.Success<ReturnType
 }
 
 describe("a program that handles SIGTERM itself ends by itself", () => {
-  it.live("with PostgreSQL as discovery", () =>
+  it.live("exits cleanly within 5 seconds when it uses the PostgreSQL discovery", () =>
     Effect.gen(function* () {
       const { url } = yield* postgres()
       assertLeft(yield* end({ postgres: { url } }))
     })
   )
 
-  it.live("with Redis as discovery", () =>
+  it.live("exits cleanly within 5 seconds when it uses the Redis discovery", () =>
     Effect.gen(function* () {
       const port = yield* Effect.promise(freePort)
       const server = new Child(["redis-server", "--port", `${port}`, "--bind", "127.0.0.1", "--save", ""])

@@ -5,7 +5,7 @@ import type { Cluster } from "../src/Cluster.ts"
 import { servedWithEffect } from "./support/procedures.ts"
 import { hang, simulate } from "./support/simulated.ts"
 
-/** The series of `gc_calls_total` that aren't 0. */
+/** Returns the non-zero values of a node's `gc_calls_total`, by name and outcome. */
 const countsOf = (node: Cluster): Record<string, number> =>
   Object.fromEntries(
     node
@@ -23,8 +23,8 @@ const gate = () => {
   return { open, opened }
 }
 
-describe("the calls of @gc/node", () => {
-  it("count on their server as answered, failed or cancelled, and on their caller as unserved", async () => {
+describe("the call counters of @gc/node", () => {
+  it("count answered, failed and cancelled calls on the server, and unserved calls on the caller", async () => {
     const net = await simulate(["a", "b"])
     const { a, b } = net.nodes
     b.serve("fine", () => 1)
@@ -44,7 +44,7 @@ describe("the calls of @gc/node", () => {
     })
   })
 
-  it("count as answered if the reader closes a stream, whose time ends with its first item", async () => {
+  it("count a stream that its reader closes as answered, and measure its time up to the first item", async () => {
     const net = await simulate(["a", "b"])
     const { a, b } = net.nodes
     const first = gate()
@@ -66,7 +66,7 @@ describe("the calls of @gc/node", () => {
     expect(secondsOf(b)).toBeCloseTo(2, 1)
   })
 
-  it("are all counted when there are too many to time each of them", async () => {
+  it("count all of 3,000 concurrent calls, and report their average duration", async () => {
     const net = await simulate(["a"])
     const { a } = net.nodes
     const answer = gate()
@@ -80,7 +80,7 @@ describe("the calls of @gc/node", () => {
     expect((secondsOf(a) ?? 0) / 3_000).toBeCloseTo(1, 1)
   })
 
-  it("share one name beyond the first 128, and are counted up to the moment that the node leaves", async () => {
+  it('group the names after the first 128 as "other", and include calls made just before the node leaves', async () => {
     const net = await simulate(["a"])
     const { a } = net.nodes
     const names = Array.from({ length: 131 }, (_, index) => `n${index}`)
@@ -92,8 +92,8 @@ describe("the calls of @gc/node", () => {
   })
 })
 
-describe("the calls to Procedures.layerServer", () => {
-  it.effect("count as answered with a declared error, and as failed with anything else that goes wrong", () =>
+describe("the call counters of Procedures.layerServer", () => {
+  it.effect("count a declared error as answered, and any other error as failed", () =>
     Effect.gen(function* () {
       const { plain, run, settle, shop } = yield* servedWithEffect()
       for (const product of ["tea", "rum", "bug", "wrong result", "undeclared error", "interrupted", 7]) {

@@ -64,7 +64,7 @@ describe("callAll with a frozen server", () => {
   })
 })
 
-it("calls with the same key meet on one node, whatever their names are", async () => {
+it("calls with the same key go to the same node, even if they call different procedures", async () => {
   const net = await simulate(["a", "b", "c"])
   const names = ["room.join", "room.move"]
   for (const [host, node] of Object.entries(net.nodes)) for (const name of names) node.serve(name, () => host)
@@ -83,7 +83,7 @@ describe("the answer of a handler", () => {
     for (const node of [a, b]) expect(await node.call("values")).toStrictEqual(["1970-01-01T00:00:00.000Z", { 0: 7 }])
   })
 
-  it("is sent with the fields that the output schema doesn't have", async () => {
+  it("is sent with extra fields, which only a caller with the output schema strips", async () => {
     const { a, b } = (await simulate(["a", "b"])).nodes
     const User = procedure("user", { input: z.void(), output: z.object({ name: z.string() }) })
     const user = { name: "ada", hash: "secret" }

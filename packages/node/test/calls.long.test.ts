@@ -13,7 +13,7 @@ describe("a program with calls", () => {
   it.each([
     ["gc handles", {}, { code: null, signal: "SIGTERM" }],
     ["it handles itself", { OWN: "1" }, { code: 0, signal: null }]
-  ])("answers a call in progress at a SIGTERM that %s, and then leaves", async (_, env, end) => {
+  ])("answers a call in progress and then leaves, on a SIGTERM that %s", async (_, env, end) => {
     const child = start(env)
     const [, address = ""] = await child.matched(/^at (.*)\n/m)
     const caller = await joinTest({ ...settings("caller"), discovery: { static: { nodes: [address] } } })
@@ -30,7 +30,7 @@ describe("a program with calls", () => {
     assert.strictEqual(stdout.includes("the last answer"), "OWN" in env)
   })
 
-  it("ends after leave", async () => {
+  it("exits after leave(), even with a call still waiting for a server", async () => {
     const { code, stderr, stdout } = await start({}, "once").endWithin(60_000)
     assert.deepStrictEqual({ code, stderr }, { code: 0, stderr: "" })
     assert.match(stdout, /^paid\nnotSent\n$/m)

@@ -68,7 +68,7 @@ describe("a channel", () => {
     assert.include(text, `JSON ${says}; convert it to a plain JSON value`)
   })
 
-  it("delivers values with a toJSON method, and all that JSON writes completely", async () => {
+  it("delivers values that have a toJSON method, and other values that lose nothing in JSON", async () => {
     const { a, b } = await joinPair()
     class Ping {}
     class Position {

@@ -28,7 +28,7 @@ describe("a call with a key", () => {
     expect(await ownersFor(caller)).toMatch(new RegExp(`^${owners.replaceAll("b", "[ac]")}$`))
   })
 
-  it("stays with a frozen server until it is down, and returns with it", async () => {
+  it("keeps going to a frozen server until that is down, and goes there again once it is back", async () => {
     const { caller, net } = await start()
     net.freeze("b")
     await net.advance("4 seconds")
@@ -43,7 +43,7 @@ describe("a call with a key", () => {
     expect(await ownersFor(caller)).toBe(owners)
   })
 
-  it("waits for a link that has broken", async () => {
+  it("waits for a broken link to its server to reconnect, instead of moving to another server", async () => {
     const { caller, net } = await start()
     net.cut("caller", "b")
     expect(await net.run(caller.call("who", null, { key: ofB, repeatable: true }))).toBe("b")
@@ -62,22 +62,25 @@ describe("a call with a key", () => {
 })
 
 describe("a server whose handlers hang", () => {
-  it.each(["the timeout", "a signal that times out"])("is avoided after calls have ended by %s", async (way) => {
-    const net = await simulate(["a", "sick", "caller"])
-    const timedOut = new DOMException("too late", "TimeoutError")
-    let controller = new AbortController()
-    let atSick = 0
-    net.nodes.a.serve("price", () => 3)
-    net.nodes.sick.serve("price", () => {
-      atSick++
-      if (way !== "the timeout") controller.abort(timedOut)
-      return hang()
-    })
-    await net.advance("1 second")
-    for (let call = 0; call < 100; call++) {
-      controller = new AbortController()
-      await net.run(net.nodes.caller.call("price", null, { timeout: 200, signal: controller.signal }).catch(() => {}))
+  it.each(["the timeout", "a signal that times out"])(
+    "gets no more calls after five of them have been ended by %s",
+    async (way) => {
+      const net = await simulate(["a", "sick", "caller"])
+      const timedOut = new DOMException("too late", "TimeoutError")
+      let controller = new AbortController()
+      let atSick = 0
+      net.nodes.a.serve("price", () => 3)
+      net.nodes.sick.serve("price", () => {
+        atSick++
+        if (way !== "the timeout") controller.abort(timedOut)
+        return hang()
+      })
+      await net.advance("1 second")
+      for (let call = 0; call < 100; call++) {
+        controller = new AbortController()
+        await net.run(net.nodes.caller.call("price", null, { timeout: 200, signal: controller.signal }).catch(() => {}))
+      }
+      expect(atSick).toBe(5)
     }
-    expect(atSick).toBe(5)
-  })
+  )
 })

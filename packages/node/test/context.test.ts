@@ -9,8 +9,8 @@ const storage = () => {
   return { user, current: () => user.getStore() ?? "none" }
 }
 
-describe("the async context", () => {
-  it("of a request reaches no handler, whether the caller is local or remote", async () => {
+describe("AsyncLocalStorage", () => {
+  it("does not leak a request's store into a handler, whether the caller is local or remote", async () => {
     const { current, user } = storage()
     const a = await user.run("joins", () => joinTest(settings("a")))
     const b = await user.run("joins too", () => joinTest(settings("b", [a])))
@@ -21,7 +21,7 @@ describe("the async context", () => {
     expect(await Promise.all(calls)).toEqual(calls.map((_, index) => [["none", "none"], `request ${index}`]))
   })
 
-  it("that a handler enters does not reach the next handler", async () => {
+  it("does not leak a store that one handler enters into the next handler", async () => {
     const { current, user } = storage()
     const a = await joinTest(settings("a"))
     a.serve("enter", (name: string) => {
@@ -32,7 +32,7 @@ describe("the async context", () => {
     expect(await Promise.all(["ada", "bob"].map((name) => a.call("enter", name)))).toEqual(["none", "none"])
   })
 
-  it("of a request reaches no listener, scheduled run or log function", async () => {
+  it("does not leak a request's store into listeners, scheduled runs or the log function", async () => {
     const { current, user } = storage()
     const seen = new Map<string, Set<string>>()
     const note = (where: string) => () => void seen.set(where, (seen.get(where) ?? new Set()).add(current()))

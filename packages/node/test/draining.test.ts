@@ -4,7 +4,7 @@ import { hang, simulate } from "./support/simulated.ts"
 const configuration = { drainTimeout: "20s" }
 
 describe("drainTimeout", () => {
-  it("lets a call that is shorter survive leave()", async () => {
+  it("lets a call finish during leave() if it takes less than the timeout", async () => {
     const net = await simulate(["a", "b"], { configuration })
     const { a, b } = net.nodes
     b.serve("slow", () => net.advance("19 seconds").then(() => "done"))
@@ -15,7 +15,7 @@ describe("drainTimeout", () => {
     expect(await answer).toBe("done")
   })
 
-  it.each(["leave", "close"])("stops a call that is longer, on %s", async (way) => {
+  it.each(["leave", "close"])("stops a call that outlasts the timeout after %s()", async (way) => {
     const net = await simulate(["a", "b"], { configuration })
     const { a, b } = net.nodes
     const server = b.serve("hang", hang)
@@ -28,7 +28,7 @@ describe("drainTimeout", () => {
     expect(Math.floor((net.now.getTime() - before) / 1_000)).toBe(20)
   })
 
-  it("bounds leaving, also if the caller is frozen", async () => {
+  it("limits how long leave() takes, even if the caller is frozen", async () => {
     const net = await simulate(["a", "b"], { configuration: { drainTimeout: "2s" } })
     net.nodes.b.serve("hang", hang)
     await net.advance("1 second")
@@ -50,8 +50,8 @@ describe("drainTimeout", () => {
   })
 })
 
-describe("while a node leaves, its own calls", () => {
-  it("go to another server if there is one, and those of other nodes are refused", async () => {
+describe("a node that is leaving", () => {
+  it("refuses calls from other nodes, and sends its own calls to another server if there is one", async () => {
     const net = await simulate(["a", "b"])
     const { a, b } = net.nodes
     for (const node of [a, b]) node.serve("shared", () => node.self.name)
@@ -67,7 +67,7 @@ describe("while a node leaves, its own calls", () => {
     await leaving
   })
 
-  it("can't keep it from leaving by starting each other", async () => {
+  it("finishes leaving even if its handlers keep making new calls to it", async () => {
     const net = await simulate(["a"], { configuration })
     const { a } = net.nodes
     let count = 0

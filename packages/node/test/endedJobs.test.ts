@@ -18,7 +18,7 @@ describe("a leader that has ended", () => {
     await expect(net.run(a.leader("mail").run(fail))).rejects.toThrow("restarting")
   })
 
-  it("resolves a first run that has lost the race with leave, and rejects the next", async () => {
+  it("resolves the first run() after the node has left, and rejects the second", async () => {
     const { a } = (await simulate(["a"])).nodes
     const leader = a.leader("mail")
     await a.leave()
@@ -26,7 +26,7 @@ describe("a leader that has ended", () => {
     await expect(leader.run(fail)).rejects.toMatchObject({ code: "Left", message: expect.stringContaining("join()") })
   })
 
-  it("says that it is still ending, and frees its name before run resolves", async () => {
+  it("can't be created again while its job is still stopping, but can once run() has resolved", async () => {
     const net = await simulate(["a"])
     const { a } = net.nodes
     const leader = a.leader("mail", { settle: 0 })

@@ -36,7 +36,7 @@ describe("the error of a call", () => {
       "AwaitTimeout",
       'run "gcluster doctor" to find the step that fails'
     ]
-  ])("about %s names only functions that the program has", async (_, call, code, remedy) => {
+  ])("suggests a fix without naming Effect-only functions, for %s", async (_, call, code, remedy) => {
     const error = await failureOf(call(await joinTest(settings("a"))))
     assert.strictEqual(error.code, code)
     assert.include(error.message, remedy)

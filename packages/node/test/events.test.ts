@@ -52,7 +52,7 @@ describe("the events of a cluster", () => {
     assert.match(refused.message, /^option "metadata/)
   })
 
-  it("include metadata entries that a library sets, replaces and removes", async () => {
+  it("include updated when annotate() sets, replaces or removes a metadata entry", async () => {
     const { a } = await joinPair()
     const metadata = () => ({ ...a.self.metadata })
     const changed = async (value: string | undefined) => {
@@ -68,7 +68,7 @@ describe("the events of a cluster", () => {
     assert.deepStrictEqual(await changed(undefined), {})
   })
 
-  it("end with closed, when pending promises end, too", async () => {
+  it("end with closed when the node leaves, which also rejects pending promises", async () => {
     const { a, b } = await joinPair()
     const waiting = failureOf(b.awaitMembers(3, { timeout: "1 minute" }))
     const [closed, left] = [next(b, "closed"), next(a, "left")]
@@ -83,7 +83,7 @@ describe("the events of a cluster", () => {
     assert.deepStrictEqual(names(a.members), ["a"])
   })
 
-  it("follow within the timeout of awaitMembers, or it fails", async () => {
+  it("make awaitMembers fail if a member doesn't come up in time, or if its options are invalid", async () => {
     const a = await joinTest(settings("a"))
     const error = (timeout: string | number) => failureOf(a.awaitMembers(["b@127.0.0.1"], { timeout }))
     const late = await error(10)

@@ -23,14 +23,14 @@ describe("GcError", () => {
     expect(Object.keys(error)).toEqual(["name", "code"])
   })
 
-  it("is no instance of a class that a program derives from it", () => {
+  it("is not an instance of the app's subclass, although that subclass's errors are GcErrors", () => {
     class Mine extends GcError {}
     expect(new GcError("Left", "this node has left")).not.toBeInstanceOf(Mine)
     expect(new Mine("Left", "mine")).toBeInstanceOf(Mine)
     expect(new Mine("Left", "mine")).toBeInstanceOf(GcError)
   })
 
-  it("that nothing catches prints its sentence, and no page of code", async () => {
+  it("prints its message without a page of source code when it is uncaught", async () => {
     const program = `import { join } from "@gc/node"; await join({ cluster: 7 }, { environment: false })`
     const { code, stderr } = await new Child(node("--input-type=module", "--eval", program), { cwd: folder }).ended
     expect(code).toBe(1)
@@ -38,7 +38,7 @@ describe("GcError", () => {
     expect(stderr.length).toBeLessThan(2_000)
   })
 
-  it("has a code for each reason of core, whose types its users do not have", () => {
+  it("has a code for every error reason in core, although its type can't import them", () => {
     type Reason =
       | ChannelReason
       | ClusterReason

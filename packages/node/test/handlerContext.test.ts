@@ -25,7 +25,7 @@ describe("the context of a handler", () => {
     expect(signal?.aborted).toBe(true)
   })
 
-  it("can be sent, without its signal", async () => {
+  it("can be returned as the answer, and arrives without its signal", async () => {
     const { a } = (await simulate(["a"])).nodes
     a.serve("who", (_, context) => context)
     expect(await a.call("who", null, { headers: { user: "7" } })).toEqual({ from: "node@a", headers: { user: "7" } })

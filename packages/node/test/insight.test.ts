@@ -54,7 +54,7 @@ describe("the metrics of a node", () => {
 })
 
 describe("a log entry", () => {
-  it("has its text, fields and error for a structured logger, and still equals its level and message", async () => {
+  it("has text, fields and the error for structured loggers, but only level and message are enumerable", async () => {
     const entries: Array<LogRecord> = []
     const net = await simulate(["a", "b"], { log: (entry) => entries.push(entry) })
     const begin = net.now

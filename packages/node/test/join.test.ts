@@ -46,7 +46,7 @@ describe("join", () => {
     assert.include(message, `${path}:1:3 is not valid JSON`)
   })
 
-  it("reads the variables at each call", async () => {
+  it("reads the environment variables again each time it is called", async () => {
     onTestFinished(() => void vi.unstubAllEnvs())
     for (const name of ["first@127.0.0.1", "second@127.0.0.1"]) {
       vi.stubEnv("GC_NODE_NAME", name)
@@ -107,7 +107,7 @@ describe("join", () => {
     assert.include(message, String(port))
   })
 
-  it("takes plugins of other packages by value", async () => {
+  it("accepts third-party plugins in the plugins option, but does not load them by package name", async () => {
     const url = Schema.Struct({ url: Schema.String })
     const layer = () => Layer.succeed(Discovery.Discovery, Discovery.empty)
     const registry = Plugin.discovery({ key: "registry", schema: url, layer })

@@ -22,13 +22,13 @@ it("a leader does no work after SIGCONT if another node has taken over", async (
   child.signal("SIGTERM")
   const { stdout } = await child.ended
   const worked = [...stdout.matchAll(/^works (\d+)$/gm)].map(([, at]) => Number(at))
-  // One step may have been between its question and its work.
+  // One iteration may have been paused between checking that it leads and doing its work.
   assert.isAtMost(worked.filter((at) => at >= continuedAt).length, 1)
   assert.match(stdout, /change false\n$/)
   assert.notInclude(changes, false)
 })
 
-it("a leader shares its job with `Oldest` of 0.0.2, which answers after a pause", { timeout: 180_000 }, async () => {
+it("a leader shares an election with `Oldest` on a 0.0.2 node, also after a pause", { timeout: 180_000 }, async () => {
   await unpackReleased("cf2a487")
   const a = await joinTest(settings("a"))
   const leader = a.leader("report", { settle: 0 })
@@ -37,7 +37,7 @@ it("a leader shares its job with `Oldest` of 0.0.2, which answers after a pause"
   onTestFinished(() => void child.kill())
   const takesPart = () => a.members.some(({ metadata, self }) => !self && "oldest.report" in metadata)
   await vi.waitUntil(takesPart, { timeout: 120_000 })
-  // A jump of the wall clock counts as the sleep of a machine.
+  // gc treats a jump of the wall clock as a sign that the machine was suspended.
   const now = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000)
   const { isSelf } = leader
   now.mockRestore()

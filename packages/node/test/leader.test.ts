@@ -7,7 +7,7 @@ import { failureOf, joinPair, joinTest, settings } from "./support/nodes.ts"
 const until = (check: () => unknown) => vi.waitUntil(check, { timeout: 20_000, interval: 10 })
 
 describe("leader", () => {
-  it("is one node, then the next one after end and after leave, with an event for each change", async () => {
+  it("moves to the next candidate after end() and after leave(), and emits each change", async () => {
     // With the default detector, a machine that pauses for 3 s makes `isSelf` false.
     const a = await joinTest({ ...settings("a"), detector: "erlang" })
     const b = await joinTest({ ...settings("b", [a]), detector: "erlang" })
@@ -39,7 +39,7 @@ describe("leader", () => {
     assert.deepStrictEqual(seen, [true, false])
   })
 
-  it("is never a node that became a candidate while it was leaving", async () => {
+  it("does not elect a node that became a candidate while it was leaving", async () => {
     const a = await joinTest(settings("a"))
     const slow = a.leader("slow", { settle: 0, stopTimeout: "1 minute" })
     const stop = await new Promise<() => void>((started) => void slow.run(() => new Promise<void>(started)))
@@ -50,7 +50,7 @@ describe("leader", () => {
     assert.isFalse(leads)
   })
 
-  it("reports a pause to a program that reads isSelf in it, and that the node leads again", async () => {
+  it("emits change with false and then true if the app reads isSelf right after a pause", async () => {
     const a = await joinTest({ ...settings("a"), detector: "test" })
     const leader = a.leader("report", { settle: 50 })
     await once(leader, "change")
@@ -75,19 +75,19 @@ describe("leader", () => {
     assert.isTrue(await leads)
   })
 
-  it("does not wait after a pause on a node without a configuration", async () => {
+  it("keeps leading right after a pause if the node runs alone, without a configuration", async () => {
     const alone = await join(undefined, { environment: false, signals: false, log: () => {} })
     onTestFinished(() => alone.leave())
     const leader = alone.leader("report", { settle: 0 })
     await once(leader, "change")
-    // A jump of the wall clock counts as the sleep of a machine.
+    // gc treats a jump of the wall clock as a sign that the machine was suspended.
     const now = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 60_000)
     const { isSelf } = leader
     now.mockRestore()
     assert.isTrue(isSelf)
   })
 
-  it("refuses a wrong name or option at once, and keeps nothing of it", async () => {
+  it("throws at once for a wrong name or option, and leaves the name free", async () => {
     const a = await joinTest(settings("a"))
     assert.throws(() => a.leader("the report"), /option "name" is "the report"/)
     assert.throws(() => a.leader("report", { minMembers: 0 }), /option "minMembers" is 0/)
@@ -126,7 +126,7 @@ describe("leader.run", () => {
     await done
   })
 
-  it("resolves when the node has left, and logs an error while the job stops unless it is the abort", async () => {
+  it("resolves when the node has left, and logs errors of a stopping job other than AbortError", async () => {
     const a = await joinTest(settings("a"))
     let [begun, isAborted] = [0, false]
     const run = (name: string, stop: (signal: AbortSignal) => Promise<unknown>) =>
@@ -195,7 +195,7 @@ describe("schedule", () => {
     await until(() => !("oldest.report" in a.self.metadata))
   })
 
-  it("logs a result of lastRun that is no time, and leaves the job to other nodes", async () => {
+  it("logs an error and withdraws as a candidate if lastRun returns something that isn't a time", async () => {
     const a = await joinTest(settings("a"))
     a.schedule("report", { cron: "* * * * * *", lastRun: () => "yesterday" as never, settle: 0 }, () => {})
     await until(() => a.warnings.some((line) => /the job report failed.*"lastRun" is "yesterday"/.test(line)))

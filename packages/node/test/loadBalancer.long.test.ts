@@ -4,7 +4,7 @@ import { joinTest, settings } from "./support/nodes.ts"
 
 describe("nodes that join together through a load balancer", () => {
   it.each(["tcp", "ws"] as const)(
-    "form one cluster, and name it in at most one warning each (%s)",
+    "form one cluster, and each warn about the load balancer at most once (%s)",
     async (transport) => {
       const balancer = await startRoundRobin()
       onTestFinished(balancer.close)

@@ -25,18 +25,21 @@ describe("a refused connection", () => {
     ["wrong_cookie", plain, { cookie }, { reason: "auth_failed" }],
     ["other_cluster", {}, { cluster: "other" }, { reason: "auth_failed", problem: "nothing_in_common" }],
     ["other_cluster", plain, { cluster: "other" }, { reason: "cluster_mismatch" }]
-  ])("is %s in both logs, in peers() and in a diagnosis, with %j", async (reason, both, different, fields) => {
-    const a = await logging({ ...settings("a"), ...both })
-    const b = await logging({ ...settings("b", [a.node]), ...both, ...different })
-    const dialled = await b.line(/^cannot connect to a peer/)
-    const refused = await a.line(/refused a connection/)
-    for (const { text } of [dialled, refused]) assert.isTrue(text.endsWith(` [${reason}]`), text)
-    assert.strictEqual(b.node.peers()[0]?.failure?.reason, reason)
-    assert.strictEqual((await b.node.diagnose(a.node.self.addresses[0]!)).steps.at(-1)?.reason, reason)
-    assert.include(dialled.fields, fields, "programs match on the fields")
-  })
+  ])(
+    "has the reason %s in both nodes' logs, in peers() and in a diagnosis, with %j",
+    async (reason, both, different, fields) => {
+      const a = await logging({ ...settings("a"), ...both })
+      const b = await logging({ ...settings("b", [a.node]), ...both, ...different })
+      const dialled = await b.line(/^cannot connect to a peer/)
+      const refused = await a.line(/refused a connection/)
+      for (const { text } of [dialled, refused]) assert.isTrue(text.endsWith(` [${reason}]`), text)
+      assert.strictEqual(b.node.peers()[0]?.failure?.reason, reason)
+      assert.strictEqual((await b.node.diagnose(a.node.self.addresses[0]!)).steps.at(-1)?.reason, reason)
+      assert.include(dialled.fields, fields, "programs match on the fields")
+    }
+  )
 
-  it("is not_admitted in both logs", async () => {
+  it("has the reason not_admitted in both nodes' logs if admit returns false", async () => {
     const a = await logging(settings("a"), { admit: () => false })
     const b = await logging(settings("b", [a.node]))
     for (const { text } of [await a.line(/^refused a node/), await b.line(/did not admit each other/)]) {

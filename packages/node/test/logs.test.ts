@@ -22,7 +22,7 @@ describe("text that a user has typed", () => {
     for (const line of warnings()) expect(line).not.toMatch(/\p{Cc}/u)
   })
 
-  it("can't pass for a line of the log in the error of a scheduled run", async () => {
+  it("can't forge a log line through the error of a scheduled run", async () => {
     const { a } = await joinPair()
     const options = { cron: "* * * * * *", settle: 10, lastRun: () => Date.now() - 2_000 }
     a.schedule("report", options, () => Promise.reject(new Error(typed)))

@@ -80,7 +80,7 @@ describe("a subscription", () => {
 })
 
 describe("a channel", () => {
-  it("reports the crash of its receiver by down, and not by missed", async () => {
+  it("emits down, but not missed, on the sender when the receiver crashes", async () => {
     const { a, net } = await pair()
     const events: Array<string> = []
     for (const name of ["down", "missed"] as const) a.on(name, () => events.push(name))
@@ -109,7 +109,7 @@ describe("a channel", () => {
   it.each([
     ["keeps messages for 4 virtual seconds", "4 seconds", ["unread", "new"], 0],
     ["drops messages after 6 virtual seconds", "6 seconds", ["new"], 1]
-  ])("whose last listener is removed %s", async (_, time, expected, warningCount) => {
+  ])("%s once its last listener has been removed", async (_, time, expected, warningCount) => {
     const { a, b, net, warnings } = await pair()
     const heard: Array<unknown> = []
     const listener = ({ message }: { readonly message: unknown }) => heard.push(message)

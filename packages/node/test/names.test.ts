@@ -13,7 +13,7 @@ const shownBy = (node: Cluster): ReadonlyArray<string> =>
 
 const patience = { timeout: 20_000 }
 
-describe("a node with many names", () => {
+describe("a node that serves many names", () => {
   it("keeps them in its metadata while they all fit", async () => {
     const a = await joinTest(settings("a"))
     serveMany(a, 120)
@@ -51,7 +51,7 @@ describe("a node with many names", () => {
     expect(await afterMessage(nameOf(250))).toEqual([])
   })
 
-  it("holds up callAll no longer than its timeout or its signal if the list does not arrive", async () => {
+  it("delays callAll no longer than its timeout or signal allow if its list of names does not arrive", async () => {
     const net = await simulate(["a", "b", "caller"])
     const { a, b, caller } = net.nodes
     serveMany(a, 200)
@@ -67,7 +67,7 @@ describe("a node with many names", () => {
     await expect(aborted).rejects.toThrow("enough")
   })
 
-  it("withdraws its list when the remaining names are all in the metadata", async () => {
+  it("removes the gc.names entry once its remaining names all fit into the metadata", async () => {
     const a = await joinTest(settings("a"))
     const servers = serveMany(a, 200)
     await expect.poll(() => a.self.metadata["gc.names"], patience).toMatch(/^2 \w{8}$/)
@@ -106,7 +106,7 @@ describe("a node without room in its metadata", () => {
     expect(() => a.topics("room-7")).toThrow(/"room-7".*; a set of topics stays open.*varies into the topic$/)
   })
 
-  it("rejects a name if not even its list fits", async () => {
+  it("rejects serve() if not even the entry for its list of names fits", async () => {
     const a = await joinTest({ ...settings("a"), metadata: { text: "x".repeat(4_080) } })
     expect(() => a.serve("price", () => 1)).toThrow(/no room left to announce the name "price"/)
     await a.updateMetadata({})

@@ -34,7 +34,7 @@ describe("a value that is 2,000 levels deep", () => {
 })
 
 describe("a value that is nested too deeply", () => {
-  it("is rejected by its sender, with the limit", async () => {
+  it("is rejected by its sender, with an error that states the limit", async () => {
     const net = await simulate(["a", "b"])
     const { a, b } = net.nodes
     b.serve("deep", tooDeep)

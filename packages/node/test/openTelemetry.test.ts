@@ -74,7 +74,7 @@ describe("with OpenTelemetry", () => {
     )
   })
 
-  it("a failure and a timeout each mark both spans", async () => {
+  it("a failure or a timeout marks both the client span and the server span as failed", async () => {
     const { a, b, clients, net, servers } = await start()
     b.serve("fail", () => Promise.reject(Object.assign(new Error("no"), { code: "E_NO" })))
     b.serve("hang", hang)
@@ -111,7 +111,7 @@ describe("with OpenTelemetry", () => {
     ])
   })
 
-  it("each client span names its server, and all spans have the old and the new name of the system", async () => {
+  it("each client span names its server, and all spans have both rpc.system and rpc.system.name", async () => {
     const { a, b, clients, net, servers } = await start()
     for (const node of [a, b]) node.serve("stock", () => 1)
     await net.advance("1 second")

@@ -4,7 +4,10 @@ import { joinTest, settings } from "./support/nodes.ts"
 
 const count = 24
 
-/** Reads until each other member has sent a message. The `up` of that incarnation must precede it. */
+/**
+ * Reads until every other member has sent a message, and asserts that each sender's `up` came
+ * first.
+ */
 const hearAll = async (cluster: Cluster): Promise<void> => {
   const up = new Set(cluster.members.map(({ name }) => name))
   cluster.on("up", ({ name }) => void up.add(name))

@@ -6,7 +6,7 @@ import { setTimeout } from "node:timers/promises"
 import { assert, describe, expectTypeOf, it, vi } from "vitest"
 import { failureOf, joinTest, settings } from "./support/nodes.ts"
 
-describe("a discovery of the program", () => {
+describe("a discovery that the app writes as an async generator", () => {
   it("gets its settings and its context", async () => {
     const a = await joinTest(settings("a"))
     const contexts: Array<DiscoveryContext> = []
@@ -101,7 +101,7 @@ describe("a discovery of the program", () => {
       /^discovery registry: looks\(\) ended without yielding anything; yield /
     ],
     ["returns a promise", async () => [], /looks\(\) must return an async iterable; declare it as async \*looks/]
-  ])("that %s causes a warning", async (_, looks, warning) => {
+  ])("causes one warning if it %s", async (_, looks, warning) => {
     const registry = { kind: "discovery", key: "registry", plain: 1, looks } as DiscoverySource
     const node = await joinTest({ ...settings("a"), discovery: { registry: {} } } as Configuration, {
       plugins: [registry]
@@ -125,14 +125,14 @@ describe("a discovery of the program", () => {
       { kind: "discovery", key: "x", plain: 1, looks: () => {}, settings: { path: "" } },
       /^option "plugins\[0\]\.settings" is \{"path":""\}: expected a list of the keys/
     ]
-  ])("must not be %o", async (plugin, expected) => {
+  ])("is rejected with OptionInvalid if it is %o", async (plugin, expected) => {
     const { code, message } = await failureOf(joinTest(settings("a"), { plugins: [plugin as DiscoverySource] }))
     assert.strictEqual(code, "OptionInvalid")
     assert.match(message, expected)
   })
 })
 
-describe("a registry of the program", () => {
+describe("a registry plugin that the app writes", () => {
   const entries = new Map<string, RegistryEntry>()
   const tokens = new Set<string>()
   const book: RegistryPlugin<{ readonly token: string }> = {

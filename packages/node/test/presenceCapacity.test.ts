@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest"
 import { simulate } from "./support/simulated.ts"
 
-describe("a node has room for", () => {
-  it("about 100 presences", async () => {
+describe("the capacity for presences", () => {
+  it("lets a node open between 100 and 150 presences", async () => {
     const { a } = (await simulate(["a"])).nodes
     let opened = 0
     expect(() => {
@@ -12,7 +12,7 @@ describe("a node has room for", () => {
     expect(opened).toBeLessThan(150)
   })
 
-  it("25,000 short entries in a presence", async () => {
+  it("lets a node publish 25,000 short entries in one presence", async () => {
     const online = (await simulate(["a"])).nodes.a.presence("online")
     for (let user = 0; user < 25_000; user++) online.publish(`user-${user}`, { status: "available" })
     expect(online.entries).toHaveLength(25_000)

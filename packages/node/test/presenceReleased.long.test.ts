@@ -28,7 +28,8 @@ describe("a presence in a cluster with nodes of all releases", () => {
     entry.update(2)
     await expect.poll(() => online.get("ada")[0]?.value, { timeout: 60_000 }).toBe(2)
 
-    // The echo follows all earlier messages of a, and the event follows their lines.
+    // Once the echo is back, the old node has received and printed everything that a sent before
+    // it.
     const echo = a.channel("echo")
     for (const child of released) {
       await Promise.all([once(echo, "message"), echo.send(`r${child.name}@127.0.0.1`, "hello")])

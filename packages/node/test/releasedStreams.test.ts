@@ -11,27 +11,30 @@ const start = async () => {
 }
 
 describe("the stream that a handler returns", () => {
-  it.each(["stream", "call"])("can fail unread after %s(), without an uncaught exception", async (method) => {
-    const { a, b, net } = await start()
-    const uncaught = vi.fn<(error: Error) => void>()
-    process.on("uncaughtExceptionMonitor", uncaught)
-    onTestFinished(() => void process.off("uncaughtExceptionMonitor", uncaught))
-    const closed = new Promise<void>((resolve) => {
-      uncaught.mockImplementation(() => resolve())
-      b.serve("download", async (_, { signal }) => {
-        await net.advance("2 seconds")
-        const options = method === "call" ? {} : { signal }
-        return createReadStream(`${import.meta.filename}.missing`, options).on("close", resolve)
+  it.each(["stream", "call"])(
+    "causes no uncaught exception if it fails before anyone reads it, after %s()",
+    async (method) => {
+      const { a, b, net } = await start()
+      const uncaught = vi.fn<(error: Error) => void>()
+      process.on("uncaughtExceptionMonitor", uncaught)
+      onTestFinished(() => void process.off("uncaughtExceptionMonitor", uncaught))
+      const closed = new Promise<void>((resolve) => {
+        uncaught.mockImplementation(() => resolve())
+        b.serve("download", async (_, { signal }) => {
+          await net.advance("2 seconds")
+          const options = method === "call" ? {} : { signal }
+          return createReadStream(`${import.meta.filename}.missing`, options).on("close", resolve)
+        })
       })
-    })
-    const reading = method === "call" ? a.call("download") : a.stream("download", null, { timeout: "1s" }).next()
-    await expect(net.run(reading)).rejects.toMatchObject({ code: method === "call" ? "unsendable" : "timeout" })
-    await net.advance("2 seconds")
-    await closed
-    expect(uncaught).not.toHaveBeenCalled()
-  })
+      const reading = method === "call" ? a.call("download") : a.stream("download", null, { timeout: "1s" }).next()
+      await expect(net.run(reading)).rejects.toMatchObject({ code: method === "call" ? "unsendable" : "timeout" })
+      await net.advance("2 seconds")
+      await closed
+      expect(uncaught).not.toHaveBeenCalled()
+    }
+  )
 
-  it("is cancelled when the caller leaves its loop, also if it is a quiet web stream", async () => {
+  it("is cancelled when the caller leaves its loop, even if it is a web stream that is waiting for data", async () => {
     const { a, b, net } = await start()
     const cancel = vi.fn<() => void>()
     b.serve("quiet", () => new ReadableStream({ start: (controller) => controller.enqueue(1), cancel }))
@@ -94,7 +97,7 @@ describe("call()", () => {
     ["a cursor named next", { ...iterable, rows, next: "c2" }],
     ["a field named pipe", { ...iterable, rows, pipe: "sales" }],
     ["toJSON", { ...iterable, next: async (): Promise<null> => null, toJSON: () => ({ rows }) }]
-  ])("delivers an iterable page with %s", async (_, page) => {
+  ])("delivers an async-iterable result as plain JSON if it has %s", async (_, page) => {
     const { a, b } = await start()
     b.serve("list", () => page)
     expect(await a.call("list")).toEqual(JSON.parse(JSON.stringify(page)))

@@ -25,7 +25,7 @@ const start = async (options?: TestClusterOptions) => {
 const errorWith = (fields: object): Error => Object.assign(new Error("no"), fields)
 
 describe("the error of a handler", () => {
-  it("has the frames of the handler, the call with its server, and the functions that await the call", async () => {
+  it("has a stack with the handler's frames, the call and its server, and the caller's awaiting functions", async () => {
     const { a, b } = await start()
     b.serve("sum-up", function sumUp(order: { basket: { items: Array<number> } }) {
       return order.basket.items.length
@@ -37,7 +37,7 @@ describe("the error of a handler", () => {
     expect(error.stack).toMatch(/^TypeError: Cannot read.*sumUp.*\n {4}at call "sum-up" on node@b\n.*checkOut/s)
   })
 
-  it("keeps its fields under remote, where neither a web framework nor JSON finds them", async () => {
+  it("keeps its extra fields under remote, hidden from web frameworks and from JSON.stringify", async () => {
     const { receive, reported } = await start()
     const thrown = errorWith({ code: "E_SOLD", statusCode: 409, data: { left: [0] }, node: "forged" })
     const error = await receive(thrown)
@@ -58,7 +58,7 @@ describe("the error of a handler", () => {
     ])
   })
 
-  it("passes through a second handler with its fields", async () => {
+  it("keeps its fields when a second handler rethrows it", async () => {
     const { a, b } = await start()
     a.serve("inner", () => Promise.reject(errorWith({ statusCode: 404 })))
     b.serve("outer", () => b.call("inner"))
@@ -71,20 +71,23 @@ describe("the error of a handler", () => {
     ["InputInvalid", {}, {}],
     ["EncodeFailed", { to: new Map([[1, 2]]) }, {}],
     ["OptionInvalid", { to: "ada" }, { timeout: "soon" }]
-  ])("has %s only in its cause if gc has rejected a call of that handler", async (code, input, options) => {
-    const { a, b, reported } = await start()
-    a.serve(procedure("mail", { input: z.object({ to: z.string() }), output: z.void() }), () => {})
-    b.serve("order", () =>
-      b.call("mail", input, options).catch((error) => Promise.reject(Object.assign(error, { order: 7 })))
-    )
-    const error = (await a.call("order").catch((thrown: unknown) => thrown)) as RemoteError
-    expect([error.code, error.remote]).toEqual([undefined, { node: "node@b", call: "order", order: 7 }])
-    expect(error.cause).toMatchObject({ code, message: error.message })
-    expect((error.cause as RemoteError).remote["issues"] !== undefined).toBe(code === "InputInvalid")
-    expect(reported).toMatchObject([{ code }])
-  })
+  ])(
+    "has the code %s only in its cause if it stems from a call that the handler itself made",
+    async (code, input, options) => {
+      const { a, b, reported } = await start()
+      a.serve(procedure("mail", { input: z.object({ to: z.string() }), output: z.void() }), () => {})
+      b.serve("order", () =>
+        b.call("mail", input, options).catch((error) => Promise.reject(Object.assign(error, { order: 7 })))
+      )
+      const error = (await a.call("order").catch((thrown: unknown) => thrown)) as RemoteError
+      expect([error.code, error.remote]).toEqual([undefined, { node: "node@b", call: "order", order: 7 }])
+      expect(error.cause).toMatchObject({ code, message: error.message })
+      expect((error.cause as RemoteError).remote["issues"] !== undefined).toBe(code === "InputInvalid")
+      expect(reported).toMatchObject([{ code }])
+    }
+  )
 
-  it("keeps a code that the app has chosen, or that says nothing about the call", async () => {
+  it("keeps a code that the app has chosen, and a code of gc that can't be mistaken for the call's own", async () => {
     const { receive } = await start()
     const own = await receive(errorWith({ code: "InputInvalid", issues: ["mine"] }))
     expect(own).toMatchObject({ code: "InputInvalid", remote: { issues: ["mine"] } })
@@ -92,7 +95,7 @@ describe("the error of a handler", () => {
     expect(await receive(await receive(errorWith({ code: "E_SOLD" })))).toMatchObject({ code: "E_SOLD" })
   })
 
-  it("leaves a Buffer within a field behind, without converting it", async () => {
+  it("omits a field that contains a Buffer, without converting the Buffer to JSON", async () => {
     const { receive } = await start()
     const output = Buffer.alloc(10)
     const toJSON = vi.spyOn(output, "toJSON")
@@ -124,7 +127,7 @@ describe("the error of a handler", () => {
     expect(Object.keys(error.remote)).toEqual(["toString", "kept", "node", "call"])
   })
 
-  it("has at most eight errors, whatever the server sends", async () => {
+  it("has its chain of causes cut to eight errors, by both the server and the caller", async () => {
     const depthOf = (error: unknown): number => (error === undefined ? 0 : 1 + depthOf((error as Error).cause))
     let chain = new Error("first")
     let sent: object = {}

@@ -8,8 +8,8 @@ const onPortOf = ({ self }: Cluster): Configuration => ({
   transport: { tcp: { host: "127.0.0.1", port: Number(self.addresses[0]?.split(":").at(-1)) } }
 })
 
-describe("a second join in one process", () => {
-  it("with the same label replaces the earlier node, also if reloads overlap", async () => {
+describe("a second join() in one process", () => {
+  it("replaces the earlier node if it has the same replace label, even when reloads overlap", async () => {
     const replace = randomUUID()
     const other = await joinTest(settings("other"))
     const closed: Array<number> = []
@@ -24,13 +24,13 @@ describe("a second join in one process", () => {
     expect(await Promise.all([newest, other].map((node) => node.call("version")))).toEqual([3, 3])
   })
 
-  it("with the same label works after a reload has failed", async () => {
+  it("succeeds after an earlier join() with the same replace label has failed", async () => {
     const replace = randomUUID()
     await failureOf(join({ cluster: "" }, { environment: false, replace }))
     expect((await joinTest(settings("app"), { replace })).members).toHaveLength(1)
   })
 
-  it("on the same port names the earlier node and the option replace", async () => {
+  it("fails on the same port, with an error that names the earlier node and the replace option", async () => {
     const first = await joinTest(settings("first"))
     const error = await failureOf(join(onPortOf(first), { environment: false }))
     expect(error.code).toBe("ListenFailed")

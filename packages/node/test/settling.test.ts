@@ -3,8 +3,8 @@ import { joinTest, next, settings } from "./support/nodes.ts"
 
 const names = (members: ReadonlyArray<{ readonly name: string }>) => members.map(({ name }) => name.split("@")[0])
 
-describe("join resolves when the listed nodes are members", () => {
-  it("so that they, and the nodes they know, receive the program's first messages", async () => {
+describe("the members that join() waits for", () => {
+  it("receive the app's first broadcast, including those known only through another node", async () => {
     const a = await joinTest(settings("a"))
     const b = await joinTest(settings("b", [a]))
     const heard = [a, b].map((cluster) => cluster.channel<string>("words")[Symbol.asyncIterator]().next())
@@ -13,7 +13,7 @@ describe("join resolves when the listed nodes are members", () => {
     for (const { value } of await Promise.all(heard)) assert.strictEqual(value?.message, "first")
   })
 
-  it("and a program gets each of them once, in members or as up", async () => {
+  it("are each reported once, either in members or by an up event", async () => {
     const a = await joinTest(settings("a"))
     const reads = await joinTest(settings("b", [a]))
     assert.deepStrictEqual(names(reads.members), ["b", "a"])
@@ -31,7 +31,7 @@ describe("join resolves when the listed nodes are members", () => {
     assert.strictEqual(names([late])[0], "b", "a listener that comes late gets those who came before it")
   })
 
-  it("so that awaitMembers resolves after a new listener has received their up events", async () => {
+  it("are announced to a new up listener before awaitMembers resolves", async () => {
     const a = await joinTest(settings("a"))
     const b = await joinTest(settings("b", [a]))
     const ups: Array<{ readonly name: string }> = []
@@ -42,14 +42,14 @@ describe("join resolves when the listed nodes are members", () => {
     assert.deepStrictEqual(names(ups), ["a"], "each member is announced once")
   })
 
-  it("and keeps their up events for a listener that is added after awaitMembers", async () => {
+  it("are still announced to an up listener that is added after awaitMembers", async () => {
     const a = await joinTest(settings("a"))
     const b = await joinTest(settings("b", [a]))
     await b.awaitMembers(2)
     assert.deepStrictEqual(names(await next(b, "up")), ["a"])
   })
 
-  it("or after its maximum time, if a listed address does not reply", async () => {
+  it("don't keep join() from resolving if a listed address is unreachable", async () => {
     const silent = { ...settings("a"), discovery: { static: { nodes: ["127.0.0.1:1"] } } }
     const cluster = await joinTest(silent, { settle: 0 })
     assert.deepStrictEqual(names(cluster.members), ["a"])

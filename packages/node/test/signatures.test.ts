@@ -1,4 +1,7 @@
-/** What the signatures accept and reject today. `tests/compat` has what earlier releases accepted. */
+/**
+ * Checks what the current type signatures accept and reject. `tests/compat` checks what earlier
+ * releases accepted.
+ */
 import type { AnyPlugin, AnyScheduleOptions, Cluster, ListPlugin, Publication } from "@gc/node"
 import { describe, expectTypeOf, it } from "vitest"
 import * as z from "zod"

@@ -12,7 +12,10 @@ import { expect, vi } from "vitest"
 import { twoApis } from "./support/procedures.ts"
 import { simulate } from "./support/simulated.ts"
 
-/** `emit` throws the error if the stream has no listener, which would have ended the process. */
+/**
+ * Asserts that a stream has an error listener. Without one, `emit` throws, as an error would have
+ * ended the process.
+ */
 const expectMuted = (stream: PassThrough): void => void stream.emit("error", new Error("no such file"))
 
 const expectReleased = (stream: PassThrough): void => {
@@ -20,10 +23,10 @@ const expectReleased = (stream: PassThrough): void => {
   assert.isTrue(stream.destroyed)
 }
 
-describe("a stream inside a value of @gc/node", () => {
+describe("a Node.js stream inside a value that @gc/node has to send", () => {
   const start = async () => (await simulate(["a", "b"])).nodes
 
-  it("fails the call whose result it is in, and is released together with the other streams", async () => {
+  it("fails the call if it is in the result, and all streams in that result are destroyed", async () => {
     const { a, b } = await start()
     const [first, second] = [new PassThrough(), new PassThrough()]
     b.serve("files", () => ({ name: "x", body: first, more: [{ body: second }] }))
@@ -34,7 +37,7 @@ describe("a stream inside a value of @gc/node", () => {
     for (const stream of [first, second]) expectReleased(stream)
   })
 
-  it("is released if it is in an item of a stream", async () => {
+  it("is destroyed if it is in an item that a streaming handler yields", async () => {
     const { a, b } = await start()
     const body = new PassThrough()
     b.serve("files", async function* () {
@@ -63,7 +66,7 @@ describe("a stream inside a value of @gc/node", () => {
     expect(cancel).toHaveBeenCalledOnce()
   })
 
-  it("stays open but can't end the process if it is in a message or an error", async () => {
+  it("stays open, with an error listener added, if it is in a request or a thrown error", async () => {
     const { a, b } = await start()
     const [sent, thrown] = [new PassThrough(), new PassThrough()]
     b.serve("fail", () => Promise.reject(Object.assign(new Error("no"), { code: "E_NO", body: thrown })))
@@ -74,7 +77,7 @@ describe("a stream inside a value of @gc/node", () => {
   })
 })
 
-describe("a stream inside a value of the Effect API", () => {
+describe("a Node.js stream inside a value that the Effect API has to send", () => {
   const cluster = Layer.effect(Cluster, Cluster)
   const success = Schema.Struct({ body: Schema.String })
   const group = RpcGroup.make(
@@ -83,28 +86,30 @@ describe("a stream inside a value of the Effect API", () => {
     Rpc.make("defect")
   )
 
-  it.effect.each(["ClusterRpc", "Procedures"])("fails only its call with %s, and is released", (format) =>
-    Effect.gen(function* () {
-      const { build, defectOf, nodes, run } = yield* twoApis
-      const [result, item, thrown] = [new PassThrough(), new PassThrough(), new PassThrough()]
-      const handlers = group.toLayer({
-        result: () => Effect.succeed({ body: result as never }),
-        items: () => Stream.make({ body: item as never }),
-        defect: () => Effect.die(Object.assign(new Error("no"), { body: thrown }))
+  it.effect.each(["ClusterRpc", "Procedures"])(
+    "fails only the call that contains it, and is destroyed, with %s",
+    (format) =>
+      Effect.gen(function* () {
+        const { build, defectOf, nodes, run } = yield* twoApis
+        const [result, item, thrown] = [new PassThrough(), new PassThrough(), new PassThrough()]
+        const handlers = group.toLayer({
+          result: () => Effect.succeed({ body: result as never }),
+          items: () => Stream.make({ body: item as never }),
+          defect: () => Effect.die(Object.assign(new Error("no"), { body: thrown }))
+        })
+        const isBinary = format === "ClusterRpc"
+        const server = isBinary ? ClusterRpc.layerServer("files", group) : Procedures.layerServer(group)
+        yield* build(Layer.provide(server, handlers))
+        const { any } = yield* Effect.provide(
+          isBinary ? ClusterRpc.makeClients("files", group) : Procedures.makeClients(group),
+          yield* nodes.plain.build(cluster)
+        )
+        assert.strictEqual((yield* run(Effect.exit(any.result())))._tag, "Failure")
+        assert.strictEqual((yield* run(Effect.exit(Stream.runDrain(any.items()))))._tag, "Failure")
+        assert.strictEqual((yield* defectOf(any.defect())).message, "no")
+        for (const stream of [result, item]) expectReleased(stream)
+        expectMuted(thrown)
       })
-      const isBinary = format === "ClusterRpc"
-      const server = isBinary ? ClusterRpc.layerServer("files", group) : Procedures.layerServer(group)
-      yield* build(Layer.provide(server, handlers))
-      const { any } = yield* Effect.provide(
-        isBinary ? ClusterRpc.makeClients("files", group) : Procedures.makeClients(group),
-        yield* nodes.plain.build(cluster)
-      )
-      assert.strictEqual((yield* run(Effect.exit(any.result())))._tag, "Failure")
-      assert.strictEqual((yield* run(Effect.exit(Stream.runDrain(any.items()))))._tag, "Failure")
-      assert.strictEqual((yield* defectOf(any.defect())).message, "no")
-      for (const stream of [result, item]) expectReleased(stream)
-      expectMuted(thrown)
-    })
   )
 
   it.effect("fails only its message on a channel and on topics", () =>

@@ -26,7 +26,7 @@ describe("a schedule", () => {
   it.each([
     ["repeats a run that stops at its signal", false, ["a", "b"]],
     ["doesn't repeat a run that has stored its time before it stops", true, ["a"]]
-  ])("whose leader leaves %s", async (_, stores, expected) => {
+  ])("%s, when its leader leaves", async (_, stores, expected) => {
     const net = await simulate(["a", "b"], { now: new Date("2027-01-02T02:59:50Z") })
     let stored = new Date("2027-01-01T03:00Z")
     const started: Array<string> = []
@@ -63,7 +63,7 @@ describe("a schedule without lastRun", () => {
   const now = new Date("2027-01-01T00:00:00Z")
   const secondOf = (due: Date) => (due.getTime() - now.getTime()) / 1_000
 
-  it("does each run once through a failure, a crash and a leave", async () => {
+  it("runs exactly once per due time, despite a failed run, a frozen leader and a leader that leaves", async () => {
     const net = await simulate(["a", "b", "c"], { now })
     const runs: Array<number> = []
     for (const node of Object.values(net.nodes)) {
@@ -77,8 +77,9 @@ describe("a schedule without lastRun", () => {
     expect(runs).toEqual(everyFive(5, 60))
   })
 
-  // A leader with `lastRun` shows no mark while its runs are stored, and neither does one of 0.1.0.
-  it("only repeats the last seconds of a leader with lastRun that has crashed", async () => {
+  // A leader with `lastRun` doesn't publish its progress in its metadata while its runs are being
+  // stored, and neither does a leader of 0.1.0.
+  it("repeats only the most recent run when it takes over from a crashed leader that had lastRun", async () => {
     const net = await simulate(["a", "b"], { now })
     const [stored, runs]: [Array<Date>, Array<number>] = [[], []]
     net.nodes.a.schedule("report", { cron, lastRun: () => stored.at(-1) }, (due) => stored.push(due))
@@ -89,7 +90,7 @@ describe("a schedule without lastRun", () => {
     expect([stored.map(secondOf), runs]).toEqual([everyFive(5, 60), everyFive(60, 75)])
   })
 
-  it("leaves lastRun required in the types that apps could already read", () => {
+  it("keeps lastRun required in the released ScheduleOptions type, so that existing apps compile", () => {
     type Released = (name: string, options: ScheduleOptions, run: Parameters<Cluster["schedule"]>[2]) => unknown
     expectTypeOf<ScheduleOptions["lastRun"]>().toBeFunction()
     expectTypeOf<Parameters<Cluster["schedule"]>[1]>().toEqualTypeOf<ScheduleOptions>()

@@ -2,8 +2,8 @@ import { type Configuration, join } from "@gc/node"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
 import { failureOf, joinTest, settings } from "./support/nodes.ts"
 
-describe("a value as people type it", () => {
-  it("is accepted as a number or a flag in quotes", async () => {
+describe("the spelling of configuration values", () => {
+  it("accepts a number or a boolean that is written as a string", async () => {
     const quoted = {
       transport: { tcp: { host: "127.0.0.1", port: "0" } },
       maxMessageSize: "2048",
@@ -14,19 +14,19 @@ describe("a value as people type it", () => {
     expect((await failureOf(a.call("echo", "x".repeat(3_000)))).message).toContain("2048")
   })
 
-  it("is accepted as a flag in capitals in an environment variable", async () => {
+  it("accepts a boolean in capitals in an environment variable", async () => {
     vi.stubEnv("GC_PEER_EXCHANGE", "TRUE")
     onTestFinished(() => void vi.unstubAllEnvs())
     expect((await joinTest(settings("a"), { environment: true })).members).toHaveLength(1)
   })
 
-  it("is still rejected if it is out of range", async () => {
+  it("rejects a quoted number that is out of range", async () => {
     const configuration = { ...settings("a"), transport: { tcp: { port: "70000" } } } as unknown as Configuration
     const { message } = await failureOf(join(configuration, { environment: false }))
     expect(message).toContain("is 70000: expected an integer from 0 to 65535")
   })
 
-  it("is accepted as a short duration, and 0 is rejected with the reason", async () => {
+  it('accepts short durations such as "1m 30s", and rejects a timeout of 0 with the reason', async () => {
     const a = await joinTest({ ...settings("a"), refreshInterval: "1m 30s", drainTimeout: "5s" })
     expect((await failureOf(a.call("x", 1, { timeout: "20ms" }))).message).toContain("timed out: 20 ms")
     expect((await failureOf(a.call("x", 1, { timeout: 0 }))).message).toContain("it must be longer than 0")

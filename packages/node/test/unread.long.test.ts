@@ -12,7 +12,8 @@ describe("messages that no loop reads", () => {
     const first = once(channel, "message")
     await a.channel("moves").broadcast("first")
     await first
-    // This is far more than the credit of a channel. If the sender waited for it, the messages would expire first.
+    // These messages far exceed the channel's flow-control window. If the sender had to wait for a
+    // reader, they would expire first.
     const count = 30
     for (let sent = 0; sent < count; sent++) await a.channel("moves").broadcast("x".repeat(50_000))
     let came = 0

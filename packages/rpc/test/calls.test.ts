@@ -10,7 +10,7 @@ import { makeNodes, makeVirtualNodes, type TestNode } from "./support/nodes.ts"
 import { clients, serve, until } from "./support/shop.ts"
 
 describe("a call", () => {
-  it.live("reaches the node with that name, whose handler knows the caller", () =>
+  it.live("reaches the named node, and tells the handler which node is calling", () =>
     Effect.gen(function* () {
       const { nodes } = yield* makeNodes("a", "b", "c")
       const [a, b] = nodes as [TestNode, TestNode, TestNode]
@@ -94,7 +94,7 @@ describe("a call", () => {
     })
   )
 
-  it.live("is logged on the server with the stack of its handler if that dies", () =>
+  it.live("is logged on the server, with the handler's stack, if the handler dies", () =>
     Effect.gen(function* () {
       const { nodes } = yield* makeNodes("a", "b")
       const [a, b] = nodes as [TestNode, TestNode]

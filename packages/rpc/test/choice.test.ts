@@ -37,7 +37,7 @@ const start = Effect.fnUntraced(function* (before: typeof otherNames = Layer.emp
 })
 
 describe("the clients of a group", () => {
-  it.effect("send a key to the same server as @gc/node does, and don't send the key itself", () =>
+  it.effect("route a key to the same server as @gc/node does, and don't send the key itself", () =>
     Effect.gen(function* () {
       const { rooms, run } = yield* start()
       const keys = Array.from({ length: 24 }, (_, index) => `room:${index}`)
@@ -60,7 +60,7 @@ describe("the clients of a group", () => {
     })
   )
 
-  it.effect("don't report a call that is too large as worth repeating", () =>
+  it.effect("mark a call that is too large as not retryable, unlike one to a missing node", () =>
     Effect.gen(function* () {
       const { rooms, run } = yield* start()
       const calls = [rooms.any.Host({ text: "x".repeat(30_000) }), rooms.to("node@gone").Host({ text: "" })]

@@ -43,22 +43,24 @@ describe("gc_calls_total", () => {
       server: "RpcServer without fatal defects",
       layer: Layer.provide(RpcServer.layer(Shop, { disableFatalDefects: true }), protocol)
     }
-  ])("counts a defect as failed, a typed error as answered, and no closing of a client, with $server", ({ layer }) =>
-    Effect.gen(function* () {
-      const { nodes, run } = yield* TestNodes.make(["a", "b"])
-      yield* nodes.b.build(Layer.provide(layer, handlers))
-      const calling = Effect.gen(function* () {
-        const { any } = yield* ClusterRpc.makeClients("shop", Shop)
-        for (const act of Object.keys(acts)) yield* Effect.exit(Effect.timeout(any.Act(act), "1 second"))
-      })
-      yield* run(nodes.a.build(Layer.effectDiscard(Effect.scoped(calling))))
-      yield* TestClock.adjust("2 seconds")
-      assert.deepStrictEqual(yield* counts, [
-        "node@b rpc.shop answered 2",
-        "node@b rpc.shop cancelled 1",
-        "node@b rpc.shop failed 1"
-      ])
-    }).pipe(isolated)
+  ])(
+    "counts a defect as failed and a typed error as answered, and ignores a client's close notice, with $server",
+    ({ layer }) =>
+      Effect.gen(function* () {
+        const { nodes, run } = yield* TestNodes.make(["a", "b"])
+        yield* nodes.b.build(Layer.provide(layer, handlers))
+        const calling = Effect.gen(function* () {
+          const { any } = yield* ClusterRpc.makeClients("shop", Shop)
+          for (const act of Object.keys(acts)) yield* Effect.exit(Effect.timeout(any.Act(act), "1 second"))
+        })
+        yield* run(nodes.a.build(Layer.effectDiscard(Effect.scoped(calling))))
+        yield* TestClock.adjust("2 seconds")
+        assert.deepStrictEqual(yield* counts, [
+          "node@b rpc.shop answered 2",
+          "node@b rpc.shop cancelled 1",
+          "node@b rpc.shop failed 1"
+        ])
+      }).pipe(isolated)
   )
 
   it.effect(
@@ -83,7 +85,7 @@ describe("gc_calls_total", () => {
   )
 })
 
-describe("an exit", () => {
+describe("isFault and isEncodedFault", () => {
   const schema = Schema.Exit(Schema.String, Schema.String, Schema.Defect())
   const encode = Schema.encodeUnknownSync(serialization().codecFor(schema))
   const long = "\u0001".repeat(20_000)
@@ -95,7 +97,7 @@ describe("an exit", () => {
     ["a defect", Exit.die(long), true],
     ["an interruption", Exit.interrupt(1), true],
     ["an error and a defect", Exit.failCause(Cause.combine(Cause.fail(long), Cause.die("a bug"))), true]
-  ])("with %s counts in the same way before and after it is encoded", (_, exit, expected) => {
+  ])("agree on whether an exit with %s is a failed call", (_, exit, expected) => {
     assert.deepStrictEqual([isFault(exit), isEncodedFault(encode(exit) as Uint8Array)], [expected, expected])
   })
 })

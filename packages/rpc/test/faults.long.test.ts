@@ -13,8 +13,8 @@ const three = Effect.fnUntraced(function* () {
   return { network, a, b, c }
 })
 
-describe("calls", () => {
-  it.live("that are repeatable get their results from another server when theirs is killed", () =>
+describe("a call through ClusterRpc", () => {
+  it.live("gets its result from another server if it is repeatable and its server is killed", () =>
     Effect.gen(function* () {
       const { a, b, c, network } = yield* three()
       yield* serve(b)
@@ -40,7 +40,7 @@ describe("calls", () => {
     })
   )
 
-  it.live("interrupt their handlers when the caller is killed", () =>
+  it.live("has its handler interrupted when the caller is killed", () =>
     Effect.gen(function* () {
       const { a, b, network } = yield* three()
       const hanging: Array<string> = []
@@ -53,7 +53,7 @@ describe("calls", () => {
     })
   )
 
-  it.live("with a result above maxMessageSize die with a clear message, without affecting other calls", () =>
+  it.live("dies with a clear message if its result exceeds maxMessageSize, without affecting later calls", () =>
     Effect.gen(function* () {
       const { a, b } = yield* three()
       yield* serve(b)
@@ -64,7 +64,7 @@ describe("calls", () => {
     })
   )
 
-  it.live("beyond 4,096 of one node are refused, but those of other nodes are not", () =>
+  it.live("fails with busy if its node has 4,096 calls in progress there, while other nodes can still call", () =>
     Effect.gen(function* () {
       const { a, b, c } = yield* three()
       const hanging: Array<string> = []
@@ -78,7 +78,7 @@ describe("calls", () => {
     })
   )
 
-  it.live("cannot forge the name of the caller", () =>
+  it.live("cannot forge the caller's name with a header", () =>
     Effect.gen(function* () {
       const { a, b } = yield* three()
       yield* serve(b)
@@ -88,7 +88,7 @@ describe("calls", () => {
     })
   )
 
-  it.live("continue while a stream is not read", () =>
+  it.live("is answered while another call's stream is not being read", () =>
     Effect.gen(function* () {
       const { a, b } = yield* three()
       yield* serve(b)

@@ -10,7 +10,9 @@ import { makeVirtualNodes, type TestNode } from "./support/nodes.ts"
 
 const group = RpcGroup.make(Rpc.make("Open"), Rpc.make("Close"))
 
-/** Builds a layer whatever it requires, and returns what that has logged. */
+/**
+ * Builds a layer even if its requirements are missing, and returns the lines that it has logged.
+ */
 const logsOf = Effect.fnUntraced(function* <E, R>(layer: Layer.Layer<never, E, R>) {
   const [node] = (yield* makeVirtualNodes("lan", "a")).nodes as [TestNode]
   const logs: Array<string> = []

@@ -25,7 +25,7 @@ const TreesLive = ClusterRpc.layerServer("trees", Trees).pipe(
 )
 
 describe("a value that is nested too deeply", () => {
-  it.effect("ends its call, and the next call works", () =>
+  it.effect("fails only its own call, and a later call with a shallow value works", () =>
     Effect.gen(function* () {
       const [a, b] = (yield* makeVirtualNodes("lan", "a", "b")).nodes as [TestNode, TestNode]
       yield* b.run(Layer.build(TreesLive)).pipe(Effect.provideService(References.MinimumLogLevel, "None"))

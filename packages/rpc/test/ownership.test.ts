@@ -21,7 +21,7 @@ const isWhole = (bytes: Uint8Array, index: number): void =>
   assert.strictEqual(Buffer.compare(bytes, fileOf(index)), 0, `file ${index}`)
 
 describe("bytes in calls", () => {
-  it.live("belong to the handler or caller that receives them, which may keep them", () =>
+  it.live("stay intact if the handler or the caller keeps them while later calls arrive", () =>
     Effect.gen(function* () {
       const stored: Array<Uint8Array> = []
       const handlers = Files.toLayer({

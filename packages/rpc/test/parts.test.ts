@@ -29,7 +29,7 @@ const ids = (count: number): Array<number> => Array.from({ length: count }, (_, 
 const singly = (count: number, rowOf = (id: number): Row => ({ id, text: "" })): Stream.Stream<Row> =>
   Stream.mapEffect(Stream.range(1, count), (id) => Effect.sync(() => rowOf(id)))
 
-/** Serves a stream at a round trip of 1 ms. */
+/** Serves a stream on a simulated network with a round-trip time of 1 ms. */
 const serve = Effect.fnUntraced(function* (rows: Stream.Stream<Row, string>, disableFatalDefects = true) {
   const { nodes, run } = yield* TestNodes.make(["a", "b"], { network: { latency: "500 micros" } })
   const handlers = Table.toLayer({ Rows: () => rows, Die: () => Effect.die("fatal") })
@@ -98,7 +98,7 @@ describe("a stream of single rows", () => {
         id === taken ? Effect.never : Effect.void
       )
       yield* run(Effect.timeoutOption(reading, "1 second"))
-      // One part waits in the caller, and one in the server.
+      // One batch of rows is buffered by the caller, and another by the server.
       assert.isAtMost(made, taken + 1 + lead)
       assert.isAbove(made, taken + lead / 2)
     })
@@ -118,7 +118,7 @@ describe("a stream of single rows", () => {
     })
   )
 
-  it.effect("reaches a caller that can only read one chunk in each part", () =>
+  it.effect("reaches a caller that can only read one chunk per message, as Effect's own client does", () =>
     Effect.gen(function* () {
       const { onCaller, run, serverName } = yield* serve(singly(50))
       const protocols = yield* onCaller(ClusterRpc.makeProtocols("table"))
@@ -136,13 +136,13 @@ describe("a stream of single rows", () => {
 describe("chunksOf", () => {
   const lengthsIn = (part: Uint8Array): Array<number> => chunksOf(part).map(({ length }) => length)
 
-  it("leaves a chunk that is cut off or has no valid length to the decoder", () => {
+  it("returns a truncated or malformed remainder as the last chunk, for the decoder to reject", () => {
     assert.deepStrictEqual(lengthsIn(Uint8Array.of(1, 7, 9, 7)), [2, 2])
     assert.deepStrictEqual(lengthsIn(new Uint8Array(9).fill(0xff)), [9])
     assert.deepStrictEqual(lengthsIn(new Uint8Array()), [0])
   })
 
-  it("doesn't split a part into more chunks than a server sends", () => {
+  it("returns at most 1,025 chunks, however many the message contains", () => {
     assert.lengthOf(chunksOf(new Uint8Array(100_000)), 1_025)
   })
 })

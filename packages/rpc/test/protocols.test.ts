@@ -25,7 +25,7 @@ const serve = (node: TestNode) =>
     )
   )
 
-describe("the protocols", () => {
+describe("makeProtocols and layerServerProtocol", () => {
   it.live("connect effect's own clients and servers, with one client for each node", () =>
     Effect.gen(function* () {
       const { nodes } = yield* makeNodes("a", "b", "c")
@@ -48,7 +48,7 @@ describe("the protocols", () => {
     })
   )
 
-  it.live("use the codec that they export", () =>
+  it.live("give each protocol the same codecFor that makeProtocols returns", () =>
     Effect.gen(function* () {
       const { nodes } = yield* makeNodes("a")
       const [a] = nodes as [TestNode]

@@ -19,7 +19,10 @@ interface Recording {
   readonly channels: { readonly requests: string; readonly replies: string }
   /** The value of the name in the metadata of a server. */
   readonly version: string
-  /** The part of the caller's instance that each frame has. */
+  /**
+   * The prefix of the recorded caller's instance ID, which each frame contains and the test
+   * replaces.
+   */
   readonly caller: string
   readonly requests: ReadonlyArray<string>
   readonly replies: ReadonlyArray<string>
@@ -36,81 +39,90 @@ const Recorded = RpcGroup.make(
   Rpc.make("Hang")
 )
 
-describe.each(Object.entries(recordings))("the frames of %s", (_, { caller, channels, replies, requests, version }) => {
-  const start = Effect.gen(function* () {
-    const { nodes, warnings } = yield* makeVirtualNodes("lan", "a", "b")
-    const [a, b] = nodes as [TestNode, TestNode]
-    const send = Effect.fnUntraced(function* (to: TestNode, frames: ReadonlyArray<string>) {
-      const sender = yield* to === b ? a.cluster.openSender(channels.requests) : b.cluster.openSender(channels.replies)
-      for (const frame of frames) {
+describe.each(Object.entries(recordings))(
+  "the frames recorded from release %s",
+  (_, { caller, channels, replies, requests, version }) => {
+    const start = Effect.gen(function* () {
+      const { nodes, warnings } = yield* makeVirtualNodes("lan", "a", "b")
+      const [a, b] = nodes as [TestNode, TestNode]
+      const send = Effect.fnUntraced(function* (to: TestNode, frames: ReadonlyArray<string>) {
+        const sender = yield* to === b
+          ? a.cluster.openSender(channels.requests)
+          : b.cluster.openSender(channels.replies)
+        for (const frame of frames) {
+          yield* TestClock.adjust("10 millis")
+          yield* sender.send(
+            to.name,
+            Buffer.from(frame.replace(caller, a.cluster.self.instance.slice(0, caller.length)), "hex")
+          )
+        }
         yield* TestClock.adjust("10 millis")
-        yield* sender.send(
-          to.name,
-          Buffer.from(frame.replace(caller, a.cluster.self.instance.slice(0, caller.length)), "hex")
+      })
+      return { a, b, send, warnings }
+    })
+
+    const serve = Effect.fnUntraced(function* (node: TestNode) {
+      const events: Array<string> = []
+      const note = (event: string) => Effect.sync(() => void events.push(event))
+      const handlers = Recorded.toLayer({
+        Double: ({ value }, { headers }) =>
+          Effect.flatMap(Effect.orDie(Effect.currentSpan), ({ traceId }) =>
+            Effect.as(note(value < 0 ? `${value}` : `${value} ${headers["shop"]} ${traceId}`), 0)
+          ),
+        Count: () => Stream.concat(Stream.make(1, 2), Stream.drain(Stream.fromEffect(note("acknowledged")))),
+        Hang: () => Effect.onInterrupt(Effect.andThen(note("hangs"), Effect.never), () => note("interrupted"))
+      })
+      const server = ClusterRpc.layerServer("recorded", Recorded, {
+        disableTracing: false,
+        onDisconnect: () => note("closed")
+      })
+      yield* node.run(Layer.build(Layer.provide(server, handlers)))
+      return events
+    })
+
+    it.effect("are understood by today's server if a caller sent them", () =>
+      Effect.gen(function* () {
+        const { b, send, warnings } = yield* start
+        const events = yield* serve(b)
+        yield* send(b, requests)
+        const first = "21 tea 0af7651916cd43dd8448eb211c80319c"
+        assert.deepStrictEqual(events, [first, "-1", "acknowledged", "hangs", "interrupted", "closed"])
+        assert.isEmpty(warnings)
+        yield* Effect.forkChild(b.stop)
+        yield* TestClock.adjust("1 second")
+      })
+    )
+
+    it.effect("are understood by today's caller if a server sent them", () =>
+      Effect.gen(function* () {
+        const { a, b, send, warnings } = yield* start
+        yield* b.cluster.annotate("rpc.recorded", version)
+        yield* TestClock.adjust("100 millis")
+        const { any } = yield* a.run(ClusterRpc.makeClients("recorded", Recorded))
+        const results = yield* Effect.forkChild(
+          Effect.all([
+            any.Double({ value: 21 }),
+            Effect.flip(any.Double({ value: -1 })),
+            Stream.runCollect(any.Count())
+          ])
         )
-      }
-      yield* TestClock.adjust("10 millis")
-    })
-    return { a, b, send, warnings }
-  })
+        yield* send(a, replies)
+        assert.deepStrictEqual(yield* Fiber.join(results), [42, "negative", [1, 2]])
+        assert.isEmpty(warnings)
+      })
+    )
 
-  const serve = Effect.fnUntraced(function* (node: TestNode) {
-    const events: Array<string> = []
-    const note = (event: string) => Effect.sync(() => void events.push(event))
-    const handlers = Recorded.toLayer({
-      Double: ({ value }, { headers }) =>
-        Effect.flatMap(Effect.orDie(Effect.currentSpan), ({ traceId }) =>
-          Effect.as(note(value < 0 ? `${value}` : `${value} ${headers["shop"]} ${traceId}`), 0)
-        ),
-      Count: () => Stream.concat(Stream.make(1, 2), Stream.drain(Stream.fromEffect(note("acknowledged")))),
-      Hang: () => Effect.onInterrupt(Effect.andThen(note("hangs"), Effect.never), () => note("interrupted"))
-    })
-    const server = ClusterRpc.layerServer("recorded", Recorded, {
-      disableTracing: false,
-      onDisconnect: () => note("closed")
-    })
-    yield* node.run(Layer.build(Layer.provide(server, handlers)))
-    return events
-  })
-
-  it.effect("of a caller are read by a server", () =>
-    Effect.gen(function* () {
-      const { b, send, warnings } = yield* start
-      const events = yield* serve(b)
-      yield* send(b, requests)
-      const first = "21 tea 0af7651916cd43dd8448eb211c80319c"
-      assert.deepStrictEqual(events, [first, "-1", "acknowledged", "hangs", "interrupted", "closed"])
-      assert.isEmpty(warnings)
-      yield* Effect.forkChild(b.stop)
-      yield* TestClock.adjust("1 second")
-    })
-  )
-
-  it.effect("of a server are read by a caller", () =>
-    Effect.gen(function* () {
-      const { a, b, send, warnings } = yield* start
-      yield* b.cluster.annotate("rpc.recorded", version)
-      yield* TestClock.adjust("100 millis")
-      const { any } = yield* a.run(ClusterRpc.makeClients("recorded", Recorded))
-      const results = yield* Effect.forkChild(
-        Effect.all([any.Double({ value: 21 }), Effect.flip(any.Double({ value: -1 })), Stream.runCollect(any.Count())])
-      )
-      yield* send(a, replies)
-      assert.deepStrictEqual(yield* Fiber.join(results), [42, "negative", [1, 2]])
-      assert.isEmpty(warnings)
-    })
-  )
-
-  it.effect("are logged with the reason if they are cut off, and start no handler", () =>
-    Effect.gen(function* () {
-      const { b, send, warnings } = yield* start
-      const events = yield* serve(b)
-      yield* send(b, [(requests[0] as string).slice(0, 100)])
-      assert.isEmpty(events)
-      assert.match(
-        warnings.join(),
-        /^cannot read a call message from a@a: (its length is wrong|the request's header is incomplete)/
-      )
-    })
-  )
-})
+    it.effect("are logged with the reason if they are cut off, and start no handler", () =>
+      Effect.gen(function* () {
+        const { b, send, warnings } = yield* start
+        const events = yield* serve(b)
+        yield* send(b, [(requests[0] as string).slice(0, 100)])
+        assert.isEmpty(events)
+        assert.match(
+          warnings.join(),
+          /^cannot read a call message from a@a: (its length is wrong|the request's header is incomplete)/
+        )
+      })
+    )
+  }
+)

@@ -60,42 +60,46 @@ const start = Effect.fnUntraced(function* (...names: ReadonlyArray<string>) {
 const fork = <A, E>(call: Effect.Effect<A, E>) =>
   Effect.forkChild(call.pipe(Effect.catch((error) => Effect.succeed(ClusterRpc.failureOf(error)?.reason))))
 
-describe.each(Object.entries(servers))("a server of %s", (name, server) => {
-  it.effect.each(["stops", "leaves"])("that %s answers its calls, ends then, and new calls go elsewhere", (how) =>
-    Effect.gen(function* () {
-      const { b, c, work } = yield* start("a", "b", "c")
-      const { stop } = yield* serve(b, { server })
-      const begun = yield* fork(work.any.Work({ millis: 1_000 }))
-      yield* serve(c, { server })
-      const stopping = yield* Effect.forkChild(how === "stops" ? stop : b.cluster.leave, { startImmediately: true })
-      const later = yield* Effect.forEach(Array.from({ length: 20 }), () => fork(work.any.Work({ millis: 0 })))
-      yield* TestClock.adjust("800 millis")
-      assert.isUndefined(stopping.pollUnsafe())
-      yield* TestClock.adjust("400 millis")
-      assert.isDefined(stopping.pollUnsafe())
-      assert.strictEqual(yield* Fiber.join(begun), "b@b")
-      assert.deepStrictEqual(new Set(yield* Fiber.joinAll(later)), new Set(["c@c"]))
-    })
+describe.each(Object.entries(servers))("a server created with %s", (name, server) => {
+  it.effect.each(["stops", "leaves"])(
+    "answers its calls in progress when it %s, while new calls go to another server",
+    (how) =>
+      Effect.gen(function* () {
+        const { b, c, work } = yield* start("a", "b", "c")
+        const { stop } = yield* serve(b, { server })
+        const begun = yield* fork(work.any.Work({ millis: 1_000 }))
+        yield* serve(c, { server })
+        const stopping = yield* Effect.forkChild(how === "stops" ? stop : b.cluster.leave, { startImmediately: true })
+        const later = yield* Effect.forEach(Array.from({ length: 20 }), () => fork(work.any.Work({ millis: 0 })))
+        yield* TestClock.adjust("800 millis")
+        assert.isUndefined(stopping.pollUnsafe())
+        yield* TestClock.adjust("400 millis")
+        assert.isDefined(stopping.pollUnsafe())
+        assert.strictEqual(yield* Fiber.join(begun), "b@b")
+        assert.deepStrictEqual(new Set(yield* Fiber.joinAll(later)), new Set(["c@c"]))
+      })
   )
 
-  it.effect.each(["stops", "leaves"])("that %s interrupts a handler after 3 seconds, and notifies its caller", (how) =>
-    Effect.gen(function* () {
-      const { b, work } = yield* start("a", "b")
-      const { interrupted, stop } = yield* serve(b, { server })
-      const call = yield* fork(work.any.Work({ millis: 60_000 }))
-      yield* TestClock.adjust("100 millis")
-      const stopping = yield* Effect.forkChild(how === "stops" ? stop : b.cluster.leave)
-      yield* TestClock.adjust("2900 millis")
-      assert.isEmpty(interrupted)
-      yield* TestClock.adjust("200 millis")
-      yield* Fiber.join(stopping)
-      assert.strictEqual(yield* Fiber.join(call), "stopped")
-      assert.deepStrictEqual(interrupted, [60_000])
-    })
+  it.effect.each(["stops", "leaves"])(
+    "interrupts a slow handler 3 seconds after it %s, and fails the call as stopped",
+    (how) =>
+      Effect.gen(function* () {
+        const { b, work } = yield* start("a", "b")
+        const { interrupted, stop } = yield* serve(b, { server })
+        const call = yield* fork(work.any.Work({ millis: 60_000 }))
+        yield* TestClock.adjust("100 millis")
+        const stopping = yield* Effect.forkChild(how === "stops" ? stop : b.cluster.leave)
+        yield* TestClock.adjust("2900 millis")
+        assert.isEmpty(interrupted)
+        yield* TestClock.adjust("200 millis")
+        yield* Fiber.join(stopping)
+        assert.strictEqual(yield* Fiber.join(call), "stopped")
+        assert.deepStrictEqual(interrupted, [60_000])
+      })
   )
 
   const awaitsStreams = name === "layerServer"
-  it.effect(`that stops ${awaitsStreams ? "finishes" : "ends"} a stream that has emitted`, () =>
+  it.effect(`${awaitsStreams ? "finishes" : "ends"} a stream that has already emitted when it stops`, () =>
     Effect.gen(function* () {
       const { b, work } = yield* start("a", "b")
       const { stop } = yield* serve(b, { server })
@@ -108,11 +112,11 @@ describe.each(Object.entries(servers))("a server of %s", (name, server) => {
   )
 })
 
-describe("a server whose handlers end at once", () => {
+describe("a server whose handlers fail immediately", () => {
   it.effect.each([
     ["with a defect", Effect.die("the database is gone")],
     ["with an error", Effect.fail("the database is gone")]
-  ] as const)("%s gets few calls, and its share again after it has recovered", ([, failure]) =>
+  ] as const)("gets few calls while they fail %s, and its full share again after it has recovered", ([, failure]) =>
     Effect.gen(function* () {
       const { b, c, d, work } = yield* start("a", "b", "c", "d")
       let isSick = true

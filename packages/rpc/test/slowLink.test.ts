@@ -23,7 +23,7 @@ describe("a call on a slow link", () => {
   it.effect.each([
     { way: "download", text: "", size: large },
     { way: "upload", text: "x".repeat(large), size: 0 }
-  ])("is not silent during a long $way, and neither is a small call behind it", ({ size, text }) =>
+  ])("does not fail as silent during a long $way, and neither does a small call behind it", ({ size, text }) =>
     Effect.gen(function* () {
       const { nodes, run } = yield* TestNodes.make(["a", "b"], { network: { latency: "500 millis", window: 65_536 } })
       yield* nodes.b.build(FilesLive)

@@ -11,7 +11,7 @@ import { makeNodes, type TestNode } from "./support/nodes.ts"
 const Mirror = RpcGroup.make(Rpc.make("Show", { payload: { bytes: Schema.Uint8Array }, success: Schema.Uint8Array }))
 
 describe("the bytes of a call", () => {
-  it.live("can be transferred by the caller after the call has started, and by the handler after it has returned", () =>
+  it.live("are unaffected if the caller or the handler detaches its ArrayBuffer after handing it over", () =>
     Effect.gen(function* () {
       const { nodes } = yield* makeNodes("a", "b")
       const [a, b] = nodes as [TestNode, TestNode]

@@ -12,7 +12,10 @@ import * as TestClock from "effect/testing/TestClock"
 import * as ClusterRpc from "../src/index.ts"
 import { makeVirtualNodes, type TestNode } from "./support/nodes.ts"
 
-/** The binary format needs a tag to tell its members apart. */
+/**
+ * A union that the binary format can't represent, because its members have no tag to tell them
+ * apart.
+ */
 const Untagged = Schema.Union([Schema.Struct({ a: Schema.String }), Schema.Struct({ b: Schema.String })])
 
 const Unfit = RpcGroup.make(

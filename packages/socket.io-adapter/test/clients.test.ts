@@ -80,7 +80,7 @@ test.each([
 
 // The smaller depth only exceeds the limit together with the levels that the reply adds.
 test.each([2_995, 10_000])(
-  "fetchSockets returns a socket without credentials that are %d levels deep",
+  "fetchSockets returns a socket without its handshake.auth if that is nested %d levels deep",
   async (depth) => {
     const warnings = collectWarnings()
     const { io, ports } = await start(2, { clients: 0 })

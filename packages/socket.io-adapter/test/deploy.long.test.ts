@@ -55,7 +55,7 @@ describe("three processes with Express and socket.io", () => {
     }
   })
 
-  it("stop like the program in the guide to WebSockets", () => {
+  it("shut down with the same code that the guide to WebSockets shows", () => {
     const [, listener = assert.fail("no program")] =
       /^## Shut down gracefully$.*?^```js\n(.*?)^```$/ms.exec(read("../../../docs/guides/websockets.md")) ?? []
     assert.include(read("support/express.mjs"), listener)

@@ -80,8 +80,8 @@ const values: Readonly<Record<string, unknown>> = {
   "a long Buffer": Buffer.alloc(200_000, 7)
 }
 
-describe("one of two servers behaves as a single one", () => {
-  it("for every kind of value", async () => {
+describe("two servers, compared with a single server", () => {
+  it("deliver every kind of value in the same way", async () => {
     const heard = await same(
       (_, io) => {
         for (const [name, value] of Object.entries(values)) io.emit(name, value, "behind it")
@@ -91,7 +91,7 @@ describe("one of two servers behaves as a single one", () => {
     for (const each of heard) assert.strictEqual(each.length, Object.keys(values).length)
   })
 
-  it("for every kind of value with an acknowledgement", async () => {
+  it("collect the same acknowledgements for every kind of value", async () => {
     await same(
       async (_, io) => {
         const answers = []
@@ -107,7 +107,7 @@ describe("one of two servers behaves as a single one", () => {
     )
   })
 
-  it("for a value that cannot be encoded: the call throws, and the next one works", async () => {
+  it("throw the same error for a value that cannot be encoded, and deliver the next one", async () => {
     await same(
       async (_, io) => {
         const circular: { self?: unknown } = {}
@@ -135,7 +135,7 @@ describe("one of two servers behaves as a single one", () => {
   })
 
   for (const namespace of ["/", "/news", "/tenant-1"]) {
-    it(`for rooms, exceptions and flags in the namespace ${namespace}`, async () => {
+    it(`treat rooms, exceptions and flags alike in the namespace ${namespace}`, async () => {
       await same(
         (_, io) => {
           io.to("fizz").emit("to a room", Buffer.from("a"))
@@ -153,7 +153,7 @@ describe("one of two servers behaves as a single one", () => {
       )
     })
 
-    it(`for sockets that change rooms or disconnect right before a broadcast in the namespace ${namespace}`, async () => {
+    it(`reach the same sockets right after room changes and disconnections in the namespace ${namespace}`, async () => {
       const heard = await same(
         async ({ indexOf }, io) => {
           io.in("high").socketsJoin(["new", "newer"])
@@ -172,7 +172,7 @@ describe("one of two servers behaves as a single one", () => {
     })
   }
 
-  it("for what a socket sends to the others", async () => {
+  it("deliver a socket's broadcasts to the same clients", async () => {
     const heard = await same(
       async (servers) => {
         const answers = []
@@ -195,7 +195,7 @@ describe("one of two servers behaves as a single one", () => {
     assert.lengthOf(heard[3] ?? [], 8)
   })
 
-  it("for volatile messages to idle clients with WebSocket", async () => {
+  it("deliver volatile messages to the same idle WebSocket clients", async () => {
     const idle = [0, 1, 4, 5]
     const heard = await same(
       async (servers, io) => {
@@ -217,12 +217,12 @@ describe("one of two servers behaves as a single one", () => {
     ])
   })
 
-  it("if each server sends what serverSideEmit delivers to its own clients", async () => {
+  it("deliver the same values when serverSideEmit makes each server emit to its own clients", async () => {
     const heard = await same(
       ({ all, io }) => {
         for (const [name, value] of Object.entries(values)) {
           io.local.emit(name, value)
-          // A single server without an adapter does not support it.
+          // A single server without an adapter does not support `serverSideEmit`.
           if (all.length > 1) io.serverSideEmit("tell", name, value)
         }
       },
@@ -236,7 +236,7 @@ describe("one of two servers behaves as a single one", () => {
     for (const each of heard) assert.lengthOf(each, Object.keys(values).length)
   })
 
-  it("for acknowledgements with a callback, also if one is missing", async () => {
+  it("pass the same acknowledgements to a callback, even if one is missing", async () => {
     await same(
       async ({ clients, indexOf }, io) => {
         const ask = (target: Pick<typeof io, "timeout">, timeout: number): Promise<unknown> =>
@@ -260,7 +260,7 @@ describe("one of two servers behaves as a single one", () => {
     )
   })
 
-  it("for a room in all namespaces of a regular expression", async () => {
+  it("reach the same clients of a room in namespaces that match a regular expression", async () => {
     const heard = await same(
       ({ io }) => {
         tenantsOf.get(io)?.to("fizz").emit("to a room")
@@ -272,7 +272,7 @@ describe("one of two servers behaves as a single one", () => {
     assert.deepStrictEqual(heard[3], ['["to a room"]', '["to all"]'])
   })
 
-  it("for sockets that fetchSockets returned", async () => {
+  it("return sockets from fetchSockets that have the same details and behaviour", async () => {
     await same(
       async ({ indexOf }, io) => {
         const sockets = (await io.fetchSockets()).sort((a, b) => indexOf(a.id) - indexOf(b.id))
@@ -297,7 +297,7 @@ describe("one of two servers behaves as a single one", () => {
     )
   })
 
-  it("for 3,000 random calls", { timeout: 120_000 }, async () => {
+  it("give the same results for 3,000 random operations", { timeout: 120_000 }, async () => {
     await same(
       async (servers, io) => {
         const random = randomOf(20_261_224)

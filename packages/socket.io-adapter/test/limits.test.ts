@@ -19,20 +19,20 @@ const simulate = async () => {
   return { atB, atC, io, net }
 }
 
-describe("the adapter throws", () => {
-  it("for connection state recovery", async () => {
+describe("the adapter", () => {
+  it("throws if the server enables connectionStateRecovery", async () => {
     const adapter = createAdapter((await simulate()).net.nodes.a, { channel: "other" })
     expect(() => new Server({ adapter, connectionStateRecovery: {} })).toThrow(
       "does not support connectionStateRecovery"
     )
   })
 
-  it("for a Blob", async () => {
+  it("throws if an event contains a Blob", async () => {
     const { io } = await simulate()
     expect(() => io.emit("news", new Blob(["a"]))).toThrow("cannot send a Blob")
   })
 
-  it("for a value that is more than 3,000 levels deep", async () => {
+  it("throws if a value is nested more than 3,000 levels deep", async () => {
     const { io } = await simulate()
     const deep: unknown = JSON.parse("[".repeat(3_001) + "]".repeat(3_001))
     expect(() => io.serverSideEmit("news", deep)).toThrow("more than 3000 levels deep")

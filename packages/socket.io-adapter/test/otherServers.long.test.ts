@@ -7,8 +7,8 @@ import { connect } from "./support/servers.ts"
 
 const tenants = (io: Server): void => void io.of(/^\/tenant-\d$/)
 
-describe("a server of socket.io reaches the clients of another one", () => {
-  it("in a new namespace, from the first message on", async () => {
+describe("a socket.io server in a cluster", () => {
+  it("reaches another server's clients in a new namespace from its first message on", async () => {
     const { io, ports } = await start(2, { clients: 0, prepare: tenants })
     const client = await connect(ports[1] ?? 0, "/tenant-1")
     const namespace = io.of("/tenant-1")
@@ -18,7 +18,7 @@ describe("a server of socket.io reaches the clients of another one", () => {
     assert.deepStrictEqual(client.heard, [["first"]])
   })
 
-  it("right after its own creation", async () => {
+  it("reaches another server's clients right after it has been created", async () => {
     const { clusters, io, ports } = await start(2, { clients: 0 })
     await io.close()
     const client = await connect(ports[1] ?? 0)
@@ -29,7 +29,7 @@ describe("a server of socket.io reaches the clients of another one", () => {
     assert.deepStrictEqual(client.heard, [["first"], ["question"]])
   })
 
-  it("without waiting for servers that lack the namespace", async () => {
+  it("does not wait for replies from servers that lack the namespace", async () => {
     const { all, io } = await start(3, { clients: 0, prepare: tenants })
     const namespace = io.of("/tenant-1")
     all[1]?.of("/tenant-1").on("ask", (answer: (value: string) => void) => answer("the second server"))
@@ -38,7 +38,7 @@ describe("a server of socket.io reaches the clients of another one", () => {
     assert.strictEqual(await namespace.adapter.serverCount(), 2)
   })
 
-  it("whatever the program has assigned to the data of its sockets", async () => {
+  it("fetches another server's sockets even if their data can't be converted to JSON", async () => {
     const circular: { self?: unknown } = {}
     circular.self = circular
     const throwing = {
@@ -71,7 +71,7 @@ describe("a server of socket.io reaches the clients of another one", () => {
     assert.deepStrictEqual(elsewhere, [{ index: 1 }, kept, null, undefined, "text", {}, {}, kept, {}])
   })
 
-  it("even if its answer exceeds maxMessageSize, or the data of a single socket does", async () => {
+  it("fetches all sockets even if the reply, or one socket's data, exceeds maxMessageSize", async () => {
     const { indexOf, io } = await start(2, {
       clients: 20,
       maxMessageSize: 10_000,
@@ -92,7 +92,7 @@ describe("a server of socket.io reaches the clients of another one", () => {
     }
   })
 
-  it("without its clients if a message with an acknowledgement exceeds maxMessageSize", async () => {
+  it("gets only local acknowledgements if the broadcast exceeds maxMessageSize", async () => {
     const { clients, io } = await start(2, { clients: 2, maxMessageSize: 10_000 })
     const answers = (await io.timeout(60_000).emitWithAck("question", "x".repeat(20_000))) as Array<{ from: number }>
     assert.deepStrictEqual(

@@ -9,7 +9,10 @@ interface State {
   readonly port: number
   readonly relays: number
   readonly sessions: number
-  /** The polls that wait for a message. Without one, a lost session lasts until its ping timeout. */
+  /**
+   * The number of pending long-polling requests. Without one, a lost session lasts until its ping
+   * timeout.
+   */
   readonly polls: number
   readonly connections: number
 }
@@ -38,7 +41,8 @@ const connectBoth = async (port: number) => {
   const delays = { reconnectionDelay: 20, reconnectionDelayMax: 100 }
   const sockets = [client(port, { ...delays, upgrade: false }), client(port, delays)] as const
   await Promise.all([next(sockets[0], "connect"), upgraded(sockets[1])])
-  // The owner upgrades after the client.
+  // Wait for a round trip, because the session's server completes the upgrade later than the
+  // client.
   await sockets[1].emitWithAck("where")
   return sockets
 }
@@ -82,7 +86,7 @@ describe("three processes that relay sessions", () => {
     await c.has("connections", 0)
   })
 
-  it("disconnect the clients of an owner that hangs, which drops their sessions when it continues", async () => {
+  it("disconnect clients whose session is on a hung server, which drops those sessions when it resumes", async () => {
     const [a, b, c] = await startThree()
     const balancer = await balance(through(b.port, a.port))
     const sockets = await connectBoth(balancer.port)

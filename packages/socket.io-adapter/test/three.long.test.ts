@@ -5,14 +5,14 @@ import { Server, three } from "./support/servers.ts"
 describe("three servers of socket.io over gc", () => {
   behaveAsOne(() => ["gc"])
 
-  it("no longer count one that closes", async () => {
+  it("stop counting a server once it has closed", async () => {
     const { servers } = await three()
     await servers[2].call("close")
     await Promise.all([servers[0].until("count", 2), servers[1].until("count", 2)])
     assert.strictEqual(await servers[0].call("members"), 3)
   })
 
-  it("send each broadcast separately if the cluster limits messages to its size", async () => {
+  it("send broadcasts one by one if maxMessageSize is too small for a batch", async () => {
     const { clients, servers } = await three("gc", "1000")
     const texts = Array.from({ length: 10 }, (_, index) => String(index).repeat(400))
     await servers[0].call("emitEach", { texts })
@@ -25,7 +25,7 @@ describe("three servers of socket.io over gc", () => {
     }
   })
 
-  it("receive what one sends right before it leaves", async () => {
+  it("deliver what a server emits right before its node leaves", async () => {
     const { clients, servers } = await three()
     await servers[0].call("emitAndLeave", { texts: ["one", "two", "three"] })
     for (const { heard, hears } of clients.slice(1)) {
@@ -37,7 +37,7 @@ describe("three servers of socket.io over gc", () => {
     }
   })
 
-  it("answer requests without a killed one at once", async () => {
+  it("complete pending requests as soon as an unresponsive server is killed", async () => {
     const { clients, servers } = await three()
     const [a, b, c] = servers
     c.child.signal("SIGSTOP")
@@ -78,8 +78,9 @@ describe("three servers of socket.io over gc", () => {
     assert.deepStrictEqual(await asked, { error: "operation has timed out", responses: [] })
   })
 
-  it("answer requests without a hung server, long before it is down, and send them to it nevertheless", async () => {
-    // Only the suspicion can end the requests within this test.
+  it("stop waiting for a hung server once it is suspected, but still send it the requests", async () => {
+    // With these settings, the hung server is suspected but never declared down, and requests don't
+    // time out.
     const detector = { heartbeat: "1 second", suspectAfter: "3 seconds", downAfter: "10 minutes" }
     const { clients, servers } = await three("gc", "", "600000", JSON.stringify(detector))
     const [a, b, c] = servers
@@ -103,7 +104,8 @@ describe("three servers of socket.io over gc", () => {
   })
 
   it("return the answers of the others when a hung server has not replied within the timeout", async () => {
-    // A suspicion would end the requests before their timeout.
+    // The slow "erlang" detector keeps the hung server from being suspected before the requests
+    // time out.
     const { clients, servers } = await three("gc", "", "3000", JSON.stringify("erlang"))
     const [a, b, c] = servers
     c.child.signal("SIGSTOP")
@@ -126,7 +128,7 @@ describe("three servers of socket.io over gc", () => {
     assert.match(a.warnings.join("\n"), /emitWithAck finished without a reply from c@127\.0\.0\.1/)
   })
 
-  it("fetch the sockets of all if the event loop of the caller is blocked for longer than the timeout", async () => {
+  it("fetch all sockets even if the caller's event loop is blocked for longer than the timeout", async () => {
     const { servers } = await three("gc", "", "1000")
     const sockets = await servers[0].call<ReadonlyArray<{ at: string }>>("fetch", { blockedFor: 1_500 })
     assert.sameMembers(

@@ -25,13 +25,13 @@ describe("a message between servers", () => {
     assert.throws(() => read(bytesOf(nested(100_000))), "nested too deeply")
   })
 
-  it("is rejected if it is incomplete or something else", () => {
+  it("is rejected if it is truncated, or not in the adapter's format", () => {
     const bytes = write([prepare(["message"], ["text", "another"])])
     for (let length = 1; length < bytes.length; length++) assert.throws(() => read(bytes.subarray(0, length)))
     assert.throws(() => read(Buffer.from("a text of something else")))
   })
 
-  it("has its bytes at the same paths, whatever their type was", () => {
+  it("gets its binary values back at their original paths, whatever their types were", () => {
     const given = { a: [1, Buffer.from("b")], date: new Date(0), c: { d: Uint16Array.of(1), e: new ArrayBuffer(1) } }
     const { parts, paths, rest } = takeBytes(given)
     const copy = JSON.parse(JSON.stringify(rest)) as {
@@ -44,7 +44,7 @@ describe("a message between servers", () => {
     assert.deepStrictEqual([[...copy.c.d], [...copy.c.e]], [[1, 0], [0]])
   })
 
-  it("cannot change other objects", () => {
+  it("cannot pollute prototypes or add properties through the paths of its binary values", () => {
     const value = { a: 1 }
     putBytes(value, [["__proto__", "polluted"], ["b", "c"], []], ["x", "y", "z"])
     assert.deepStrictEqual([value, ({} as { polluted?: unknown }).polluted], [{ a: 1 }, undefined])

@@ -30,7 +30,8 @@ export const makeAnnouncement = (cluster: Cluster.Service): Effect.Effect<Announ
         Effect.gen(function* () {
           yield* withdraw
           current = yield* Scope.fork(scope)
-          // Without the announcement, the others find the runner a little later.
+          // A failure is only logged: without the announcement, the other nodes just find this
+          // runner a little later.
           yield* cluster
             .annotate(ownKeys.runner.key, `${machine}`)
             .pipe(Scope.provide(current), Effect.ignore({ log: "Warn" }))

@@ -4,15 +4,16 @@ import type * as RunnerStorage from "effect/cluster/RunnerStorage"
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"
 
-/** Milliseconds until missing nodes count as dead. */
+/**
+ * How many milliseconds a new runner waits for the nodes of the other runners to become members.
+ */
 const timeout = 1_000
 /** Milliseconds between two checks of the members. */
 const interval = 10
 
 /**
- * Waits until every node with a registered runner is a member, at most for a second.
- *
- * A runner that registers earlier takes the missing nodes for lost, and requests their shards.
+ * Waits, for at most a second, until every node with a registered runner is a member. A runner that
+ * registered earlier would consider the missing nodes lost, and try to take their shards.
  */
 export const awaitRunners = (
   cluster: Pick<Cluster.Service, "members">,

@@ -12,7 +12,9 @@ export const databaseFailed = (cause: unknown): SetupFailed =>
     cause
   })
 
-/** The timeout for the second connection of a client. */
+/**
+ * How long to wait for a second connection before concluding that the SQL client only opens one.
+ */
 const timeout = "10 seconds"
 
 /**
@@ -32,7 +34,7 @@ export const checkedClient = (hasSessionLocks: boolean): Effect.Effect<SqlClient
     return sql
   })
 
-/** How often each connection is asked for its session. */
+/** How many times each connection is asked for its PostgreSQL process ID, to detect a pooler. */
 const samples = 20
 
 const compareSessions = (sql: SqlClient): Effect.Effect<void, SetupFailed> =>

@@ -1,15 +1,15 @@
 import type { Runner } from "effect/cluster/Runner"
-import { textOf } from "./runnerAddress.ts"
+import { formatAddress } from "./runnerAddress.ts"
 
-/** A registered runner. Only healthy ones get shards. */
+/** A registered runner, and whether it is healthy. Only healthy runners get shards. */
 export type RunnerHealth = readonly [runner: Runner, isHealthy: boolean]
 
 /**
- * Decides which registered runners are healthy. `incarnations` has the incarnation of each live member by its name.
- *
- * A runner is visible if its incarnation is a member, and lost if its node is none. If a cluster splits, the side with more runners is
- * healthy; of two equal sides, the one with the lowest address. Both sides come to the same result, so the other one hands over its
- * shards. Runners of earlier incarnations belong to neither side.
+ * Decides which registered runners are healthy, and so get shards. `incarnations` maps each
+ * member's name to the number of its current process. A runner is visible if its process is a
+ * member, and lost if no member has its name. After a partition, the side with more runners is
+ * healthy, or on a tie the one with the lowest address. Both sides reach the same result, so the
+ * losing side gives up its shards. Runners from before a node's restart belong to neither side.
  */
 export const healthOf = (
   incarnations: ReadonlyMap<string, number>,
@@ -25,8 +25,12 @@ export const healthOf = (
 const withHealth = (side: ReadonlyArray<Runner>, isHealthy: boolean): ReadonlyArray<RunnerHealth> =>
   side.map((runner) => [runner, isHealthy])
 
-const lowest = (side: ReadonlyArray<Runner>): string => side.map(({ address }) => textOf(address)).toSorted()[0] ?? ""
+const lowest = (side: ReadonlyArray<Runner>): string =>
+  side.map(({ address }) => formatAddress(address)).toSorted()[0] ?? ""
 
-/** The same on a node that has left the cluster: it hands its shards over to the other runners, if there are any. */
+/**
+ * Decides which runners are healthy once this node has left the cluster: all the others, so that
+ * they take over its shards. If it is the only runner, it stays healthy.
+ */
 export const healthAfterLeaving = (self: string, registered: ReadonlyArray<Runner>): ReadonlyArray<RunnerHealth> =>
-  registered.map((runner) => [runner, registered.length === 1 || textOf(runner.address) !== self])
+  registered.map((runner) => [runner, registered.length === 1 || formatAddress(runner.address) !== self])

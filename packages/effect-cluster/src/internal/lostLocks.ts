@@ -10,16 +10,20 @@ type Storage = RunnerStorage.RunnerStorage["Service"]
 /** Milliseconds between two warnings. */
 const interval = 60_000
 
-const textOf = ({ group, id }: ShardId): string => `${group}:${id}`
+const formatShard = ({ group, id }: ShardId): string => `${group}:${id}`
 
-const warningOf = (count: number): string =>
+const lostLocksWarning = (count: number): string =>
   `this node has lost the locks of ${count} of its shards, so their entities will stop and lose their memory; this happens ` +
   "after a long pause or a lost connection to the database; if it keeps happening, check that no pooler in transaction " +
   "mode, such as PgBouncer, is between this node and the database"
 
-/** Warns once a minute if a refresh finds that locks are gone. Sharding stops their entities without a word. */
+/**
+ * Wraps a storage so that it warns, at most once a minute, when a refresh finds shard locks gone.
+ * Effect's `Sharding` would stop their entities silently.
+ */
 export const warnOfLostLocks = (base: Storage): Storage => {
-  // Sharding also refreshes the shards that it is releasing, whose locks are gone on purpose.
+  // The shards whose locks this node should hold. `Sharding` also refreshes shards that it is
+  // releasing, and those must not count as lost.
   const held = new Set<string>()
   let holder: RunnerAddress | undefined
   let warnedAt = -Infinity
@@ -29,29 +33,29 @@ export const warnOfLostLocks = (base: Storage): Storage => {
       Effect.tap(base.acquire(address, shards), (acquired) =>
         Effect.sync(() => {
           holder = address
-          for (const shard of acquired) held.add(textOf(shard))
+          for (const shard of acquired) held.add(formatShard(shard))
         })
       ),
     refresh: Effect.fnUntraced(function* (address, shards) {
       const wanted = [...shards]
       const refreshed = yield* base.refresh(address, wanted)
-      const kept = new Set(refreshed.map(textOf))
-      const lost = wanted.map(textOf).filter((shard) => !kept.has(shard) && held.delete(shard))
+      const kept = new Set(refreshed.map(formatShard))
+      const lost = wanted.map(formatShard).filter((shard) => !kept.has(shard) && held.delete(shard))
       const now = yield* monotonicMillis
       if (lost.length > 0 && now - warnedAt >= interval) {
         warnedAt = now
-        yield* Effect.logWarning(warningOf(lost.length))
+        yield* Effect.logWarning(lostLocksWarning(lost.length))
       }
       return refreshed
     }),
     release: (address, shard) =>
       Effect.suspend(() => {
-        held.delete(textOf(shard))
+        held.delete(formatShard(shard))
         return base.release(address, shard)
       }),
     releaseAll: (address) =>
       Effect.suspend(() => {
-        // A node also releases the locks of dead runners.
+        // Check the address, because a node also calls `releaseAll` for the locks of dead runners.
         if (holder !== undefined && Equal.equals(address, holder)) held.clear()
         return base.releaseAll(address)
       })

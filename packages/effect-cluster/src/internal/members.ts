@@ -3,18 +3,16 @@ import type { Member } from "@gc/core/Member"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
-import { runnerAddressOf, textOf } from "./runnerAddress.ts"
+import { runnerAddressOf, formatAddress } from "./runnerAddress.ts"
 
 /** The live members of the cluster, and the runners that ended. */
 export interface Members {
   readonly all: Effect.Effect<ReadonlyArray<Member>>
   /**
-   * Runners that ended, by the text of their address, until the caller has handled them.
-   *
-   * - `dead`: the process has ended.
-   * - `ended`: the process may still run and hold its locks. It left, or another incarnation took its name while it was silent.
-   *
-   * A member that is down after a timeout is not here: it may only be unreachable.
+   * The runners that have ended but haven't been removed from the storage yet, by their formatted
+   * address. `dead` means that the process has ended. `ended` means that it may still run and hold
+   * its locks: it has left, or a new process has taken its name. A member that is down after a
+   * timeout isn't listed, because it may only be unreachable.
    */
   readonly ends: Map<string, "dead" | "ended">
   /** Whether this node has left the cluster. Its program may still run. */
@@ -33,7 +31,7 @@ export const watchMembers = (
       Effect.sync(() => {
         onChange()
         if (event._tag === "NameConflict") return
-        const address = textOf(runnerAddressOf(event.member))
+        const address = formatAddress(runnerAddressOf(event.member))
         if (event._tag === "Left") ends.set(address, "ended")
         if (event._tag !== "Down") return
         if (event.reason === "closed") ends.set(address, "dead")

@@ -1,7 +1,10 @@
 import type { Runner } from "effect/cluster/Runner"
 import type { RunnerAddress } from "effect/cluster/RunnerAddress"
 
-/** Returns a warning if another runner has this node's name. Programs without a cluster all have the same one. */
+/**
+ * Returns a warning if another runner has this node's name. That happens easily, because all
+ * programs without a cluster configuration use the same name.
+ */
 export const namesakeWarning = (self: RunnerAddress, registered: ReadonlyArray<Runner>): string | undefined =>
   registered.some(({ address }) => address.host === self.host && address.port !== self.port)
     ? `another process called ${self.host} is registered in this database, so calls from this node to its ` +

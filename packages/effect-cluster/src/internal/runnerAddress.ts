@@ -5,15 +5,21 @@ import { SetupFailed } from "../SetupFailed.ts"
 
 type Node = Pick<LocalNode, "instance" | "name">
 
-/** An incarnation as a number: 52 bits of its instance, which a number holds exactly. */
+/**
+ * Converts a node's random instance ID to a number that tells its restarts apart. It takes 52 bits,
+ * which a JavaScript number holds exactly.
+ */
 const incarnationOf = (instance: string): number => Number.parseInt(instance.slice(0, 13), 16)
 
-/** The address of an incarnation as a runner. It identifies the runner in the database; no socket listens there. */
+/**
+ * Returns the runner address of a node's current process. It only identifies the runner in the
+ * database, and no socket listens there.
+ */
 export const runnerAddressOf = ({ instance, name }: Node): RunnerAddress.RunnerAddress =>
   RunnerAddress.make(name, incarnationOf(instance))
 
-/** An address in the form of the database. */
-export const textOf = ({ host, port }: RunnerAddress.RunnerAddress): string => `${host}:${port}`
+/** Formats a runner address as `host:port`, as the database stores it. */
+export const formatAddress = ({ host, port }: RunnerAddress.RunnerAddress): string => `${host}:${port}`
 
 /** The longest name, in bytes, that fits into the address column with a colon and 16 digits. */
 const maxNameBytes = 238

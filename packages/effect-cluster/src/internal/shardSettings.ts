@@ -7,7 +7,7 @@ import * as Stream from "effect/Stream"
 import { SetupFailed } from "../SetupFailed.ts"
 
 /** Returns the value for the metadata: the number of shards in each group, followed by the groups. */
-const textOf = (config: ShardingConfig.ShardingConfig["Service"]): string =>
+const formatSettings = (config: ShardingConfig.ShardingConfig["Service"]): string =>
   [config.shardsPerGroup, ...ShardingConfig.shardGroupConfig(config).available].join(" ")
 
 /**
@@ -18,7 +18,7 @@ export const compareShardSettings = (
   cluster: Cluster.Service
 ): Effect.Effect<void, SetupFailed, ShardingConfig.ShardingConfig | Scope.Scope> =>
   Effect.gen(function* () {
-    const own = textOf(yield* ShardingConfig.ShardingConfig)
+    const own = formatSettings(yield* ShardingConfig.ShardingConfig)
     yield* Effect.mapError(
       cluster.annotate(ownKeys.shards.key, own),
       (cause) => new SetupFailed({ reason: "metadata", cause })

@@ -8,7 +8,7 @@ import * as Schema from "effect/Schema"
 import * as EffectCluster from "../../src/index.ts"
 import type { TestNode } from "./nodes.ts"
 
-/** An entity that returns the node on which it runs, and counts. */
+/** An entity that can name the node on which it runs, and that keeps a counter. */
 const Cart = Entity.make("Cart", [
   Rpc.make("Where", { success: Schema.String }),
   Rpc.make("Add", { success: Schema.Int })

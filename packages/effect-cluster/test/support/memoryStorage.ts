@@ -5,9 +5,9 @@ import * as RunnerStorage from "effect/cluster/RunnerStorage"
 import type { ShardId } from "effect/cluster/ShardId"
 import * as Effect from "effect/Effect"
 
-const keyOf = ({ host, port }: RunnerAddress) => `${host}:${port}`
+const formatAddress = ({ host, port }: RunnerAddress) => `${host}:${port}`
 
-const textOf = ({ group, id }: ShardId) => `${group}:${id}`
+const formatShard = ({ group, id }: ShardId) => `${group}:${id}`
 
 /** A storage in memory for several nodes. It records each call. */
 export const memoryStorage = () => {
@@ -24,26 +24,26 @@ export const memoryStorage = () => {
     getRunners: record("getRunners", () => [...runners.values()].map((runner) => [runner, true])),
     register: (runner) =>
       record(`register ${runner.address.host}`, () => {
-        runners.set(keyOf(runner.address), runner)
+        runners.set(formatAddress(runner.address), runner)
         return MachineId.make(++machines)
       }),
-    unregister: (address) => record(`unregister ${address.host}`, () => void runners.delete(keyOf(address))),
+    unregister: (address) => record(`unregister ${address.host}`, () => void runners.delete(formatAddress(address))),
     setRunnerHealth: (address) => record(`setRunnerHealth ${address.host}`, () => {}),
     acquire: (address, shards) =>
       record(`acquire ${address.host}`, () =>
         [...shards].filter((shard) => {
-          if (!locks.has(textOf(shard))) locks.set(textOf(shard), keyOf(address))
-          return locks.get(textOf(shard)) === keyOf(address)
+          if (!locks.has(formatShard(shard))) locks.set(formatShard(shard), formatAddress(address))
+          return locks.get(formatShard(shard)) === formatAddress(address)
         })
       ),
     refresh: (address, shards) =>
       record(`refresh ${address.host}`, () =>
-        [...shards].filter((shard) => locks.get(textOf(shard)) === keyOf(address))
+        [...shards].filter((shard) => locks.get(formatShard(shard)) === formatAddress(address))
       ),
-    release: (address, shard) => record(`release ${address.host}`, () => void locks.delete(textOf(shard))),
+    release: (address, shard) => record(`release ${address.host}`, () => void locks.delete(formatShard(shard))),
     releaseAll: (address) =>
       record(`releaseAll ${address.host}`, () => {
-        for (const [shard, owner] of locks) if (owner === keyOf(address)) locks.delete(shard)
+        for (const [shard, owner] of locks) if (owner === formatAddress(address)) locks.delete(shard)
       })
   })
   return { service, runners, locks, calls }

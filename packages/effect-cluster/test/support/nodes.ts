@@ -16,14 +16,14 @@ import * as SqlClient from "effect/sql/SqlClient"
 import type { SqlError } from "effect/sql/SqlError"
 import * as Stream from "effect/Stream"
 
-/** A key, because deriving one from a passphrase is slow. */
+/** The cookie is a raw key, because deriving one from a passphrase is slow. */
 const cookie = `hex:${"0123456789abcdef".repeat(4)}`
 
-/** One incarnation of a node. */
+/** A node in a test, from its start until it stops. */
 export interface TestNode {
   readonly name: string
   readonly cluster: Cluster.Service
-  /** The log of its layers. */
+  /** The lines that the layers built on this node have logged. */
   readonly log: ReadonlyArray<string>
   /** Builds a layer on this node until the node stops. `sql` replaces the database that all nodes share. */
   readonly build: <A, E>(
@@ -34,7 +34,10 @@ export interface TestNode {
   readonly stop: Effect.Effect<void>
 }
 
-/** The client of a database in memory. The nodes of a process share it, because SQLite would block a process that waits for itself. */
+/**
+ * Creates a client for an in-memory SQLite database. All nodes in the test share it, because
+ * separate clients in one process would block each other.
+ */
 export const database = Effect.map(Layer.build(Layer.fresh(SqliteClient.layer({ filename: ":memory:" }))), (context) =>
   Context.get(context, SqlClient.SqlClient)
 )

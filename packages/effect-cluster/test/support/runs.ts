@@ -33,7 +33,9 @@ export class Runs {
     return this.#all.length
   }
 
-  /** The entities that ran on two nodes at the same time, with the milliseconds. */
+  /**
+   * Describes each entity that ran on two nodes at the same time, and for how many milliseconds.
+   */
   get overlaps(): ReadonlyArray<string> {
     return this.#all.flatMap((one, index) =>
       this.#all.slice(index + 1).flatMap((other) => {

@@ -31,7 +31,7 @@ const journal = join(folder, "journal")
 const note = (what: string) => Effect.sync(() => appendFileSync(journal, `${name} ${what}\n`))
 const countReady = (): number => readFileSync(journal, "utf8").split(" is ready\n").length - 1
 
-/** Pays, sleeps and ships, each exactly once, on any node. */
+/** A workflow that pays, sleeps and ships. Each activity runs exactly once, on any node. */
 const Order = Workflow.make("Order", {
   payload: { id: Schema.String },
   success: Schema.String,
@@ -48,7 +48,7 @@ const OrderLive = Order.toLayer(({ id }) =>
   })
 )
 
-/** An entity with a persisted message, which survives its first handler. */
+/** An entity whose message is persisted, so that another node handles it if the first one dies. */
 const Ledger = Entity.make("Ledger", [
   Rpc.make("Book", { payload: { amount: Schema.Int }, success: Schema.Int, primaryKey: ({ amount }) => `${amount}` })
 ]).annotateRpcs(ClusterSchema.Persisted, true)
@@ -93,13 +93,14 @@ const Live = Layer.mergeAll(OrderLive, LedgerLive, Doorman).pipe(
 const program = Effect.gen(function* () {
   const cluster = yield* Cluster.Cluster
   yield* cluster.awaitMembers(ports.length)
-  // Shards move as long as runners are added.
+  // Wait until every node is a runner, because shards keep moving while runners are being added.
   const areRunners = Effect.map(cluster.members, (all) =>
     all.every(({ metadata }) => "effect-cluster.runner" in metadata)
   )
   while (!(yield* areRunners)) yield* Effect.sleep("10 millis")
   yield* note("is ready")
-  // Work starts when all nodes are ready. The tests kill the node that works, and a node that had not met it would wait for it.
+  // Start the work only when all nodes are ready. The tests kill the working node, and a node that
+  // had never seen it as a member would keep waiting for it.
   while (countReady() < ports.length) yield* Effect.sleep("10 millis")
   const ledger = yield* Ledger.client
   yield* Effect.all(

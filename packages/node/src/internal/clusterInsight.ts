@@ -8,13 +8,13 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Result from "effect/Result"
 import type { Diagnosis, OpenTelemetry, PeerStatus, Sample } from "../Insight.ts"
-import { observe, samplesOf, textOf } from "./metrics.ts"
+import { observe, samplesOf, toPrometheusText } from "./metrics.ts"
 import { invalidString } from "./options.ts"
 import type { Runner } from "./runner.ts"
 
 export interface InsightOptions {
   readonly openTelemetry?: OpenTelemetry | undefined
-  /** How long `join` waits for the first lookups. */
+  /** How long `join` waits for the peers from the first discovery lookups to become members. */
   readonly settle?: Duration.Duration | undefined
 }
 
@@ -46,14 +46,16 @@ export class ClusterInsight {
     return NodeReadiness.isReady(this.#cluster, this.#looking)
   }
 
-  /** Waits until every node of the first lookups has been tried. */
+  /**
+   * Waits until the node has tried to connect to every peer that its first discovery lookups found.
+   */
   get looked(): Effect.Effect<void> {
     return Effect.asVoid(Fiber.await(this.#looking))
   }
 
   metrics(format: unknown): string | ReadonlyArray<Sample> {
     const samples = samplesOf(this.#runner.context, this.#cluster.self)
-    return format === "json" ? samples : textOf(samples)
+    return format === "json" ? samples : toPrometheusText(samples)
   }
 
   peers(): ReadonlyArray<PeerStatus> {
@@ -71,7 +73,8 @@ export class ClusterInsight {
 
   async diagnose(peer: string): Promise<Diagnosis> {
     const given = peerOf(peer)
-    // A name alone would lead to the default port, although this node may know the real one.
+    // Prefer an address that this node knows for the peer. With only a name, the diagnosis would
+    // try the default port.
     const known = this.#runner
       .runSync(this.#cluster.peers)
       .find(({ name }) => name !== undefined && name === given.name)

@@ -4,7 +4,10 @@ import type * as Context from "effect/Context"
 import * as Metric from "effect/Metric"
 import type { OpenTelemetry, Sample } from "../Insight.ts"
 
-/** Reads the series of one node, sorted by name. Those under the names of earlier releases have no `node`, and this package never had them. */
+/**
+ * Returns the counters and gauges of one node, sorted by name. Metrics under the names of earlier
+ * releases have no `node` label, and are left out.
+ */
 export const samplesOf = (context: Context.Context<never>, self: LocalNode): ReadonlyArray<Sample> =>
   Metric.snapshotUnsafe(context)
     .flatMap((metric): ReadonlyArray<Sample> => {
@@ -19,7 +22,7 @@ export const samplesOf = (context: Context.Context<never>, self: LocalNode): Rea
 const escaped = (text: string): string => text.replaceAll("\\", "\\\\").replaceAll("\n", "\\n")
 
 /** Writes sorted samples in the text format of Prometheus. */
-export const textOf = (samples: ReadonlyArray<Sample>): string =>
+export const toPrometheusText = (samples: ReadonlyArray<Sample>): string =>
   samples
     .map(({ help, labels, name, type, value }, index) => {
       const head = samples[index - 1]?.name === name ? "" : `# HELP ${name} ${escaped(help)}\n# TYPE ${name} ${type}\n`
@@ -59,7 +62,7 @@ export const observe = ({ metrics }: OpenTelemetry, read: () => ReadonlyArray<Sa
         if (sample.name === name) result.observe(sample.value, sample.labels)
         else register(sample)
       }
-      // The SDK is iterating over its callbacks.
+      // Remove the callback later, because the SDK is iterating over its callbacks right now.
       if (isOver) void Promise.resolve().then(() => instrument.removeCallback(report))
     }
     instrument.addCallback(report)

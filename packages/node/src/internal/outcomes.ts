@@ -7,7 +7,10 @@ export const isPromise = (value: unknown): value is PromiseLike<unknown> =>
 /** Whether an error only says that a signal has stopped something. */
 export const isAbort = (error: unknown): boolean => peek(error, "name") === "AbortError"
 
-/** Runs an action once the current code has returned. Jest's fake timers would hold back `process.nextTick` and `queueMicrotask`. */
+/**
+ * Runs an action in a microtask. It uses a promise, because Jest's fake timers would hold back
+ * `process.nextTick` and `queueMicrotask`.
+ */
 export const soon = (action: () => void): void => void Promise.resolve().then(action)
 
 /** Throws an error on the next tick, as an uncaught exception. */

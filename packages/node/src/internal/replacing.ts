@@ -14,7 +14,8 @@ const labelled = ((globalThis as { [key]?: Map<string, Promise<Leaving | undefin
 export const replacing = <Node extends Leaving>(label: string, start: () => Promise<Node>): Promise<Node> => {
   const joining = Promise.resolve(labelled.get(label)).then(async (earlier) => {
     if (earlier === undefined) return start()
-    // A module that has only just received its node finishes setting it up first.
+    // Wait one turn of the event loop, so that a module which has only just received the earlier
+    // node can finish setting it up.
     await new Promise((resolve) => setImmediate(resolve))
     await earlier.leave()
     return start()

@@ -1,5 +1,6 @@
-// Sends one number in each turn of the event loop once it is called, so that gc holds them, and then ends without waiting.
-// Its arguments are the configuration, "topics" or "channel", and how it ends.
+// Once "start" is called, this program sends one number per turn of the event loop, so that gc
+// buffers them, and then ends without waiting. Its arguments are the configuration, "topics" or
+// "channel", and how it ends.
 import { join } from "@gc/node"
 import { setImmediate } from "node:timers/promises"
 

@@ -28,7 +28,10 @@ const Plain = Context.Service<Cluster>("test/Plain")
 
 export const maxMessageSize = 65_536
 
-/** Starts one node for each API in virtual time. `logs` has the errors that the layers of `build` log. */
+/**
+ * Starts one node with the Effect API and one with `@gc/node`, in virtual time. `logs` collects
+ * what the layers passed to `build` log.
+ */
 export const twoApis = Effect.gen(function* () {
   const net = yield* TestNodes.make(["effect", "plain"], { cluster: { maxMessageSize } })
   const plain = Context.get(yield* net.nodes.plain.build(Layer.effect(Plain, make)), Plain)
@@ -65,7 +68,7 @@ const prices: Record<string, Effect.Effect<{ readonly at: Date }, SoldOut>> = {
   interrupted: Effect.interrupt
 }
 
-/** Also serves `Shop` on the Effect node. */
+/** Starts the two nodes of `twoApis`, and serves the `Shop` procedures on the Effect node. */
 export const servedWithEffect = Effect.fnUntraced(function* (options?: Procedures.ServerOptions) {
   const net = yield* twoApis
   const state = { made: 0, started: 0, interrupted: 0 }

@@ -8,13 +8,16 @@ import type { Payload, TopicEngine } from "@gc/core/unstable/TopicEngine"
 
 const topic = "keys"
 
-/** A key that every query has. No string equals it. */
+/**
+ * A key that is added to every query, so that invalidating it reruns them all. It is a symbol, so
+ * no key of the app can equal it.
+ */
 export const everything = Symbol("everything")
 
 type Keys = ReadonlyArray<string | typeof everything>
 
 /** Returns the keys of a message, or the reason why it is invalid. */
-const keysOf = (payload: Payload): Keys | string => {
+const parseKeys = (payload: Payload): Keys | string => {
   const expected = "expected a JSON array of strings, or null"
   try {
     const keys: unknown = typeof payload === "string" ? JSON.parse(payload) : undefined
@@ -25,10 +28,16 @@ const keysOf = (payload: Payload): Keys | string => {
   }
 }
 
-/** The most bytes of keys in one message. Every node has to parse them, so they are bounded below `maxMessageSize`. */
+/**
+ * The maximum size of the keys in one message, in bytes. It is lower than the default
+ * `maxMessageSize`, because every node has to parse them.
+ */
 const maxKeyBytes = 1024 * 1024
 
-/** Tells the other nodes. Keys that are too many for one message invalidate everything. */
+/**
+ * Sends invalidated keys to the other nodes. If they don't fit into one message, it invalidates
+ * everything instead.
+ */
 export const publish = (engine: TopicEngine, keys: ReadonlyArray<string>): void => {
   const json = jsonWithin(keys, maxKeyBytes)
   const isSent =
@@ -38,7 +47,10 @@ export const publish = (engine: TopicEngine, keys: ReadonlyArray<string>): void 
   if (!isSent) engine.publish(topic, "null")
 }
 
-/** Receives the invalidations of the other nodes until this node leaves. Those that arrive together count as one. */
+/**
+ * Receives the invalidations of the other nodes until this node leaves. Those that arrive together
+ * are merged into one call of `onKeys`.
+ */
 export const subscribe = (
   engine: TopicEngine,
   self: string,
@@ -53,7 +65,7 @@ export const subscribe = (
     withoutContext(onKeys, keys.flat())
   }
   const subscription = engine.subscribe<Keys>(topic, {
-    message: (from, payload) => (from === self ? [] : keysOf(payload)),
+    message: (from, payload) => (from === self ? [] : parseKeys(payload)),
     gap: (from) => (from === self ? [] : [everything]),
     onReady,
     onEvent: () => {

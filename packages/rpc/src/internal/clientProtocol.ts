@@ -9,7 +9,7 @@ import type * as Scope from "effect/Scope"
 import { Client, type Receiver, targetHeader } from "./client.ts"
 import { encodeDefect, serialization } from "./codecs.ts"
 
-/** The protocol of `effect/rpc` for the clients of one node. */
+/** Creates an `effect/rpc` client protocol that sends all requests to the given node. */
 export const makeClientProtocol = (
   calls: Calls,
   key: string,

@@ -6,14 +6,17 @@ import * as Effect from "effect/Effect"
 import * as ErrorReporter from "effect/ErrorReporter"
 import * as Exit from "effect/Exit"
 
-/** Logs the defects of a server's handlers. Their callers receive them, too, but cannot mend them. */
+/**
+ * Logs the defects of a server's handlers. The callers receive them too, but the bug has to be
+ * fixed on the server.
+ */
 export const withLoggedDefects = <A, E, R>(served: string, requests: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.gen(function* () {
     const log = Effect.runForkWith(yield* Effect.context<never>())
     const logging = ErrorReporter.make(({ cause }) =>
       log(logCause(`a handler for "${served}" failed with a defect`, cause))
     )
-    // Effect formats each error before it reports it.
+    // Limit the size of the cause first, because Effect formats each error before it reports it.
     const reporter: ErrorReporter.ErrorReporter = {
       ...logging,
       report: (options) => {
@@ -30,7 +33,10 @@ export const logSchemaDefect = (tag: string, cause: Cause.Cause<unknown>): Effec
     ? logCause(`the payload schema of "${tag}" failed with a defect`, cause)
     : Effect.void
 
-/** A defect is whatever a handler has thrown, so it may be too large or too odd to be encoded. */
+/**
+ * Replaces the defects in an exit with bounded copies. A handler can throw anything, including
+ * values that are too large or impossible to encode.
+ */
 export const withTameDefects = (exit: Exit.Exit<unknown, unknown>, limit: number): Exit.Exit<unknown, unknown> => {
   if (Exit.isSuccess(exit)) return exit
   muteStreams(exit.cause.reasons)

@@ -1,4 +1,7 @@
-/** Tells the exits that count as failed calls from the others. A typed error is an answer, but a defect or an interruption is not. */
+/**
+ * Decides which results count as failed calls. A typed error counts as an answer, whereas a defect
+ * or an interruption counts as a failure.
+ */
 import * as Exit from "effect/Exit"
 
 export const isFault = (exit: Exit.Exit<unknown, unknown>): boolean =>
@@ -8,8 +11,9 @@ export const isFault = (exit: Exit.Exit<unknown, unknown>): boolean =>
 const tags = { failure: 1, fail: 0, die: 1 } as const
 
 /**
- * The same for an encoded exit, whose schema isn't known. It consists of its length, a byte for the format and its tag.
- * A failure continues with the number of its reasons, each of which has a length and a tag.
+ * Does what `isFault` does, but for an encoded exit whose schema isn't known. The bytes hold a
+ * length, a format byte and the exit's tag. A failure continues with the number of its reasons,
+ * each of which has a length and a tag.
  */
 export const isEncodedFault = (exit: Uint8Array): boolean => {
   let offset = 0

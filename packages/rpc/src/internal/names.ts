@@ -4,7 +4,10 @@ import { textOf } from "@gc/core/unstable/Foreign"
 import { quoted } from "@gc/core/unstable/Printable"
 import * as Effect from "effect/Effect"
 
-/** A key of metadata has 64 characters at most. */
+/**
+ * The valid names of a group. With its prefix, a name has to fit into a metadata key of 64
+ * characters.
+ */
 const syntax = /^[A-Za-z0-9_.-]{1,60}$/
 
 const invalid = (what: string, name: string, expected: string): Effect.Effect<never, ChannelError> => {
@@ -13,7 +16,7 @@ const invalid = (what: string, name: string, expected: string): Effect.Effect<ne
 }
 
 /** Returns the key of a group in the metadata of its servers. */
-export const keyOf = (served: string): Effect.Effect<string, ChannelError> =>
+export const groupKeyOf = (served: string): Effect.Effect<string, ChannelError> =>
   syntax.test(textOf(served))
     ? Effect.succeed(groupPrefix + served)
     : invalid("the name of an RPC group", served, '1 to 60 letters, digits, "_", "." or "-"')
@@ -22,5 +25,5 @@ export const keyOf = (served: string): Effect.Effect<string, ChannelError> =>
 export const procedureKeyOf = (tag: string): Effect.Effect<string, ChannelError> =>
   isProcedureName(tag) ? Effect.succeed(prefix + tag) : invalid("the tag of a procedure", tag, aProcedureName)
 
-/** Returns the name in a key of either kind. */
+/** Strips the prefix from the metadata key of a group or a procedure, and returns its name. */
 export const servedOf = (key: string): string => key.slice(key.indexOf(".") + 1)

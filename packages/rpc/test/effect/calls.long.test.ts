@@ -54,7 +54,9 @@ const users = linked(
   ClusterRpc.makeClients("users", Users)
 )
 
-/** Calls whose handlers report their start and wait for the test. */
+/**
+ * RPCs whose handlers signal that they have started, and then wait until the test releases them.
+ */
 const Jobs = RpcGroup.make(
   Rpc.make("Wait", { payload: { id: Schema.Int }, success: Schema.Int }),
   Rpc.make("Hurry", { payload: { id: Schema.Int }, success: Schema.Int }),
@@ -166,7 +168,7 @@ describe("a call over a link", () => {
     })
   )
 
-  it.live("ends all calls of its client by a defect if defects are fatal", () =>
+  it.live("ends all other calls of its client if its handler dies and defects are fatal", () =>
     Effect.gen(function* () {
       const { ended, server, started } = yield* jobs({ disableFatalDefects: false })
       const client = yield* linked(server, ClusterRpc.makeClients("jobs", Jobs))
@@ -178,7 +180,7 @@ describe("a call over a link", () => {
     })
   )
 
-  it.live("no longer counts toward the limit after a fatal defect", () =>
+  it.live("does not count towards the limit of 4,096 calls once a fatal defect has ended it", () =>
     Effect.gen(function* () {
       const { server } = yield* jobs({ disableFatalDefects: false })
       const client = yield* linked(server, ClusterRpc.makeClients("jobs", Jobs))
@@ -188,7 +190,7 @@ describe("a call over a link", () => {
     })
   )
 
-  it.live("to an unknown rpc dies alone, and the server is notified", () =>
+  it.live("dies without affecting other calls if its RPC is unknown, and onInvalidRequest is called", () =>
     Effect.gen(function* () {
       const unknown = yield* Queue.unbounded<string>()
       const { go, server, started } = yield* jobs({
@@ -204,7 +206,7 @@ describe("a call over a link", () => {
     })
   )
 
-  it.live("with discard ends when its handler starts", () =>
+  it.live("returns as soon as its handler starts if it has discard: true", () =>
     Effect.gen(function* () {
       const { ended, go, server, started } = yield* jobs()
       const client = yield* linked(server, ClusterRpc.makeClients("jobs", Jobs))
@@ -231,7 +233,7 @@ describe("a call over a link", () => {
     })
   )
 
-  it.live("ends with its client on both sides, and the server is notified", () =>
+  it.live("is interrupted on both nodes when its client's scope closes, and onDisconnect is called", () =>
     Effect.gen(function* () {
       const gone = yield* Deferred.make<void>()
       const { ended, server, started } = yield* jobs({ onDisconnect: () => Deferred.succeed(gone, undefined) })

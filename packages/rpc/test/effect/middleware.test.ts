@@ -70,7 +70,7 @@ const desk = Effect.fnUntraced(function* () {
 const as = (user: string) => RpcClient.withHeaders({ user })
 
 describe("middleware over a link", () => {
-  it.live("provides handlers with values of headers, set by the call, the program or the client's middleware", () =>
+  it.live("sees the headers from the call, from withHeaders and from the client's middleware", () =>
     Effect.gen(function* () {
       const { client } = yield* desk()
       assert.strictEqual(yield* as("Ada")(client.Whose()), "Ada at the front")

@@ -21,14 +21,17 @@ const stamp = SchemaGetter.transformEffect((text: string) =>
   )
 )
 
-/** Each node that encodes or decodes it waits, and appends its stamp. */
+/**
+ * An asynchronous schema that appends the local `Stamp` service's text each time it encodes or
+ * decodes.
+ */
 const Stamped = Schema.String.pipe(Schema.decodeTo(Schema.String, { decode: stamp, encode: stamp }))
 
 const defectOf = <A, E>(call: Effect.Effect<A, E>) =>
   Effect.map(Effect.flip(Effect.sandbox(call)), (cause) => (Cause.hasDies(cause) ? String(Cause.squash(cause)) : ""))
 
 describe("the schemas of a call", () => {
-  it.live("may wait, and get the services of the caller and of the handler", () =>
+  it.live("can be asynchronous, and can use the services of the caller and of the handler", () =>
     Effect.gen(function* () {
       const Post = RpcGroup.make(
         Rpc.make("One", { payload: { text: Stamped }, success: Stamped }),
@@ -44,7 +47,7 @@ describe("the schemas of a call", () => {
     })
   )
 
-  it.live("end it with a defect that names the mismatch of its payload, its result or an element", () =>
+  it.live("fail the call with a defect that describes the mismatch in its payload, result or stream element", () =>
     Effect.gen(function* () {
       const One = Rpc.make("One", { success: Schema.Int })
       const Many = Rpc.make("Many", { success: Schema.Int, stream: true })

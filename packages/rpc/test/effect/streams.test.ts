@@ -67,7 +67,7 @@ describe("a stream over a link", () => {
     })
   )
 
-  it.live("can be a queue for its handler and its reader", () =>
+  it.live("can be produced from a queue, and read as a queue with asQueue", () =>
     Effect.gen(function* () {
       const client = yield* linked((yield* numbers()).server, ClusterRpc.makeClients("numbers", Numbers))
       assert.deepStrictEqual(yield* Stream.runCollect(client.Queued({ to: 3 })), [1, 2, 3])
@@ -83,7 +83,8 @@ describe("a stream over a link", () => {
       const first = client.Endless(undefined, { streamBufferSize: 1 }).pipe(Stream.take(5), Stream.runCollect)
       assert.deepStrictEqual(yield* first, [1, 2, 3, 4, 5])
       assert.isTrue(Exit.hasInterrupts(yield* Deferred.await(ended)))
-      // 5 are read, one is in the buffer, one waits for the buffer, and one is requested.
+      // Five values have been read, one is in the buffer, one is waiting for the buffer, and one
+      // more has been requested.
       assert.isAtMost(made.count, 8)
     })
   )

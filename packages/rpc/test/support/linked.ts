@@ -11,7 +11,7 @@ import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
 import type * as ClusterRpc from "../../src/index.ts"
 
-/** A key, because deriving one from a passphrase is slow. */
+/** The cookie is a raw key, because deriving one from a passphrase is slow. */
 const cookie = `hex:${"0123456789abcdef".repeat(4)}`
 
 /** Starts a node on loopback that finds the given ones. */

@@ -15,10 +15,10 @@ import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 
-/** A key, because deriving one from a passphrase is slow. */
+/** The cookie is a raw key, because deriving one from a passphrase is slow. */
 const cookie = `hex:${"0123456789abcdef".repeat(4)}`
 
-/** One incarnation of a node. */
+/** A node in a test, from its start until it stops. */
 export interface TestNode {
   readonly name: string
   readonly cluster: Cluster.Service
@@ -33,7 +33,7 @@ export interface TestNode {
 /** Starts nodes that list each other, in a simulated network. Each has the clock of its host, which stops while the host is paused. */
 export const makeNodes = (...names: ReadonlyArray<string>) => makeNodesWith("test", ...names)
 
-/** The same with this preset of the failure detector. */
+/** Does what `makeNodes` does, with the given preset for the failure detector. */
 export const makeNodesWith = Effect.fnUntraced(function* (detector: Preset, ...names: ReadonlyArray<string>) {
   const network = yield* SimulatedNetwork.make({ latency: "1 millis" })
   const peers = names.map((name) => Peer.fromAddress(Address.make("memory", name, 4370)))
@@ -73,7 +73,7 @@ export const makeNodesWith = Effect.fnUntraced(function* (detector: Preset, ...n
   return { network, nodes, start, warnings }
 })
 
-/** Starts such nodes in virtual time. */
+/** Starts nodes as `makeNodesWith` does, and advances the test clock until they have joined. */
 export const makeVirtualNodes = Effect.fnUntraced(function* (detector: Preset, ...names: ReadonlyArray<string>) {
   const starting = yield* Effect.forkChild(makeNodesWith(detector, ...names))
   yield* TestClock.adjust("5 seconds")

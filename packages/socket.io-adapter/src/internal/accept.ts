@@ -1,14 +1,23 @@
-/** The side of the owner: it reads a request from a tunnel, and passes it to engine.io. */
+/**
+ * Runs on the server that owns a session. It reads a request that another server has relayed
+ * through a tunnel, and passes it to engine.io.
+ */
 import { createServer, type IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import type { Handlers } from "./engine.ts"
 import { maxHeaderSize } from "./forward.ts"
 import type { Tunnel } from "./tunnel.ts"
 
-/** The properties of a client's connection that `request.socket` has at the owner, too. */
+/**
+ * The properties of the client's socket that are copied to `request.socket` on the server that owns
+ * the session.
+ */
 const properties = ["remoteAddress", "remotePort", "remoteFamily", "localAddress", "localPort", "encrypted"]
 
-/** Copies these properties from a connection, or from a message. */
+/**
+ * Copies the client's addresses, ports and `encrypted` flag from a socket, or from a relayed
+ * description of one.
+ */
 export const clientOf = (connection: object): object =>
   Object.fromEntries(properties.map((key) => [key, (connection as Record<string, unknown>)[key]]))
 
@@ -16,7 +25,8 @@ export const clientOf = (connection: object): object =>
 export const createAccept = (handlers: Handlers, hasWebSocket: boolean): ((tunnel: Tunnel, client: object) => void) => {
   const server = createServer({ maxHeaderSize, requireHostHeader: false })
   const served = new WeakSet<object>()
-  // A second request would be the body of the first, with headers that no balancer has checked.
+  // Allow only one request per tunnel. A second one would have been smuggled in the body of the
+  // first, with headers that no load balancer has checked.
   const isFirst = ({ socket }: IncomingMessage): boolean => {
     if (served.has(socket)) socket.destroy()
     served.add(socket)
@@ -28,14 +38,14 @@ export const createAccept = (handlers: Handlers, hasWebSocket: boolean): ((tunne
     response.once("finish", () => socket.end())
     handlers.handleRequest(request, response)
   })
-  // Without the transport, `handleUpgrade` throws.
+  // engine.io's `handleUpgrade` throws if the WebSocket transport is disabled.
   if (hasWebSocket) {
     server.on("upgrade", (request, socket, head) => {
       if (isFirst(request)) handlers.handleUpgrade(request, socket as Socket, head)
     })
   }
   return (tunnel, client) => {
-    // Middleware may call these methods of a socket.
+    // The tunnel stands in for a socket, so it needs the socket methods that middleware may call.
     const same = (): Tunnel => tunnel
     Object.assign(tunnel, clientOf(client), { setTimeout: same, setNoDelay: same, setKeepAlive: same })
     server.emit("connection", tunnel)

@@ -7,7 +7,7 @@ export interface Handlers {
   handleUpgrade: (request: IncomingMessage, socket: Socket, head: Uint8Array) => void
 }
 
-/** The part of a server of engine.io that a relay uses. */
+/** The part of an engine.io server that `relaySessions` uses. */
 export interface Engine extends Handlers {
   readonly opts: { readonly transports: ReadonlyArray<string> }
   generateId: (request: IncomingMessage) => string | PromiseLike<string>
@@ -15,7 +15,10 @@ export interface Engine extends Handlers {
   readonly on: (event: "connection", listener: (session: { readonly id: string }) => void) => unknown
 }
 
-/** Returns the engine of a server of socket.io. Throws the cause and the remedy if it has none that can relay. */
+/**
+ * Returns the engine.io server behind a socket.io server. Throws an error with the fix if there is
+ * none, or if it can't relay sessions.
+ */
 export const engineOf = (io: unknown): Engine => {
   const engine = (io as { readonly engine?: Partial<Engine> } | undefined)?.engine
   if (typeof engine?.handleUpgrade !== "function") {

@@ -1,4 +1,7 @@
-/** The side of the relay: it copies a request into a tunnel, and the response back to the client. */
+/**
+ * Runs on a server that has received a request for another server's session. It copies the request
+ * into a tunnel, and the response back to the client.
+ */
 import { type IncomingMessage, request as sendRequest, type ServerResponse } from "node:http"
 import type { Socket } from "node:net"
 import { ignore, lingerTimeout, type Tunnel } from "./tunnel.ts"
@@ -9,7 +12,10 @@ export const maxHeaderSize = 1024 * 1024
 /** The headers of a response that concern only the tunnel. */
 const hopByHop: ReadonlySet<string> = new Set(["connection", "keep-alive", "transfer-encoding"])
 
-/** The names and values of the headers in turns, without the pseudo-headers of HTTP/2. */
+/**
+ * Returns a request's headers as a flat list of alternating names and values, without the
+ * pseudo-headers of HTTP/2.
+ */
 const headersOf = ({ rawHeaders }: IncomingMessage): Array<string> =>
   rawHeaders
     .map((each, at) => (at % 2 === 0 && each === ":authority" ? "host" : each))
@@ -17,7 +23,8 @@ const headersOf = ({ rawHeaders }: IncomingMessage): Array<string> =>
 
 /** Forwards a request. Responds with 502 if there is no tunnel, or if it ends without a response. */
 export const forwardRequest = (request: IncomingMessage, response: ServerResponse, tunnel?: Tunnel): void => {
-  // A status, unlike a reset, keeps a balancer from avoiding this server. An open connection would delay `io.close()`.
+  // Respond with 502 instead of resetting the connection, so that a load balancer doesn't avoid
+  // this server. Close the connection, or it would delay `io.close()`.
   const fail = (): void => {
     if (response.headersSent) response.destroy()
     else response.writeHead(502, request.httpVersionMajor === 1 ? { connection: "close" } : {}).end()
@@ -39,7 +46,7 @@ export const forwardRequest = (request: IncomingMessage, response: ServerRespons
       received.on("error", fail).pipe(response)
     })
     forwarded.once("close", () => {
-      // The owner may respond before the end of the body.
+      // The session's server may respond before the request body has ended, so discard the rest.
       request.unpipe(forwarded).resume()
       if (!hasResponse) fail()
     })

@@ -1,6 +1,9 @@
 import type { ClusterOfServers } from "./clusterOfServers.ts"
 
-/** A description of the accepted values, and a check. */
+/**
+ * The validator of one option: a description of the accepted values, and a function that checks a
+ * value.
+ */
 type Option = readonly [expected: string, isRight: (given: unknown) => boolean]
 
 const channelOf = (maxLength: number): Option => [
@@ -18,7 +21,7 @@ const optionsOf: Readonly<Record<"createAdapter" | "relaySessions", Readonly<Rec
     ]
   },
   relaySessions: {
-    // With ".relay", it is a key of the metadata.
+    // With the suffix ".relay", the name has to fit into a metadata key of 64 characters.
     channel: channelOf(58),
     maxRelayed: ["an integer of at least 1", (given) => Number.isInteger(given) && (given as number) >= 1]
   }
@@ -29,7 +32,10 @@ const shown = (value: unknown): string => {
   return typeof value === "number" || value === null ? String(value) : `of type ${typeof value}`
 }
 
-/** Checks the arguments, because programs without types may pass others. Throws the cause and the remedy. */
+/**
+ * Validates the arguments of a public function, whose caller may have no type checks. Throws a
+ * `TypeError` that says how to fix them.
+ */
 export const check = (name: keyof typeof optionsOf, cluster: ClusterOfServers, given: object): void => {
   const options = optionsOf[name]
   if (typeof (cluster as Partial<ClusterOfServers> | undefined)?.bytes !== "function") {

@@ -1,6 +1,7 @@
 /**
- * Routes requests by their session. Each server has a random tag, which begins the ids of its sessions and is an entry of its metadata. The
- * server of a session is its owner, and one that forwards a request is a relay.
+ * Routes each request to the server that holds its session. Every server picks a random tag,
+ * publishes it in its metadata, and prefixes its session IDs with it. The server that holds a
+ * session is called its owner, and a server that forwards a request there is called a relay.
  */
 import { randomBytes } from "node:crypto"
 import type { IncomingMessage } from "node:http"
@@ -13,7 +14,10 @@ import { createWarn } from "./warnings.ts"
 
 const tagPattern = /[?&]sid=([\w-]{8})/
 
-/** Wraps the public methods of the engine, until it closes. Middleware would be too late: that of the program would run on both servers. */
+/**
+ * Relays requests by wrapping the engine's public methods, until the engine closes. Middleware
+ * would run too late, because the app's own middleware would then run on both servers.
+ */
 export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: string, maxRelayed: number): void => {
   const name = `${channelName}.relay`
   const channel = cluster.bytes(name)
@@ -38,7 +42,10 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
   const annotate = (value: string | undefined): void =>
     void cluster.annotate(name, value).catch((error: Error) => warn("name", error.message))
 
-  /** The other server whose tag the session has. Requests without one stay here, where engine.io refuses unknown sessions. */
+  /**
+   * Returns the other server that holds the request's session, judging by the prefix of its ID.
+   * Other requests are handled here, where engine.io rejects unknown sessions.
+   */
   const ownerOf = ({ url = "" }: IncomingMessage): string | undefined => {
     const wanted = tagPattern.exec(url)?.[1]
     if (wanted === undefined || wanted === tag || !isRelaying) return undefined
@@ -57,7 +64,8 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
   engine.handleRequest = (request, response) => {
     const owner = ownerOf(request)
     if (owner === undefined) return local.handleRequest(request, response)
-    // A pipelined request waits for its turn: until then, its response is not notified if the client disconnects.
+    // Forward a pipelined request only once its response has a socket. Before that, the response
+    // wouldn't be told if the client disconnected.
     if (response.socket === null)
       response.once("socket", () => process.nextTick(engine.handleRequest, request, response))
     else forwardRequest(request, response, tunnels.open(owner, clientOf(request.socket)))

@@ -4,13 +4,16 @@ import { type SocketDetails, withoutUnencodable } from "./socketDetails.ts"
 /** The maximum number of sockets in one message. */
 const socketsPerMessage = 100
 
-/** Sends some of the sockets. `more`: others follow. */
+/** Sends one batch of sockets. `more` says whether further batches follow. */
 type Send = (sockets: ReadonlyArray<SocketDetails>, more: boolean) => Promise<Outcome>
 
 type Warn = (kind: string, text: string) => void
 
-/** Sends a socket that was refused without the values that cannot be sent, or leaves it out. */
-const sendPart = async (
+/**
+ * Retries a socket that could not be sent: first without the values that JSON can't represent, then
+ * without its `data`. If that fails too, the socket is left out.
+ */
+const sendReduced = async (
   socket: SocketDetails,
   more: boolean,
   send: Send,
@@ -29,9 +32,9 @@ const sendPart = async (
 }
 
 /**
- * Replies to `fetchSockets` of another server, in as many messages as needed. If one is refused because of its size or a value, its
- * sockets are sent in halves, so that only the socket that causes it changes. A lost message ends the reply, because the receiver would
- * not notice that sockets are missing.
+ * Replies to another server's `fetchSockets`, in as many messages as needed. A batch that is too
+ * large or can't be encoded is split in half, until the offending socket is isolated. A lost
+ * message ends the reply, because the receiver would not notice that sockets are missing.
  */
 export const sendSockets = async (
   sockets: ReadonlyArray<SocketDetails>,
@@ -43,7 +46,7 @@ export const sendSockets = async (
   const outcome = sockets.length > socketsPerMessage ? "refused" : await send(sockets, more)
   const [first] = sockets
   if (outcome !== "refused" || first === undefined) return outcome
-  if (sockets.length === 1) return sendPart(first, more, send, warn, limit)
+  if (sockets.length === 1) return sendReduced(first, more, send, warn, limit)
   const half = sockets.length >> 1
   const begun = await sendSockets(sockets.slice(0, half), send, warn, limit, true)
   return begun === "sent" ? sendSockets(sockets.slice(half), send, warn, limit, more) : begun

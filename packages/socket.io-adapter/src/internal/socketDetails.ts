@@ -13,7 +13,10 @@ export interface LocalSocket extends Omit<SocketDetails, "rooms"> {
   readonly rooms: Iterable<string>
 }
 
-/** Leaves out the session store of the handshake, which may be circular, like the adapters of socket.io. Calls no getter. */
+/**
+ * Copies the details of a socket without calling any getter. Like socket.io's own adapters, it
+ * omits the handshake's session store, which may be circular.
+ */
 export const detailsOf = ({ data, handshake, id, rooms }: LocalSocket): SocketDetails => {
   const { sessionStore: _, ...others } = Object.getOwnPropertyDescriptors(
     handshake as { readonly sessionStore?: unknown }

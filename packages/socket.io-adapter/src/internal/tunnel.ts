@@ -1,15 +1,24 @@
 import { Duplex } from "node:stream"
 
-/** The maximum number of bytes that a tunnel sends before its peer has read them. So a slow client never blocks the link. */
+/**
+ * The flow-control window: how many bytes a tunnel may send before the other end has read them. It
+ * keeps a slow client from blocking the link.
+ */
 const window = 64 * 1024
 
 /** The maximum number of bytes in one message. With their headers, they fill one TLS record. */
 const maxPiece = 16 * 1024 - 128
 
-/** The time in milliseconds for reading the last bytes of a connection that has ended. */
+/**
+ * How many milliseconds a connection stays open after its other end has closed, so that the
+ * remaining bytes can be read.
+ */
 export const lingerTimeout = 30_000
 
-/** A message of a tunnel: bytes, the number of bytes that were read, or `null` for the end. */
+/**
+ * A message between the two ends of a tunnel: data, an acknowledgement with the number of bytes
+ * read, or `null` to close it.
+ */
 export type Signal = Uint8Array | number | null
 
 export const ignore = (): void => {}
@@ -17,16 +26,21 @@ export const ignore = (): void => {}
 /** A connection between two servers, for one HTTP request or one WebSocket. It ends in both directions at once. */
 export class Tunnel extends Duplex {
   readonly #send: (signal: Signal) => void
-  /** The number of bytes that the peer accepts now. */
+  /** How many more bytes this end may send before it has to wait for an acknowledgement. */
   #credit = window
-  /** The number of received bytes that the peer does not know to be read. */
+  /** The number of received bytes that have not been acknowledged yet. */
   #unconfirmed = 0
   #unsent: Array<Uint8Array> = []
   #onWritten: (() => void) | undefined
-  /** Set once the peer has ended. */
+  /**
+   * The timer that destroys the tunnel after `lingerTimeout`. It is set once the other end has
+   * closed.
+   */
   #linger: NodeJS.Timeout | undefined
 
-  /** The last call of `send` has `null`. */
+  /**
+   * `send` passes a message to the other end. Its last call passes `null`, which closes that end.
+   */
   constructor(send: (signal: Signal) => void) {
     super()
     this.#send = send
@@ -46,7 +60,7 @@ export class Tunnel extends Duplex {
     } else {
       this.#unconfirmed += signal.length
       if (this.#unconfirmed > window) this.destroy()
-      // The copy releases the buffer of the link.
+      // Copy the bytes, so that the stream doesn't keep the link's larger buffer in memory.
       else if (this.push(Buffer.from(signal))) this.#confirm()
     }
   }

@@ -6,18 +6,19 @@ import { createWarn } from "./warnings.ts"
 import { prepare, read, write } from "./wire.ts"
 
 /**
- * The JSON of a message: the id of its tunnel, the number of earlier messages of this sender in it, and a value. The value of the first
- * message from the relay describes the client. Bytes follow as a part, without a value.
+ * The JSON part of a tunnel message: the tunnel's ID, a sequence number, and a value. The value
+ * describes the client in the opening message, and is otherwise an acknowledgement or `null`. Data
+ * is sent as a binary part, without a value.
  */
 type Header = readonly [id: number, position: number, value?: object | number | null]
 
 interface Entry {
   readonly tunnel: Tunnel
-  /** The position of the next message of the peer. */
+  /** The sequence number that the next message from the other end must have. */
   expected: number
 }
 
-/** The events after which messages of a member are missing. */
+/** The cluster events that mean that messages from a member may have been lost. */
 const breaks = ["missed", "unreachable", "down", "left"] as const
 
 /** The tunnels between this server and the others, on one channel. */
@@ -30,7 +31,10 @@ export class Tunnels {
   readonly #warn = createWarn()
   /** The number of tunnels, including closed ones whose messages still wait for the link. */
   #count = 0
-  /** Begins at random, so that ids differ from those of the peer and of earlier incarnations. */
+  /**
+   * The ID for the next tunnel. It starts at a random number, so that IDs differ from those of
+   * other servers and of earlier processes.
+   */
   #nextId = randomInt(2 ** 48 - 1)
 
   /** Calls `onTunnel` for each tunnel that another server opens. */
@@ -90,7 +94,7 @@ export class Tunnels {
     return tunnel
   }
 
-  /** Closes the tunnel if the message cannot be sent. */
+  /** Sends one message of a tunnel, and closes the tunnel if that fails. */
   #send(server: string, header: Header, ...parts: ReadonlyArray<Uint8Array>): Promise<void> {
     return this.#channel.send(server, write([prepare(header, parts)])).catch(({ code }: { readonly code?: string }) => {
       if (code === "MessageTooLarge")
@@ -114,7 +118,8 @@ export class Tunnels {
     const [id, position, value] = decoded
     const entry = this.#byServer.get(from)?.get(id)
     if (isSignal(value)) {
-      // A lost message would corrupt the bytes that follow, and `missed` may be reported after them.
+      // Check the sequence number, because a lost message would corrupt the stream, and the
+      // `missed` event may come too late.
       if (entry !== undefined && entry.expected++ === position) entry.tunnel.onSignal(value)
       else entry?.tunnel.destroy()
     } else if (entry === undefined) {
@@ -131,7 +136,8 @@ const decode = (bytes: Uint8Array): readonly [id: number, position: number, valu
   try {
     const [{ message, parts } = { message: [], parts: [] }] = read(bytes)
     const [id, position, value = parts[0]] = message as ReadonlyArray<unknown>
-    // A credit of less than one byte would never be used up.
+    // Reject a fractional acknowledgement, because a remaining window of less than one byte would
+    // never be used up.
     const hasValue = typeof value === "object" || (typeof value === "number" && Number.isInteger(value))
     return typeof id === "number" && typeof position === "number" && hasValue ? [id, position, value] : undefined
   } catch {

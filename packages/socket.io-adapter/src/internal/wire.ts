@@ -6,7 +6,7 @@
 /** A string, or bytes, that are sent without JSON. */
 export type Part = string | Uint8Array
 
-/** The bit of a length that marks a string. */
+/** The bit in a part's length field that marks the part as a string instead of bytes. */
 const textFlag = 0x8000_0000
 
 const bufferOf = ({ buffer, byteOffset, length }: Uint8Array): Buffer => Buffer.from(buffer, byteOffset, length)
@@ -61,7 +61,8 @@ export const read = (given: Uint8Array): ReadonlyArray<ReadMessage> => {
     const count = bytes.readUInt32LE(at + 4)
     at = begin + bytes.readUInt32LE(at)
     const message = JSON.parse(bytes.toString("utf8", begin, at)) as unknown
-    // socket.io walks some messages recursively. A short one cannot be deep.
+    // Check the depth, because socket.io walks some messages recursively. A short message cannot be
+    // too deep, so it isn't checked.
     if (at - begin > 2 * maxDepth && !isWithin(message, maxDepth))
       throw new RangeError("the message is nested too deeply")
     const parts: Array<Part> = []
@@ -107,8 +108,9 @@ const objectOf = (names: ReadonlyArray<string>, values: ReadonlyArray<unknown>):
   Object.fromEntries(names.map((name, index) => [name, values[index]]))
 
 /**
- * How many bytes the encoding may add to a value. It writes out the whole path to each of the value's bytes, and repeats bytes that
- * occur several times, so a client could otherwise turn one megabyte into gigabytes.
+ * The maximum number of bytes that encoding may add to a value. The encoding lists the full path of
+ * every binary value, and repeats buffers that occur several times, so a client could otherwise
+ * turn one megabyte into gigabytes.
  */
 const maxAdded = 16 * 1024 * 1024
 
@@ -151,7 +153,8 @@ export const takeBytes = (
     parts.push(part)
     return null
   }
-  // Each level takes a single frame of the stack, so that the limit is reached long before the stack is full.
+  // Use only one stack frame per level of nesting, so that `maxDepth` is reached long before the
+  // stack overflows.
   const visit = (at: unknown): unknown => {
     if (typeof at === "string") count(at.length)
     if (typeof at !== "object" || at === null) return at
@@ -189,7 +192,7 @@ export const isEncodable = (read: () => unknown, limit: number): boolean => {
   }
 }
 
-/** Inserts the bytes at their paths. */
+/** Reverses `takeBytes`: puts each binary part back into the value, at its path. */
 export const putBytes = (rest: unknown, paths: ReadonlyArray<Path>, parts: ReadonlyArray<Part>): void => {
   for (const [index, path] of paths.entries()) {
     const holder = path.slice(0, -1).reduce<unknown>((at, key) => {

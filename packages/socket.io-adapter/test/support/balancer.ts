@@ -13,7 +13,10 @@ export const roundRobin = (...ports: ReadonlyArray<number>): Choose => {
   return () => ports[turn++ % ports.length] as number
 }
 
-/** Chooses the owner for each handshake, and the relay for all other requests. */
+/**
+ * Returns a routing function that sends each handshake to `owner`, and all later requests to
+ * `relay`.
+ */
 export const through =
   (relay: number, owner: number): Choose =>
   ({ url = "" }) =>

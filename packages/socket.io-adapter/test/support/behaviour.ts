@@ -9,7 +9,7 @@ const heardBy = (clients: ReadonlyArray<{ readonly heard: ReadonlyArray<Readonly
 
 /** Tests what socket.io guarantees for several servers with any adapter. */
 export const behaveAsOne = (adapter: () => ReadonlyArray<string>): void => {
-  it("reach the clients of all with broadcasts, rooms and single sockets", async () => {
+  it("reach the clients of every server with broadcasts, rooms and a socket's own broadcasts", async () => {
     const { clients, ports, servers } = await three(...adapter())
     const [a, b] = servers
     await a.call("emit", { values: ["all", 1, { text: "ü" }, { bytes: "00ff" }] })

@@ -9,7 +9,7 @@ interface Sleeper {
   readonly wake: () => void
 }
 
-/** Somebody who wants time to pass. */
+/** A pending request to advance virtual time, up to `until` or until `isDone` returns true. */
 interface Demand {
   readonly until: number
   readonly isDone: () => boolean
@@ -17,20 +17,29 @@ interface Demand {
   readonly reject: (error: unknown) => void
 }
 
-/** The longest step while fake timers follow, in milliseconds. */
+/**
+ * The longest step of virtual time, in milliseconds, when the test's fake timers are advanced along
+ * with it.
+ */
 const maxFakeStep = 10
 
-/** A clock that only moves while somebody wants it to. It uses nothing that fake timers replace: just promises and a message port. */
+/**
+ * A virtual clock that only advances during a call to `pass`. It relies on promises and a message
+ * port alone, because fake timers don't replace those.
+ */
 export class VirtualTime {
   readonly clock: Clock.Clock
-  /** Runs fibers as promise jobs, so that they all come to rest before the next step. */
+  /**
+   * Runs fibers as microtasks, so that all of them have finished or are waiting before the clock
+   * advances.
+   */
   readonly scheduler: Scheduler.Scheduler = new Scheduler.MixedScheduler("async", (task) => {
     let isCancelled = false
     void Promise.resolve().then(() => isCancelled || task())
     return () => void (isCancelled = true)
   })
   readonly #advanceTimers: ((millis: number) => unknown) | undefined
-  /** Sorted by time, and then by age. */
+  /** The sleeping fibers, sorted by their wake-up time, and then by when they went to sleep. */
   readonly #sleepers: Array<Sleeper> = []
   readonly #demands = new Set<Demand>()
   #elapsed = 0
@@ -64,7 +73,10 @@ export class VirtualTime {
     this.#origin = now - this.#elapsed
   }
 
-  /** Lets some milliseconds pass, or fewer if `isDone` holds before. Several demands at once share the same time. */
+  /**
+   * Advances the clock by `millis`, or until `isDone` returns true. Concurrent calls overlap
+   * instead of adding up.
+   */
   pass(millis: number, isDone = (): boolean => false): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#demands.add({ until: this.#elapsed + millis, isDone, resolve, reject })
@@ -77,12 +89,12 @@ export class VirtualTime {
     const { port1, port2 } = new MessageChannel()
     try {
       while (this.#demands.size > 0) {
-        // After the turn of a port, every promise job has run that waits for nothing else.
+        // A message through the port arrives only after all pending microtasks have run.
         await new Promise((resolve) => {
           port1.once("message", resolve)
           port2.postMessage(0)
         })
-        // Whoever continues after a demand does so before any more time passes.
+        // If a `pass` has just resolved, let its caller continue before the clock advances again.
         if (!this.#settleDemands()) await this.#step()
       }
     } catch (error) {
@@ -94,7 +106,9 @@ export class VirtualTime {
     }
   }
 
-  /** Returns whether any demand has been met. */
+  /**
+   * Resolves the calls to `pass` that have reached their goal, and returns whether there were any.
+   */
   #settleDemands(): boolean {
     const met = [...this.#demands].filter(({ isDone, until }) => until <= this.#elapsed || isDone())
     for (const demand of met) {

@@ -1,14 +1,20 @@
 import type { Parser } from "effect/rpc/RpcSerialization"
 import { serialization } from "../codecs.ts"
 
-/** The frames of `effect/rpc`, one in each message. They carry a fingerprint of effect's envelope. */
+/**
+ * Encodes and decodes the frames of `effect/rpc`, one per message. They include a fingerprint of
+ * Effect's message format, so both nodes need a compatible version.
+ */
 export interface Frames<In, Out> {
   readonly encode: (message: Out) => Uint8Array
   /** Decodes a frame, or returns why it cannot. */
   readonly decode: (bytes: Uint8Array) => In | string
 }
 
-/** Whether bytes are one whole frame by their length, which comes first (LEB128). A parser would wait for the rest of a part. */
+/**
+ * Whether the bytes are exactly one frame, according to its LEB128 length prefix. Given an
+ * incomplete frame, the parser would wait for the rest.
+ */
 const isWhole = (bytes: Uint8Array): boolean => {
   let length = 0
   for (let index = 0, scale = 1; index < Math.min(6, bytes.length); index++, scale *= 128) {

@@ -13,7 +13,10 @@ export const kind = {
   frame: 0,
   /** {@link Tally}: a caller lists the calls that it waits for, and the server replies with their states. */
   tally: 1,
-  /** Without a body. A client has closed, or a server has stopped with all its calls. */
+  /**
+   * A message without a body, which says that a client has closed, or that a server has stopped and
+   * ended all its calls.
+   */
   closed: 2,
   /** {@link Refusal}, from a server: no handler received a request. */
   refusal: 3
@@ -22,7 +25,7 @@ export const kind = {
 const clientAt = 17
 const headLength = clientAt + 4
 
-/** A received message. Its body is a view of the bytes. */
+/** A decoded message. Its body shares memory with the received bytes. */
 export interface Message {
   readonly kind: number
   readonly instance: string
@@ -59,8 +62,9 @@ const jsonOf = <S extends Schema.Codec<unknown, unknown>>(schema: S) => ({
 const RequestId = Schema.Union([Schema.String, Schema.Number])
 
 /**
- * Calls, each with its client, its id, and a count of messages after the request. That is the acknowledgements of a client, the chunks of a server,
- * or -1 for a call that the server does not know. A difference shows a loss.
+ * A list of calls that the two sides compare to detect lost messages. Each entry has the client,
+ * the request ID and a count: the acknowledgements that the caller has sent, the chunks that the
+ * server has sent, or -1 if the server does not know the call.
  */
 export const Tally = jsonOf(Schema.Array(Schema.Tuple([Schema.Int, RequestId, Schema.Int])))
 

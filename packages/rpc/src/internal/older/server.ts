@@ -12,15 +12,18 @@ const { kind } = messages
 interface Caller {
   readonly node: string
   readonly instance: string
-  /** By `keyOf`. */
+  /** The caller's calls in progress, by client number and request ID. */
   readonly calls: Map<string, OlderCall>
   readonly port: OlderPort
   readonly frames: Frames<FromClientEncoded, FromServerEncoded>
 }
 
-const keyOf = (client: number, id: string | number): string => `${client} ${id}`
+const callKey = (client: number, id: string | number): string => `${client} ${id}`
 
-/** Sends a message other than a response, unless the caller does not read. It queries about calls without a response. */
+/**
+ * Sends a control message to a 0.0.2 caller. It is dropped if too many messages are already
+ * waiting, since the caller asks again about unanswered calls.
+ */
 const notify = ({ instance, node, port }: Caller, of: number, client: number, body?: Uint8Array): void => {
   if (port.waiting(node) < maxCalls) port.send(node, messages.write(of, instance, client, body))
 }
@@ -53,7 +56,7 @@ class OlderCall extends Served {
   }
 
   protected forget(): void {
-    this.#caller.calls.delete(keyOf(this.#client, this.#id))
+    this.#caller.calls.delete(callKey(this.#client, this.#id))
   }
 
   #send(response: FromServerEncoded): string | undefined {
@@ -62,10 +65,13 @@ class OlderCall extends Served {
   }
 }
 
-/** Replies with the state of each call. One that has lost an acknowledgement would wait for ever, and is cancelled. */
+/**
+ * Answers a caller's query with the state of each of its calls. A stream whose acknowledgement was
+ * lost is cancelled, because it would wait for ever.
+ */
 const onTally = (caller: Caller, body: Uint8Array): string | void => {
   const states = messages.Tally.decode(body)?.map(([client, id, acks]) => {
-    const call = caller.calls.get(keyOf(client, id))
+    const call = caller.calls.get(callKey(client, id))
     if (call !== undefined && call.more < acks) call.cancel()
     return [client, id, call?.isOpen === true ? call.parts : -1] as const
   })
@@ -89,14 +95,14 @@ export const serveOlder = Effect.fnUntraced(function* (
     const frame = frames.decode(body)
     if (typeof frame === "string") return frame
     if (frame._tag === "Request") {
-      if (caller.calls.has(keyOf(client, frame.id))) return
+      if (caller.calls.has(callKey(client, frame.id))) return
       const call = new OlderCall(caller, client, frame.id)
       if (caller.calls.size >= maxCalls || port.waiting(caller.node) >= maxCalls) return call.refuse("busy")
       if (!serving.acceptOlder(call)) return
-      caller.calls.set(keyOf(client, frame.id), call)
+      caller.calls.set(callKey(client, frame.id), call)
       return onRequest(call, { ...frame, client, payload: frame.payload as Uint8Array })
     }
-    const call = "requestId" in frame ? caller.calls.get(keyOf(client, frame.requestId)) : undefined
+    const call = "requestId" in frame ? caller.calls.get(callKey(client, frame.requestId)) : undefined
     if (call === undefined) return
     if (frame._tag === "Ack") {
       call.more++

@@ -11,7 +11,10 @@ import * as RpcSchema from "effect/rpc/RpcSchema"
 import * as Schema from "effect/Schema"
 import type * as SchemaAST from "effect/SchemaAST"
 
-/** Neither function throws. If the schema throws, or JSON can't represent it, the effect dies. */
+/**
+ * Converts values to and from JSON. Neither function throws: if the schema throws, or JSON can't
+ * represent it, the effect dies.
+ */
 export interface Codec {
   readonly encode: (value: unknown) => Effect.Effect<unknown, Schema.SchemaError>
   readonly decode: (json: unknown) => Effect.Effect<unknown, Schema.SchemaError>
@@ -54,14 +57,15 @@ export const codecsOf = (rpc: Rpc.Any): Codecs => {
     isStream: stream !== undefined,
     input: codecOf(payloadSchema, options),
     output: codecOf(stream?.success ?? successSchema, options),
-    // The options could reject excess properties, which the errors of JavaScript always have.
+    // Errors are decoded without the RPC's parse options, which might reject the extra properties
+    // that JavaScript errors always have.
     error: codecOf(Schema.Union(errors))
   }
   byRpc.set(rpc, codecs)
   return codecs
 }
 
-/** Writes an encoded value. `undefined` is empty. */
+/** Converts an encoded value to JSON text. `undefined` becomes the empty string. */
 export const write = (json: unknown): string => JSON.stringify(json) ?? ""
 
 /** Writes a result or an item. Throws if it is certain to exceed the limit. */

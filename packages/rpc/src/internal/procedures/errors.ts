@@ -22,7 +22,7 @@ import type * as Schema from "effect/Schema"
 import * as SchemaIssue from "effect/SchemaIssue"
 import { type Codec, reasonOf, write } from "./codecs.ts"
 
-/** An error as it travels. */
+/** The JSON form in which an error is sent to the caller. */
 export interface WireError {
   readonly message: string
   readonly name?: string | undefined

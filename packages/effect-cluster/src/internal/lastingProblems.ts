@@ -1,14 +1,18 @@
-/** Milliseconds that a problem lasts before its first warning. */
+/** How many milliseconds a problem has to last before the first warning about it. */
 const firstDelay = 2_000
-/** Milliseconds between its warnings. */
+/** The time between two warnings about the same problem, in milliseconds. */
 const interval = 60_000
 
-/** Chooses the warnings that are due: of problems that last, once a minute. */
+/**
+ * Throttles warnings: a problem is reported once it has lasted 2 seconds, and then once a minute.
+ */
 export class LastingProblems {
   /** The time of the next warning about each problem, by key. */
   readonly #dueAt = new Map<string, number>()
 
-  /** Returns the warnings that are due, of all current ones. */
+  /**
+   * Takes the texts of all current problems by key, and returns those that should be logged now.
+   */
   due(current: ReadonlyMap<string, string>, now: number): ReadonlyArray<string> {
     for (const key of this.#dueAt.keys()) if (!current.has(key)) this.#dueAt.delete(key)
     const warnings: Array<string> = []
