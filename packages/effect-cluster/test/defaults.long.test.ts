@@ -9,11 +9,13 @@ const documented = (key: string): string =>
 
 describe("the defaults in the reference for entities", () => {
   it.each(["shardsPerGroup", "availableShardGroups", "assignedShardGroups", "runnerShardWeight"] as const)(
-    "for %s",
+    "match the default in Effect for %s",
     (key) => expect(JSON.parse(documented(key))).toEqual(ShardingConfig.defaults[key])
   )
 
-  it.each(["shardLockExpiration", "entityMaxIdleTime", "entityMessagePollInterval"] as const)("for %s", (key) =>
-    expect(Duration.toMillis(documented(key) as Duration.Input)).toBe(Duration.toMillis(ShardingConfig.defaults[key]))
+  it.each(["shardLockExpiration", "entityMaxIdleTime", "entityMessagePollInterval"] as const)(
+    "match the default in Effect for %s",
+    (key) =>
+      expect(Duration.toMillis(documented(key) as Duration.Input)).toBe(Duration.toMillis(ShardingConfig.defaults[key]))
   )
 })

@@ -67,7 +67,7 @@ describe("SimulatedNetwork", () => {
     })
   )
 
-  it.effect("leaves nothing after an interrupted dial", () =>
+  it.effect("leaves no connection to accept after an interrupted dial", () =>
     Effect.gen(function* () {
       const network = yield* SimulatedNetwork.make({ latency: "10 millis" })
       const listener = yield* network.transport("b").listen(plain)

@@ -30,7 +30,7 @@ const listen = (discovery: TestDiscovery.TestDiscovery) =>
   )
 
 describe("TestDiscovery", () => {
-  it.effect("emits the lookups of the test to every node that runs it", () =>
+  it.effect("emits each lookup that the test sets to every node that runs the source", () =>
     Effect.gen(function* () {
       const discovery = yield* TestDiscovery.make()
       const nodes = [yield* listen(discovery), yield* listen(discovery)]
@@ -52,7 +52,7 @@ describe("TestDiscovery", () => {
     })
   )
 
-  it.effect("fails running streams, and emits its last lookup to later ones", () =>
+  it.effect("fails running streams on break(), and starts later streams with the last lookup", () =>
     Effect.gen(function* () {
       const discovery = yield* TestDiscovery.make({ name: "registry", peers: [a] })
       const broken = yield* listen(discovery)

@@ -9,7 +9,7 @@ import * as Layer from "effect/Layer"
 const namesOn = ({ cluster }: TestNodes.TestNode) =>
   Effect.map(cluster.members, (members) => members.map(({ name }): string => name).toSorted())
 
-/** A layer that notes each second, and its end after one more. */
+/** A layer that records a note every second, and a last one a second after it begins to close. */
 const ticking = (notes: Array<string>) =>
   Layer.effectDiscard(
     Effect.gen(function* () {
@@ -34,10 +34,10 @@ describe("TestNodes", () => {
     yield* run(c.cluster.awaitMembers(["node@a"]))
     assert.deepStrictEqual(yield* namesOn(c), ["node@a", "node@c"])
   })
-  it.effect("are members of each other at once, and can be stopped and added, with the test clock", () => forms)
-  it.live("do the same with the real clock", () => forms)
+  it.effect("starts connected nodes, and can stop and add nodes, with the test clock", () => forms)
+  it.live("starts connected nodes, and can stop and add nodes, with the real clock", () => forms)
 
-  it.effect("close their layers when stopped, but when killed only at the end of the test", () =>
+  it.effect("closes a stopped node's layers at once, and a killed node's only when the test ends", () =>
     Effect.gen(function* () {
       const notes: Array<string> = []
       const layer = ticking(notes)
@@ -58,7 +58,7 @@ describe("TestNodes", () => {
     })
   )
 
-  it.effect("end with the test while their host is paused", () =>
+  it.effect("lets the test end even while a node's host is paused", () =>
     Effect.gen(function* () {
       const { network, nodes } = yield* TestNodes.make(["a", "b"])
       yield* nodes.a.build(ticking([]))
@@ -66,7 +66,7 @@ describe("TestNodes", () => {
     })
   )
 
-  it.effect("run an effect that never ends into a defect", () =>
+  it.effect("dies if the effect passed to run() is still running after 10 virtual minutes", () =>
     Effect.gen(function* () {
       const { run } = yield* TestNodes.make([])
       const exit = yield* Effect.exit(run(Effect.never))

@@ -11,7 +11,7 @@ import * as TestClock from "effect/testing/TestClock"
 
 const hex = (key: Redacted.Redacted<Uint8Array>) => Buffer.from(Redacted.value(key)).toString("hex")
 
-it.effect("a source gets a key for each active cookie, beginning with the one for sending", () =>
+it.effect("a discovery gets a key for each active cookie, starting with the cookie that is used for sending", () =>
   Effect.gen(function* () {
     const network = yield* SimulatedNetwork.make({ seed: 1 })
     let context: Discovery.DiscoveryContext | undefined
@@ -40,7 +40,7 @@ it.effect("a source gets a key for each active cookie, beginning with the one fo
       keys.map(({ label }) => label),
       ["k0", "k1"]
     )
-    // K_udp of the first vector in core's gch1.json.
+    // The expected value is `K_udp` from the first test vector in core's gch1.json.
     assert.strictEqual(hex(keys[0]!.key), "adf8f2e28d4a9e718e0c32bc4ede0c1734ae53a81092ca8d04d17ea3d521efae")
     assert.notStrictEqual(hex(keys[1]!.key), hex(keys[0]!.key))
     assert.deepStrictEqual(Option.map(context!.key("udp"), hex), Option.some(hex(keys[0]!.key)))
@@ -48,7 +48,7 @@ it.effect("a source gets a key for each active cookie, beginning with the one fo
   })
 )
 
-it.effect("for a cookie with spaces around it, a source gets the key without them first, then the one with them", () =>
+it.effect("a discovery gets two keys for a cookie with surrounding spaces: the trimmed cookie's key comes first", () =>
   Effect.gen(function* () {
     const keysOf = Effect.fnUntraced(function* (host: string, cookie: string) {
       let context: Discovery.DiscoveryContext | undefined

@@ -60,7 +60,7 @@ const forgetsSockets = (broken: { readonly name: string }) => broken.name.starts
 
 describe("discoverySuite", { concurrent: true }, () => {
   for (const broken of brokenSources.filter((each) => !forgetsSockets(each))) {
-    it.live(`notices a source that ${broken.name}`, () => notices(broken))
+    it.live(`fails for a source that ${broken.name}`, () => notices(broken))
   }
 
   it.live("accepts a source that lists its own node", () =>
@@ -80,7 +80,7 @@ describe("discoverySuite", { concurrent: true }, () => {
     })
   )
 
-  it.live("shows the last lookup when it waits in vain", () =>
+  it.live("describes the last lookup in its error when a check times out", () =>
     Effect.gen(function* () {
       const stuck: Change = (source) => ({ ...source, looks: () => Stream.succeed(Discovery.peers(peers.slice(2))) })
       assert.include(
@@ -90,7 +90,7 @@ describe("discoverySuite", { concurrent: true }, () => {
     })
   )
 
-  it.live("notices a source that does not end after its final set", () =>
+  it.live("fails for a source that does not end after its final list of peers", () =>
     Effect.gen(function* () {
       const name = "ends after the final set"
       const final = yield* outcome(name, changeLookups(Stream.take(1)))
@@ -99,7 +99,7 @@ describe("discoverySuite", { concurrent: true }, () => {
     })
   )
 
-  it.live("notices a source that polls with an infinite interval", () =>
+  it.live("fails for a source that keeps polling although the interval is infinite", () =>
     Effect.gen(function* () {
       const name = "looks once with an infinite interval, and ends unless it announces"
       const restless = changeLookups((lookups) => Stream.repeat(Stream.take(lookups, 1), Schedule.spaced("50 millis")))
@@ -107,7 +107,7 @@ describe("discoverySuite", { concurrent: true }, () => {
     })
   )
 
-  it.live("notices a source that announces contrary to its capabilities", () =>
+  it.live("fails for a source that announces nodes although its capabilities say that it doesn't", () =>
     Effect.gen(function* () {
       const sound: Change = (source) => ({
         ...source,
@@ -119,7 +119,7 @@ describe("discoverySuite", { concurrent: true }, () => {
     })
   )
 
-  it.live("notices a world that lacks an effect for a capability", () =>
+  it.live("fails if the fixture omits a function that a declared capability needs", () =>
     Effect.gen(function* () {
       for (const lacks of ["set", "fail", "hang", "announced"] as const) {
         const world = { ...(yield* registryWorld(peers)), [lacks]: undefined }
@@ -137,7 +137,7 @@ describe("discoverySuite", { concurrent: true }, () => {
     }
   })
 
-  it("has a broken source for each check", () => {
+  it("has, for each of its checks, a deliberately broken source that the check catches", () => {
     const seen = [...brokenSources.flatMap((mutant) => mutant.caughtBy), "ends after the final set", silentCheck]
     assert.deepStrictEqual(
       [...checks.keys()].filter((name) => !seen.includes(name)),
@@ -147,8 +147,8 @@ describe("discoverySuite", { concurrent: true }, () => {
 })
 
 // These checks count the sockets of the whole process.
-describe("discoverySuite, alone in the process,", () => {
+describe("the socket-leak checks of discoverySuite", () => {
   for (const broken of brokenSources.filter(forgetsSockets)) {
-    it.live(`notices a source that ${broken.name}`, () => notices(broken))
+    it.live(`fails for a source that ${broken.name}`, () => notices(broken))
   }
 })

@@ -85,25 +85,23 @@ describe("SimulatedNetwork with faults", () => {
     })
   )
 
-  it.effect(
-    "drops one direction only; the other works until its window is full, because reads cannot be acknowledged",
-    () =>
-      Effect.gen(function* () {
-        const { far, near, network } = yield* pair({ window: 1000 })
-        yield* network.blackhole({ from: "a", to: "b" })
-        yield* near.send([frame(1)])
-        yield* far.send([big(600)])
-        yield* far.send([big(600)])
-        assert.lengthOf(yield* near.receive, 2)
-        const third = yield* Effect.forkChild(far.send([big(1)]))
-        yield* TestClock.adjust("10 seconds")
-        assert.isUndefined(third.pollUnsafe())
-        assert.strictEqual(far.bytesReceived(), 0)
-        yield* network.reopen({ from: "a", to: "b" })
-        yield* Fiber.join(third)
-        yield* TestClock.adjust("1 minute")
-        assert.deepStrictEqual(yield* far.receive, [frame(1)])
-      })
+  it.effect("blackholes one direction, while the other works until its unacknowledged bytes fill the window", () =>
+    Effect.gen(function* () {
+      const { far, near, network } = yield* pair({ window: 1000 })
+      yield* network.blackhole({ from: "a", to: "b" })
+      yield* near.send([frame(1)])
+      yield* far.send([big(600)])
+      yield* far.send([big(600)])
+      assert.lengthOf(yield* near.receive, 2)
+      const third = yield* Effect.forkChild(far.send([big(1)]))
+      yield* TestClock.adjust("10 seconds")
+      assert.isUndefined(third.pollUnsafe())
+      assert.strictEqual(far.bytesReceived(), 0)
+      yield* network.reopen({ from: "a", to: "b" })
+      yield* Fiber.join(third)
+      yield* TestClock.adjust("1 minute")
+      assert.deepStrictEqual(yield* far.receive, [frame(1)])
+    })
   )
 
   it.effect("resets every connection between two hosts, but allows new dials", () =>
@@ -124,7 +122,7 @@ describe("SimulatedNetwork with faults", () => {
     })
   )
 
-  it.effect("suspends the programs of a paused host, but not its kernel", () =>
+  it.effect("suspends a paused host's operations, while its kernel still accepts connections and bytes", () =>
     Effect.gen(function* () {
       const { a, address, b, far, listener, near, network } = yield* pair({ window: 100 })
       yield* network.pause("b")

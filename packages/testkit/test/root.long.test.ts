@@ -13,7 +13,7 @@ registerHooks({
     return resolved
   }
 })
-// The suites fail outside of vitest, but only after loading it.
+// Importing the suites throws outside vitest, but only after they have loaded it.
 await import(process.argv[1]).catch(() => {})
 process.stdout.write(JSON.stringify(loaded))
 `
@@ -28,8 +28,8 @@ const loadedFor = async (entry: string): Promise<ReadonlyArray<string>> => {
 
 const isVitest = (url: string): boolean => /[/@]vitest\b/.test(url)
 
-describe("the entries of the package", () => {
-  it("the root loads neither vitest nor the suites", async () => {
+describe("the entry points of @gc/testkit", () => {
+  it("load neither vitest nor the suites for the main entry point", async () => {
     const loaded = await loadedFor("@gc/testkit")
     assert.isTrue(
       loaded.some((url) => url.endsWith("/SimulatedNetwork.ts")),
@@ -41,7 +41,7 @@ describe("the entries of the package", () => {
     )
   })
 
-  it("the suites load vitest", async () => {
+  it("load vitest for @gc/testkit/suites", async () => {
     assert.isAbove((await loadedFor("@gc/testkit/suites")).filter(isVitest).length, 0)
   })
 })

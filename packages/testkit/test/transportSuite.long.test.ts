@@ -22,7 +22,7 @@ const capabilities: TransportCapabilities.TransportCapabilities = {
   refusal: true,
   remoteHost: "a",
   buffered: 400_000,
-  // A hundred of these tests run at once in one process.
+  // Be generous, because a hundred of these tests run at once in one process.
   patience: "15 seconds"
 }
 
@@ -94,11 +94,11 @@ const forgetsSockets = (mutant: Mutant) => mutant.name.startsWith("forgets a soc
 
 describe("transportSuite", { concurrent: true }, () => {
   for (const mutant of mutants.filter((each) => !forgetsSockets(each))) {
-    it.live(`notices a transport that ${mutant.name}`, () => notices(mutant))
+    it.live(`fails for a transport that ${mutant.name}`, () => notices(mutant))
   }
 
   for (const [mode, fault, check] of faults) {
-    it.live(`notices a stream transport that ${Object.keys(fault).join()}`, () =>
+    it.live(`fails for a byte-stream transport with the bug ${Object.keys(fault).join()}`, () =>
       Effect.gen(function* () {
         const sound = yield* outcome(check, mode, (memory) => chunkTransport(memory))
         assert.isTrue(Exit.isSuccess(sound), `"${check}" passes for a correct transport: ${String(sound)}`)
@@ -108,7 +108,7 @@ describe("transportSuite", { concurrent: true }, () => {
     )
   }
 
-  it.live("notices a transport that dials other machines in plain mode", () =>
+  it.live("fails for a transport that dials other machines in plain mode", () =>
     Effect.gen(function* () {
       const unanswered = (memory: Service): Service => ({ ...memory, dial: () => Effect.never })
       const careful = (memory: Service): Service => ({
@@ -146,7 +146,7 @@ describe("transportSuite", { concurrent: true }, () => {
   )
 
   for (const check of foreignChecks) {
-    it.live(`notices a transport that trusts foreign credentials: ${check}`, () =>
+    it.live(`fails for a transport that trusts foreign credentials: ${check}`, () =>
       Effect.gen(function* () {
         const network = yield* SimulatedNetwork.make()
         const memory = network.transport("a")
@@ -178,7 +178,7 @@ describe("transportSuite", { concurrent: true }, () => {
     )
   }
 
-  it("has a broken transport for each check", () => {
+  it("has, for each of its checks, a deliberately broken transport that the check catches", () => {
     const seen = [
       ...mutants.flatMap((mutant) => mutant.caughtBy),
       ...faults.map(([, , name]) => name),
@@ -194,8 +194,8 @@ describe("transportSuite", { concurrent: true }, () => {
 })
 
 // These checks count the sockets of the whole process.
-describe("transportSuite, alone in the process,", () => {
+describe("the socket-leak checks of transportSuite", () => {
   for (const mutant of mutants.filter(forgetsSockets)) {
-    it.live(`notices a transport that ${mutant.name}`, () => notices(mutant))
+    it.live(`fails for a transport that ${mutant.name}`, () => notices(mutant))
   }
 })

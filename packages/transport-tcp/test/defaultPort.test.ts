@@ -22,7 +22,10 @@ const registry = Discovery.registry({
     Effect.succeed({ announce: () => Effect.void, withdraw: () => Effect.void, list: () => Effect.succeed([]) })
 })
 
-/** Starts a node whose default port leads to one that is really taken, and returns its port or the error, and its log. */
+/**
+ * Starts a node for which the default port is redirected to one that is already in use. Returns the
+ * node's port or its error, and its log.
+ */
 const start = Effect.fnUntraced(function* (parts: ReadonlyArray<Discovery.Source>, options: StreamOptions = {}) {
   const other = net.createServer()
   yield* Effect.addFinalizer(() => Effect.sync(() => other.close()))

@@ -63,8 +63,8 @@ const crowded = Effect.gen(function* () {
   return { peers, count, last: nodes[2] as Cluster.Service }
 })
 
-describe("the nodes of a process", () => {
-  it.effect("begin four dials together, and the next four when these have been silent for 50 ms", () =>
+describe("the dial queue that the nodes of a process share", () => {
+  it.effect("starts four dials at once, and four more when those have had no reply for 50 ms", () =>
     Effect.gen(function* () {
       const { count } = yield* crowded
       assert.strictEqual(count.dials, 4)
@@ -74,7 +74,7 @@ describe("the nodes of a process", () => {
     })
   )
 
-  it.effect("connect on request while all places are held", () =>
+  it.effect("lets an explicit connect() dial at once even while the queue is full", () =>
     Effect.gen(function* () {
       const { count, last } = yield* crowded
       const live = yield* start("live", [], { dials: 0 })
@@ -83,7 +83,7 @@ describe("the nodes of a process", () => {
     })
   )
 
-  it.effect("hold up no node on another clock, and none of a simulated network", () =>
+  it.effect("does not delay a node that has a different clock or a simulated network", () =>
     Effect.gen(function* () {
       const { count, peers } = yield* crowded
       const others = { dials: 0 }

@@ -18,7 +18,7 @@ const collectGarbage = runInNewContext("gc") as () => void
 const dials = 30
 
 describe("a node whose dials fail", () => {
-  it.live("keeps none of their errors, whose stacks hold the sockets", () =>
+  it.live("lets their errors be garbage-collected, because those keep the sockets in memory", () =>
     Effect.gen(function* () {
       const errors: Array<WeakRef<object>> = []
       const tcp = Tcp.make({ host: "127.0.0.1", port: 0 })

@@ -76,7 +76,8 @@ describe("behind nginx", () => {
       const pings: Ws.Options = { keepAlive: "1 second" }
       const onlyAnswers: Ws.Options = { keepAlive: Infinity }
       const kept = [yield* connect(pings, onlyAnswers), yield* connect(onlyAnswers, pings)]
-      // This one is the youngest, so its timeout is the last.
+      // The connection without pings is opened last, so the others would have timed out before it
+      // does.
       const { client: idle } = yield* connect(onlyAnswers, onlyAnswers)
       assert.include(["Closed", "Reset"], (yield* reasonOf(idle.receive))._tag)
       for (const { client, server } of kept) {

@@ -66,7 +66,7 @@ describe("gc on a server with WebSockets of the program", () => {
   ]
   for (const [what, listen] of theirs) {
     for (const first of [true, false]) {
-      it.live(`works beside those ${what}, set up ${first ? "before" : "after"} gc`, () =>
+      it.live(`coexists with the app's WebSockets ${what}, set up ${first ? "before" : "after"} gc`, () =>
         Effect.gen(function* () {
           const server = yield* serving(app())
           const { emit } = server
@@ -88,7 +88,7 @@ describe("gc on a server with WebSockets of the program", () => {
     }
   }
 
-  it.live("leaves a wrapper of emit in place that the program installed after it", () =>
+  it.live("keeps a wrapper of server.emit that the app installed later, when its listener closes", () =>
     Effect.gen(function* () {
       const server = yield* serving(app())
       const seen: Array<unknown> = []
@@ -143,7 +143,7 @@ describe("requests that ask for HTTP/2", () => {
 })
 
 describe("requests to an https server that ask for HTTP/2", () => {
-  it.live("keep their bodies, too", () =>
+  it.live("reach the app's handler with their complete bodies", () =>
     Effect.gen(function* () {
       const server = yield* serving(
         https.createServer({ cert: fixture("node-a.pem"), key: fixture("node-a.key") }, (request, response) => {
@@ -166,7 +166,7 @@ describe("requests to an https server that ask for HTTP/2", () => {
   )
 })
 
-describe("an upgrade request behind one that is not answered yet", () => {
+describe("an upgrade request that is pipelined behind an unanswered request", () => {
   it.live("is served as an ordinary request or not at all, and the first response is complete", () =>
     Effect.gen(function* () {
       const server = yield* serving(

@@ -28,8 +28,8 @@ const held = Effect.fnUntraced(function* (write: (done: () => void) => void) {
   return written
 })
 
-describe("a sender whose messages are not received", () => {
-  it.live("is held back by the number of messages, because each takes more memory than its bytes", () =>
+describe("a sender whose messages nobody reads", () => {
+  it.live("is paused after a limited number of tiny messages, because each takes more memory than its bytes", () =>
     Effect.gen(function* () {
       const { connection, socket } = yield* upgraded()
       const frame = numbered(1, 200)
@@ -42,7 +42,7 @@ describe("a sender whose messages are not received", () => {
     })
   )
 
-  it.live("is held back even if the messages are empty, and continues once they are received", () =>
+  it.live("is paused even if the messages are empty, and continues once they are read", () =>
     Effect.gen(function* () {
       const { connection, socket } = yield* upgraded()
       const many = Buffer.concat(Array.from({ length: 10_000 }, () => message(new Uint8Array(0))))

@@ -29,7 +29,7 @@ const busy = Effect.acquireRelease(
 )
 
 it.live(
-  "a busy process can dial over TLS, though the session tickets of the server arrive before it sends its request",
+  "a busy process can dial over TLS, even if the server's session tickets arrive before it has sent its request",
   () =>
     Effect.gen(function* () {
       const worker = yield* Effect.acquireRelease(

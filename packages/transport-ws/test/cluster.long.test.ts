@@ -113,7 +113,7 @@ describe.concurrent("a cluster over WebSocket", () => {
     })
   )
 
-  it.live("reports the HTTP status if a node has another path, and a peer that does not speak HTTP", () =>
+  it.live("diagnoses a wrong path with its HTTP status, and a peer that does not speak HTTP as no gc node", () =>
     Effect.gen(function* () {
       const a = yield* start("a", { security: "plain" })
       const b = yield* start("b", { security: "plain" })

@@ -134,7 +134,7 @@ describe("a request for the path of gc", () => {
     ["for another subprotocol", { "Sec-WebSocket-Protocol": "gc.10" }, 400]
   ]
   for (const [what, changes, status] of wrong) {
-    it.live(`${what} is answered with ${status}, and the connection closes`, () =>
+    it.live(`is answered with ${status}, and its connection is closed, if it is one ${what}`, () =>
       Effect.gen(function* () {
         const server = yield* serving(app())
         for (const options of [local, { server }]) {

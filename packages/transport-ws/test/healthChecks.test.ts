@@ -15,10 +15,11 @@ describe("a health check of gc's own server", () => {
     ["GET of the path of the node", http11("GET /"), "/"],
     ["HEAD", http11("HEAD /gc"), "/gc"],
     ["OPTIONS / in HTTP/1.0, without a host", "OPTIONS / HTTP/1.0\r\n\r\n", "/gc"]
-  ])("by %s is answered with 200, and is neither logged nor counted", ([, request, path]) => {
+  ])("gets status 200, and is neither logged nor counted as dropped, for %s", ([, request, path]) => {
     const logs: Array<unknown> = []
     return Effect.gen(function* () {
-      // A closing listener counts the connections that it still has.
+      // Close the listener before reading the counter, because it counts its remaining connections
+      // when it closes.
       const answer = yield* Effect.scoped(
         Effect.flatMap(Ws.make({ ...local, path }).listen(plain), (listener) => answersTo(addressOf(listener), request))
       )

@@ -47,7 +47,7 @@ describe("a listener's address", () => {
     })
   )
 
-  it.live("is that of advertise, completed with the port, the protocol and the path", () =>
+  it.live("comes from the advertise option, with a missing port, protocol or path filled in", () =>
     Effect.gen(function* () {
       const cases: ReadonlyArray<readonly [advertise: string, expected: RegExp]> = [
         ["node-a.example", /^ws:\/\/node-a\.example:[1-9]\d*\/gc$/],
@@ -63,7 +63,7 @@ describe("a listener's address", () => {
     })
   )
 
-  it.live("is refused if it is unspecified, of another protocol, or weaker than the security of the node", () =>
+  it.live("is rejected if advertise is a wildcard, malformed, or less secure than the node's mode", () =>
     Effect.gen(function* () {
       for (const advertise of ["0.0.0.0", "ws://[::]:1/gc", "wss://h:0/gc", "http://h/gc", "ws://h/gc?x=1", ""]) {
         const reason = yield* reasonOf(Ws.make({ ...local, advertise }).listen(plain))
@@ -118,7 +118,7 @@ describe("an HTTP request", () => {
   ]
 
   for (const [what, path, changes, status] of refusals) {
-    it.live(`${what} is answered with ${status}`, () =>
+    it.live(`gets the status ${status} if it is one ${what}`, () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const listener = yield* Ws.make({ ...local, allowedOrigins: ["https://app.example"] }).listen(plain)
@@ -153,7 +153,7 @@ describe("an HTTP request", () => {
     )
   )
 
-  it.live("that is incomplete makes room for a newer connection", () =>
+  it.live("is evicted while it is incomplete, if a newer connection exceeds maxPending", () =>
     withOwnMetrics(
       Effect.gen(function* () {
         for (const [options, security] of [
@@ -187,7 +187,7 @@ describe("accept", () => {
     })
   )
 
-  it.live("passes over a connection that violated the protocol, and counts it", () =>
+  it.live("skips a connection that has violated the protocol, and counts it as dropped", () =>
     withOwnMetrics(
       Effect.gen(function* () {
         const listener = yield* Ws.make(local).listen(plain)
@@ -202,8 +202,8 @@ describe("accept", () => {
   )
 })
 
-describe("the program's own server", () => {
-  it.live("keeps serving requests and other upgrades", () =>
+describe("a transport mounted on the app's own HTTP server", () => {
+  it.live("leaves the app's requests and other upgrades working", () =>
     Effect.gen(function* () {
       const server = yield* serving(app())
       const mounted = yield* Effect.scoped(
@@ -231,7 +231,7 @@ describe("the program's own server", () => {
     })
   )
 
-  it.live("has a path for each node", () =>
+  it.live("can share the server with another node, as long as their paths differ", () =>
     Effect.gen(function* () {
       const server = yield* serving(app())
       const scope = yield* Scope.make()
@@ -250,7 +250,7 @@ describe("the program's own server", () => {
     })
   )
 
-  it.live("needs allowPlaintext, and advertise with a port, if it does not listen yet", () =>
+  it.live("needs allowPlaintext and an advertised port if the server is not listening yet", () =>
     Effect.gen(function* () {
       const server = app()
       assert.strictEqual((yield* reasonOf(Ws.make({ server }).listen(plain)))._tag, "PlaintextRefused")

@@ -51,7 +51,7 @@ const upgraded = Effect.fnUntraced(function* (stubborn = false) {
   return { socket, connection }
 })
 
-describe("messages", () => {
+describe("WebSocket messages", () => {
   it.live("are binary, carry many frames each, and have at most 16 KiB", () =>
     Effect.gen(function* () {
       const { raw, server } = yield* rawPair()
@@ -116,7 +116,7 @@ describe("messages", () => {
     ["are marked as compressed", (socket) => socket.write(message(0xc2, Buffer.alloc(1))), /RSV1/]
   ]
   for (const [what, act, says] of broken) {
-    it.live(`that ${what} end the connection, after the frames before them were received`, () =>
+    it.live(`end the connection, after earlier frames were delivered, if they ${what}`, () =>
       Effect.gen(function* () {
         const { connection, socket } = yield* upgraded()
         socket.resume()
@@ -131,7 +131,7 @@ describe("messages", () => {
     )
   }
 
-  it.live("of a server that are too long end the connection of a dialer, too", () =>
+  it.live("also end the connection on the dialling side if the server sends one that is too long", () =>
     Effect.gen(function* () {
       const { client, server } = yield* pair()
       yield* server.send([numbered(1, 10)])
@@ -163,7 +163,7 @@ describe("pings", () => {
     })
   )
 
-  it.live("of a peer that does not read the answers take a bounded amount of memory", () =>
+  it.live("use bounded memory, and end the connection, if the peer never reads the pongs", () =>
     Effect.gen(function* () {
       const { connection, socket } = yield* upgraded()
       socket.pause()
@@ -181,7 +181,7 @@ describe("pings", () => {
 })
 
 describe("the end of a connection", () => {
-  it.live("is a Close frame of the peer, after the frames before it were received", () =>
+  it.live("is reported as Closed after the peer's Close frame, once earlier frames have been delivered", () =>
     Effect.gen(function* () {
       const { raw, server } = yield* rawPair()
       raw.send(onWire(numbered(1, 50)))
@@ -203,7 +203,7 @@ describe("the end of a connection", () => {
     })
   )
 
-  it.live("may come without a Close frame; a reset connection fails with Reset", () =>
+  it.live("is reported as Closed if the socket ends without a Close frame, and as Reset if it is reset", () =>
     Effect.gen(function* () {
       const { connection, socket } = yield* upgraded()
       socket.end()
@@ -257,8 +257,8 @@ describe("the end of a connection", () => {
   )
 })
 
-describe("a peer whose frames are not received", () => {
-  it.live("is held back, before its connection is accepted and afterwards", () =>
+describe("a peer whose frames nobody reads", () => {
+  it.live("is slowed by backpressure, both before and after its connection is accepted", () =>
     Effect.gen(function* () {
       const listener = yield* Ws.make(local).listen(plain)
       const raw = yield* rawClient(addressOf(listener))

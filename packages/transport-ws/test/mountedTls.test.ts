@@ -27,7 +27,7 @@ const hello: http.RequestListener = (_request, response) => response.end("hello"
 const asking = (...authorities: ReadonlyArray<string>) =>
   https.createServer({ ...certified, ca: authorities.map((name) => fixture(`${name}.pem`)), requestCert: true }, hello)
 
-describe("the program's own https server", () => {
+describe("a transport mounted on the app's own HTTPS server", () => {
   it.live("authenticates both ends in mtls mode, and binds the channel", () =>
     Effect.gen(function* () {
       const server = yield* serving(asking("ca"))
@@ -76,7 +76,7 @@ describe("the program's own https server", () => {
     )
   )
 
-  it.live("is advertised as wss:// in plain mode, where neither end authenticates to core", () =>
+  it.live("advertises wss:// in plain mode, but gives core no proof of either end's identity", () =>
     Effect.gen(function* () {
       const server = yield* serving(https.createServer(certified, hello))
       const { address, client, server: far } = yield* pair({ server }, plain, { ca: fixture("ca.pem") })
@@ -120,7 +120,7 @@ describe("invalid options", () => {
     [{ port: -1 }, /^option "port" is -1: expected an integer from 0 to 65535$/],
     [{ security: "tls" }, /^option "security" is "tls": expected psk, mtls or plain$/],
     [{ tls: { cert: "x", key: "hunter2", ca: "x" } }, /^option "tls\.key" is invalid: expected Redacted/]
-  ])("%j fail listen and dial with the name of the option", ([options, says]) =>
+  ])("make listen and dial fail with the name of the option, for %j", ([options, says]) =>
     Effect.gen(function* () {
       const ws = Ws.make(options)
       const listened = yield* reasonOf(ws.listen(plain))
@@ -133,7 +133,7 @@ describe("invalid options", () => {
     })
   )
 
-  it.live("that are not PEM fail listen with the reason, in plain mode, too", () =>
+  it.live("make listen fail with the reason if the certificate is not PEM, even in plain mode", () =>
     Effect.gen(function* () {
       const tls = { ...material("node-a"), cert: "no PEM" }
       for (const security of [plain, mtls]) {

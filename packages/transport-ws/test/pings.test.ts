@@ -19,7 +19,7 @@ const pingsWithin = Effect.fnUntraced(function* (raw: WebSocket, millis: number)
   const count = () => pings++
   raw.on("ping", count)
   vi.advanceTimersByTime(millis)
-  // The answer follows all that the node has written.
+  // The pong arrives after every ping that the node has written so far.
   raw.ping()
   yield* next(raw, "pong")
   raw.off("ping", count)
@@ -27,7 +27,7 @@ const pingsWithin = Effect.fnUntraced(function* (raw: WebSocket, millis: number)
 })
 
 describe("a connection", () => {
-  it.live("that is idle gets a ping within each 15 seconds", () =>
+  it.live("gets a ping at least every 15 seconds while it is idle", () =>
     Effect.gen(function* () {
       yield* virtualIntervals
       const { raw } = yield* rawPair()
@@ -35,7 +35,7 @@ describe("a connection", () => {
     })
   )
 
-  it.live("with traffic in both directions gets no ping", () =>
+  it.live("gets no ping while it has traffic in both directions", () =>
     Effect.gen(function* () {
       yield* virtualIntervals
       const { raw, server } = yield* rawPair()
@@ -48,7 +48,7 @@ describe("a connection", () => {
     })
   )
 
-  it.live.each(["sends", "receives"] as const)("on which the node only %s gets a ping", (direction) =>
+  it.live.each(["sends", "receives"] as const)("gets a ping if the node only %s on it", (direction) =>
     Effect.gen(function* () {
       yield* virtualIntervals
       const { raw, server } = yield* rawPair()
@@ -61,7 +61,7 @@ describe("a connection", () => {
     })
   )
 
-  it.live.each([1, "100 days", Infinity] as const)("with keepAlive %s gets no ping within 400 ms", (keepAlive) =>
+  it.live.each([1, "100 days", Infinity] as const)("gets no ping within 400 ms if keepAlive is %s", (keepAlive) =>
     Effect.gen(function* () {
       yield* virtualIntervals
       const { raw } = yield* rawPair({ ...local, keepAlive })

@@ -78,7 +78,7 @@ const asking = (): https.Server => {
 transportSuite("@gc/transport-ws on the HTTP server of a program", mountedOn(app), {
   protocols: ["ws", "wss"],
   modes: ["plain"],
-  // The server in front stays, and answers.
+  // The HTTP server in front of the listener keeps its port open after the listener has closed.
   refusal: false,
   remoteHost: "127.0.0.1",
   raw
@@ -95,7 +95,7 @@ transportSuite("@gc/transport-ws on the https server of a program", mountedOn(as
 transportSuite("@gc/transport-ws behind a proxy", proxied, {
   protocols: ["ws", "wss"],
   modes: ["plain"],
-  // The server in front stays, and answers.
+  // The HTTP server in front of the listener keeps its port open after the listener has closed.
   refusal: false,
   remoteHost: "127.0.0.1",
   // The proxy has two more sockets, with their own buffers.

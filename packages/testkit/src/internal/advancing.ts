@@ -4,7 +4,7 @@ import * as Fiber from "effect/Fiber"
 import * as Semaphore from "effect/Semaphore"
 import type * as TestClock from "effect/testing/TestClock"
 
-/** The virtual milliseconds of one step. */
+/** How many virtual milliseconds the clock advances at a time. */
 const step = 10
 
 /** The virtual milliseconds after which an effect counts as stuck. */
@@ -18,7 +18,7 @@ export const advancing = (
   clock: Clock.Clock
 ): (<A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.Effect<A, E, R>) => {
   if (!("adjust" in clock)) return (effect) => effect
-  // Concurrent runs take turns.
+  // The semaphore keeps concurrent runs from adjusting the clock at the same time.
   const advance = Semaphore.makeUnsafe(1).withPermit((clock as TestClock.TestClock).adjust(step))
   return Effect.fnUntraced(function* (effect) {
     const fiber = yield* Effect.forkChild(effect, { startImmediately: true })

@@ -45,7 +45,10 @@ export class Dial {
     this.#settle(Effect.fail(reason))
   }
 
-  /** Called when the machine resumes. */
+  /**
+   * Hands the result to the dialling fiber, unless its machine is paused. It is called again when
+   * the machine resumes.
+   */
   wake(): void {
     const outcome = this.#outcome
     if (outcome === undefined || this.#machine.paused || this.#closed) return

@@ -36,7 +36,10 @@ export class Endpoint {
   #isClosed = false
   #wasReset = false
 
-  /** `local` and `remote` are addresses. */
+  /**
+   * Creates one end of a connection on `machine`. `local` and `remote` are the formatted addresses
+   * of the two ends.
+   */
   constructor(simulation: Simulation, machine: Machine, remoteHost: string, local: string, remote: string) {
     this.#simulation = simulation
     this.machine = machine
@@ -70,7 +73,7 @@ export class Endpoint {
     this.#simulation.endpoints.add(peer)
   }
 
-  /** Handles data of the peer. */
+  /** Handles a segment that has arrived from the other end. */
   onArrival(segment: Segment): void {
     if (this.#isClosed) {
       if (!segment.end && this.#wasReset) this.#sendReset()
@@ -88,7 +91,10 @@ export class Endpoint {
     this.wake()
   }
 
-  /** Closes this end. Accepted frames are still delivered, followed by the end. */
+  /**
+   * Closes this end gracefully. The other end still receives all frames that were sent, and then
+   * sees the connection close.
+   */
   close(): void {
     if (this.#isClosed) return
     if (this.#end === undefined) this.#wire.send({ frames: [], bytes: 0, end: true })
@@ -227,7 +233,9 @@ export class Endpoint {
     })
   })
 
-  /** The reason for which the next `receive` fails. */
+  /**
+   * Returns the reason why the next `receive` has to fail, or `undefined` if it can return a frame.
+   */
   #receiveFailure(): Transport.TransportReason | undefined {
     const next = this.#inbox[0]
     if (next === undefined) return this.#end

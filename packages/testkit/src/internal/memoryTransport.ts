@@ -12,7 +12,7 @@ const name = "memory"
 const fail = (address: string, reason: Transport.TransportReason): Effect.Effect<never, Transport.TransportError> =>
   Effect.fail(new Transport.TransportError({ transport: name, address, reason }))
 
-const open = (simulation: Simulation, machine: Machine, wanted: number) =>
+const bindPort = (simulation: Simulation, machine: Machine, wanted: number) =>
   Effect.suspend((): Effect.Effect<MemoryListener, Transport.TransportError> => {
     const address = Address.format(Address.make(name, machine.name, wanted))
     if (!machine.up) return fail(address, new Transport.Unreachable({ code: "ENETDOWN" }))
@@ -27,7 +27,7 @@ const listen = (
   machine: Machine,
   port: number
 ): Effect.Effect<Transport.Listener, Transport.TransportError, Scope.Scope> =>
-  Effect.acquireRelease(open(simulation, machine, port), (listener) =>
+  Effect.acquireRelease(bindPort(simulation, machine, port), (listener) =>
     Effect.sync(() => listener.end(new Transport.Closed({})))
   ).pipe(Effect.map(({ accept, address }) => ({ accept, addresses: [address] })))
 

@@ -18,7 +18,9 @@ const millis = (input: Duration.Input): number => Duration.toMillis(Duration.fro
 
 const optionalMillis = (input: Duration.Input | undefined): number => (input === undefined ? 0 : millis(input))
 
-/** The directed pairs of a route. */
+/**
+ * Returns the directions that a route covers: one for `{ from, to }`, and both for a pair of hosts.
+ */
 const pairs = (route: Route): ReadonlyArray<readonly [from: string, to: string]> =>
   "from" in route
     ? [[route.from, route.to]]

@@ -1,8 +1,8 @@
 import { seededRandom } from "./seededRandom.ts"
 
-/** The quality of a path. */
+/** The latency, jitter and packet loss in one direction between two hosts. */
 export interface Quality {
-  /** Milliseconds. */
+  /** The one-way delay, in milliseconds. */
   latency: number
   /** The maximum additional delay, in milliseconds. */
   jitter: number
@@ -35,7 +35,10 @@ export interface Paths {
   readonly heal: () => void
 }
 
-/** Rounds to 64ths of a millisecond, whose sums are exact. So the order of events does not depend on the start time. */
+/**
+ * Rounds a delay to 64ths of a millisecond. Sums of such numbers are exact, so the order of events
+ * does not depend on the start time.
+ */
 const exact = (millis: number): number => Math.round(millis * 64) / 64
 
 const makePath = (
@@ -67,14 +70,17 @@ const makePath = (
   }
 }
 
-/** Each path has its own random generator, so events on one do not affect the others. */
+/**
+ * Creates the paths between the hosts of a network. Each has its own random generator, so traffic
+ * on one does not affect the others.
+ */
 export const makePaths = (seed: string | number, defaults: Quality): Paths => {
   const paths = new Map<string, Path>()
   const own = new Map<string, Partial<Quality>>()
   const merged = new Map<string, Quality>()
   const dropped = new Set<string>()
   let groups: Map<string, number> | undefined
-  const keyOf = (from: string, to: string) => `${from} ${to}`
+  const pathKey = (from: string, to: string) => `${from} ${to}`
 
   const qualityOf = (key: string): Quality => {
     let quality = merged.get(key)
@@ -84,7 +90,7 @@ export const makePaths = (seed: string | number, defaults: Quality): Paths => {
 
   return {
     get: (from, to) => {
-      const key = keyOf(from, to)
+      const key = pathKey(from, to)
       let path = paths.get(key)
       if (path === undefined) {
         const isOpen = () => !dropped.has(key) && (groups === undefined || groups.get(from) === groups.get(to))
@@ -98,12 +104,12 @@ export const makePaths = (seed: string | number, defaults: Quality): Paths => {
       merged.clear()
     },
     set: (from, to, quality) => {
-      const key = keyOf(from, to)
+      const key = pathKey(from, to)
       own.set(key, { ...own.get(key), ...quality })
       merged.delete(key)
     },
-    drop: (from, to) => void dropped.add(keyOf(from, to)),
-    reopen: (from, to) => void dropped.delete(keyOf(from, to)),
+    drop: (from, to) => void dropped.add(pathKey(from, to)),
+    reopen: (from, to) => void dropped.delete(pathKey(from, to)),
     partition: (lists) => {
       groups = new Map(lists.flatMap((list, index) => list.map((host) => [host, index] as const)))
     },

@@ -40,7 +40,9 @@ export interface Machine {
   readonly name: string
   readonly listeners: Map<number, MemoryListener>
   readonly dials: Set<{ readonly fail: (reason: Transport.TransportReason) => void; readonly wake: () => void }>
-  /** Overdue timers of its clock, which wait for the machine to resume. */
+  /**
+   * Callbacks for the timers that came due while the machine was paused. They run when it resumes.
+   */
   readonly sleepers: Set<() => void>
   paused: boolean
   up: boolean

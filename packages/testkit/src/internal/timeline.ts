@@ -24,7 +24,10 @@ export interface Timeline {
   readonly soon: (action: () => void) => void
 }
 
-/** The difference, in milliseconds, within which an action is due. It covers rounding, because clocks count in nanoseconds. */
+/**
+ * An action counts as due this many milliseconds early, to allow for rounding in clocks that count
+ * nanoseconds.
+ */
 const tolerance = 0.001
 
 /** A binary heap. */

@@ -4,12 +4,12 @@ import type { Timeline } from "./timeline.ts"
 /** The frames of one `send`, or the end of the connection. */
 export interface Segment {
   readonly frames: ReadonlyArray<Uint8Array>
-  /** Includes the length prefixes. */
+  /** The size on the wire, including the frames' length prefixes. */
   readonly bytes: number
   readonly end: boolean
 }
 
-/** The events of a wire. */
+/** The callbacks through which one direction of a connection reports to its sender. */
 export interface WireEvents {
   readonly onArrival: (segment: Segment) => void
   /** Called after the receiver has read data, so the window has room. */
@@ -35,7 +35,10 @@ export class Wire {
   readonly #path: Path
   readonly #back: Path
   readonly #events: WireEvents
-  /** The first of these segments is retransmitted. The others wait for it. */
+  /**
+   * The segments that haven't got through yet. The first is being retransmitted, and the others
+   * wait behind it.
+   */
   readonly #lost: Array<Segment> = []
   #packetsLeft = 0
   #retries = 0
@@ -71,13 +74,16 @@ export class Wire {
     }
   }
 
-  /** Handles a read of the receiver. The sender learns about it when the way back is open. */
+  /**
+   * Records that the receiver has read some bytes. The sender only learns of it once packets can
+   * travel back.
+   */
   onRead(bytes: number): void {
     this.#unacknowledged += bytes
     this.acknowledge()
   }
 
-  /** Reports the bytes that were read, if the way back is open. */
+  /** Tells the sender how many bytes have been read, if packets can travel back to it. */
   acknowledge(): void {
     if (this.#unacknowledged === 0 || this.#cut || !this.#back.isOpen()) return
     this.#unread -= this.#unacknowledged

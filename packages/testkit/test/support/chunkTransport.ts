@@ -22,7 +22,7 @@ import * as Redacted from "effect/Redacted"
 import * as Scope from "effect/Scope"
 import type { NonEmptyReadonlyArray } from "effect/Array"
 
-/** The faults that a test can choose. */
+/** The bugs that a test can switch on in `chunkTransport`, to check that the suite catches them. */
 export interface Faults {
   /** A handshake waits for the previous one. */
   readonly handshakesInTurn?: boolean
@@ -212,7 +212,10 @@ const closeOnFailure = <A, E>(open: Effect.Effect<A, E, Scope.Scope>): Effect.Ef
     })
   )
 
-/** A transport with byte streams and pre-shared keys, based on one with frames. The suite can test both with it. */
+/**
+ * A test transport that adds byte streams and pre-shared keys to the in-memory one, so that the
+ * suite's checks for those can be tested.
+ */
 export const chunkTransport = (memory: Transport["Service"], faults: Faults = {}): Transport["Service"] => ({
   name: "chunks",
   protocols: memory.protocols,

@@ -93,7 +93,7 @@ export const rounds = (after: number, broken: (frames: Frames) => Frames) => {
   return receives((receive) => Effect.map(receive, (frames) => (++count > after ? broken(frames) : frames)))
 }
 
-/** A fault, and the checks that must notice it. */
+/** A deliberate bug in a transport, and the names of the checks that must catch it. */
 export interface Mutant {
   readonly name: string
   readonly mutate: Mutation

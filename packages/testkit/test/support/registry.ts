@@ -14,14 +14,14 @@ export interface Registry {
   readonly announced: Set<Entry>
 }
 
-/** An announced node. Broken sources may omit it. */
+/** A node's entry in the registry. Broken sources may add one without `self`. */
 interface Entry {
   readonly self?: LocalNode
 }
 
 export type Change = (source: Discovery.Source, registry: Registry) => Discovery.Source
 
-/** A fault, and the checks that must notice it. */
+/** A deliberate bug in a discovery, and the names of the checks that must catch it. */
 export interface BrokenSource {
   readonly name: string
   readonly change: Change

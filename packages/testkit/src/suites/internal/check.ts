@@ -18,14 +18,18 @@ export class NotApplicable extends Data.TaggedError("NotApplicable")<{ readonly 
 /** A group of checks. */
 export interface Section<Subject, Profile> {
   readonly name: string
-  /** Returns why a plugin with this profile skips the section, or `undefined` to run it. */
+  /**
+   * Returns the reason why this group of checks doesn't apply to a plugin's capabilities, or
+   * `undefined` if it does.
+   */
   readonly skip?: ((profile: Profile) => string | undefined) | undefined
   readonly checks: ReadonlyArray<Check<Subject>>
 }
 
 /**
- * Fails if `effect` does not end in time. Does not wait for an effect that cannot be interrupted, so a hanging plugin fails its check
- * without blocking the suite. Pauses of the process do not count. `seen` adds what has happened instead to the error.
+ * Fails if `effect` does not end in time, not counting pauses of the process. It doesn't wait for
+ * an uninterruptible effect, so a hanging plugin fails its check without blocking the suite. `seen`
+ * describes what happened instead, for the error message.
  */
 export const within = <A, E, R>(
   time: Duration.Duration,

@@ -5,7 +5,10 @@ import type * as Scope from "effect/Scope"
 import { NotApplicable, type Section } from "./check.ts"
 import { repeatIfPaused } from "./pauses.ts"
 
-/** Ends checks that cannot be interrupted. Others have shorter timeouts. */
+/**
+ * Vitest's timeout for each check, in milliseconds. It only matters for a check that can't be
+ * interrupted, because the others have shorter timeouts of their own.
+ */
 const testTimeout = 60_000
 
 /** Declares a test for each check of a section. If the section does not apply, this declares one skipped test with the reason. */
@@ -33,11 +36,13 @@ export const declareSection = <Subject, Profile>(
               error instanceof NotApplicable ? Effect.succeed(error.reason) : Effect.fail(error)
             ),
             repeatIfPaused,
-            // The promise only rejects with the first of several errors.
+            // Log the whole cause, because the promise only rejects with the first of several
+            // errors.
             Effect.tapCause((cause) => Effect.logError(cause))
           )
           const why = await Effect.runPromise(checked, { signal })
-          // This throws, so inside the effect it would be logged as a defect.
+          // `skip` works by throwing, so it has to be called outside the effect, where it would be
+          // logged as a defect.
           skip(why !== undefined, why)
         },
         testTimeout

@@ -2,7 +2,10 @@
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 
-/** The step in which time is counted, in milliseconds. */
+/**
+ * Timeouts are counted in sleeps of this many milliseconds, so that a pause of the process only
+ * uses up one of them.
+ */
 const step = 100
 
 /**
@@ -32,7 +35,7 @@ export const repeatIfPaused = <A, E, R>(check: Effect.Effect<A, E, R>, attempt =
       pause = Math.max(pause, now - ranAt - step)
       ranAt = now
     }
-    // A timer without a reference does not count as an open resource.
+    // The timer is unref'd, so that the leak checks don't count it as an open resource.
     const timer = setInterval(measure, step).unref()
     return check.pipe(
       Effect.ensuring(Effect.sync(() => clearInterval(timer))),

@@ -21,7 +21,7 @@ const awaitFailure = (subject: Subject, running: Run, from = 0) =>
 const set = (subject: Subject, peers: ReadonlyArray<Peer>) =>
   subject.soon("changing the fixture", subject.world.set!(peers))
 
-/** All peers except the last, and all except the first. */
+/** Returns two overlapping subsets of the peers: all but the last, and all but the first. */
 const halves = (subject: Subject) => {
   const all = subject.capabilities.peers
   return [all.slice(0, Math.max(1, all.length - 1)), all.slice(1)] as const
@@ -196,7 +196,8 @@ export const failing: DiscoverySection = {
         const lookup = yield* awaitFailure(subject, running)
         assert.strictEqual(lookup._tag === "Unknown" && lookup.error._tag, "DiscoveryError")
         if (lookup._tag === "Unknown") {
-          // A fallback has the names of both sources. The error names the one that failed.
+          // A source with a fallback is called "a|b", whereas its error only names the part that
+          // failed.
           assert.include([lookup.source, ...lookup.source.split("|")], lookup.error.source)
           assert.isAbove(lookup.error.message.length, lookup.source.length)
         }

@@ -88,7 +88,8 @@ export const lookingUp: DiscoverySection = {
     {
       name: "can be interrupted at any moment, and leaves nothing open",
       run: Effect.fnUntraced(function* (subject) {
-        // Resources that all runs share stay open.
+        // Run the source once before counting, so that resources which all runs share aren't taken
+        // for leaks.
         const first = yield* run(subject, contextOf("a"))
         yield* awaitSet(subject, first, subject.capabilities.peers)
         yield* first.stop

@@ -15,7 +15,7 @@ import {
 
 const at = (port: number) => Address.make("tcp", "127.0.0.1", port)
 
-/** A node of `suite-a`, the cluster of this section. */
+/** Returns the discovery context of a node in the cluster `suite-a`, which these checks share. */
 const member = (name: string, port: number): DiscoveryContext => contextOf(name, [at(port)], "suite-a")
 
 /** Whether a lookup has a node, with its current address or only its name. */

@@ -26,7 +26,7 @@ export interface Subject {
   readonly parts: number
   readonly world: DiscoveryWorld
   readonly capabilities: DiscoveryCapabilities
-  /** Fails if the effect takes longer than `patience`. */
+  /** Runs an effect, and fails if it takes longer than the `patience` in the capabilities. */
   readonly soon: <A, E, R>(what: string, effect: Effect.Effect<A, E, R>, seen?: () => string) => Effect.Effect<A, E, R>
 }
 
@@ -68,19 +68,20 @@ export const contextOf = (
     generation: 1_700_000_000_000,
     addresses: addresses.length > 0 ? addresses : [Address.make("tcp", "127.0.0.1", 4999)]
   },
-  key: (purpose) => Option.some(keyOf(purpose)),
-  keys: (purpose) => [{ label: "k0", key: keyOf(purpose) }]
+  key: (purpose) => Option.some(fakeKey(purpose)),
+  keys: (purpose) => [{ label: "k0", key: fakeKey(purpose) }]
 })
 
-const keyOf = (purpose: string) =>
+const fakeKey = (purpose: string) =>
   Redacted.make(Uint8Array.from({ length: 32 }, (_, index) => purpose.charCodeAt(index % purpose.length)))
 
 /** The context of a node that must not be announced. */
 export const unannounced = (name: string): DiscoveryContext => ({ ...contextOf(name), announce: false })
 
 /**
- * A lookup, and the set that is known after it: the union of the last successful sets of all merged sources. It is `undefined` until each has
- * had one. The set leaves out the node's own announcement, which a source may or may not list.
+ * A lookup, together with all peers that are known after it. `set` is the union of the latest
+ * successful lookups of all merged sources, and is `undefined` until each of them has had one. It
+ * leaves out the node itself, which a source may or may not list.
  */
 export type KnownLookup = Lookup & { readonly set: ReadonlyArray<Peer.Peer> | undefined }
 
@@ -105,7 +106,7 @@ export const run = Effect.fnUntraced(function* (
 ) {
   const lookups: Array<KnownLookup> = []
   const good = new Map<string, ReadonlyArray<Peer.Peer>>()
-  const listed = keysOf(subject.capabilities.peers)
+  const listed = formatPeerSet(subject.capabilities.peers)
   const isWanted = (peer: Peer.Peer): boolean => listed.includes(Peer.format(peer)) || !isOwn(peer, context)
   const collecting = Stream.runForEach(source.looks(context), (lookup) =>
     Effect.sync(() => {
@@ -158,16 +159,18 @@ export const awaitClosed = Effect.fnUntraced(function* (
 /** Waits for about three lookups at the interval of the suite. */
 export const aWhile: Effect.Effect<void> = Effect.sleep("200 millis")
 
-const keysOf = (peers: ReadonlyArray<Peer.Peer>): ReadonlyArray<string> =>
+const formatPeerSet = (peers: ReadonlyArray<Peer.Peer>): ReadonlyArray<string> =>
   [...new Set(peers.map(Peer.format))].toSorted()
 
-/** Whether exactly this set is known after a lookup. Duplicates do not matter. */
+/** Whether exactly these peers are known after a lookup, ignoring duplicates. */
 export const isSet = (lookup: KnownLookup | undefined, peers: ReadonlyArray<Peer.Peer>): boolean =>
-  lookup?._tag === "Peers" && lookup.set !== undefined && keysOf(lookup.set).join("\n") === keysOf(peers).join("\n")
+  lookup?._tag === "Peers" &&
+  lookup.set !== undefined &&
+  formatPeerSet(lookup.set).join("\n") === formatPeerSet(peers).join("\n")
 
 /**
- * Whether one of these sets is known after a lookup. Merged sources change one after the other, so any combination of two sets is allowed
- * between them.
+ * Whether the peers known after a lookup equal one of the given lists. Merged sources change one at
+ * a time, so for them a mixture of those lists is accepted too.
  */
 export const isOneOf = (
   subject: Subject,
@@ -176,8 +179,8 @@ export const isOneOf = (
 ): boolean => {
   if (lookup.set === undefined || lookup._tag === "Unknown") return lookup._tag === "Unknown" || subject.parts > 1
   if (subject.parts === 1) return sets.some((peers) => isSet(lookup, peers))
-  const known = keysOf(lookup.set)
-  const all = sets.map(keysOf)
+  const known = formatPeerSet(lookup.set)
+  const all = sets.map(formatPeerSet)
   return (
     known.every((key) => all.some((keys) => keys.includes(key))) &&
     all.every((keys) => keys.every((key) => known.includes(key) || !all.every((others) => others.includes(key))))
@@ -216,7 +219,7 @@ export const awaitLookup = (
     () => running.lookups.slice(from).find(condition)!
   )
 
-/** Waits until exactly this set is known. */
+/** Waits for a lookup after which exactly these peers are known. */
 export const awaitSet = (subject: Subject, running: Run, peers: ReadonlyArray<Peer.Peer>, from = 0) =>
   awaitLookup(
     subject,

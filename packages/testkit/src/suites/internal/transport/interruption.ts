@@ -16,7 +16,10 @@ import {
   type TransportSection
 } from "./subject.ts"
 
-/** Waits for a different moment in each round. */
+/**
+ * Waits very briefly, for a time that varies with `round`, so that interruptions hit different
+ * points of an operation.
+ */
 const pause = (round: number) =>
   Effect.gen(function* () {
     for (let yields = 0; yields < round % 5; yields++) yield* Effect.yieldNow
@@ -58,7 +61,8 @@ export const interruption: TransportSection = {
     {
       name: "an interrupted listen leaves nothing open, even if its scope stays open",
       run: Effect.fnUntraced(function* (subject) {
-        // Without refusals, the port belongs to another server, which stays open.
+        // If closed ports aren't refused, the transport listens on another server's port, which
+        // stays open.
         if (!subject.capabilities.refusal)
           return yield* new NotApplicable({ reason: "it does not recognize closed ports" })
         const before = openSockets()

@@ -52,7 +52,8 @@ export const stress: TransportSection = {
         const dialed = pairs.map(({ near }, index) =>
           Effect.all([sendAll(near, `there ${index}`), receiveAll(subject, near)], { concurrency: 2 })
         )
-        // Accepted ends may belong to any dial, so all get the same frames.
+        // The accepted connections may be in a different order than the dials, so every connection
+        // carries the same sequence of numbers.
         const accepted = pairs.map(({ far }, index) =>
           Effect.all([sendAll(far, `back ${index}`), receiveAll(subject, far)], { concurrency: 2 })
         )

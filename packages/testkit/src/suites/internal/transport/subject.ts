@@ -33,11 +33,13 @@ export interface Subject {
   readonly mode: SecurityMode
   /** The maximum number of bytes that a connection buffers while the peer does not read. */
   readonly buffered: number
-  /** Fails if the effect takes longer than `patience`. */
+  /** Runs an effect, and fails if it takes longer than the `patience` in the capabilities. */
   readonly soon: <A, E, R>(what: string, effect: Effect.Effect<A, E, R>) => Effect.Effect<A, E, R>
 }
 
-/** Selects the sections for a transport. */
+/**
+ * The capabilities and the security mode that decide which groups of checks apply to a transport.
+ */
 export interface Profile {
   readonly capabilities: TransportCapabilities
   readonly mode: SecurityMode
@@ -45,7 +47,7 @@ export interface Profile {
 
 export type TransportSection = Section<Subject, Profile>
 
-/** Skips a section in other modes. */
+/** Returns a `skip` function that limits a group of checks to one security mode. */
 export const onlyIn = (mode: SecurityMode) => (profile: Profile) =>
   profile.mode === mode ? undefined : `only in ${mode} mode`
 
@@ -179,7 +181,10 @@ export const assertEnded = (tag: string) => assert.include(["Closed", "Reset"], 
 export const isSame = (left: Uint8Array, right: Uint8Array): boolean =>
   left.length === right.length && left.every((byte, index) => byte === right[index])
 
-/** A frame with its type and 32-bit numbers. */
+/**
+ * Creates a frame of the given size that starts with a type byte and these 32-bit numbers, by which
+ * a check can recognise it.
+ */
 export const numbered = (size: number, ...numbers: ReadonlyArray<number>): Uint8Array => {
   const frame = new Uint8Array(Math.max(size, 1 + numbers.length * 4))
   frame[0] = 0x20
