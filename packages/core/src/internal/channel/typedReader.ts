@@ -7,12 +7,7 @@ import { tooDeep } from "../../unstable/Nesting.ts"
 import { oneLine } from "../../unstable/Printable.ts"
 import { isDone, type MessageCodec } from "./messageCodec.ts"
 import { messageSourceOf } from "./messageSource.ts"
-import { logSafely } from "../../unstable/LogLines.ts"
-
-/** Only one in this many messages that can't be decoded is logged. */
-const warnEvery = 1_000
-
-const skippedWarning = "skipped a message that does not match the channel's schema; use the same schema on all nodes"
+import { skipReporter } from "./skippedMessages.ts"
 
 /** Decodes the messages of a channel of bytes when a consumer reads them. Invalid ones are counted, logged and skipped. */
 export const typedMessages = <A>(
@@ -20,17 +15,10 @@ export const typedMessages = <A>(
   decode: MessageCodec<A>["decode"],
   countSkipped: Effect.Effect<void> = Effect.void
 ): Stream.Stream<Message<A>> => {
-  const { name } = channel
-  let failures = 0
+  const reportSkipped = skipReporter(channel.name, countSkipped)
   const skip = (from: string, cause: Cause.Cause<unknown>): Effect.Effect<void> => {
     const problem = Cause.squash(cause)
-    const detail = tooDeep(problem) ?? oneLine(textOf(problem).slice(0, 500))
-    const warning = Effect.annotateLogs(logSafely("Warn", skippedWarning), {
-      channel: name,
-      from,
-      detail
-    })
-    return Effect.andThen(countSkipped, failures++ % warnEvery === 0 ? warning : Effect.void)
+    return reportSkipped(from, tooDeep(problem) ?? oneLine(textOf(problem).slice(0, 500)))
   }
   /** Reads a single message, so that a consumer that stops leaves all later messages for the next consumer. */
   type Next = Effect.Effect<readonly [Message<A>]>
