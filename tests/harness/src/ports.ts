@@ -2,8 +2,11 @@
 import { createSocket } from "node:dgram"
 import { createServer, isIPv6, type Server } from "node:net"
 
-/** The range of the ports. It ends below the ephemeral ports: one of those could become the local port of a client first. */
-const [lowest, highest] = [10_000, 31_000]
+/**
+ * The range of the ports. It starts above 10080, the highest port to which `fetch` and browsers refuse to connect. It ends below the
+ * ephemeral ports: one of those could become the local port of a client first.
+ */
+const [lowest, highest] = [10_081, 31_000]
 
 /** The maximum number of ports that a process keeps reserved. Each needs a file descriptor. */
 const maxReserved = 128
