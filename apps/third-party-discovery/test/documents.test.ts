@@ -6,15 +6,25 @@ const read = (path: string) => readFileSync(fileURLToPath(new URL(`../../../${pa
 
 const bare = (code: string) => code.replaceAll(/\s+/g, " ").trim()
 
-/** The quotations in the guide, with their files. */
+const pages = [
+  "guides/write-a-discovery",
+  "guides/publish-a-discovery",
+  "reference/plugins",
+  "reference/effect-plugins"
+]
+
+/** The quotations in those pages, with their files. */
 const excerpts = Array.from(
-  read("docs/guides/write-a-discovery.md").matchAll(/^```ts (\S+)\n(.*?)^```$/gms),
+  pages
+    .map((page) => read(`docs/${page}.md`))
+    .join("\n")
+    .matchAll(/^```ts (\S+)\n(.*?)^```$/gms),
   ([, file = "", code = ""]) => ({ file, code })
 )
 
 describe("the guide to discovery packages", () => {
   it("quotes code from the packages", () => {
-    assert.isAtLeast(excerpts.length, 5)
+    assert.isAtLeast(excerpts.length, 8)
     for (const { code, file } of excerpts) assert.include(bare(read(file)), bare(code), file)
   })
 
