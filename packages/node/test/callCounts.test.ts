@@ -99,7 +99,11 @@ describe("the call counters of Procedures.layerServer", () => {
       for (const product of ["tea", "rum", "bug", "wrong result", "undeclared error", "interrupted", 7]) {
         yield* settle(() => plain.call("price", { product }))
       }
-      yield* settle(() => plain.call("wait", 60, { timeout: 1_000 }))
+      const caller = new AbortController()
+      const waiting = plain.call("wait", 60, { signal: caller.signal }).catch(() => {})
+      yield* TestClock.adjust("1 second")
+      caller.abort()
+      yield* settle(() => waiting)
       yield* run(Stream.runHead(shop.any.count(100_000)))
       yield* TestClock.adjust("2 seconds")
       const counts = (yield* Metric.snapshot).flatMap(({ attributes, id, state }) =>
