@@ -9,9 +9,11 @@ const examplesIn = (path: string): Array<string> =>
 describe("the tests in documented/", () => {
   const files = readdirSync(new URL("documented", import.meta.url)).map((name) => read(`documented/${name}`).trim())
 
-  it("are the examples on the manual's pages about testing", () => {
+  it("are the manual's examples of tests", () => {
     assert.sameMembers(
-      ["guides", "reference"].flatMap((part) => examplesIn(`../../../docs/${part}/testing.md`)),
+      ["guides/testing", "reference/testing", "reference/plugins"].flatMap((page) =>
+        examplesIn(`../../../docs/${page}.md`)
+      ),
       files
     )
   })
