@@ -105,7 +105,7 @@ describe("options", () => {
     assert.strictEqual(read.listener, listener)
   })
 
-  it("have a type for programs", () => {
+  it("get a TypeScript type in which only the fields without a default are required", () => {
     type Given = Field.Given<typeof options.fields>
     expectTypeOf<{ url: string }>().toExtend<Given>()
     expectTypeOf<{ port: number }>().not.toExtend<Given>()

@@ -50,7 +50,7 @@ describe("a server with Readiness.around", () => {
     })
   )
 
-  it.effect.each([Infinity, -1, "soon"])("does not start with the drainDelay %s", (drainDelay) =>
+  it.effect.each([Infinity, -1, "soon"])("does not start with the invalid drainDelay %s", (drainDelay) =>
     Effect.gen(function* () {
       const wrong = Readiness.around(ServerLive, { drainDelay: drainDelay as number })
       const { message } = yield* Effect.flip(Layer.build(wrong))

@@ -23,7 +23,7 @@ let hook: AsyncHook | undefined
 let requests = 0
 const waiting = new Set<() => void>()
 
-/** Sets whether the process has been told to stop, and may exit without leaving. */
+/** Records whether the process has been told to stop, so that it may exit before its nodes have said goodbye. */
 export const expectExit = (expected: boolean): void => {
   // Bun and Deno have a TLS of their own, and no such hook.
   isExpected = expected && hasPsk(process.versions)

@@ -3,7 +3,7 @@ import { OutgoingChannels } from "../../../src/internal/link/outgoingChannels.ts
 import { costOf, maxChannelsPerLink } from "../../../src/protocol/channel/sendWindow.ts"
 
 describe("unsent messages", () => {
-  it("are counted, also if their channel waits for a number", () => {
+  it("are counted, also while their channel waits for a free channel number on the link", () => {
     const channels = new OutgoingChannels(() => assert.fail("no message has changed"))
     const bytes = 10
     const without = 6

@@ -150,7 +150,7 @@ describe("witnesses", () => {
     expect(bench.node.events()).toEqual(["Suspected x@host"])
   })
 
-  it("cause Left with the verdict left if the member's link is lost", () => {
+  it("that saw a member's goodbye make this node publish Left, if its own link to that member is lost", () => {
     const bench = withWitnesses(4)
     bench.node.close(bench.link)
     bench.node.answerDials("failed")
@@ -158,7 +158,7 @@ describe("witnesses", () => {
     expect(bench.node.events()).toEqual(["Left x@host"])
   })
 
-  it("cause Down(closed) with the verdict closed if this node's own redial got no answer", () => {
+  it("that found a member's port closed make this node publish Down, if its own redial got no answer", () => {
     const bench = withWitnesses(4)
     bench.node.close(bench.link)
     bench.node.answerDials("failed")

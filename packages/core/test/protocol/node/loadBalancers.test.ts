@@ -164,7 +164,7 @@ describe("a node without members that has reached itself", () => {
 })
 
 describe("the redial of a link that a load balancer has forwarded", () => {
-  it("does not show that the member is gone when another node answers", () => {
+  it("does not prove that the member is gone when another node answers", () => {
     const { link, node } = linkedThrough()
     node.close(link)
     node.welcome(node.take("Dial")[0]!.dial, peer("b@host"), codes.name_mismatch)

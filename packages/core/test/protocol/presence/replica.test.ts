@@ -20,7 +20,7 @@ const makeReplica = () => {
 }
 
 describe("the replica of a member's presence entries", () => {
-  it("loses its entries with a malformed message, and then accepts only a whole map", () => {
+  it("loses its entries after receiving a malformed message, and then accepts only a whole map", () => {
     const { change, keys, read, replica } = makeReplica()
     expect([replica.isAwaited, change(0, { a: 1 }), replica.isAwaited]).toEqual([true, undefined, false])
     expect(read(new Uint8Array(1))).toBe("a message is 1 bytes long, but must be between 16 and 1048576")

@@ -48,7 +48,8 @@ export const detectorTimes = ({ downAfter, goneAfter = Infinity, heartbeat, susp
      */
     sharedHeartbeatAfter: heartbeat / 2,
 
-    // Members in the ring send this node no heartbeats, so it probes them after a silence (GC/1 section 5.9).
+    // In a ring, only the members that this node watches send it heartbeats. It probes any member that has been
+    // silent for too long (GC/1 section 5.9).
     /** The silence after which members are probed that this node watches or sends data to. */
     probeWatchedAfter: 1.25 * heartbeat,
     /**

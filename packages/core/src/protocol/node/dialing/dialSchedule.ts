@@ -135,7 +135,8 @@ export const resetBackoff = (state: NodeState, target: TargetRecord, now: number
 
 /**
  * Skips the first steps of the backoff for a member of a large cluster whose process has gone, unless discovery lists
- * it. Every node would dial it several times, although its successor finds them through the seeds.
+ * it. Otherwise every node would dial the dead process several times. That is not needed, because a process that
+ * replaces it finds the cluster through the seeds.
  */
 export const skipEarlyBackoff = (state: NodeState, target: TargetRecord, now: number): void => {
   const { reconnect } = state.options

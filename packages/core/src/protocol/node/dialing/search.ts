@@ -14,7 +14,8 @@
  *
  * A refused connection doesn't end the search, because firewalls refuse too. There is no search for a member that has
  * left, was disconnected or was dropped by discovery, nor at an address where another node has answered. Without peer
- * exchange, or with `reconnect: "never"`, there is no search for members at all.
+ * exchange, or with `reconnect: "never"`, there is no search for members at all. In those cases, the app or its
+ * discovery has said whom to dial, so a split only heals when discovery lists a node of the other side.
  *
  * A listed address that may belong to a load balancer takes one of those four places (`loadBalancers.ts`). This file
  * owns `state.search`.
