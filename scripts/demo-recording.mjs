@@ -16,11 +16,14 @@ const [cellWidth, cellHeight, margin, titleBar] = [8.4, 21, 20, 36]
 const secondsPerScreen = 0.8
 const secondsAtEnd = 5
 
+// Node.js would print a warning into the recording if NO_COLOR were set as well.
+const env = { ...process.env, TERM: "xterm-256color", FORCE_COLOR: "1", NO_COLOR: undefined }
+
 // `script` gives the demo a terminal, and exits with its code. A failed demo therefore throws, and writes nothing.
 const output = execFileSync(
   "script",
   ["--quiet", "--return", "--command", `stty cols ${columns} rows ${rows}; node apps/demo/src/main.ts`, "/dev/null"],
-  { cwd: root, env: { ...process.env, TERM: "xterm-256color", FORCE_COLOR: "1" }, stdio: ["ignore", "pipe", "inherit"] }
+  { cwd: root, env, stdio: ["ignore", "pipe", "inherit"] }
 ).toString()
 
 // The demo draws each screen in full, and ends it by clearing the lines below. Its verdict follows the last screen.
