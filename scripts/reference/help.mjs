@@ -1,4 +1,7 @@
-/** Fills `<!-- help: gcluster COMMAND -->` with the output of its `--help`, as Markdown. Every command needs a region. */
+/**
+ * Fills `<!-- help: gcluster COMMAND -->` with the output of its `--help`, as Markdown. Every command needs a region. The
+ * flags that the observing commands share are listed only once, in `<!-- connection-flags -->`.
+ */
 import { execFile } from "node:child_process"
 import { join } from "node:path"
 import { promisify } from "node:util"
@@ -29,23 +32,33 @@ const helpsFrom = async (command) => {
   return helps
 }
 
-const tableOf = (title, section, format = code) =>
-  section &&
-  table(
-    [title, "Description"],
-    entriesOf(section).map(([name, description]) => [format(name), asSentence(description)])
-  )
+const tableOf = (title, entries, format = code) =>
+  entries.length === 0
+    ? undefined
+    : table(
+        [title, "Description"],
+        entries.map(([name, description]) => [format(name), asSentence(description)])
+      )
+
+/** Whether a flag is `--via`, or one of those that only apply together with it. */
+const isConnectionFlag = ([name, description]) =>
+  name.startsWith("--via ") || description.includes("when you use --via")
 
 const markdownOf = (command, help) => {
+  const flags = entriesOf(help.FLAGS)
+  const ownFlags = flags.filter((flag) => !isConnectionFlag(flag))
   const link = (name) => `[${code(name)}](#${command.replaceAll(" ", "-")}-${name})`
   return [
     `\`\`\`text\n${help.USAGE}\n\`\`\``,
     wrap(help.DESCRIPTION).join("\n"),
-    tableOf("Command", help.SUBCOMMANDS, link),
+    tableOf("Command", entriesOf(help.SUBCOMMANDS), link),
     // The name of an argument is followed by its type.
-    tableOf("Argument", help.ARGUMENTS, (name) => code(name.split(" ")[0])),
-    tableOf("Flag", help.FLAGS),
-    tableOf("Flag of every command", help["GLOBAL FLAGS"], (name) => code(name.replace(/<.*>/, "choice"))),
+    tableOf("Argument", entriesOf(help.ARGUMENTS), (name) => code(name.split(" ")[0])),
+    tableOf("Flag", ownFlags),
+    ownFlags.length < flags.length
+      ? "It also accepts [`--via` and the other flags for choosing a node](#choosing-the-cluster)."
+      : undefined,
+    tableOf("Flag of every command", entriesOf(help["GLOBAL FLAGS"]), (name) => code(name.replace(/<.*>/, "choice"))),
     help.EXAMPLES && `\`\`\`sh\n${help.EXAMPLES}\n\`\`\``
   ]
     .filter((part) => part !== undefined)
@@ -56,6 +69,7 @@ export const withHelp = async (page) => {
   const helps = new Map(await helpsFrom("gcluster"))
   requireRegions(page, "help", [...helps.keys()])
   return fill(page, {
+    "connection-flags": () => tableOf("Flag", entriesOf(helps.get("gcluster members").FLAGS).filter(isConnectionFlag)),
     help: (command) => {
       if (!helps.has(command)) throw new Error(`there is no command ${command}`)
       return markdownOf(command, helps.get(command))
