@@ -80,6 +80,22 @@ describe("a stream of single rows", () => {
     })
   )
 
+  it.effect("delivers all rows that precede one that the caller's schema rejects, even to a slow reader", () =>
+    Effect.gen(function* () {
+      const { onCaller, run } = yield* serve(singly(200))
+      const Strict = Schema.Struct({ ...Row.fields, id: Schema.Int.check(Schema.isLessThanOrEqualTo(100)) })
+      const group = RpcGroup.make(Rpc.make("Rows", { success: Strict, error: Schema.String, stream: true }))
+      const { any: client } = yield* onCaller(ClusterRpc.makeClients("table", group))
+      const received: Array<number> = []
+      const reading = Stream.runForEach(client.Rows(undefined, { streamBufferSize: 1 }), ({ id }) =>
+        Effect.map(Effect.sleep("1 millis"), () => received.push(id))
+      )
+      const exit = yield* run(Effect.exit(reading))
+      assert.deepStrictEqual(received, ids(100))
+      assert.isTrue(Exit.hasDies(exit))
+    })
+  )
+
   it.effect("keeps its order when small and large rows alternate", () =>
     Effect.gen(function* () {
       const { read } = yield* serve(singly(100, (id) => ({ id, text: "x".repeat(id % 20 === 0 ? 100_000 : 200) })))
