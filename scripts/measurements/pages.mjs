@@ -5,6 +5,7 @@ import { processRegions } from "./processes.mjs"
 
 /** The pages that have such regions. */
 export const pages = [
+  "README.md",
   "docs/internals/performance.md",
   "docs/why-gc.md",
   "tests/bench/README.md",
