@@ -82,6 +82,12 @@ describe("the figures of a cluster", () => {
     expect(measure([a, { topics: { dropped: 1 } }]).isFlawless).toBe(false)
   })
 
+  it("don't have isFlawless set if a node has more sets of topics than its report has room for", () => {
+    const metadata = { "topics.chat": "1", "topics.unreported": "1" }
+    expect(measure([member("a", metadata), { topics: {} }])).toMatchObject({ unknown: 0, isFlawless: false })
+    expect(measure([member("a", { "topics.chat": "1" }), { topics: {} }]).isFlawless).toBe(true)
+  })
+
   it("leave out what a runtime doesn't measure", () => {
     const history = new Rates.History()
     for (const { busyTime: _, ...rest } of [report(0), report(2, { memory: 0 })]) history.add(a, rest, 0)
@@ -118,7 +124,8 @@ describe("the figures of a cluster", () => {
 describe("the problems of a cluster", () => {
   it("include a node that is busy for 90% of the time, or blocked for 3 seconds", () => {
     const figures = measure(
-      [a, { busyTime: 8_999, stalledTime: 2_999 }],
+      [a, { busyTime: 8_999, stalledTime: 999 }],
+      [member("d"), { busyTime: 4_999, stalledTime: 2_999 }],
       [b, { busyTime: 9_000 }],
       [c, { busyTime: 7_000, stalledTime: 3_000 }]
     )
@@ -126,6 +133,19 @@ describe("the problems of a cluster", () => {
       "The event loop of c was busy for 70% of the last 10 seconds, and blocked for at least 3 seconds.",
       "The event loop of b was busy for 90% of the last 10 seconds."
     ])
+  })
+
+  it("include a node that keeps blocking, even if the measurement is too short for that to add up to 3 seconds", () => {
+    const detailsOf = (totals: Totals) => {
+      const history = new Rates.History()
+      for (const each of [report(0), report(4, totals)]) history.add(a, each, 0)
+      return wordsOf(history.figuresOf([a], 0)).map(({ detail }) => detail)
+    }
+    expect(detailsOf({ busyTime: 2_840, stalledTime: 650 })).toEqual([
+      "The event loop of a was busy for 71% of the last 4 seconds, and blocked for at least 600 milliseconds."
+    ])
+    expect(detailsOf({ busyTime: 700, stalledTime: 650 })).toEqual([])
+    expect(detailsOf({ busyTime: 2_840, stalledTime: 390 })).toEqual([])
   })
 
   it.each([

@@ -55,7 +55,8 @@ export class History {
       members.length > 0 &&
       unknown === 0 &&
       rows.calls.every(({ failures }) => (failures ?? 0) === 0) &&
-      rows.topics.every(({ lost }) => (lost ?? 0) === 0)
+      // A report only has room for a node's first sets of topics, and the others may be losing messages.
+      rows.topics.every((row) => row.unknown === 0 && row.lost === 0)
     return { ...rows, unknown, problems: problemsOf(rows), isFlawless }
   }
 }
