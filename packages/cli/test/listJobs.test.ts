@@ -24,7 +24,7 @@ describe("the list of jobs", () => {
         ["LAST", "NEXT", "STATE"],
         ["2027-05-11T03:00:00Z", "2027-05-12T03:00:00Z", "running 12 s"],
         ["2027-05-11T03:00:00Z", "2027-05-12T03:00:00Z", "last run not stored"],
-        ["never", "?", "reading lastRun 12 s"],
+        ["none known", "?", "reading lastRun 12 s"],
         ["-", "-", "-"]
       ]
     ))

@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Leader from "@gc/core/Leader"
 import * as Observer from "@gc/core/Observer"
+import { keepSchedule } from "@gc/core/unstable/Schedules"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import { type Host, hosts, scheduling, table } from "./support/schedules.ts"
@@ -261,6 +262,34 @@ describe("a schedule", () => {
         ["running", 20, false, 30]
       ])
       assert.deepStrictEqual(yield* metric("gc_schedule_runs_total"), ["a stored 1", "a unstored 1"])
+    })
+  )
+
+  it.effect("without a store doesn't report a run from before another node's turn as the last one", () =>
+    Effect.gen(function* () {
+      const { network, nodes, on: start, pass, run } = yield* scheduling(noon)
+      const options = { cron: "* * * * *", timeZone: "UTC" }
+      const { observer } = yield* Observer.fromCluster(nodes.c.cluster)
+      const ask = Effect.map(run(Effect.flatMap(nodes.c.cluster.members, observer.schedules)), ({ schedules }) =>
+        schedules.map(({ isStored, last, leader }) => [leader, last && (last - Date.parse(noon)) / 1_000, isStored])
+      )
+      const keep = (host: Host, work: Effect.Effect<void, string>) =>
+        start(host, keepSchedule("report", options, () => work).pipe(Effect.andThen(Effect.never), Effect.scoped))
+      yield* keep("b", Effect.void)
+      yield* pass(10)
+      yield* keep("a", Effect.fail("the database is down"))
+      yield* pass(10)
+      yield* network.partition([["a", "c"], ["b"]])
+      yield* pass(45)
+      assert.deepStrictEqual(yield* ask, [["node@a", 60, false]])
+      yield* network.heal
+      yield* pass(60)
+      assert.deepStrictEqual(yield* ask, [["node@b", 120, true]])
+      yield* nodes.b.kill
+      yield* pass(15)
+      assert.deepStrictEqual(yield* ask, [["node@a", undefined, true]])
+      yield* pass(45)
+      assert.deepStrictEqual(yield* ask, [["node@a", 180, false]])
     })
   )
 })

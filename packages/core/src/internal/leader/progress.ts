@@ -29,6 +29,8 @@ export class Progress {
   #stored: number | undefined
   /** The last run that ended on this node, and whether its result has been counted. */
   #ended: { readonly due: number; isCounted: boolean } | undefined
+  /** Whether another leader may have done runs that this node can't know of. */
+  #isOutdated = false
 
   constructor(
     about: Pick<ScheduleReport, "cron" | "name" | "timeZone">,
@@ -65,6 +67,7 @@ export class Progress {
 
   onRunEnded(due: number): void {
     this.#ended = { due, isCounted: false }
+    this.#isOutdated = false
   }
 
   onRunFailed(due: number): void {
@@ -78,8 +81,9 @@ export class Progress {
     this.#count()
   }
 
-  /** Notes that this node has stopped being the leader. */
-  onTermEnded(): void {
+  /** Notes that this node has stopped being the leader. With storage, it will find the runs of other leaders there. */
+  onTermEnded(hasStorage: boolean): void {
+    this.#isOutdated = !hasStorage
     this.#unknownSince = undefined
     this.#setDue(0)
     if (this.#handle !== undefined) led.get(this.#handle)?.delete(this)
@@ -100,6 +104,7 @@ export class Progress {
   }
 
   #report(): ScheduleReport {
+    if (this.#isOutdated) return { ...this.#about, ...this.#phase, isStored: true }
     const last = this.#isStored ? this.#stored : this.#ended?.due
     return { ...this.#about, ...this.#phase, ...(last !== undefined && { last }), isStored: this.#isStored }
   }
