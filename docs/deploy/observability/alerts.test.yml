@@ -215,10 +215,19 @@ tests:
       - eval_time: 15m
         alertname: GcCallsFailing
         exp_alerts:
-          - exp_labels: { cluster: orders, node: a@web-1, name: call.tax, severity: warning }
+          - exp_labels: { cluster: orders, name: call.tax, severity: warning }
             exp_annotations:
-              summary: "Cluster orders: 100% of call.tax fails on a@web-1"
+              summary: "Cluster orders: 100% of call.tax fails"
               description: 'Run "gcluster stats call.tax" to see whether the calls fail, time out or find no server.'
+  - name: one of a caller's thousands of calls per minute finds no server
+    interval: 1m
+    input_series:
+      - series: 'gc_calls_total{cluster="orders", node="a@web-1", name="call.price", outcome="unserved"}'
+        values: "0+1x20"
+      - series: 'gc_calls_total{cluster="orders", node="b@web-2", name="call.price", outcome="answered"}'
+        values: "0+6000x20"
+    alert_rule_test:
+      - { eval_time: 15m, alertname: GcCallsFailing, exp_alerts: [] }
   - name: a subscription overflows once, and a publisher drops messages once
     interval: 1m
     input_series:

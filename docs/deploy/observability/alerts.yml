@@ -57,16 +57,19 @@ groups:
           summary: "Cluster {{ $labels.cluster }}: the schedule {{ $labels.name }} is more than 30 minutes behind"
           description: 'Run "gcluster leaders" to see whether a run or lastRun is hanging, and read the log of the leader.'
       # Callers avoid a failing server, which keeps its share of all calls low, so the rule looks at each node on its own.
-      # An unserved call counts on its caller. Raise the 5% if your handlers often throw errors such as "not found".
+      # A caller doesn't count its answered calls, so unserved calls are compared with those of the whole cluster. Raise
+      # the 5% if your handlers often throw errors such as "not found".
       - alert: GcCallsFailing
         expr: >-
-          (sum by (cluster, node, name) (increase(gc_calls_total{outcome!="answered"}[5m])) >= 3)
-            / sum by (cluster, node, name) (increase(gc_calls_total[5m])) >= 0.05
+          (sum by (cluster, node, name) (increase(gc_calls_total{outcome=~"failed|cancelled"}[5m])) >= 3)
+            / sum by (cluster, node, name) (increase(gc_calls_total{outcome!="unserved"}[5m])) >= 0.05
+            or (sum by (cluster, name) (increase(gc_calls_total{outcome="unserved"}[5m])) >= 3)
+            / sum by (cluster, name) (increase(gc_calls_total[5m])) >= 0.05
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "Cluster {{ $labels.cluster }}: {{ $value | humanizePercentage }} of {{ $labels.name }} fails on {{ $labels.node }}"
+          summary: "Cluster {{ $labels.cluster }}: {{ $value | humanizePercentage }} of {{ $labels.name }} fails{{ with $labels.node }} on {{ . }}{{ end }}"
           description: 'Run "gcluster stats {{ $labels.name }}" to see whether the calls fail, time out or find no server.'
       - alert: GcMessagesDropped
         expr: >-
