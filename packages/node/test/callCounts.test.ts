@@ -66,6 +66,22 @@ describe("the call counters of @gc/node", () => {
     expect(secondsOf(b)).toBeCloseTo(2, 1)
   })
 
+  it("count a stream as answered if its reader closes it before the first item", async () => {
+    const net = await simulate(["a", "b"])
+    const { a, b } = net.nodes
+    b.serve("news", async function* () {
+      yield await hang()
+    })
+    await net.advance("1 second")
+    const closing = new AbortController()
+    const item = Promise.allSettled([a.stream("news", null, { signal: closing.signal }).next()])
+    await net.advance("2 seconds")
+    closing.abort()
+    await net.run(item)
+    await net.advance("2 seconds")
+    expect(countsOf(b)).toEqual({ "call.news answered": 1 })
+  })
+
   it("count all of 3,000 concurrent calls, and report their average duration", async () => {
     const net = await simulate(["a"])
     const { a } = net.nodes

@@ -1,9 +1,10 @@
 import { assert, describe, it } from "@effect/vitest"
 import { TestNodes } from "@gc/testkit"
-import { Cause, Effect, Exit, Layer, Metric, References, Schema, Scope } from "effect"
+import { Cause, Effect, Exit, Layer, Metric, References, Schema, Scope, Stream } from "effect"
 import { Rpc, RpcGroup, RpcServer } from "effect/rpc"
 import { TestClock } from "effect/testing"
 import * as ClusterRpc from "../src/index.ts"
+import * as Procedures from "../src/Procedures.ts"
 import { serialization } from "../src/internal/codecs.ts"
 import { isEncodedFault, isFault } from "../src/internal/faults.ts"
 
@@ -16,6 +17,10 @@ const acts: Record<string, Effect.Effect<void, string>> = {
   hang: Effect.never
 }
 const handlers = Shop.toLayer({ Act: (act) => acts[act] ?? Effect.void })
+
+const Feed = RpcGroup.make(Rpc.make("news", { success: Schema.String, stream: true }))
+const quietFeed = Feed.toLayer({ news: () => Stream.never })
+class FeedProcedures extends Procedures.Service<FeedProcedures>()("test/Feed", { group: Feed }) {}
 
 const protocol = ClusterRpc.layerServerProtocol("shop")
 
@@ -61,6 +66,22 @@ describe("gc_calls_total", () => {
           "node@b rpc.shop failed 1"
         ])
       }).pipe(isolated)
+  )
+
+  it.effect("counts a stream as answered if its reader closes it before the first item", () =>
+    Effect.gen(function* () {
+      const { nodes, run } = yield* TestNodes.make(["a", "b"])
+      const servers = Layer.merge(ClusterRpc.layerServer("feed", Feed), FeedProcedures.layerServer())
+      yield* nodes.b.build(Layer.provide(servers, quietFeed))
+      const reading = Effect.gen(function* () {
+        const [group, procedures] = [yield* ClusterRpc.makeClients("feed", Feed), yield* FeedProcedures]
+        yield* Effect.timeoutOption(Stream.runDrain(group.any.news()), "2 seconds")
+        yield* Effect.timeoutOption(Stream.runDrain(procedures.any.news()), "2 seconds")
+      })
+      yield* run(nodes.a.build(Layer.provide(Layer.effectDiscard(reading), FeedProcedures.layer)))
+      yield* TestClock.adjust("2 seconds")
+      assert.deepStrictEqual(yield* counts, ["node@b call.news answered 1", "node@b rpc.feed answered 1"])
+    }).pipe(isolated)
   )
 
   it.effect(

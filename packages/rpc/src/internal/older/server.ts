@@ -109,7 +109,7 @@ export const serveOlder = Effect.fnUntraced(function* (
       call.onMore?.(new Uint8Array())
     } else {
       // The caller keeps an interrupted call until its exit arrives.
-      if (call.parts === 0) call.outcome = "cancelled"
+      if (call.parts === 0 && !call.isStream) call.outcome = "cancelled"
       call.answer(0, encodeDefect("interrupted"))
       call.onCancel?.()
     }
