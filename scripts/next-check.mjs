@@ -164,7 +164,7 @@ before(async () => {
 after(() => rmSync(place, { recursive: true, force: true }))
 
 for (const style of styles) {
-  describe(`the recipe for Next.js, with ${style.name}`, () => {
+  void describe(`the recipe for Next.js, with ${style.name}`, () => {
     let a
     let b
 
@@ -190,12 +190,12 @@ for (const style of styles) {
 
     afterEach(() => Promise.all(running.splice(0).map((child) => child.kill())))
 
-    it("revalidates a tag in the pages and routes of both servers", async () => {
+    void it("revalidates a tag in the pages and routes of both servers", async () => {
       await a.revalidate()
       for (const read of [a.page, a.route, b.page, b.route]) await eventually(read, "new")
     })
 
-    it('revalidates a tag with the profile "max", and a path, on the other server', async () => {
+    void it('revalidates a tag with the profile "max", and a path, on the other server', async () => {
       await b.revalidate({ profile: "max" })
       await eventually(a.page, "new")
       writeFileSync(priceFile, "newer")
@@ -203,19 +203,19 @@ for (const style of styles) {
       await eventually(b.page, "newer")
     })
 
-    it("catches up after a lost message", async () => {
+    void it("catches up after a lost message", async () => {
       await a.revalidate({ isLost: true })
       await eventually(b.page, "new")
     })
 
-    it("never shows the page from the build on a server that starts later", async () => {
+    void it("never shows the page from the build on a server that starts later", async () => {
       await a.revalidate()
       await eventually(b.page, "new")
       await a.child.kill()
       assert.equal((await startServer(b)).firstPage, "new")
     })
 
-    it("catches up on a server that could reach nobody when it started", async () => {
+    void it("catches up on a server that could reach nobody when it started", async () => {
       await a.revalidate()
       await eventually(b.page, "new")
       await a.child.kill()
