@@ -39,6 +39,22 @@ describe("the adapter", () => {
   })
 })
 
+describe("a member that announces socket.io but sends no heartbeat", () => {
+  it.each([
+    ["counts as a server if its gc.socket.io-adapter entry is 1", "1", 2],
+    ["does not count as a server if its app has set gc.socket.io-adapter to another value", "north", 1]
+  ])("%s", async (_, value, count) => {
+    const net = await testCluster(["a", "b"])
+    onTestFinished(() => net.close())
+    const { adapter } = new Server({ adapter: createAdapter(net.nodes.a) }).of("/")
+    onTestFinished(() => adapter.close())
+    await net.nodes.b.annotate("gc.socket.io-adapter", value)
+    await net.nodes.b.annotate("socket.io", "1")
+    await net.advance("1 second")
+    expect(await adapter.serverCount()).toBe(count)
+  })
+})
+
 describe("a paused server", () => {
   it("receives what was sent before it was declared down, and misses the rest", async () => {
     const { atB, io, net } = await simulate()
