@@ -1,7 +1,7 @@
 /**
  * Uses the packages of gc as an author and a user of a third-party discovery do: installed from tarballs, outside of the repository.
  */
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs"
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -41,20 +41,36 @@ const makeFolder = (name: string) => {
 
 const tarballsOf = (...names: ReadonlyArray<string>) => names.map((name) => tarballs[name] ?? name)
 
-/** Copies the template, installs it, checks its types and runs its tests. Returns their output. */
-const develop = async () => {
-  const folder = makeFolder("author")
-  const isOwn = (path: string) => !["node_modules", "dist"].includes(basename(path))
-  cpSync(join(app, "template"), folder, { recursive: true, filter: isOwn })
-  await run(folder, 180, "npm", "install", "--save-dev", ...tarballsOf("core", "node", "testkit"))
+/** Checks the types of a copy of the template, and runs its tests, or only those in `files`. */
+const develop = async (folder: string, ...files: ReadonlyArray<string>) => {
   await run(folder, 60, "npm", "run", "check")
-  return run(folder, 200, "npm", "test")
+  assert.match(await run(folder, 200, "npm", "test", "--", ...files), /Tests +\d+ passed \| \d+ skipped/)
 }
 
-describe("the template for a discovery package", () => {
-  it("passes the conformance suite without changes, and can be packed", { timeout: 480_000 }, async () => {
-    assert.match(await develop(), /Tests +\d+ passed \| \d+ skipped/)
-    await run(join(place, "author"), 60, "npm", "pack")
+// The conformance suite spends most of its time waiting, so both copies run it at once.
+describe("the template for a discovery package", { concurrent: true, timeout: 340_000 }, () => {
+  let author = ""
+
+  beforeAll(async () => {
+    author = makeFolder("author")
+    const isOwn = (path: string) => !["node_modules", "dist"].includes(basename(path))
+    cpSync(join(app, "template"), author, { recursive: true, filter: isOwn })
+    await run(author, 180, "npm", "install", "--save-dev", ...tarballsOf("core", "node", "testkit"))
+  }, 200_000)
+
+  it("passes the conformance suite without changes, and can be packed", async () => {
+    await develop(author)
+    await run(author, 60, "npm", "pack")
+  })
+
+  // This copy borrows the installed packages. scripts/test/discoveryTemplate.test.mjs checks that its own would install too.
+  it("still compiles and passes the conformance suite as it was released in 0.1.0", async () => {
+    const folder = makeFolder("earlier")
+    const archive = join(place, "earlier.tar")
+    await run(root, 60, "git", "archive", `--output=${archive}`, "f3360b39:apps/third-party-discovery/template")
+    await run(folder, 60, "tar", "-xf", archive)
+    symlinkSync(join(author, "node_modules"), join(folder, "node_modules"))
+    await develop(folder, "test/suite.test.ts")
   })
 })
 
