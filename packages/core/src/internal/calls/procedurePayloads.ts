@@ -56,18 +56,7 @@ export const encodeHead = (head: Head): string => `\u0001${JSON.stringify(head)}
 export const requestFor = (version: string, head: string, message: string): string =>
   head !== "" && Number(version) >= 3 ? head + message : message
 
-const absent: PropertyDescriptor = { value: undefined, writable: true, configurable: true }
-
-/**
- * Hides the inherited `constructor` property, which would look like a header of that name. We keep the prototype,
- * because apps rely on `hasOwnProperty` and `deepStrictEqual`.
- */
-const withoutConstructor = (headers: Headers): Request["headers"] =>
-  (Object.hasOwn(headers, "constructor")
-    ? headers
-    : Object.defineProperty(headers, "constructor", absent)) as Request["headers"]
-
-const noHeaders: Request["headers"] = Object.freeze(withoutConstructor({}))
+const noHeaders: Request["headers"] = Object.freeze({})
 
 /** Reads a request with or without a head. Returns the reason if it can't. */
 export const decodeRequest = (body: Uint8Array): Request | string => {
@@ -80,7 +69,7 @@ export const decodeRequest = (body: Uint8Array): Request | string => {
   const { headers, stream } = Object(head.value) as Head
   return {
     message: message.value,
-    headers: isHeaders(headers) ? withoutConstructor(headers) : noHeaders,
+    headers: isHeaders(headers) ? (headers as Request["headers"]) : noHeaders,
     isStream: stream === true
   }
 }
