@@ -25,22 +25,30 @@ describe("the context of a handler", () => {
     expect(signal?.aborted).toBe(true)
   })
 
-  it("can be returned as the answer, and arrives without its signal", async () => {
+  it.each<[string, (context: HandlerContext) => object]>([
+    ["itself", (context) => context],
+    ["a copy", (context) => ({ ...context })]
+  ])("arrives without its signal if the handler returns %s", async (_, answer) => {
     const { a } = (await simulate(["a"])).nodes
-    a.serve("who", (_, context) => context)
+    a.serve("who", (_message, context) => answer(context))
     expect(await a.call("who", null, { headers: { user: "7" } })).toEqual({ from: "node@a", headers: { user: "7" } })
   })
 
-  it.each<[object | undefined]>([[undefined], [{ tenant: "7" }], [{ constructor: "Bob" }]])(
-    "only has a header named constructor if the caller has sent it, with %o",
+  it("leaves nothing internal in a copy", async () => {
+    const { a } = (await simulate(["a"])).nodes
+    a.serve("keys", (_, context) => Reflect.ownKeys({ ...context }).map(String))
+    expect(await a.call("keys")).toEqual(["from", "headers", "signal"])
+  })
+
+  it.each<[Record<string, string> | undefined]>([[undefined], [{ tenant: "7" }]])(
+    "has its headers in a plain object that can be passed to fetch, with %o",
     async (headers) => {
       const { a } = (await simulate(["a"])).nodes
       a.serve("read", (_, context) => {
         deepStrictEqual(context.headers, headers ?? {})
-        return String(context.headers["constructor"])
+        return [...new Headers(context.headers)]
       })
-      const sent = new Map(Object.entries(headers ?? {})).get("constructor")
-      expect(await a.call("read", null, { headers: headers as never })).toBe(String(sent))
+      expect(await a.call("read", null, { headers })).toEqual(Object.entries(headers ?? {}))
     }
   )
 })
