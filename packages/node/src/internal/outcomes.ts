@@ -13,6 +13,13 @@ export const isAbort = (error: unknown): boolean => peek(error, "name") === "Abo
  */
 export const soon = (action: () => void): void => void Promise.resolve().then(action)
 
+/**
+ * Runs an action on the next tick, so that an app can await a resolved promise between two listeners
+ * and both get what was waiting. If a test has faked `process.nextTick`, it falls back to `soon`.
+ */
+export const afterSetup = (action: () => void): void =>
+  "clock" in process.nextTick || "mock" in process.nextTick ? soon(action) : process.nextTick(action)
+
 /** Throws an error on the next tick, as an uncaught exception. */
 export const throwLater = (error: unknown): void =>
   process.nextTick(() => {
