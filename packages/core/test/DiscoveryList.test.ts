@@ -164,6 +164,26 @@ describe("the types that released apps rely on", () => {
     expectTypeOf(generic).returns.toEqualTypeOf<ReturnType<typeof Cluster.layerFile>>()
   })
 
+  it("still give types to the parameters of a registry that is written inside the call", () => {
+    const about = { kind: "discovery", key: "etcd", plain: 2, options: {} } as const
+    Plugin.registry({
+      ...about,
+      open: () => ({
+        announce: (self) => expectTypeOf(self).toEqualTypeOf<Discovery.OwnEntry>(),
+        withdraw: (self) => expectTypeOf(self).toEqualTypeOf<Discovery.OwnEntry>(),
+        list: () => []
+      })
+    })
+    Discovery.layerRegistry({
+      ...about,
+      open: () => ({
+        announce: (self) => expectTypeOf(self).toEqualTypeOf<Discovery.OwnEntry>(),
+        withdraw: (self) => expectTypeOf(self).toEqualTypeOf<Discovery.OwnEntry>(),
+        list: () => []
+      })
+    })
+  })
+
   it("still let a generic function pass a registry and its options to layerRegistry", () => {
     const generic = <P extends Discovery.RegistryPlugin>(
       one: P,
