@@ -3,7 +3,7 @@ import cron from "node-cron"
 
 const cluster = await join({
   cluster: "shop",
-  transport: { tcp: { port: 0 } },
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
 const leader = cluster.leader("cron")

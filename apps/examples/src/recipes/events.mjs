@@ -4,7 +4,7 @@ import { once } from "node:events"
 
 const cluster = await join({
   cluster: "shop",
-  transport: { tcp: { port: 0 } },
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
 const chat = cluster.topics("chat")

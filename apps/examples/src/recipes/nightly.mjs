@@ -3,7 +3,7 @@ import { DatabaseSync } from "node:sqlite"
 
 const cluster = await join({
   cluster: "shop",
-  transport: { tcp: { port: 0 } },
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
 const db = new DatabaseSync("reports.sqlite", { timeout: 5_000 })

@@ -3,7 +3,7 @@ import { defineWebSocketHandler } from "nitro"
 
 const cluster = await join({
   cluster: "shop",
-  transport: { tcp: { port: 0 } },
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
 const chat = cluster.channel("chat")

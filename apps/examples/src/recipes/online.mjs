@@ -2,7 +2,7 @@ import { join } from "@gc/node"
 
 const cluster = await join({
   cluster: "shop",
-  transport: { tcp: { port: 0 } },
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
 const online = cluster.presence("online")

@@ -5,7 +5,7 @@ import { createServer } from "node:http"
 
 const cluster = await join({
   cluster: "shop",
-  transport: { tcp: { port: 0 } },
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
 const channel = cluster.channel("crossws")

@@ -1,0 +1,68 @@
+import { join } from "@gc/node"
+import express from "express"
+import { once } from "node:events"
+import { setTimeout as sleep } from "node:timers/promises"
+
+const cluster = await join({
+  cluster: "chat",
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
+  discovery: { epmd: {} }
+})
+const feed = cluster.topics("feed")
+const online = cluster.presence("online")
+const counts = new Map()
+
+cluster.serve("say", ({ room, text }) => {
+  feed.publish(room, text)
+  counts.set(room, (counts.get(room) ?? 0) + 1)
+  return counts.get(room)
+})
+
+cluster.schedule("census", { cron: "*/10 * * * * *" }, () => console.log(`users online: ${online.entries.length}`))
+
+const app = express()
+
+app.post("/rooms/:room", express.text({ type: "*/*" }), async (request, response) => {
+  const { room } = request.params
+  const count = await cluster.call("say", { room, text: request.body ?? "" }, { key: room })
+  response.send(`message ${count}\n`)
+})
+
+app.get("/rooms/:room/:user", async ({ params }, response) => {
+  const entry = online.publish(params.user)
+  const closed = new AbortController()
+  const { signal } = closed
+  response.on("close", () => {
+    entry.end()
+    closed.abort()
+  })
+
+  try {
+    const subscription = await feed.subscribe(params.room, { signal })
+    response.type("text").flushHeaders()
+    for await (const event of subscription) {
+      const line = event.type === "gap" ? "(reload)" : event.message
+      if (!response.write(`${line}\n`)) await once(response, "drain", { signal })
+    }
+    response.end()
+  } catch (error) {
+    if (!signal.aborted) throw error
+  }
+})
+
+let isStopping = false
+app.get("/ready", (_, response) => response.sendStatus(cluster.isReady && !isStopping ? 200 : 503))
+
+const server = app.listen(process.env.PORT ?? 3000, "127.0.0.1")
+await once(server, "listening")
+console.log(`http://127.0.0.1:${server.address().port}`)
+
+async function shutDown() {
+  isStopping = true
+  await sleep(3_000) // Gives the load balancer time to notice.
+  setTimeout(() => server.closeAllConnections(), 1_000).unref()
+  await new Promise((resolve) => server.close(resolve))
+  await cluster.leave()
+  process.exit()
+}
+for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, shutDown)
