@@ -14,7 +14,7 @@ import {
   type StreamPlan,
   type Usage
 } from "../src/nemesis/history.ts"
-import { bunSlots, makePlan } from "../src/nemesis/plan.ts"
+import { bunSlots, fullNodes, lastingFaultsOf, makePlan, seedSlots } from "../src/nemesis/plan.ts"
 
 const [a, b, c] = ["n1.1", "n2.2", "n3.3"]
 const ids = [a, b, c]
@@ -31,6 +31,14 @@ const down = (by: string, peer: string, reason = "timeout"): Fact => ({ is: "see
 const seen = (by: string, peer: string, tag: string): Fact => ({ is: "seen", by, peer, tag })
 const due = (by: string): Fact => ({ is: "due", by, due: 4_000 })
 const pause = (by: string, lag: number): ReadonlyArray<Step> => [lag, { is: "pulse", by, lag }]
+/** A busy node rests, and then blocks its event loop, several times. */
+const blocks = (by: string, times: number): ReadonlyArray<Step> =>
+  Array.from({ length: times }).flatMap((): ReadonlyArray<Step> => [
+    500,
+    { is: "pulse", by, lag: 0 },
+    4_000,
+    { is: "pulse", by, lag: 4_000, blocked: 4_000 }
+  ])
 const killed = (by: string): Fact => ({ is: "signal", by, signal: "SIGKILL" })
 const leaving = (by: string): Fact => ({ is: "signal", by, signal: "SIGTERM" })
 const posted = (by: string, n: number): Fact => ({ is: "posted", by, n })
@@ -221,6 +229,15 @@ const withSilentRelease = (kind: Kind, ...slots: ReadonlyArray<string>): Readonl
 
 const accepted: Record<string, ReadonlyArray<Step>> = {
   "a second recovery": recovery(2),
+  "a busy node that reports a death within 30 seconds": [
+    killed(c),
+    { is: "ended", by: c, how: "SIGKILL" },
+    down(b, c, "closed"),
+    ...blocks(a, 6),
+    down(a, c),
+    ...blocks(a, 2)
+  ],
+  "a former member that is found again within two minutes": [...parted, 119_000, ...pulses, seen(b, a, "Up"), 9_000],
   "Down of a killed process": [killed(b), down(a, b, "closed")],
   "Down of a process that reports its pause later": [6_000, down(a, b), ...pause(b, 7_000)],
   "Down of a process that is starved in consecutive pulses": [...pause(b, 3_000), ...pause(b, 3_000), down(a, b)],
@@ -472,6 +489,17 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
     [...stream("abandoned", [7, 8, 9], "abandoned").filter(({ is }) => is !== "produced"), ...recovery(2)]
   ],
   "no streams after the faults": [/a stream that started after/, without("streaming", "producing", "streamed")],
+  "Down of a busy node": [/n1.1 saw Down\(timeout\) of n2.2/, [...blocks(b, 3), down(a, b)]],
+  "Down across one cut link while the witness is busy": [
+    /n1.1 saw Down\(timeout\) of n2.2/,
+    [fault("cut", "n1", "n2"), ...blocks(c, 3), down(a, b)]
+  ],
+  "a second job beside that of a busy node": [/job: n2.2 started it/, [...blocks(a, 3), runs(b, "job")]],
+  "a busy node that takes over 30 seconds to report a death": [
+    /n1.1 has not reported the end of n3.3/,
+    [killed(c), { is: "ended", by: c, how: "SIGKILL" }, down(b, c, "closed"), ...blocks(a, 7)]
+  ],
+  "a former member that is still missing after two minutes": [/n2.2 has not found n1.1 again/, [...parted, 121_000]],
   "no calls after the faults": [/an answer to a call/, without("called")],
   "no entities after the faults": [/an answer of cart-1/, without("answered")],
   "no schedule after the faults": [/a run of the schedule/, without("due")],
@@ -503,6 +531,18 @@ describe("the checker of histories from runs with random faults", () => {
     assert.include(lacking("finished"), "too little: the run has not finished")
     assert.include(violationsOf([], 60).join("\n"), "too little: no faults: clock")
     assert.include(lacking("streamed"), "too little: no items of streams")
+  })
+
+  it("rejects a run that should have retired the seeds and kept a node busy, unless both had an effect", () => {
+    const plan: Fact = { is: "plan", seed: 1, minutes: 2, hasLastingFaults: true }
+    assert.lengthOf(violationsOf([plan]), 5)
+    for (const violation of violationsOf([plan]))
+      assert.match(violation, /^too little: no (without the seeds|busy node)/)
+    const retired: ReadonlyArray<Step> = [{ is: "seeds", areRetired: true }, ...parted, seen(b, a, "Up")]
+    assert.deepStrictEqual(
+      violationsOf([plan, ...retired, ...blocks(a, 1), down(a, bun, "closed"), ...recovery(2)]),
+      []
+    )
   })
 
   it("rejects a run in which Bun, 0.0.3 or 0.1.0 did not take part", () => {
@@ -577,6 +617,18 @@ describe("the plan of a run with random faults", () => {
         rounds.flatMap(({ faults }) => faults.map(({ kind }) => kind)),
         [...faultKinds]
       )
+    })
+  )
+
+  it.effect("splits off only plain nodes while the seeds are retired, with and without a busy node", () =>
+    Effect.gen(function* () {
+      const [first, later] = yield* Effect.all([lastingFaultsOf(1, 20, 0), lastingFaultsOf(1, 20, 6)])
+      assert.notInclude([...seedSlots, undefined], first.busy?.slot)
+      assert.isUndefined(later.busy)
+      for (const { retirement } of [first, later]) {
+        assert.isNotEmpty(retirement?.side)
+        assert.isAtLeast(Math.min(...(retirement?.side ?? [])), fullNodes)
+      }
     })
   )
 

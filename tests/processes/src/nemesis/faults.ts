@@ -3,7 +3,7 @@ import { run } from "@gc/harness/commands"
 import type { HarnessError, Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import type { Write } from "./history.ts"
-import { type Fault, fullNodes } from "./plan.ts"
+import { type Fault, fullNodes, type LastingFaults, seedSlots } from "./plan.ts"
 import type { Site } from "./site.ts"
 
 type Step = Effect.Effect<unknown, HarnessError>
@@ -21,7 +21,10 @@ const hour = 3_600_000
 /** A pause that the detector must bear, in milliseconds. */
 const shortPause = 4_000
 
-/** What a busy node sends in a cluster of 20, in kbit/s. Measure it again when you give the nodes more to do. */
+/** The time after which every node has looked the DNS records up again, in milliseconds. */
+const lookupTime = 6_000
+
+/** What a node sends in a cluster of 20, in kbit/s. Measure it again when you give the nodes more to do. */
 const traffic = { full: 160, plain: 64 }
 
 const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
@@ -125,3 +128,34 @@ export const inject = (site: Site, fault: Fault, write: Write): Effect.Effect<St
     write({ is: "fault", kind: fault.kind, seats: slots.map((index) => `n${index + 1}`), ...(how && { how }) })
     return Effect.as(begin, end)
   })
+
+/** Makes one node busy, or none. */
+export const keepBusy = (site: Site, busy: LastingFaults["busy"]): void => {
+  for (const slot of site.live.keys()) site.tell(slot, { order: "busy", millis: slot === busy?.slot ? busy.millis : 0 })
+}
+
+/**
+ * Ends the seeds, and splits some plain nodes off for a while. No discovery on either side then lists a running node on the other, so the
+ * nodes have to search for their former members. Returns the step that lists all nodes again.
+ */
+export const retireSeeds = Effect.fnUntraced(function* (
+  site: Site,
+  { hold, side }: NonNullable<LastingFaults["retirement"]>,
+  write: Write
+) {
+  const { hosts, network, releaseSlots } = site
+  yield* site.list(hosts.filter((_, index) => seedSlots.includes(index)))
+  yield* Effect.sleep(lookupTime)
+  yield* Effect.forEach(seedSlots, (slot, place) => site.end(slot, place === 0 ? "SIGTERM" : "SIGKILL"))
+  write({ is: "seeds", areRetired: true })
+  const rest = [...hosts.keys(), ...releaseSlots].filter((index) => !side.includes(index))
+  const slotsOf = (indexes: ReadonlyArray<number>) => indexes.map((index) => network.slots[index] as Slot)
+  write({ is: "fault", kind: "partition", seats: side.map((index) => `n${index + 1}`), how: "without the seeds" })
+  yield* network.part(slotsOf(side), slotsOf(rest))
+  yield* Effect.sleep(hold)
+  yield* Effect.forEach(network.slots, network.heal)
+  return Effect.suspend(() => {
+    write({ is: "seeds", areRetired: false })
+    return site.list(hosts)
+  })
+})

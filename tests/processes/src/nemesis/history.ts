@@ -1,7 +1,4 @@
-/** The history of a run: one file to which all processes append lines of JSON. A cause stands before its effects. */
-import { now } from "@gc/harness/clock"
-import { closeSync, openSync, readSync, writeSync } from "node:fs"
-import { StringDecoder } from "node:string_decoder"
+/** The facts that the history of a run consists of. */
 
 export const faultKinds = [
   "kill",
@@ -72,19 +69,21 @@ export interface Usage {
 
 export type Fact =
   // Of the harness:
-  | { readonly is: "plan"; readonly seed: number; readonly minutes: number }
+  | { readonly is: "plan"; readonly seed: number; readonly minutes: number; readonly hasLastingFaults?: boolean }
   | { readonly is: "started"; readonly by: Id; readonly kind: Kind; readonly isBun?: boolean }
   | { readonly is: "signal"; readonly by: Id; readonly signal: "SIGKILL" | "SIGTERM" }
   | { readonly is: "ended"; readonly by: Id; readonly how: string }
   | { readonly is: "fault"; readonly kind: FaultKind; readonly seats: ReadonlyArray<string>; readonly how?: string }
-  /** All faults have ended. */
+  /** The seeds have ended, and no discovery lists a plain node. Or that is over. */
+  | { readonly is: "seeds"; readonly areRetired: boolean }
+  /** All faults have ended, although the seeds may still be retired and a node may still be busy. */
   | { readonly is: "healed" }
   /** The cluster has had its time to recover. */
   | { readonly is: "deadline" }
   | { readonly is: "finished" }
   // Of a process, or of its client of socket.io:
-  /** `lag` is the time for which it stood still since its last pulse. */
-  | { readonly is: "pulse"; readonly by: Id; readonly lag: number }
+  /** `lag` is the time for which it stood still since its last pulse, of which it `blocked` a part on purpose. */
+  | { readonly is: "pulse"; readonly by: Id; readonly lag: number; readonly blocked?: number }
   | { readonly is: "seen"; readonly by: Id; readonly peer: Id; readonly tag: string; readonly reason?: string }
   | { readonly is: "sent"; readonly by: Id; readonly over: Medium; readonly n: number }
   | { readonly is: "heard"; readonly by: Id; readonly over: Medium; readonly all: ReadonlyArray<readonly [Id, number]> }
@@ -135,32 +134,3 @@ export type RunOutcome = "stored" | "failed" | "cut short"
 export type Line = Fact & { readonly at: number }
 
 export type Write = (fact: Fact) => void
-
-/**
- * Appends each fact at once, so that SIGKILL loses none. The file stays open until the process ends. `offset` is the time by which the
- * clock of this process is behind that of the machine.
- */
-export const writerOf = (path: string, offset = 0): Write => {
-  const file = openSync(path, "a")
-  return (fact) => void writeSync(file, `${JSON.stringify({ at: Math.round(now() + offset), ...fact })}\n`)
-}
-
-/** Makes a function that reads the lines that are new since its last call. */
-export const readerOf = (path: string, onLine: (line: Line) => void): (() => void) => {
-  const buffer = Buffer.alloc(1 << 16)
-  const decoder = new StringDecoder()
-  let position = 0
-  let rest = ""
-  return () => {
-    const file = openSync(path, "r")
-    try {
-      for (let size; (size = readSync(file, buffer, 0, buffer.length, position)) > 0; position += size) {
-        const lines = (rest + decoder.write(buffer.subarray(0, size))).split("\n")
-        rest = lines.pop() ?? ""
-        for (const line of lines) onLine(JSON.parse(line) as Line)
-      }
-    } finally {
-      closeSync(file)
-    }
-  }
-}

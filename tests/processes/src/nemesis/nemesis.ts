@@ -4,11 +4,12 @@ import * as Effect from "effect/Effect"
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { readerOf, writerOf } from "../harness/historyFile.ts"
 import type { RunContext } from "../scenarios/scenario.ts"
 import { Checker } from "./checker/checker.ts"
-import { inject } from "./faults.ts"
-import { readerOf, writerOf } from "./history.ts"
-import { fullNodes, makePlan } from "./plan.ts"
+import { inject, keepBusy, retireSeeds } from "./faults.ts"
+import type { Fact, Line } from "./history.ts"
+import { fullNodes, lastingFaultsOf, makePlan } from "./plan.ts"
 import { rowsOf } from "./rows.ts"
 import { makeSite } from "./site.ts"
 
@@ -27,16 +28,17 @@ export const runNemesis = Effect.fnUntraced(function* ({
   mkdirSync(folder, { recursive: true })
   writeFileSync(history, "")
   progress(`seed ${seed}; the history and the logs are in ${folder}`)
-  const write = writerOf(history)
+  const write = writerOf<Fact>(history)
   const checker = new Checker((violation) => progress(`VIOLATION ${violation}`))
-  const read = readerOf(history, (line) => checker.read(line))
-  write({ is: "plan", seed, minutes })
+  const read = readerOf<Line>(history, (line) => checker.read(line))
   const nodes = Math.max(fullNodes, wanted)
+  // Retiring the seeds would take up all of a single minute, and only matters to plain nodes.
+  const hasLastingFaults = minutes > 1 && nodes > fullNodes
+  write({ is: "plan", seed, minutes, hasLastingFaults })
   const site = yield* makeSite(nodes, folder, history, write)
   const nextRound = makePlan(seed, nodes)
 
   const recover = Effect.fnUntraced(function* (after: string) {
-    yield* site.fill
     write({ is: "healed" })
     const from = now()
     do {
@@ -52,9 +54,20 @@ export const runNemesis = Effect.fnUntraced(function* ({
 
   // The two newest releases are there from the start, so that even the shortest run has them.
   for (const slot of site.releaseSlots.slice(-2)) site.launch(slot)
+  yield* site.fill
   const hasFormed = yield* recover("start")
   const until = hasFormed ? now() + minutes * 60_000 : 0
-  while (now() < until) {
+  for (let round = 0; now() < until; round++) {
+    const { busy, retirement } = hasLastingFaults ? yield* lastingFaultsOf(seed, nodes, round) : {}
+    const beside = busy === undefined ? "" : `, with n${busy.slot + 1} busy`
+    keepBusy(site, busy)
+    if (retirement !== undefined) {
+      const listAll = yield* retireSeeds(site, retirement, write)
+      yield* recover(`partition without the seeds${beside}`)
+      yield* listAll
+      yield* site.fill
+      yield* recover(`new seeds${beside}`)
+    }
     for (const index of site.live.keys()) site.tell(index, { order: "usage" })
     const { faults, hold, restartsEarly } = yield* nextRound
     const ends = []
@@ -66,7 +79,8 @@ export const runNemesis = Effect.fnUntraced(function* ({
     yield* Effect.sleep(hold)
     // At the same time, because a process that leaves may wait for the database.
     yield* Effect.all(ends, { concurrency: "unbounded" })
-    yield* recover(faults.map(({ kind }) => kind).join(" + "))
+    yield* site.fill
+    yield* recover(faults.map(({ kind }) => kind).join(" + ") + beside)
   }
   yield* site.endAll
   write({ is: "finished" })

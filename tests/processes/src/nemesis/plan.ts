@@ -12,6 +12,9 @@ export const elders = 2
 /** The indexes of the slots that run on Bun: the last full node and the first plain one. */
 export const bunSlots = [fullNodes - 1, fullNodes]
 
+/** The indexes of the slots that the plain nodes have in their static list. */
+export const seedSlots = [elders, elders + 1]
+
 /** In one of this many decks, all victims run on Bun. Chance alone would spare them some kinds of fault for an hour. */
 const decksPerBunDeck = 4
 
@@ -69,3 +72,38 @@ export const makePlan = (seed: number, nodes: number): Effect.Effect<Round> => {
   })
   return Effect.suspend(() => Random.withSeed(draw, `${seed} ${++round}`))
 }
+
+/** The faults that last through the recoveries, because the cluster has to heal in spite of them. */
+export interface LastingFaults {
+  /** The slot whose node keeps blocking its event loop during the round, for `millis` at a time. */
+  readonly busy?: { readonly slot: number; readonly millis: number }
+  /** Before the round, the seeds are retired, and the plain nodes of `side` are cut off for `hold` milliseconds. */
+  readonly retirement?: { readonly side: ReadonlyArray<number>; readonly hold: number }
+}
+
+/** A node stays busy for this many rounds, and then none is for as many. */
+const busyRounds = 4
+
+const roundsPerRetirement = 6
+
+/** Draws the lasting faults of a round, counted from 0. The first round has both. */
+export const lastingFaultsOf = Effect.fnUntraced(function* (seed: number, nodes: number, round: number) {
+  const indexes = Array.from({ length: nodes }, (_, index) => index)
+  const stretch = Math.floor(round / busyRounds)
+  const drawBusy = Effect.gen(function* () {
+    const [slot = 0] = yield* Random.shuffle(indexes.filter((index) => !seedSlots.includes(index)))
+    return { slot, millis: yield* Random.nextIntBetween(2_500, 4_000) }
+  })
+  const drawRetirement = Effect.gen(function* () {
+    const plain = yield* Random.shuffle(indexes.slice(fullNodes))
+    const side = plain.slice(0, yield* Random.nextIntBetween(1, plain.length))
+    return { side, hold: yield* Random.nextIntBetween(15_000, 45_000) }
+  })
+  const faults: LastingFaults = {
+    ...(stretch % 2 === 0 && { busy: yield* Random.withSeed(drawBusy, `${seed} busy ${stretch}`) }),
+    ...(round % roundsPerRetirement === 0 && {
+      retirement: yield* Random.withSeed(drawRetirement, `${seed} retirement ${round}`)
+    })
+  }
+  return faults
+})

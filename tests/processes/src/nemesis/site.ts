@@ -15,7 +15,7 @@ import { startClient } from "./client.ts"
 import { makeDisk } from "./disk.ts"
 import { type Kind, runInterval, type Write } from "./history.ts"
 import type { Order, Role } from "./node/role.ts"
-import { bunSlots, elders, fullNodes } from "./plan.ts"
+import { bunSlots, elders, fullNodes, seedSlots } from "./plan.ts"
 
 const domain = "nodes.test"
 
@@ -77,7 +77,6 @@ export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string
   const shared = {
     history,
     cookie: randomBytes(24).toString("hex"),
-    peers: slots.map(({ host, port }) => `${host}:${port}`),
     dns: { domain, server: nameSlot.host },
     database: { url: database.url, socket: database.socket }
   }
@@ -93,8 +92,11 @@ export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string
     const kind = release === undefined ? (index < fullNodes ? "full" : "plain") : (versionOf(release) as Kind)
     const isBun = release === undefined && bunSlots.includes(index)
     const web = join(sockets, id)
+    // No static list has a plain node, so that only DNS lists those.
+    const listed = slots.filter((_, slot) => (kind === "plain" ? seedSlots.includes(slot) : slot < fullNodes))
     const role: Role = {
       ...shared,
+      peers: listed.map((slot) => `${slot.host}:${slot.port}`),
       id,
       kind,
       name,

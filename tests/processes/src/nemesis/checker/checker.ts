@@ -2,6 +2,7 @@
 import { faultKinds, type Id, kindsWithVictim, type Line } from "../history.ts"
 import { calls } from "./calls.ts"
 import { guests } from "./guests.ts"
+import { healing } from "./healing.ts"
 import { leaks } from "./leaks.ts"
 import { mailing } from "./mailing.ts"
 import { members } from "./members.ts"
@@ -62,10 +63,20 @@ const inLongRuns = [
   "checks for leaks"
 ]
 
+/** More such counts, for runs that retire the seeds and keep a node busy. */
+const withLastingFaults = [
+  "without the seeds: members found again",
+  "without the seeds: recoveries",
+  "busy node: blocks",
+  "busy node: ends that it reported",
+  "busy node: recoveries"
+]
+
 const longMinutes = 20
 
 const rules = [
   members,
+  healing,
   messages("channel"),
   messages("socket.io"),
   topics,
@@ -91,7 +102,7 @@ export class Checker {
   readonly #waiting: Array<Parameters<Court["checkLater"]>> = []
   /** The processes that have yet to recover. `undefined` while faults last. */
   #recovering: Set<Id> | undefined
-  #plan = { at: 0, minutes: 0 }
+  #plan: Extract<Line, { is: "plan" }> = { is: "plan", at: 0, seed: 0, minutes: 0 }
   #checks = 0
   #violations = 0
   #isFinished = false
@@ -143,9 +154,13 @@ export class Checker {
 
   /** Judges the history as a whole. Call it once, after the last line. */
   verdict(): Verdict {
-    const { at, minutes } = this.#plan
+    const { at, hasLastingFaults = false, minutes } = this.#plan
     this.#check(this.#isFinished && this.#waiting.length === 0, at, "too little: the run has not finished")
-    const required = minutes >= longMinutes ? [...inLongRuns, ...always] : always
+    const required = [
+      ...(minutes >= longMinutes ? inLongRuns : []),
+      ...(hasLastingFaults ? withLastingFaults : []),
+      ...always
+    ]
     const countOf = (what: string): number => this.#counts.get(what) ?? 0
     for (const what of required) this.#check(countOf(what) > 0, at, `too little: no ${what}`)
     const others = [...this.#counts.keys()].filter((what) => !required.includes(what)).toSorted()

@@ -35,7 +35,8 @@ export const members = ({ check, checkLater, count, world }: Court): Rule => ({
     if (subject?.signal === "SIGTERM") {
       // A goodbye is sent once, so any trouble of the network or of the observer can lose it.
       const from = at - aftermath
-      const isLost = () => world.networkFaults(from, at).length > 0 || world.lag(by, from, at) >= longPause
+      const isLost = () =>
+        world.networkFaults(from, at).length > 0 || world.lag(by, from, at, "without blocks") >= longPause
       checkLater(() => isLost() || lookedDead(world, by, peer, at), at, `${violation}: it was leaving`)
     } else if (world.isDead(peer)) check(true, at, violation)
     else checkLater(() => reason === "timeout" && lookedDead(world, by, peer, at), at, violation)

@@ -20,15 +20,15 @@ const bearableOutage = 3_000
 export const canSeparate = (world: World, pair: readonly [Id, Id], from: number, to: number): boolean => {
   const faults = world.networkFaults(from, to)
   // Witnesses make up for one bad link, and retransmissions for a short outage, unless they have trouble themselves.
-  const haveTrouble = (ids: Iterable<Id>): boolean =>
-    faults.length > 1 || [...ids].some((id) => world.lag(id, from, to) >= longPause)
+  const haveTrouble = (ids: Iterable<Id>, part: "all" | "without blocks"): boolean =>
+    faults.length > 1 || [...ids].some((id) => world.lag(id, from, to, part) >= longPause)
   return faults.some((fault) => {
     const { kind, seats } = fault
     const hits = pair.filter((id) => seats.includes(slotOf(id))).length
-    if (kind === "cut" || kind === "one-way") return hits === 2 && haveTrouble(world.processes.keys())
+    if (kind === "cut" || kind === "one-way") return hits === 2 && haveTrouble(world.processes.keys(), "without blocks")
     if (kind === "delay") return fault.how === "overloaded" && hits === 1
     const isLong = Math.min(fault.to, to) - fault.from > bearableOutage
-    return (kind === "isolate" || kind === "partition") && hits === 1 && (isLong || haveTrouble(pair))
+    return (kind === "isolate" || kind === "partition") && hits === 1 && (isLong || haveTrouble(pair, "all"))
   })
 }
 

@@ -18,7 +18,7 @@ const runnersIn = (world: World) => {
 
 /**
  * Returns a later check of whether two processes had a reason to both lead: the network separated them, one stood still, or they have
- * only just met. A suspected or unreachable member keeps its job.
+ * only just met. A suspected or unreachable member keeps its job, and so does a busy one.
  */
 const divisionOf = (world: World, [one, other]: readonly [Id, Id], since: number, at: number): (() => boolean) => {
   const absences = [world.absence(one, other), world.absence(other, one)].filter(({ to }) => to >= since - aftermath)
@@ -27,7 +27,7 @@ const divisionOf = (world: World, [one, other]: readonly [Id, Id], since: number
   return () =>
     from === -Infinity ||
     canSeparate(world, [one, other], from, at) ||
-    [one, other].some((id) => world.lag(id, from, at) >= longPause)
+    [one, other].some((id) => world.lag(id, from, at, "without blocks") >= longPause)
 }
 
 /** Checks that two processes were divided, or that one ends. A process that repeats its own run must have yielded to any other. */

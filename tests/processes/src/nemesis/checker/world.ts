@@ -15,6 +15,15 @@ export interface Fault extends Span {
   readonly how?: string
 }
 
+interface Lag extends Span {
+  readonly millis: number
+  /** The part of it for which a busy node blocked its event loop on purpose. */
+  readonly blocked: number
+  readonly isBySignal: boolean
+  /** Whether the pulse before it reported a lag too. */
+  readonly continues: boolean
+}
+
 export interface Process {
   readonly id: Id
   readonly kind: Kind
@@ -28,7 +37,9 @@ export interface Process {
   signalledAt?: number
   endedAt?: number
   pulsedAt: number
-  lags: Array<Span & { readonly millis: number; readonly isBySignal: boolean }>
+  /** Whether its last pulse reported a lag. */
+  isLagging: boolean
+  lags: Array<Lag>
   /** The members that it sees as alive, with the time since when. */
   readonly alive: Map<Id, number>
   /** All members that it sees. */
@@ -59,20 +70,19 @@ export class World {
     return process === undefined || process.endedAt !== undefined || process.signal === "SIGKILL"
   }
 
-  /** The time for which a process stood still, by its own pulses that touch a span. */
-  lag(id: Id, from: number, to: number, signals: "with SIGSTOP" | "without SIGSTOP" = "with SIGSTOP"): number {
+  /** The time for which a process stood still, by its own pulses that touch a span. The blocks are those of a busy node. */
+  lag(id: Id, from: number, to: number, part: "all" | "without SIGSTOP" | "without blocks" = "all"): number {
     return (this.processes.get(id)?.lags ?? [])
-      .filter((lag) => lag.to >= from && lag.from <= to && (signals === "with SIGSTOP" || !lag.isBySignal))
-      .reduce((sum, { millis }) => sum + millis, 0)
+      .filter((lag) => lag.to >= from && lag.from <= to && (part !== "without SIGSTOP" || !lag.isBySignal))
+      .reduce((sum, { blocked, millis }) => sum + Math.max(0, millis - (part === "without blocks" ? blocked : 0)), 0)
   }
 
   /** The longest pause of a process that touches a span. Lags in consecutive pulses count as one pause. */
   longestPause(id: Id, from: number, to: number): number {
-    let [longest, current, endedAt] = [0, 0, -Infinity]
+    let [longest, current] = [0, 0]
     for (const lag of this.processes.get(id)?.lags ?? []) {
       if (lag.to < from || lag.from > to) continue
-      current = (lag.from === endedAt ? current : 0) + lag.millis
-      endedAt = lag.to
+      current = (lag.continues ? current : 0) + lag.millis
       longest = Math.max(longest, current)
     }
     return longest
@@ -111,7 +121,7 @@ export class World {
         hasServices: kind !== "plain" && kind !== "0.0.2"
       }
       const views = { alive: new Map(), members: new Set<Id>(), absences: new Map() }
-      this.processes.set(id, { id, ...traits, pulsedAt: at, lags: [], ...views })
+      this.processes.set(id, { id, ...traits, pulsedAt: at, isLagging: false, lags: [], ...views })
     }
     const process = "by" in line ? this.processes.get(line.by) : undefined
     if (process === undefined) return
@@ -119,7 +129,7 @@ export class World {
       process.signal = line.signal
       process.signalledAt ??= at
     }
-    if (line.is === "pulse") this.#pulse(process, at, line.lag)
+    if (line.is === "pulse") this.#pulse(process, at, line.lag, line.blocked)
     if (line.is === "ended") {
       // A killed process cannot report its last pause.
       this.#pulse(process, at, at - process.pulsedAt - pulseInterval)
@@ -137,14 +147,15 @@ export class World {
     }
   }
 
-  #pulse(process: Process, to: number, millis: number): void {
-    const from = process.pulsedAt
+  #pulse(process: Process, to: number, millis: number, blocked = 0): void {
+    const { isLagging: continues, pulsedAt: from } = process
+    process.isLagging = millis > 0
     process.pulsedAt = to
     if (millis <= 0) return
     const isBySignal = this.faults(from, to).some(
       ({ kind, seats }) => (kind === "stop" || kind === "pauses") && seats.includes(slotOf(process.id))
     )
-    process.lags.push({ from, to, millis, isBySignal: isBySignal && millis >= pulseInterval })
+    process.lags.push({ from, to, millis, blocked, continues, isBySignal: isBySignal && millis >= pulseInterval })
   }
 
   #heal(at: number): void {

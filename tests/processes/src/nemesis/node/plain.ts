@@ -7,11 +7,9 @@ import { NodeLive, takePart } from "./member.ts"
 import { role } from "./self.ts"
 import { useTopics } from "./topics.ts"
 
-const seeds = role.peers.slice(0, 3)
-
 Program.run(
   Effect.all([takePart, useTopics, Effect.never]).pipe(
     Effect.scoped,
-    Effect.provide(Layer.provide(NodeLive, Static.layer(seeds)))
+    Effect.provide(Layer.provide(NodeLive, Static.layer(role.peers)))
   )
 )

@@ -14,7 +14,7 @@ export interface Role {
   readonly epoch: number
   readonly cookie: string
   readonly history: string
-  /** The addresses of all slots, for a node of a release. */
+  /** The static list of a plain node or of a node of a release. */
   readonly peers: ReadonlyArray<string>
   readonly dns: { readonly domain: string; readonly server: string }
   readonly database: { readonly url: string; readonly socket: string }
@@ -23,4 +23,8 @@ export interface Role {
 }
 
 /** A line of stdin, as JSON. */
-export type Order = { readonly order: "clock"; readonly offset: number } | { readonly order: "usage" }
+export type Order =
+  | { readonly order: "clock"; readonly offset: number }
+  /** Keeps blocking the event loop for `millis` at a time, or stops doing so if that is 0. */
+  | { readonly order: "busy"; readonly millis: number }
+  | { readonly order: "usage" }

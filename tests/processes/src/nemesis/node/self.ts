@@ -2,7 +2,8 @@
 import { now } from "@gc/harness/clock"
 import { readdirSync } from "node:fs"
 import { createInterface } from "node:readline"
-import { type Delivery, type Id, pulseInterval, writerOf } from "../history.ts"
+import { writerOf } from "../../harness/historyFile.ts"
+import { type Delivery, type Fact, type Id, pulseInterval } from "../history.ts"
 import type { Order, Role } from "./role.ts"
 
 export const role = JSON.parse(process.argv[2] as string) as Role
@@ -12,7 +13,7 @@ export const by = role.id
 /** In Bun, `hrtime` starts with the process, whereas the history needs one clock for all. */
 const startedAt = "bun" in process.versions ? Date.now() - role.epoch - now() : 0
 
-export const write = writerOf(role.history, startedAt)
+export const write = writerOf<Fact>(role.history, startedAt)
 
 /** The messages since the last pulse. */
 export const heard: Array<readonly [Id, number]> = []
@@ -37,24 +38,52 @@ globalThis.Date = new Proxy(Date, {
 /** The interval of the timer that measures the lag, in milliseconds. A tick counts if it is late by more than that. */
 const tick = 100
 
+/** The number of punctual ticks for which a busy process runs between two blocks. */
+const restingTicks = 5
+
 let tickedAt = now()
 let pulsedAt = tickedAt
 let lag = 0
+let punctualTicks = 0
+/** The length of each block while this process is busy, in milliseconds, and otherwise 0. */
+let blockMillis = 0
 
-const onTick = (isLast: boolean): void => {
+const measureLag = (): void => {
   const at = now()
-  if (at - tickedAt > 2 * tick) lag += at - tickedAt - tick
+  const isLate = at - tickedAt > 2 * tick
+  if (isLate) lag += at - tickedAt - tick
+  punctualTicks = isLate ? 0 : punctualTicks + 1
   tickedAt = at
-  if (!isLast && at - pulsedAt < pulseInterval) return
+}
+
+const pulse = (blocked = 0): void => {
   if (heard.length > 0) write({ is: "heard", by, over: "channel", all: heard.splice(0) })
   writeDelivered()
-  write({ is: "pulse", by, lag: Math.round(lag) })
-  pulsedAt = at
+  write({ is: "pulse", by, lag: Math.round(lag), ...(blocked > 0 && { blocked }) })
+  pulsedAt = tickedAt
   lag = 0
 }
 
-setInterval(onTick, tick, false).unref()
-process.on("exit", () => onTick(true))
+/** Blocks the event loop without using the CPU that the other nodes need. */
+const block = (): void => {
+  // The checker takes lags in consecutive pulses for one pause, so a pulse without a lag has to show that the process has rested.
+  if (lag > 0) pulse()
+  pulse()
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, blockMillis)
+  measureLag()
+  pulse(blockMillis)
+}
+
+setInterval(() => {
+  measureLag()
+  if (blockMillis > 0 && punctualTicks >= restingTicks) block()
+  else if (tickedAt - pulsedAt >= pulseInterval) pulse()
+}, tick).unref()
+
+process.on("exit", () => {
+  measureLag()
+  pulse()
+})
 
 const writeUsage = (): void => {
   globalThis.gc?.()
@@ -67,6 +96,7 @@ createInterface(process.stdin)
   .on("line", (line) => {
     const order = JSON.parse(line) as Order
     if (order.order === "clock") offset = order.offset
+    else if (order.order === "busy") blockMillis = order.millis
     else writeUsage()
   })
   // The harness has ended.
