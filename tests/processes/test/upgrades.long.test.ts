@@ -4,11 +4,11 @@
  */
 import { assert, describe, it } from "@effect/vitest"
 import { unavailable } from "@gc/harness/network"
-import { allReleases, versionOf } from "@gc/harness/released"
+import { allReleases } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { pairs } from "../src/harness/histories.ts"
 import { labelOf, movable, renumberOne } from "../src/scenarios/renumber.ts"
-import { releasesWithRing, upgradeAll, upgradeBySeed } from "../src/scenarios/upgrade.ts"
+import { upgradeAll, upgradeBySeed } from "../src/scenarios/upgrade.ts"
 import { assertHistories } from "./assertions.ts"
 
 /** When half of them are upgraded, the rest still include a node of each release. */
@@ -24,15 +24,14 @@ describe("a cluster of released nodes and nodes of this commit", () => {
     })
   )
 
-  for (const release of releasesWithRing) {
-    it.live(`is upgraded node by node from ${versionOf(release)} when discovery lists only one seed`, () =>
-      Effect.gen(function* () {
-        const { fleet, old } = yield* upgradeBySeed(4, release, () => {})
-        assertHistories(old, /^Up Left$/)
-        assertHistories(pairs(fleet.joined, fleet.live), /^(Up)?$/)
-      })
-    )
-  }
+  // rollout.long.test.ts does the same for 0.1.0.
+  it.live("is upgraded node by node from 0.0.3 when discovery lists only one seed", () =>
+    Effect.gen(function* () {
+      const { fleet, old } = yield* upgradeBySeed(4, "7130eaee", () => {})
+      assertHistories(old, /^Up Left$/)
+      assertHistories(pairs(fleet.joined, fleet.live), /^(Up)?$/)
+    })
+  )
 
   for (const which of movable) {
     it.live(`has a full mesh again after the address of one ${labelOf(which)} node has changed`, (context) =>

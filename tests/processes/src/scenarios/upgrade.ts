@@ -106,7 +106,7 @@ export const upgrade: Scenario = {
 }
 
 /** The releases whose nodes watch each other in a ring once the cluster is large. */
-export const releasesWithRing = allReleases.slice(allReleases.indexOf("7130eaee"))
+const releasesWithRing = allReleases.slice(allReleases.indexOf("7130eaee"))
 
 /**
  * Upgrades a cluster of a release one by one. Discovery lists only the first node, so the others depend on peer exchange. The

@@ -1,0 +1,62 @@
+/** The facts that the history of a rollout consists of. */
+
+/** The release, or this commit. A version can't tell them apart, because it only changes with the next release. */
+export type Build = "old" | "new"
+
+export const apis = ["@gc/node", "Effect"] as const
+
+export type Api = (typeof apis)[number]
+
+/** A process: its slot and a number, such as `n3.2`. */
+export type Id = string
+
+/** The first argument of a node's program, as JSON. */
+export interface Role {
+  readonly id: Id
+  readonly api: Api
+  readonly name: string
+  readonly host: string
+  readonly port: number
+  readonly seed: string
+  /** The size of the whole cluster. */
+  readonly nodes: number
+  readonly history: string
+  /** The file in which the schedule of its API stores its runs. */
+  readonly store: string
+}
+
+/** The time between two runs of each schedule, in milliseconds. */
+export const runInterval = 1_000
+
+/** Each node publishes to all of these in turn, and subscribes to one. */
+export const topics = ["red", "green", "blue"] as const
+
+export type Fact = { readonly by: Id } & Deed
+
+export type Deed =
+  // Of the harness:
+  | { readonly is: "started"; readonly name: string; readonly api: Api; readonly build: Build }
+  | { readonly is: "terminated" }
+  | { readonly is: "ended"; readonly how: string }
+  // Of a process:
+  | { readonly is: "seen"; readonly peer: Id; readonly event: MemberEvent }
+  | { readonly is: "calling"; readonly n: number }
+  /** A handler has finished. */
+  | { readonly is: "served"; readonly caller: Id; readonly n: number }
+  | { readonly is: "answered"; readonly n: number; readonly answer: number }
+  | { readonly is: "failed"; readonly n: number; readonly error: string }
+  | { readonly is: "subscribed"; readonly topic: string }
+  | { readonly is: "publishing"; readonly topic: string; readonly n: number }
+  | { readonly is: "received"; readonly from: Id; readonly n: number }
+  | { readonly is: "gap"; readonly node: string }
+  /** It has stopped calling and publishing. */
+  | { readonly is: "quiet" }
+  /** It sets its entry in the presence. */
+  | { readonly is: "announcing"; readonly n: number }
+  /** An entry in its copy of the presence has changed. A removed one has no number. */
+  | { readonly is: "entry"; readonly owner: Id; readonly n?: number }
+  /** It has become a candidate for the schedule of its API. */
+  | { readonly is: "candidate" }
+  | { readonly is: "running" | "ran"; readonly due: number }
+
+export type MemberEvent = "up" | "down" | "left"

@@ -1,0 +1,105 @@
+/** The role of this process, and the part of its work that is the same in both APIs. */
+import { once } from "node:events"
+import { appendFileSync, readFileSync } from "node:fs"
+import { flushCompileCache } from "node:module"
+import { setTimeout as sleep } from "node:timers/promises"
+import { writerOf } from "../../harness/historyFile.ts"
+import { type Deed, type Fact, type Id, type Role, runInterval, topics } from "../history.ts"
+
+export const role = JSON.parse(process.argv[2] as string) as Role
+
+const write = writerOf<Fact>(role.history)
+
+export const record = (deed: Deed): void => write({ by: role.id, ...deed })
+
+/** Waits for a line on stdin. A process starts ahead of its turn, so that the rollout doesn't have to wait while it loads. */
+export const awaitTurn = async (): Promise<void> => {
+  flushCompileCache()
+  await once(process.stdin, "data")
+}
+
+/** A call or a message. */
+export interface Numbered {
+  readonly by: Id
+  readonly n: number
+}
+
+/** How long a node that is leaving waits for calls and runs. Only a busy machine needs more than the defaults. */
+const patience = 30_000
+
+export const options = {
+  cluster: "rollout",
+  node: role.name,
+  cookie: `hex:${"5a".repeat(32)}`,
+  metadata: { id: role.id },
+  drainTimeout: patience
+}
+
+export const ownTopic = topics[Number.parseInt(role.id.slice(1)) % topics.length] as string
+
+/** Answers a call. That takes long enough for most nodes to have a call in progress when they are told to leave. */
+export const handle = async ({ by, n }: Numbered): Promise<number> => {
+  await sleep(500)
+  record({ is: "served", caller: by, n })
+  return n
+}
+
+export const schedule = {
+  name: `report-${role.api.replaceAll(/\W/g, "")}`,
+  options: { cron: `*/${runInterval / 1_000} * * * * *`, stopTimeout: patience },
+  lastRun: (): number | undefined => {
+    const last = readFileSync(role.store, "utf8").split("\n").at(-2)
+    return last === undefined ? undefined : Number(last)
+  },
+  /** Takes half of the interval, so that a leader is often in the middle of a run when it is told to leave. */
+  run: async (date: Date): Promise<void> => {
+    const due = date.getTime()
+    record({ is: "running", due })
+    await sleep(runInterval / 2)
+    appendFileSync(role.store, `${due}\n`)
+    record({ is: "ran", due })
+  }
+}
+
+/** The operations of one API. */
+interface Traffic {
+  readonly call: (question: Numbered) => Promise<number>
+  readonly publish: (topic: string, message: Numbered) => unknown
+  readonly announce: (n: number) => unknown
+}
+
+/** The number of calls after which a node updates its entry in the presence. */
+const callsPerUpdate = 24
+
+/** Makes one call after the other, every second one with a message. Returns a function that stops this, and waits for the last answer. */
+export const startTraffic = ({ announce, call, publish }: Traffic): (() => Promise<void>) => {
+  const stopping = new AbortController()
+  const loop = async (): Promise<void> => {
+    for (let n = 1; !stopping.signal.aborted; n++) {
+      if (n % callsPerUpdate === 1) {
+        record({ is: "announcing", n })
+        await announce(n)
+      }
+      if (n % 2 === 1) {
+        const topic = topics[n % topics.length] as string
+        record({ is: "publishing", topic, n })
+        await publish(topic, { by: role.id, n })
+      }
+      record({ is: "calling", n })
+      try {
+        record({ is: "answered", n, answer: await call({ by: role.id, n }) })
+      } catch (error) {
+        record({ is: "failed", n, error: String(error) })
+      }
+    }
+    record({ is: "quiet" })
+  }
+  const stopped = loop()
+  // The harness closes stdin at the end of the test.
+  process.stdin.on("end", () => stopping.abort())
+  process.stdin.unref()
+  return () => {
+    stopping.abort()
+    return stopped
+  }
+}

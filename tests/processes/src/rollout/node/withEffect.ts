@@ -1,0 +1,78 @@
+/** A node that uses the Effect API. */
+import * as Cluster from "@gc/core/Cluster"
+import * as Leader from "@gc/core/Leader"
+import * as Presence from "@gc/core/Presence"
+import * as Program from "@gc/core/Program"
+import * as Topics from "@gc/core/Topics"
+import * as Static from "@gc/discovery-static"
+import * as ClusterRpc from "@gc/rpc"
+import * as Tcp from "@gc/transport-tcp"
+import * as Effect from "effect/Effect"
+import * as Layer from "effect/Layer"
+import * as Rpc from "effect/rpc/Rpc"
+import * as RpcGroup from "effect/rpc/RpcGroup"
+import * as Schema from "effect/Schema"
+import * as Stream from "effect/Stream"
+import type { Deed, Id, MemberEvent } from "../history.ts"
+import { awaitTurn, handle, options, ownTopic, record, role, schedule, startTraffic } from "./self.ts"
+
+const Numbered = Schema.Struct({ by: Schema.String, n: Schema.Int })
+
+const Calls = RpcGroup.make(Rpc.make("Echo", { payload: Numbered, success: Schema.Int }))
+
+const Live = ClusterRpc.layerServer("calls", Calls).pipe(
+  Layer.provide(Calls.toLayer({ Echo: (question) => Effect.promise(() => handle(question)) })),
+  Layer.provideMerge(Cluster.layer(options)),
+  Layer.provide([Static.layer([role.seed]), Tcp.layer({ host: role.host, port: role.port })])
+)
+
+const recordAll = <A>(events: Stream.Stream<A>, deedOf: (event: A) => Deed) =>
+  Effect.forkScoped(Stream.runForEach(events, (event) => Effect.sync(() => record(deedOf(event)))))
+
+const program = Effect.gen(function* () {
+  const cluster = yield* Cluster.Cluster
+  yield* recordAll(
+    Stream.filter(cluster.events, ({ _tag }) => _tag === "Up" || _tag === "Down" || _tag === "Left"),
+    ({ _tag, member }) => ({ is: "seen", peer: member.metadata["id"] as Id, event: _tag.toLowerCase() as MemberEvent })
+  )
+
+  const presence = yield* Presence.make("online", Schema.Int)
+  yield* recordAll(presence.changes, ({ _tag, key, value }) => ({
+    is: "entry",
+    owner: key,
+    ...(_tag === "Set" && { n: value })
+  }))
+
+  const topics = yield* Topics.make("numbers", Numbered)
+  const events = yield* topics.subscribe(ownTopic)
+  record({ is: "subscribed", topic: ownTopic })
+  yield* recordAll(events, (event) =>
+    event._tag === "Gap"
+      ? { is: "gap", node: event.from }
+      : { is: "received", from: event.message.by, n: event.message.n }
+  )
+
+  const entry = yield* presence.publish(role.id, 0)
+  const clients = yield* ClusterRpc.makeClients("calls", Calls)
+  const run = Effect.runPromiseWith(yield* Effect.context<never>())
+  const stopTraffic = startTraffic({
+    call: (question) => run(clients.any.Echo(question)),
+    publish: (topic, message) => run(topics.publish(topic, message)),
+    announce: (n) => run(entry.update(n))
+  })
+  yield* Effect.addFinalizer(() => Effect.promise(stopTraffic))
+
+  // A node that has not met the leader yet would make itself a second one.
+  yield* cluster.awaitMembers(role.nodes, { timeout: Infinity })
+  record({ is: "candidate" })
+  // gc would rightly repeat a run that it has interrupted.
+  const runToEnd = (due: Date) => Effect.uninterruptible(Effect.promise(() => schedule.run(due)))
+  return yield* Leader.schedule(
+    schedule.name,
+    { ...schedule.options, lastRun: Effect.sync(schedule.lastRun) },
+    runToEnd
+  )
+})
+
+await awaitTurn()
+Program.run(Effect.provide(Effect.scoped(program), Live))

@@ -1,0 +1,106 @@
+/** Upgrades a cluster that is under traffic node by node, as the manual's page on upgrading describes, and then rolls it back. */
+import { Child, node } from "@gc/harness/Child"
+import type { Release } from "@gc/harness/released"
+import { loopbackSlots, peerOf, type Slot } from "@gc/harness/slots"
+import { folder } from "@gc/harness/start"
+import * as Effect from "effect/Effect"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { readerOf, writerOf } from "../harness/historyFile.ts"
+import { bundle } from "./bundle.ts"
+import { Checker } from "./checker.ts"
+import { type Api, apis, type Build, type Fact, type Role } from "./history.ts"
+
+/** The time for each step, in milliseconds. It only has to tell a cluster that is stuck from a busy machine. */
+const stepTimeout = 90_000
+
+/** The time between two looks at the history, in milliseconds. */
+const lookInterval = 50
+
+/** Processes that do so little spend more on optimising their code than they gain from it. */
+const noOptimiser = ["--no-opt", "--no-maglev"] as const
+
+/** Returns the verdict on a rollout. The nodes take turns between the two APIs, and their discovery lists only the first one. */
+export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Release) {
+  const home = yield* folder
+  const programs: Record<Build, string> = {
+    old: yield* Effect.promise(() => bundle(join(home, "old"), release)),
+    new: yield* Effect.promise(() => bundle(join(home, "new")))
+  }
+  const slots = yield* loopbackSlots(nodes)
+  const history = join(home, "history.jsonl")
+  const storeOf = (api: Api): string => join(home, `runs-${apis.indexOf(api)}`)
+  for (const api of apis) writeFileSync(storeOf(api), "")
+  const write = writerOf<Fact>(history)
+  const checker = new Checker()
+  const read = readerOf<Fact>(history, (fact) => checker.read(fact))
+  const turns = (["old", "new", "old"] as const).flatMap((build) => slots.map((slot) => ({ build, slot })))
+  /** The process of each turn, as far as they have been started. */
+  const children: Array<Child> = []
+  yield* Effect.addFinalizer(() => Effect.promise(() => Promise.all(children.map((child) => child.kill()))))
+  const apiOf = (slot: Slot): Api => apis[slots.indexOf(slot) % apis.length] as Api
+
+  const loadNext = (): void => {
+    const turn = turns[children.length]
+    if (turn === undefined) return
+    const { build, slot } = turn
+    const [id, api] = [`n${slots.indexOf(slot) + 1}.${children.length + 1}`, apiOf(slot)]
+    const role: Role = { ...slot, id, api, nodes, seed: peerOf(slots[0] as Slot), history, store: storeOf(api) }
+    // The bundles are new in each run, so a shared cache would only grow.
+    const env = { NODE_COMPILE_CACHE: join(home, "cache") }
+    children.push(new Child(node(...noOptimiser, programs[build], JSON.stringify(role)), { name: id, env }))
+  }
+
+  const admit = (child: Child, slot: Slot, build: Build): void => {
+    write({ is: "started", by: child.name, name: slot.name, api: apiOf(slot), build })
+    child.type("join")
+    void child.ended.then(({ code, signal, stderr, stdout }) => {
+      const output = code === 0 ? "" : `\n${stdout.slice(-1_000)}${stderr.slice(-1_000)}`
+      write({ is: "ended", by: child.name, how: `${signal ?? `exit code ${code}`}${output}` })
+    })
+  }
+
+  /** Waits until nothing is missing. Dies at the first violation, because a broken cluster may never get there. */
+  const awaitAll = Effect.fnUntraced(function* (missing: () => ReadonlyArray<string>) {
+    for (let waited = 0; ; waited += lookInterval) {
+      read()
+      const lacks = missing()
+      if (checker.violations.length > 0) return yield* Effect.die(new Error(checker.violations.join("\n")))
+      if (lacks.length === 0) return
+      if (waited >= stepTimeout) return yield* Effect.die(new Error(`timed out: ${lacks.slice(0, 20).join("; ")}`))
+      yield* Effect.sleep(lookInterval)
+    }
+  })
+
+  /** Waits until both schedules have caught up, and every node has had a message of every other. */
+  const awaitTraffic = Effect.suspend(() => {
+    const from = Date.now()
+    return awaitAll(() => [
+      ...apis.filter((api) => (checker.runs.get(api)?.due ?? 0) < from).map((api) => `no run with ${api}`),
+      ...checker.live.flatMap(({ heard, id }) =>
+        checker.live.filter((peer) => !heard.has(peer.id)).map((peer) => `${id} has no message of ${peer.id}`)
+      )
+    ])
+  })
+
+  loadNext()
+  for (const [index, { build, slot }] of turns.entries()) {
+    const [previous, child] = [children[index - nodes], children[index] as Child]
+    loadNext()
+    if (previous !== undefined) {
+      write({ is: "terminated", by: previous.name })
+      previous.signal("SIGTERM")
+      yield* awaitAll(() => (previous.outcome === undefined ? [`${previous.name} has not ended`] : []))
+    }
+    admit(child, slot, build)
+    // The first nodes start one by one too, because all of them at once would starve each other on a small machine.
+    const isListening = () => checker.processes.get(child.name)?.subscription !== undefined
+    if (index < nodes - 1) yield* awaitAll(() => (isListening() ? [] : [`${child.name} has not joined`]))
+    else yield* awaitAll(() => checker.unsettled)
+    if (slot === slots.at(-1)) yield* awaitTraffic
+  }
+  for (const child of children) child.closeInput()
+  yield* awaitAll(() => checker.live.filter(({ isQuiet }) => !isQuiet).map(({ id }) => `${id} still has a call`))
+  yield* awaitAll(() => [...checker.staleEntries, ...checker.brokenSubscriptions])
+  return checker.verdict()
+})
