@@ -2,7 +2,17 @@
  * Checks what the current type signatures accept and reject. `tests/compat` checks what earlier
  * releases accepted.
  */
-import type { AnyPlugin, AnyScheduleOptions, Cluster, ListPlugin, Publication } from "@gc/node"
+import type {
+  AnyPlugin,
+  AnyScheduleOptions,
+  Cluster,
+  Channel,
+  ListPlugin,
+  Presence,
+  Publication,
+  TransformingChannel,
+  TransformingPresence
+} from "@gc/node"
 import { describe, expectTypeOf, it } from "vitest"
 import * as z from "zod"
 
@@ -20,6 +30,22 @@ describe("a function that is generic in its zod schema", () => {
     const open = <S extends z.ZodType>(cluster: Cluster, schema: S) => cluster.channel("news", { schema })
     const numbers = (cluster: Cluster) => open(cluster, z.string().transform(Number))
     expectTypeOf<Parameters<ReturnType<typeof numbers>["broadcast"]>[0]>().toEqualTypeOf<string>()
+  })
+})
+
+describe("the return types of channel() and presence()", () => {
+  it("have an input type of their own only if a second type argument names it", () => {
+    type Opened = ReturnType<typeof open>
+    const open = (cluster: Cluster) => ({
+      channel: cluster.channel<number>,
+      presence: cluster.presence<number>,
+      parsingChannel: cluster.channel<number, string>,
+      parsingPresence: cluster.presence<number, string>
+    })
+    expectTypeOf<ReturnType<Opened["channel"]>>().toEqualTypeOf<Channel<number>>()
+    expectTypeOf<ReturnType<Opened["presence"]>>().toEqualTypeOf<Presence<number>>()
+    expectTypeOf<ReturnType<Opened["parsingChannel"]>>().toEqualTypeOf<TransformingChannel<string, number>>()
+    expectTypeOf<ReturnType<Opened["parsingPresence"]>>().toEqualTypeOf<TransformingPresence<string, number>>()
   })
 })
 
