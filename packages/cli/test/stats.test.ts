@@ -5,11 +5,14 @@ import type { Member } from "@gc/core/Member"
 import * as NodeName from "@gc/core/NodeName"
 import type { Activity, Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
+import type { PeerStatus } from "@gc/core/PeerStatus"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
+import type { Reached } from "../src/internal/doctor/reach.ts"
 import { measure } from "../src/internal/stats/measure.ts"
+import { type Survey, survey } from "../src/internal/stats/survey.ts"
 import { listByNode, listStats } from "../src/internal/stats/tables.ts"
 
 const member = (name: string, hosts: ReadonlyArray<string>, more: Partial<Member> = {}): Member => ({
@@ -71,10 +74,68 @@ const mixed = measured([
   member("a", ["refusing", "busy"], { appVersion: "2.5.0", generation: 592_000 })
 ])
 
+const nothing: Survey = { jobs: { records: [], lines: [] }, missing: [], hints: [] }
+
+const by = { peer: {}, node: { name: "a@web" } } as Reached
+
 describe("gcluster stats", () => {
+  it.effect("lists the jobs, and says which questions got no answer", () =>
+    Effect.gen(function* () {
+      const members = [member("a", ["idle"], { metadata: { "oldest.backup": "1 runs" } })]
+      const observer = {
+        peers: () => Effect.fail(new ConnectError({ peer: "a", reason: "refused", detail: "refused" })),
+        schedules: () => Effect.succeed({ schedules: [], failures: [{ leader: "a@web", detail: "no response" }] })
+      }
+      const { hint, lines, records } = listStats(yield* measured(members), yield* survey(observer, members, by), 0)
+      assert.deepStrictEqual(lines.slice(2), ["", "JOB     LEADER  WAITING", "backup  a@web   0"])
+      assert.deepStrictEqual(records[1], { kind: "job", job: "backup", leaders: ["a@web"], waiting: [] })
+      assert.strictEqual(
+        hint,
+        "cannot ask a@web about missing peers: refused\ncannot ask a@web about its schedules: no response"
+      )
+    })
+  )
+
+  it.effect("lists failing peers and recently lost members as missing, but no member and no peer on hold", () =>
+    Effect.gen(function* () {
+      const [members, now] = [[member("a", ["idle"])], 7_200_000]
+      const figures = yield* measured(members)
+      yield* TestClock.setTime(now)
+      const failure = { at: now, reason: "refused", detail: "nothing is listening", remedy: "start it" } as const
+      const peer = (name: string, more: Partial<PeerStatus>): PeerStatus => ({
+        name: NodeName.make(`${name}@web`),
+        addresses: [],
+        sources: ["static"],
+        state: "waiting",
+        since: now - 9_000,
+        ...more
+      })
+      const peers = [
+        peer("killed", { failure }),
+        peer("lost", { sources: ["search"] }),
+        peer("replaced", { sources: ["search"], since: 0, failure }),
+        peer("new", { state: "dialing" }),
+        peer("parted", { state: "held", failure }),
+        peer("a", { failure }),
+        peer("unnamed", { name: undefined, addresses: [Address.make("tcp", "idle", 4370)], failure })
+      ]
+      const observer = {
+        peers: () => Effect.succeed({ peers, omitted: 0, links: [] }),
+        schedules: () => Effect.succeed({ schedules: [], failures: [] })
+      }
+      const { lines, records } = listStats(figures, yield* survey(observer, members, by), now)
+      assert.deepStrictEqual(lines.slice(3), [
+        "MISSING     FOR  REASON",
+        "killed@web  9 s  nothing is listening",
+        "lost@web    9 s  it went down"
+      ])
+      assert.deepInclude(records[1], { kind: "missing", node: "killed@web", remedy: "start it" })
+    })
+  )
+
   it.effect("lists nodes, calls, topics and problems, with ? for an older node", () =>
     Effect.gen(function* () {
-      const { hint, lines } = listStats(yield* mixed, 600_000)
+      const { hint, lines } = listStats(yield* mixed, nothing, 600_000)
       assert.deepStrictEqual(lines, [
         "NODE   PROCESS             VERSION  UP      BUSY %  BLOCKED %  MiB  CALLS/S  FAILING/S",
         "a@web  web-1 server.js 41  2.5.0    8 s     83      0          194  21       1.0",
@@ -97,7 +158,7 @@ describe("gcluster stats", () => {
 
   it.effect("has one record for each row, with null for an unknown figure", () =>
     Effect.gen(function* () {
-      const { records } = listStats(yield* mixed, 0)
+      const { records } = listStats(yield* mixed, nothing, 0)
       assert.lengthOf(records, 5)
       assert.deepInclude(records[1], { kind: "node", name: "b@web", process: null, busy: null })
       assert.deepInclude(records[2], { kind: "call", name: "call.price", servers: 2, unknown: 1, perSecond: 21 })
@@ -129,7 +190,7 @@ describe("gcluster stats", () => {
   it.effect("dials at most 8 nodes at a time, leaves out what is empty, and escapes what nodes report", () =>
     Effect.gen(function* () {
       const figures = yield* measured(Array.from({ length: 30 }, (_, index) => member(`n${index}`, ["idle"])))
-      const { hint, lines } = listStats(figures, 0)
+      const { hint, lines } = listStats(figures, nothing, 0)
       assert.deepStrictEqual([figures.dials.most, lines.length, hint], [8, 31, ""])
       assert.notInclude(lines[0], "VERSION")
       assert.include(lines[1], "web-1 \\u001b[2J 41")

@@ -9,8 +9,8 @@ import { type Finding, ok, skipped, warning } from "./finding.ts"
 import { peerCountText } from "./peers.ts"
 import { nameOf } from "./printPeerStatus.ts"
 
-/** How long doctor warns about a lost member, in milliseconds. After that, the member has most likely been replaced. */
-const warnFor = 3_600_000
+/** How long a lost member is pointed out, in milliseconds. After that, the member has most likely been replaced. */
+export const warnFor = 3_600_000
 
 const maxNames = 10
 

@@ -6,9 +6,11 @@ import {
   type TopicsOnNode,
   type TopicsRow
 } from "@gc/core/unstable/Rates"
+import { nameOf, recordOfPeer } from "../doctor/printPeerStatus.ts"
 import { type Listing, tableOf } from "../listings.ts"
 import { paint, printable } from "../output.ts"
 import type { Measured } from "./measure.ts"
+import type { Survey } from "./survey.ts"
 
 /** The maximum number of nodes whose reason for being left out is printed. */
 const maxReasons = 5
@@ -31,7 +33,7 @@ const ageOf = (millis: number): string => {
 }
 
 /** In JSON, an unknown figure is `null` rather than missing. */
-const recordOf = (kind: "node" | "call" | "topics", fields: object): object => ({
+const recordOf = (kind: "node" | "missing" | "call" | "topics" | "job", fields: object): object => ({
   kind,
   ...Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, value ?? null]))
 })
@@ -63,10 +65,9 @@ const problemLines = (problem: Problem): ReadonlyArray<string> => {
   return [paint.yellow(printable(headline)), `  ${printable(detail)}`, `  ${fix}`]
 }
 
-const linesOf = (tables: ReadonlyArray<Table>, problems: ReadonlyArray<Problem>): ReadonlyArray<string> =>
-  [...tables.map(tableLines), ...problems.map(problemLines)]
-    .flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]))
-    .slice(1)
+/** Joins the blocks that have any lines, with an empty line between them. */
+const linesOf = (blocks: ReadonlyArray<ReadonlyArray<string>>): ReadonlyArray<string> =>
+  blocks.flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines])).slice(1)
 
 const hintOf = ({ members, reasons }: Measured): string => {
   if (reasons.size === 0) return ""
@@ -75,8 +76,8 @@ const hintOf = ({ members, reasons }: Measured): string => {
   return [`the rates leave out ${reasons.size} of ${members.length} nodes:`, ...lines, ...rest].join("\n")
 }
 
-/** Lists the nodes, the calls and the topics of a cluster, followed by its problems. */
-export const listStats = (measured: Measured, now: number): Listing => {
+/** Lists the nodes, missing peers, calls, topics and jobs of a cluster, followed by its problems. */
+export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, now: number): Listing => {
   const { calls, problems, topics } = measured.figures
   const nodes = measured.figures.nodes
     .map((row, index) => ({ ...row, startedAt: measured.members[index]?.generation ?? now }))
@@ -93,17 +94,27 @@ export const listStats = (measured: Measured, now: number): Listing => {
   ])
   const tables: ReadonlyArray<Table> = [
     [["NODE", "PROCESS", "VERSION", "UP", "BUSY %", "BLOCKED %", "MiB", "CALLS/S", "FAILING/S"], nodeRows],
+    [
+      ["MISSING", "FOR", "REASON"],
+      missing.map((peer) => [nameOf(peer), ageOf(now - peer.since), peer.failure?.detail ?? "it went down"])
+    ],
     [["CALL", "SERVERS", ...callTitles], calls.map((row) => [row.name, String(row.servers), ...callCells(row)])],
     [["TOPICS", "NODES", ...topicsTitles], topics.map((row) => [row.name, String(row.nodes), ...topicsCells(row)])]
   ]
   return {
     records: [
       ...nodes.map((row) => recordOf("node", row)),
+      ...missing.map((peer) => recordOf("missing", recordOfPeer(peer, undefined))),
       ...calls.map((row) => recordOf("call", row)),
-      ...topics.map((row) => recordOf("topics", row))
+      ...topics.map((row) => recordOf("topics", row)),
+      ...jobs.records.map((job) => recordOf("job", job))
     ],
-    lines: linesOf(tables, problems),
-    hint: hintOf(measured),
+    lines: linesOf([
+      ...tables.map(tableLines),
+      jobs.records.length > 0 ? jobs.lines : [],
+      ...problems.map(problemLines)
+    ]),
+    hint: [hintOf(measured), ...hints].filter((hint) => hint !== "").join("\n"),
     problems: []
   }
 }
@@ -134,7 +145,7 @@ export const listByNode = (measured: Measured, given: string): Listing => {
   const missing = `no member has a call or a set of topics named ${JSON.stringify(given)}; run "gcluster stats" to list them`
   return {
     records,
-    lines: linesOf(tables, own),
+    lines: linesOf([...tables.map(tableLines), ...own.map(problemLines)]),
     hint: hintOf(measured),
     problems: records.length === 0 ? [missing] : []
   }
