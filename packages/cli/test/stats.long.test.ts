@@ -27,11 +27,14 @@ it("gcluster stats shows the failing calls of a node, and nothing but its name f
     json.stdout
       .trim()
       .split("\n")
+      // A busy machine can make the node look overloaded.
+      .filter((line) => !line.includes('"problem":"overloaded"'))
       .map((line): unknown => JSON.parse(line))
   ).toMatchObject([
     { kind: "node", name: "new@127.0.0.1", process: { hostname: hostname(), script: "failingServer.ts" } },
     { kind: "node", name: "old@127.0.0.1", process: null, busy: null, callsPerSecond: null },
-    { kind: "call", name: "call.price", servers: 1, answered: 0, failing: 1 }
+    { kind: "call", name: "call.price", servers: 1, answered: 0, failing: 1 },
+    { kind: "problem", problem: "failing", name: "call.price" }
   ])
   expect(text.stdout).toContain("100% of the calls to price are failing")
   expect(text.stderr).toBe("the rates leave out 1 of 2 nodes:\n  old@127.0.0.1: it runs gc 0.1.0 or older\n")

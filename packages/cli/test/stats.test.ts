@@ -156,13 +156,16 @@ describe("gcluster stats", () => {
     })
   )
 
-  it.effect("has one record for each row, with null for an unknown figure", () =>
+  it.effect("has one record for each row and problem, with null for an unknown figure", () =>
     Effect.gen(function* () {
       const { records } = listStats(yield* mixed, nothing, 0)
-      assert.lengthOf(records, 5)
+      assert.lengthOf(records, 6)
       assert.deepInclude(records[1], { kind: "node", name: "b@web", process: null, busy: null })
       assert.deepInclude(records[2], { kind: "call", name: "call.price", servers: 2, unknown: 1, perSecond: 21 })
       assert.deepInclude(records[4], { kind: "topics", name: "chat", overflowed: 12 })
+      const problem = { kind: "problem", problem: "dropping", name: "chat", headline: "chat is dropping messages" }
+      assert.deepInclude(records[5], { ...problem, nodes: ["a@web"], lost: 12 })
+      assert.deepInclude(listByNode(yield* mixed, "chat").records.at(-1), problem)
     })
   )
 

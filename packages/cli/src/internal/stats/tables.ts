@@ -33,7 +33,7 @@ const ageOf = (millis: number): string => {
 }
 
 /** In JSON, an unknown figure is `null` rather than missing. */
-const recordOf = (kind: "node" | "missing" | "call" | "topics" | "job", fields: object): object => ({
+const recordOf = (kind: "node" | "missing" | "call" | "topics" | "job" | "problem", fields: object): object => ({
   kind,
   ...Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, value ?? null]))
 })
@@ -58,6 +58,11 @@ const tableLines = ([titles, rows]: Table): ReadonlyArray<string> => {
   const isShown = titles.map((title, column) => title !== "VERSION" || rows.some((row) => row[column] !== ""))
   const shown = (cells: ReadonlyArray<string>): ReadonlyArray<string> => cells.filter((_, column) => isShown[column])
   return rows.length === 0 ? [] : tableOf(shown(titles), rows.map(shown))
+}
+
+const recordOfProblem = (problem: Problem): object => {
+  const { kind, ...fields } = problem
+  return recordOf("problem", { problem: kind, ...fields, ...describe(problem) })
 }
 
 const problemLines = (problem: Problem): ReadonlyArray<string> => {
@@ -107,7 +112,8 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
       ...missing.map((peer) => recordOf("missing", recordOfPeer(peer, undefined))),
       ...calls.map((row) => recordOf("call", row)),
       ...topics.map((row) => recordOf("topics", row)),
-      ...jobs.records.map((job) => recordOf("job", job))
+      ...jobs.records.map((job) => recordOf("job", job)),
+      ...problems.map(recordOfProblem)
     ],
     lines: linesOf([
       ...tables.map(tableLines),
@@ -144,7 +150,7 @@ export const listByNode = (measured: Measured, given: string): Listing => {
   const records = [...calls.map((row) => recordOf("call", row)), ...topics.map((row) => recordOf("topics", row))]
   const missing = `no member has a call or a set of topics named ${JSON.stringify(given)}; run "gcluster stats" to list them`
   return {
-    records,
+    records: [...records, ...own.map(recordOfProblem)],
     lines: linesOf([...tables.map(tableLines), ...own.map(problemLines)]),
     hint: hintOf(measured),
     problems: records.length === 0 ? [missing] : []
