@@ -207,6 +207,17 @@ describe("gcluster stats", () => {
     })
   )
 
+  it.effect("reports a problem for a node that doesn't respond in time, but not for an older or refusing one", () =>
+    Effect.gen(function* () {
+      const members = ["frozen", "blocked", "old", "refusing", "idle"].map((host) => member(host, [host]))
+      const { lines } = listStats(yield* measured(members), nothing, 0)
+      assert.deepStrictEqual(
+        lines.filter((line) => line.endsWith("is not reporting")),
+        ["frozen@web is not reporting", "blocked@web is not reporting"]
+      )
+    })
+  )
+
   it.effect("uses the address that has worked before, and says why a node is left out", () =>
     Effect.gen(function* () {
       const members = [member("a", ["refusing"]), member("b", ["refusing"]), member("c", ["frozen"])]

@@ -1,6 +1,6 @@
 import type { Absent, Difference } from "../src/internal/update.ts"
 import type { Known } from "./known.ts"
-import { troubleOf, troubleProblems } from "./troubles.ts"
+import { nodeStates, troubleOf, troubleProblems } from "./troubles.ts"
 import { asSentence, byName, count, list, type Part } from "./words.ts"
 
 /** A problem of the cluster, with its cause and remedy. */
@@ -285,7 +285,10 @@ export const judge = (known: Known): Judgement => {
             remedy: ["If the marks fill a row or a column, check that node. If they are scattered, check the network."]
           }
         ]
-  const troubles = troubleProblems(known.figures)
+  // A silent node's reports are overdue as well, which isn't worth a second problem.
+  const troubles = troubleProblems(
+    known.figures.troubles.filter(({ kind, name }) => kind !== "overdue" || !silent.has(name))
+  )
   const problems = [
     ...(groups.length > 1 ? [splitProblem(known, { blind, broken, groups })] : []),
     ...absences.filter(({ isBad }) => isBad),
@@ -311,5 +314,6 @@ export const stateOf = (known: Known, { silent, unseenBy }: Judgement, name: str
   if (silent.has(name)) return "silent"
   const by = unseenBy.get(name)
   if (by !== undefined) return `not seen by ${by}`
-  return troubleOf(known.figures, name) === undefined ? "up" : "overloaded"
+  const kind = troubleOf(known.figures, name)?.kind
+  return kind === "overloaded" || kind === "overdue" ? nodeStates[kind] : "up"
 }

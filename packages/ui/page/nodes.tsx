@@ -7,7 +7,7 @@ import { maxRows } from "./order.ts"
 import { Cell, Clipped, Foreign, Glyph, Name, none, Trend } from "./parts.tsx"
 import { type Shown, useShown } from "./shown.ts"
 import { Card, type Column, type Row } from "./table.tsx"
-import { troubleOf } from "./troubles.ts"
+import { nodeStates, troubleOf } from "./troubles.ts"
 import { bytes, cut, duration, figure, plain } from "./words.ts"
 
 const loadsOf = ({ figures }: Known): ReadonlyMap<string, Load> =>
@@ -16,7 +16,7 @@ const loadsOf = ({ figures }: Known): ReadonlyMap<string, Load> =>
 const toneOf = (state: string): Row["tone"] => {
   if (state === "up") return ""
   if (state === "left") return "gone"
-  return state === "silent" || state === "overloaded" ? "soft" : "bad"
+  return ["silent", ...Object.values(nodeStates)].includes(state) ? "soft" : "bad"
 }
 
 const signs = { "": "ok", gone: "left", soft: "soft", bad: "bad" } as const

@@ -24,10 +24,14 @@ const remedyOf = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Part> =>
     .split(/(handlerError|\w+\(\))/)
     .map((piece, index) => (index % 2 === 0 ? piece : { code: piece }))
 
+/** What the page calls a node that has a problem of this kind. */
+export const nodeStates = { overloaded: "overloaded", overdue: "not reporting" } as const
+
 const merged = (kind: Trouble["kind"], names: ReadonlyArray<string>): Wording => {
   const keys = list(names, 3, (key) => ({ key }))
-  if (kind === "overloaded") {
-    return { headline: [`${names.length} nodes are overloaded`], what: [...list(names), " are overloaded."] }
+  if (kind === "overloaded" || kind === "overdue") {
+    const state = nodeStates[kind]
+    return { headline: [`${names.length} nodes are ${state}`], what: [...list(names), ` are ${state}.`] }
   }
   return kind === "failing"
     ? { headline: [`Calls to ${names.length} names are failing`], what: ["Calls to ", ...keys, " are failing."] }
@@ -35,7 +39,7 @@ const merged = (kind: Trouble["kind"], names: ReadonlyArray<string>): Wording =>
 }
 
 /** Lists the problems that the figures reveal, in their order of priority for the headline. */
-export const troubleProblems = ({ troubles }: Figures): ReadonlyArray<Listed> =>
+export const troubleProblems = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Listed> =>
   [...Map.groupBy(troubles, ({ kind }) => kind)].flatMap(([kind, found]): ReadonlyArray<Listed> => {
     if (found.length <= maxApart) {
       return found.map((each) => {

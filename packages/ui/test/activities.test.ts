@@ -56,6 +56,20 @@ describe("the figures of the page", () => {
     assert.deepInclude(activities.measure([a], 30_000).calls[0]?.figures, { rate: 500, latest: 0 })
   })
 
+  it("include a problem for as long as a linked node's reports are overdue, unless it runs an older release", () => {
+    const activities = new Activities()
+    const [a, old] = [member("a", "1.0"), member("b", "1.0")]
+    activities.onReport(a, report(0, {}), 0)
+    activities.onReport(old, { _tag: "NoActivity" }, 0)
+    const headlinesAt = (at: number) => activities.measure([a, old], at).troubles.map(({ headline }) => headline)
+    const overdue = [[{ name: "a@a" }, " is not reporting"]]
+    assert.deepStrictEqual([10_000, 10_001, 90_000].map(headlinesAt), [[], overdue, overdue])
+    activities.onReport(a, report(91_000, {}), 91_000)
+    assert.deepStrictEqual(headlinesAt(91_000), [])
+    activities.onLinkEnd(a)
+    assert.deepStrictEqual(headlinesAt(120_000), [])
+  })
+
   it("list a node of an older release as a server, without figures", () => {
     const activities = new Activities()
     const old = member("a", "1.0")

@@ -60,6 +60,8 @@ const overloaded = (name: string): Trouble => ({
   fix: "Add processes."
 })
 
+const overdue = (name: string): Trouble => ({ ...overloaded(name), kind: "overdue" })
+
 const blind = { unseen: "unseen" } as const
 
 describe("the verdict on a cluster", () => {
@@ -91,6 +93,16 @@ describe("the verdict on a cluster", () => {
       "with three overloaded nodes",
       cluster("abc", {}, measured("abc", { troubles: ["a", "b", "c"].map(overloaded) })),
       ["soft", "3 nodes are overloaded", "a, b and c are overloaded."]
+    ],
+    [
+      "with three nodes whose reports are overdue",
+      cluster("abc", {}, measured("", { troubles: ["a", "b", "c"].map(overdue) })),
+      ["soft", "3 nodes are not reporting", "a, b and c are not reporting."]
+    ],
+    [
+      "with a silent node whose reports are overdue",
+      cluster("abc", { a: { c: "suspect" } }, measured("ab", { troubles: [overdue("c")] })),
+      ["soft", "c is silent", "c is silent"]
     ],
     [
       "with an overloaded node and a silent one",

@@ -10,6 +10,6 @@
  *
  * @since 0.2.0
  */
-export { type Figures, History } from "../internal/rates/history.ts"
+export { type Figures, History, maxReportAge } from "../internal/rates/history.ts"
 export { describe, type Problem } from "../internal/rates/problems.ts"
 export type { CallOnNode, CallRow, NodeRow, TopicsOnNode, TopicsRow } from "../internal/rates/rows.ts"

@@ -40,7 +40,7 @@ const topicFiguresOf = (row: Rates.TopicsRow | Rates.TopicsOnNode, latest?: numb
 }
 
 const nameOf = (problem: Rates.Problem): string => {
-  if (problem.kind === "overloaded") return problem.node
+  if ("node" in problem) return problem.node
   return problem.kind === "dropping" ? topicsPrefix + problem.name : problem.name
 }
 
@@ -90,7 +90,7 @@ export class Activities {
   }
 
   measure(members: ReadonlyArray<Member>, at: number): Figures {
-    const measured = (this.#measured = this.#history.figuresOf(members, at))
+    const measured = (this.#measured = this.#history.figuresOf(members, at, this.#overdue(members, at)))
     const latest = this.#latest(members, at)
     const problems = measured.problems.slice(0, maxRows)
     this.#since = new Map(problems.map(nameOf).map((name) => [name, this.#since.get(name) ?? at]))
@@ -121,11 +121,21 @@ export class Activities {
         kind: problem.kind,
         name: nameOf(problem),
         since: this.#since.get(nameOf(problem)) ?? at,
-        nodes: problem.kind === "overloaded" ? [] : problem.nodes,
+        nodes: "node" in problem ? [] : problem.nodes,
         version: problem.kind === "failing" ? problem.version : undefined,
         ...wordsOf(problem)
       }))
     }
+  }
+
+  /** Finds the members that have stopped reporting, although the link to them is open. */
+  #overdue(members: ReadonlyArray<Member>, at: number): ReadonlyMap<string, number> {
+    const overdue = new Map<string, number>()
+    for (const { instance, name } of members) {
+      const { receivedAt = at, reports = [] } = this.#recent.get(instance) ?? {}
+      if (reports.length > 0 && at - receivedAt > Rates.maxReportAge) overdue.set(name, at - receivedAt)
+    }
+    return overdue
   }
 
   /** Computes the newest point of each chart. */

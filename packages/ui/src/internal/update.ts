@@ -172,7 +172,7 @@ export type Part = string | { readonly name: string } | { readonly key: string }
 
 /** A problem that the figures show. */
 export interface Trouble {
-  readonly kind: "overloaded" | "failing" | "dropping"
+  readonly kind: "overloaded" | "overdue" | "failing" | "dropping"
   /** The name of the node, or the key of the call or the set of topics. */
   readonly name: string
   readonly since: number

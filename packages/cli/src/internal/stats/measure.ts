@@ -3,6 +3,7 @@ import { observeActivity, type Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
 import { type Figures, History } from "@gc/core/unstable/Rates"
 import * as Cause from "effect/Cause"
+import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Semaphore from "effect/Semaphore"
 import * as Stream from "effect/Stream"
@@ -18,6 +19,8 @@ const [reportTimeout, dialTimeout] = [10_000, 30_000]
 
 /** A handshake takes several turns of the event loop, so a node that keeps blocking it for seconds can't finish one. */
 const tooSlow = "it did not respond in time; its event loop may be blocked, or a firewall may be dropping the packets"
+
+const tooLate = "it did not report in time"
 
 export interface Measured {
   readonly members: ReadonlyArray<Member>
@@ -53,7 +56,7 @@ export const measure = Effect.fnUntraced(function* (
     Effect.gen(function* () {
       const dial = dials.withPermit(Effect.firstSuccessOf(peersOf(member).map(open)))
       const events = yield* Effect.timeout(dial, dialTimeout)
-      let reason = "it did not report in time"
+      let reason = tooLate
       yield* events.pipe(
         Stream.filter((event) => event._tag === "Activity" || event._tag === "NoActivity"),
         Stream.takeUntil((event) => event._tag === "NoActivity"),
@@ -78,11 +81,15 @@ export const measure = Effect.fnUntraced(function* (
       )
     )
 
+  const startedAt = yield* Clock.currentTimeMillis
   const all = yield* Effect.forEach(members, watch, { concurrency: "unbounded" })
-  const figures = history.figuresOf(members, now)
-  const reasons = new Map<string, string>()
-  for (const [index, { name, period }] of figures.nodes.entries()) {
-    if (period === undefined) reasons.set(name, all[index] ?? "")
+  const waited = (yield* Clock.currentTimeMillis) - startedAt
+  const [reasons, overdue] = [new Map<string, string>(), new Map<string, number>()]
+  for (const [index, { name, period }] of history.figuresOf(members, now).nodes.entries()) {
+    if (period !== undefined) continue
+    const reason = all[index] ?? ""
+    reasons.set(name, reason)
+    if (reason === tooLate || reason === tooSlow) overdue.set(name, waited)
   }
-  return { members, figures, reasons }
+  return { members, figures: history.figuresOf(members, now, overdue), reasons }
 })

@@ -139,8 +139,7 @@ export const listByNode = (measured: Measured, given: string): Listing => {
   const topics = matching(topicsByNode, [given, given.replace(/^topics\./, "")])
   const own = problems.filter(
     (problem) =>
-      problem.kind !== "overloaded" &&
-      (problem.kind === "failing" ? calls : topics).some(({ name }) => name === problem.name)
+      "name" in problem && (problem.kind === "failing" ? calls : topics).some(({ name }) => name === problem.name)
   )
   const start = (row: (typeof calls | typeof topics)[number]): Array<string> => [row.name, row.node, row.version ?? ""]
   const tables: ReadonlyArray<Table> = [

@@ -7,7 +7,7 @@ import { type Rows, rowsOf, type Sample } from "./rows.ts"
 const period = 30_000
 
 /** The age in milliseconds after which a report no longer says anything about its node. */
-const maxAge = 10_000
+export const maxReportAge = 10_000
 
 /** The maximum number of reports that are kept for a node, whatever its clock says. */
 const maxReports = 32
@@ -16,7 +16,10 @@ const maxReports = 32
 export interface Figures extends Rows {
   /** The number of members that are missing from the sums, because they haven't reported enough. */
   readonly unknown: number
-  /** Overloaded nodes come first, then failing calls, then dropped messages. Within each kind, the worst comes first. */
+  /**
+   * Overloaded nodes come first, then those with overdue reports, then failing calls, then dropped messages. Within
+   * each kind, the worst comes first.
+   */
   readonly problems: ReadonlyArray<Problem>
   /** Whether every member has reported, and no call has failed and no message has been dropped. */
   readonly isFlawless: boolean
@@ -40,13 +43,21 @@ export class History {
     this.#nodes.set(instance, { reports: [...kept, report].slice(-maxReports), receivedAt: now })
   }
 
-  /** Returns the figures of the given members, and forgets the nodes that have been silent for a minute. */
-  figuresOf(members: ReadonlyArray<Sample["member"]>, now: number): Figures {
+  /**
+   * Returns the figures of the given members, and forgets the nodes that have been silent for a minute. `overdue` maps
+   * the name of each member that owes a report to the milliseconds for which the caller has waited. Only the caller
+   * knows whether it has been asking.
+   */
+  figuresOf(
+    members: ReadonlyArray<Sample["member"]>,
+    now: number,
+    overdue: ReadonlyMap<string, number> = new Map()
+  ): Figures {
     for (const [instance, { receivedAt }] of this.#nodes)
       if (now - receivedAt > 2 * period) this.#nodes.delete(instance)
     const samples = members.map((member): Sample => {
       const known = this.#nodes.get(member.instance)
-      const reports = known === undefined || now - known.receivedAt > maxAge ? [] : known.reports
+      const reports = known === undefined || now - known.receivedAt > maxReportAge ? [] : known.reports
       return { member, first: reports.length > 1 ? reports[0] : undefined, last: reports.at(-1) }
     })
     const rows = rowsOf(samples)
@@ -57,6 +68,6 @@ export class History {
       rows.calls.every(({ failures }) => (failures ?? 0) === 0) &&
       // A report only has room for a node's first sets of topics, and the others may be losing messages.
       rows.topics.every((row) => row.unknown === 0 && row.lost === 0)
-    return { ...rows, unknown, problems: problemsOf(rows), isFlawless }
+    return { ...rows, unknown, problems: problemsOf(rows, overdue), isFlawless }
   }
 }
