@@ -151,13 +151,15 @@ describe("the problems of a cluster", () => {
   it.each([
     [{ answered: 57, failed: 1, cancelled: 1, unserved: 1 }, ["5% of the calls to price are failing"]],
     [{ answered: 58, failed: 3 }, []],
-    [{ failed: 2 }, []]
-  ])("include calls if at least 3 and 5%% of them fail: %j", (call, headlines) => {
+    [{ answered: 1, failed: 2 }, []],
+    [{ failed: 2 }, ["100% of the calls to price are failing"]],
+    [{ failed: 1 }, []]
+  ])("include calls if at least 3 and 5%% of them fail, or 2 and all of them: %j", (call, headlines) => {
     expect(headlinesOf(measure([a, { call }]))).toEqual(headlines)
   })
 
   it("include a failing server that the callers avoid", () => {
-    const figures = measure([a, { call: { answered: 1_000 } }], [b, { call: { failed: 10 } }])
+    const figures = measure([a, { call: { answered: 1_000 } }], [b, { call: { failed: 2 } }])
     expect(headlinesOf(figures)).toEqual(["price is failing on b"])
     expect(Rates.describe(figures.problems[0]!, (node) => `web-${node}`).headline).toBe("price is failing on web-b")
   })
