@@ -190,6 +190,17 @@ describe("gcluster stats", () => {
       })
   )
 
+  it.effect("names the process in a problem if the node has a generated name", () =>
+    Effect.gen(function* () {
+      const figures = yield* measured([member("node-0fcb0b43", ["busy"], { instance: "0fcb0b43aa" })])
+      for (const { lines, records } of [listStats(figures, nothing, 0), listByNode(figures, "chat")]) {
+        for (const text of [lines.join(), JSON.stringify(records)]) {
+          assert.include(text, "a subscription on web-1:41 (node-0fcb0b43@web) isn't read")
+        }
+      }
+    })
+  )
+
   it.effect("dials at most 8 nodes at a time, leaves out what is empty, and escapes what nodes report", () =>
     Effect.gen(function* () {
       const figures = yield* measured(Array.from({ length: 30 }, (_, index) => member(`n${index}`, ["idle"])))

@@ -60,13 +60,25 @@ const tableLines = ([titles, rows]: Table): ReadonlyArray<string> => {
   return rows.length === 0 ? [] : tableOf(shown(titles), rows.map(shown))
 }
 
-const recordOfProblem = (problem: Problem): object => {
-  const { kind, ...fields } = problem
-  return recordOf("problem", { problem: kind, ...fields, ...describe(problem) })
+type Label = (node: string) => string
+
+/** A generated name doesn't tell the operator which process is meant, so its label adds the host name and the pid. */
+const labelsOf = ({ figures, members }: Measured): Label => {
+  const labels = new Map<string, string>()
+  for (const [index, { name, process }] of figures.nodes.entries()) {
+    const isGenerated = name.startsWith(`node-${members[index]?.instance.slice(0, 8)}@`)
+    if (isGenerated && process?.hostname) labels.set(name, `${process.hostname}:${process.pid} (${name})`)
+  }
+  return (node) => labels.get(node) ?? node
 }
 
-const problemLines = (problem: Problem): ReadonlyArray<string> => {
-  const { detail, fix, headline } = describe(problem)
+const recordOfProblem = (problem: Problem, labelOf: Label): object => {
+  const { kind, ...fields } = problem
+  return recordOf("problem", { problem: kind, ...fields, ...describe(problem, labelOf) })
+}
+
+const problemLines = (problem: Problem, labelOf: Label): ReadonlyArray<string> => {
+  const { detail, fix, headline } = describe(problem, labelOf)
   return [paint.yellow(printable(headline)), `  ${printable(detail)}`, `  ${fix}`]
 }
 
@@ -84,6 +96,7 @@ const hintOf = ({ members, reasons }: Measured): string => {
 /** Lists the nodes, missing peers, calls, topics and jobs of a cluster, followed by its problems. */
 export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, now: number): Listing => {
   const { calls, problems, topics } = measured.figures
+  const labelOf = labelsOf(measured)
   const nodes = measured.figures.nodes
     .map((row, index) => ({ ...row, startedAt: measured.members[index]?.generation ?? now }))
     .toSorted((one, other) => (one.name < other.name ? -1 : 1))
@@ -113,12 +126,12 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
       ...calls.map((row) => recordOf("call", row)),
       ...topics.map((row) => recordOf("topics", row)),
       ...jobs.records.map((job) => recordOf("job", job)),
-      ...problems.map(recordOfProblem)
+      ...problems.map((problem) => recordOfProblem(problem, labelOf))
     ],
     lines: linesOf([
       ...tables.map(tableLines),
       jobs.records.length > 0 ? jobs.lines : [],
-      ...problems.map(problemLines)
+      ...problems.map((problem) => problemLines(problem, labelOf))
     ]),
     hint: [hintOf(measured), ...hints].filter((hint) => hint !== "").join("\n"),
     problems: []
@@ -128,6 +141,7 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
 /** Lists each node's share of a call or a set of topics. A name without its prefix, such as `call.`, may match several. */
 export const listByNode = (measured: Measured, given: string): Listing => {
   const { callsByNode, problems, topicsByNode } = measured.figures
+  const labelOf = labelsOf(measured)
   const matching = <Row extends { readonly node: string }>(
     rows: ReadonlyMap<string, ReadonlyArray<Row>>,
     names: ReadonlyArray<string>
@@ -149,8 +163,8 @@ export const listByNode = (measured: Measured, given: string): Listing => {
   const records = [...calls.map((row) => recordOf("call", row)), ...topics.map((row) => recordOf("topics", row))]
   const missing = `no member has a call or a set of topics named ${JSON.stringify(given)}; run "gcluster stats" to list them`
   return {
-    records: [...records, ...own.map(recordOfProblem)],
-    lines: linesOf([...tables.map(tableLines), ...own.map(problemLines)]),
+    records: [...records, ...own.map((problem) => recordOfProblem(problem, labelOf))],
+    lines: linesOf([...tables.map(tableLines), ...own.map((problem) => problemLines(problem, labelOf))]),
     hint: hintOf(measured),
     problems: records.length === 0 ? [missing] : []
   }
