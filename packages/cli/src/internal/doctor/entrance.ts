@@ -30,6 +30,8 @@ export interface Given {
 export interface Entrance extends Prepared {
   readonly observer: Observer
   readonly first: ReadonlyArray<Peer.Peer>
+  /** The peer that `--via` names. It is then the only one in `first`. */
+  readonly via: Peer.Peer | undefined
 }
 
 const viaOf = (given: string, protocol = "tcp"): Result.Result<Peer.Peer, string> => {
@@ -139,5 +141,10 @@ export const enter = Effect.fnUntraced(function* (given: Given): Effect.fn.Retur
   }
   const { defaultProtocol } = observer.context.self
   const named = Option.toArray(Option.flatMap(given.via, (text) => Result.getSuccess(viaOf(text, defaultProtocol))))
-  return { ...prepared, observer, first: named.length > 0 ? named : configuration.transports.flatMap(ownAddresses) }
+  return {
+    ...prepared,
+    observer,
+    via: named[0],
+    first: named.length > 0 ? named : configuration.transports.flatMap(ownAddresses)
+  }
 })

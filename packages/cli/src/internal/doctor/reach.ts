@@ -10,6 +10,7 @@ import * as Result from "effect/Result"
 import * as Stream from "effect/Stream"
 import { type CliFailure, failure } from "../failure.ts"
 import { messageOf } from "../failure.ts"
+import { note } from "../output.ts"
 import type { Entrance } from "./entrance.ts"
 import { listens, partsOf } from "./sources.ts"
 
@@ -74,12 +75,13 @@ const brokenStep = (diagnosis: Diagnosis): string => {
 
 /**
  * Returns the first node that answers. It tries the `known` peers, then `entrance.first`, then those that discovery
- * finds. After 12 seconds, it fails with the reasons.
+ * finds. After 12 seconds, it fails with the reasons. It warns if it has to pass over the node that `--via` names.
  */
 export const reach = (entrance: Entrance, known: ReadonlyArray<Peer.Peer> = []): Effect.Effect<Reached, CliFailure> =>
   Effect.suspend(() => {
     const reasons = new Set<string>()
     const tried = new Set<string>()
+    let viaFailure: string | undefined
     const complain = (text: string): void => void (reasons.size < maxReasons && reasons.add(text))
     const isNew = (peer: Peer.Peer): boolean => {
       const text = Peer.format(peer)
@@ -92,6 +94,7 @@ export const reach = (entrance: Entrance, known: ReadonlyArray<Peer.Peer> = []):
         const { node, ok } = diagnosis
         if (ok && node !== undefined) return Option.some({ peer, node })
         complain(brokenStep(diagnosis))
+        if (peer === entrance.via) viaFailure = brokenStep(diagnosis)
         return Option.none()
       })
     // These are tried first, because the configured node is preferred to the peers that its discovery lists.
@@ -109,7 +112,12 @@ export const reach = (entrance: Entrance, known: ReadonlyArray<Peer.Peer> = []):
       Effect.timeoutOption(reachTimeout),
       Effect.flatMap((head) => {
         const node = Option.flatten(head)
-        if (Option.isSome(node)) return Effect.succeed(node.value)
+        if (Option.isSome(node)) {
+          // With `known` peers, `watch` is switching nodes, and has already said so.
+          if (viaFailure === undefined || known.length > 0) return Effect.succeed(node.value)
+          const warning = `warning: asking ${node.value.node.name}, because the node in --via cannot be reached`
+          return Effect.as(note(`${warning}:\n  ${viaFailure}`), node.value)
+        }
         const why = reasons.size === 0 ? ["discovery found no peers"] : [...reasons]
         const hint = 'run "gcluster doctor" to find out why'
         return Effect.fail(
