@@ -13,12 +13,17 @@ export const isAbort = (error: unknown): boolean => peek(error, "name") === "Abo
  */
 export const soon = (action: () => void): void => void Promise.resolve().then(action)
 
+/** `process.nextTick` as it was when gc was loaded, so that a test can replace it without holding up messages. */
+const nextTick: (action: () => void) => void = process.nextTick.bind(process)
+
+/** Jest can also install its fake timers before it loads any module. They mark the functions that they replace. */
+const isTickFaked: boolean = "clock" in process.nextTick || "mock" in process.nextTick
+
 /**
  * Runs an action on the next tick, so that an app can await a resolved promise between two listeners
- * and both get what was waiting. If a test has faked `process.nextTick`, it falls back to `soon`.
+ * and both get what was waiting.
  */
-export const afterSetup = (action: () => void): void =>
-  "clock" in process.nextTick || "mock" in process.nextTick ? soon(action) : process.nextTick(action)
+export const afterSetup = (action: () => void): void => (isTickFaked ? soon(action) : nextTick(action))
 
 /** Throws an error on the next tick, as an uncaught exception. */
 export const throwLater = (error: unknown): void =>
