@@ -38,6 +38,7 @@ it("gcluster stats shows the failing calls of a node, and nothing but its name f
   ])
   expect(text.stdout).toContain("100% of the calls to price are failing")
   expect(text.stderr).toBe("the rates leave out 1 of 2 nodes:\n  old@127.0.0.1: it runs gc 0.1.0 or older\n")
+  expect(json.stderr).toContain(text.stderr)
   expect(json.stdout).not.toMatch(new RegExp(`personal data|${cookie}`))
   expect(old.stderr).not.toMatch(/WARN.*observer/i)
 })

@@ -57,6 +57,7 @@ const measured = Effect.fnUntraced(function* (members: ReadonlyArray<Member>, re
     if (host === "blocked") {
       return Stream.fail(new ConnectError({ peer: host, reason: "failed", detail: "no response within 5000 ms" }))
     }
+    if (host === "silent") return Stream.never
     if (host === "old") return Stream.concat(Stream.make({ _tag: "NoActivity" }), Stream.never)
     if (host === "frozen") return Stream.concat(Stream.make({ _tag: "Synced" }), Stream.never)
     return Stream.map(Stream.zipWithIndex(Stream.tick("2 seconds")), ([, index]) =>
@@ -65,7 +66,7 @@ const measured = Effect.fnUntraced(function* (members: ReadonlyArray<Member>, re
   }
   const observe = (peer: Peer) => Stream.unwrap(Effect.as(dial, eventsOf(peer.address?.host)))
   const fiber = yield* Effect.forkChild(measure({ observe: observe as Observer["observe"] }, members, reached))
-  yield* TestClock.adjust("15 seconds")
+  yield* TestClock.adjust("1 minute")
   return { ...(yield* Fiber.join(fiber)), dials }
 })
 
@@ -225,6 +226,18 @@ describe("gcluster stats", () => {
       assert.deepStrictEqual(
         lines.filter((line) => line.endsWith("is not reporting")),
         ["frozen@web is not reporting", "blocked@web is not reporting"]
+      )
+    })
+  )
+
+  it.effect("doesn't blame a node that it had no time left to ask", () =>
+    Effect.gen(function* () {
+      const silent = Array.from({ length: 8 }, (_, index) => member(`silent${index}`, ["silent"]))
+      const { figures, reasons } = yield* measured([...silent, member("last", ["idle"])])
+      assert.match(reasons.get("last@web") ?? "", /no time left/)
+      assert.deepStrictEqual(
+        figures.problems.map((problem) => problem.kind === "overdue" && problem.node),
+        silent.map(({ name }) => name)
       )
     })
   )

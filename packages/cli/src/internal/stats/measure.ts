@@ -14,13 +14,18 @@ const reportsPerNode = 3
 /** The maximum number of nodes that are being dialled at a time. */
 const maxDials = 8
 
-/** The milliseconds that a node has for its reports, and that all nodes together have for accepting the observer. */
+/**
+ * The milliseconds that a node has for its reports, and for accepting the observer. After the second time has passed, no
+ * further nodes are dialled either.
+ */
 const [reportTimeout, dialTimeout] = [10_000, 30_000]
 
 /** A handshake takes several turns of the event loop, so a node that keeps blocking it for seconds can't finish one. */
 const tooSlow = "it did not respond in time; its event loop may be blocked, or a firewall may be dropping the packets"
 
 const tooLate = "it did not report in time"
+
+const notAsked = "there was no time left to ask it, because other nodes did not respond"
 
 export interface Measured {
   readonly members: ReadonlyArray<Member>
@@ -40,6 +45,7 @@ export const measure = Effect.fnUntraced(function* (
 ): Effect.fn.Return<Measured> {
   // All reports count as current, however long the slowest node takes.
   const [history, now] = [new History(), 0]
+  const startedAt = yield* Clock.currentTimeMillis
   const dials = yield* Semaphore.make(maxDials)
   const open = Effect.fnUntraced(function* (peer: Peer) {
     const pull = yield* Stream.toPull(observeActivity(observer, peer))
@@ -54,8 +60,12 @@ export const measure = Effect.fnUntraced(function* (
   /** Collects one member's reports. Returns the reason to print if the member turns out to have sent too few. */
   const watch = (member: Member): Effect.Effect<string> =>
     Effect.gen(function* () {
-      const dial = dials.withPermit(Effect.firstSuccessOf(peersOf(member).map(open)))
-      const events = yield* Effect.timeout(dial, dialTimeout)
+      const dial = Effect.gen(function* () {
+        if ((yield* Clock.currentTimeMillis) - startedAt >= dialTimeout) return undefined
+        return yield* Effect.timeout(Effect.firstSuccessOf(peersOf(member).map(open)), dialTimeout)
+      })
+      const events = yield* dials.withPermit(dial)
+      if (events === undefined) return notAsked
       let reason = tooLate
       yield* events.pipe(
         Stream.filter((event) => event._tag === "Activity" || event._tag === "NoActivity"),
@@ -81,7 +91,6 @@ export const measure = Effect.fnUntraced(function* (
       )
     )
 
-  const startedAt = yield* Clock.currentTimeMillis
   const all = yield* Effect.forEach(members, watch, { concurrency: "unbounded" })
   const waited = (yield* Clock.currentTimeMillis) - startedAt
   const [reasons, overdue] = [new Map<string, string>(), new Map<string, number>()]
