@@ -26,6 +26,11 @@ const publishes = (by: string, n: number, ...receivers: ReadonlyArray<string>): 
   ...receivers.map((receiver): Fact => ({ is: "received", by: receiver, from: by, n }))
 ]
 
+const updates = (owner: string, by: string): ReadonlyArray<Fact> => [
+  { is: "announcing", by: owner, n: 1 },
+  { is: "entry", by, owner, n: 1 }
+]
+
 const run = (by: string, due: number): ReadonlyArray<Fact> => [
   { is: "running", by, due },
   { is: "ran", by, due }
@@ -50,6 +55,8 @@ const rolloutWith = (api: Api, [old, next, a, b]: readonly [string, string, stri
   ...call(next, old, 1),
   ...publishes(old, 1, old, next),
   ...publishes(next, 1, old, next),
+  ...updates(old, next),
+  ...updates(next, old),
   ...run(old, 1_000),
   ...leaves(old, next, [next]),
   ...run(next, 2_000),
@@ -115,7 +122,7 @@ const rejected: Record<string, readonly [RegExp, ...Array<Fact>]> = {
   ],
   "an entry of a process that has ended": [
     /a still has the entry of new/,
-    { is: "entry", by: "a", owner: "new", n: 0 }
+    { is: "entry", by: "a", owner: "new", n: 1 }
   ],
   "an update that never arrives": [/a has an old entry of b/, { is: "announcing", by: "b", n: 1 }],
   "a value that was never set": [
@@ -150,7 +157,7 @@ describe("the checker of a rollout", () => {
   })
 
   it("rejects a rollout in which too little happened", () => {
-    const kinds = { served: "calls", received: "messages", entry: "entries", running: "handovers" }
+    const kinds = { served: "calls", received: "messages", entry: "updates of entries", running: "handovers" }
     for (const [kind, what] of Object.entries(kinds)) {
       const expected = apis.flatMap((api) =>
         ["old to new", "new to old"].map((direction) => `too little: no ${api}: ${what} from ${direction}`)

@@ -60,12 +60,14 @@ export const runNemesis = Effect.fnUntraced(function* ({
   for (let round = 0; now() < until; round++) {
     const { busy, retirement } = hasLastingFaults ? yield* lastingFaultsOf(seed, nodes, round) : {}
     const beside = busy === undefined ? "" : `, with n${busy.slot + 1} busy`
+    // A process that replaces the busy node has to be kept busy too.
+    const fill = Effect.map(site.fill, () => keepBusy(site, busy))
     keepBusy(site, busy)
     if (retirement !== undefined) {
       const listAll = yield* retireSeeds(site, retirement, write)
       yield* recover(`partition without the seeds${beside}`)
       yield* listAll
-      yield* site.fill
+      yield* fill
       yield* recover(`new seeds${beside}`)
     }
     for (const index of site.live.keys()) site.tell(index, { order: "usage" })
@@ -75,11 +77,11 @@ export const runNemesis = Effect.fnUntraced(function* ({
       ends.push(yield* inject(site, fault, write))
       yield* Effect.sleep(fault.pause)
     }
-    if (restartsEarly) yield* site.fill
+    if (restartsEarly) yield* fill
     yield* Effect.sleep(hold)
     // At the same time, because a process that leaves may wait for the database.
     yield* Effect.all(ends, { concurrency: "unbounded" })
-    yield* site.fill
+    yield* fill
     yield* recover(faults.map(({ kind }) => kind).join(" + ") + beside)
   }
   yield* site.endAll

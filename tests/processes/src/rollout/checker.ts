@@ -39,7 +39,7 @@ const directions = ["old to new", "new to old"]
 
 /** The counts that have to be above 0. */
 const required = [
-  ...["calls", "messages", "entries", "handovers"].flatMap((what) =>
+  ...["calls", "messages", "updates of entries", "handovers"].flatMap((what) =>
     apis.flatMap((api) => directions.map((direction) => `${api}: ${what} from ${direction}`))
   ),
   ...["old", "new"].map((build) => `calls that ${build} nodes finished while leaving`)
@@ -214,10 +214,11 @@ export class Checker {
       this.#check(isLeaving, `presence: ${self.id} lost the entry of ${owner.id}`)
       return void self.entries.delete(owner.id)
     }
-    const isRight = n >= (self.entries.get(owner.id) ?? 0) && n <= owner.announced
+    const before = self.entries.get(owner.id)
+    const isRight = n >= (before ?? 0) && n <= owner.announced
     this.#check(isRight, `presence: ${self.id} got the wrong value ${n} of ${owner.id}`)
     self.entries.set(owner.id, n)
-    this.#countBetween("entries", owner, self)
+    if (before !== undefined && n > before) this.#countBetween("updates of entries", owner, self)
   }
 
   #onRun(by: Process, due: number): void {
