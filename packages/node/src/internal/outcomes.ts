@@ -16,7 +16,7 @@ export const soon = (action: () => void): void => void Promise.resolve().then(ac
 /** `process.nextTick` as it was when gc was loaded, so that a test can replace it without holding up messages. */
 const nextTick: (action: () => void) => void = process.nextTick.bind(process)
 
-/** Jest can also install its fake timers before it loads any module. They mark the functions that they replace. */
+/** Whether that function was already a fake. Jest can install its fakes before gc loads, and gives them these keys. */
 const isTickFaked: boolean = "clock" in process.nextTick || "mock" in process.nextTick
 
 /**

@@ -14,11 +14,11 @@ const reportsPerNode = 3
 /** The maximum number of nodes that are being dialled at a time. */
 const maxDials = 8
 
-/**
- * The milliseconds that a node has for its reports, and for accepting the observer. After the second time has passed, no
- * further nodes are dialled either.
- */
-const [reportTimeout, dialTimeout] = [10_000, 30_000]
+/** The milliseconds that a node has for its reports. */
+const reportTimeout = 10_000
+
+/** The milliseconds that one dial may take. Once the whole measurement has lasted this long, no further dial starts. */
+const dialTimeout = 30_000
 
 /** A handshake takes several turns of the event loop, so a node that keeps blocking it for seconds can't finish one. */
 const tooSlow = "it did not respond in time; its event loop may be blocked, or a firewall may be dropping the packets"
