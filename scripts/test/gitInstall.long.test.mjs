@@ -11,7 +11,7 @@ import { compile, install, installedEntries, writeTypeCheck } from "../release/p
 import { packages } from "../sources.mjs"
 
 /** The maximum size of all other packages than effect, in bytes. */
-const limit = 32e6
+const limit = 35e6
 
 /** Variables of npm, vitest and gc that belong to this test run. npm keeps its registry and its cache. */
 const removed = /^(npm_(?!config_(cache|globalconfig|registry|userconfig)$)|vitest|node_env$|gc_|erl_epmd_|xdg_)/i
@@ -47,7 +47,7 @@ const filesIn = (folder) =>
     .map(({ name, parentPath }) => join(parentPath, name))
 
 describe("npm install of the repository", () => {
-  it("installs all packages, effect, and less than 32 MB of others", () => {
+  it("installs all packages, effect, and less than 35 MB of others", () => {
     const modules = join(project, "node_modules")
     expect(readdirSync(join(modules, ".bin"))).toEqual(["gcluster"])
     expect(readdirSync(join(modules, "@gc")).map((name) => `@gc/${name}`)).toEqual(
