@@ -86,7 +86,7 @@ describe("a plugin of another package", () => {
 
     entries = ["127.0.0.1:4370"]
     assert.match((await place.run(["doctor"])).stdout, /^FAILED +discovery +cloud: .*list\(\) returned no valid entry/m)
-  }, 60_000)
+  })
 
   it("is refused with the steps to convert it, if it has the form that only join() accepts", async () => {
     place.install("file", 'export const plugin = { kind: "discovery", key: "file", plain: 1, async *looks() {} }')

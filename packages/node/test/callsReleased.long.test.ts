@@ -14,11 +14,11 @@ const error = { code: "E_SOLD", message: "sold out", name: "RangeError" }
 const fromOld = { answer: { a: 1 }, error, stream: "unsendable", nameInMetadata: 100 }
 const fromNew = { answer: { a: 1 }, error, remote: { node: "old@127.0.0.1", call: "old.fail" }, items: [[1, 2]] }
 
-it("calls work in both directions with a node of 0.0.3, which is sent no headers", { timeout: 120_000 }, async () => {
+it("calls work in both directions with a node of 0.0.3, which is sent no headers", async () => {
   expect(await resultsWith("7130eaee")).toEqual({ fromOld, fromNew })
 })
 
-it("calls, headers and streams work in both directions with a node of 0.1.0", { timeout: 120_000 }, async () => {
+it("calls, headers and streams work in both directions with a node of 0.1.0", async () => {
   expect(await resultsWith("f3360b39")).toEqual({
     fromOld: { ...fromOld, context: ["a", "7"] },
     fromNew: { ...fromNew, remote: { ...fromNew.remote, statusCode: 409 }, context: ["b", "7"] }

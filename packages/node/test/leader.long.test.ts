@@ -28,7 +28,7 @@ it("a leader does no work after SIGCONT if another node has taken over", async (
   assert.notInclude(changes, false)
 })
 
-it("a leader shares an election with `Oldest` on a 0.0.2 node, also after a pause", { timeout: 180_000 }, async () => {
+it("a leader shares an election with `Oldest` on a 0.0.2 node, also after a pause", async () => {
   await unpackReleased("cf2a487")
   const a = await joinTest(settings("a"))
   const leader = a.leader("report", { settle: 0 })

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from "vitest"
 import { joinPair, settings } from "./support/nodes.ts"
 
 describe("a presence in a cluster with nodes of all releases", () => {
-  it("works between the new nodes, and sends nothing to the released ones", { timeout: 180_000 }, async () => {
+  it("works between the new nodes, and sends nothing to the released ones", async () => {
     await Promise.all(releasesWithoutPresence.map(unpackReleased))
     const { a, b } = await joinPair()
     const entry = a.presence("online").publish("ada", 1)

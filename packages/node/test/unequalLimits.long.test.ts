@@ -16,7 +16,7 @@ const joinUnequal = async () => {
   return { high, low }
 }
 
-describe("between nodes with different values of maxMessageSize", { timeout: 120_000 }, () => {
+describe("between nodes with different values of maxMessageSize", () => {
   it("a call fails with notSent if its request is too large for the server and keeps breaking the link", async () => {
     const { high } = await joinUnequal()
     const error = await failureOf(high.call("length", "x".repeat(large), { timeout: "90 seconds" }))

@@ -297,7 +297,7 @@ describe("two servers, compared with a single server", () => {
     )
   })
 
-  it("give the same results for 3,000 random operations", { timeout: 120_000 }, async () => {
+  it("give the same results for 3,000 random operations", async () => {
     await same(
       async (servers, io) => {
         const random = randomOf(20_261_224)

@@ -25,7 +25,7 @@ const invalid = ({ measurements }: Section) =>
   measurements.filter(({ note, samples }) => note !== undefined || samples.some((sample) => !(sample > 0)))
 
 describe("the benchmark's sections about clusters", () => {
-  it("measure how long a cluster takes to form", { timeout: 120_000 }, async () => {
+  it("measure how long a cluster takes to form", async () => {
     const section = await formation(context)
     expect(invalid(section)).toStrictEqual([])
     expect(labelsOf(section)).toStrictEqual([
@@ -39,7 +39,7 @@ describe("the benchmark's sections about clusters", () => {
     ])
   })
 
-  it("measure how fast others see a node join, leave and die", { timeout: 180_000 }, async () => {
+  it("measure how fast others see a node join, leave and die", async () => {
     const section = await detection(context)
     expect(invalid(section)).toStrictEqual([])
     for (const subject of ["raw-mesh", "gc"]) {
@@ -53,7 +53,7 @@ describe("the benchmark's sections about clusters", () => {
     }
   })
 
-  it("measure the formation, idle nodes and broadcasts of a growing cluster", { timeout: 120_000 }, async () => {
+  it("measure the formation, idle nodes and broadcasts of a growing cluster", async () => {
     const section = await growth(context)
     const memory = (what: string) =>
       section.measurements.find((one) => one.what === what && one.unit === units.memory)?.samples[0]
@@ -69,7 +69,7 @@ describe("the benchmark's sections about clusters", () => {
     expect(invalid({ ...section, measurements: own.filter(({ unit }) => !mayBeZero.has(unit)) })).toStrictEqual([])
   })
 
-  it("measure idle nodes of @gc/node and of a bare mesh", { timeout: 120_000 }, async () => {
+  it("measure idle nodes of @gc/node and of a bare mesh", async () => {
     const section = await idleNodes({ ...context, subjects: ["gc-node", "raw-mesh"] })
     expect(labelsOf(section).toSorted()).toStrictEqual([
       "an idle node of 2: gc-node, % of a core, idle",
@@ -80,7 +80,7 @@ describe("the benchmark's sections about clusters", () => {
     expect(invalid(section)).toStrictEqual([])
   })
 
-  it("end all processes when the run is aborted", { timeout: 60_000 }, async () => {
+  it("end all processes when the run is aborted", async () => {
     const abort = new AbortController()
     const lines: Array<string> = []
     const progress = (line: string) => {
@@ -93,7 +93,7 @@ describe("the benchmark's sections about clusters", () => {
 })
 
 describe("the benchmark's section about imports", () => {
-  it("measures gc, and the modules of Effect that it uses", { timeout: 120_000 }, async () => {
+  it("measures gc, and the modules of Effect that it uses", async () => {
     const section = await imports(context)
     expect(invalid(section)).toStrictEqual([])
     expect(section.measurements.map(({ samples }) => samples.length)).toStrictEqual([5, 5])

@@ -32,13 +32,13 @@ const expectSteps = (section: Section, cluster: string, names: ReadonlyArray<str
 }
 
 describe("the benchmark's sections about large clusters", () => {
-  it("measure a cluster that forms, elects a leader, grows and shrinks", { timeout: 180_000 }, async () => {
+  it("measure a cluster that forms, elects a leader, grows and shrinks", async () => {
     const section = await large(context)
     expectSteps(section, largeLabel(5), [steps.form, steps.open, steps.idle, steps.join, steps.kill])
     expect(column(section, stepUnits.leaders)[stepLabel(largeLabel(5), steps.open)]).toBeGreaterThanOrEqual(1)
   })
 
-  it("measure one process while its peers restart and die", { timeout: 180_000 }, async () => {
+  it("measure one process while its peers restart and die", async () => {
     expectSteps(await largeOne(context), oneOfLabel(5), [steps.joinAll, steps.idle, steps.restart, steps.kill])
   })
 })

@@ -26,7 +26,7 @@ const context = (): RunContext & { readonly lines: Array<string> } => {
 }
 
 describe("the benchmark of links", () => {
-  it("measures all subjects without a failure", { timeout: 120_000 }, async () => {
+  it("measures all subjects without a failure", async () => {
     const tested = context()
     const section = await links(tested)
     const { measurements } = section
@@ -43,7 +43,7 @@ describe("the benchmark of links", () => {
     ])
   })
 
-  it("shows that a stopped reader stops the sender", { timeout: 60_000 }, async () => {
+  it("shows that a stopped reader stops the sender", async () => {
     const tested = context()
     const { measurements } = await memory({ ...tested, subjects: ["slab", "gc-tcp-batch"] })
     const accepted = measurements.filter(({ unit }) => unit === "MiB taken by send")
@@ -52,7 +52,7 @@ describe("the benchmark of links", () => {
     expect(accepted.flatMap(({ samples }) => samples).filter((sample) => sample > 64)).toStrictEqual([])
   })
 
-  it("ends its processes when the run is aborted", { timeout: 60_000 }, async () => {
+  it("ends its processes when the run is aborted", async () => {
     const abort = new AbortController()
     const tested = { ...context(), signal: abort.signal, subjects: ["slab"] }
     const run = links({

@@ -3,7 +3,7 @@ import { broadcastUnits } from "../src/labels.ts"
 import { socketIo } from "../src/socketIo/socketIo.ts"
 
 describe("the benchmark's section about socket.io", () => {
-  it("measures broadcasts between three servers", { timeout: 120_000 }, async () => {
+  it("measures broadcasts between three servers", async () => {
     const { signal } = new AbortController()
     const context = { published: false, subjects: ["gc-adapter"], quick: true, rounds: 1, progress: () => {}, signal }
     const { measurements } = await socketIo(context)

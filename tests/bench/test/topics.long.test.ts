@@ -4,7 +4,7 @@ import { allPublish, fanOut } from "../src/topics/fanOut.ts"
 import { topics } from "../src/topics/topics.ts"
 
 describe("the benchmark's section about topics", () => {
-  it("measures the messages and calls of gc and of bare TLS", { timeout: 180_000 }, async () => {
+  it("measures the messages and calls of gc and of bare TLS", async () => {
     const { signal } = new AbortController()
     const publishers = ["gc-topics", "gc-topics-effect", "gc-channel", "bare-tls"]
     const subjects = [...publishers, "gc-call"]

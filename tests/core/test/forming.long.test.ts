@@ -34,26 +34,23 @@ describe("new nodes", () => {
     })
   )
 
-  it.effect(
-    "form a full mesh of fifty within five seconds, without suspecting a member",
-    () =>
-      Effect.gen(function* () {
-        const world = yield* makeWorld()
-        const names = numbered(50)
-        const nodes = yield* world.startAll(names)
-        yield* until("a full mesh", allSee(nodes, names), 5_000)
-        yield* TestClock.adjust("1 second")
-        for (const node of nodes) {
-          assert.lengthOf(node.events, 50)
-          assert.isTrue(node.events.every((event) => event._tag === "Up"))
-        }
-        assert.isAtMost(
-          world.connections(),
-          1.3 * ((50 * 49) / 2) + 50,
-          "few pairs shake hands twice, and each finds itself once"
-        )
-      }),
-    90_000
+  it.effect("form a full mesh of fifty within five seconds, without suspecting a member", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      const names = numbered(50)
+      const nodes = yield* world.startAll(names)
+      yield* until("a full mesh", allSee(nodes, names), 5_000)
+      yield* TestClock.adjust("1 second")
+      for (const node of nodes) {
+        assert.lengthOf(node.events, 50)
+        assert.isTrue(node.events.every((event) => event._tag === "Up"))
+      }
+      assert.isAtMost(
+        world.connections(),
+        1.3 * ((50 * 49) / 2) + 50,
+        "few pairs shake hands twice, and each finds itself once"
+      )
+    })
   )
 
   it.effect("need one address to find all others", () =>

@@ -24,7 +24,7 @@ const participate = Effect.fnUntraced(function* (node: TestNode) {
   return { node, presence, changes, values, write, end }
 })
 
-describe("the members and subscribers of a presence", { timeout: 120_000 }, () => {
+describe("the members and subscribers of a presence", () => {
   const seeds = Array.from({ length: 20 }, (_, index) => index + 1)
 
   it.effect.each(seeds)("agree after cuts, partitions, pauses, restarts and reopening (seed %i)", (seed) =>

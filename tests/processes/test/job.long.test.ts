@@ -16,23 +16,20 @@ import {
 import { loopbackFleet } from "../src/scenarios/scenario.ts"
 
 describe("a job on one of three processes", () => {
-  it.live(
-    "runs on one node from the start, and moves when that node is killed, leaves or pauses",
-    () =>
-      Effect.gen(function* () {
-        const fleet = yield* loopbackFleet(nodeCount)
-        yield* startWith(fleet, 2)
-        for (const how of ["kill", "terminate"] as const) {
-          const [before] = yield* untilRunning(fleet, 1)
-          yield* endHolder(fleet, how)
-          const [after] = yield* untilRunning(fleet, 1)
-          assert.notStrictEqual(after.name, before.name)
-        }
-        const { none, two } = yield* freezeHolder(fleet)
-        assert.isAbove(none, 0)
-        assert.isAbove(two, 0, "the continued node runs the job until it learns that another one does")
-      }),
-    120_000
+  it.live("runs on one node from the start, and moves when that node is killed, leaves or pauses", () =>
+    Effect.gen(function* () {
+      const fleet = yield* loopbackFleet(nodeCount)
+      yield* startWith(fleet, 2)
+      for (const how of ["kill", "terminate"] as const) {
+        const [before] = yield* untilRunning(fleet, 1)
+        yield* endHolder(fleet, how)
+        const [after] = yield* untilRunning(fleet, 1)
+        assert.notStrictEqual(after.name, before.name)
+      }
+      const { none, two } = yield* freezeHolder(fleet)
+      assert.isAbove(none, 0)
+      assert.isAbove(two, 0, "the continued node runs the job until it learns that another one does")
+    })
   )
 
   it.live(
@@ -49,8 +46,7 @@ describe("a job on one of three processes", () => {
         const { none, two } = yield* partHolder(fleet, network, 0)
         assert.strictEqual(none, 0)
         assert.isAbove(two, 0)
-      }),
-    180_000
+      })
   )
 
   it("is measured by timeWith, which adds up the time for which no node or several nodes ran it", () => {

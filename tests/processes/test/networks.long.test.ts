@@ -46,8 +46,7 @@ describe.concurrent("a cluster of processes that loses packets", () => {
         assertMostWithin(delays(observed, "Down", cut), observed.length, 6_600)
         assertMostWithin(backs, apart.length, 35_000)
       })
-    ),
-    90_000
+    )
   )
 
   it.live(
@@ -72,8 +71,7 @@ describe.concurrent("a cluster of processes that loses packets", () => {
         assertMostWithin(delays(both, "Unreachable", cut), 2, 8_000)
         assertMostWithin(backs, 2, 35_000)
       })
-    ),
-    90_000
+    )
   )
 
   it.live(
@@ -86,8 +84,7 @@ describe.concurrent("a cluster of processes that loses packets", () => {
         assertMostWithin(silences.delaysOf(gone), silences.observers, 6_600)
         for (const pair of undisturbed) assert.notMatch(historyOf(pair), /Down|Left/)
       })
-    ),
-    90_000
+    )
   )
 
   for (const [percent, bound] of [
@@ -115,8 +112,7 @@ describe.concurrent("a cluster of processes that loses packets", () => {
           for (const pair of pairs(survivors, survivors)) assert.notMatch(historyOf(pair), /Down|Left/)
           for (const { observer, subject } of observed) assert.isFalse(sees(observer, subject))
         })
-      ),
-      90_000
+      )
     )
   }
 })

@@ -25,8 +25,7 @@ describe("a rolling restart of ten nodes", () => {
           assert.strictEqual(pass.disorder, 0)
           assertHistories(pairs(fleet.live, fleet.live), /^Up$/)
           assertMostWithin(pass.ups, nodes * (nodes - 1), 1_500)
-        }),
-      90_000
+        })
     )
   }
 })

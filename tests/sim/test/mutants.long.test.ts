@@ -9,7 +9,6 @@ describe("the simulator", () => {
       const found = await hunt(mutant, 400)
       expect(found).toBeDefined()
       process.stdout.write(`${mutant.name}: ${found?.command}\n`)
-    },
-    60_000
+    }
   )
 })

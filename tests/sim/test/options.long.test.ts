@@ -64,7 +64,6 @@ describe("the program", () => {
       const { code, stderr, stdout } = await run(args.filter((each) => each !== undefined))
       expect([code, stdout]).toEqual([2, ""])
       expect(stderr).toMatch(new RegExp(`^sim: .*${args[0].slice(2)}.*\\n$`))
-    },
-    60_000
+    }
   )
 })

@@ -11,6 +11,5 @@ it.each(["gone-lan", "gone-quick", "pauses-lan", "watchers", "pair", "one-way"])
     const scenario = scenarioOf(name)
     const { failed, figures } = summarize(scenario, 20, [runScenario(protocol, scenario, 20, 1)])
     expect([...failed, ...figures.filter(({ met }) => !met)]).toEqual([])
-  },
-  120_000
+  }
 )

@@ -14,15 +14,11 @@ describe("the simulated scenario", () => {
     }
   )
 
-  it.each(scenarios.map(({ name }) => name))(
-    "%s passes its checks and meets its targets with 10 nodes",
-    (name) => {
-      const scenario = scenarioOf(name)
-      const row = summarize(scenario, 10, [runScenario(protocol, scenario, 10, 1)])
-      expect(row.failed).toEqual([])
-      expect(row.figures.filter(({ met }) => !met)).toEqual([])
-      expect(isMet(row)).toBe(true)
-    },
-    120_000
-  )
+  it.each(scenarios.map(({ name }) => name))("%s passes its checks and meets its targets with 10 nodes", (name) => {
+    const scenario = scenarioOf(name)
+    const row = summarize(scenario, 10, [runScenario(protocol, scenario, 10, 1)])
+    expect(row.failed).toEqual([])
+    expect(row.figures.filter(({ met }) => !met)).toEqual([])
+    expect(isMet(row)).toBe(true)
+  })
 })
