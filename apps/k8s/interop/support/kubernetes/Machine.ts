@@ -12,6 +12,9 @@ const leases = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
 /** The interval at which a kubelet renews its lease, in milliseconds. */
 const renewInterval = 10_000
 
+/** The present time in the format of a lease, which has microseconds. */
+const leaseTime = (): string => new Date().toISOString().replace("Z", "000Z")
+
 export class Machine {
   readonly name: string
   /** All pods that it has ever run, by their uids. */
@@ -32,7 +35,9 @@ export class Machine {
     const conditions = [{ type: "Ready", status: "True", lastHeartbeatTime: new Date().toISOString() }]
     const metadata = { name, labels: { "kubernetes.io/hostname": name } }
     await api.call("POST", "/api/v1/nodes", { metadata, status: { capacity, allocatable: capacity, conditions } })
-    await api.call("POST", leases, { metadata, spec: { holderIdentity: name, leaseDurationSeconds: 40 } })
+    // Once the controller has seen a lease without `renewTime`, it ignores all renewals of that lease.
+    const spec = { holderIdentity: name, leaseDurationSeconds: 40, renewTime: leaseTime() }
+    await api.call("POST", leases, { metadata, spec })
     void this.#renewLease()
     void this.#runPods()
     await waitFor(`${name} has no taint`, async () => (await this.taints()).length === 0)
@@ -50,9 +55,7 @@ export class Machine {
 
   async #renewLease(): Promise<void> {
     for (; this.#hasPower; await sleep(renewInterval)) {
-      // A lease has microseconds.
-      const renewTime = new Date().toISOString().replace("Z", "000Z")
-      await this.#runtime.api.call("PATCH", `${leases}/${this.name}`, { spec: { renewTime } })
+      await this.#runtime.api.call("PATCH", `${leases}/${this.name}`, { spec: { renewTime: leaseTime() } })
     }
   }
 
