@@ -72,6 +72,7 @@ export const broadcastUnits = {
   servers: "µs of CPU, servers",
   sender: "µs of CPU, sender",
   clients: "µs of CPU, clients",
+  cold: "µs of CPU, servers, at first",
   cpus: "CPUs in use",
   p50: "delay p50, ms",
   p99: "delay p99, ms"

@@ -30,6 +30,12 @@ interface Burst {
 /** The receiving servers share up to this many processes. */
 const maxProcesses = 4
 
+/**
+ * The number of bursts before the measurement. V8 optimises a function after a number of calls, so with a warm-up by time
+ * alone, 30 servers would still be compiling while they are measured.
+ */
+const firstBursts = 20
+
 /** The time within which all clients have to receive a burst, in milliseconds. */
 const timeout = 60_000
 
@@ -100,7 +106,10 @@ const measure = async (
           await clients.receive(sender, { order: "burst", ...burst })
         return sent
       }
-      // New servers are slower at first.
+      const atStart = await cpuOf(servers)
+      const first = quick ? 1 : firstBursts
+      for (let sent = 0; sent < first; sent++) await clients.receive(sender, { order: "burst", ...burst })
+      const cold = (await cpuOf(servers)).servers - atStart.servers
       await sendFor(quick ? 100 : 1_000)
       if (cpuProf !== undefined) await askAll(servers, { order: "startProfile" })
       const before = await cpuOf(servers)
@@ -114,6 +123,7 @@ const measure = async (
       const add = (unit: string, sample: number) => samples.add(subject, what, unit, sample)
       add(broadcastUnits.rate, (1_000 * sent) / used("at"))
       for (const key of ["servers", "sender", "clients"] as const) add(broadcastUnits[key], (1_000 * used(key)) / sent)
+      add(broadcastUnits.cold, (1_000 * cold) / (first * burst.count))
       add(broadcastUnits.cpus, (used("servers") + used("clients")) / used("at"))
       add(broadcastUnits.p50, percentile(clients.delays, 0.5))
       add(broadcastUnits.p99, percentile(clients.delays, 0.99))
