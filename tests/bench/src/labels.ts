@@ -94,6 +94,9 @@ export const topicLabels = {
   call: "one call at a time"
 } as const
 
+/** A measurement of the section `lone-message`, by the milliseconds between two messages. */
+export const loneLabel = (interval: number): string => `a lone message every ${interval} ms`
+
 /** Their figures. The rate and the CPU times count each delivery to a subscriber, or each answered call. */
 export const topicUnits = {
   rate: "per second",

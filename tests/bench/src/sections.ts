@@ -13,6 +13,7 @@ import { presence } from "./presence.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
 import { allPublish, fanOut } from "./topics/fanOut.ts"
+import { loneMessage } from "./topics/loneMessage.ts"
 import { topics } from "./topics/topics.ts"
 
 export interface NamedSection {
@@ -26,6 +27,11 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "calls", about: "calls one after another, and a hundred at a time", run: calls },
   { name: "streams", about: "streams in chunks and in single rows, on loopback and over a delay", run: streams },
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },
+  {
+    name: "lone-message",
+    about: "the delay of one message, in short turns with the build of --against",
+    run: loneMessage
+  },
   {
     name: "fan-out",
     about: "one message for each request, to 2, 10 and 30 nodes, over gc, Redis and NATS",

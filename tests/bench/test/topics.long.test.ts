@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { fanOutUnits, topicLabels, topicUnits } from "../src/labels.ts"
 import { allPublish, fanOut } from "../src/topics/fanOut.ts"
+import { loneMessage } from "../src/topics/loneMessage.ts"
 import { topics } from "../src/topics/topics.ts"
 
 describe("the benchmark's section about topics", () => {
@@ -24,6 +25,16 @@ describe("the benchmark's section about topics", () => {
     expect(measured(topicLabels.calls, topicUnits.rate)).toStrictEqual(["gc-call", "bare-tls"])
     expect(measured(topicLabels.call, topicUnits.p50)).toStrictEqual(["gc-call", "bare-tls"])
     expect(measurements.filter(({ samples }) => !samples.every((sample) => sample > 0))).toStrictEqual([])
+  })
+})
+
+describe("the benchmark's section about a lone message", () => {
+  it("measures the delay at two rates, in many turns", async ({ signal }) => {
+    const { measurements } = await loneMessage({ published: false, quick: true, rounds: 1, progress: () => {}, signal })
+    expect(measurements.map(({ samples, what }) => [what, samples.filter((one) => one > 0).length])).toStrictEqual([
+      ["a lone message every 1 ms", 40],
+      ["a lone message every 10 ms", 40]
+    ])
   })
 })
 

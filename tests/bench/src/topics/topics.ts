@@ -34,7 +34,7 @@ const trialOf = (what: string, kind: Trial["kind"], millis: number, warmUp: numb
 const trials: ReadonlyArray<Trial> = [
   trialOf(topicLabels.burst, "messages", 800, 800, flood(5_000, 500, 4)),
   trialOf(topicLabels.turns, "messages", 600, 2_000, flood(500, 1, 2)),
-  trialOf(topicLabels.trickle, "messages", 1_000, 300, trickle),
+  trialOf(topicLabels.trickle, "messages", 1_000, 300, trickle(1)),
   trialOf(topicLabels.calls, "calls", 700, 1_500, calls(64)),
   trialOf(topicLabels.call, "calls", 400, 1_000, calls(1))
 ]

@@ -54,14 +54,16 @@ const timed = async (team: Team, count: number, send: () => Promise<ReadonlyArra
   return { count, delays: { p50: percentile(delays, 0.5), p99: percentile(delays, 0.99) } }
 }
 
-/** A timer in the publisher publishes one message each millisecond. */
-export const trickle: Trial["run"] = (team, millis) => {
-  const count = Math.ceil(millis)
-  return timed(team, count, () => {
-    team.published += count
-    return ask(team.publisher, { order: "trickle", count })
-  })
-}
+/** A timer in the publisher publishes one message every `interval` milliseconds. */
+export const trickle =
+  (interval: number): Trial["run"] =>
+  (team, millis) => {
+    const count = Math.ceil(millis / interval)
+    return timed(team, count, () => {
+      team.published += count
+      return ask(team.publisher, { order: "trickle", count, interval })
+    })
+  }
 
 const neverNotified = new Int32Array(new SharedArrayBuffer(4))
 

@@ -102,8 +102,8 @@ const orders = {
     await publishInTurns(count, perTurn)
     return true
   },
-  /** Publishes one message each millisecond, and returns the time of each. */
-  trickle: ({ count }: { count: number }) =>
+  /** Publishes one message every `interval` milliseconds, and returns the time of each. */
+  trickle: ({ count, interval }: { count: number; interval: number }) =>
     new Promise<ReadonlyArray<number>>((resolve) => {
       const times: Array<number> = []
       const timer = setInterval(() => {
@@ -112,7 +112,7 @@ const orders = {
         if (times.length < count) return
         clearInterval(timer)
         resolve(times)
-      }, 1)
+      }, interval)
     }),
   /** Waits until all subscribers in this process have received `total` messages since their start. */
   received: async ({ total }: { total: number }) => {
