@@ -62,6 +62,13 @@ describe("a silent member whose line is full", () => {
     expect(pass(250, {}, true).events).toEqual(["Recovered"])
   })
 
+  it.for([0, 1])("counts as having answered late only after more than the time of a probe (%i ms more)", (more) => {
+    const { link, node, pass, witnesses } = setUp()
+    node.passHearing(node.state.times.probeWatchedAfter + more, ...witnesses)
+    node.heartbeat(link)
+    expect(pass(30_000, vouching)).toMatchObject(more > 0 ? kept : givenUp)
+  })
+
   it("counts as having answered late if its byte arrives after another node has asked about it", () => {
     const { ask, link, node, pass } = setUp()
     pass(250)

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest"
+import { presets } from "../../../src/protocol/node/base/presets.ts"
 import { Bench, peer, start } from "./bench.ts"
 import { inRing } from "./inRing.ts"
 
@@ -23,6 +24,18 @@ describe("the heartbeats of a node in a small cluster", () => {
     const node = new Bench({ peerExchange: false })
     node.pass(linkedAt)
     expect(heartbeatTimes(node, [node.accept(peer("p@host"))], 4)).toEqual(times)
+  })
+})
+
+describe("an idle node", () => {
+  it.for([
+    ["test", 100],
+    ["erlang", 1_000]
+  ] as const)("wakes up with the detector %s every %i ms", ([name, interval]) => {
+    const node = new Bench({ figures: presets[name] })
+    node.pass(5_000)
+    node.pass(node.state.wakeAt - node.now)
+    expect(node.state.wakeAt - node.now).toBe(interval)
   })
 })
 

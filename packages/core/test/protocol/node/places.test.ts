@@ -43,6 +43,14 @@ describe("a round of dials", () => {
     expect(dialed(node)).toEqual([])
   })
 
+  it("ends if this node refuses the peer", () => {
+    const node = new Bench()
+    listed(node, "z@host", ...places("a", "b"))
+    const { decision } = node.welcome(node.take("Dial")[0]!.dial, peer("z@host", { cluster: "other" }))
+    expect(decision).toBe(codes.cluster_mismatch)
+    expect(dialed(node)).toEqual([])
+  })
+
   it("ends if the peer itself refuses, and continues if another node answers", () => {
     const node = new Bench()
     listed(node, "z@host", ...places("a", "b"))
