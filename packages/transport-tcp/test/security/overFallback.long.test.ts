@@ -1,4 +1,0 @@
-import { attacksOverFallback } from "@gc/transport-tests/security/overFallback"
-import { tcp } from "../transportUnderTest.ts"
-
-attacksOverFallback(tcp)

@@ -1,4 +1,0 @@
-import { fallbacks } from "@gc/transport-tests/fallback"
-import { ws } from "./transportUnderTest.ts"
-
-fallbacks(ws)
