@@ -18,8 +18,11 @@ it("calls work in both directions with a node of 0.0.3, which is sent no headers
   expect(await resultsWith("7130eaee")).toEqual({ fromOld, fromNew })
 })
 
-it("calls, headers and streams work in both directions with a node of 0.1.0", async () => {
-  expect(await resultsWith("f3360b39")).toEqual({
+it.each([
+  ["0.1.0", "f3360b39"],
+  ["0.2.0", "4b90bb2b"]
+] as const)("calls, headers and streams work in both directions with a node of %s", async (_, release) => {
+  expect(await resultsWith(release)).toEqual({
     fromOld: { ...fromOld, context: ["a", "7"] },
     fromNew: { ...fromNew, remote: { ...fromNew.remote, statusCode: 409 }, context: ["b", "7"] }
   })
@@ -27,7 +30,8 @@ it("calls, headers and streams work in both directions with a node of 0.1.0", as
 
 it.each([
   ["0.0.3", "7130eaee", ["a"], {}],
-  ["0.1.0", "f3360b39", ["a", "7"], { items: ["b", "7"] }]
+  ["0.1.0", "f3360b39", ["a", "7"], { items: ["b", "7"] }],
+  ["0.2.0", "4b90bb2b", ["a", "7"], { items: ["b", "7"] }]
 ] as const)(
   "Effect and a node of %s call each other's procedures",
   { timeout: 120_000 },

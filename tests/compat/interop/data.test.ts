@@ -2,7 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { postgres } from "@gc/harness/postgres"
 import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
-import { copyFileSync, readdirSync, readFileSync } from "node:fs"
+import { copyFileSync, existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { dataOf, program, redis } from "./stored.ts"
 
@@ -31,21 +31,27 @@ const lists = {
   })
 }
 
-/** Databases with the tables of Effect Cluster. */
+/** Databases with what a program has stored. */
 const databases = {
-  PostgreSQL: (data: URL) => Effect.map(restored(new URL("shop.postgres.sql", data)), ({ url }) => url),
-  SQLite: Effect.fnUntraced(function* (data: URL) {
-    const file = join(yield* folder, "shop.sqlite")
-    copyFileSync(new URL("shop.sqlite", data), file)
+  PostgreSQL: (data: URL, name: string) =>
+    Effect.map(restored(new URL(`${name}.postgres.sql`, data)), ({ url }) => url),
+  SQLite: Effect.fnUntraced(function* (data: URL, name: string) {
+    const file = join(yield* folder, `${name}.sqlite`)
+    copyFileSync(new URL(`${name}.sqlite`, data), file)
     return file
   })
 }
 
-const commits = readdirSync(dataOf("."), { withFileTypes: true }).flatMap((each) =>
-  each.isDirectory() ? each.name : []
-)
+/** The releases that have left data of a program. */
+const commitsWith = (name: string): ReadonlyArray<string> => {
+  const commits = readdirSync(dataOf(".")).filter((commit) =>
+    existsSync(new URL(`${name}.postgres.sql`, dataOf(commit)))
+  )
+  assert.isNotEmpty(commits)
+  return commits
+}
 
-describe.each(commits)("data that nodes of %s stored", (commit) => {
+describe.each(commitsWith("listed"))("a list of nodes that %s stored", (commit) => {
   it.live.each(Object.entries(lists))(
     "lets new nodes find an old node that is listed in %s, until its lease ends",
     ([, list]) =>
@@ -59,12 +65,14 @@ describe.each(commits)("data that nodes of %s stored", (commit) => {
         assert.deepStrictEqual([code, stdout.split("\n").at(-2)], [0, "the old node has expired"])
       })
   )
+})
 
+describe.each(commitsWith("shop"))("the tables of Effect Cluster that %s stored", (commit) => {
   it.live.each(Object.entries(databases))(
     "lets entities and workflows in %s continue without repeating finished work",
     ([, database]) =>
       Effect.gen(function* () {
-        const shop = yield* program("shop", ["new", yield* database(dataOf(commit))])
+        const shop = yield* program("shop", ["new", yield* database(dataOf(commit), "shop")])
         const { code, stderr, stdout } = yield* shop.ended
         const said = stdout.split("\n").filter((line) => /^(book|begin|order)/.test(line))
         assert.deepStrictEqual(
@@ -82,6 +90,18 @@ describe.each(commits)("data that nodes of %s stored", (commit) => {
           },
           stderr
         )
+      })
+  )
+})
+
+describe.each(commitsWith("schedule"))("the last run of a schedule that %s stored", (commit) => {
+  it.live.each(Object.entries(databases))(
+    "lets the schedule do each later run once, and store the last under the same key in %s",
+    ([, database]) =>
+      Effect.gen(function* () {
+        const node = yield* program("schedule", [yield* database(dataOf(commit), "schedule"), "2027-01-05T12:00:00Z"])
+        const { stderr, stdout } = yield* node.ended
+        assert.include(stdout, "ran 2027-01-03 2027-01-04 2027-01-05\nstored 2027-01-05T03:00:00.000Z\n", stderr)
       })
   )
 })

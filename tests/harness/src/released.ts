@@ -26,6 +26,11 @@ export const releases = {
     version: "0.1.0",
     commit: "f3360b39c85808ac5db01439ad4d7a96394b2c2f",
     frames: "core/src/protocol/wire/frames.ts"
+  },
+  "4b90bb2b": {
+    version: "0.2.0",
+    commit: "4b90bb2b86f76837df70824d99ebdc2914d946f6",
+    frames: "core/src/protocol/wire/frames.ts"
   }
 } as const
 

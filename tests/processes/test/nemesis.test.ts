@@ -91,14 +91,15 @@ const stream = (
   streamed(by, n, outcome, items)
 ]
 
-const [bun, older, newer] = ["n7.7", "n8.8", "n6.6"]
+const [bun, older, newer, newest] = ["n7.7", "n8.8", "n6.6", "n5.55"]
 
-/** A node on Bun, one of 0.0.3 and one of 0.1.0 exchange everything that they can with `a`, and are killed. */
+/** A node on Bun and one each of 0.0.3, 0.1.0 and 0.2.0 exchange everything that they can with `a`, and are killed. */
 const visits: ReadonlyArray<Fact> = [
   { is: "started", by: bun, kind: "full", isBun: true },
   { is: "started", by: older, kind: "0.0.3" },
   { is: "started", by: newer, kind: "0.1.0" },
-  ...[bun, newer].flatMap((by): ReadonlyArray<Fact> => [
+  { is: "started", by: newest, kind: "0.2.0" },
+  ...[bun, newer, newest].flatMap((by): ReadonlyArray<Fact> => [
     ...subscribed(by, 1),
     posted(by, 1),
     { is: "delivered", by: a, all: [[1, by, "red", 1]] },
@@ -108,7 +109,7 @@ const visits: ReadonlyArray<Fact> = [
   streaming(a, 50),
   producing(a, 50, bun),
   streamed(a, 50, "complete", [7, 8, 9]),
-  ...[bun, older, newer].flatMap((by, index): ReadonlyArray<Fact> => [
+  ...[bun, older, newer, newest].flatMap((by, index): ReadonlyArray<Fact> => [
     { is: "sent", by, over: "channel", n: 1 },
     { is: "heard", by: a, over: "channel", all: [[by, 1]] },
     { is: "heard", by, over: "channel", all: [[a, 1]] },
@@ -545,7 +546,7 @@ describe("the checker of histories from runs with random faults", () => {
     )
   })
 
-  it("rejects a run in which Bun, 0.0.3 or 0.1.0 did not take part", () => {
+  it("rejects a run in which Bun or a recent release did not take part", () => {
     const withSilent = (id: string) =>
       violationsOf(
         [],
@@ -560,6 +561,7 @@ describe("the checker of histories from runs with random faults", () => {
     assert.include(withSilent(older).join("\n"), "too little: no 0.0.3: messages to it")
     for (const what of ["messages", "topics", "calls"]) {
       assert.include(withSilent(newer).join("\n"), `too little: no 0.1.0: ${what} to it`)
+      assert.include(withSilent(newest).join("\n"), `too little: no 0.2.0: ${what} to it`)
     }
   })
 

@@ -5,7 +5,9 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 
-const releases = (["7130eaee", "f3360b39"] as const).map((release) => [versionOf(release), release] as const)
+const releases = (["7130eaee", "f3360b39", "4b90bb2b"] as const).map(
+  (release) => [versionOf(release), release] as const
+)
 
 describe.each(releases)("nodes of the release %s and one of this commit", (version, release) => {
   it(

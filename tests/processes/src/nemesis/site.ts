@@ -20,7 +20,7 @@ import { bunSlots, elders, fullNodes, seedSlots } from "./plan.ts"
 const domain = "nodes.test"
 
 /** The releases that take part. Each has a slot after those of this build. */
-const releases = ["cf2a487", "7130eaee", "f3360b39"] as const
+const releases = ["cf2a487", "7130eaee", "f3360b39", "4b90bb2b"] as const
 
 /** The time that a process has to end after SIGTERM, in milliseconds. Without its database it takes 30 seconds. */
 const endTimeout = 180_000

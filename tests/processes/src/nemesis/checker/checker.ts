@@ -49,6 +49,7 @@ const always = [
   "streams: abandoned",
   ...bothWays("0.0.3", "messages", "calls"),
   ...bothWays("0.1.0", "messages", "topics", "calls"),
+  ...bothWays("0.2.0", "messages", "topics", "calls"),
   ...bothWays("Bun", "messages", "topics", "calls", "streamed calls")
 ]
 
