@@ -98,7 +98,8 @@ const tryAddress = Effect.fnUntraced(function* (context: DialContext, address: A
     })
   const dialed = yield* Effect.exit(
     Effect.timeoutOrElse(transport.dial(address, security), {
-      duration: handshakeTimeout,
+      // The transport's own timeout should come first, because only it knows whether the connection was accepted.
+      duration: handshakeTimeout + 500,
       orElse: () => Effect.fail(timeout())
     })
   )
