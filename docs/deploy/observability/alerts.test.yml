@@ -228,7 +228,7 @@ tests:
         values: "0+6000x20"
     alert_rule_test:
       - { eval_time: 15m, alertname: GcCallsFailing, exp_alerts: [] }
-  - name: a subscription overflows once, and a publisher drops messages once
+  - name: each node drops messages once, for a different reason
     interval: 1m
     input_series:
       - series: 'gc_topic_overflowed_messages_total{cluster="orders", node="a@web-1", name="chat"}'
@@ -237,6 +237,10 @@ tests:
         values: "0x4 7x20"
       - series: 'gc_topic_messages_total{cluster="orders", node="c@web-3", name="chat", outcome="published"}'
         values: "0+100x24"
+      - series: 'gc_topic_messages_total{cluster="orders", node="d@web-4", name="chat", outcome="invalid"}'
+        values: "0x4 7x20"
+      - series: 'gc_events_total{cluster="orders", node="e@web-5", event="messages_unclaimed"}'
+        values: "0x4 7x20"
     alert_rule_test:
       - { eval_time: 3m, alertname: GcMessagesDropped, exp_alerts: [] }
       - eval_time: 6m
@@ -245,9 +249,17 @@ tests:
           - exp_labels: { cluster: orders, node: a@web-1, name: chat, severity: warning }
             exp_annotations:
               summary: "Cluster orders: a@web-1 drops messages of the topics chat"
-              description: "Speed up the loop that reads the subscription on that node, or await drain() if it is the publisher."
+              description: 'Run "gcluster stats" to see the cause and its fix, or read the log of that node.'
           - exp_labels: { cluster: orders, node: b@web-2, name: chat, severity: warning }
             exp_annotations:
               summary: "Cluster orders: b@web-2 drops messages of the topics chat"
-              description: "Speed up the loop that reads the subscription on that node, or await drain() if it is the publisher."
+              description: 'Run "gcluster stats" to see the cause and its fix, or read the log of that node.'
+          - exp_labels: { cluster: orders, node: d@web-4, name: chat, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: d@web-4 drops messages of the topics chat"
+              description: 'Run "gcluster stats" to see the cause and its fix, or read the log of that node.'
+          - exp_labels: { cluster: orders, node: e@web-5, event: messages_unclaimed, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: e@web-5 drops messages (messages_unclaimed)"
+              description: 'Run "gcluster stats" to see the cause and its fix, or read the log of that node.'
       - { eval_time: 12m, alertname: GcMessagesDropped, exp_alerts: [] }

@@ -74,9 +74,10 @@ groups:
       - alert: GcMessagesDropped
         expr: >-
           sum by (cluster, node, name) (increase(gc_topic_overflowed_messages_total[5m])) > 0
-            or sum by (cluster, node, name) (increase(gc_topic_messages_total{outcome="dropped"}[5m])) > 0
+            or sum by (cluster, node, name) (increase(gc_topic_messages_total{outcome=~"dropped|invalid"}[5m])) > 0
+            or sum by (cluster, node, event) (increase(gc_events_total{event=~"messages_.*"}[5m])) > 0
         labels:
           severity: warning
         annotations:
-          summary: "Cluster {{ $labels.cluster }}: {{ $labels.node }} drops messages of the topics {{ $labels.name }}"
-          description: "Speed up the loop that reads the subscription on that node, or await drain() if it is the publisher."
+          summary: "Cluster {{ $labels.cluster }}: {{ $labels.node }} drops messages {{ with $labels.name }}of the topics {{ . }}{{ else }}({{ $labels.event }}){{ end }}"
+          description: 'Run "gcluster stats" to see the cause and its fix, or read the log of that node.'

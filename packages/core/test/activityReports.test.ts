@@ -29,7 +29,9 @@ describe("a report of activity", () => {
       script: name,
       runtime: name,
       calls: many(call),
-      topics: many(set)
+      topics: many(set),
+      discarded: Array.from({ length: 5 }, () => ({ cause: "unclaimed", channel: name, count: 2 ** 53 - 1 })),
+      failingJobs: many({}).map((row) => row.name)
     })
     expect(Buffer.byteLength(text)).toBeLessThanOrEqual(maxPayload)
     expect(decodeActivity(text)?.topics.length).toBeGreaterThan(100)

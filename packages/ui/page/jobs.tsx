@@ -5,7 +5,8 @@ import { useShown } from "./shown.ts"
 import { Card, type Column, type Row } from "./table.tsx"
 import { list, plain, when } from "./words.ts"
 
-const lastRunOf = ({ isStored, last }: Schedule, now: number): string => {
+const lastRunOf = ({ hasFailed, isStored, last }: Schedule, now: number): string => {
+  if (hasFailed) return "last run failed"
   if (!isStored) return "last run not stored"
   // Without `lastRun`, a new leader doesn't know when the previous one ran the schedule.
   return last === undefined ? "none known" : when(last, now)

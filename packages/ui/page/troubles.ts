@@ -14,7 +14,7 @@ interface Listed extends Wording {
   readonly remedy: ReadonlyArray<Part>
 }
 
-/** More problems of one kind than this are merged into one. */
+/** More problems of one kind than this are merged into one, if they have rows that the reader can look up. */
 const maxApart = 2
 
 /** Collects the fixes of several problems, without duplicates. */
@@ -27,7 +27,7 @@ const remedyOf = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Part> =>
 /** What the page calls a node that has a problem of this kind. */
 export const nodeStates = { overloaded: "overloaded", overdue: "not reporting" } as const
 
-const merged = (kind: Trouble["kind"], names: ReadonlyArray<string>): Wording => {
+const merged = (kind: Exclude<Trouble["kind"], "failingJob" | "discarding">, names: ReadonlyArray<string>): Wording => {
   const keys = list(names, 3, (key) => ({ key }))
   if (kind === "overloaded" || kind === "overdue") {
     const state = nodeStates[kind]
@@ -41,10 +41,10 @@ const merged = (kind: Trouble["kind"], names: ReadonlyArray<string>): Wording =>
 /** Lists the problems that the figures reveal, in their order of priority for the headline. */
 export const troubleProblems = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Listed> =>
   [...Map.groupBy(troubles, ({ kind }) => kind)].flatMap(([kind, found]): ReadonlyArray<Listed> => {
-    if (found.length <= maxApart) {
+    if (found.length <= maxApart || kind === "failingJob" || kind === "discarding") {
       return found.map((each) => {
         const { detail: what, headline, name, since } = each
-        return { key: `${kind} ${name}`, isBad: false, since, headline, what, remedy: remedyOf([each]) }
+        return { key: `${kind} ${name} ${each.fix}`, isBad: false, since, headline, what, remedy: remedyOf([each]) }
       })
     }
     const names = found.map(({ name }) => name)

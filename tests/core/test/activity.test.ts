@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as Channel from "@gc/core/Channel"
 import { Cluster } from "@gc/core/Cluster"
 import * as Observer from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
@@ -8,6 +9,7 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Metric from "effect/Metric"
 import * as Schema from "effect/Schema"
+import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
 import { hostname } from "node:os"
 import { pass } from "./support/topics.ts"
@@ -83,6 +85,38 @@ describe("an observer of activity", () => {
       assert.deepInclude(metric?.state, { count: overflowed })
     }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
   )
+
+  const open = (cluster: Cluster["Service"]) =>
+    Effect.provideService(Channel.make("mail", Schema.Finite), Cluster, cluster)
+  const discards: Record<
+    string,
+    readonly [string, (cluster: Cluster["Service"]) => Effect.Effect<unknown, unknown, Scope.Scope>]
+  > = {
+    "their channel isn't open": ["unclaimed", () => Effect.void],
+    "their channel was closed before they were read": [
+      "unclaimed",
+      (cluster) => Effect.forkScoped(Effect.scoped(Effect.andThen(open(cluster), Effect.sleep(1_000))))
+    ],
+    "they fail the channel's schema": [
+      "invalid",
+      (cluster) => Effect.flatMap(open(cluster), ({ messages }) => Effect.forkScoped(Stream.runDrain(messages)))
+    ]
+  }
+
+  for (const [why, [cause, receive]] of Object.entries(discards)) {
+    it.effect(`learns how many messages were discarded because ${why}`, () =>
+      Effect.gen(function* () {
+        const { node, observer } = yield* start()
+        yield* receive(node.cluster)
+        yield* pass(1)
+        const sender = yield* node.cluster.openSender("mail")
+        for (let count = 0; count < 3; count++) yield* sender.send(node.cluster.self.name, Buffer.from("no number"))
+        const { reports } = yield* collect(Observer.observeActivity(observer, peer))
+        yield* pass(9_000)
+        assert.deepStrictEqual(reports().at(-1)?.discarded, [{ cause, channel: "mail", count: 3 }])
+      })
+    )
+  }
 
   it.effect("asks only once if the node doesn't know the question, and keeps watching", () =>
     Effect.gen(function* () {

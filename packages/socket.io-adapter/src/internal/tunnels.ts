@@ -1,6 +1,6 @@
 import type { Channel, Member, Message } from "@gc/node"
 import { randomInt } from "node:crypto"
-import type { ClusterOfServers } from "./clusterOfServers.ts"
+import { type ClusterOfServers, countDiscarded } from "./clusterOfServers.ts"
 import { type Signal, Tunnel } from "./tunnel.ts"
 import { createWarn } from "./warnings.ts"
 import { prepare, read, write } from "./wire.ts"
@@ -113,6 +113,7 @@ export class Tunnels {
       const text =
         `ignored a message from ${from} on the channel "${this.#channel.name}", because it did not come from ` +
         "relaySessions; use a different name for your own channel"
+      countDiscarded(this.#channel, "invalid")
       return this.#warn("decode", text)
     }
     const [id, position, value] = decoded

@@ -39,9 +39,11 @@ const topicFiguresOf = (row: Rates.TopicsRow | Rates.TopicsOnNode, latest?: numb
   return published === undefined ? undefined : { published, latest, received, dropped, queuedBytes }
 }
 
+const prefixes = { failing: "", failingJob: "job.", dropping: topicsPrefix, discarding: "channel." }
+
 const nameOf = (problem: Rates.Problem): string => {
   if ("node" in problem) return problem.node
-  return problem.kind === "dropping" ? topicsPrefix + problem.name : problem.name
+  return prefixes[problem.kind] + problem.name
 }
 
 /**
@@ -51,13 +53,16 @@ const nameOf = (problem: Rates.Problem): string => {
 const wordsOf = (problem: Rates.Problem): Pick<Trouble, "headline" | "detail" | "fix"> => {
   const marked: Array<Part> = []
   const mark = (part: Part) => `\n${marked.push(part) - 1}\n`
+  const hasRow = problem.kind === "failing" || problem.kind === "dropping"
   const { detail, fix, headline } = Rates.describe(
     {
       ...problem,
       period: roundPeriod(problem.period),
       // The fix depends on whether the name belongs to @gc/rpc.
       ...("name" in problem && {
-        name: (nameOf(problem).startsWith("rpc.") ? "rpc." : "") + mark({ key: nameOf(problem) })
+        name:
+          (nameOf(problem).startsWith("rpc.") ? "rpc." : "") +
+          mark(hasRow ? { key: nameOf(problem) } : { text: problem.name })
       }),
       ...("version" in problem && problem.version !== undefined && { version: mark({ text: problem.version }) })
     },

@@ -115,6 +115,7 @@ export interface Schedule {
   readonly since: number
   readonly last?: number
   readonly isStored: boolean
+  readonly hasFailed?: boolean
   readonly next?: number
 }
 
@@ -172,8 +173,8 @@ export type Part = string | { readonly name: string } | { readonly key: string }
 
 /** A problem that the figures show. */
 export interface Trouble {
-  readonly kind: "overloaded" | "overdue" | "failing" | "dropping"
-  /** The name of the node, or the key of the call or the set of topics. */
+  readonly kind: "overloaded" | "overdue" | "failing" | "failingJob" | "dropping" | "discarding"
+  /** The name of the node, or the key of the call, the set of topics, the job or the channel. */
   readonly name: string
   readonly since: number
   /** The nodes on which calls fail or messages are dropped. It is empty if no node stands out. */

@@ -153,7 +153,8 @@ export const listByNode = (measured: Measured, given: string): Listing => {
   const topics = matching(topicsByNode, [given, given.replace(/^topics\./, "")])
   const own = problems.filter(
     (problem) =>
-      "name" in problem && (problem.kind === "failing" ? calls : topics).some(({ name }) => name === problem.name)
+      (problem.kind === "failing" || problem.kind === "dropping") &&
+      (problem.kind === "failing" ? calls : topics).some(({ name }) => name === problem.name)
   )
   const start = (row: (typeof calls | typeof topics)[number]): Array<string> => [row.name, row.node, row.version ?? ""]
   const tables: ReadonlyArray<Table> = [

@@ -3,6 +3,7 @@ import * as Effect from "effect/Effect"
 import type { LocalNode } from "../../LocalNode.ts"
 import * as NodeMetric from "../../NodeMetric.ts"
 import { MetricNode } from "../metricNode.ts"
+import { countDiscarded } from "../nodeHandle.ts"
 
 const undecodable = NodeMetric.counter({
   name: "gc_messages_undecodable_total",
@@ -31,6 +32,9 @@ export const undecodableCounter = (self: LocalNode, channel: string): Effect.Eff
   })
   return Effect.as(
     start,
-    atNode((context) => undecodable.add(context, 1, { channel }))
+    atNode((context) => {
+      undecodable.add(context, 1, { channel })
+      countDiscarded(self, channel, "invalid")
+    })
   )
 }

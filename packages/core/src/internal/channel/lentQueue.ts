@@ -46,8 +46,9 @@ export class LentQueue {
     }
   }
 
-  get isEmpty(): boolean {
-    return this.#at === this.#messages.length
+  /** The number of unread messages. */
+  get count(): number {
+    return this.#messages.length - this.#at
   }
 
   /** Drops the unread messages. */

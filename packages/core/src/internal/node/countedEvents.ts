@@ -14,7 +14,7 @@ const bySubject = {
   looks: "failed",
   members: "gone",
   message: "gaps",
-  messages: "changed unclaimed",
+  messages: "changed invalid stale unclaimed unsent",
   observers: "came silent violation"
 }
 

@@ -17,8 +17,8 @@ export interface Figures extends Rows {
   /** The number of members that are missing from the sums, because they haven't reported enough. */
   readonly unknown: number
   /**
-   * Overloaded nodes come first, then those with overdue reports, then failing calls, then dropped messages. Within
-   * each kind, the worst comes first.
+   * Overloaded nodes come first, then those with overdue reports, then failing calls and jobs, then dropped messages.
+   * Within each kind, the worst comes first.
    */
   readonly problems: ReadonlyArray<Problem>
   /** Whether every member has reported, and no call has failed and no message has been dropped. */
@@ -62,12 +62,14 @@ export class History {
     })
     const rows = rowsOf(samples)
     const unknown = samples.filter(({ first }) => first === undefined).length
+    const problems = problemsOf(samples, rows, overdue)
     const isFlawless =
       members.length > 0 &&
       unknown === 0 &&
+      problems.every(({ kind }) => kind !== "discarding") &&
       rows.calls.every(({ failures }) => (failures ?? 0) === 0) &&
       // A report only has room for a node's first sets of topics, and the others may be losing messages.
       rows.topics.every((row) => row.unknown === 0 && row.lost === 0)
-    return { ...rows, unknown, problems: problemsOf(rows, overdue), isFlawless }
+    return { ...rows, unknown, problems, isFlawless }
   }
 }
