@@ -61,6 +61,17 @@ describe("a listed address at which a node answers", () => {
     expect(checks).toBeLessThan(55)
   })
 
+  it("is checked once or twice at a time, at random, while pauses outlast the random delay between checks", () => {
+    const { link, node } = linkedThrough(balancer, { reconnect: { initial: 50, max: 300, factor: 2 } })
+    const checks = Array.from({ length: 20 }, () => {
+      node.pause(2_000)
+      node.heartbeat(link)
+      node.feed({ _tag: "InputDrained", activity: [] })
+      return node.answerDials("failed").length
+    })
+    expect(new Set(checks)).toEqual(new Set([1, 2]))
+  })
+
   it("is checked eight more times after a check has failed", () => {
     const { link, node } = linkedThrough()
     answerFor(node, 55, ["a@host"])

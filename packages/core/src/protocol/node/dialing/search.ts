@@ -51,7 +51,7 @@ export const search = (state: NodeState, now: number): void => {
   const latest = progress.dials % 2 === 0 ? all.slice(0, limits.latestLeads) : []
   const next = longestWaiting(state, latest, now) ?? longestWaiting(state, all, now)
   if (next === undefined || state.dials.size >= limits.listedDials) return
-  const dials = next === check && state.liveCount === 0 ? 2 : 1
+  const dials = next === check ? dialsOfCheck(state, interval) : 1
   progress.dialedAt = now + (next === check ? delayAfterCheck(state, dials, interval) : 0)
   remember(progress.turns, leadKey(next), ++progress.dials, limits.targets)
   const target = ensureTarget(state, next.name, now)
@@ -60,9 +60,19 @@ export const search = (state: NodeState, now: number): void => {
 }
 
 /**
+ * The number of dials in a check for a load balancer. A node without members dials twice, so that one of the dials
+ * reaches another node. A node that has paused since its last check does so at random, because a pause of a machine
+ * outlasts the random delays of all its nodes, which then check in a fixed order after all.
+ */
+const dialsOfCheck = (state: NodeState, interval: number): number => {
+  const hasPaused = state.pausedAt > state.search.dialedAt - Math.max(interval, state.times.idleTick)
+  return state.liveCount === 0 || (hasPaused && state.random.next() < 0.5) ? 2 : 1
+}
+
+/**
  * The extra time until the next dial, after a check for a load balancer. It is random, because nodes that check in a
- * fixed order would each get the same answer from a round-robin load balancer every time. A node without members dials
- * twice instead, so that one of the dials reaches another node, and then skips a turn to stay within the budget.
+ * fixed order would each get the same answer from a round-robin load balancer every time. A node that has dialed twice
+ * skips a turn instead, to stay within the budget.
  */
 const delayAfterCheck = (state: NodeState, dials: number, interval: number): number =>
   dials > 1 ? interval : Math.max(interval / 2, state.times.idleTick) * state.random.next()
