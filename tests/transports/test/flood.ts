@@ -59,27 +59,23 @@ export const floods = (subject: TransportUnderTest): void => {
       return attempt.took
     })
 
-  /** Not concurrent, because each test needs the whole machine. */
+  /** Each test needs the whole machine, so call this from a file whose name ends in `.alone.long.test.ts`. */
   describe("500 sockets that reconnect as soon as they are dropped", () => {
     for (const security of ["plain", "psk"] as const) {
       for (const { begins, from, what } of kinds) {
-        it.live(
-          `don't delay a join beyond a second in ${security} mode, even those ${what}`,
-          () =>
-            quietly(
-              Effect.gen(function* () {
-                const a = yield* join(subject, { node: "a@127.0.0.1", security, detector: "lan" })
-                const { port } = a.self.addresses[0]!
-                const opening = begins ? openings[security] : openings[security].subarray(0, 1)
-                const connections = yield* flood({ port, sockets: 500, from, opening })
-                const town = Peer.fromAddress(yield* farAway(subject, port, 25))
-                yield* until(() => connections() >= 1_000)
-                for (const peer of [at(a.self), town, town, town])
-                  assert.isAtMost(yield* joinThere(a, peer, security), 1_000)
-              })
-            ),
-          // Only a machine that is busy all the time needs this long.
-          120_000
+        it.live(`don't delay a join beyond a second in ${security} mode, even those ${what}`, () =>
+          quietly(
+            Effect.gen(function* () {
+              const a = yield* join(subject, { node: "a@127.0.0.1", security, detector: "lan" })
+              const { port } = a.self.addresses[0]!
+              const opening = begins ? openings[security] : openings[security].subarray(0, 1)
+              const connections = yield* flood({ port, sockets: 500, from, opening })
+              const town = Peer.fromAddress(yield* farAway(subject, port, 25))
+              yield* until(() => connections() >= 1_000)
+              for (const peer of [at(a.self), town, town, town])
+                assert.isAtMost(yield* joinThere(a, peer, security), 1_000)
+            })
+          )
         )
       }
     }

@@ -1,0 +1,4 @@
+import { floods } from "@gc/transport-tests/flood"
+import { tcp } from "./transportUnderTest.ts"
+
+floods(tcp)

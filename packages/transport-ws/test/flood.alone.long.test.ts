@@ -1,0 +1,4 @@
+import { floods } from "@gc/transport-tests/flood"
+import { ws } from "./transportUnderTest.ts"
+
+floods(ws)

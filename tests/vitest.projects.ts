@@ -1,0 +1,40 @@
+/** What the projects of `vitest.config.ts` and `vitest.long.config.ts` have in common. */
+import { shared } from "./vitest.shared.ts"
+import { existsSync } from "node:fs"
+import { delimiter, dirname, join, relative } from "node:path"
+import type { TestUserConfig } from "vitest/config"
+
+export const root = dirname(import.meta.dirname)
+
+/** In the folder of a package, only its own tests run. */
+export const folder = relative(root, process.cwd()).replaceAll("\\", "/") || "{packages/*,apps/*,tests/*,scripts}"
+
+/** An editor starts vitest without the repository's Node and tools on the PATH. */
+export const searchPath = [dirname(process.execPath), join(root, "node_modules/.bin"), process.env["PATH"]].join(
+  delimiter
+)
+
+/** Hides Erlang's epmd, which tests must not start. Windows can't run the script that stands in for it, so its folder is left out. */
+export const withoutEpmd = {
+  PATH: [
+    join(root, "scripts/test/programs"),
+    ...searchPath.split(delimiter).filter((each) => !existsSync(join(each, "epmd.exe")))
+  ].join(delimiter)
+}
+
+/** vitest doesn't pass `--exclude=PATTERN` on to projects. */
+const excluded = process.argv.flatMap((argument) => /^--exclude=(.*)/.exec(argument)?.[1] ?? [])
+
+export const common: TestUserConfig = {
+  ...shared,
+  exclude: ["**/node_modules/**", "**/.released/**", ...excluded],
+  setupFiles: process.platform === "win32" ? ["tests/vitest.windows.ts"] : []
+}
+
+export const within = (timeout: number) => ({ testTimeout: timeout, hookTimeout: timeout })
+
+/** Returns a project that starts once those with a lower `groupOrder` have finished. */
+export const project = (name: string, groupOrder: number, test: TestUserConfig) => ({
+  extends: true as const,
+  test: { ...test, name, sequence: { groupOrder } }
+})
