@@ -43,7 +43,12 @@ export const knocking = (subject: TransportUnderTest): void => {
       ({ close }) => Effect.sync(close)
     )
 
-  /** Connects `a` to `b` through a proxy. `b` never dials, and `steps` records the knocks and dials of `a` from now on. */
+  /**
+   * Connects `a` to `b` through a proxy. `b` never dials, and `steps` records the knocks and dials of `a` from now on.
+   *
+   * Two timers would race the answer to a knock. The knock therefore gets a long timeout, and `a` can't reach the address
+   * that `b` advertises, which it dials after a backoff even while it waits for the answer.
+   */
   const throughProxy = Effect.fnUntraced(function* (keepsKnock: boolean) {
     const settings = { security: "plain", detector: "erlang" } as const
     const b = yield* start(subject, "b", { ...settings, transport: { ...make(), dial: () => Effect.never } })
@@ -51,6 +56,7 @@ export const knocking = (subject: TransportUnderTest): void => {
     const inner = make()
     const steps: Array<string> = []
     const dial: Service["dial"] = (address, security) => {
+      if (address.port !== between.address.port) return Effect.never
       steps.push("dial")
       return inner.dial(address, security)
     }

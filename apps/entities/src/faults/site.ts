@@ -23,8 +23,8 @@ export interface Site {
   readonly server: Server | undefined
 }
 
-/** 60 carts. The first runner calls each of them ten times per second, the others twice. */
-const defaults = { carts: 60, callEvery: [100, 500], lockExpiration: 10_000 } as const
+/** 60 carts. The first runner calls each of them ten times per second, the others twice. Locks last as long as Effect's default. */
+const defaults = { carts: 60, callEvery: [100, 500], lockExpiration: 35_000 } as const
 
 /** Makes a site whose runners have not started yet. It ends when the scope closes. */
 export const prepareSite = Effect.fnUntraced(function* ({

@@ -14,7 +14,9 @@ export const survives = Effect.fnUntraced(function* (
   ...names: ReadonlyArray<FaultName>
 ) {
   yield* overload(busy)
-  const site = yield* openSite({ system: "gc", ...plan })
+  // Short locks also expire when a busy machine pauses a healthy runner, so only the faults that wait for an expiry get them.
+  const waitsForLocks = names.some((name) => name === "freeze" || name === "cut")
+  const site = yield* openSite({ system: "gc", ...(waitsForLocks && { shop: { lockExpiration: 10_000 } }), ...plan })
   for (const name of names) {
     const { failures, overlaps } = yield* runFault(site, faults[name])
     const history = overlaps[0] === undefined ? "" : `\n${site.fleet.historyOf(overlaps[0].cart)}\n`

@@ -11,8 +11,6 @@ import { apart, withOwnMetrics } from "../support.ts"
 import { hasMode, type TransportUnderTest } from "../transportUnderTest.ts"
 
 export const bitFlips = (subject: TransportUnderTest): void => {
-  const timeout = 60_000
-
   const modes = (
     [
       { security: "plain", mode: 0 },
@@ -73,8 +71,7 @@ export const bitFlips = (subject: TransportUnderTest): void => {
                 )
                 assert.lengthOf(results, bits.length)
               })
-            ),
-          timeout
+            )
         )
       }
     }
@@ -127,8 +124,7 @@ export const bitFlips = (subject: TransportUnderTest): void => {
                   bits.length
                 )
               })
-            ),
-          timeout
+            )
         )
       }
     }
