@@ -9,6 +9,10 @@ it("the coverage list refers only to places where awkward values are really trie
   expect(named.filter((name) => !known.has(name))).toEqual([])
 })
 
+it("no node breaks on a small sample of awkward values and callbacks from the app", async () => {
+  expect(await supervise({ seed: 1, count: 30 })).toEqual({ tried: 30, findings: [] })
+})
+
 it("no node breaks on a large sample of awkward values and callbacks from the app", async () => {
   expect(await supervise({ seed: 2, count: 700 })).toEqual({ tried: 700, findings: [] })
 })

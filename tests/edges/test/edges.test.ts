@@ -1,6 +1,5 @@
 import { expect, it } from "vitest"
 import { otherModules, tried, untried } from "../src/coverage.ts"
-import { supervise } from "../src/supervise.ts"
 import { publicFunctions } from "../src/surface.ts"
 
 it("the coverage list says for every public function with arguments whether awkward values are tried on it", () => {
@@ -10,7 +9,3 @@ it("the coverage list says for every public function with arguments whether awkw
   const expected = [...publicFunctions()].filter((name) => !otherModules.test(name))
   expect(new Set([...listed, ...Object.values(untried).flat()]), "see src/coverage.ts").toEqual(new Set(expected))
 })
-
-it("no node breaks on a small sample of awkward values and callbacks from the app", async () => {
-  expect(await supervise({ seed: 1, count: 30 })).toEqual({ tried: 30, findings: [] })
-}, 240_000)
