@@ -1,3 +1,4 @@
+import { programs } from "@gc/harness/redis"
 import * as Address from "@gc/core/Address"
 import * as Discovery from "@gc/core/Discovery"
 import * as NodeName from "@gc/core/NodeName"
@@ -5,7 +6,7 @@ import type { Peer } from "@gc/core/Peer"
 import { discoverySuite } from "@gc/testkit/suites"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
-import { programs, redisServer, sourceAt } from "./redisServer.ts"
+import { redisServer, sourceAt } from "./redisServer.ts"
 
 const peerOf = (basename: string, port: number) => ({
   name: NodeName.make(`${basename}@127.0.0.1`),

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Child, node } from "@gc/harness/Child"
-import { freePort } from "@gc/harness/ports"
 import { postgres } from "@gc/harness/postgres"
+import { redis } from "@gc/harness/redis"
 import { runningTime } from "@gc/harness/pause"
 import * as Effect from "effect/Effect"
 
@@ -44,13 +44,8 @@ describe("a program that handles SIGTERM itself ends by itself", () => {
 
   it.live("exits cleanly within 5 seconds when it uses the Redis discovery", () =>
     Effect.gen(function* () {
-      const port = yield* Effect.promise(freePort)
-      const server = new Child(["redis-server", "--port", `${port}`, "--bind", "127.0.0.1", "--save", ""])
-      yield* Effect.addFinalizer(() => Effect.promise(() => server.kill()))
-      yield* Effect.promise(() =>
-        server.until("it accepts connections", () => server.stdout.includes("Ready to accept"))
-      )
-      assertLeft(yield* end({ redis: { url: `redis://127.0.0.1:${port}` } }))
+      const { url } = yield* redis()
+      assertLeft(yield* end({ redis: { url } }))
     })
   )
 })

@@ -3,8 +3,9 @@ import { it } from "@effect/vitest"
 import { a, dnsServer, srv, zone } from "@gc/harness/dnsServer"
 import { freePort } from "@gc/harness/ports"
 import { postgres } from "@gc/harness/postgres"
+import { redis } from "@gc/harness/redis"
 import { allRuntimes, inRuntime, type Runtime } from "@gc/harness/runtimes"
-import { folder, start } from "@gc/harness/start"
+import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { mkdtempSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -93,24 +94,7 @@ describe("nodes on Node.js, Bun and Deno", () => {
     })
   )
 
-  it.live("find peers through Redis", () =>
-    Effect.gen(function* () {
-      const port = `${yield* Effect.promise(freePort)}`
-      const server = yield* start([
-        "redis-server",
-        "--port",
-        port,
-        "--bind",
-        "127.0.0.1",
-        "--save",
-        "",
-        "--dir",
-        yield* folder
-      ])
-      yield* server.said("Ready to accept connections")
-      yield* expectFound({ redis: { url: `redis://127.0.0.1:${port}` } })
-    })
-  )
+  it.live("find peers through Redis", () => Effect.flatMap(redis(), ({ url }) => expectFound({ redis: { url } })))
 
   it.live("find peers through PostgreSQL", () =>
     Effect.flatMap(postgres(), ({ url }) => expectFound({ postgres: { url } }))

@@ -1,6 +1,6 @@
 /** Starts socket.io servers with the adapter of a subject. */
-import { Child } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
+import { type RedisOptions, startRedis } from "@gc/harness/redis"
 import type { Worker } from "@gc/harness/Worker"
 import { execFileSync, spawnSync } from "node:child_process"
 import { mkdtempSync, readFileSync, rmSync } from "node:fs"
@@ -30,18 +30,16 @@ const overGc: Subject["serve"] = async (hosts, use) => {
   await use(ports)
 }
 
-/** `listening` returns the options with which Redis listens on a port. */
+/** `listening` returns the settings with which Redis listens on a port, if they differ from the default. */
 const overRedis =
-  (listening: (port: number) => string, certificate?: string, cwd = tmpdir()): Subject["serve"] =>
+  (listening?: (port: number) => RedisOptions["settings"], certificate?: string): Subject["serve"] =>
   async (hosts, use) => {
     const port = await freePort()
-    const options = [...listening(port).split(" "), "--bind", "127.0.0.1", "--save", ""]
-    const redis = new Child(["redis-server", ...options], { cwd })
+    const { child } = await startRedis({ port, settings: listening?.(port) ?? {} })
     try {
-      await redis.said("Ready to accept")
       await use(await Promise.all(hosts.map((host) => ask(host, { order: "addOverRedis", certificate, port }))))
     } finally {
-      await redis.kill()
+      await child.kill()
     }
   }
 
@@ -51,9 +49,14 @@ const overRedisWithTls: Subject["serve"] = async (hosts, use) => {
     const request =
       "req -x509 -newkey rsa:2048 -nodes -keyout key -out cert -subj /CN=bench -addext subjectAltName=IP:127.0.0.1"
     execFileSync("openssl", request.split(" "), { cwd, stdio: "pipe" })
-    const listening = (port: number): string =>
-      `--port 0 --tls-port ${port} --tls-cert-file cert --tls-key-file key --tls-auth-clients no`
-    await overRedis(listening, readFileSync(join(cwd, "cert"), "utf8"), cwd)(hosts, use)
+    const listening = (port: number) => ({
+      port: "0",
+      "tls-port": `${port}`,
+      "tls-cert-file": join(cwd, "cert"),
+      "tls-key-file": join(cwd, "key"),
+      "tls-auth-clients": "no"
+    })
+    await overRedis(listening, readFileSync(join(cwd, "cert"), "utf8"))(hosts, use)
   } finally {
     rmSync(cwd, { recursive: true })
   }
@@ -61,7 +64,7 @@ const overRedisWithTls: Subject["serve"] = async (hosts, use) => {
 
 export const subjects: ReadonlyArray<Subject> = [
   { name: "gc-adapter", needs: [], serve: overGc },
-  { name: "redis-adapter", needs: ["redis-server"], serve: overRedis((port) => `--port ${port}`) },
+  { name: "redis-adapter", needs: ["redis-server"], serve: overRedis() },
   { name: "redis-tls-adapter", needs: ["redis-server", "openssl"], serve: overRedisWithTls }
 ]
 

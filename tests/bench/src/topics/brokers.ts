@@ -1,5 +1,6 @@
 /** The servers of Redis and NATS. They listen on loopback, and otherwise use their default settings. */
 import { Child } from "@gc/harness/Child"
+import { startRedis } from "@gc/harness/redis"
 import { sum } from "@gc/harness/statistics"
 import { spawnSync } from "node:child_process"
 import { existsSync, readdirSync, readFileSync } from "node:fs"
@@ -7,25 +8,23 @@ import { delimiter } from "node:path"
 
 export interface Broker {
   readonly program: string
-  readonly argumentsFor: (port: number) => ReadonlyArray<string>
-  /** What the server writes once it accepts connections. */
-  readonly ready: string
-}
-
-export const redis: Broker = {
-  program: "redis-server",
-  argumentsFor: (port) => ["--port", `${port}`, "--bind", "127.0.0.1", "--save", ""],
-  ready: "Ready to accept"
-}
-
-export const nats: Broker = {
-  program: "nats-server",
-  argumentsFor: (port) => ["--port", `${port}`, "--addr", "127.0.0.1"],
-  ready: "Server is ready"
+  /** Starts the server, and waits until it accepts connections. */
+  readonly start: (port: number) => Promise<Child>
 }
 
 /** Debian installs nats-server in a folder that is not on the PATH of normal users. */
 const env = { PATH: [process.env["PATH"], "/usr/sbin"].join(delimiter) }
+
+export const redis: Broker = { program: "redis-server", start: async (port) => (await startRedis({ port })).child }
+
+export const nats: Broker = {
+  program: "nats-server",
+  start: async (port) => {
+    const server = new Child([nats.program, "--port", `${port}`, "--addr", "127.0.0.1"], { env })
+    await server.until("it was ready", () => server.stderr.includes("Server is ready"))
+    return server
+  }
+}
 
 /** The name and version of the server, or `undefined` if it is not installed. */
 export const versionOf = ({ program }: Broker): string | undefined => {
@@ -38,12 +37,6 @@ export const obstacleTo = (broker: Broker): string | undefined => {
   if (versionOf(broker) === undefined) return `${broker.program} is not installed`
   return existsSync("/proc/self/schedstat") ? undefined : `only Linux reports the CPU time of ${broker.program}`
 }
-
-export const startBroker = ({ argumentsFor, program }: Broker, port: number): Child =>
-  new Child([program, ...argumentsFor(port)], { env })
-
-export const untilReady = (server: Child, { ready }: Broker): Promise<true> =>
-  server.until("it was ready", () => (server.stdout + server.stderr).includes(ready))
 
 /** The CPU time of all threads of a server, in microseconds. `/proc/PID/stat` would only count steps of 10 ms. */
 export const cpuOf = ({ pid }: Child): number =>

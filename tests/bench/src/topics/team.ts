@@ -11,7 +11,7 @@ import { hooksOf } from "../builds.ts"
 import { now } from "../clock.ts"
 import { ask, askAll } from "../cluster/workers.ts"
 import type { Answers, Order } from "../roles/topics/program.ts"
-import { cpuOf, startBroker, untilReady } from "./brokers.ts"
+import { cpuOf } from "./brokers.ts"
 import type { Subject } from "./subjects.ts"
 
 type Process = Worker<Order, Answers>
@@ -135,8 +135,7 @@ export class Team {
     const { broker } = this.subject
     if (broker === undefined) return ""
     const port = await freePort()
-    this.#broker = startBroker(broker, port)
-    await untilReady(this.#broker, broker)
+    this.#broker = await broker.start(port)
     return `127.0.0.1:${port}`
   }
 }
