@@ -46,11 +46,12 @@ export const knocking = (subject: TransportUnderTest): void => {
   /**
    * Connects `a` to `b` through a proxy. `b` never dials, and `steps` records the knocks and dials of `a` from now on.
    *
-   * Two timers would race the answer to a knock. The knock therefore gets a long timeout, and `a` can't reach the address
-   * that `b` advertises, which it dials after a backoff even while it waits for the answer.
+   * Three timers would race the answer to a knock. The knock therefore gets a long timeout. `a` can't reach the address
+   * that `b` advertises, which it dials after a backoff. And without peer exchange, `a` doesn't dial the proxy to check
+   * whether it is a load balancer.
    */
   const throughProxy = Effect.fnUntraced(function* (keepsKnock: boolean) {
-    const settings = { security: "plain", detector: "erlang" } as const
+    const settings = { security: "plain", detector: "erlang", peerExchange: false } as const
     const b = yield* start(subject, "b", { ...settings, transport: { ...make(), dial: () => Effect.never } })
     const between = yield* proxy(b.address)
     const inner = make()
