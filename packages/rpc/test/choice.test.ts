@@ -13,9 +13,7 @@ import * as ClusterRpc from "../src/index.ts"
 const Rooms = RpcGroup.make(Rpc.make("Host", { payload: { text: Schema.String }, success: Schema.String }))
 
 const serverOn = (host: string) =>
-  ClusterRpc.layerServer("rooms", Rooms).pipe(
-    Layer.provide(Rooms.toLayer({ Host: (_payload, { headers }) => Effect.succeed(headers["gc-key"] ?? host) }))
-  )
+  ClusterRpc.layerServer("rooms", Rooms).pipe(Layer.provide(Rooms.toLayer({ Host: () => Effect.succeed(host) })))
 
 /** Fills the metadata of a node with other names. */
 const otherNames = Layer.effectDiscard(

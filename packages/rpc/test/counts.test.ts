@@ -5,7 +5,7 @@ import { Rpc, RpcGroup, RpcServer } from "effect/rpc"
 import { TestClock } from "effect/testing"
 import * as ClusterRpc from "../src/index.ts"
 import * as Procedures from "../src/Procedures.ts"
-import { serialization } from "../src/internal/codecs.ts"
+import { serialization } from "../src/internal/serialization.ts"
 import { isEncodedFault, isFault } from "../src/internal/faults.ts"
 
 const Shop = RpcGroup.make(Rpc.make("Act", { payload: Schema.String, error: Schema.String }))

@@ -10,6 +10,7 @@ import { messages } from "./parsers/messages.ts"
 import { observers } from "./parsers/observers.ts"
 import { registries } from "./parsers/registries.ts"
 import { rpc } from "./parsers/rpc.ts"
+import { shapes } from "./parsers/shapes.ts"
 import { socketIo } from "./parsers/socketIo.ts"
 import { webSocket } from "./parsers/webSocket.ts"
 import { wire } from "./parsers/wire.ts"
@@ -20,6 +21,7 @@ export const parsers: ReadonlyArray<Parser> = [
   ...fallbacks,
   ...messages,
   ...rpc,
+  ...shapes,
   ...observers,
   ...beacons,
   ...epmd,

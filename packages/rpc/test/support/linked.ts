@@ -15,9 +15,13 @@ import type * as ClusterRpc from "../../src/index.ts"
 const cookie = `hex:${"0123456789abcdef".repeat(4)}`
 
 /** Starts a node on loopback that finds the given ones. */
-export const nodeOnSocket = (name: string, others: ReadonlyArray<Cluster.Service> = []) => {
+export const nodeOnSocket = (
+  name: string,
+  others: ReadonlyArray<Cluster.Service> = [],
+  options?: { readonly maxMessageSize: number }
+) => {
   const peers = others.flatMap(({ self }) => self.addresses.map(Peer.fromAddress))
-  return Cluster.make({ cluster: "linked", node: `${name}@127.0.0.1`, cookie, detector: "test" }).pipe(
+  return Cluster.make({ cluster: "linked", node: `${name}@127.0.0.1`, cookie, detector: "test", ...options }).pipe(
     Effect.provide(Tcp.layer({ host: "127.0.0.1", port: 0 })),
     Effect.provideService(Discovery.Discovery, {
       name: "list",

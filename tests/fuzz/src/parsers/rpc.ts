@@ -5,7 +5,16 @@ import type { FromClientEncoded, FromServerEncoded } from "effect/rpc/RpcMessage
 import * as Schema from "effect/Schema"
 import * as fc from "fast-check"
 import { deepStrictEqual } from "node:assert"
-import { olderFormat, olderFrames, olderMessages, olderServer, rpcCodecs, rpcEnvelope } from "../internals.ts"
+import {
+  olderFormat,
+  olderFrames,
+  olderMessages,
+  olderServer,
+  rpcCodecs,
+  rpcEnvelope,
+  rpcSerialization,
+  shapeValues
+} from "../internals.ts"
 import { parser, refused } from "../parser.ts"
 import { bytes, few, hex, jsonWords, struct, tagged, text, u32, word } from "../values.ts"
 
@@ -59,7 +68,7 @@ const chunk = (requestId: number, values: Buffer): Example => [
   frame({ _tag: "Chunk", requestId, values }),
   ["part", requestId, values]
 ]
-const encodeDefect = Schema.encodeUnknownSync(rpcCodecs.serialization().codecFor(Schema.Defect()))
+const encodeDefect = Schema.encodeUnknownSync(rpcSerialization.binary(Schema.Defect()))
 
 const replies = fc.oneof(
   fc.tuple(u32, bytes).map((each) => chunk(...each)),
@@ -113,7 +122,7 @@ const requests = fc.oneof(
     [frame({ _tag: "Ack", requestId: 1 }), ["more"]],
     [
       frame({ _tag: "Interrupt", requestId: 1 }),
-      sent(frame({ _tag: "Exit", requestId: 1, exit: rpcCodecs.encodeDefect("interrupted") }))
+      sent(frame({ _tag: "Exit", requestId: 1, exit: shapeValues.bare(rpcCodecs.encodeDefect("interrupted")) }))
     ],
     [message(kind.closed), ["closed", client]]
   ),

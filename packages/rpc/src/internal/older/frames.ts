@@ -1,5 +1,5 @@
 import type { Parser } from "effect/rpc/RpcSerialization"
-import { serialization } from "../codecs.ts"
+import { serialization } from "../serialization.ts"
 
 /**
  * Encodes and decodes the frames of `effect/rpc`, one per message. They include a fingerprint of

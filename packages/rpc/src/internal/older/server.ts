@@ -3,6 +3,8 @@ import * as Effect from "effect/Effect"
 import type { FromClientEncoded, FromServerEncoded } from "effect/rpc/RpcMessage"
 import { encodeDefect } from "../codecs.ts"
 import type { Request } from "../envelope.ts"
+import { asEncoded, bytesOf } from "../serialization.ts"
+import { bare } from "../shapes/values.ts"
 import { type Frames, makeFrames } from "./frames.ts"
 import * as messages from "./messages.ts"
 
@@ -41,18 +43,18 @@ class OlderCall extends Served {
   }
 
   protected sendPart(values: Body): string | undefined {
-    return this.#send({ _tag: "Chunk", requestId: this.#id, values: values as never })
+    return this.#send({ _tag: "Chunk", requestId: this.#id, values: asEncoded(values) })
   }
 
   protected sendAnswer(_first: number, exit: Body): string | undefined {
-    return this.#send({ _tag: "Exit", requestId: this.#id, exit: exit as never })
+    return this.#send({ _tag: "Exit", requestId: this.#id, exit: asEncoded(exit) })
   }
 
   protected sendRefusal(reason: Refusal, detail: string): void {
     if (reason === "stopped") notify(this.#caller, kind.closed, 0)
     else if (reason === "notServed" || reason === "busy") {
       notify(this.#caller, kind.refusal, this.#client, messages.Refusal.encode([this.#id, reason]))
-    } else this.sendAnswer(0, encodeDefect(new Error(detail)))
+    } else this.sendAnswer(0, bare(encodeDefect(new Error(detail))))
   }
 
   protected forget(): void {
@@ -100,7 +102,7 @@ export const serveOlder = Effect.fnUntraced(function* (
       if (caller.calls.size >= maxCalls || port.waiting(caller.node) >= maxCalls) return call.refuse("busy")
       if (!serving.acceptOlder(call)) return
       caller.calls.set(callKey(client, frame.id), call)
-      return onRequest(call, { ...frame, client, payload: frame.payload as Uint8Array })
+      return onRequest(call, { ...frame, client, payload: bytesOf(frame.payload) })
     }
     const call = "requestId" in frame ? caller.calls.get(callKey(client, frame.requestId)) : undefined
     if (call === undefined) return
@@ -110,7 +112,7 @@ export const serveOlder = Effect.fnUntraced(function* (
     } else {
       // The caller keeps an interrupted call until its exit arrives.
       if (call.parts === 0 && !call.isStream) call.outcome = "cancelled"
-      call.answer(0, encodeDefect("interrupted"))
+      call.answer(0, bare(encodeDefect("interrupted")))
       call.onCancel?.()
     }
   }

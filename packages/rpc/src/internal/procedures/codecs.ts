@@ -10,6 +10,7 @@ import * as Rpc from "effect/rpc/Rpc"
 import * as RpcSchema from "effect/rpc/RpcSchema"
 import * as Schema from "effect/Schema"
 import type * as SchemaAST from "effect/SchemaAST"
+import { propsOf } from "../fields.ts"
 
 /**
  * Converts values to and from JSON. Neither function throws: if the schema throws, or JSON can't
@@ -27,6 +28,8 @@ export interface Codecs {
   readonly output: Codec
   /** The errors of the RPC, of its stream and of its middleware. */
   readonly error: Codec
+  /** The RPC's own schema for defects, if it has one. */
+  readonly defect: Codec | undefined
 }
 
 const codecOf = (schema: Schema.Top, options?: SchemaAST.ParseOptions): Codec => {
@@ -49,7 +52,7 @@ const byRpc = new WeakMap<Rpc.Any, Codecs>()
 export const codecsOf = (rpc: Rpc.Any): Codecs => {
   const known = byRpc.get(rpc)
   if (known !== undefined) return known
-  const { annotations, errorSchema, middlewares, payloadSchema, successSchema } = rpc as Rpc.AnyWithProps
+  const { annotations, defectSchema, errorSchema, middlewares, payloadSchema, successSchema } = propsOf(rpc)
   const options = Context.get(annotations, Rpc.ParseOptions)
   const stream = RpcSchema.isStreamSchema(successSchema) ? successSchema : undefined
   const errors = [errorSchema, ...(stream ? [stream.error] : []), ...Array.from(middlewares, ({ error }) => error)]
@@ -59,7 +62,8 @@ export const codecsOf = (rpc: Rpc.Any): Codecs => {
     output: codecOf(stream?.success ?? successSchema, options),
     // Errors are decoded without the RPC's parse options, which might reject the extra properties
     // that JavaScript errors always have.
-    error: codecOf(Schema.Union(errors))
+    error: codecOf(Schema.Union(errors)),
+    defect: defectSchema === Schema.Defect() ? undefined : codecOf(defectSchema, options)
   }
   byRpc.set(rpc, codecs)
   return codecs

@@ -5,7 +5,7 @@
  * travels with its tag in both places, and with its encoded form as `fields`. A defect has the field `defect`, so that a
  * caller doesn't mistake an error that a handler has passed to `Effect.orDie` for the declared error of that name.
  */
-import { clip, jsonWithin, textOf } from "@gc/core/unstable/Foreign"
+import { clip, jsonWithin, peek, textOf } from "@gc/core/unstable/Foreign"
 import {
   callFrame,
   decodeError,
@@ -20,7 +20,7 @@ import * as Option from "effect/Option"
 import * as Predicate from "effect/Predicate"
 import type * as Schema from "effect/Schema"
 import * as SchemaIssue from "effect/SchemaIssue"
-import { type Codec, reasonOf, write } from "./codecs.ts"
+import { type Codec, type Codecs, reasonOf, write } from "./codecs.ts"
 
 /** The JSON form in which an error is sent to the caller. */
 export interface WireError {
@@ -49,10 +49,30 @@ const describeDefect = (cause: Cause.Cause<unknown>): WireError => {
   return { name: error?.name, message, stack: error?.stack?.slice(0, maxText), fields: { defect: true } }
 }
 
+/** Describes a defect by nothing but its encoded form, because the RPC's schema for defects may be there to hide the rest. */
+const describeThrough = (codec: Codec, cause: Cause.Cause<unknown>): Effect.Effect<WireError> =>
+  Effect.matchCause(codec.encode(Cause.squash(cause)), {
+    onSuccess: (json) => {
+      const textAt = (key: string) => [peek(json, key)].find(Predicate.isString)?.slice(0, maxText)
+      const message = textAt("message") ?? textOf(json).slice(0, maxText)
+      return { name: textAt("name"), message, stack: textAt("stack"), fields: { defect: true } }
+    },
+    onFailure: () => ({
+      message: "the handler failed with a defect that the RPC's schema can't encode",
+      fields: { defect: true }
+    })
+  })
+
 /** Describes the failure of a handler. It fails if the RPC doesn't declare the handler's error. */
-export const describeFailure = (codec: Codec, cause: Cause.Cause<unknown>): Effect.Effect<WireError, string> =>
+export const describeFailure = (
+  { defect, error: codec }: Codecs,
+  cause: Cause.Cause<unknown>
+): Effect.Effect<WireError, string> =>
   Option.match(Cause.findErrorOption(cause), {
-    onNone: () => Effect.sync(() => describeDefect(cause)),
+    onNone: () =>
+      defect !== undefined && Cause.hasDies(cause)
+        ? describeThrough(defect, cause)
+        : Effect.sync(() => describeDefect(cause)),
     onSome: (error) =>
       Effect.mapBoth(codec.encode(error), {
         onSuccess: (json) => describeDeclared(error, json),

@@ -1,0 +1,69 @@
+/** Reads a shape that a member has sent, and rejects one that would take too much time or memory to use. */
+import * as Schema from "effect/Schema"
+import { inflateRawSync } from "node:zlib"
+import type { Type } from "./describe.ts"
+
+/** The limit for a shape, in bytes, both before and after decompression. */
+export const maxShapeBytes: number = 1 << 20
+/** The limit for the number of types, where a type counts each time that it is used. */
+const maxTypes = 65_536
+const maxDepth = 128
+/** The limit for the parts of one type that take no bytes, so that a few bytes can't stand for a huge value. */
+const maxConstants = 64
+
+const Parts = Schema.Array(Schema.Int)
+const isShape = Schema.is(
+  Schema.Array(Schema.Tuple([Schema.String, Schema.optionalKey(Parts), Schema.optionalKey(Schema.Unknown)]))
+)
+
+/** Throws the error for a shape that this node can't use. */
+export const reject: (why: string) => never = (why) => {
+  throw new Error(`the sender uses a different schema, which ${why}; use the same schema on both nodes`)
+}
+
+const inflate = (deflated: Uint8Array): string => {
+  try {
+    return inflateRawSync(deflated, { maxOutputLength: maxShapeBytes }).toString()
+  } catch {
+    return reject(`has a description that is damaged, or longer than ${maxShapeBytes} bytes`)
+  }
+}
+
+/** Returns the types of a shape, and an estimate of the memory that their schema needs, counted in types. */
+export const parse = (deflated: Uint8Array): { readonly types: ReadonlyArray<Type>; readonly weight: number } => {
+  const text = inflate(deflated)
+  const types: unknown = JSON.parse(text)
+  if (!isShape(types)) reject("is not a list of types")
+  const typeAt = (index: number): Type => types[index] ?? reject("refers to a missing type")
+
+  // Compiling visits a type once for each of its uses, and starts anew at each lazy type.
+  let size = 0
+  const visit = (index: number, depth: number): Type => {
+    if (++size > maxTypes) reject(`has more than ${maxTypes} types`)
+    if (depth > maxDepth) reject(`is more than ${maxDepth} levels deep`)
+    return typeAt(index)
+  }
+  /** Returns the kinds that a type's values can have. A type that consists of itself exceeds the depth. */
+  const kindsAt = (index: number, depth: number): ReadonlyArray<string> => {
+    const [kind, parts = []] = visit(index, depth)
+    if (/^(lazy|union|optional)$/.test(kind)) return parts.flatMap((part) => kindsAt(part, depth + 1))
+    return kind === "never" ? [] : [kind]
+  }
+  const isEmpty = (index: number): boolean => /^(null|undefined)$/.test([...new Set(kindsAt(index, 0))].join())
+  const roots = new Set(types.length === 0 ? [] : [types.length - 1])
+  const walk = (index: number, depth: number): void => {
+    const [kind, parts = [], detail] = visit(index, depth)
+    if (kind === "lazy") {
+      kindsAt(index, 0)
+      return parts.forEach((part) => roots.add(part))
+    }
+    if (parts.some((part) => part >= index)) reject("refers to a later type")
+    const isList = kind === "array" && parts.length > Number(detail)
+    const isConstant = (part: number) => (kind === "array" ? isEmpty(part) : /literal$/i.test(typeAt(part)[0]))
+    if (kind !== "union" && parts.filter(isConstant).length > maxConstants) reject("has too many constant fields")
+    if (isList && isEmpty(parts[Number(detail)] ?? -1)) reject("has a list of null or undefined")
+    for (const part of parts) walk(part, depth + 1)
+  }
+  for (const root of roots) walk(root, 0)
+  return { types, weight: size + Math.ceil(text.length / 256) }
+}

@@ -1,0 +1,135 @@
+/**
+ * Lets two versions of an app read each other's values (GC/1 section 11.5).
+ *
+ * `SchemaBinary` doesn't say which types it has written, so another schema may read its bytes as a different value.
+ * Each value therefore begins with the ID of a **shape**, which describes the encoded side of its schema.
+ * `exchange.ts` gets the shape itself to the reader, and `store.ts` keeps it there.
+ *
+ * - A reader with the same shape decodes the frame as it is.
+ * - Any other reader decodes the frame with the sender's shape, and encodes the value again in its own. If the value
+ *   doesn't fit as it is, it passes through the JSON codecs. Either way, the app's own schema runs once, afterwards.
+ * - Releases up to 0.2.0 only read the frame, which `bare` cuts out for them.
+ */
+import { errorMessage } from "@gc/core/LocalMachine"
+import * as Exit from "effect/Exit"
+import * as Schema from "effect/Schema"
+import * as SchemaIssue from "effect/SchemaIssue"
+import { deflateRawSync } from "node:zlib"
+import { binary } from "../serialization.ts"
+import { build } from "./build.ts"
+import { describe, type Description, type Type, unnamedCheck } from "./describe.ts"
+import { frameOf, idAt, isMarkAt, markLength, marks, writeMark } from "./marks.ts"
+import { parse, reject } from "./parse.ts"
+import { addOwnShape, findShape, keptShape } from "./store.ts"
+
+type Convert = (bytes: Uint8Array) => Uint8Array
+
+/** The limit for the cache of conversions, counted in types. A type takes roughly a kilobyte once it is compiled. */
+const maxWeight = 65_536
+/** What a conversion weighs besides its two shapes. */
+const baseWeight = 32
+
+const conversions = new Map<string, Convert>()
+let totalWeight = 0
+
+/** Returns the conversion of the frames that have a shape. It is compiled once for each purpose, even if that fails. */
+const conversionOf = (id: string, purpose: string, size: number, compile: (types: ReadonlyArray<Type>) => Convert) => {
+  const known = conversions.get(id + purpose)
+  if (known !== undefined) return known
+  const { deflated } = findShape(id) ?? reject("was not described, because the message had no room left for that")
+  let [convert, weight]: [Convert, number] = [unchanged, baseWeight + size]
+  try {
+    const shape = parse(deflated)
+    weight += shape.weight
+    convert = compile(shape.types)
+  } catch (problem) {
+    const message = errorMessage(problem).slice(0, 256)
+    convert = () => {
+      throw new Error(message)
+    }
+  }
+  if (totalWeight + weight > maxWeight) {
+    conversions.clear()
+    totalWeight = 0
+  }
+  totalWeight += weight
+  conversions.set(id + purpose, convert)
+  return convert
+}
+
+const unchanged: Convert = (frame) => frame
+
+/** Removes the mark from a value that this node has encoded, and from the values nested in it. */
+export const bare: Convert = (value) => {
+  if (!isMarkAt(marks.value, value, 0)) return value
+  const id = idAt(value, 0)
+  if (keptShape(id)?.hasNested !== true) return frameOf(value)
+  const convert = conversionOf(id, "bare", 0, (types) => {
+    const codec = binary(build(types, new Map(), bare))
+    const [decode, encode] = [Schema.decodeSync(codec), Schema.encodeSync(codec)]
+    return (frame) => encode(decode(frame))
+  })
+  return convert(frameOf(value))
+}
+
+/** Returns a value as it can be sent. It loses its marks if the member can't read them, or if they don't fit into `room` bytes. */
+export const sendable = (value: Uint8Array, readsShapes: boolean, room: number): Uint8Array =>
+  readsShapes && value.length <= room ? value : bare(value)
+
+const hasSymbols = (types: ReadonlyArray<Type>): boolean => types.some(([kind]) => kind === "symbol")
+
+const translation = (types: ReadonlyArray<Type>, own: Description): Convert => {
+  // An app that assigns field IDs may rename its fields, which only the rules of `SchemaBinary` allow.
+  if (types.length === 0 || JSON.stringify(types) === JSON.stringify(own.types)) return unchanged
+  // Decoding would register any symbol that a member names, and those are never freed.
+  if (hasSymbols(types) && !hasSymbols(own.types)) reject("has symbols")
+  const sharedRules = new Map([...own.keyRules].filter(([name]) => !name.includes(unnamedCheck)))
+  const [theirs, ours] = [build(types, sharedRules), build(own.types, own.keyRules)]
+  const [decode, encode] = [Schema.decodeSync(binary(theirs)), Schema.encodeSync(binary(ours))]
+  const toJson = Schema.encodeSync(Schema.toCodecJson(theirs))
+  const fromJson = Schema.decodeSync(Schema.toCodecJson(ours))
+  const fit = Schema.decodeExit(ours)
+  return (frame) => {
+    const value = decode(frame)
+    const fitted = fit(value)
+    return encode(Exit.isSuccess(fitted) ? fitted.value : fromJson(toJson(value)))
+  }
+}
+
+/** Converts between the frames of one schema and the values that travel. */
+export interface Shaping {
+  /** Puts the schema's mark in front of one of its frames. */
+  readonly wrap: Convert
+  /** Turns a value of any shape into a frame of the schema. */
+  readonly unwrap: (value: Uint8Array) => Exit.Exit<Uint8Array, SchemaIssue.Issue>
+}
+
+export const shapingOf = (schema: Schema.Constraint): Shaping => {
+  const own = describe(schema)
+  const hasNested = own.types.some(([kind]) => kind === "nested")
+  const id = addOwnShape({ deflated: new Uint8Array(deflateRawSync(JSON.stringify(own.types))), hasNested })
+  const mark = writeMark(marks.value, id)
+  const isOwn = (value: Uint8Array): boolean => {
+    for (let index = 0; index < markLength; index++) if (value[index] !== mark[index]) return false
+    return true
+  }
+  return {
+    wrap: (frame) => {
+      const value = Buffer.allocUnsafe(markLength + frame.length)
+      value.set(mark)
+      value.set(frame, markLength)
+      return value
+    },
+    unwrap: (value) => {
+      if (isOwn(value) || !isMarkAt(marks.value, value, 0) || own.types.length === 0)
+        return Exit.succeed(frameOf(value))
+      try {
+        const convert = conversionOf(idAt(value, 0), id, own.types.length, (types) => translation(types, own))
+        return Exit.succeed(convert(frameOf(value)))
+      } catch (problem) {
+        const message = errorMessage(problem)
+        return Exit.fail(Schema.isSchemaError(problem) ? problem.issue : new SchemaIssue.InvalidValue({ message }))
+      }
+    }
+  }
+}

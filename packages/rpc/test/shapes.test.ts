@@ -1,0 +1,183 @@
+import { assert, describe, it } from "@effect/vitest"
+import { type Call, callsOf } from "@gc/core/Calls"
+import * as Cluster from "@gc/core/Cluster"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Layer from "effect/Layer"
+import * as Rpc from "effect/rpc/Rpc"
+import * as RpcGroup from "effect/rpc/RpcGroup"
+import * as Schema from "effect/Schema"
+import * as Stream from "effect/Stream"
+import { createHash } from "node:crypto"
+import { deflateRawSync } from "node:zlib"
+import * as ClusterRpc from "../src/index.ts"
+import { codecFor } from "../src/internal/codecs.ts"
+import { binary } from "../src/internal/serialization.ts"
+import { Exchange } from "../src/internal/shapes/exchange.ts"
+import { findShape } from "../src/internal/shapes/store.ts"
+import { nodeOnSocket } from "./support/linked.ts"
+
+const idOf = (deflated: Uint8Array): Buffer => createHash("sha256").update(deflated).digest().subarray(0, 8)
+
+/** Writes the definition of a shape, as the protocol page describes it. */
+const definitionOf = (deflated: Uint8Array, id = idOf(deflated)): Buffer => {
+  const length = Buffer.alloc(4)
+  length.writeUInt32BE(deflated.length)
+  return Buffer.concat([Buffer.of(0, 2), id, length, deflated])
+}
+
+/** Returns what a reader of any JSON gets from a member that sends a frame with this shape, or else the error. */
+const read = (shape: unknown, frame: Uint8Array = Buffer.of(1, 0x20)): unknown => {
+  const deflated = deflateRawSync(JSON.stringify(shape))
+  const value = new Exchange().receive(Buffer.concat([definitionOf(deflated), Buffer.of(0, 1), idOf(deflated), frame]))
+  const exit = Schema.decodeUnknownExit(codecFor(Schema.Json))(value)
+  assert.isFalse(Exit.hasDies(exit))
+  return Exit.isSuccess(exit) ? exit.value : String(exit.cause)
+}
+
+/** Returns a shape in which each type is made from the index of the one before it. */
+const chain = (length: number, make: (before: number) => unknown) => [
+  ["string"],
+  ...Array.from({ length }, (_, index) => make(index))
+]
+
+describe("a shape from a member", () => {
+  it("is read as in the example of the protocol page", () => {
+    const shape = [["integer"], ["string"], ["optional", [1]], ["struct", [0, 2], ["id", "note"]]]
+    const Order = Schema.Struct({ id: Schema.Int, note: Schema.optionalKey(Schema.String) })
+    assert.deepStrictEqual(read(shape, Schema.encodeSync(binary(Order))({ id: 7, note: "tea" })), {
+      id: 7,
+      note: "tea"
+    })
+  })
+
+  it.for<readonly [string, unknown, string]>([
+    ["inflates to over 1 MiB", [["literal", [], "a".repeat(2 ** 20)]], "longer than 1048576 bytes"],
+    ["is too deep", chain(200, (before) => ["option", [before]]), "128 levels deep"],
+    ["doubles at each level", chain(60, (before) => ["result", [before, before]]), "more than 65536 types"],
+    ["is only itself", [["lazy", [0]]], "128 levels deep"],
+    [
+      "is a union of itself",
+      [
+        ["lazy", [1]],
+        ["union", [0]]
+      ],
+      "128 levels deep"
+    ],
+    ["contains itself without a lazy type", [["option", [0]]], "a later type"],
+    ["lacks a type", [["lazy", [7]]], "a missing type"],
+    ["has a list whose items take no bytes", [["null"], ["union", [0, 0]], ["array", [1], 0]], "a list of null"],
+    ["has a tuple of many nulls", [["null"], ["array", Array(65).fill(0), 65]], "too many constant fields"],
+    ["would register symbols", [["symbol"]], "has symbols"],
+    ["has a huge symbol", [["symbolLiteral", [], "a".repeat(70_000)]], "too many symbols"],
+    ["has an unknown kind", [["constructor"]], "doesn't know"],
+    ["is no list", { length: 1 }, "not a list of types"]
+  ])("is rejected if it %s", ([, shape, why]) => {
+    assert.include(read(shape), why)
+  })
+
+  it("is ignored if its ID is wrong", () => {
+    const id = Buffer.from("12345678")
+    new Exchange().receive(definitionOf(deflateRawSync("[]"), id))
+    assert.isUndefined(findShape(id.toString("latin1")))
+  })
+
+  it("is only confirmed while the store has room, and otherwise makes way for later ones", () => {
+    // The store belongs to the process, so put it back for the tests that follow.
+    const store = Reflect.get(globalThis, Symbol.for("@gc/rpc/shapes"))
+    const before = { ...store }
+    Object.assign(store, { kept: new Map(), recent: new Map(), keptBytes: 0, recentBytes: 0 })
+    try {
+      const exchange = new Exchange()
+      const shapes = Array.from({ length: 10 }, (_, index) => Buffer.alloc(600_000, index))
+      for (const shape of shapes) exchange.receive(definitionOf(shape))
+      const stored = shapes.flatMap((shape, index) => (findShape(idOf(shape).toString("latin1")) ? [index] : []))
+      assert.deepStrictEqual(stored, [0, 1, 2, 7, 8, 9])
+      const confirmations = shapes.slice(0, 3).flatMap((shape) => [0, 3, ...idOf(shape)])
+      assert.deepStrictEqual([...exchange.send(new Uint8Array(), 1_000)], confirmations)
+    } finally {
+      Object.assign(store, before)
+    }
+  })
+})
+
+describe("the exchange of shapes", () => {
+  it("defines a shape in every message until a confirmation has arrived", () => {
+    const [writer, reader] = [new Exchange(), new Exchange()]
+    const value = Schema.encodeSync(codecFor(Schema.String))("tea") as Uint8Array
+    const isDefined = () => writer.send(value, 1_000).length > value.length
+    const reply = () => reader.send(new Uint8Array(), 1_000)
+    assert.deepStrictEqual([...reader.receive(writer.send(value, 1_000))], [...value])
+    // This reply is lost.
+    reply()
+    assert.isTrue(isDefined())
+    reader.receive(writer.send(value, 1_000))
+    writer.receive(reply())
+    assert.isFalse(isDefined())
+  })
+})
+
+const groupOf = (note: Schema.Codec<string | undefined>) => {
+  const Order = Schema.Struct({ note, data: Schema.Uint8Array })
+  return RpcGroup.make(
+    Rpc.make("Put", { payload: Order, success: Schema.String }),
+    Rpc.make("Rows", { success: Order, stream: true })
+  )
+}
+const [Old, New] = [groupOf(Schema.String), groupOf(Schema.UndefinedOr(Schema.String))]
+const order = { note: "tea", data: new Uint8Array() }
+
+/** Serves the old group on one node, after `others` more names, and returns a client of another node. */
+const deploy = Effect.fnUntraced(function* (group: typeof Old, others = 0) {
+  const options = { maxMessageSize: 2 ** 16 }
+  const server = yield* nodeOnSocket("server", [], options)
+  const calls = yield* callsOf(server)
+  for (let index = 0; index < others; index++) yield* calls.serve(`call.${String(index).padStart(50, "a")}`, () => {})
+  const handlers = Old.toLayer({
+    Put: ({ note }) => Effect.succeed(`${note}`),
+    Rows: () => Stream.rechunk(Stream.make(order, order, order), 1)
+  })
+  yield* Layer.build(Layer.provide(ClusterRpc.layerServer("orders", Old), handlers)).pipe(
+    Effect.provideService(Cluster.Cluster, server)
+  )
+  const caller = yield* nodeOnSocket("caller", [server], options)
+  const { any } = yield* Effect.provideService(ClusterRpc.makeClients("orders", group), Cluster.Cluster, caller)
+  return { any, caller, server }
+})
+
+describe("calls between different schemas", () => {
+  it.live("use shapes if the group's name is only in the server's separate list", () =>
+    Effect.gen(function* () {
+      const { any, caller } = yield* deploy(New, 100)
+      assert.strictEqual(yield* any.Put(order), "tea")
+      assert.isFalse((yield* caller.members).some(({ metadata }) => "rpc.orders" in metadata))
+    })
+  )
+
+  it.live("define the shape of a stream only in its first part", () =>
+    Effect.gen(function* () {
+      const { any, caller } = yield* deploy(New)
+      const calls = yield* callsOf(caller)
+      const [{ start }, kinds] = [calls, [] as Array<number | undefined>]
+      const watched = (call: Call): void => {
+        const onPart = call.onPart?.bind(call)
+        call.onPart = (part) => (kinds.push(part[1]), onPart?.(part))
+        start(call)
+      }
+      Object.assign(calls, { start: watched })
+      assert.deepStrictEqual(yield* Stream.runCollect(any.Rows()), [order, order, order])
+      assert.deepStrictEqual(kinds, [2, 1, 1])
+    })
+  )
+
+  it.live("leave as much room for a value as there is without shapes", () =>
+    Effect.gen(function* () {
+      const { any } = yield* deploy(Old)
+      const sized = (size: number) => ({ ...order, data: new Uint8Array(size) })
+      const overhead = Schema.encodeSync(binary(Old.requests.get("Put")!.payloadSchema))(sized(60_000)).length - 60_000
+      const largest = 2 ** 16 - 14 - "rpc.orders".length - 6 - "Put".length - overhead
+      for (const size of [largest - 10, largest - 9, largest]) assert.strictEqual(yield* any.Put(sized(size)), "tea")
+      assert.strictEqual(ClusterRpc.failureOf(yield* Effect.flip(any.Put(sized(largest + 1))))?.reason, "notSent")
+    })
+  )
+})

@@ -1,0 +1,49 @@
+/**
+ * Prints the CPU time and the bytes of calls and streamed rows between equal schemas, for 0.2.0 and for this commit:
+ * `node tests/fuzz/src/schemas/cost.ts [ROUNDS]`. Each release has a process with two nodes, and the two take turns.
+ */
+import { Child, node } from "@gc/harness/Child"
+import { unpackReleased } from "@gc/harness/released"
+
+const rounds = Number(process.argv[2] ?? 15)
+await unpackReleased("4b90bb2b")
+const children = ["4b90bb2b", ""].map(
+  (release) =>
+    new Child(node(new URL("start.ts", import.meta.url)), { env: { RELEASE: release, PROGRAM: "costApp.ts" } })
+)
+
+interface Cost {
+  readonly micros: number
+  readonly bytes: number
+}
+
+const run = async (child: Child, row: string): Promise<Cost> => {
+  const count = child.lines.length
+  child.type(row)
+  return JSON.parse(await child.until(`it had measured ${row}`, () => child.lines[count], 300_000))
+}
+
+const median = (values: ReadonlyArray<number>): number => values.toSorted((a, b) => a - b)[values.length >> 1] ?? NaN
+
+try {
+  const [old, current] = children as [Child, Child]
+  await Promise.all(children.map((child) => child.said("ready\n")))
+  for (const kind of ["call", "row", "entity"]) {
+    for (const schema of ["small", "large", "sparse"]) {
+      const row = `${kind} ${schema}`
+      const pairs: Array<readonly [Cost, Cost]> = []
+      for (let round = -3; round < rounds; round++) {
+        const pair = [await run(old, row), await run(current, row)] as const
+        if (round >= 0) pairs.push(pair)
+      }
+      const both = (side: 0 | 1) =>
+        `${median(pairs.map((pair) => pair[side].micros)).toFixed(1)} µs, ${median(pairs.map((pair) => pair[side].bytes)).toFixed(0)} B`
+      const ratio = median(pairs.map(([before, after]) => after.micros / before.micros))
+      process.stdout.write(
+        `${row.padEnd(15)}0.2.0: ${both(0).padEnd(22)}now: ${both(1).padEnd(22)}CPU ratio ${ratio.toFixed(3)}\n`
+      )
+    }
+  }
+} finally {
+  await Promise.all(children.map((child) => child.kill()))
+}

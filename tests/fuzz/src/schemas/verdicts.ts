@@ -1,0 +1,105 @@
+/**
+ * Judges what has arrived by the manual's promise: the receiver gets the value that was sent, as its own schema reads
+ * it, or what the JSON codecs would give it, or an error.
+ */
+import * as Option from "effect/Option"
+import * as Schema from "effect/Schema"
+import type { Trial } from "./pairs.ts"
+
+/** Returns a text for comparing values. It ignores classes, the order of keys, and keys whose value is `undefined`. */
+export const show = (value: unknown): string => {
+  if (typeof value === "string") return JSON.stringify(value)
+  if (typeof value !== "object" || value === null) return typeof value === "bigint" ? `${value}n` : String(value)
+  if (value instanceof Date || value instanceof URL) return `<${value.toJSON()}>`
+  if (value instanceof Uint8Array) return `<${value.join()}>`
+  if (Option.isOption(value)) return `${value._tag}(${show(Option.getOrUndefined(value))})`
+  if (value instanceof Map) return `Map${show([...value])}`
+  if (Array.isArray(value)) return `[${value.map(show).join()}]`
+  const fields = Object.entries(value).filter(([, each]) => each !== undefined)
+  return `{${fields
+    .map(([key, each]) => `${key}:${show(each)}`)
+    .toSorted()
+    .join()}}`
+}
+
+/** What `show` returns for a value that has arrived, or `null` after an error or a skipped message. */
+export type Arrival = string | null
+
+export const arrivalOf = (carry: () => unknown): Arrival => {
+  try {
+    return show(carry())
+  } catch {
+    return null
+  }
+}
+
+export const throughJson = ({ reader, writer }: Trial, value: unknown): Arrival =>
+  arrivalOf(() => {
+    const json = JSON.stringify(Schema.encodeSync(Schema.toCodecJson(writer.schema))(value))
+    return Schema.decodeSync(Schema.toCodecJson(reader.schema))(JSON.parse(json))
+  })
+
+/** Whether a value has a number that JSON lacks. The manual excludes those from the promise for channels. */
+export const hasInfinity = (value: unknown): boolean => show(value).includes("Infinity")
+
+/** An error is `needless` if the JSON codecs would have delivered a value. */
+export const verdicts = ["right", "error", "needless", "wrong"] as const
+
+type Verdict = (typeof verdicts)[number]
+
+/** Leaves out the fields that are `undefined`. That is still the same value, but the reader's default now applies to them. */
+const withoutUndefined = (value: unknown): unknown => {
+  if (Array.isArray(value)) return value.map(withoutUndefined)
+  if (typeof value !== "object" || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([key, each]) => (each === undefined ? [] : [[key, withoutUndefined(each)]]))
+  )
+}
+
+const readBy = ({ reader }: Trial, encoded: unknown): Arrival =>
+  arrivalOf(() => Schema.decodeSync(reader.schema)(encoded))
+
+/** Whether an error would be needless. The JSON codecs take `null` and `undefined` for each other, which a channel needn't. */
+export const mustArrive = (carrier: string, trial: Trial, value: unknown): boolean => {
+  const [encoded, expected] = [Schema.encodeSync(trial.writer.schema)(value), throughJson(trial, value)]
+  if (expected === null) return false
+  return !(
+    carrier.includes("channel") &&
+    (show(encoded) + expected).includes("null") &&
+    readBy(trial, encoded) === null
+  )
+}
+
+const verdictOf = (carrier: string, trial: Trial, value: unknown, arrival: Arrival): Verdict => {
+  if (arrival === null) return mustArrive(carrier, trial, value) ? "needless" : "error"
+  if (arrival === show(value) || arrival === throughJson(trial, value)) return "right"
+  const encoded = Schema.encodeSync(trial.writer.schema)(value)
+  return [encoded, withoutUndefined(encoded)].some((each) => readBy(trial, each) === arrival) ? "right" : "wrong"
+}
+
+export interface Results {
+  readonly counts: Record<string, Record<Verdict, number>>
+  /** A description of each wrong value and each needless error. */
+  readonly faults: Array<string>
+}
+
+export const noResults = (): Results => ({ counts: {}, faults: [] })
+
+export const countsOf = ({ counts }: Results, carrier: string): Record<Verdict, number> =>
+  (counts[carrier] ??= { right: 0, error: 0, needless: 0, wrong: 0 })
+
+export const judge = (results: Results, carrier: string, trial: Trial, value: unknown, arrival: Arrival): void => {
+  const verdict = verdictOf(carrier, trial, value, arrival)
+  countsOf(results, carrier)[verdict]++
+  if (verdict === "right" || verdict === "error") return
+  const { edit, reader, seed, writer } = trial
+  const lines = [
+    `${verdict} with ${carrier}, seed ${seed} (${edit})`,
+    `writer:  ${writer.text}`,
+    `reader:  ${reader.text}`,
+    `sent:    ${show(value)}`,
+    `arrived: ${arrival ?? "an error"}`,
+    `JSON:    ${throughJson(trial, value) ?? "an error"}`
+  ]
+  results.faults.push(lines.join("\n  "))
+}
