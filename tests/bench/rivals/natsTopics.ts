@@ -1,6 +1,6 @@
 /** NATS with its official client. Subscriptions use callbacks, which are faster than the client's iterators. */
 import { connect, type NatsConnection } from "@nats-io/transport-node"
-import { type Client, type Message, type Publisher, topic } from "../src/roles/topics/client.ts"
+import type { Client, Message, Publisher } from "../src/roles/topics/client.ts"
 
 // By default, the client captures a stack trace for each request.
 const connectTo = (servers: string) => connect({ servers, noAsyncTraces: true })
@@ -8,14 +8,14 @@ const connectTo = (servers: string) => connect({ servers, noAsyncTraces: true })
 const publisherOf = (nats: NatsConnection, address: string): Publisher => ({
   address,
   publish: async (messages) => {
-    for (const message of messages) nats.publish(topic, JSON.stringify(message))
+    for (const message of messages) nats.publish(message.room, JSON.stringify(message))
   },
   call: async (message) => (await nats.request("echo", JSON.stringify(message), { timeout: 30_000 })).json<Message>()
 })
 
-const member: NonNullable<Client["member"]> = async (_secret, { address, answersCalls, onMessage }) => {
+const member: NonNullable<Client["member"]> = async (_secret, { address, answersCalls, onMessage, topics }) => {
   const nats = await connectTo(address)
-  nats.subscribe(topic, { callback: (_, received) => onMessage(received.json<Message>()) })
+  for (const topic of topics) nats.subscribe(topic, { callback: (_, received) => onMessage(received.json<Message>()) })
   if (answersCalls) {
     nats.subscribe("echo", { callback: (_, request) => void request.respond(JSON.stringify(request.json())) })
   }

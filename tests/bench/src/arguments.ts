@@ -37,9 +37,9 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
   --against DIR     alternate gc with the build of another checkout, after "npm run build" there; measure others
                     only if --contestants names them
   --contestants C   measure only these contestants
-  --nodes N         the numbers of nodes for fan-out, all-publish, formation, growth, large, large-one and
-                    socket.io-many, from 2 to 300
-  --rates R         the messages per second for fan-out and all-publish, up to 20000, or "max" for flat out
+  --nodes N         the numbers of nodes for fan-out, all-publish, rare-topics, questions, formation, growth, large,
+                    large-one and socket.io-many, from 2 to 300
+  --rates R         the messages per second for fan-out, all-publish and rare-topics, up to 20000, or "max"
   --no-build        measure the last build of this checkout, without building it again
   --sizes BYTES     the sizes of messages for links, which then measures one way only
   --cpu-prof DIR    write CPU profiles of the processes of links, the sections about topics, large, large-one and
@@ -55,7 +55,7 @@ ${subjects.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")
 contestants of calls and streams:
   ${callers.map(({ name }) => name).join(", ")}
 
-contestants of topics, fan-out and all-publish (the last two measure gc-topics, redis and nats unless you name others):
+contestants of the sections about topics (fan-out measures gc-topics, redis and nats unless you name others):
 ${publishers.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
 contestants of formation, detection and growth:

@@ -1,11 +1,11 @@
 /** Starts processes together, and measures when each sees all others. */
-import { chosen, type Subject, gc, isGc, libp2p, moleculer } from "./cluster/subjects.ts"
+import { chosen, type Subject, gc, libp2p, moleculer } from "./cluster/subjects.ts"
 import { ProcessGroup } from "./cluster/processes.ts"
 import { limitRemark, Samples } from "./samples.ts"
 import { ratioOf } from "./report/statistics.ts"
 import { roundsOf, schedule } from "./rounds.ts"
-import { atLeast, type Ratio, type RunContext, type RunSection } from "./section.ts"
-import { formationLabel, linksLabel, units } from "./labels.ts"
+import { atLeast, type Ratio, type RunSection } from "./section.ts"
+import { formationLabel, units } from "./labels.ts"
 
 /** The timeout in milliseconds. */
 const limitOf = (size: number): number => (size <= 10 ? 20_000 : 30_000)
@@ -34,24 +34,7 @@ export const formationRatios = (samples: Samples, size: number): ReadonlyArray<R
   ]
 }
 
-/** Measures the CPU time of a mesh of gc in one process, for each end of a link. */
-const measureLinkEnds = async (context: RunContext, samples: Samples): Promise<void> => {
-  const { progress, published, quick, signal } = context
-  const size = quick ? 5 : 40
-  for (const [round, subject] of schedule(chosen(context).filter(isGc), () => roundsOf(context, 2))) {
-    progress(`formation: ${linksLabel(size)}, ${subject.name}, round ${round}`)
-    await ProcessGroup.use({ contestant: subject, nodes: [size], published, signal }, async (group) => {
-      const before = await group.cpuSeconds()
-      group.start()
-      const seen = await group.sees(group.processes, { up: group.processes }, limitOf(size))
-      const millis = (1_000 * ((await group.cpuSeconds()) - before)) / (size * (size - 1))
-      const note = seen === undefined ? `not formed within ${limitOf(size) / 1_000} s` : undefined
-      samples.add(subject.name, linksLabel(size), units.linkEnd, millis, note)
-    })
-  }
-}
-
-/** Measures clusters of 3 and 30 processes, and the ends of links. `detection` measures clusters of 10. */
+/** Measures clusters of 3 and 30 processes. `detection` measures clusters of 10. */
 export const formation: RunSection = async (context) => {
   const { nodes, progress, published, quick, signal } = context
   const sizes = nodes ?? (quick ? [3] : [3, 30])
@@ -78,7 +61,6 @@ export const formation: RunSection = async (context) => {
       )
     }
   }
-  if (nodes === undefined) await measureLinkEnds(context, samples)
   return {
     name: "formation",
     measurements: samples.measurements,

@@ -8,9 +8,6 @@ export const nodesLabel = (size: number): string => `${size} nodes, of which mos
 /** A cluster of idle nodes with a process each. */
 export const idleLabel = (size: number): string => `an idle node of ${size}`
 
-/** A cluster in one process, where a link costs only its own work. */
-export const linksLabel = (size: number): string => `${size} nodes in one process`
-
 export const killLabel = (size: number): string => `SIGKILL of one of ${size}, until all others see it`
 
 export const units = {
@@ -18,7 +15,6 @@ export const units = {
   fromSpawn: "ms from the first spawn",
   formation: "s until each sees all",
   work: "s of CPU until then",
-  linkEnd: "ms of CPU for each end of a link",
   failedDials: "% of dials failed",
   suspected: "Suspected until then",
   cpu: "% of a core, idle",
@@ -120,7 +116,14 @@ export const fanOutLabel = (
   rate: Rate
 ): string => `${nodes} nodes${allPublish ? " that all publish" : ""}, ${rateLabel(rate)}`
 
-/** Its figures, for one published message. */
+/** The traffic in the section `rare-topics`. */
+export const rareLabel = (nodes: number, rate: Rate): string => `${nodes} nodes, rarely used topics, ${rateLabel(rate)}`
+
+/** The traffic in the section `questions`, and its figure. */
+export const questionsLabel = (nodes: number): string => `questions and answers among ${nodes} nodes`
+export const questionsUnit = "answers per second"
+
+/** The figures of `fan-out`, `all-publish` and `rare-topics`, for one published message. */
 export const fanOutUnits = {
   rate: "published per second",
   publisher: "publisher's CPU, µs",

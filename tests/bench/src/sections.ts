@@ -12,8 +12,10 @@ import { memory } from "./links/memory.ts"
 import { presence } from "./presence.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
-import { allPublish, fanOut } from "./topics/fanOut.ts"
+import { allPublish, fanOut, rareTopics } from "./topics/fanOut.ts"
 import { loneMessage } from "./topics/loneMessage.ts"
+import { mixed } from "./topics/mixed.ts"
+import { questions } from "./topics/questions.ts"
 import { topics } from "./topics/topics.ts"
 
 export interface NamedSection {
@@ -29,7 +31,7 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },
   {
     name: "lone-message",
-    about: "the delay of one message, in short turns with the build of --against",
+    about: "the delay of one message, in short turns with the other build; only with --against",
     run: loneMessage
   },
   {
@@ -37,7 +39,22 @@ export const sections: ReadonlyArray<NamedSection> = [
     about: "one message for each request, to 2, 10 and 30 nodes, over gc, Redis and NATS",
     run: fanOut
   },
-  { name: "all-publish", about: "the same among 30 nodes that all publish", run: allPublish },
+  {
+    name: "all-publish",
+    about: "the same among 3 and 10 processes that all publish, and over bare TLS",
+    run: allPublish
+  },
+  {
+    name: "rare-topics",
+    about: "the same among 10 processes, on 3,000 topics with one subscriber each",
+    run: rareTopics
+  },
+  { name: "questions", about: "one of 3 and 10 processes asks on a topic, and waits for each answer", run: questions },
+  {
+    name: "mixed",
+    about: "a million messages among 10 processes that all publish, one of which runs 0.2.0",
+    run: mixed
+  },
   { name: "memory", about: "memory of both processes while the receiver stops reading", run: memory },
   { name: "formation", about: "3 and 30 processes that start together, until each sees all", run: formation },
   {

@@ -34,8 +34,7 @@ describe("the benchmark's sections about clusters", () => {
       "3 processes, until each sees all: raw-mesh, s of CPU until then",
       "3 processes, until each sees all: gc, ms from the start order",
       "3 processes, until each sees all: gc, ms from the first spawn",
-      "3 processes, until each sees all: gc, s of CPU until then",
-      "5 nodes in one process: gc, ms of CPU for each end of a link"
+      "3 processes, until each sees all: gc, s of CPU until then"
     ])
   })
 

@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest"
 import { fanOutUnits, topicLabels, topicUnits } from "../src/labels.ts"
-import { allPublish, fanOut } from "../src/topics/fanOut.ts"
+import { allPublish, fanOut, rareTopics } from "../src/topics/fanOut.ts"
 import { loneMessage } from "../src/topics/loneMessage.ts"
+import { mixed } from "../src/topics/mixed.ts"
+import { questions } from "../src/topics/questions.ts"
 import { topics } from "../src/topics/topics.ts"
 
 describe("the benchmark's section about topics", () => {
@@ -29,23 +31,36 @@ describe("the benchmark's section about topics", () => {
 })
 
 describe("the benchmark's section about a lone message", () => {
-  it("measures the delay at two rates, in many turns", async ({ signal }) => {
-    const { measurements } = await loneMessage({ published: false, quick: true, rounds: 1, progress: () => {}, signal })
-    expect(measurements.map(({ samples, what }) => [what, samples.filter((one) => one > 0).length])).toStrictEqual([
-      ["a lone message every 1 ms", 40],
-      ["a lone message every 10 ms", 40]
-    ])
+  it("says that it needs another build", async ({ signal }) => {
+    const lines: Array<string> = []
+    const progress = (line: string) => void lines.push(line)
+    const { measurements } = await loneMessage({ published: false, quick: true, rounds: 1, progress, signal })
+    expect([measurements, lines]).toStrictEqual([[], [expect.stringContaining("needs --against")]])
   })
 })
 
 describe("the benchmark's sections about fan-out", () => {
   it.for([
     { run: fanOut, what: "2 nodes, 200 a second" },
-    { run: allPublish, what: "2 nodes that all publish, 200 a second" }
+    { run: allPublish, what: "2 nodes that all publish, 200 a second" },
+    { run: rareTopics, what: "2 nodes, rarely used topics, 200 a second" }
   ])("measure the delay with $what", { timeout: 120_000 }, async ({ run, what }, { signal }) => {
     const context = { published: false, quick: true, rounds: 1, progress: () => {}, signal }
-    const { measurements } = await run({ ...context, subjects: ["gc-topics"], nodes: [2], rates: [200] })
+    const { measurements } = await run({ ...context, subjects: ["gc-topics", "bare-tls"], nodes: [2], rates: [200] })
     expect(measurements).toContainEqual(expect.objectContaining({ what, unit: fanOutUnits.p50 }))
     expect(measurements.filter(({ samples }) => !samples.every((sample) => sample > 0))).toStrictEqual([])
+  })
+})
+
+describe("the benchmark's other sections in which all nodes publish", () => {
+  it.for([
+    { run: questions, what: "questions and answers among 2 nodes" },
+    { run: mixed, what: "2 nodes that all publish, one of which runs 0.2.0" }
+  ])("measure $what", { timeout: 120_000 }, async ({ run, what }, { signal }) => {
+    const context = { published: false, quick: true, rounds: 1, progress: () => {}, signal }
+    const { measurements } = await run({ ...context, subjects: ["gc-topics"], nodes: [2] })
+    expect(measurements.map((one) => [one.what, one.samples.every((sample) => sample > 0)])).toStrictEqual([
+      [what, true]
+    ])
   })
 })

@@ -1,23 +1,35 @@
 /**
  * The traffic of web servers: one message for each request, to many subscribing nodes. In `fan-out` a single node publishes, and in
- * `all-publish` the subscribing nodes take turns. All figures are for one published message.
+ * `all-publish` the subscribing nodes take turns, each in a process of its own. In `rare-topics`, each of their messages
+ * is for one user, who has a topic and is connected to one node. All figures are for one published message.
  */
-import { fanOutLabel, fanOutUnits, type Rate } from "../labels.ts"
+import { fanOutLabel, fanOutUnits, rareLabel, type Rate } from "../labels.ts"
 import { Samples } from "../samples.ts"
 import type { RunContext, RunSection } from "../section.ts"
 import { available, measureTeams } from "./measure.ts"
-import { subjects } from "./subjects.ts"
+import { type Subject, subjects } from "./subjects.ts"
 import type { Shape } from "./team.ts"
 import { flood, requests, type Trial } from "./trials.ts"
 
-/** The subjects that are measured unless `--contestants` names others. */
-const usual: ReadonlySet<string> = new Set(["gc-topics", "redis", "nats"])
+type Traffic = Omit<Shape, "nodes">
+
+/** Whether a subject can have this traffic. With one publisher, most take part only if `--contestants` names them. */
+const takesPart = ({ measures, name }: Subject, { allPublish }: Traffic, context: RunContext): boolean =>
+  allPublish
+    ? measures.includes("members")
+    : measures.includes("messages") && (context.subjects !== undefined || ["gc-topics", "redis", "nats"].includes(name))
+
+/** V8 optimises the code of each process separately, so processes that share the messages and the CPUs take longer. */
+const warmUpOf = ({ allPublish, nodes }: Shape, rate: Rate, isFirst: boolean): number => {
+  if (allPublish && (rate === "max" || rate >= 1_000)) return Math.max(3_000, 500 * nodes)
+  return isFirst ? 2_000 : 300
+}
 
 const trialOf = (shape: Shape, rate: Rate, isFirst: boolean): Trial => ({
-  what: fanOutLabel(shape, rate),
-  kind: "messages",
+  what: shape.users === undefined ? fanOutLabel(shape, rate) : rareLabel(shape.nodes, rate),
+  kind: shape.allPublish ? "members" : "messages",
   millis: 1_000,
-  warmUp: isFirst ? 2_000 : 300,
+  warmUp: warmUpOf(shape, rate, isFirst),
   run: rate === "max" ? flood(500, 1, 4) : requests(rate),
   figures: (team, { count, delays, seconds }, cpu) => ({
     [fanOutUnits.rate]: count / seconds,
@@ -33,16 +45,13 @@ const fastestFirst = (rates: ReadonlyArray<Rate>): ReadonlyArray<Rate> => {
 }
 
 const sectionOf =
-  (name: string, allPublish: boolean, usually: Required<Pick<RunContext, "nodes" | "rates">>): RunSection =>
+  (name: string, traffic: Traffic, usually: Required<Pick<RunContext, "nodes" | "rates">>): RunSection =>
   async (context) => {
     const samples = new Samples(name)
-    const able = subjects.filter(
-      ({ measures, name }) =>
-        measures.includes(allPublish ? "members" : "messages") && (context.subjects !== undefined || usual.has(name))
-    )
+    const able = subjects.filter((subject) => takesPart(subject, traffic, context))
     const chosen = available(context, able)
     for (const nodes of context.nodes ?? usually.nodes) {
-      const shape = { nodes, allPublish }
+      const shape = { nodes, ...traffic }
       // The fastest trial makes V8 optimise the code for the others.
       const trials = fastestFirst(context.rates ?? usually.rates).map((rate, at) => trialOf(shape, rate, at === 0))
       await measureTeams(context, { title: `${name}, ${nodes} nodes`, subjects: chosen, shape, trials }, samples)
@@ -50,6 +59,12 @@ const sectionOf =
     return { name, measurements: samples.measurements, ratios: [] }
   }
 
-export const fanOut = sectionOf("fan-out", false, { nodes: [2, 10, 30], rates: [100, 1_000, 5_000, "max"] })
+export const fanOut = sectionOf(
+  "fan-out",
+  { allPublish: false },
+  { nodes: [2, 10, 30], rates: [100, 1_000, 5_000, "max"] }
+)
 
-export const allPublish = sectionOf("all-publish", true, { nodes: [30], rates: [100, 1_000, "max"] })
+export const allPublish = sectionOf("all-publish", { allPublish: true }, { nodes: [3, 10], rates: [100, 1_000, "max"] })
+
+export const rareTopics = sectionOf("rare-topics", { allPublish: true, users: 3_000 }, { nodes: [10], rates: [1_000] })

@@ -25,6 +25,10 @@ const trials: ReadonlyArray<Trial> = [trialOf(1, 30, 3_000), trialOf(10, 70, 100
 
 export const loneMessage: RunSection = async (context) => {
   const samples = new Samples("lone-message")
+  if (context.against === undefined) {
+    context.progress("skipping lone-message, because it compares two builds and needs --against")
+    return { name: "lone-message", measurements: [], ratios: [] }
+  }
   const gcTopics = subjects.filter(({ name }) => name === "gc-topics")
   const chosen = available(context, gcTopics)
   for (let round = 1; round <= context.rounds; round++) {

@@ -1,4 +1,4 @@
-/** The subjects of `topics`, `fan-out` and `all-publish`. */
+/** The subjects of the sections about topics. */
 import type { Built } from "../builds.ts"
 import type { ClientName } from "../roles/topics/program.ts"
 import { type Broker, nats, redis } from "./brokers.ts"
@@ -55,5 +55,10 @@ export const subjects: ReadonlyArray<Subject> = [
     broker: nats,
     rival: true
   },
-  { name: "bare-tls", about: "length-prefixed JSON over node:tls", client: "bare-tls", measures: ["messages", "calls"] }
+  {
+    name: "bare-tls",
+    about: "length-prefixed JSON over node:tls",
+    client: "bare-tls",
+    measures: ["messages", "calls", "members"]
+  }
 ]

@@ -1,6 +1,7 @@
 /** The processes of one subject: those that publish, those that subscribe, and the broker if it has one. */
 import { type Child, node } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
+import type { Release } from "@gc/harness/released"
 import { sum } from "@gc/harness/statistics"
 import { Worker } from "@gc/harness/Worker"
 import { randomBytes } from "node:crypto"
@@ -22,8 +23,12 @@ export type Cpu = Readonly<Record<"publisher" | "subscribers" | "broker", number
 export interface Shape {
   /** The number of subscribing nodes. */
   readonly nodes: number
-  /** Whether these nodes take turns in publishing. Otherwise, one more node publishes, and has a process of its own. */
+  /** Whether these nodes take turns in publishing. Otherwise, one more node publishes. Each publisher has a process of its own. */
   readonly allPublish: boolean
+  /** If set, each message is for one of this many users, whose topics are spread over the nodes. */
+  readonly users?: number
+  /** If set, the last subscribing process runs this release of gc, which must have been unpacked. */
+  readonly release?: Release
 }
 
 const program = new URL("../roles/topics/program.ts", import.meta.url)
@@ -31,7 +36,7 @@ const program = new URL("../roles/topics/program.ts", import.meta.url)
 /** The time within which a message has to arrive, in milliseconds. */
 const timeout = 60_000
 
-/** The subscribing nodes share up to this many processes. */
+/** Nodes that only subscribe share up to this many processes. */
 const maxProcesses = 4
 
 export class Team {
@@ -46,14 +51,20 @@ export class Team {
   readonly #requests: Array<Socket> = []
 
   constructor(subject: Subject, shape: Shape, isPublished: boolean) {
-    const [command = "", ...args] = node(program, subject.client, `${shape.allPublish ? shape.nodes : 1}`)
-    const hooks = isPublished ? ["--import", hooksOf(subject)] : []
-    const spawn = (role: string): Process =>
-      new Worker([command, ...hooks, ...args], {}, { name: `${role} of ${subject.name}` })
+    const { allPublish, nodes, users = 0 } = shape
+    const [command = "", ...args] = node(program, subject.client, `${allPublish ? nodes : 1}`, `${users}`)
+    const spawn = (role: string, release?: Release): Process => {
+      const build = release === undefined ? subject : { ...subject, release }
+      const hooks = isPublished || release !== undefined ? ["--import", hooksOf(build)] : []
+      return new Worker([command, ...hooks, ...args], {}, { name: `${role} of ${subject.name}` })
+    }
+    const length = allPublish ? nodes : Math.min(nodes, maxProcesses)
     this.subject = subject
     this.shape = shape
-    this.subscribers = Array.from({ length: Math.min(shape.nodes, maxProcesses) }, () => spawn("subscriber"))
-    this.publishers = shape.allPublish ? this.subscribers : [spawn("publisher")]
+    this.subscribers = Array.from({ length }, (_, at) =>
+      spawn("subscriber", at === length - 1 ? shape.release : undefined)
+    )
+    this.publishers = allPublish ? this.subscribers : [spawn("publisher")]
   }
 
   get processes(): ReadonlyArray<Process> {
@@ -127,7 +138,7 @@ export class Team {
 
   /** Counts a message, and returns the index of the process whose node has to publish it. */
   #takeTurn(): number {
-    return (this.published++ % this.shape.nodes) % this.publishers.length
+    return this.published++ % this.publishers.length
   }
 
   /** Returns the address of the broker, or an empty string if the subject has none. */

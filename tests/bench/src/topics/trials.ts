@@ -13,7 +13,7 @@ interface Result {
 
 export interface Trial {
   readonly what: string
-  readonly kind: "messages" | "calls"
+  readonly kind: "messages" | "calls" | "members"
   /** The duration of a sample, and that of the warm-up, in milliseconds. */
   readonly millis: number
   readonly warmUp: number

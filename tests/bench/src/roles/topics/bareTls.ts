@@ -1,6 +1,7 @@
 /**
  * The least that the exchange can cost with gc's encryption: length-prefixed JSON over `node:tls`, without topics, membership or
  * timeouts. A frame with an object is a published message, and a frame with an array is a call or its answer, `[id, message]`.
+ * In a mesh, the first frame lists the topics of its sender, so that each message goes only to its subscribers.
  */
 import { once } from "node:events"
 import type { Socket } from "node:net"
@@ -21,10 +22,10 @@ const framesOf = (values: ReadonlyArray<unknown>): Buffer => {
   return frames
 }
 
-const read = (socket: Socket, onValue: (value: Message | Call) => void): void => {
+const read = <Value = Message | Call>(socket: Socket, onValue: (value: Value) => void): void => {
   const split = makeSplitter((bytes, start, end) => {
     const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-    onValue(JSON.parse(buffer.toString("utf8", start, end)) as Message | Call)
+    onValue(JSON.parse(buffer.toString("utf8", start, end)) as Value)
   })
   socket.setNoDelay(true).on("data", split)
 }
@@ -38,7 +39,33 @@ const callWriter = (socket: Socket): ((call: Call) => void) => {
   }
 }
 
+/** Its address lists all nodes so far, and the next one connects to each of them. */
+const member: NonNullable<Client["member"]> = async (secret, { address, onMessage, topics }) => {
+  const own = new Set(topics)
+  const peers = new Map<Socket, ReadonlySet<string>>()
+  const add = (socket: Socket): void => {
+    socket.write(framesOf([topics]))
+    read<Message | Array<string>>(socket, (value) =>
+      Array.isArray(value) ? peers.set(socket, new Set(value)) : onMessage(value)
+    )
+  }
+  const earlier = address === "" ? [] : address.split(",")
+  for (const other of earlier) add(await connectSecured(other, secret))
+  return {
+    address: [...earlier, await listenSecured(secret, add)].join(),
+    publish: async (messages) => {
+      for (const [room, some] of Map.groupBy(messages, (message) => message.room)) {
+        const frames = framesOf(some)
+        for (const [socket, wanted] of peers) if (wanted.has(room)) socket.write(frames)
+        if (own.has(room)) for (const message of some) onMessage(message)
+      }
+      for (const socket of peers.keys()) if (socket.writableNeedDrain) await once(socket, "drain")
+    }
+  }
+}
+
 export const client: Client = {
+  member,
   publisher: async (secret) => {
     const sockets: Array<Socket> = []
     const pending = new Map<number, (answer: Message) => void>()

@@ -12,10 +12,11 @@ export const firstNumber = 100_000_000
 
 const text = "x".repeat(46)
 
-/** A message whose JSON has 100 bytes. */
-export const messageOf = (n: number): Message => ({ n, room: "room/7", user: "ada", text })
-
+/** The topic to which all nodes subscribe. */
 export const topic = "room/7"
+
+/** A message whose JSON has 100 bytes. Its `room` is the topic on which it is published. */
+export const messageOf = (n: number, room = topic): Message => ({ n, room, user: "ada", text })
 
 export interface Publisher {
   /** The address to which the subscribers connect. */
@@ -26,10 +27,11 @@ export interface Publisher {
   readonly call?: (message: Message) => Promise<Message>
 }
 
-interface Subscriber {
+export interface Subscriber {
   readonly name: string
   readonly address: string
   readonly answersCalls: boolean
+  readonly topics: ReadonlyArray<string>
   readonly onMessage: (message: Message) => void
 }
 
@@ -37,6 +39,6 @@ export interface Client {
   /** `broker` is the address of the broker, or an empty string if the subject has none. */
   readonly publisher: (secret: string, broker: string) => Promise<Publisher>
   readonly subscriber: (secret: string, subscriber: Subscriber) => Promise<unknown>
-  /** Starts a node that both subscribes and publishes. It finds the others at `address`, which is empty for gc's first node. */
+  /** Starts a node that both subscribes and publishes. It finds the others at `address`, which is empty for the first node of a mesh. */
   readonly member?: (secret: string, subscriber: Subscriber) => Promise<Publisher>
 }

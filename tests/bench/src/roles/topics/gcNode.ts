@@ -1,6 +1,6 @@
 /** `@gc/node` with its default security, TLS: topics, and a plain channel with calls. */
 import { type Cluster, join, type Topics, type TopicsOptions } from "@gc/node"
-import { type Client, type Message, type Publisher, topic } from "./client.ts"
+import { type Client, type Message, type Publisher, type Subscriber } from "./client.ts"
 
 /** Without `peerExchange`, a node links only to the one at `address`. */
 const joinAs = (name: string, address: string, secret: string, peerExchange = false): Promise<Cluster> =>
@@ -19,15 +19,14 @@ const joinAs = (name: string, address: string, secret: string, peerExchange = fa
 const publisherOf = (cluster: Cluster, rooms: Topics<Message>): Publisher => ({
   address: cluster.self.addresses.join(),
   publish: async (messages) => {
-    for (const message of messages) if (!rooms.publish(topic, message)) await rooms.drain()
+    for (const message of messages) if (!rooms.publish(message.room, message)) await rooms.drain()
   }
 })
 
 export const topicsWith = (options: TopicsOptions<Message, Message>): Client => {
-  const subscribe = async (cluster: Cluster, onMessage: (message: Message) => void): Promise<Publisher> => {
+  const subscribe = async (cluster: Cluster, { onMessage, topics }: Subscriber): Promise<Publisher> => {
     const rooms = cluster.topics("rooms", options)
-    const subscription = await rooms.subscribe(topic)
-    subscription.on("message", ({ message }) => onMessage(message))
+    for (const topic of topics) (await rooms.subscribe(topic)).on("message", ({ message }) => onMessage(message))
     return publisherOf(cluster, rooms)
   }
   return {
@@ -35,10 +34,8 @@ export const topicsWith = (options: TopicsOptions<Message, Message>): Client => 
       const cluster = await joinAs("publisher", "", secret)
       return publisherOf(cluster, cluster.topics("rooms", options))
     },
-    subscriber: async (secret, { address, name, onMessage }) =>
-      subscribe(await joinAs(name, address, secret), onMessage),
-    member: async (secret, { address, name, onMessage }) =>
-      subscribe(await joinAs(name, address, secret, true), onMessage)
+    subscriber: async (secret, one) => subscribe(await joinAs(one.name, one.address, secret), one),
+    member: async (secret, one) => subscribe(await joinAs(one.name, one.address, secret, true), one)
   }
 }
 

@@ -1,11 +1,11 @@
-/** The program of publishers and subscribers: `node program.ts <client> <number of publishers>`. All times are those of `clock.ts`. */
+/** The program of publishers and subscribers: `node program.ts <client> <number of publishers> <number of users>`. All times are those of `clock.ts`. */
 import { percentile } from "@gc/harness/statistics"
 import { once } from "node:events"
 import { type AddressInfo, createServer } from "node:net"
 import { setImmediate } from "node:timers/promises"
 import { now } from "../../clock.ts"
 import { type AnswersOf, type OrderOf, profileOrders, serveOrders } from "../../cluster/roles/orders.ts"
-import { type Client, firstNumber, type Message, messageOf, type Publisher } from "./client.ts"
+import { type Client, firstNumber, type Message, messageOf, type Publisher, type Subscriber, topic } from "./client.ts"
 import { Receipts } from "./receipts.ts"
 
 /** Loads a client of rivals/, whose dependencies only the benchmark installs. */
@@ -27,28 +27,39 @@ export type ClientName = keyof typeof clients
 
 const client: Client = await clients[process.argv[2] as ClientName]()
 const allPublishers = Number(process.argv[3])
+/** Unless this is 0, each message is on the topic of one of this many users, to which only one node subscribes. */
+const users = Number(process.argv[4])
 
-/** The publishers in this process, by their place among all publishers. */
-const publishers = new Map<number, Publisher>()
+const userOf = (number: number): number => (Math.imul(number, 0x9e37_79b1) >>> 8) % users
+const topicOf = (user: number): string => `u/${String(user).padStart(4, "0")}`
+
+/** A question and its answer, which aren't counted. */
+const [question, answer] = [messageOf(-1), messageOf(-2)]
+
+/** The publisher of this process, if it has one, and its place among all publishers. */
+let publisher: Publisher
+let place = 0
+let onAnswer: (() => void) | undefined
 const subscribers: Array<Receipts> = []
 /** While messages are timed, this has the time at which each of them reached its last subscriber in this process. */
 let timing: { readonly from: number; readonly times: Float64Array } | undefined
-let nextNumber = 0
+let published = 0
 let publishing = Promise.resolve()
 
-/** Publishes the next messages that this process is responsible for. A burst needs a single publisher. */
+/** Publishes the next messages that this process is responsible for. */
 const publish = (count: number): Promise<unknown> => {
-  while (!publishers.has(nextNumber % allPublishers)) nextNumber++
-  const publisher = publishers.get(nextNumber % allPublishers) as Publisher
   const messages: Array<Message> = []
-  while (messages.length < count) messages.push(messageOf(firstNumber + nextNumber++))
+  while (messages.length < count) {
+    const number = place + allPublishers * published++
+    messages.push(messageOf(firstNumber + number, users === 0 ? topic : topicOf(userOf(number))))
+  }
   return publisher.publish(messages)
 }
 
 /** Publishes `perTurn` messages in each turn of the event loop, after those of earlier calls. */
 const publishInTurns = (count: number, perTurn: number): Promise<void> =>
   (publishing = publishing.then(async () => {
-    for (let published = 0; published < count; published += perTurn) {
+    for (let done = 0; done < count; done += perTurn) {
       await publish(perTurn)
       await setImmediate()
     }
@@ -60,20 +71,28 @@ interface Joining {
   readonly secret: string
 }
 
-const addSubscriber = ({ address, index }: Joining): Parameters<Client["subscriber"]>[1] => {
-  const receipts = new Receipts(allPublishers)
+const addSubscriber = ({ address, index }: Joining): Subscriber => {
+  const isHere = (user: number): boolean => user % allPublishers === index
+  const topics = [
+    topic,
+    ...Array.from({ length: users }, (_, user) => user)
+      .filter(isHere)
+      .map(topicOf)
+  ]
+  const receipts = new Receipts(allPublishers, (number) => users === 0 || isHere(userOf(number)))
   subscribers.push(receipts)
   const onMessage = ({ n }: Message): void => {
+    if (n === question.n) return void (index === 1 && publisher.publish([answer]))
+    if (n === answer.n) return onAnswer?.()
     if (timing !== undefined) timing.times[n - timing.from] = now()
     receipts.add(n)
   }
-  return { address, answersCalls: index === 0, name: `subscriber-${index + 1}`, onMessage }
+  return { address, answersCalls: index === 0, name: `subscriber-${index + 1}`, onMessage, topics }
 }
 
 const orders = {
   bePublisher: async ({ broker, secret }: { broker: string; secret: string }) => {
-    const publisher = await client.publisher(secret, broker)
-    publishers.set(0, publisher)
+    publisher = await client.publisher(secret, broker)
     return publisher.address
   },
   beSubscriber: async (order: Joining) => {
@@ -82,19 +101,23 @@ const orders = {
   },
   beMember: async (order: Joining) => {
     if (client.member === undefined) throw new Error("the subscribers of this client can't publish")
-    const publisher = await client.member(order.secret, addSubscriber(order))
-    publishers.set(order.index, publisher)
+    publisher = await client.member(order.secret, addSubscriber(order))
+    place = order.index
     return publisher.address
   },
-  /** Returns a port on which each byte is a request to publish one message, in a turn of its own. */
+  /**
+   * Returns a port on which each byte is a request to publish one message. A single publisher handles each in a turn of
+   * its own. If all nodes publish, each handles all waiting requests in one turn, as a web server does.
+   */
   acceptRequests: async () => {
-    const server = createServer((socket) => socket.on("data", ({ length }) => void publishInTurns(length, 1)))
+    const handle = (count: number) => (allPublishers === 1 ? publishInTurns(count, 1) : publish(count))
+    const server = createServer((socket) => socket.on("data", ({ length }) => void handle(length)))
     await once(server.listen(0, "127.0.0.1"), "listening")
     return (server.address() as AddressInfo).port
   },
   /** Publishes messages that aren't counted, to find out whether the subscribers can be reached. */
   probe: async () => {
-    for (const [place, publisher] of publishers) await publisher.publish([messageOf(place)])
+    await publisher.publish([messageOf(place)])
     return true
   },
   isProbed: async () => subscribers.every(({ isProbed }) => isProbed),
@@ -131,7 +154,7 @@ const orders = {
   },
   /** Makes calls for some time, and returns their number and their durations in milliseconds. */
   call: async ({ concurrency, millis }: { concurrency: number; millis: number }) => {
-    const call = publishers.get(0)?.call
+    const { call } = publisher
     if (call === undefined) throw new Error("this client has no calls")
     const durations: Array<number> = []
     const end = now() + millis
@@ -140,8 +163,8 @@ const orders = {
       let at = now()
       do {
         const [n, before] = [firstNumber + begun++, at]
-        const answer = await call(messageOf(n))
-        if (answer.n !== n) throw new Error(`call ${n} got the answer to call ${answer.n}`)
+        const echo = await call(messageOf(n))
+        if (echo.n !== n) throw new Error(`call ${n} got the answer to call ${echo.n}`)
         at = now()
         // Sorting the durations of all callers would add to the CPU time that is measured.
         if (caller === 0) durations.push(at - before)
@@ -149,6 +172,14 @@ const orders = {
     }
     await Promise.all(Array.from({ length: concurrency }, (_, caller) => repeat(caller)))
     return { count: begun, delays: { p50: percentile(durations, 0.5), p99: percentile(durations, 0.99) } }
+  },
+  /** Publishes one question after another for some time, and returns how many were answered. */
+  askQuestions: async ({ millis }: { millis: number }) => {
+    let count = 0
+    for (const end = now() + millis; now() < end; count++) {
+      await Promise.all([new Promise<void>((resolve) => (onAnswer = resolve)), publisher.publish([question])])
+    }
+    return count
   },
   /** The CPU time of this process since its start, in microseconds. */
   cpu: async () => {

@@ -7,12 +7,18 @@ import { firstNumber } from "./client.ts"
 export class Receipts {
   /** The number of the next message of each publisher. */
   readonly #expected: Array<number>
+  readonly #isWanted: (number: number) => boolean
   readonly #probes = new Set<number>()
   #count = 0
+  /** How many of the first `#checked` messages are wanted. */
+  #due = 0
+  #checked = 0
   #fault: Error | undefined
-  #waiting: { readonly total: number; readonly wake: () => void } | undefined
+  #wake: (() => void) | undefined
 
-  constructor(publishers = 1) {
+  /** `isWanted` tells whether the message with a number is on a topic of this subscriber. */
+  constructor(publishers = 1, isWanted = (_number: number): boolean => true) {
+    this.#isWanted = isWanted
     this.#expected = Array.from({ length: publishers }, (_, publisher) => publisher)
   }
 
@@ -25,19 +31,18 @@ export class Receipts {
     if (n < firstNumber) return void this.#probes.add(n)
     const number = n - firstNumber
     const publisher = number % this.#expected.length
-    if (number !== this.#expected[publisher]) {
-      this.#fault ??= new Error(`expected message ${this.#expected[publisher]}, but received message ${number}`)
-    }
+    let expected = this.#expected[publisher] as number
+    while (!this.#isWanted(expected)) expected += this.#expected.length
+    if (number !== expected) this.#fault ??= new Error(`expected message ${expected}, but received message ${number}`)
     this.#expected[publisher] = number + this.#expected.length
     this.#count++
-    if (this.#count === this.#waiting?.total || this.#fault !== undefined) this.#waiting?.wake()
+    if (this.#count === this.#due || this.#fault !== undefined) this.#wake?.()
   }
 
-  /** Waits until `total` messages have arrived, and fails if one was lost or repeated. Only one caller may wait at a time. */
+  /** Waits for as many messages as it wants of the first `total`, and fails if one was lost or repeated. Only one caller may wait at a time. */
   async reach(total: number): Promise<void> {
-    if (this.#count < total && this.#fault === undefined) {
-      await new Promise<void>((wake) => (this.#waiting = { total, wake }))
-    }
+    for (; this.#checked < total; this.#checked++) if (this.#isWanted(this.#checked)) this.#due++
+    if (this.#count < this.#due && this.#fault === undefined) await new Promise<void>((wake) => (this.#wake = wake))
     if (this.#fault !== undefined) throw this.#fault
   }
 }

@@ -1,6 +1,6 @@
 /** Redis pub/sub with its official client, which sends the commands of one turn of the event loop in one write. */
 import { createClient } from "redis"
-import { type Client, type Message, topic } from "./client.ts"
+import type { Client, Message } from "./client.ts"
 
 // By default, the client keeps a deadline for each command. gc has none for a published message.
 const connect = (address: string) =>
@@ -13,13 +13,13 @@ export const client: Client = {
       address: broker,
       // Waiting for the replies would empty the pipeline. A command that fails ends the process.
       publish: async (messages) => {
-        for (const message of messages) void redis.publish(topic, JSON.stringify(message))
+        for (const message of messages) void redis.publish(message.room, JSON.stringify(message))
       }
     }
   },
-  subscriber: async (_secret, { address, onMessage }) => {
+  subscriber: async (_secret, { address, onMessage, topics }) => {
     const redis = await connect(address)
-    await redis.subscribe(topic, (text) => onMessage(JSON.parse(text) as Message))
+    await redis.subscribe([...topics], (text) => onMessage(JSON.parse(text) as Message))
   },
   // A connection that has subscribed can't publish, so a node needs two.
   member: async (secret, subscriber) => {
