@@ -32,7 +32,7 @@ const microtasks = async (): Promise<void> => {
 }
 
 /** A node with real links, whose clock only moves when the test says so, or by `writeTime` milliseconds in each write. */
-const nodeWith = async (linkCount: number, writeTime = 0) => {
+const nodeWith = async (linkCount: number, writeTime = 0, turnTime = 0.01) => {
   let [now, turn] = [0, 0]
   const timers = new Set<{ readonly at: number; readonly action: () => void }>()
   const after: Timing["after"] = (millis, action) => {
@@ -40,7 +40,7 @@ const nodeWith = async (linkCount: number, writeTime = 0) => {
     timers.add(timer)
     return () => void timers.delete(timer)
   }
-  const timing: Timing = { now: () => now, after, nextTurn: (action) => after(0.01, action) }
+  const timing: Timing = { now: () => now, after, nextTurn: (action) => after(turnTime, action) }
   const sent: Array<Sent> = []
   /** For each link, the messages of each write. */
   const writes = Array.from({ length: linkCount }, (): Array<Array<Sent>> => [])
@@ -97,12 +97,11 @@ const nodeWith = async (linkCount: number, writeTime = 0) => {
   const broadcast = (size?: number): void => {
     const messages = make("broadcasts", size)
     const cost = costOf(messages)
-    const mayHold = ofBroadcasts.onMessage(cost)
+    ofBroadcasts.onMessage(cost)
     for (const link of links) {
-      const method = mayHold && ofBroadcasts.hold(link) ? "tryQueue" : "trySend"
+      const method = ofBroadcasts.hold(link) ? "tryQueue" : "trySend"
       assert.isTrue(link[method]("broadcasts", messages, cost, undefined))
     }
-    ofBroadcasts.onSent(links.length)
   }
   const call = (index: number): Sent => {
     const messages = make("calls")
@@ -186,10 +185,14 @@ describe("a pacer that is imported while an app's tests use fake timers", () => 
     const copy: { Pacer: typeof Pacer } = await import(`../../../src/internal/link/pacer.ts?${links}`)
     const pacer = new copy.Pacer()
     await new Promise<void>((resolve) => {
-      const link = { hold: () => true, release: () => resolve() }
+      let isHeld = false
+      const all = Array.from({ length: links }, () => ({
+        hold: () => (isHeld = true),
+        release: () => isHeld && resolve()
+      }))
       const send = async (): Promise<void> => {
-        if (pacer.onMessage(1)) return void pacer.hold(link)
-        pacer.onSent(links)
+        pacer.onMessage(1)
+        if (all.filter((link) => pacer.hold(link)).length > 0) return
         await microtasks()
         return send()
       }
@@ -211,7 +214,7 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
     { links: 2, interval: 0.2, writeTime: 0.02 },
     { links: 10, interval: 1, writeTime: 0.02 },
     { links: 10, interval: 0.2, writeTime: 0.08 },
-    { links: 200, interval: 5, writeTime: 0 }
+    { links: 200, interval: 17, writeTime: 0 }
   ])("delays no message to $links links, $interval ms apart, if a write takes $writeTime ms", async (given) => {
     const node = await nodeWith(given.links, given.writeTime)
     await repeat(node, 100, given.interval)
@@ -231,13 +234,39 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
     await repeat(node, 100, 0.5)
     await node.pass(7)
     await repeat(node, 1, 0)
-    assert.deepStrictEqual([node.isWritten(), node.timers.size], [true, 0])
+    assert.isTrue(node.isWritten())
+    await node.pass(0.1)
+    assert.strictEqual(node.timers.size, 0)
   })
 
   it("combines the messages of a tight loop into fewer writes, even if writes are slow", async () => {
     const node = await nodeWith(2, 5)
     await repeat(node, 100, 0.01)
     assert.isBelow(node.writes[0]!.length, 60)
+  })
+
+  it("combines the messages of consecutive turns, even if each turn takes a millisecond", async () => {
+    const node = await nodeWith(10, 0, 1)
+    await repeat(node, 100, 1)
+    assert.isBelow(node.writes[0]!.length, 35)
+  })
+
+  it.for([0.01, 0.5, 3])(
+    "holds no message to 300 links for more than 6 ms if messages are %d ms apart",
+    async (interval) => {
+      const node = await nodeWith(300)
+      await repeat(node, Math.min(500, 30 / interval), interval)
+      await node.pass(6.1)
+      assert.isTrue(node.isWritten())
+      assert.closeTo(longest(node.delays), 5, 1.1)
+    }
+  )
+
+  it("keeps combining the messages of 1,000 requests a second that arrive at random", async () => {
+    const random = seeded(1)
+    const node = await nodeWith(30)
+    for (let count = 0; count < 2_000; count++) await repeat(node, 1, -Math.log((1 + random.int(999)) / 1_000))
+    assert.isBelow(node.writes[0]!.length, 600)
   })
 
   it("stops delaying once 64 KiB are waiting", async () => {
@@ -249,11 +278,11 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
     assert.isTrue(node.isWritten())
   })
 
-  it("delays an app by less than a tenth if it waits for the answers to its messages", async () => {
+  it.for([2, 9, 30])("delays an app by less than a tenth if it waits for the answers of %d links", async (links) => {
     for (let seed = 1; seed <= 6; seed++) {
       const random = seeded(seed)
       const [atOnce, roundTrip] = [random.pick([1, 2, 5]), 0.5 + random.int(10) / 10]
-      const node = await nodeWith(30)
+      const node = await nodeWith(links)
       for (let round = 0; round < 300; round++) {
         await repeat(node, atOnce, 0.06)
         while (!node.isWritten()) await node.pass(0.1)
