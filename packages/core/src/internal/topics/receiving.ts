@@ -52,12 +52,15 @@ export class Receiving {
   }
 
   /** Handles a frame of this node to itself. */
-  fromSelf(frame: Uint8Array): Effect.Effect<void> {
-    return Effect.callback((resume) => {
-      this.#own = frame
-      this.#onOwnHandled = () => resume(Effect.void)
+  fromSelf(frame: Uint8Array, onHandled: () => void): void {
+    this.#own = frame
+    this.#onOwnHandled = onHandled
+    try {
       this.read()
-    })
+    } catch (defect) {
+      // The node logs the defects of its fibers, while an exception would end the process.
+      this.#handle.fork(Effect.die(defect))
+    }
   }
 
   /** Delivers everything that has arrived, however long that takes. */

@@ -251,6 +251,19 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
     assert.isBelow(node.writes[0]!.length, 35)
   })
 
+  it("stops looking at the turns after lone messages, and still notices when every turn brings one", async () => {
+    const node = await nodeWith(10, 0, 1)
+    let looks = 0
+    for (let count = 0; count < 80; count++) {
+      await repeat(node, 1, 0)
+      looks += node.timers.size
+      await node.pass(10)
+    }
+    assert.isBelow(looks, 20)
+    await repeat(node, 100, 1)
+    assert.isBelow(node.writes[0]!.length - 80, 45)
+  })
+
   it.for([0.01, 0.5, 3])(
     "holds no message to 300 links for more than 6 ms if messages are %d ms apart",
     async (interval) => {
