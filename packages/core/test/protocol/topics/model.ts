@@ -5,6 +5,7 @@ import { Exchange } from "../../../src/protocol/topics/exchange.ts"
 import { encodeMessage, sizeOf } from "../../../src/protocol/topics/frames.ts"
 import type { Limits } from "../../../src/protocol/topics/limits.ts"
 import { pairOf } from "../../../src/protocol/topics/names.ts"
+import { makeBudgets } from "../../../src/protocol/topics/topicTable.ts"
 import { type Random, seeded } from "../random.ts"
 
 /** These are tiny, so that a short run reaches all of them. */
@@ -71,7 +72,9 @@ class Model {
     }
     const exchange = new Exchange(
       { send, later: (_node, action) => later(action), hurry: () => {} },
-      { ...limits, queueBytes: this.#queueBytes }
+      { ...limits, queueBytes: this.#queueBytes },
+      // This is room for two to six muted topics, and as many unwanted ones.
+      makeBudgets(600 + this.random.int(1_200))
     )
     const instance = Buffer.from(this.random.bytes(16)).toString("hex")
     const node: Node = { name, instance, exchange, sees: new Map(), hasSaidGoodbye: false }
