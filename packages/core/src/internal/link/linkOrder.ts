@@ -8,6 +8,7 @@ export interface OrderedLink {
   readonly canDeliver: () => boolean
   readonly isStopped: () => boolean
   readonly deliver: (channel: Origin, message: Uint8Array, span: SpanContext | undefined) => void
+  readonly onDiscarded: (channel: Origin) => void
   /** Called when held messages are delivered. */
   readonly onReleased: () => void
 }
@@ -33,7 +34,7 @@ export class LinkOrder {
 
   /** Handles a received message. */
   readonly onMessage = (channel: Origin, message: Uint8Array, span: SpanContext | undefined): void => {
-    if (this.#isDiscarding) channel.release(message.length + frameCost)
+    if (this.#isDiscarding) this.#discard(channel, message)
     else if (this.#waitsFor.size > 0) this.#held.push([channel, message, span])
     else this.#link.deliver(channel, message, span)
   }
@@ -41,7 +42,12 @@ export class LinkOrder {
   /** Drops the held messages and all further ones, because their sender has restarted. */
   discardMessages(): void {
     this.#isDiscarding = true
-    for (const [channel, message] of this.#held.splice(0)) channel.release(message.length + frameCost)
+    for (const [channel, message] of this.#held.splice(0)) this.#discard(channel, message)
+  }
+
+  #discard(channel: Origin, message: Uint8Array): void {
+    channel.release(message.length + frameCost)
+    this.#link.onDiscarded(channel)
   }
 
   /** Holds messages back until another link is read to its end. */
