@@ -4,7 +4,7 @@ import { inflateRawSync } from "node:zlib"
 import type { Type } from "./describe.ts"
 
 /** The limit for a shape, in bytes, both before and after decompression. */
-export const maxShapeBytes: number = 1 << 20
+export const maxShapeBytes = 1_048_576
 /** The limit for the number of types, where a type counts each time that it is used. */
 const maxTypes = 65_536
 const maxDepth = 128
