@@ -4,12 +4,59 @@ import * as Observer from "@gc/core/Observer"
 import { keepSchedule } from "@gc/core/unstable/Schedules"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
+import * as Scheduler from "effect/Scheduler"
+import * as Stream from "effect/Stream"
 import { type Host, hosts, scheduling, table } from "./support/schedules.ts"
 import { on } from "./support/topics.ts"
 
 const noon = "2027-05-12T12:00:00Z"
 const nightly = "0 3 * * *"
 const yesterday = "2027-05-11T03:00:00Z"
+
+describe("many schedules without lastRun", () => {
+  /** Starts schedules on two nodes, and counts the steps of all fibers and the updates of the metadata. */
+  const start = Effect.fnUntraced(function* (count: number, metadata = {}) {
+    const work = { steps: 0, updates: 0, runs: 0 }
+    const scheduler = yield* Scheduler.Scheduler
+    const counting: Scheduler.Scheduler = {
+      executionMode: scheduler.executionMode,
+      makeDispatcher: () => scheduler.makeDispatcher(),
+      shouldYield: (fiber) => (work.steps++, scheduler.shouldYield(fiber))
+    }
+    const counted = Effect.provideService(Scheduler.Scheduler, counting)
+    const world = yield* counted(scheduling(noon))
+    for (const host of hosts) yield* world.nodes[host].cluster.updateMetadata(metadata)
+    const updates = Stream.filter(world.nodes.c.cluster.events, ({ _tag }) => _tag === "Updated")
+    yield* Effect.forkScoped(Stream.runForEach(updates, () => Effect.sync(() => work.updates++)))
+    work.steps = 0
+    for (let index = 0; index < count; index++) {
+      const schedule = keepSchedule(`r${index}`, { cron: "* * * * *" }, () => Effect.sync(() => work.runs++))
+      for (const host of ["a", "b"] as const) {
+        yield* counted(world.on(host, Effect.scoped(Effect.andThen(schedule, Effect.never))))
+      }
+    }
+    yield* world.pass(5)
+    return { ...world, work }
+  })
+
+  it.effect("cost work in proportion to their number when they start", () =>
+    Effect.gen(function* () {
+      const stepsOf = (count: number) => Effect.scoped(Effect.map(start(count), ({ work }) => work.steps))
+      const [few, many] = [yield* stepsOf(10), yield* stepsOf(100)]
+      assert.isBelow(many / few, 12)
+    })
+  )
+
+  it.effect("change the metadata at most twice for a run, although their marks don't all fit", () =>
+    Effect.gen(function* () {
+      const { pass, work } = yield* start(10, { routes: "x".repeat(3_600) })
+      work.updates = 0
+      yield* pass(60)
+      assert.strictEqual(work.runs, 10)
+      assert.isAtMost(work.updates, 2 * work.runs)
+    })
+  )
+})
 
 describe("a scheduled run that has ended without storing its time", () => {
   const unstored = Effect.gen(function* () {

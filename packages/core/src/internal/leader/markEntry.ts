@@ -3,8 +3,8 @@
  * size, so the marks of all schedules may not fit at once.
  *
  * Candidates remember a mark, so it only has to be there long enough to be sent. If one doesn't fit, it evicts the
- * oldest ones. An evicted mark comes back when it is set again, as it is at a handover, or when a new candidate needs
- * it.
+ * oldest ones. An evicted mark only comes back at a handover, or when a new candidate needs it. Otherwise, the marks
+ * would keep evicting each other.
  */
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -31,9 +31,11 @@ interface Room {
 const rooms = new WeakMap<LocalNode, Room>()
 
 export interface MarkEntry {
-  /** Publishes a time in milliseconds since 1970, or removes the entry. */
+  /** Publishes a time in milliseconds since 1970, or removes the entry. It skips the time that it has last published. */
   readonly set: (time: number | undefined) => Effect.Effect<void>
-  /** Publishes the time again in the background, if it was evicted to make room for another schedule's entry. */
+  /** Publishes the time again, if it was evicted to make room for another schedule's entry. */
+  readonly restore: Effect.Effect<void>
+  /** Runs `restore` in the background. */
   readonly repeat: () => void
 }
 
@@ -92,9 +94,11 @@ export const markEntry = Effect.fnUntraced(function* (
   return {
     set: (time) =>
       Effect.suspend(() => {
+        if (time === wanted && time === own?.time) return Effect.void
         wanted = time
         return update
       }),
+    restore: update,
     repeat: () => void (isCurrent() || handle?.fork(update))
   }
 })

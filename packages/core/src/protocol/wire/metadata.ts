@@ -1,4 +1,4 @@
-import { type ByteReader, ByteWriter, isWellFormed, MalformedError, utf8 } from "./bytes.ts"
+import { type ByteReader, ByteWriter, isWellFormed, MalformedError, utf8Length } from "./bytes.ts"
 import type { Field } from "./fields.ts"
 
 /**
@@ -25,7 +25,8 @@ export const noMetadata: Metadata = Object.freeze(Object.create(null))
 const encode = (metadata: Metadata): Uint8Array => {
   const keys = Object.keys(metadata).toSorted()
   const writer = new ByteWriter(256).u16(keys.length)
-  for (const key of keys) writer.bytes8(utf8(key)).bytes16(utf8(metadata[key] as string))
+  // `Buffer.from` uses Node's memory pool, while `utf8` would allocate a buffer for each string.
+  for (const key of keys) writer.bytes8(Buffer.from(key)).bytes16(Buffer.from(metadata[key] as string))
   return writer.finish()
 }
 
@@ -37,7 +38,7 @@ export const metadataProblem = (metadata: Metadata): string | undefined => {
       return `the metadata key ${JSON.stringify(key)} must consist of 1 to 64 letters, digits, "_", "." or "-"`
     if (typeof value !== "string" || !isWellFormed(value))
       return `the metadata value for "${key}" must be a well-formed string`
-    length += 3 + key.length + utf8(value).length
+    length += 3 + key.length + utf8Length(value)
   }
   return length > maxMetadataBytes
     ? `the metadata takes up ${length} bytes when encoded, but the limit is ${maxMetadataBytes}`
