@@ -102,4 +102,19 @@ describe("call()", () => {
     b.serve("list", () => page)
     expect(await a.call("list")).toEqual(JSON.parse(JSON.stringify(page)))
   })
+
+  it.each(["return", "close"])("refuses a cursor with fields, next() and %s(), and ends it", async (method) => {
+    const { a, b } = await start()
+    const end = vi.fn<() => Promise<object>>(async () => ({ done: true }))
+    const next = async () => ({ done: false, value: 1 })
+    b.on("handlerError", () => {})
+    b.serve("list", () => ({
+      password: "secret",
+      next,
+      [method]: end,
+      [Symbol.asyncIterator]: () => ({ next, return: end })
+    }))
+    await expect(a.call("list")).rejects.toMatchObject({ code: "unsendable" })
+    expect(end).toHaveBeenCalledOnce()
+  })
 })
