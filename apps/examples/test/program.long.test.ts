@@ -113,6 +113,32 @@ describe("Program.run", () => {
     })
   )
 
+  it.live("runs its finalizers on SIGHUP, even with signal-exit", () =>
+    Effect.gen(function* () {
+      const program = yield* run(`
+        import { createRequire } from "node:module"
+        createRequire(import.meta.resolve("@gc/node"))("signal-exit").onExit(() => {})
+        const leave = Effect.andThen(Effect.sleep("10 millis"), say("left"))
+        Program.run(Effect.addFinalizer(() => leave).pipe(Effect.andThen(say("ready")), Effect.andThen(Effect.never)))
+      `)
+      yield* program.said("ready")
+      program.child.signal("SIGHUP")
+      const { code, stdout } = yield* program.ended
+      assert.deepStrictEqual([code, stdout], [0, "ready\nleft\n"])
+    })
+  )
+
+  it.live("says what to do if it gets a layer or a function instead of an effect", () =>
+    Effect.gen(function* () {
+      for (const given of ["Layer.empty", '() => say("hello")']) {
+        const { code, stderr } = yield* (yield* run(`import * as Layer from "effect/Layer"; Program.run(${given})`))
+          .ended
+        assert.match(stderr, /TypeError: .*Layer\.launch/)
+        assert.strictEqual(code, 1)
+      }
+    })
+  )
+
   it.live("ends the process at a second signal if the program hangs", () =>
     Effect.gen(function* () {
       const stuck = yield* run(`

@@ -1,0 +1,14 @@
+interface SignalExit {
+  readonly count?: number
+}
+
+/**
+ * The number of listeners that copies of signal-exit have for a signal. Many packages depend on it. Like gc, it ends the process only if no
+ * other listener is there. It does not handle SIGBREAK.
+ */
+export const signalExitListeners = (signal: string): number => {
+  if (signal === "SIGBREAK") return 0
+  const { __signal_exit_emitter__: version3 } = process as { readonly __signal_exit_emitter__?: SignalExit }
+  const version4 = (globalThis as { readonly [key: symbol]: SignalExit | undefined })[Symbol.for("signal-exit emitter")]
+  return (version3?.count ?? 0) + (version4?.count ?? 0)
+}
