@@ -1,9 +1,11 @@
+import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import type { Cluster } from "../../Cluster.ts"
+import { Cluster } from "../../Cluster.ts"
 import { OptionInvalid } from "../../ClusterError.ts"
 import type { LastRun, ScheduleOptions, Store } from "../../Leader.ts"
 import { isolated, logFailure, untilSuccess } from "../background.ts"
+import { handles } from "../nodeHandle.ts"
 import { show } from "../options/optionValues.ts"
 import { keepCandidate } from "./keepCandidate.ts"
 import { appMemory, type Memory, refuseLastRun } from "./lastRun.ts"
@@ -66,6 +68,7 @@ export const keepSchedule = <A, E, R, R2 = never>(
     yield* checkJobName(name)
     const { lastRun, ...given } = spread(options)
     const memory = yield* memoryOf(name, lastRun, store)
+    const handle = handles.get((yield* Cluster).self)
     const perform = (due: Date): Effect.Effect<void, never, R> => {
       // Read the date now, because the app's function may mutate it.
       const [time, iso] = [due.getTime(), due.toISOString()]
@@ -73,7 +76,13 @@ export const keepSchedule = <A, E, R, R2 = never>(
         isolated(Effect.suspend(() => run(due))).pipe(
           Effect.scoped,
           Effect.withSpan(name, { root: true, attributes: { "gc.due": iso } }, { captureStackTrace: false }),
-          Effect.map(() => memory.onSuccess?.(time))
+          Effect.onError((cause) =>
+            Effect.sync(() => Cause.hasInterruptsOnly(cause) || handle?.setFailing(name, Infinity))
+          ),
+          Effect.map(() => {
+            handle?.setFailing(name, 0)
+            memory.onSuccess?.(time)
+          })
         )
       )
     }

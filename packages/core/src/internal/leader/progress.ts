@@ -86,6 +86,7 @@ export class Progress {
     this.#isOutdated = !hasStorage
     this.#unknownSince = undefined
     this.#setDue(0)
+    this.#handle?.setFailing(this.#about.name, 0)
     if (this.#handle !== undefined) led.get(this.#handle)?.delete(this)
   }
 
@@ -106,6 +107,8 @@ export class Progress {
   #report(): ScheduleReport {
     if (this.#isOutdated) return { ...this.#about, ...this.#phase, isStored: true }
     const last = this.#isStored ? this.#stored : this.#ended?.due
-    return { ...this.#about, ...this.#phase, ...(last !== undefined && { last }), isStored: this.#isStored }
+    const hasFailed = this.#handle?.counters.failingJobs.get(this.#about.name) === Infinity
+    const known = { ...(last !== undefined && { last }), ...(hasFailed && { hasFailed }) }
+    return { ...this.#about, ...this.#phase, ...known, isStored: this.#isStored }
   }
 }
