@@ -59,15 +59,19 @@ export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConver
   }
 }
 
-/** Whether a value consists of arrays, plain objects and primitives. It runs no getter, because JSON has to get their first results. */
+/**
+ * Whether a value consists of arrays, plain objects and primitives other than symbols, which JSON leaves out. It runs no getter, because
+ * JSON has to get their first results.
+ */
 const isPlain = (value: unknown): boolean => {
   const parts = new Set([value])
   for (const part of parts) {
+    if (typeof part === "symbol") return false
     if (typeof part !== "object" || part === null) continue
     if (!Array.isArray(part) && Object.getPrototypeOf(part) !== Object.prototype) return false
     for (const key of Object.keys(part)) {
       const inner: unknown = Object.getOwnPropertyDescriptor(part, key)?.value
-      if (typeof inner === "object") parts.add(inner)
+      if (typeof inner === "object" || typeof inner === "symbol") parts.add(inner)
     }
   }
   return true
