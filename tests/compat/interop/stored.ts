@@ -1,5 +1,5 @@
 /** Data that nodes stored in a server, and the nodes of `src/` that go on with it. */
-import { freePort } from "@gc/harness/ports"
+import * as Redis from "@gc/harness/redis"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { execFileSync } from "node:child_process"
@@ -12,16 +12,13 @@ export const dataOf = (commit: string): URL => new URL(`${commit}/`, folderOfDat
 
 /** A Redis server, which stops when the scope closes. */
 export const redis = Effect.gen(function* () {
-  const port = `${yield* Effect.promise(freePort)}`
-  const flags = ["--port", port, "--bind", "127.0.0.1", "--save", "", "--dir", yield* folder]
-  const server = yield* start(["redis-server", ...flags])
-  yield* server.said("Ready to accept connections")
+  const { port, url } = yield* Redis.redis()
   return {
-    url: `redis://127.0.0.1:${port}`,
+    url,
     /** Runs a command, and returns the lines of its reply. */
     command: (...args: ReadonlyArray<string>) =>
       Effect.sync(() =>
-        execFileSync("redis-cli", ["-p", port, ...args], { encoding: "utf8" })
+        execFileSync("redis-cli", ["-p", `${port}`, ...args], { encoding: "utf8" })
           .trimEnd()
           .split("\n")
       )
