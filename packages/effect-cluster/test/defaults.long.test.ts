@@ -13,9 +13,12 @@ describe("the defaults in the reference for entities", () => {
     (key) => expect(JSON.parse(documented(key))).toEqual(ShardingConfig.defaults[key])
   )
 
-  it.each(["shardLockExpiration", "entityMaxIdleTime", "entityMessagePollInterval"] as const)(
-    "match the default in Effect for %s",
-    (key) =>
-      expect(Duration.toMillis(documented(key) as Duration.Input)).toBe(Duration.toMillis(ShardingConfig.defaults[key]))
+  it.each([
+    "shardLockExpiration",
+    "entityRegistrationTimeout",
+    "entityMaxIdleTime",
+    "entityMessagePollInterval"
+  ] as const)("match the default in Effect for %s", (key) =>
+    expect(Duration.toMillis(documented(key) as Duration.Input)).toBe(Duration.toMillis(ShardingConfig.defaults[key]))
   )
 })

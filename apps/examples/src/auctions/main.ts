@@ -30,7 +30,10 @@ const DatabaseLive = Layer.unwrap(
   Effect.map(
     Config.option(Config.Redacted("DATABASE_URL")),
     (url): Layer.Layer<SqlClient.SqlClient, SqlError.SqlError> =>
-      Option.isSome(url) ? PgClient.layer({ url: url.value }) : SqliteClient.layer({ filename: "auctions.sqlite" })
+      // A stored message that the client refuses to read would block all the others.
+      Option.isSome(url)
+        ? PgClient.layer({ url: url.value, maxMessageSize: 2 ** 30 })
+        : SqliteClient.layer({ filename: "auctions.sqlite" })
   )
 )
 

@@ -45,7 +45,7 @@ const compareSessions = (sql: SqlClient): Effect.Effect<void, SetupFailed> =>
     for (const connection of [one, other]) {
       const ask = connection.executeUnprepared("SELECT pg_backend_pid() AS pid", [], undefined)
       const answers = yield* Effect.replicateEffect(ask, samples)
-      sessions.push(...new Set(answers.map((rows) => (rows[0] as { readonly pid: number }).pid)))
+      sessions.push(...new Set(answers.map((rows) => rows[0].pid)))
     }
     if (sessions.length > 2 || sessions[0] === sessions[1]) return yield* new SetupFailed({ reason: "pooler" })
   }).pipe(
