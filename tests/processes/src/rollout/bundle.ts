@@ -3,7 +3,8 @@ import { join, normalize } from "node:path"
 import { fileURLToPath } from "node:url"
 import { rolldown } from "rolldown"
 
-const program = fileURLToPath(new URL("node/node.ts", import.meta.url))
+/** Processes that do so little spend more on optimising their code than they gain from it. */
+export const noOptimiser = ["--no-opt", "--no-maglev"] as const
 
 const ownPackages = fileURLToPath(new URL("../../../../packages/", import.meta.url))
 
@@ -11,16 +12,16 @@ const ownPackages = fileURLToPath(new URL("../../../../packages/", import.meta.u
  * Bundles the program of a node into a folder, with the packages of a release or else with those of this commit, and returns its path. A
  * bundle starts several times faster than the sources do.
  */
-export const bundle = async (folder: string, release?: Release): Promise<string> => {
+export const bundle = async (program: URL, folder: string, release?: Release): Promise<string> => {
   if (release !== undefined) await unpackReleased(release)
   const home = release === undefined ? undefined : folderOf(release)
   const build = await rolldown({
-    input: program,
+    input: fileURLToPath(program),
     platform: "node",
     // A release is unpacked without the files that its configurations extend.
     tsconfig: false,
     // Only the plugins that the nodes don't use import other libraries.
-    external: /^(?!\.|\/|[A-Z]:|@gc\/|effect\b)/,
+    external: /^(?!\.|\/|[A-Z]:|@gc\/|@effect\/|effect\b)/,
     logLevel: "silent",
     plugins: [
       {

@@ -7,7 +7,7 @@ import * as Effect from "effect/Effect"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { readerOf, writerOf } from "../harness/historyFile.ts"
-import { bundle } from "./bundle.ts"
+import { bundle, noOptimiser } from "./bundle.ts"
 import { Checker } from "./checker.ts"
 import { type Api, apis, type Build, type Fact, type Role } from "./history.ts"
 
@@ -17,15 +17,14 @@ const stepTimeout = 90_000
 /** The time between two looks at the history, in milliseconds. */
 const lookInterval = 50
 
-/** Processes that do so little spend more on optimising their code than they gain from it. */
-const noOptimiser = ["--no-opt", "--no-maglev"] as const
+const program = new URL("node/node.ts", import.meta.url)
 
 /** Returns the verdict on a rollout. The nodes take turns between the two APIs, and their discovery lists only the first one. */
 export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Release) {
   const home = yield* folder
   const programs: Record<Build, string> = {
-    old: yield* Effect.promise(() => bundle(join(home, "old"), release)),
-    new: yield* Effect.promise(() => bundle(join(home, "new")))
+    old: yield* Effect.promise(() => bundle(program, join(home, "old"), release)),
+    new: yield* Effect.promise(() => bundle(program, join(home, "new")))
   }
   const slots = yield* loopbackSlots(nodes)
   const history = join(home, "history.jsonl")

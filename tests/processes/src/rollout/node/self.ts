@@ -1,7 +1,5 @@
 /** The role of this process, and the part of its work that is the same in both APIs. */
-import { once } from "node:events"
 import { appendFileSync, readFileSync } from "node:fs"
-import { flushCompileCache } from "node:module"
 import { setTimeout as sleep } from "node:timers/promises"
 import { writerOf } from "../../harness/historyFile.ts"
 import { type Deed, type Fact, type Id, type Role, runInterval, topics } from "../history.ts"
@@ -11,12 +9,6 @@ export const role = JSON.parse(process.argv[2] as string) as Role
 const write = writerOf<Fact>(role.history)
 
 export const record = (deed: Deed): void => write({ by: role.id, ...deed })
-
-/** Waits for a line on stdin. A process starts ahead of its turn, so that the rollout doesn't have to wait while it loads. */
-export const awaitTurn = async (): Promise<void> => {
-  flushCompileCache()
-  await once(process.stdin, "data")
-}
 
 /** A call or a message. */
 export interface Numbered {

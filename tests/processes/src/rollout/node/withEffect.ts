@@ -14,7 +14,8 @@ import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import type { Deed, Id, MemberEvent } from "../history.ts"
-import { awaitTurn, handle, options, ownTopic, record, role, schedule, startTraffic } from "./self.ts"
+import { handle, options, ownTopic, record, role, schedule, startTraffic } from "./self.ts"
+import { awaitTurn } from "./turn.ts"
 
 const Numbered = Schema.Struct({ by: Schema.String, n: Schema.Int })
 

@@ -1,7 +1,8 @@
 /** A node that uses `@gc/node`. */
 import { join, type Member } from "@gc/node"
 import type { Id, MemberEvent } from "../history.ts"
-import { awaitTurn, handle, type Numbered, options, ownTopic, record, role, schedule, startTraffic } from "./self.ts"
+import { handle, type Numbered, options, ownTopic, record, role, schedule, startTraffic } from "./self.ts"
+import { awaitTurn } from "./turn.ts"
 
 await awaitTurn()
 
