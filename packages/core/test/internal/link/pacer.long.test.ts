@@ -214,7 +214,7 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
     { links: 2, interval: 0.2, writeTime: 0.02 },
     { links: 10, interval: 1, writeTime: 0.02 },
     { links: 10, interval: 0.2, writeTime: 0.08 },
-    { links: 200, interval: 17, writeTime: 0 }
+    { links: 200, interval: 5, writeTime: 0 }
   ])("delays no message to $links links, $interval ms apart, if a write takes $writeTime ms", async (given) => {
     const node = await nodeWith(given.links, given.writeTime)
     await repeat(node, 100, given.interval)
@@ -249,6 +249,27 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
     const node = await nodeWith(10, 0, 1)
     await repeat(node, 100, 1)
     assert.isBelow(node.writes[0]!.length, 35)
+  })
+
+  it("delays no message of an app that blocks the event loop for 100 ms after each", async () => {
+    const node = await nodeWith(10, 0, 100)
+    await repeat(node, 20, 100)
+    assert.lengthOf(node.writes[0]!, 20)
+    assert.strictEqual(longest(node.delays), 0)
+  })
+
+  it.for([
+    { links: 10, limit: 4 },
+    { links: 300, limit: 6 }
+  ])("holds no message to $links links for more than $limit ms, whenever a burst ends", async ({ limit, links }) => {
+    const random = seeded(links)
+    const node = await nodeWith(links)
+    for (let burst = 0; burst < 12; burst++) {
+      await repeat(node, 15 + random.int(30), random.pick([0.005, 0.05, 0.3]))
+      await node.pass(200)
+    }
+    assert.isTrue(node.isWritten())
+    assert.closeTo(longest(node.delays), limit, 0.1)
   })
 
   it("stops looking at the turns after lone messages, and still notices when every turn brings one", async () => {
