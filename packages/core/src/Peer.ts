@@ -11,8 +11,10 @@ import type { NodeName } from "./NodeName.ts"
  *
  * **Details**
  *
- * - If you only give an address, gc learns the node's name during the handshake.
- * - If you only give a name, the `NameResolver` looks up its address for every connection attempt.
+ * - If you only give an address, gc learns the node's name during the handshake. It is fine to list your own address.
+ * - If you only give a name, the `NameResolver` looks up its address for every connection attempt. By default, that is
+ *   port 4370 of the host in the name, so `web@10.0.0.7` is reached at `10.0.0.7:4370`.
+ * - If you give both, gc connects to the address, and uses the name in its log.
  *
  * @category models
  * @since 0.1.0

@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs"
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8")
 
-/** The exports that have a description, from which the tables of modules in docs/reference/effect.md are generated. */
-const modules = Array.from(read("../src/index.ts").matchAll(/^\/\*\* .*?\.(?: @deprecated)? \*\/\nexport \* as \w+ /gm))
+/** The exports that have a description, from which the table of modules in docs/reference/effect.md is generated. */
+const modules = Array.from(read("../src/index.ts").matchAll(/^\/\*\* .*?\. \*\/\nexport \* as \w+ /gm))
 
 describe("the index of core", () => {
   it("exports every module that it describes", () => {

@@ -30,7 +30,7 @@ export interface TestDiscovery {
   readonly layer: Layer.Layer<Discovery.Discovery>
   /** Emits a successful lookup with this complete list of peers. */
   readonly set: (peers: ReadonlyArray<Peer>) => Effect.Effect<void>
-  /** Emits a failed lookup. Pass either an error, or a string to use as the detail of a `LookFailed` error. */
+  /** Emits a failed lookup. Pass either an error, or a string to use as the detail of a `LookupFailed` error. */
   readonly fail: (error: string | Discovery.DiscoveryError) => Effect.Effect<void>
   /**
    * Makes the streams that are currently running fail. Pass either an error, or a string to use as the detail of a
