@@ -42,7 +42,11 @@ const until = async (what, holds) => {
 const programs = ["chat.ts", "chat.mjs"].map(start)
 const [withEffect, plain] = programs
 try {
-  for (const { file, output } of programs) await until(`${file} is greeted`, () => /: hello node-\w+@/.test(output()))
+  for (const { file, output } of programs)
+    await until(
+      `${file} is greeted by both nodes`,
+      () => new Set(output().match(/node-\w+(?=@\S+: hello)/g)).size === 2
+    )
   withEffect.interrupt()
   await until("chat.mjs sees chat.ts leave after Ctrl-C", () => / has left$/m.test(plain.output()))
   await until("chat.ts exits with code 0", () => withEffect.code() === 0)

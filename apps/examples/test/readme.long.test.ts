@@ -26,8 +26,8 @@ const chatWith = Effect.fnUntraced(function* (program: string, env: Readonly<Rec
     ownGroup: true
   })
   const [, second] = yield* both.matched(/^second (\d+)$/m)
-  yield* both.matched(/^plain> node-\w+@\S+: hello node-\w+@/m)
-  yield* both.matched(/^\[.* node-\w+@\S+: hello node-\w+@/m)
+  for (const greeting of [/(?<=^plain> )node-\w+(?=@\S+: hello)/gm, /(?<=^\[.* )node-\w+(?=@\S+: hello)/gm])
+    yield* both.until("both nodes had greeted it", ({ stdout }) => new Set(stdout.match(greeting)).size === 2)
   process.kill(Number(second), "SIGINT")
   yield* both.matched(/^plain> node-\w+@\S+ has left$/m)
   assert.notMatch(both.child.stdout, /\bERROR\b|Uncaught/)
