@@ -173,7 +173,7 @@ describe("Railway", () => {
         network.machine([`${address}/16`], [`10.250.${index}.2/24`])
       )
       yield* network.answer({ "orders.railway.internal": addresses })
-      yield* untilAllMeet(yield* startAll(machines, { ...variablesOf("railway.md"), GC_COOKIE: cookie }))
+      yield* untilAllMeet(yield* startAll(machines, { ...variablesOf("Railway"), GC_COOKIE: cookie }))
     })
   )
 })

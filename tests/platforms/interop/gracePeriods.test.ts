@@ -24,6 +24,6 @@ describe("the grace period", () => {
   })
 
   it("on Railway is longer than a node may take to leave", () => {
-    assert.isAbove(Number(variablesOf("railway.md")["RAILWAY_DEPLOYMENT_DRAINING_SECONDS"]), leaveTimeout)
+    assert.isAbove(Number(variablesOf("Railway")["RAILWAY_DEPLOYMENT_DRAINING_SECONDS"]), leaveTimeout)
   })
 })

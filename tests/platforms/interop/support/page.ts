@@ -19,8 +19,9 @@ export const fileOf = (name: string): string => {
   return code
 }
 
-/** Returns the environment variables in the first shell block of a platform's page. */
-export const variablesOf = (page: string): Readonly<Record<string, string>> => {
-  const [, block = ""] = /^```sh\n(.*?)^```$/ms.exec(readFileSync(join(docs, "platforms", page), "utf8")) ?? []
+/** Returns the environment variables in the first shell block of a platform's section. */
+export const variablesOf = (platform: string): Readonly<Record<string, string>> => {
+  const [, block] = /^```sh\n(.*?)^```$/ms.exec(pages.split(`\n## ${platform}\n`)[1] ?? "") ?? []
+  if (block === undefined) throw new Error(`the pages have no environment variables for ${platform}`)
   return Object.fromEntries(Array.from(block.matchAll(/^(\w+)=(.*)$/gm), ([, key = "", value = ""]) => [key, value]))
 }
