@@ -7,7 +7,7 @@ import { processRegions } from "./processes.mjs"
 export const pages = [
   "README.md",
   "docs/internals/performance.md",
-  "docs/why-gc.md",
+
   "tests/bench/README.md",
   "tests/processes/README.md"
 ]
