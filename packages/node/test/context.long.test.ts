@@ -25,8 +25,20 @@ it.for([[[]], [[otherStorage]]] as const)(
   }
 )
 
-it("gc warns if the runtime doesn't let it isolate handlers", async () => {
-  const output = await outputOf([], "renamed")
-  expect(output).toContain("the handlers see the first request")
-  expect(output).toContain(warning)
-})
+it.for([[[]], [[otherStorage]]] as const)(
+  "handlers are also isolated if nothing can inherit from a resource, with the flags %j",
+  async ([flags]) => {
+    const output = await outputOf(flags, "private")
+    expect(output).toContain("the handlers see none and none.")
+    expect(output).not.toContain(warning)
+  }
+)
+
+it.for(["renamed", "throwing"])(
+  "gc warns if it can't isolate handlers, because a private part is %s",
+  async (change) => {
+    const output = await outputOf([], change)
+    expect(output).toContain("the handlers see the first request")
+    expect(output).toContain(warning)
+  }
+)

@@ -1,13 +1,13 @@
-import { MalformedError } from "../wire/bytes.ts"
+import { latin1, MalformedError } from "../wire/bytes.ts"
 
 const utf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true })
 
 /**
  * Node's `latin1Slice`, which works on any `Uint8Array`. Wrapping a small message in a `Buffer` to decode it would move
- * its bytes out of V8's heap, which is slow.
+ * its bytes out of V8's heap, which is slow. The method is undocumented, so gc does that after all if it is missing.
  */
 const { latin1Slice } = Buffer.prototype as unknown as {
-  readonly latin1Slice: (this: Uint8Array, start: number, end: number) => string
+  readonly latin1Slice?: (this: Uint8Array, start: number, end: number) => string
 }
 
 /**
@@ -92,7 +92,8 @@ export class ValueReader {
     this.#require(length)
     const from = this.#at
     this.#at += length
-    if ((head & 1) === 1) return latin1Slice.call(this.#bytes, from, this.#at)
+    if ((head & 1) === 1)
+      return latin1Slice?.call(this.#bytes, from, this.#at) ?? latin1(this.#bytes.subarray(from, this.#at))
     try {
       return utf8Decoder.decode(this.#bytes.subarray(from, this.#at))
     } catch {

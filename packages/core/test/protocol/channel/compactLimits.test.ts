@@ -20,6 +20,17 @@ describe("the compact binary format", () => {
     expect(new ValueReader(Uint8Array.of(2 * 2 + 1, 0xc3, 0xa9), 0).text()).toBe("\xc3\xa9")
   })
 
+  it("reads such a string in a runtime whose buffers have no latin1Slice", async () => {
+    const copy = new URL("../../../src/protocol/channel/valueReader.ts?without", import.meta.url).href
+    const original = Object.getOwnPropertyDescriptor(Buffer.prototype, "latin1Slice") ?? {}
+    Reflect.set(Buffer.prototype, "latin1Slice", undefined)
+    const loaded = (await import(copy).finally(() =>
+      Object.defineProperty(Buffer.prototype, "latin1Slice", original)
+    )) as { readonly ValueReader: typeof ValueReader }
+    expect(loaded.ValueReader).not.toBe(ValueReader)
+    expect(new loaded.ValueReader(Uint8Array.of(9, 2 * 2 + 1, 0x61, 0xa9, 9), 1).text()).toBe("a\xa9")
+  })
+
   it("refuses to encode a string or an array that is certain to exceed the size limit", () => {
     const head = 5
     const text = compactCodec({ _tag: "Text" })
