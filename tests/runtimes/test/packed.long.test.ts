@@ -53,6 +53,16 @@ describe.for(["bun", "deno"] as const)("an app on %s that first joins inside a r
   })
 })
 
+describe.for(allRuntimes)("a socket on %s", (runtime) => {
+  it("emits no chunk whose buffer gc would free although another chunk uses it", async () => {
+    const files = ["pem", "key"].map((end) =>
+      join(import.meta.dirname, `../../transports/test/fixtures/fallback.${end}`)
+    )
+    const { stderr, stdout } = await startIn(project, inRuntime(runtime, join(project, "chunks.mjs"), ...files)).ended
+    expect(stdout + stderr).toMatch(/^0 of \d+ chunks share their buffer$/m)
+  })
+})
+
 /** Runs a test in a network namespace with two networks. The default route leads to the second one. */
 const withTwoNetworks = (test: (prefix: ReadonlyArray<string>) => Promise<void>): Promise<void> =>
   Effect.runPromise(

@@ -55,7 +55,7 @@ export const removeSeries = (
     if (!isOf(metric.id)) continue
     for (const key of known.keys()) if ((JSON.parse(key) as { name?: string }).name === name) known.delete(key)
   }
-  // Delete the series from the registry directly, because Effect 4.1 has no function that removes a metric.
+  // Delete the series from the registry directly, because the functions that remove a metric are still unstable.
   const registry = Context.get(context, Metric.MetricRegistry)
   const wanted = Object.entries({ ...node.attributes, name })
   for (const [key, { attributes, id }] of registry) {

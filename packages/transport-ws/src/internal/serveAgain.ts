@@ -25,7 +25,8 @@ const formatRequestHead = ({ httpVersion, method, rawHeaders, url }: http.Incomi
  *
  * It is for releases of Node 22 and 24 that have no `shouldUpgradeCallback`. They detach the connection from its HTTP
  * parser before they emit `upgrade`, so that nothing reads the body of the request. So the request is put back into the
- * socket, and a second HTTP server without a listener for `upgrade` reads it.
+ * socket, and a second HTTP server without a listener for `upgrade` reads it. Remove this file once gc no longer
+ * supports those releases.
  *
  * @internal
  */
