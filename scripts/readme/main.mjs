@@ -37,7 +37,7 @@ const install = () => {
   writeFileSync(join(project, "package.json"), JSON.stringify({ private: true, type: "module" }))
   writeFileSync(join(project, "chat.ts"), firstBlock("ts"))
   writeFileSync(join(project, "chat.mjs"), firstBlock("js"))
-  const effect = `effect@${JSON.parse(read("package.json")).peerDependencies.effect}`
+  const effect = `effect@${JSON.parse(read("packages/rpc/package.json")).peerDependencies.effect}`
   return run("npm", ["install", "--no-audit", "--no-fund", "--loglevel=error", effect, ...tarballs], { cwd: project })
 }
 

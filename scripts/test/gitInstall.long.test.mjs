@@ -1,5 +1,15 @@
-/** Installs the repository from a clone, in an empty project with an empty home directory. */
-import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync } from "node:fs"
+/** Installs the repository from a clone, with an empty home directory, in a project that has the next minor version of effect. */
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync
+} from "node:fs"
 import { tmpdir } from "node:os"
 import { join, relative } from "node:path"
 import { afterAll, beforeAll, describe, expect, it } from "vitest"
@@ -8,7 +18,7 @@ import { copyCheckout } from "../checkout.mjs"
 import { run } from "../release/bounded.mjs"
 import { threeNodes, tryTwice } from "../release/clusters.mjs"
 import { compile, install, installedEntries, writeTypeCheck } from "../release/projects.mjs"
-import { packages } from "../sources.mjs"
+import { catalog, packages, readManifest } from "../sources.mjs"
 
 /** The maximum size of all other packages than effect, in bytes. */
 const limit = 35e6
@@ -31,12 +41,25 @@ const commit = async (folder) => {
   await git("-c", "user.name=gc", "-c", "user.email=gc@localhost", "commit", "--quiet", "--message=All")
 }
 
+const nextMinor = catalog().effect.replace(/(\d+)\.\d+$/, (_, minor) => `${Number(minor) + 1}.0`)
+
+/** Packs the installed effect under the number of the next minor version, and returns the tarball. */
+const nextEffect = async () => {
+  const folder = join(place, "package")
+  cpSync(realpathSync(join(root, "node_modules/effect")), folder, { recursive: true })
+  const manifest = { ...readManifest("node_modules/effect"), version: nextMinor }
+  writeFileSync(join(folder, "package.json"), JSON.stringify(manifest))
+  await run("tar", ["-cf", "effect.tar", "package"], { cwd: place, env, seconds: 60 })
+  return join(place, "effect.tar")
+}
+
 beforeAll(async () => {
   mkdirSync(home)
   const clone = join(place, "clone")
   await commit(clone)
-  const names = ["--allow-git=root", `git+file://${clone}`]
-  await install({ folder: project, template: "minimal", names, env, seconds: 400 })
+  await install({ folder: project, template: "minimal", names: [await nextEffect()], env })
+  // npm only refuses a version that the project already has. In one command with gc, it would just warn.
+  await run("npm", ["install", "--allow-git=root", `git+file://${clone}`], { cwd: project, env, seconds: 400 })
 }, 500_000)
 
 afterAll(() => rmSync(place, { recursive: true, force: true }))
@@ -47,7 +70,13 @@ const filesIn = (folder) =>
     .map(({ name, parentPath }) => join(parentPath, name))
 
 describe("npm install of the repository", () => {
-  it("installs all packages, effect, and less than 35 MB of others", () => {
+  it("keeps the project's effect as the only one", () => {
+    const { packages: all } = JSON.parse(readFileSync(join(project, "node_modules/.package-lock.json"), "utf8"))
+    const copies = Object.entries(all).filter(([path]) => path.endsWith("node_modules/effect"))
+    expect(copies.map(([, { version }]) => version)).toEqual([nextMinor])
+  })
+
+  it("installs all packages, and less than 35 MB beside effect", () => {
     const modules = join(project, "node_modules")
     expect(readdirSync(join(modules, ".bin"))).toEqual(["gcluster"])
     expect(readdirSync(join(modules, "@gc")).map((name) => `@gc/${name}`)).toEqual(
