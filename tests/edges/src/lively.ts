@@ -1,17 +1,20 @@
 /** Values that change while they are read, so that only one reading in the right order gives what `JSON.stringify` writes. */
-import { seeded } from "../../../packages/core/test/protocol/random.ts"
 
 /** Makes a value, and the same one again for the same seed. Without `hasToJson`, it consists of plain objects and arrays, with getters. */
 export const lively = (seed: number, hasToJson: boolean): object => {
-  const random = seeded(seed)
+  let state = Math.imul(seed, 0x9e_37_79_b9)
+  const pick = <T>(choices: ReadonlyArray<T>): T => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0
+    return choices[Math.floor((state / 2 ** 32) * choices.length)] as T
+  }
   let reads = 0
   const reused = { reads }
   const reuse = () => Object.assign(reused, { reads: ++reads })
   const withGetter = <T extends object>(holder: T, key: PropertyKey, get: () => unknown): T =>
     Object.defineProperty(holder, key, { enumerable: true, get })
   const make = (depth: number): unknown => {
-    const inner = () => (depth === 0 ? random.pick([1.5, 'é"\n', true, null]) : make(depth - 1))
-    const queue = random.list(2, inner)
+    const inner = () => (depth === 0 ? pick([1.5, 'é"\n', true, null]) : make(depth - 1))
+    const queue = Array.from({ length: pick([0, 1, 2]) }, inner)
     const plain = [
       () => queue,
       () => ({ first: inner(), reused, last: inner() }),
@@ -28,7 +31,7 @@ export const lively = (seed: number, hasToJson: boolean): object => {
       () => ({ gone: { toJSON: () => void reads++ }, kept: Object.assign(() => {}, { toJSON: reuse }) }),
       () => [new Date(reads), Buffer.of(reads), Object(reads)]
     ]
-    return random.pick(hasToJson ? [...plain, ...converted] : plain)()
+    return pick(hasToJson ? [...plain, ...converted] : plain)()
   }
   return { one: make(2), other: make(1) }
 }
