@@ -1,11 +1,12 @@
 /**
  * Prints the CPU time and the bytes of calls and streamed rows between equal schemas, for 0.2.0 and for this commit:
- * `node tests/fuzz/src/schemas/cost.ts [ROUNDS]`. Each release has a process with two nodes, and the two take turns.
+ * `node tests/fuzz/src/schemas/cost.ts [ROUNDS] [call,row,entity]`. Each release has a process with two nodes, and
+ * the two processes take turns.
  */
 import { Child, node } from "@gc/harness/Child"
 import { unpackReleased } from "@gc/harness/released"
 
-const rounds = Number(process.argv[2] ?? 15)
+const rounds = Number(process.argv[2] ?? 40)
 await unpackReleased("4b90bb2b")
 const children = ["4b90bb2b", ""].map(
   (release) =>
@@ -28,12 +29,14 @@ const median = (values: ReadonlyArray<number>): number => values.toSorted((a, b)
 try {
   const [old, current] = children as [Child, Child]
   await Promise.all(children.map((child) => child.said("ready\n")))
-  for (const kind of ["call", "row", "entity"]) {
+  for (const kind of process.argv[3]?.split(",") ?? ["call", "row"]) {
     for (const schema of ["small", "large", "sparse"]) {
       const row = `${kind} ${schema}`
       const pairs: Array<readonly [Cost, Cost]> = []
-      for (let round = -3; round < rounds; round++) {
-        const pair = [await run(old, row), await run(current, row)] as const
+      for (let round = -10; round < rounds; round++) {
+        // A process keeps collecting garbage after its turn, so neither always goes first.
+        const early = round % 2 === 0 ? await run(current, row) : undefined
+        const pair = [await run(old, row), early ?? (await run(current, row))] as const
         if (round >= 0) pairs.push(pair)
       }
       const both = (side: 0 | 1) =>

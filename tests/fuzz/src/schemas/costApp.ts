@@ -63,7 +63,7 @@ const program = Effect.gen(function* () {
   const onClient = Effect.provide(yield* onCaller(Layer.build(Layer.fresh(EffectCluster.layerClientOnly(options)))))
   const rows = new Map<string, readonly [count: number, Effect.Effect<unknown, unknown>]>()
   for (const [name, [schema, value]] of Object.entries(samples)) {
-    const count = name === "small" ? 4_000 : 1_000
+    const count = name === "small" ? 2_000 : name === "sparse" ? 320 : 128
     const Echo = Rpc.make("Echo", { payload: schema, success: schema })
     const group = RpcGroup.make(Echo, Rpc.make("Rows", { success: schema, stream: true }))
     const Rows = () => Stream.rechunk(Stream.fromIterable(Array.from({ length: 4 * count }, () => value)), 1)
