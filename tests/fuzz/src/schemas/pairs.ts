@@ -15,7 +15,7 @@ export interface Trial {
   readonly values: ReadonlyArray<unknown>
 }
 
-export interface Version {
+interface Version {
   readonly schema: Plain
   readonly text: string
 }

@@ -33,7 +33,7 @@ export const arrivalOf = (carry: () => unknown): Arrival => {
   }
 }
 
-export const throughJson = ({ reader, writer }: Trial, value: unknown): Arrival =>
+const throughJson = ({ reader, writer }: Trial, value: unknown): Arrival =>
   arrivalOf(() => {
     const json = JSON.stringify(Schema.encodeSync(Schema.toCodecJson(writer.schema))(value))
     return Schema.decodeSync(Schema.toCodecJson(reader.schema))(JSON.parse(json))

@@ -1,0 +1,26 @@
+import { assert, describe, it } from "vitest"
+import { tryCodecs } from "../src/schemas/codecs.ts"
+import { editCount } from "../src/schemas/pairs.ts"
+import { tryCarriers } from "../src/schemas/processes.ts"
+
+describe("values between a generated schema and an edit of it", { timeout: 600_000 }, () => {
+  it("pass the codecs of calls and channels unchanged, or fail as they would with JSON", () => {
+    assert.strictEqual(tryCodecs(1_000, 2_000).faults.join("\n"), "")
+  })
+
+  it("arrive unchanged on every carrier between two processes, or fail as they would with JSON", async () => {
+    const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: editCount })
+    assert.strictEqual(faults.join("\n"), "")
+    assert.lengthOf(Object.keys(counts), 25)
+    for (const { error, right } of Object.values(counts)) assert.isAbove(Math.min(error, right), 5)
+  })
+})
+
+describe("a node of 0.2.0 and one of this commit, with equal schemas", { timeout: 600_000 }, () => {
+  it.for(["caller", "server"] as const)("exchange values on every carrier if the old node is the %s", async (role) => {
+    const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: 3, hasEqualSchemas: true, [role]: "4b90bb2b" })
+    assert.strictEqual(faults.join("\n"), "")
+    assert.isAtLeast(Object.keys(counts).length, 24)
+    for (const { error, right } of Object.values(counts)) assert.isTrue(error === 0 && right > 0)
+  })
+})
