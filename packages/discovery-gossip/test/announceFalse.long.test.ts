@@ -61,6 +61,21 @@ describe("a node with `announce: false`", () => {
     })
   )
 
+  it.effect("names the sender of a beacon with a different cookie beside its peers, until that sender is silent", () =>
+    Effect.gen(function* () {
+      const { receive, texts } = yield* listen()
+      receive("b")
+      receive("stranger")
+      for (let second = 0; second < 120; second++) {
+        yield* TestClock.adjust("1 second")
+        receive("b")
+      }
+      assert.lengthOf(texts(), 3)
+      assert.deepStrictEqual([texts()[0], texts()[2]], [b, b])
+      assert.include(texts()[1], "10.0.0.1 sent beacons made with a different cookie")
+    })
+  )
+
   it.effect("removes a peer that is silent for a lifetime, unless it is the only peer left", () =>
     Effect.gen(function* () {
       const { receive, texts } = yield* listen()

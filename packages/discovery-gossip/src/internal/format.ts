@@ -26,6 +26,8 @@ export type Content =
 export interface Notice {
   readonly about: string
   readonly text: string
+  /** The reason in the manual's list of errors. */
+  readonly code?: string
 }
 
 /** A result that has to be waited for if the cipher is asynchronous. */

@@ -1,6 +1,7 @@
 import * as Address from "@gc/core/Address"
 import type { Diagnosis } from "@gc/core/Cluster"
 import type { ClusterEvent, DownReason } from "@gc/core/ClusterEvent"
+import type { DiscoveryError } from "@gc/core/Discovery"
 import type { Member } from "@gc/core/Member"
 import { type Activity, type Heard, jobsOf, type ScheduleStatus, type Silent, type Synced } from "@gc/core/Observer"
 import type * as Peer from "@gc/core/Peer"
@@ -91,6 +92,8 @@ export class Overview {
   readonly #differing = new Map<string, { readonly how: Difference; readonly since: number }>()
   /** For each node, the peers that it should have a link to but doesn't, by their names or addresses. */
   readonly #missedBy = new Map<string, ReadonlyMap<string, PeerStatus>>()
+  /** For each source, the nodes that it hears but rejects, and of which it therefore knows no name. */
+  readonly #rejected = new Map<string, Absent>()
   readonly #incidents = new Incidents()
   readonly #processes = new Processes()
   #schedules: ReadonlyArray<ScheduleStatus> = []
@@ -105,6 +108,14 @@ export class Overview {
   onListed(source: string, peers: ReadonlyArray<Peer.Peer>): void {
     if (peers.length > 0) this.#listed.delete("program")
     this.#listed.set(source, peers)
+    this.#rejected.delete(source)
+  }
+
+  /** Handles a failed lookup. If the source has rejected a node, that is shown until its next list of peers. */
+  onLookupFailed({ code, reason, source }: DiscoveryError, since: number): void {
+    if (code !== "wrong_cookie" && code !== "wrong_clock") return
+    const cause = { ...causeOf(code), why: `${reason.message}.` }
+    this.#rejected.set(source, { was: "never", since, ...cause, sources: [source], addresses: [] })
   }
 
   /**
@@ -429,6 +440,7 @@ export class Overview {
         }
       }
     }
+    for (const [source, rejected] of this.#rejected) absent[`a node that ${source} hears`] = rejected
     for (const key of this.#gone.keys()) {
       if (this.#gone.size <= maxNodes) break
       this.#gone.delete(key)

@@ -43,11 +43,13 @@ export interface Seen {
   readonly detail?: string
   /** The code of the error, if the source has one. */
   readonly code?: DiscoveryCode
+  /** The beacons that it has rejected, although it lists peers. */
+  readonly rejected?: ReadonlyArray<Pick<Seen, "detail" | "code">>
   /** Whether it listens for beacons. Then an empty list does not mean that there are no peers. */
   readonly listens: boolean
 }
 
-type Answer = Pick<Seen, "peers" | "error" | "detail" | "code">
+type Answer = Pick<Seen, "peers" | "error" | "detail" | "code" | "rejected">
 
 /** Converts whatever a lookup has failed with to the fields of `Seen`. */
 const noAnswer = (error: unknown): Answer => {
@@ -62,13 +64,23 @@ const last = (lookups: ReadonlyArray<Lookup>): Answer => {
   return lookup._tag === "Peers" ? { peers: lookup.peers } : noAnswer(lookup.error)
 }
 
-/** Runs a source for the given time, and returns the result of its last lookup. */
+const isRejection = (lookup: Lookup): boolean =>
+  lookup._tag === "Unknown" && (lookup.error.code === "wrong_cookie" || lookup.error.code === "wrong_clock")
+
+/** Runs a source for the given time, and returns its last lookup, or its last peers if it has only rejected beacons since. */
 const lastLookupWithin = (source: Source, context: DiscoveryContext, length: Duration.Duration) =>
   Effect.suspend(() => {
     let lookups: ReadonlyArray<Lookup> = []
-    return Stream.runForEach(source.looks(context), (lookup) => Effect.sync(() => void (lookups = [lookup]))).pipe(
+    const onLookup = (lookup: Lookup): void => {
+      const [list] = lookups
+      lookups = isRejection(lookup) && list?._tag === "Peers" && list.peers.length > 0 ? [...lookups, lookup] : [lookup]
+    }
+    return Stream.runForEach(source.looks(context), (lookup) => Effect.sync(() => onLookup(lookup))).pipe(
       Effect.timeoutOption(length),
-      Effect.map(() => last(lookups))
+      Effect.map((): Answer => ({
+        ...last(lookups.slice(0, 1)),
+        ...(lookups.length > 1 && { rejected: lookups.slice(1).map((each) => last([each])) })
+      }))
     )
   })
 
