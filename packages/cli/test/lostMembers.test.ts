@@ -46,6 +46,15 @@ describe("a lost member", () => {
     expect(checkLost("a@web", peers, 100 * minutes).map(({ status }) => status)).toEqual(["ok"])
   })
 
+  it("causes no warning once it is replaced, but each peer that has connected since only replaces one", () => {
+    const connected = (name: string, since: number): PeerStatus => ({ ...lost(name, since), state: "connected" })
+    const peers = [connected("old", 0), lost("b", 1), lost("c", 2), connected("new", 3)]
+    expect(checkLost("a@web", peers, 4)).toMatchObject([
+      { status: "warning", detail: expect.stringContaining("(b@web)") },
+      { status: "ok", detail: expect.stringContaining("(c@web)") }
+    ])
+  })
+
   it("keeps doctor from saying that it has found no problems, as any warning does", () => {
     const summary = lineOfSummary({ ok: true, counts: { ok: 8, warning: 1, failed: 0, skipped: 0 } })
     expect(summary).toContain("nothing failed, but read the warnings")

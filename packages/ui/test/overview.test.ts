@@ -303,6 +303,20 @@ describe("the events of the overview", () => {
   })
 })
 
+describe("a crashed node that discovery doesn't list", () => {
+  it("is shown until the cluster has its earlier size again, and doesn't return when the cluster shrinks", () => {
+    const overview = meshOf("a")
+    const absentAfter = (event: ClusterEvent) => {
+      overview.onEvent("a@a", event, 0)
+      return Object.keys(overview.state(0).state.absent)
+    }
+    absentAfter(up("b"))
+    assert.deepStrictEqual(absentAfter(down("b", "closed")), ["b@b"])
+    assert.deepStrictEqual(absentAfter(up("c")), [])
+    assert.deepStrictEqual(absentAfter(down("c", "closed")), ["c@c"])
+  })
+})
+
 describe("the label of a node with a generated name", () => {
   it("is its host name, plus its pid or id if that is needed to tell it apart, and is kept once it is down", () => {
     const overview = meshOf("a")
@@ -317,6 +331,7 @@ describe("the label of a node with a generated name", () => {
     const first = join("1", "web", 7)
     join("2", "web", 6, "chosen")
     assert.deepStrictEqual(labels(), ["web", undefined])
+    overview.onListed("dns", [{ name: first.name }])
     overview.onEvent("a@a", { _tag: "Down", member: first, reason: "closed" }, 0)
     join("3", "web", 8)
     join("4", "web", 7)

@@ -46,6 +46,8 @@ interface Gone {
   readonly since: number
   readonly addresses: ReadonlyArray<string>
   cause: Cause
+  /** The number of members while it was one. */
+  readonly among?: number
 }
 
 /** A peer that should be a member and is not. */
@@ -212,7 +214,8 @@ export class Overview {
     if (gone !== undefined && gone.was !== "never" && !(gone.was === "down" && was === "left")) return
     const cause = reason === undefined ? { why: "it left the cluster." } : causeOf(reason)
     const since = gone?.was === "down" ? gone.since : at
-    this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause })
+    const among = this.#present.size + Number(!this.#present.has(name))
+    this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause, among })
   }
 
   /** Handles the end of the link to a node. */
@@ -418,8 +421,11 @@ export class Overview {
     }
     for (const [key, gone] of this.#gone) {
       const by = sources.get(key) ?? []
-      const { addresses, cause, since, was } = gone
-      const isOver = by.length === 0 && (was === "never" || expires(since + (was === "left" ? leftFor : downFor)))
+      const { addresses, among = Infinity, cause, since, was } = gone
+      // A crashed node has been replaced once the cluster has its earlier size again.
+      const isReplaced = was === "down" && found.size >= among
+      const isOver =
+        by.length === 0 && (was === "never" || isReplaced || expires(since + (was === "left" ? leftFor : downFor)))
       if (found.has(key) || isOver) {
         this.#gone.delete(key)
         if (!found.has(key)) this.#forget(key)

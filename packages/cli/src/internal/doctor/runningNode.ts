@@ -10,19 +10,32 @@ import { peerCountText } from "./peers.ts"
 import { nameOf } from "./printPeerStatus.ts"
 
 /** How long a lost member is pointed out, in milliseconds. After that, the member has most likely been replaced. */
-export const warnFor = 3_600_000
+const warnFor = 3_600_000
 
 const maxNames = 10
 
 const listNames = (peers: ReadonlyArray<PeerStatus>): string =>
   [...peers.slice(0, maxNames).map(nameOf), ...(peers.length > maxNames ? ["…"] : [])].join(", ")
 
-/** One finding for the members that the node has lost in the last hour, and one for those that it lost before. */
+/** The members that a node has lost in the last hour, unless they were replaced. Each peer that has connected since replaces one. */
+export const recentlyLost = (peers: ReadonlyArray<PeerStatus>, now: number): ReadonlyArray<PeerStatus> => {
+  const latestFirst = peers.toSorted((one, other) => other.since - one.since)
+  let newcomers = 0
+  const missed = latestFirst.filter((peer) => {
+    if (peer.state === "connected") newcomers++
+    if (!isLost(peer) || now - peer.since >= warnFor) return false
+    if (newcomers === 0) return true
+    newcomers--
+    return false
+  })
+  return peers.filter((peer) => missed.includes(peer))
+}
+
+/** One finding for the members that the node has recently lost, and one for those that were probably replaced. */
 export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: number): ReadonlyArray<Finding> => {
-  const lost = peers.filter(isLost)
-  const recent = lost.filter(({ since }) => now - since < warnFor)
-  const old = lost.filter(({ since }) => now - since >= warnFor)
-  const detail = `the node is still searching for members that it lost over an hour ago (${listNames(old)}), which only matters if they are running`
+  const recent = recentlyLost(peers, now)
+  const old = peers.filter((peer) => isLost(peer) && !recent.includes(peer))
+  const detail = `the node is still searching for members that it lost over an hour ago, or before others joined (${listNames(old)}), which only matters if they are running`
   return [
     ...(recent.length > 0 ? [warning("running", name, "members_lost", listNames(recent))] : []),
     ...(old.length > 0 ? [ok("running", name, detail)] : [])
