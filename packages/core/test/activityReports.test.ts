@@ -31,6 +31,7 @@ describe("a report of activity", () => {
       calls: many(call),
       topics: many(set),
       discarded: Array.from({ length: 5 }, () => ({ cause: "unclaimed", channel: name, count: 2 ** 53 - 1 })),
+      contested: many({}).map((row) => row.name),
       failingJobs: many({}).map((row) => row.name)
     })
     expect(Buffer.byteLength(text)).toBeLessThanOrEqual(maxPayload)

@@ -27,7 +27,10 @@ const remedyOf = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Part> =>
 /** What the page calls a node that has a problem of this kind. */
 export const nodeStates = { overloaded: "overloaded", overdue: "not reporting" } as const
 
-const merged = (kind: Exclude<Trouble["kind"], "failingJob" | "discarding">, names: ReadonlyArray<string>): Wording => {
+const merged = (
+  kind: Exclude<Trouble["kind"], "duplicate" | "failingJob" | "discarding">,
+  names: ReadonlyArray<string>
+): Wording => {
   const keys = list(names, 3, (key) => ({ key }))
   if (kind === "overloaded" || kind === "overdue") {
     const state = nodeStates[kind]
@@ -41,7 +44,7 @@ const merged = (kind: Exclude<Trouble["kind"], "failingJob" | "discarding">, nam
 /** Lists the problems that the figures reveal, in their order of priority for the headline. */
 export const troubleProblems = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Listed> =>
   [...Map.groupBy(troubles, ({ kind }) => kind)].flatMap(([kind, found]): ReadonlyArray<Listed> => {
-    if (found.length <= maxApart || kind === "failingJob" || kind === "discarding") {
+    if (found.length <= maxApart || kind === "duplicate" || kind === "failingJob" || kind === "discarding") {
       return found.map((each) => {
         const { detail: what, headline, name, since } = each
         return { key: `${kind} ${name} ${each.fix}`, isBad: false, since, headline, what, remedy: remedyOf([each]) }

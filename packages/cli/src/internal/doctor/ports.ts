@@ -19,7 +19,7 @@ import { lookup } from "node:dns/promises"
 import { isIP } from "node:net"
 import { messageOf } from "../failure.ts"
 import { addressOptions } from "./addressOptions.ts"
-import { queryRunningNode } from "./runningNode.ts"
+import { checkContested, queryRunningNode } from "./runningNode.ts"
 import { failed, type Finding, ok, skipped, warning } from "./finding.ts"
 
 /** What doctor needs to check the ports of one transport. */
@@ -189,8 +189,8 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
     const detail = "a node with a different cookie is already listening here"
     return only({ ...failed("listen", where, "wrong_cookie"), detail })
   }
-  if (found === undefined)
-    return only(failed("listen", where, "port_taken", "the process is not a node in this cluster"))
+  const which = last?.reason === "hangs" ? "does not respond, and may be paused" : "is not a node in this cluster"
+  if (found === undefined) return only(failed("listen", where, "port_taken", `the process ${which}`))
   if (node !== undefined && found.name !== node) return only(failed("listen", where, "port_taken_by_node", found.name))
   const here = ok("listen", where, `${found.name} is already listening here`)
   const advertised = yield* Effect.forEach(found.addresses, (each) =>
@@ -205,7 +205,10 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
     })
   )
   const addresses = found.addresses.filter((_, index) => advertised[index]?.status === "ok")
-  const missed = yield* queryRunningNode(observer, found.name, address)
+  const missed = [
+    ...(yield* queryRunningNode(observer, found.name, address)),
+    ...(yield* checkContested(observer, address))
+  ]
   return { findings: [here, ...advertised, ...missed], addresses: [address, ...addresses], instance: found.instance }
 })
 

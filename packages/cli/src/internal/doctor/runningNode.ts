@@ -1,10 +1,11 @@
-import type { Observer } from "@gc/core/Observer"
+import { observeActivity, type Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
 import type { Address } from "@gc/core/Address"
 import type { PeerStatus } from "@gc/core/PeerStatus"
 import { isLost } from "@gc/core/unstable/LostMembers"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
+import * as Stream from "effect/Stream"
 import { type Finding, ok, skipped, warning } from "./finding.ts"
 import { peerCountText } from "./peers.ts"
 import { nameOf } from "./printPeerStatus.ts"
@@ -41,6 +42,19 @@ export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: n
     ...(old.length > 0 ? [ok("running", name, detail)] : [])
   ]
 }
+
+/** Asks the running node which names are taken twice. Discovery may only list one of the two nodes, as epmd does. */
+export const checkContested = (observer: Observer, address: Address): Effect.Effect<ReadonlyArray<Finding>> =>
+  observeActivity(observer, Peer.fromAddress(address)).pipe(
+    Stream.filter((event) => event._tag === "Activity" || event._tag === "NoActivity"),
+    Stream.take(1),
+    Stream.flatMap((event) => Stream.fromIterable(event._tag === "Activity" ? (event.contested ?? []) : [])),
+    Stream.map((name) => warning("running", name, "name_conflict")),
+    Stream.runCollect,
+    Effect.timeout("5 seconds"),
+    // `queryRunningNode` reports a node that doesn't answer.
+    Effect.orElseSucceed(() => [])
+  )
 
 /** Queries the peers of the running node, which knows why some are missing. */
 export const queryRunningNode = (

@@ -17,7 +17,7 @@ export interface Figures extends Rows {
   /** The number of members that are missing from the sums, because they haven't reported enough. */
   readonly unknown: number
   /**
-   * Overloaded nodes come first, then those with overdue reports, then failing calls and jobs, then dropped messages.
+   * Duplicate names come first, then overloaded nodes, overdue reports, failing calls and jobs, and dropped messages.
    * Within each kind, the worst comes first.
    */
   readonly problems: ReadonlyArray<Problem>
