@@ -92,7 +92,7 @@ const schemeOf = ({ key, security, settings }: ConfiguredTransport): string | un
 }
 
 /** The addresses at which the configured node listens if it runs on this machine. */
-const ownAddresses = (transport: ConfiguredTransport): ReadonlyArray<Peer.Peer> => {
+export const ownAddresses = (transport: ConfiguredTransport): ReadonlyArray<Peer.Peer> => {
   const { settings } = transport
   const scheme = schemeOf(transport)
   if (scheme === undefined) return []

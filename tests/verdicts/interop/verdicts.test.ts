@@ -1,0 +1,135 @@
+/**
+ * A broken cluster never gets an all-clear, and a sound one never gets a warning. Each situation runs with two pairs of
+ * a discovery and a transport, which cover all of them, or with every pair if `GC_VERDICTS` is `all`.
+ */
+import * as Channel from "@gc/core/Channel"
+import { Cluster } from "@gc/core/Cluster"
+import * as Topics from "@gc/core/Topics"
+import { whileRunning } from "@gc/harness/whileRunning"
+import { type Configuration, join } from "@gc/node"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as References from "effect/References"
+import * as Schema from "effect/Schema"
+import * as Scope from "effect/Scope"
+import { afterAll, beforeAll, describe, expect, vi } from "vitest"
+import {
+  discoveries,
+  formed,
+  makeDeployment,
+  namesOf,
+  type Servers,
+  startServers,
+  transports
+} from "./support/deployment.ts"
+import { appFaults, changes, faults } from "./support/situations.ts"
+import * as Tools from "./support/tools.ts"
+import { until } from "./support/until.ts"
+
+// The rows mostly wait.
+vi.setConfig({ maxConcurrency: 12, testTimeout: 240_000 })
+
+const scope = Scope.makeUnsafe()
+let servers: Servers
+
+beforeAll(async () => {
+  servers = await Effect.runPromise(Scope.provide(startServers, scope))
+})
+afterAll(() => Effect.runPromise(Scope.close(scope, Exit.void)))
+
+/** Declares a row. All of its nodes share this process, so a pause of the process is a real fault, which spoils the row. */
+const row = (name: string, test: Effect.Effect<void, unknown, Scope.Scope>): void =>
+  whileRunning(name, () => Effect.provideService(test, References.MinimumLogLevel, "None"))
+
+const allPairs = transports.flatMap((transport) => discoveries.map((discovery) => ({ discovery, transport })))
+
+/** One pair for each transport. The offset gives gossip the first two faults, which it is most likely to hide. */
+const pairsOf = (situation: number) =>
+  process.env["GC_VERDICTS"] === "all"
+    ? allPairs
+    : transports.map((transport, index) => ({ transport, discovery: discoveries[(situation + 2 + 5 * index) % 6]! }))
+
+describe.concurrent("the doctor, stats and the live page", () => {
+  for (const [index, [fault, [cause, setUp]]] of Object.entries(faults).entries()) {
+    for (const { discovery, transport } of pairsOf(index)) {
+      row(
+        `name ${fault}, with ${discovery} over ${transport}`,
+        Effect.gen(function* () {
+          const { faulty, page, sound } = yield* setUp(
+            yield* makeDeployment(servers, discovery, transport, "5 minutes")
+          )
+          // Of a beacon that it can't read, a tool only knows the sender's host.
+          const where = [faulty.name, `:${faulty.port}`, "127.0.0.1 sent beacons"]
+          const isNamed = (text: string) => cause.test(text) && where.some((each) => text.includes(each))
+          yield* until("the page names the node and the cause", () => page().complaints.some(isNamed), page)
+          const [beside, own, stats] = yield* Effect.all(
+            [Tools.doctor(sound.settings()), Tools.doctor(faulty.settings()), Tools.stats(sound.settings())],
+            { concurrency: "unbounded" }
+          )
+          expect(beside, "the doctor beside a sound node").not.toEqual([])
+          expect(own, "the doctor beside the faulty node").not.toEqual([])
+          expect([...beside, ...own, ...stats]).toSatisfy((said: Array<string>) => said.some(isNamed))
+        })
+      )
+    }
+  }
+
+  for (const [index, [change, setUp]] of Object.entries(changes).entries()) {
+    for (const { discovery, transport } of pairsOf(index)) {
+      row(
+        `don't warn ${change}, with ${discovery} over ${transport}`,
+        Effect.gen(function* () {
+          const { nodes, page } = yield* setUp(yield* makeDeployment(servers, discovery, transport, "10 seconds"))
+          const { cluster, port, settings } = nodes[0]!
+          const isSelf = (addresses: ReadonlyArray<{ readonly port: number }>) => addresses[0]?.port === port
+          // A node that has gone is rightly missed for as long as discovery or a neighbour reports it.
+          const isSettled = Effect.map(cluster.peers, (all) =>
+            all.every(
+              ({ addresses, sources, state }) => state === "connected" || sources.length === 0 || isSelf(addresses)
+            )
+          )
+          yield* until("nothing reports a former member", () => isSettled)
+          const isCalm = () => page().names.join() === namesOf(nodes) && page().complaints.length === 0
+          yield* until("the page has no problem", isCalm, page)
+          const said = yield* Effect.all([Tools.doctor(settings()), Tools.stats(settings())], { concurrency: 2 })
+          expect([...said.flat(), ...page().complaints]).toEqual([])
+        })
+      )
+    }
+  }
+
+  for (const [fault, { cause, dropsMessages, effect, node }] of Object.entries(appFaults)) {
+    for (const api of ["Effect", "@gc/node"]) {
+      row(
+        `name ${fault}, with ${api}`,
+        Effect.gen(function* () {
+          const deployment = yield* makeDeployment(servers, "static", "tcp", "")
+          const [planned, faulty] = [yield* deployment.plan("a"), yield* deployment.plan("c")]
+          const sound = yield* deployment.run(planned)
+          if (api === "Effect") {
+            yield* Effect.forkScoped(Effect.provideService(effect, Cluster, (yield* deployment.run(faulty)).cluster))
+          } else {
+            const joining = Effect.promise(() =>
+              join(faulty.settings() as Configuration, { signals: false, log: () => {} })
+            )
+            const cluster = yield* Effect.acquireRelease(joining, (each) => Effect.promise(() => each.leave()))
+            yield* Effect.forkScoped(Effect.promise(async () => node(cluster)))
+          }
+          yield* formed([sound], [sound, faulty])
+          const sending = Effect.gen(function* () {
+            const topics = yield* Topics.make("orders", Schema.String)
+            const channel = yield* Channel.make("orders", Schema.String)
+            const send = fault.includes("topics") ? topics.publish("all", "tea") : channel.send(faulty.name, "tea")
+            return yield* Effect.forever(Effect.delay(send, "200 millis"))
+          })
+          if (dropsMessages) yield* Effect.forkScoped(Effect.provideService(sending, Cluster, sound.cluster))
+          const isNamed = (text: string) => cause.test(text) && text.includes(faulty.name)
+          const page = yield* Tools.page(sound.settings())
+          yield* until("the page names the node and the cause", () => page().complaints.some(isNamed), page)
+          if (dropsMessages) expect(page().isFlawless).toBe(false)
+          expect(yield* Tools.stats(sound.settings())).toSatisfy((said: Array<string>) => said.some(isNamed))
+        })
+      )
+    }
+  }
+})
