@@ -1,5 +1,5 @@
 import { frameCost, maxChannelsPerLink } from "../../protocol/channel/sendWindow.ts"
-import { LentMemory } from "../../protocol/channel/lentMemory.ts"
+import { LentMemory, minFreedBytes } from "../../protocol/channel/lentMemory.ts"
 import { eachMessage, messageRunAt } from "../../protocol/channel/messageRun.ts"
 import { dataHeadLength, maxLinkFrame } from "../../protocol/wire/frames.ts"
 import type { SpanContext, SpanFrame } from "../../protocol/wire/linkFrames.ts"
@@ -13,11 +13,8 @@ export interface CreditSource {
    * Releases messages that were read or dropped. `cost` is their size plus `frameCost` for each. `lent` is `true` if
    * the reader only borrowed their bytes, in which case the channel's next messages are not copied either.
    */
-  readonly release: (cost: number, lent?: boolean) => void
+  release(cost: number, lent?: boolean): void
 }
-
-/** The smallest message, in bytes, whose buffer is freed as soon as it is read instead of by the garbage collector. */
-const minFreedBytes = 4 * 1024
 
 /** The channel of a received message. */
 export interface Origin extends CreditSource {
@@ -26,20 +23,23 @@ export interface Origin extends CreditSource {
 
 /**
  * The origin of a channel's messages that are views into one received chunk. Releasing them lets the chunk be freed.
+ * There is one for each read, so `release` is a method: V8 would put a closure straight into its old generation.
  */
 class LentMessages implements Origin {
   readonly name: string
   readonly isLent = true
   readonly memory: LentMemory
-  readonly release: (cost: number, lent?: boolean) => void
+  readonly #channel: IncomingChannel
 
   constructor(channel: IncomingChannel, memory: LentMemory) {
     this.name = channel.name
     this.memory = memory
-    this.release = (cost, lent) => {
-      memory.giveBack(cost)
-      channel.release(cost, lent)
-    }
+    this.#channel = channel
+  }
+
+  release(cost: number, lent?: boolean): void {
+    this.memory.giveBack(cost)
+    this.#channel.release(cost, lent)
   }
 }
 

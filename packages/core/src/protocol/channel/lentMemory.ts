@@ -4,6 +4,9 @@
  */
 export const maxLent = 1024 * 1024
 
+/** Memory of fewer bytes is left to the garbage collector, because freeing it early costs more than it saves. */
+export const minFreedBytes = 4 * 1024
+
 const none: ReadonlyArray<ArrayBuffer> = []
 
 /** The owner of each buffer that unreleased messages currently point into. */
@@ -44,11 +47,11 @@ export class LentMemory {
 
   /** `buffers` is all memory that the frames use. No other code may use it. */
   constructor(buffers: ReadonlyArray<ArrayBuffer>, lending: Lending = { bytes: 0 }) {
-    this.#buffers = buffers
     this.#lending = lending
     let bytes = 0
     for (const { byteLength } of buffers) bytes += byteLength
     this.#bytes = bytes
+    this.#buffers = bytes < minFreedBytes ? none : buffers
   }
 
   /**

@@ -1,6 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
+import { UnclaimedChannels } from "../../../src/internal/channel/unclaimedChannels.ts"
+import { Advance } from "../../../src/internal/channel/unreadMessages.ts"
 import { IncomingChannels, type Origin } from "../../../src/internal/link/incomingChannels.ts"
-import { LentMemory } from "../../../src/protocol/channel/lentMemory.ts"
+import { LentMemory, minFreedBytes } from "../../../src/protocol/channel/lentMemory.ts"
 import { frameCost } from "../../../src/protocol/channel/sendWindow.ts"
 import { concat, u32At } from "../../../src/protocol/wire/bytes.ts"
 import { prefixLength } from "../../../src/protocol/wire/frameDecoder.ts"
@@ -14,10 +16,12 @@ const collectGarbage = runInNewContext("gc") as () => void
 
 const size = 60
 
-/** A chunk with two messages on channel 1, filled with this value and the next one. */
+/** A chunk that is worth freeing, and begins with two messages on channel 1, filled with this value and the next one. */
 const chunkOf = (value: number): Uint8Array => {
   const frame = (filling: number) => [0, 0, 0, dataHeadLength + size, frameType.data, 0, 1, 0, ...bytesOf(filling)]
-  return Uint8Array.from([...frame(value), ...frame(value + 1)])
+  const chunk = new Uint8Array(minFreedBytes)
+  chunk.set([...frame(value), ...frame(value + 1)])
+  return chunk
 }
 
 const bytesOf = (value: number): ReadonlyArray<number> => Array.from({ length: size }, () => value)
@@ -136,6 +140,23 @@ describe("incoming channels", () => {
       buffers.map(({ byteLength }) => byteLength),
       [0, 0]
     )
+  })
+
+  it("get their credit and their chunk back from a channel that has been closed since it borrowed a message", () => {
+    const nothing = () => {}
+    const unclaimed = new UnclaimedChannels(new Advance(), nothing)
+    let isOpen = true
+    const channels = new IncomingChannels(1_000, true, nothing, nothing, (origin, message) =>
+      isOpen ? origin.release(size + frameCost, true) : unclaimed.add("bytes", "a@host", message, origin, undefined, 0)
+    )
+    channels.open(1, "bytes")
+    for (const chunk of [chunkOf(1), chunkOf(3)]) {
+      const memory = new LentMemory([chunk.buffer as ArrayBuffer])
+      assert.isUndefined(channels.data(chunk, prefixLength, prefixLength + dataHeadLength + size, memory))
+      memory.end()
+      assert.deepStrictEqual([channels.isDrained, chunk.length], [true, 0])
+      isOpen = false
+    }
   })
 
   it("release a chunk once its messages are released, even if something else referred to it", async () => {

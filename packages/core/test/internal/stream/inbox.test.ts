@@ -6,7 +6,7 @@ import type { ByteStream } from "../../../src/internal/stream/byteStream.ts"
 import { type FrameSink, readIntoOf } from "../../../src/internal/transport/fastPath.ts"
 import { Inbox } from "../../../src/internal/stream/inbox.ts"
 import { IncomingChannels, type Origin } from "../../../src/internal/link/incomingChannels.ts"
-import { maxLent } from "../../../src/protocol/channel/lentMemory.ts"
+import { maxLent, minFreedBytes } from "../../../src/protocol/channel/lentMemory.ts"
 import { frameCost } from "../../../src/protocol/channel/sendWindow.ts"
 import { frameType } from "../../../src/protocol/wire/frames.ts"
 import { dataHead } from "../../../src/protocol/wire/linkFrames.ts"
@@ -20,6 +20,9 @@ const data = (id: number, size: number, more = false): Buffer => {
   frame.set(head, 4)
   return frame
 }
+
+/** A frame without a message, which makes its chunk worth freeing. */
+const padding = data(1, minFreedBytes).fill(frameType.heartbeat, 4)
 
 /** Returns bytes in memory of their own, as sockets of Node emit them. */
 const chunkOf = (...frames: ReadonlyArray<Uint8Array>): Buffer => {
@@ -86,7 +89,7 @@ describe("the inbox of received bytes", () => {
 
   it.effect("frees a chunk that nearly fills its buffer, but not one that may share its buffer", () =>
     Effect.gen(function* () {
-      const whole = data(1, 60)
+      const whole = chunkOf(data(1, 60), padding)
       const [memory, shared] = [new ArrayBuffer(whole.length + 20), new ArrayBuffer(whole.length * 2)]
       const read = yield* open(true)
       for (const each of [memory, shared]) {
@@ -113,25 +116,24 @@ describe("the inbox of received bytes", () => {
     Effect.gen(function* () {
       const whole = data(1, 60)
       const read = yield* open(true)
-      const [first, second] = [chunkOf(whole, whole.subarray(0, 30)), chunkOf(whole.subarray(30))]
+      const [first, second] = [chunkOf(whole, padding, whole.subarray(0, 30)), chunkOf(whole.subarray(30), padding)]
       assert.isTrue(isFilled(read(first)[0]!, 60))
       assert.strictEqual(first.buffer.byteLength, 0)
       assert.isTrue(isFilled(read(second)[0]!, 60))
       assert.strictEqual(second.buffer.byteLength, 0)
 
-      const shared = Buffer.from(new ArrayBuffer(100)).subarray(10)
-      shared.set(whole)
-      read(shared.subarray(0, whole.length))
-      assert.strictEqual(shared.buffer.byteLength, 100)
+      const shared = chunkOf(whole, whole, padding).subarray(whole.length)
+      read(shared)
+      assert.isAbove(shared.buffer.byteLength, 0)
 
       const others = yield* open(false)
-      const chunk = chunkOf(whole)
+      const chunk = chunkOf(whole, padding)
       others(chunk)
       assert.isAbove(chunk.buffer.byteLength, 0)
     })
   )
 
-  it.effect("assembles a message from many chunks, and frees them", () =>
+  it.effect("assembles a message from many chunks, and frees the large ones", () =>
     Effect.gen(function* () {
       const read = yield* open(true)
       const bytes = Buffer.concat([data(1, 60_000, true), data(1, 50_000, true), data(1, 40_000)])
@@ -140,7 +142,7 @@ describe("the inbox of received bytes", () => {
       )
       const messages = read(...chunks)
       assert.isTrue(isFilled(messages[0]!, 150_000))
-      assert.isTrue(chunks.every((chunk) => chunk.buffer.byteLength === 0))
+      assert.isTrue(chunks.every((chunk) => chunk.buffer.byteLength < minFreedBytes))
     })
   )
 
@@ -157,10 +159,10 @@ describe("the inbox of received bytes", () => {
       assert.isTrue(isFilled(messages[1]!, 3_000))
       read.release(1, true)
       assert.strictEqual(chunk.buffer.byteLength, 0)
-      const next = chunkOf(data(1, 60))
+      const next = chunkOf(data(1, 60), padding)
       read(next)
       read.release(0, false)
-      const kept = chunkOf(data(1, 60))
+      const kept = chunkOf(data(1, 60), padding)
       assert.isTrue(isFilled(read(kept)[0]!, 60))
       assert.deepStrictEqual(
         [next.buffer.byteLength, kept.buffer.byteLength],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { ValueWriter } from "../../../src/protocol/channel/valueWriter.ts"
 import { ChangedBytes } from "../../../src/protocol/channel/changedMemory.ts"
-import { LentMemory, maxLent, noteSent } from "../../../src/protocol/channel/lentMemory.ts"
+import { LentMemory, maxLent, minFreedBytes, noteSent } from "../../../src/protocol/channel/lentMemory.ts"
 import { Pieces, Slab } from "../../../src/protocol/channel/messageMemory.ts"
 import { worthSending } from "../../../src/protocol/channel/sendWindow.ts"
 import {
@@ -18,19 +18,30 @@ const isFreed = (buffer: ArrayBufferLike): boolean => buffer.byteLength === 0
 
 describe("the memory of received chunks that readers borrow", () => {
   it("is freed once its frames are processed and its last message is released", () => {
-    const buffer = new ArrayBuffer(100)
+    const buffer = new ArrayBuffer(minFreedBytes)
     const lending = { bytes: 0 }
     const memory = new LentMemory([buffer], lending)
     expect([memory.lend(10), memory.lend(20)]).toEqual([true, true])
     memory.end()
     memory.giveBack(10)
-    expect([isFreed(buffer), lending.bytes]).toEqual([false, 100])
+    expect([isFreed(buffer), lending.bytes]).toEqual([false, minFreedBytes])
     memory.giveBack(20)
     expect([isFreed(buffer), lending.bytes]).toEqual([true, 0])
   })
 
+  it("is left to the garbage collector if it is small, but still counts as lent", () => {
+    const buffer = new ArrayBuffer(minFreedBytes - 1)
+    const lending = { bytes: 0 }
+    const memory = new LentMemory([buffer], lending)
+    memory.lend(10)
+    memory.end()
+    expect(lending.bytes).toBe(minFreedBytes - 1)
+    memory.giveBack(10)
+    expect([isFreed(buffer), lending.bytes]).toEqual([false, 0])
+  })
+
   it("is not freed before its frames are processed", () => {
-    const buffer = new ArrayBuffer(100)
+    const buffer = new ArrayBuffer(minFreedBytes)
     const memory = new LentMemory([buffer])
     memory.lend(10)
     memory.giveBack(10)
@@ -40,7 +51,7 @@ describe("the memory of received chunks that readers borrow", () => {
   })
 
   it.for([true, false])("stays allocated only if a part is sent on while it is borrowed: %s", (isBorrowed) => {
-    const buffer = new ArrayBuffer(100)
+    const buffer = new ArrayBuffer(minFreedBytes)
     const [memory, other] = [new LentMemory([buffer]), new LentMemory([])]
     other.lend(1)
     memory.lend(10)
