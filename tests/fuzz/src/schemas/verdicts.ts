@@ -59,14 +59,17 @@ const withoutUndefined = (value: unknown): unknown => {
 const readBy = ({ reader }: Trial, encoded: unknown): Arrival =>
   arrivalOf(() => Schema.decodeSync(reader.schema)(encoded))
 
-/** Whether an error would be needless. The JSON codecs take `null` and `undefined` for each other, which a channel needn't. */
+/**
+ * Whether an error would be needless. The JSON codecs take `null` and `undefined` for each other, which a channel needn't.
+ * It leaves out a field that is `undefined`, so a reader that requires the field is right to fail.
+ */
 export const mustArrive = (carrier: string, trial: Trial, value: unknown): boolean => {
   const [encoded, expected] = [Schema.encodeSync(trial.writer.schema)(value), throughJson(trial, value)]
   if (expected === null) return false
   return !(
     carrier.includes("channel") &&
     (show(encoded) + expected).includes("null") &&
-    readBy(trial, encoded) === null
+    [encoded, withoutUndefined(encoded)].some((each) => readBy(trial, each) === null)
   )
 }
 
