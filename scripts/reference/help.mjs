@@ -1,6 +1,6 @@
 /**
  * Fills `<!-- help: gcluster COMMAND -->` with the output of its `--help`, as Markdown. Every command needs a region. The
- * flags that the observing commands share are listed only once, in `<!-- connection-flags -->`.
+ * examples are left to `--help`, and shared flags are listed only once, in `<!-- common-flags -->` and `<!-- connection-flags -->`.
  */
 import { execFile } from "node:child_process"
 import { join } from "node:path"
@@ -44,22 +44,34 @@ const tableOf = (title, entries, format = code) =>
 const isConnectionFlag = ([name, description]) =>
   name.startsWith("--via ") || description.includes("when you use --via")
 
+const isCommonFlag = ([name]) => /^--(?:config|json)\b/.test(name)
+
+/** The table of `--config` and `--json`, with the commands that lack each. */
+const commonFlagsOf = (helps) => {
+  const commands = [...helps].filter(([, help]) => help.SUBCOMMANDS === undefined)
+  const flags = entriesOf(helps.get("gcluster members").FLAGS).filter(isCommonFlag)
+  const lacking = (flag) =>
+    commands
+      .filter(([, help]) => !entriesOf(help.FLAGS).some(([name]) => name === flag))
+      .map(([command]) => code(command.replace("gcluster ", "")))
+  return table(
+    ["Flag", "Description", "Not for"],
+    flags.map(([name, description]) => [code(name), asSentence(description), lacking(name).join(", ")])
+  )
+}
+
 const markdownOf = (command, help) => {
-  const flags = entriesOf(help.FLAGS)
-  const ownFlags = flags.filter((flag) => !isConnectionFlag(flag))
+  const ownFlags = entriesOf(help.FLAGS).filter((flag) => !isConnectionFlag(flag) && !isCommonFlag(flag))
   const link = (name) => `[${code(name)}](#${command.replaceAll(" ", "-")}-${name})`
   return [
-    `\`\`\`text\n${help.USAGE}\n\`\`\``,
+    // Without arguments, the usage would only repeat the heading.
+    help.ARGUMENTS && `\`\`\`text\n${help.USAGE}\n\`\`\``,
     wrap(help.DESCRIPTION).join("\n"),
     tableOf("Command", entriesOf(help.SUBCOMMANDS), link),
     // The name of an argument is followed by its type.
     tableOf("Argument", entriesOf(help.ARGUMENTS), (name) => code(name.split(" ")[0])),
     tableOf("Flag", ownFlags),
-    ownFlags.length < flags.length
-      ? "It also accepts [`--via` and the other flags for choosing a node](#choosing-the-cluster)."
-      : undefined,
-    tableOf("Flag of every command", entriesOf(help["GLOBAL FLAGS"]), (name) => code(name.replace(/<.*>/, "choice"))),
-    help.EXAMPLES && `\`\`\`sh\n${help.EXAMPLES}\n\`\`\``
+    tableOf("Flag of every command", entriesOf(help["GLOBAL FLAGS"]), (name) => code(name.replace(/<.*>/, "choice")))
   ]
     .filter((part) => part !== undefined)
     .join("\n\n")
@@ -69,6 +81,7 @@ export const withHelp = async (page) => {
   const helps = new Map(await helpsFrom("gcluster"))
   requireRegions(page, "help", [...helps.keys()])
   return fill(page, {
+    "common-flags": () => commonFlagsOf(helps),
     "connection-flags": () => tableOf("Flag", entriesOf(helps.get("gcluster members").FLAGS).filter(isConnectionFlag)),
     help: (command) => {
       if (!helps.has(command)) throw new Error(`there is no command ${command}`)

@@ -20,10 +20,12 @@ const plugins = (
   )
 ).flat()
 
-/** The keys in the tables of a page. The marker above a table names the entry that contains them. */
+/** The keys in the tables of a page, and in the sentence below one. The marker above a table names the entry that contains them. */
 const keysIn = (page) =>
   [...page.matchAll(/^<!-- keys: (?:(\w+\.\w+)|\w+) -->$(.*?)^<!-- \/keys -->$/gms)].flatMap(([, entry, section]) => {
-    return [...section.matchAll(/^\| `([^`]+)` /gm)].map(([, key]) => (entry === undefined ? key : `${entry}.${key}`))
+    return [...section.matchAll(/(?<=^\| |^These keys .*)`([\w.$]+)`/gm)].map(([, key]) =>
+      entry === undefined ? key : `${entry}.${key}`
+    )
   })
 
 describe("the reference of the configuration", () => {
