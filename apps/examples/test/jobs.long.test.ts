@@ -41,7 +41,7 @@ const three = Effect.fnUntraced(function* (file: string, args: ReadonlyArray<str
 const beyondSettle = 5
 
 describe("three processes of the examples for jobs", { concurrent: true }, () => {
-  const files = extensions.flatMap((extension) => [`job.${extension}`, `cron.${extension}`])
+  const files = extensions.flatMap((extension) => [`job.${extension}`, `../node-cron/cron.${extension}`])
 
   it.live.each(files)("run a job on one of them, and on one other after it is killed: %s", (file) =>
     Effect.gen(function* () {

@@ -1,10 +1,17 @@
 import { join } from "@gc/node"
+import { setTimeout } from "node:timers/promises"
 
 const cluster = await join({
   cluster: "shop",
   transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
-const leader = cluster.leader("mailbox")
 
-setInterval(() => leader.isSelf && console.log("reads the mailbox"), 1_000)
+async function poll({ signal }) {
+  while (!signal.aborted) {
+    console.log("reads the mailbox")
+    await setTimeout(1_000, undefined, { signal })
+  }
+}
+
+cluster.leader("mailbox").run(poll).catch(console.error)

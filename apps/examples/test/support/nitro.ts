@@ -15,7 +15,7 @@ export const buildWithNitro = Effect.gen(function* () {
   mkdirSync(modules)
   symlinkSync(join(root, "node_modules/rolldown"), join(modules, "rolldown"))
   for (const name of ["@gc", "nitro"]) symlinkSync(join(root, "apps/examples/node_modules", name), join(modules, name))
-  cpSync(recipe("nitro.mjs"), join(app, "routes/nitro.mjs"))
+  cpSync(recipe("../crossws/nitro.mjs"), join(app, "routes/nitro.mjs"))
   const config = { serverDir: "./", builder: "rolldown", features: { websocket: true } }
   writeFileSync(join(app, "nitro.config.mjs"), `export default ${JSON.stringify(config)}`)
   const build = yield* start(node(join(modules, "nitro/dist/cli/index.mjs"), "build"), { cwd: app, env: { HOME: app } })
