@@ -8,7 +8,7 @@ import { run } from "./bounded.mjs"
 
 /** The settings of the bundlers in the guide, as its readers copy them. */
 const settings = async () => {
-  const guide = readFileSync(join(root, "docs", "reference", "bundlers.md"), "utf8")
+  const guide = readFileSync(join(root, "docs", "guides", "frameworks.md"), "utf8")
   const [, code] = /^## Bundlers\n[^]*?```js\n([^]*?)```/m.exec(guide)
   return import(`data:text/javascript,${encodeURIComponent(`${code}\nexport { esbuild, webpack }`)}`)
 }

@@ -6,9 +6,7 @@ import { run } from "./bounded.mjs"
 
 /** Runs them in a CommonJS project that has @gc/node installed. */
 export const runGuideInJest = async ({ env, project, tools }) => {
-  const guide = ["guides", "reference"]
-    .map((part) => readFileSync(join(root, "docs", part, "testing.md"), "utf8"))
-    .join("\n")
+  const guide = readFileSync(join(root, "docs", "guides", "testing.md"), "utf8")
   const blocks = Array.from(guide.matchAll(/^```js\n([^]*?)```/gm), ([, code]) => code)
   const tests = blocks.filter((code) => /^test\(/m.test(code) && !code.includes('"node:test"'))
   for (const [index, code] of tests.entries()) {

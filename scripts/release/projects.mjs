@@ -84,7 +84,7 @@ export const compile = async (folder, compiler, env) => {
   return (await run("node", [compiler, "--version"], { cwd: folder, env, seconds: 30 })).trim().split(" ").at(-1)
 }
 
-/** Compiles the project with the oldest `lib` and the other module settings of docs/reference/bundlers.md. attw checks `node16`. */
+/** Compiles the project with the oldest `lib` and the other module settings of docs/guides/frameworks.md. attw checks `node16`. */
 export const compileWithOtherModules = async (folder, [older, newer], env) => {
   const cases = [
     // With this setting, TypeScript 5 ignores `exports`. It would need seconds to check the libraries again.

@@ -45,7 +45,7 @@ describe("the auction house", () => {
 
   it("has the same code as its excerpts in the manual", () => {
     const bare = (path: string) => readFileSync(join(root, path), "utf8").replaceAll(/^ +/gm, "")
-    const pages = ["docs/recipes/entities-over-http.md", "docs/reference/entities.md"].map(bare).join("\n")
+    const pages = ["apps/examples/src/auctions/README.md", "docs/guides/entities.md"].map(bare).join("\n")
     const excerpts = [...pages.matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
     assert.isAtLeast(excerpts.length, 4)
     for (const [, file = "", code = ""] of excerpts) assert.include(bare(file), code, file)

@@ -23,7 +23,7 @@ describe("two Express servers", { concurrent: true }, () => {
       })
       yield* running.matched(/^node-[0-9a-f]{8}@\S+: hello$/m)
       const { code, stderr, stdout } = yield* running.ended
-      assert.match(stdout, /^heard by 1$/m)
+      assert.match(stdout, /^heard by the other server$/m)
       assert.match(stdout, /^ended by SIGTERM,SIGINT$/m)
       assert.deepStrictEqual([code, stderr], [0, ""])
     })

@@ -124,7 +124,9 @@ describe.each(extensions)("three processes that run a recipe's .%s file", (exten
     Effect.gen(function* () {
       const { start } = yield* makeCluster
       const ports = yield* Effect.promise(() => freePorts(3, "::"))
-      const [killed] = yield* Effect.forEach(ports, (port) => start(`../crossws/ws.${extension}`, [], { PORT: String(port) }))
+      const [killed] = yield* Effect.forEach(ports, (port) =>
+        start(`../crossws/ws.${extension}`, [], { PORT: String(port) })
+      )
       const [a, b, c] = yield* Effect.forEach(ports, (port) => connect(port))
       assert(killed !== undefined && a !== undefined && b !== undefined && c !== undefined)
       yield* until("the servers are linked", () => {

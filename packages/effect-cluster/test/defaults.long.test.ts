@@ -3,11 +3,11 @@ import * as Duration from "effect/Duration"
 import { readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 
-const guide = readFileSync(new URL("../../../docs/reference/entities.md", import.meta.url), "utf8")
+const guide = readFileSync(new URL("../../../docs/guides/entities.md", import.meta.url), "utf8")
 const documented = (key: string): string =>
   new RegExp(`^\\| \`${key}\` \\| \`?(.*?)\`? \\|`, "m").exec(guide)?.[1] ?? ""
 
-describe("the defaults in the reference for entities", () => {
+describe("the defaults on the page for entities", () => {
   it.each(["shardsPerGroup", "availableShardGroups", "assignedShardGroups", "runnerShardWeight"] as const)(
     "match the default in Effect for %s",
     (key) => expect(JSON.parse(documented(key))).toEqual(ShardingConfig.defaults[key])

@@ -1,5 +1,5 @@
 /**
- * This auction house runs on any number of servers. docs/recipes/entities-over-http.md explains how it works.
+ * This auction house runs on any number of servers. The README in this folder explains how it works.
  *
  *     GC_CLUSTER=auctions GC_DISCOVERY_EPMD='{}' GC_TRANSPORT_TCP_HOST=127.0.0.1 GC_TRANSPORT_TCP_PORT=0 PORT=3001 node main.ts
  */

@@ -1,12 +1,23 @@
+/**
+ * Each server lists the members of the cluster on GET, and publishes a message to all servers on POST.
+ *
+ *     PORT=3001 node server.mjs    # and with PORT=3002 in another terminal
+ *     curl localhost:3001
+ *     curl -X POST localhost:3002/hello
+ */
 import { join } from "@gc/node"
 import express from "express"
 
 const cluster = await join({ cluster: "shop", transport: { tcp: { port: 0 } }, discovery: { epmd: {} } })
-const news = cluster.channel("news")
+const news = cluster.topics("news")
+const subscription = await news.subscribe("all")
 
-news.on("message", ({ from, message }) => console.log(`${from}: ${message}`))
+subscription.on("message", ({ from, message }) => console.log(`${from}: ${message}`))
 
 const app = express()
 app.get("/", (_, response) => response.json(cluster.members.map(({ name }) => name)))
-app.post("/:text", async ({ params }, response) => response.json(await news.broadcast(params.text)))
+app.post("/:text", ({ params }, response) => {
+  news.publish("all", params.text)
+  response.sendStatus(204)
+})
 const server = app.listen(process.env.PORT, () => console.log(`http://localhost:${server.address().port}`))

@@ -22,6 +22,7 @@ for await (const line of createInterface({ input: process.stdin })) {
     cache.delete(key)
     stale.publish("products", key)
   }
-  if (!cache.has(key)) cache.set(key, Promise.resolve(`${key} from query ${++queries}`))
+  if (!cache.has(key))
+    cache.set(key, Promise.resolve(`${key} from query ${++queries}`))
   console.log(await cache.get(key))
 }

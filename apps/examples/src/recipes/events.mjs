@@ -31,7 +31,9 @@ app.get("/rooms/:room", async ({ params }, response) => {
     response.write(reload)
     for await (const event of subscription) {
       const chunk =
-        event.type === "gap" ? reload : `data: ${JSON.stringify(event.message)}\n\n`
+        event.type === "gap"
+          ? reload
+          : `data: ${JSON.stringify(event.message)}\n\n`
       if (!response.write(chunk)) await once(response, "drain", { signal })
     }
     response.end()

@@ -18,5 +18,8 @@ const program = Effect.gen(function* () {
 })
 
 Program.run(
-  Effect.provide(program, PgClient.layerConfig({ url: Config.Redacted("DATABASE_URL") }))
+  Effect.provide(
+    program,
+    PgClient.layerConfig({ url: Config.Redacted("DATABASE_URL") })
+  )
 )

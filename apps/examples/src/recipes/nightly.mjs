@@ -9,9 +9,16 @@ const cluster = await join({
 const db = new DatabaseSync("reports.sqlite", { timeout: 5_000 })
 db.exec("CREATE TABLE IF NOT EXISTS reports (due integer PRIMARY KEY)")
 
-const lastRun = () => db.prepare("SELECT max(due) AS due FROM reports").get().due
+const lastRun = () =>
+  db.prepare("SELECT max(due) AS due FROM reports").get().due
 
-cluster.schedule("report", { cron: process.argv[2] ?? "0 3 * * *", lastRun }, (due) => {
-  db.prepare("INSERT INTO reports VALUES (?) ON CONFLICT DO NOTHING").run(due.getTime())
-  console.log(`report of ${due.toISOString()}`)
-})
+cluster.schedule(
+  "report",
+  { cron: process.argv[2] ?? "0 3 * * *", lastRun },
+  (due) => {
+    db.prepare("INSERT INTO reports VALUES (?) ON CONFLICT DO NOTHING").run(
+      due.getTime()
+    )
+    console.log(`report of ${due.toISOString()}`)
+  }
+)

@@ -8,6 +8,8 @@ const cluster = await join({
 const online = cluster.presence("online")
 
 online.on("change", () =>
-  console.log(online.entries.map(({ key, node }) => `${key} on ${node}`).join(", "))
+  console.log(
+    online.entries.map(({ key, node }) => `${key} on ${node}`).join(", ")
+  )
 )
 online.publish(process.argv[2] ?? "ada")

@@ -14,7 +14,9 @@ const program = Effect.gen(function* () {
     all.map(({ key, node }) => `${key} on ${node}`).join(", ")
   )
   yield* online.publish(process.argv[2] ?? "ada", null)
-  yield* Stream.runForEach(online.changes, () => Effect.flatMap(who, Effect.log))
+  yield* Stream.runForEachArray(online.changes, () =>
+    Effect.flatMap(who, Effect.log)
+  )
 })
 
 const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(

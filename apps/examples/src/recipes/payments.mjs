@@ -6,7 +6,9 @@ const cluster = await join({
   transport: { tcp: { port: 0 } },
   discovery: { epmd: {} }
 })
-const payments = cluster.channel("payments", { schema: z.object({ id: z.number() }) })
+const payments = cluster.channel("payments", {
+  schema: z.object({ id: z.number() })
+})
 
 payments.on("message", ({ message }) => console.log(`payment ${message.id}`))
 

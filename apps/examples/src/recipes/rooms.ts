@@ -5,7 +5,10 @@ import { Effect, Layer, Schema, Stream } from "effect"
 import { createInterface } from "node:readline"
 
 const Line = Schema.Struct({ text: Schema.String })
-class Chat extends Topics.Service<Chat>()("app/Chat", { name: "chat", schema: Line }) {}
+class Chat extends Topics.Service<Chat>()("app/Chat", {
+  name: "chat",
+  schema: Line
+}) {}
 
 const topic = `room/${process.argv[2] ?? "red"}`
 const ReaderLive = Chat.layerHandler(topic, ({ from, ...event }) =>
@@ -17,7 +20,10 @@ const ReaderLive = Chat.layerHandler(topic, ({ from, ...event }) =>
 )
 
 const program = Chat.use((chat) => {
-  const lines = Stream.fromAsyncIterable(createInterface({ input: process.stdin }), String)
+  const lines = Stream.fromAsyncIterable(
+    createInterface({ input: process.stdin }),
+    String
+  )
   return Stream.runForEach(lines, (text) => chat.publish(topic, { text }))
 })
 
@@ -25,6 +31,9 @@ const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(
   Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
 
-const AppLive = ReaderLive.pipe(Layer.provideMerge(Chat.layer), Layer.provide(ClusterLive))
+const AppLive = ReaderLive.pipe(
+  Layer.provideMerge(Chat.layer),
+  Layer.provide(ClusterLive)
+)
 
 Program.run(Effect.provide(program, AppLive))

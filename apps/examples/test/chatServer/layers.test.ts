@@ -146,11 +146,11 @@ describe("the chat server", () => {
     })
   )
 
-  it("is quoted by its guide and its recipe, which have no other code", () => {
+  it("is quoted by the manual as it is", () => {
     const read = (path: string) => readFileSync(join(root, path), "utf8").replaceAll("../../src/chat-server/", "./")
-    const pages = ["docs/guides/effect-app.md", "docs/recipes/effect-layers.md"].map(read).join("\n")
-    const blocks = [...pages.matchAll(/^```ts ?(\S*)\n(.*?)^```$/gms)]
-    assert.isAbove(blocks.length, 10)
+    const pages = ["guides/effect-app", "recipes/cache", "deploy/observability"].map((page) => read(`docs/${page}.md`))
+    const blocks = [...pages.join("\n").matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
+    assert.isAbove(blocks.length, 5)
     for (const [, file = "", code = ""] of blocks) assert.include(read(file), code, file)
   })
 })
