@@ -7,8 +7,7 @@
  *
  * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster.
  */
-import * as Cluster from "@gc/core/Cluster"
-import * as Program from "@gc/core/Program"
+import { Cluster, Program } from "@gc/core"
 import * as Gossip from "@gc/discovery-gossip"
 import * as Tcp from "@gc/transport-tcp"
 import * as Layer from "effect/Layer"

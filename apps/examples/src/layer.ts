@@ -7,10 +7,7 @@
  * Each process prints the other's greeting and then exits. The nodes read their shared cookie from GC_COOKIE, or else
  * from ~/.gc.cookie, which the first node creates.
  */
-import * as Address from "@gc/core/Address"
-import * as Channel from "@gc/core/Channel"
-import * as Cluster from "@gc/core/Cluster"
-import * as Program from "@gc/core/Program"
+import { Address, Channel, Cluster, Program } from "@gc/core"
 import * as Static from "@gc/discovery-static"
 import * as Tcp from "@gc/transport-tcp"
 import * as Effect from "effect/Effect"
@@ -22,15 +19,20 @@ const [name = "a", ...seeds] = process.argv.slice(2)
 
 const print = (line: string) => Effect.sync(() => void process.stdout.write(`${line}\n`))
 
+class Greetings extends Channel.Service<Greetings>()("examples/Greetings", {
+  name: "greetings",
+  schema: Schema.Struct({ text: Schema.String })
+}) {}
+
 const program = Effect.gen(function* () {
   const cluster = yield* Cluster.Cluster
-  const chat = yield* Channel.make("chat", Schema.Struct({ text: Schema.String }))
+  const greetings = yield* Greetings
   yield* print(`listening on ${cluster.self.addresses.map(Address.format).join(" ")}`)
 
   yield* cluster.awaitMembers(2)
-  yield* chat.broadcast({ text: `hello from ${cluster.self.name}` })
+  yield* greetings.broadcast({ text: `hello from ${cluster.self.name}` })
 
-  const heard = yield* Stream.runCollect(Stream.take(chat.messages, 1))
+  const heard = yield* Stream.runCollect(Stream.take(greetings.messages, 1))
   yield* print(heard.map(({ from, message }) => `${from} says: ${message.text}`).join("\n"))
 })
 
@@ -38,4 +40,4 @@ const ClusterLive = Cluster.layer({ cluster: "examples", node: `${name}@127.0.0.
   Layer.provide([Static.layer(seeds), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
 
-Program.run(Effect.provide(program, ClusterLive))
+Program.run(Effect.provide(program, Layer.provideMerge(Greetings.layer, ClusterLive)))

@@ -7,7 +7,7 @@
  * The program prints the members and every change to them, or an error if the node can't start. On Ctrl-C or SIGTERM,
  * it leaves the cluster and prints `left`.
  */
-import * as Cluster from "@gc/core/Cluster"
+import { Cluster } from "@gc/core"
 import * as Static from "@gc/discovery-static"
 import * as Tcp from "@gc/transport-tcp"
 import * as Effect from "effect/Effect"

@@ -12,15 +12,16 @@ import * as Tcp from "@gc/transport-tcp"
 import { Effect, Layer, Schedule, Schema } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
 
-const Prices = RpcGroup.make(Rpc.make("Price", { payload: { product: Schema.String }, success: Schema.Finite }))
+const group = RpcGroup.make(Rpc.make("Price", { payload: { product: Schema.String }, success: Schema.Finite }))
+class Prices extends ClusterRpc.Service<Prices>()("examples/Prices", { name: "prices", group }) {}
 
-const handlers = Prices.toLayer({
+const handlers = group.toLayer({
   Price: ({ product }, { headers }) =>
     Effect.as(Effect.log(`${ClusterRpc.callerOf(headers)} asks what ${product} cost`), 0.4)
 })
 
 const program = Effect.gen(function* () {
-  const prices = yield* ClusterRpc.makeClients("prices", Prices)
+  const prices = yield* Prices
   const ask = prices.any.Price({ product: "apples" }).pipe(
     Effect.flatMap((price) => Effect.log(`apples cost ${price}`)),
     // A call can fail, for example if its server has just crashed.
@@ -32,6 +33,6 @@ const program = Effect.gen(function* () {
 const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(
   Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
-const PricesLive = ClusterRpc.layerServer("prices", Prices).pipe(Layer.provide(handlers))
+const PricesLive = Layer.merge(Prices.layer, Prices.layerServer()).pipe(Layer.provide(handlers))
 
-Program.run(Effect.provide(program, Layer.provideMerge(PricesLive, ClusterLive)))
+Program.run(Effect.provide(program, Layer.provide(PricesLive, ClusterLive)))

@@ -12,12 +12,13 @@ import * as Tcp from "@gc/transport-tcp"
 import { Effect, Exit, Layer, Schedule, Schema, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
 
-const Stock = RpcGroup.make(Rpc.make("Apples", { success: Schema.Int }))
+const group = RpcGroup.make(Rpc.make("Apples", { success: Schema.Int }))
+class Stock extends ClusterRpc.Service<Stock>()("examples/Stock", { name: "stock", group }) {}
 
 const apples = 1 + (process.pid % 9)
 
 const program = Effect.gen(function* () {
-  const stock = yield* ClusterRpc.makeClients("stock", Stock)
+  const stock = yield* Stock
   const count = Effect.gen(function* () {
     const answers = yield* Stream.runCollect(stock.all((node) => Effect.timeout(node.Apples(), "1 second")))
     const sum = answers.reduce((total, { exit }) => total + (Exit.isSuccess(exit) ? exit.value : 0), 0)
@@ -30,8 +31,8 @@ const program = Effect.gen(function* () {
 const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(
   Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
 )
-const StockLive = ClusterRpc.layerServer("stock", Stock).pipe(
-  Layer.provide(Stock.toLayer({ Apples: () => Effect.succeed(apples) }))
+const StockLive = Layer.merge(Stock.layer, Stock.layerServer()).pipe(
+  Layer.provide(group.toLayer({ Apples: () => Effect.succeed(apples) }))
 )
 
-Program.run(Effect.provide(program, Layer.provideMerge(StockLive, ClusterLive)))
+Program.run(Effect.provide(program, Layer.provide(StockLive, ClusterLive)))

@@ -8,10 +8,7 @@
  * A node leaves once it has seen three members, or when it receives SIGTERM. The nodes read their shared cookie from
  * GC_COOKIE, or else from ~/.gc.cookie, which the first node creates.
  */
-import * as Address from "@gc/core/Address"
-import * as Cluster from "@gc/core/Cluster"
-import * as Program from "@gc/core/Program"
-import * as Transport from "@gc/core/Transport"
+import { Address, Cluster, Program, Transport } from "@gc/core"
 import * as Static from "@gc/discovery-static"
 import * as Tcp from "@gc/transport-tcp"
 import * as Ws from "@gc/transport-ws"

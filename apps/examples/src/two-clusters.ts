@@ -3,9 +3,7 @@
  *
  *     node apps/examples/src/two-clusters.ts    # prints the members of both, and exits
  */
-import * as Channel from "@gc/core/Channel"
-import * as Cluster from "@gc/core/Cluster"
-import * as Program from "@gc/core/Program"
+import { Channel, Cluster, Program } from "@gc/core"
 import * as Static from "@gc/discovery-static"
 import * as Tcp from "@gc/transport-tcp"
 import * as Context from "effect/Context"
@@ -30,6 +28,14 @@ const BillingLive = Layer.effect(
   Cluster.make({ cluster: "billing", node: "both@127.0.0.1", cookie: process.env["BILLING_COOKIE"] })
 ).pipe(Layer.provide(Network))
 
+class Invoices extends Channel.Service<Invoices>()("examples/Invoices", {
+  name: "invoices",
+  schema: Schema.Struct({ order: Schema.Int })
+}) {}
+
+// A service belongs to whichever cluster you provide to its layer as the Cluster service.
+const InvoicesLive = Layer.provide(Invoices.layer, Layer.effect(Cluster.Cluster, Billing))
+
 const describe = (cluster: Cluster.Service) =>
   Effect.map(
     cluster.members,
@@ -40,13 +46,10 @@ const program = Effect.gen(function* () {
   const orders = yield* Orders
   const billing = yield* Billing
 
-  // A channel belongs to whichever cluster you provide as the Cluster service.
-  const invoices = yield* Channel.make("invoices", Schema.Struct({ order: Schema.Int })).pipe(
-    Effect.provideService(Cluster.Cluster, billing)
-  )
+  const invoices = yield* Invoices
   yield* invoices.broadcast({ order: 1 })
 
   process.stdout.write((yield* describe(orders)) + (yield* describe(billing)))
 })
 
-Program.run(Effect.provide(program, [OrdersLive, BillingLive]))
+Program.run(Effect.provide(program, Layer.provideMerge(InvoicesLive, [OrdersLive, BillingLive])))

@@ -4,7 +4,10 @@ import { Rpc, RpcGroup } from "effect/rpc"
 import { RoomRpcs } from "./services.ts"
 import { RoomHandlers } from "./work.ts"
 
-export const SayLive = Procedures.layerServer(RoomRpcs).pipe(Layer.provide(RoomHandlers))
+class RoomProcedures extends Procedures.Service<RoomProcedures>()("app/RoomProcedures", { group: RoomRpcs }) {}
+
+/** Lets an app that uses `@gc/node` run `cluster.call("Say", { room, text })`. */
+export const SayLive = RoomProcedures.layerServer().pipe(Layer.provide(RoomHandlers))
 
 class SoldOut extends Schema.TaggedError<SoldOut>()("SoldOut", { product: Schema.String }) {}
 
