@@ -1,20 +1,17 @@
-/** Runs the files of docs/guides/pubsub-libraries.md against the libraries in scripts/tools/pubsub, on two nodes that are linked over TCP. */
+/** Runs the files of src/pubsub against the libraries in scripts/tools/pubsub, on two nodes that are linked over TCP. */
 import { type Cluster, join as joinCluster, type Subscription, type Topics } from "@gc/node"
 import { execFile } from "node:child_process"
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { promisify } from "node:util"
 import { afterAll, assert, beforeAll, describe, expect, it, onTestFinished } from "vitest"
-import { codeOf, root, snippetsIn } from "../test/support/snippets.ts"
+import { root } from "../test/support/snippets.ts"
 
 const page = "docs/guides/pubsub-libraries.md"
 
-/** The blocks of the page, each under the file name that the text gives it. The test provides `cluster.mjs` itself. */
-const files = snippetsIn("js")
-  .filter(({ code, document }) => document === page && !code.includes("await join("))
-  .map(({ before, code }) => ({ name: /`([\w-]+\.mjs)`:\n\n$/.exec(before)?.[1] ?? "", code }))
+const examples = join(root, "apps/examples/src/pubsub")
 
 const load = <Module>(...path: ReadonlyArray<string>): Promise<Module> =>
   import(pathToFileURL(join(...path)).href) as Promise<Module>
@@ -34,7 +31,7 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Starts a node with its own copy of the page's files, and imports one of them. `name` is the name of its topics. */
+/** Starts a node with its own copy of the examples, and imports one of them. `name` is the name of its topics. */
 const startNode = async <Module>(file: string, name: string, seeds: ReadonlyArray<string>) => {
   const cluster = await joinCluster(
     {
@@ -67,8 +64,7 @@ const startNode = async <Module>(file: string, name: string, seeds: ReadonlyArra
   }
 
   const own = join(folder, cluster.self.instance)
-  mkdirSync(own)
-  for (const { code, name: each } of files) writeFileSync(join(own, each), code)
+  cpSync(examples, own, { recursive: true })
   writeFileSync(join(own, "cluster.mjs"), "export let cluster\nexport const provide = (node) => (cluster = node)\n")
   const { provide } = await load<{ provide: (node: Cluster) => void }>(own, "cluster.mjs")
   provide(cluster)
@@ -127,7 +123,7 @@ const stored = 50
 /** Subscribes to a job as a client of a GraphQL server, over server-sent events. */
 const watch = async (node: Resolvers & { readonly subscriptions: ReadonlyArray<unknown> }, job: string) => {
   const { createSchema, createYoga } = await load<Yoga>(folder, "yoga.mjs")
-  const typeDefs = ["type Query { unused: Int }", ...codeOf(page, "graphql")]
+  const typeDefs = ["type Query { unused: Int }", readFileSync(join(examples, "schema.graphql"), "utf8")]
   const context = { db: { readProgress: async () => stored } }
   const yoga = createYoga({ schema: createSchema({ typeDefs, resolvers: node.resolvers }), context })
   const before = node.subscriptions.length
@@ -259,8 +255,7 @@ describe("the adapter for mqemitter", () => {
 
   // The other libraries ship no suite for their adapters. That of BentoCache is for cache drivers, not for buses.
   it("passes the suite that mqemitter ships for its adapters", async () => {
-    const { code = "" } = files.find(({ name }) => name === "topics-emitter.mjs") ?? {}
-    writeFileSync(join(folder, "topics-emitter.mjs"), code)
+    cpSync(join(examples, "topics-emitter.mjs"), join(folder, "topics-emitter.mjs"))
     const suite = join(root, "apps/examples/interop/support/mqemitterSuite.mjs")
     const running = promisify(execFile)(process.execPath, ["--test-reporter=tap", suite, folder])
     onTestFinished(() => void running.child.kill("SIGKILL"))

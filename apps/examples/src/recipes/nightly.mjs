@@ -16,9 +16,8 @@ cluster.schedule(
   "report",
   { cron: process.argv[2] ?? "0 3 * * *", lastRun },
   (due) => {
-    db.prepare("INSERT INTO reports VALUES (?) ON CONFLICT DO NOTHING").run(
-      due.getTime()
-    )
+    const insert = "INSERT INTO reports VALUES (?) ON CONFLICT DO NOTHING"
+    db.prepare(insert).run(due.getTime())
     console.log(`report of ${due.toISOString()}`)
   }
 )
