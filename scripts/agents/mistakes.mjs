@@ -32,19 +32,30 @@ export const mistakes = [
     named("core", "node"),
     "Don't use a leader as a lock. If the network splits, each side elects its own. Protect work that must never run twice with a lock in a database."
   ],
-  [named("core"), "Start the app with `Program.run`, which leaves the cluster when the process receives a signal."],
+  [
+    named("core", "node"),
+    "Send messages with topics, which tell a subscriber when it has missed some. Only use a channel if senders should wait for a slow receiver."
+  ],
+  [
+    named("core"),
+    "Start the app with `Program.run`, which leaves the cluster when the process receives a signal. Wrap a layer in `Layer.launch` first."
+  ],
+  [
+    named("core"),
+    "In production, use `Cluster.layerEnvironment`. `Cluster.layer` reads nothing but the cookie from the environment."
+  ],
   [
     named("core"),
     "Provide one `Cluster` layer to the whole app. Every time the layer is built, it starts another node."
   ],
   [
     named("core"),
-    "Don't fork `Leader.run`, `Leader.schedule` or a loop over messages, because the first failure would end that work for good. Use `Leader.layer`, `Leader.layerSchedule` and the `layerHandler` of a `Topics.Service` or `Channel.Service`."
+    "Don't fork a job or a loop over messages, because the first failure would end that work for good. Use `Leader.layer`, `Leader.layerSchedule` and the `layerHandler` of a `Topics.Service` or `Channel.Service`."
   ],
   [named("node"), "Call `join` once per process and share the result. Every call starts another node."],
   [
     named("node"),
-    "Catch the errors of `send` and `broadcast`, even if you don't await them. An unhandled rejection exits the process."
+    "Catch the errors of a channel's `send` and `broadcast`, even if you don't await them. An unhandled rejection exits the process."
   ],
   [
     named("node"),
