@@ -17,6 +17,7 @@ interface Context {
   readonly signal: AbortSignal
 }
 
+// gc calls this once for each node. It keeps that node's state, and doesn't wait for the server.
 const open = ({ lease, prefix, ...login }: Settings & { readonly lease: number }) => {
   const post = connect(login)
   // The cluster's name is encoded, because a slash in it could lead to the keys of another cluster.
@@ -24,6 +25,7 @@ const open = ({ lease, prefix, ...login }: Settings & { readonly lease: number }
   let leaseId: string | undefined
 
   return {
+    // Returns "created" if the entry was missing, which warns gc that etcd may have lost its data.
     async announce({ addresses, cluster, instance }: Entry, { signal }: Context) {
       const kept = leaseId === undefined ? undefined : await post("lease/keepalive", { ID: leaseId }, signal)
       if (kept?.result?.TTL === undefined) {
@@ -40,6 +42,7 @@ const open = ({ lease, prefix, ...login }: Settings & { readonly lease: number }
       return succeeded || responses?.[0]?.response_put?.prev_kv ? "renewed" : "created"
     },
 
+    // Revoking a lease deletes its keys.
     async withdraw(_self: Entry, { signal }: Context) {
       if (leaseId !== undefined) await post("lease/revoke", { ID: leaseId }, signal)
     },
