@@ -9,10 +9,16 @@ import { Routes } from "./routes.ts"
 import { Feed, Online, Rooms } from "./services.ts"
 import { WorkLive } from "./work.ts"
 
-const ClusterLive = Cluster.layer({ cluster: "chat" }).pipe(Layer.provide([Epmd.layer(), Tcp.layer({ port: 0 })]))
+const ClusterLive = Cluster.layer({ cluster: "chat" }).pipe(
+  Layer.provide([Epmd.layer(), Tcp.layer({ port: 0 })])
+)
 
 const port = Number(process.argv[2] ?? 3000)
-const ServerLive = NodeHttpServer.layer(createServer, { host: "127.0.0.1", port, gracefulShutdownTimeout: "1 second" })
+const ServerLive = NodeHttpServer.layer(createServer, {
+  host: "127.0.0.1",
+  port,
+  gracefulShutdownTimeout: "1 second"
+})
 const HttpLive = HttpRouter.serve(Routes).pipe(Layer.provide(ServerLive))
 
 const AppLive = Readiness.around(HttpLive).pipe(

@@ -18,15 +18,25 @@ cluster.serve("say", ({ room, text }) => {
   return counts.get(room)
 })
 
-cluster.schedule("census", { cron: "*/10 * * * * *" }, () => console.log(`users online: ${online.entries.length}`))
+cluster.schedule("census", { cron: "*/10 * * * * *" }, () =>
+  console.log(`users online: ${online.entries.length}`)
+)
 
 const app = express()
 
-app.post("/rooms/:room", express.text({ type: "*/*" }), async (request, response) => {
-  const { room } = request.params
-  const count = await cluster.call("say", { room, text: request.body ?? "" }, { key: room })
-  response.send(`message ${count}\n`)
-})
+app.post(
+  "/rooms/:room",
+  express.text({ type: "*/*" }),
+  async (request, response) => {
+    const { room } = request.params
+    const count = await cluster.call(
+      "say",
+      { room, text: request.body ?? "" },
+      { key: room }
+    )
+    response.send(`message ${count}\n`)
+  }
+)
 
 app.get("/rooms/:room/:user", async ({ params }, response) => {
   const entry = online.publish(params.user)
@@ -42,7 +52,8 @@ app.get("/rooms/:room/:user", async ({ params }, response) => {
     response.type("text").flushHeaders()
     for await (const event of subscription) {
       const line = event.type === "gap" ? "(reload)" : event.message
-      if (!response.write(`${line}\n`)) await once(response, "drain", { signal })
+      if (!response.write(`${line}\n`))
+        await once(response, "drain", { signal })
     }
     response.end()
   } catch (error) {
@@ -51,7 +62,9 @@ app.get("/rooms/:room/:user", async ({ params }, response) => {
 })
 
 let isStopping = false
-app.get("/ready", (_, response) => response.sendStatus(cluster.isReady && !isStopping ? 200 : 503))
+app.get("/ready", (_, response) =>
+  response.sendStatus(cluster.isReady && !isStopping ? 200 : 503)
+)
 
 const server = app.listen(process.env.PORT ?? 3000, "127.0.0.1")
 await once(server, "listening")

@@ -5,7 +5,11 @@ import { TestClock } from "effect/testing"
 import { Feed, Online, Rooms } from "../../src/chat-server/services.ts"
 import { WorkLive } from "../../src/chat-server/work.ts"
 
-const App = Layer.provideMerge(WorkLive, [Rooms.layer, Feed.layer, Online.layer])
+const App = Layer.provideMerge(WorkLive, [
+  Rooms.layer,
+  Feed.layer,
+  Online.layer
+])
 
 it.effect("a room still answers after a node has crashed", () =>
   Effect.gen(function* () {
@@ -16,6 +20,7 @@ it.effect("a room still answers after a node has crashed", () =>
     yield* nodes.b.kill
     yield* TestClock.adjust("10 seconds")
 
-    assert.strictEqual(yield* run(rooms.for("lobby").Say({ room: "lobby", text: "hello" })), 1)
+    const say = rooms.for("lobby").Say({ room: "lobby", text: "hello" })
+    assert.strictEqual(yield* run(say), 1)
   })
 )
