@@ -13,8 +13,7 @@ const leftOut: Readonly<Record<string, ReadonlyArray<string>>> = {
     "is created for its owner only",
     "can come from a file that only its owner can read",
     "if they are unreadable, or readable by other users",
-    "with a key that other users can read",
-    "are missing if their file is not executable"
+    "with a key that other users can read"
   ],
   "Windows has no FIFOs, devices or Unix sockets in its file system": [
     "fails at once if it, or its cookieFile, is a named pipe",
@@ -23,7 +22,6 @@ const leftOut: Readonly<Record<string, ReadonlyArray<string>>> = {
   ],
   "Windows cannot replace a symbolic link as Kubernetes does": ["are followed through a swapped symbolic link"],
   "Windows has no POSIX shell": [
-    ".ci/install-programs >",
     "checks whether a number of files can be opened",
     "is converted by a command that a shell can run unchanged"
   ],
