@@ -76,6 +76,26 @@ describe("a shape from a member", () => {
     assert.include(read(shape), why)
   })
 
+  it("needs no translation if only its compression differs from the reader's", () => {
+    const Ticks = Schema.NonEmptyArray(Schema.Void)
+    const deflated = deflateRawSync(JSON.stringify([["undefined"], ["array", [0, 0], 1]]), { level: 0 })
+    const value = [Buffer.of(0, 1), idOf(deflated), Schema.encodeSync(binary(Ticks))([undefined])]
+    const received = new Exchange().receive(Buffer.concat([definitionOf(deflated), ...value]))
+    assert.deepStrictEqual(Schema.decodeSync(codecFor(Ticks))(received), [undefined])
+  })
+
+  it.for([
+    ["string", "a", "a".repeat(100_000)],
+    ["name of a field", "a".repeat(100_000), "a"]
+  ] as const)("can't turn a small frame into a huge value by repeating a long %s", ([, name, text]) => {
+    const exitOf = (success: Schema.Codec<unknown>) => codecFor(Schema.Exit(success, Schema.Never, Schema.Never))
+    const [writer, reader] = [exitOf(Schema.Array(Schema.Struct({ [name]: Schema.String }))), exitOf(Schema.Json)]
+    const send = (length: number) =>
+      Schema.decodeExit(reader)(Schema.encodeSync(writer)(Exit.succeed(Array(length).fill({ [name]: text }))))
+    assert.isTrue(Exit.isSuccess(send(3)))
+    assert.include(String(Exit.match(send(400), { onFailure: String, onSuccess: () => "" })), "too large to translate")
+  })
+
   it("is ignored if its ID is wrong", () => {
     const id = Buffer.from("12345678")
     new Exchange().receive(definitionOf(deflateRawSync("[]"), id))

@@ -32,6 +32,8 @@ const Graph: Plain = Schema.Struct({
 const Refused = Schema.TaggedStruct("Refused", { cause: Schema.Defect() })
 const prefixed = (prefix: string, value: Plain) => Schema.Record(Schema.TemplateLiteral([prefix, Schema.String]), value)
 const matching = (pattern: RegExp, value: Plain) => Schema.Record(Schema.String.check(Schema.isPattern(pattern)), value)
+const checked = (prefix: string) =>
+  Schema.Record(Schema.String.check(Schema.makeFilter((key) => key.startsWith(prefix))), Schema.Int)
 const symbol = Symbol.for("a")
 
 const rows: Readonly<Record<string, readonly [Plain, unknown]>> = {
@@ -87,8 +89,20 @@ const rows: Readonly<Record<string, readonly [Plain, unknown]>> = {
     Schema.Union([Schema.TaggedStruct("a", { e: Schema.Enum({ a: 1 }) }), Schema.TaggedStruct("b", {})]),
     { _tag: "a", e: 1 }
   ],
+  "the key NaN": [Schema.Record(Schema.Number, Schema.String), { NaN: "a", 2.5: "b" }],
+  "keys with a custom check": [checked("a"), { a: 1 }],
+  "keys with another custom check, but the same shape": [checked("b"), { b: 1 }],
+  "a tagged struct that only a check keeps apart from an untagged one": [
+    Schema.Union([
+      Schema.Struct({ a: Schema.Int.check(Schema.isGreaterThan(5)) }),
+      Schema.TaggedStruct("B", { a: Schema.Int }),
+      Schema.Json
+    ]),
+    { _tag: "B", a: 1 }
+  ],
   "a duration": [Schema.Duration, Duration.nanos(5n)],
   "a decimal": [Schema.BigDecimal, BigDecimal.make(150n, 2)],
+  "a decimal zero": [Schema.BigDecimal, BigDecimal.make(0n, 0)],
   "an instant": [Schema.DateTimeUtc, DateTime.makeUnsafe(5)],
   "a zoned time": [Schema.DateTimeZoned, DateTime.makeZonedUnsafe(5, { timeZone: 0 })],
   "an option": [Schema.Option(Schema.Int), Option.some(1)],

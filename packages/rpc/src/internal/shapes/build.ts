@@ -69,6 +69,11 @@ export const build = (
   const built: Array<Plain> = []
   const at = (index = -1): Plain => (built[index] ??= make(types[index] ?? reject("refers to a missing type")))
 
+  const hasTag = (index: number): boolean => {
+    const [kind, parts = []] = types[index] ?? []
+    return kind === "struct" && parts.some((part) => /literal$/i.test(types[part]?.[0] ?? ""))
+  }
+
   const struct = (parts: ReadonlyArray<number>, fields: ReadonlyArray<string>): Plain => {
     const declared = Schema.Struct(Object.fromEntries(fields.map((name, index) => [name, at(parts[index])])))
     const others = parts.slice(fields.length)
@@ -112,7 +117,8 @@ export const build = (
       case "reason":
         return Schema.CauseReason(at(first), at(second))
       case "union":
-        return Schema.Union(parts.map(at))
+        // Without its checks, a struct that has no tag could take the values of one that has, and drop their other fields.
+        return Schema.Union([...parts.filter(hasTag), ...parts.filter((part) => !hasTag(part))].map(at))
       case "struct":
         return struct(parts, names(detail))
       case "array": {

@@ -107,9 +107,11 @@ export const describe = (schema: Schema.Constraint): Description => {
     const pieces = piecesOf(parameter)
     if (pieces !== undefined) return intern(["others", [add(type)], pieces])
     const rule = ruleOf(parameter)
-    const is: (key: string | number) => boolean = Schema.is(Schema.make<Plain>(parameter))
+    const select = Schema.decodeSync(
+      Schema.Record(Schema.make<Schema.Codec<string> & Schema.Record.Key>(parameter), Schema.Null)
+    )
     const name = rule.includes(unnamedCheck) ? `${rule}${keyRules.size}` : rule
-    keyRules.set(name, (key) => is(key) || (key.trim() !== "" && !Number.isNaN(Number(key)) && is(Number(key))))
+    keyRules.set(name, (key) => Object.keys(select({ [key]: null })).length > 0)
     return intern(["others", [add(type)], name])
   }
 

@@ -11,6 +11,10 @@ const maxDepth = 128
 /** The limit for the parts of one type that take no bytes, so that a few bytes can't stand for a huge value. */
 const maxConstants = 64
 
+/** The limit for the strings and keys of a translated value, in characters. Each byte of its frame adds `textPerByte`. */
+const maxText = 32 * 1_048_576
+const textPerByte = 16
+
 const Parts = Schema.Array(Schema.Int)
 const isShape = Schema.is(
   Schema.Array(Schema.Tuple([Schema.String, Schema.optionalKey(Parts), Schema.optionalKey(Schema.Unknown)]))
@@ -21,7 +25,8 @@ export const reject: (why: string) => never = (why) => {
   throw new Error(`the sender uses a different schema, which ${why}; use the same schema on both nodes`)
 }
 
-const inflate = (deflated: Uint8Array): string => {
+/** Returns the text of a shape. */
+export const inflate = (deflated: Uint8Array): string => {
   try {
     return inflateRawSync(deflated, { maxOutputLength: maxShapeBytes }).toString()
   } catch {
@@ -30,8 +35,7 @@ const inflate = (deflated: Uint8Array): string => {
 }
 
 /** Returns the types of a shape, and an estimate of the memory that their schema needs, counted in types. */
-export const parse = (deflated: Uint8Array): { readonly types: ReadonlyArray<Type>; readonly weight: number } => {
-  const text = inflate(deflated)
+export const parse = (text: string): { readonly types: ReadonlyArray<Type>; readonly weight: number } => {
   const types: unknown = JSON.parse(text)
   if (!isShape(types)) reject("is not a list of types")
   const typeAt = (index: number): Type => types[index] ?? reject("refers to a missing type")
@@ -66,4 +70,20 @@ export const parse = (deflated: Uint8Array): { readonly types: ReadonlyArray<Typ
   }
   for (const root of roots) walk(root, 0)
   return { types, weight: size + Math.ceil(text.length / 256) }
+}
+
+/**
+ * Rejects a value that is far larger than its frame. A frame needn't repeat strings, tags or the names of fields, but
+ * its translation may have to.
+ */
+export const checkSize = (value: unknown, frame: Uint8Array): void => {
+  let room = maxText + textPerByte * frame.length
+  const count = (each: unknown): void => {
+    if (typeof each === "string" || typeof each === "symbol") room -= String(each).length
+    else if (typeof each === "bigint") room -= each.toString(16).length
+    else if (Array.isArray(each)) each.forEach(count)
+    else if (typeof each === "object" && each !== null && !ArrayBuffer.isView(each)) Object.entries(each).forEach(count)
+    if (room < 0) reject("makes this value too large to translate")
+  }
+  count(value)
 }

@@ -14,15 +14,17 @@ import { errorMessage } from "@gc/core/LocalMachine"
 import * as Exit from "effect/Exit"
 import * as Schema from "effect/Schema"
 import * as SchemaIssue from "effect/SchemaIssue"
+import { randomUUID } from "node:crypto"
 import { deflateRawSync } from "node:zlib"
 import { binary } from "../serialization.ts"
 import { build } from "./build.ts"
 import { describe, type Description, type Type, unnamedCheck } from "./describe.ts"
 import { frameOf, idAt, isMarkAt, markLength, marks, writeMark } from "./marks.ts"
-import { parse, reject } from "./parse.ts"
+import { checkSize, inflate, parse, reject } from "./parse.ts"
 import { addOwnShape, findShape, keptShape } from "./store.ts"
 
 type Convert = (bytes: Uint8Array) => Uint8Array
+type Types = ReadonlyArray<Type>
 
 /** The limit for the cache of conversions, counted in types. A type takes roughly a kilobyte once it is compiled. */
 const maxWeight = 65_536
@@ -33,15 +35,19 @@ const conversions = new Map<string, Convert>()
 let totalWeight = 0
 
 /** Returns the conversion of the frames that have a shape. It is compiled once for each purpose, even if that fails. */
-const conversionOf = (id: string, purpose: string, size: number, compile: (types: ReadonlyArray<Type>) => Convert) => {
+const conversionOf = (id: string, purpose: string, own: Types, compile: (types: Types) => Convert) => {
   const known = conversions.get(id + purpose)
   if (known !== undefined) return known
   const { deflated } = findShape(id) ?? reject("was not described, because the message had no room left for that")
-  let [convert, weight]: [Convert, number] = [unchanged, baseWeight + size]
+  let [convert, weight]: [Convert, number] = [unchanged, baseWeight + own.length]
   try {
-    const shape = parse(deflated)
-    weight += shape.weight
-    convert = compile(shape.types)
+    // Another runtime may compress the same text differently, which gives the shape another ID.
+    const text = inflate(deflated)
+    if (text !== JSON.stringify(own)) {
+      const shape = parse(text)
+      weight += shape.weight
+      convert = compile(shape.types)
+    }
   } catch (problem) {
     const message = errorMessage(problem).slice(0, 256)
     convert = () => {
@@ -64,7 +70,7 @@ export const bare: Convert = (value) => {
   if (!isMarkAt(marks.value, value, 0)) return value
   const id = idAt(value, 0)
   if (keptShape(id)?.hasNested !== true) return frameOf(value)
-  const convert = conversionOf(id, "bare", 0, (types) => {
+  const convert = conversionOf(id, "bare", [], (types) => {
     const codec = binary(build(types, new Map(), bare))
     const [decode, encode] = [Schema.decodeSync(codec), Schema.encodeSync(codec)]
     return (frame) => encode(decode(frame))
@@ -76,11 +82,11 @@ export const bare: Convert = (value) => {
 export const sendable = (value: Uint8Array, readsShapes: boolean, room: number): Uint8Array =>
   readsShapes && value.length <= room ? value : bare(value)
 
-const hasSymbols = (types: ReadonlyArray<Type>): boolean => types.some(([kind]) => kind === "symbol")
+const hasSymbols = (types: Types): boolean => types.some(([kind]) => kind === "symbol")
 
-const translation = (types: ReadonlyArray<Type>, own: Description): Convert => {
+const translation = (types: Types, own: Description): Convert => {
   // An app that assigns field IDs may rename its fields, which only the rules of `SchemaBinary` allow.
-  if (types.length === 0 || JSON.stringify(types) === JSON.stringify(own.types)) return unchanged
+  if (types.length === 0) return unchanged
   // Decoding would register any symbol that a member names, and those are never freed.
   if (hasSymbols(types) && !hasSymbols(own.types)) reject("has symbols")
   const sharedRules = new Map([...own.keyRules].filter(([name]) => !name.includes(unnamedCheck)))
@@ -91,6 +97,7 @@ const translation = (types: ReadonlyArray<Type>, own: Description): Convert => {
   const fit = Schema.decodeExit(ours)
   return (frame) => {
     const value = decode(frame)
+    checkSize(value, frame)
     const fitted = fit(value)
     return encode(Exit.isSuccess(fitted) ? fitted.value : fromJson(toJson(value)))
   }
@@ -109,6 +116,8 @@ export const shapingOf = (schema: Schema.Constraint): Shaping => {
   const hasNested = own.types.some(([kind]) => kind === "nested")
   const id = addOwnShape({ deflated: new Uint8Array(deflateRawSync(JSON.stringify(own.types))), hasNested })
   const mark = writeMark(marks.value, id)
+  // Schemas with the same shape may still have different rules for their keys, so those can't share their translations.
+  const purpose = own.keyRules.size === 0 ? id : randomUUID()
   const isOwn = (value: Uint8Array): boolean => {
     for (let index = 0; index < markLength; index++) if (value[index] !== mark[index]) return false
     return true
@@ -124,7 +133,7 @@ export const shapingOf = (schema: Schema.Constraint): Shaping => {
       if (isOwn(value) || !isMarkAt(marks.value, value, 0) || own.types.length === 0)
         return Exit.succeed(frameOf(value))
       try {
-        const convert = conversionOf(idAt(value, 0), id, own.types.length, (types) => translation(types, own))
+        const convert = conversionOf(idAt(value, 0), purpose, own.types, (types) => translation(types, own))
         return Exit.succeed(convert(frameOf(value)))
       } catch (problem) {
         const message = errorMessage(problem)
