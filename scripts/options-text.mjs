@@ -1,4 +1,4 @@
-/** Formats descriptions of options (packages/core/src/Field.ts) as rows of tables and as members of interfaces. */
+/** Formats descriptions of options (packages/core/src/options/Field.ts) as rows of tables and as members of interfaces. */
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { root } from "./bootstrap.mjs"

@@ -27,7 +27,7 @@ describe("gc's metrics", () => {
     const files = globSync("packages/*/src/**/*.ts", { cwd: root })
     expect(
       files.filter((file) => /\bMetric\.(counter|gauge|frequency|histogram|summary|timer)/.test(read(file)))
-    ).toEqual([join("packages/core/src/NodeMetric.ts")])
+    ).toEqual([join("packages/core/src/metrics/NodeMetric.ts")])
   })
 
   it("are listed as renamed exactly if they were, and no old name plus _total collides with a current one", () => {

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { describe, expect, it } from "vitest"
-import { reference } from "../../packages/core/src/Configuration.ts"
+import { reference } from "../../packages/core/src/configuration/Configuration.ts"
 import { root } from "../bootstrap.mjs"
 import { isOneBuild, packages, readManifest } from "../sources.mjs"
 

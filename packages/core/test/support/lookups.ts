@@ -6,10 +6,10 @@ import * as Random from "effect/Random"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
-import * as Address from "../../src/Address.ts"
-import * as Discovery from "../../src/Discovery.ts"
-import * as NodeName from "../../src/NodeName.ts"
-import * as Peer from "../../src/Peer.ts"
+import * as Address from "../../src/nodes/Address.ts"
+import * as Discovery from "../../src/discovery/Discovery.ts"
+import * as NodeName from "../../src/nodes/NodeName.ts"
+import * as Peer from "../../src/nodes/Peer.ts"
 
 /** The context of a source for the node `a@rosa`, which has no cookie. */
 export const context: Discovery.DiscoveryContext = {

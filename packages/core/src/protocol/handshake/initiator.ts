@@ -1,6 +1,6 @@
 /**
  * The handshake: turns a connection into a link (GC/1 section 2). This file is the side that dials, and `responder.ts`
- * is the side that accepts. Both are pure state machines, which `internal/handshake/runHandshake.ts` drives.
+ * is the side that accepts. Both are pure state machines, which `cluster/internal/handshake/runHandshake.ts` drives.
  *
  * Each node has to prove that it knows the cookie without sending it, and may then still refuse the other:
  *

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { IncomingChannels } from "../../../src/internal/link/incomingChannels.ts"
+import { IncomingChannels } from "../../../src/cluster/internal/link/incomingChannels.ts"
 import { frameCost, initialWindow, maxExtra, maxLinkExtra } from "../../../src/protocol/channel/sendWindow.ts"
 import { maxPayload } from "../../../src/protocol/wire/frames.ts"
 import { dataHead } from "../../../src/protocol/wire/linkFrames.ts"

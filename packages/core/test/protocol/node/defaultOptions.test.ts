@@ -1,6 +1,6 @@
 import * as Effect from "effect/Effect"
 import { describe, expect, it } from "vitest"
-import { readOptions } from "../../../src/internal/options/readOptions.ts"
+import { readOptions } from "../../../src/cluster/internal/options/readOptions.ts"
 import { defaultNodeOptions } from "../../../src/protocol/node/base/defaultOptions.ts"
 
 describe("defaultNodeOptions", () => {

@@ -1,0 +1,87 @@
+import { counter } from "../../metrics/NodeMetric.ts"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+
+const outcomes = ["answered", "failed", "cancelled", "unserved"] as const
+
+const calls = counter({
+  name: "gc_calls_total",
+  description: 'Calls, by the attributes "name" and "outcome": answered, failed, cancelled or unserved',
+  values: { outcome: outcomes }
+})
+const seconds = counter({
+  name: "gc_call_seconds_total",
+  description: 'Seconds that handlers took until their answer or its first part, by the attribute "name"'
+})
+
+/** The maximum number of call names that get their own metrics. All further names are counted together as "other". */
+const maxNames = 128
+
+/**
+ * Reading the clock twice takes 2% of a quick call. After this many calls to a name within a second, only one in
+ * `timingInterval` is therefore timed, and stands for the others. The interval is a prime, so that it doesn't follow
+ * the rhythm of batches.
+ */
+const maxTimedCalls = 1_000
+const timingInterval = 17
+
+/** The running totals of the calls to one name. */
+export class Tally {
+  answered = 0
+  failed = 0
+  cancelled = 0
+  unserved = 0
+  running = 0
+  /** The total time that the handlers have taken, in milliseconds. */
+  time = 0
+  /** The calls that have begun in this second. */
+  recent = 0
+
+  /** Notes that a call has begun. Returns the number of calls that its time stands for, which is 0 if it isn't timed. */
+  begin(): number {
+    this.running++
+    if (++this.recent <= maxTimedCalls) return 1
+    return this.recent % timingInterval === 0 ? timingInterval : 0
+  }
+}
+
+/** Counts calls in plain fields, because updating a metric costs more than a call. */
+export class CallMetrics {
+  readonly #handle: NodeHandle
+  readonly #rows = new Map<string, { readonly now: Tally; readonly reported: Tally }>()
+
+  constructor(handle: NodeHandle, isServed: (name: string) => boolean) {
+    this.#handle = handle
+    handle.counters.calls = () =>
+      Array.from(this.#rows, ([name, { now }]) => {
+        const { answered, cancelled, failed, running, unserved } = now
+        const time = Math.round(now.time * 1_000) / 1_000
+        return { name, isServed: isServed(name), answered, failed, cancelled, unserved, running, time }
+      })
+  }
+
+  tallyOf(given: string): Tally {
+    const name = this.#rows.has(given) || this.#rows.size < maxNames ? given : "other"
+    let row = this.#rows.get(name)
+    if (row === undefined) {
+      this.#rows.set(name, (row = { now: new Tally(), reported: new Tally() }))
+      for (const metric of [calls, seconds]) metric.start(this.#handle.context, { name })
+    }
+    return row.now
+  }
+
+  /** Copies the totals to the metrics. It runs each second, and when the node ends. */
+  report(): void {
+    const { context } = this.#handle
+    for (const [name, { now, reported }] of this.#rows) {
+      now.recent = 0
+      for (const outcome of outcomes) {
+        if (now[outcome] === reported[outcome]) continue
+        calls.add(context, now[outcome] - reported[outcome], { name, outcome })
+        reported[outcome] = now[outcome]
+      }
+      if (now.time === reported.time) continue
+      seconds.add(context, (now.time - reported.time) / 1_000, { name })
+      reported.time = now.time
+    }
+  }
+}

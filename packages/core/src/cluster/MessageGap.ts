@@ -1,0 +1,21 @@
+/**
+ * Describes a period in which messages between your node and a member may have been lost.
+ *
+ * @since 0.1.0
+ */
+import type { NodeName } from "../nodes/NodeName.ts"
+
+/**
+ * A notice that messages to or from a member may have been lost.
+ *
+ * @category models
+ * @since 0.1.0
+ */
+export interface MessageGap {
+  readonly member: NodeName
+  /**
+   * When the gap began, in milliseconds since 1970. Every message from before this time has arrived. The value can be
+   * up to a second too early.
+   */
+  readonly since: number
+}

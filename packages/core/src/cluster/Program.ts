@@ -1,0 +1,141 @@
+/**
+ * Runs your app until it finishes or receives a signal, and makes sure that its node leaves the cluster.
+ *
+ * @since 0.1.0
+ */
+import * as Cause from "effect/Cause"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Layer from "effect/Layer"
+import * as Option from "effect/Option"
+import * as Runtime from "effect/Runtime"
+import type * as Scope from "effect/Scope"
+import { constants } from "node:os"
+import { signalExitListeners } from "../os/internal/signalExit.ts"
+import * as LocalMachine from "../os/LocalMachine.ts"
+
+/** The milliseconds within which a second signal is ignored: npm repeats the Ctrl-C that the terminal also sends. */
+const signalEcho = 500
+
+/** The milliseconds for which open handles may delay the end of the process. */
+const exitDelay = 1_000
+
+const runMain = Runtime.makeRunMain(({ fiber, teardown }) => {
+  let signalledAt: number | undefined
+  const onSignal = (signal: "SIGBREAK" | "SIGHUP" | "SIGINT" | "SIGTERM"): void => {
+    if (signalledAt !== undefined && performance.now() - signalledAt > signalEcho) {
+      process.exit(128 + constants.signals[signal])
+    }
+    signalledAt ??= performance.now()
+    fiber.interruptUnsafe()
+  }
+  // Shuts down on SIGHUP, unless the app has its own listener, which may want to reload its configuration instead.
+  const onHangUp = (): void =>
+    process.listenerCount("SIGHUP") - signalExitListeners("SIGHUP") > 1
+      ? void process.off("SIGHUP", onHangUp)
+      : onSignal("SIGHUP")
+  process.prependListener("SIGHUP", onHangUp)
+  // Only Windows has SIGBREAK, which is Ctrl-Break.
+  for (const signal of ["SIGBREAK", "SIGINT", "SIGTERM"] as const) process.on(signal, () => onSignal(signal))
+  fiber.addObserver((exit) =>
+    teardown(exit, (code) => {
+      process.exitCode = signalledAt !== undefined && Exit.hasInterrupts(exit) ? 0 : code
+      // Force an exit only if open handles keep the process alive. Node normally exits by itself once all output is
+      // written.
+      setTimeout(() => process.exit(), exitDelay).unref()
+    })
+  )
+})
+
+/** The message of an error, and that of its innermost cause: database clients, for one, put the reason there. */
+const errorMessage = (error: Error): string => {
+  let innermost = error.message
+  for (let cause = error.cause; LocalMachine.isError(cause); cause = cause.cause) innermost = cause.message || innermost
+  return error.message.includes(innermost) ? error.message : `${error.message}: ${innermost}`
+}
+
+/** The messages of errors. A defect adds its stack, and the shortage of this machine that caused it. */
+const failureMessage = (cause: Cause.Cause<unknown>): string => {
+  const messages = Cause.hasDies(cause)
+    ? [...Option.toArray(LocalMachine.shortage(Cause.squash(cause))), Cause.pretty(cause)]
+    : Cause.prettyErrors(cause).map(errorMessage)
+  return messages.join("\n")
+}
+
+/** Keeps the program running when stdout or stderr fails, because its reader is gone or the disk is full. Node would end it. */
+const surviveOutputErrors = (): void => {
+  process.stderr.on("error", () => {})
+  let isReported = false
+  process.stdout.on("error", (error) => {
+    if (isReported) return
+    isReported = true
+    const reason = Option.getOrElse(LocalMachine.shortage(error), () => error.message)
+    process.stderr.write(`cannot write to stdout: ${reason}; the app keeps running without that output\n`)
+  })
+}
+
+/** The services that a program still needs; `Program.run` provides the `Scope`. `any` counts as none. */
+type Missing<R> = 0 extends 1 & R ? never : Exclude<R, Scope.Scope>
+
+/** Accepts a program in a generic function, where TypeScript knows `R` only by its bound, `Scope`. */
+interface AtMostScope<A, E> {
+  readonly [Effect.TypeId]: Effect.Variance<A, E, Scope.Scope>
+}
+
+/** A type that no program matches. It makes TypeScript's error name the services for which a layer is missing. */
+interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknown> {
+  readonly "provide a layer for": Services
+}
+
+/**
+ * Runs an effect as the main program of the process, and exits when the effect finishes.
+ *
+ * **Details**
+ *
+ * - SIGINT (Ctrl-C) and SIGTERM interrupt the effect, so that your node leaves the cluster, and the process then exits
+ *   with code 0. So does SIGHUP, unless your app has its own handler for it. This also works when the process is PID 1
+ *   in a container. On Windows, Ctrl-Break (SIGBREAK) acts like Ctrl-C.
+ * - A second signal exits immediately. The exit code is then 128 plus the number of the signal.
+ * - If the effect fails, for example because a port is in use, the error's message is logged and the process exits with
+ *   code 1.
+ * - The process keeps running if it can't write to stdout, for example because the disk is full or a pipe was closed.
+ *   The problem is reported once, on stderr.
+ * - `logger` is used for your app's logs and for its failure. The default is Effect's logger for terminals. For JSON
+ *   logs, pass `Logger.layer([Logger.consoleJson])`.
+ * - If you forget to provide a layer, the TypeScript error names the missing service, as in `MissingLayers<Transport>`.
+ *
+ * You can use `NodeRuntime.runMain` from `@effect/platform-node` instead. It differs in that it also logs a stack
+ * trace, and exits with code 130 after a signal.
+ *
+ * **Example** (Running just a node)
+ *
+ * ```ts
+ * const ClusterLive = Cluster.layer({ cluster: "orders" }).pipe(Layer.provide([Static.layer([]), Tcp.layer()]))
+ *
+ * Program.run(Layer.launch(ClusterLive))
+ * ```
+ *
+ * @category running
+ * @since 0.1.0
+ */
+export const run = <A, E, R = Scope.Scope>(
+  program: Effect.Effect<A, E, R> &
+    ([Missing<R>] extends [never] ? unknown : AtMostScope<A, E> | MissingLayers<Missing<R>>),
+  { logger = Layer.empty }: { readonly logger?: Layer.Layer<never> | undefined } = {}
+): void => {
+  if (!Effect.isEffect(program)) {
+    throw new TypeError(
+      "Program.run expects an effect; wrap a layer in Layer.launch, or call the function that returns your effect"
+    )
+  }
+  surviveOutputErrors()
+  runMain(
+    Effect.scoped(program as Effect.Effect<A, E, Scope.Scope>).pipe(
+      Effect.tapCause((cause) =>
+        Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logFatal(failureMessage(cause))
+      ),
+      Effect.provide(logger)
+    ),
+    { disableErrorReporting: true }
+  )
+}

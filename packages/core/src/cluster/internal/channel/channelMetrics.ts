@@ -1,0 +1,40 @@
+import * as Context from "effect/Context"
+import * as Effect from "effect/Effect"
+import type { LocalNode } from "../../../nodes/LocalNode.ts"
+import * as NodeMetric from "../../../metrics/NodeMetric.ts"
+import { MetricNode } from "../../../metrics/internal/metricNode.ts"
+import { countDiscarded } from "../nodeHandle.ts"
+
+const undecodable = NodeMetric.counter({
+  name: "gc_messages_undecodable_total",
+  description: "Messages that did not match the schema of the channel, by channel",
+  formerly: ["gc_channel_undecodable_total", "Messages that did not fit the channel's schema, by channel"]
+})
+
+/**
+ * For how many channels of a node the metric is initialised to 0. There is a limit, because an app may open a channel
+ * per job.
+ */
+const maxStarted = 64
+
+const startedChannels = new WeakMap<LocalNode, Set<string>>()
+
+/** Starts the count of undecodable messages of a channel, and returns the effect that counts one. */
+export const undecodableCounter = (self: LocalNode, channel: string): Effect.Effect<Effect.Effect<void>> => {
+  const node = { attributes: { cluster: self.cluster, node: self.name }, waiting: [], series: new Map() }
+  const atNode = (update: (context: Context.Context<never>) => void) =>
+    Effect.map(Effect.context<never>(), (context) => update(Context.add(context, MetricNode, node)))
+  const start = atNode((context) => {
+    const started = startedChannels.get(self) ?? new Set()
+    if (started.size >= maxStarted) return
+    startedChannels.set(self, started.add(channel))
+    undecodable.start(context, { channel })
+  })
+  return Effect.as(
+    start,
+    atNode((context) => {
+      undecodable.add(context, 1, { channel })
+      countDiscarded(self, channel, "invalid")
+    })
+  )
+}

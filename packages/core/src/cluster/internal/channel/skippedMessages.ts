@@ -1,0 +1,19 @@
+import * as Effect from "effect/Effect"
+import { logSafely } from "../../../safeguards/internal/logLines.ts"
+
+/** A warning is logged for the first message that does not decode, and then once per this many. */
+const warnEvery = 1_000
+
+const warning = "skipped a message that does not match the channel's schema; use the same schema on all nodes"
+
+/** Reports one message that a channel skips, given its sender and the reason why it does not decode. */
+export type ReportSkipped = (from: string, detail: string) => Effect.Effect<void>
+
+/** Returns a function that runs `count` for every skipped message of a channel, and warns about some of them. */
+export const skipReporter = (channel: string, count: Effect.Effect<void>): ReportSkipped => {
+  let skipped = 0
+  return (from, detail) =>
+    skipped++ % warnEvery === 0
+      ? Effect.andThen(count, Effect.annotateLogs(logSafely("Warn", warning), { channel, from, detail }))
+      : count
+}

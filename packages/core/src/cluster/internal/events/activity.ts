@@ -1,0 +1,89 @@
+/** The question of an observer about the activity of a node, and its report (GC/1 section 9). It has no payloads or topics. */
+import { isReadonlyObject } from "effect/Predicate"
+import type { Activity } from "./reportTypes.ts"
+import { fitting, parseReport } from "./reports.ts"
+
+export const activityQuestion = '{"about":"activity"}'
+
+/**
+ * The most rows and bytes that each list in a report may have. In practice the row limit is reached first, so every
+ * report leaves out the same rows.
+ */
+const [maxRows, maxBytes] = [129, 30_000]
+
+const fitted = <A>(rows: ReadonlyArray<A>, bytes: number = maxBytes): ReadonlyArray<A> =>
+  rows.slice(0, fitting(rows.slice(0, maxRows), bytes).count)
+
+/** Encodes the report, which always fits into a frame. */
+export const encodeActivity = (activity: Omit<Activity, "_tag">): string => {
+  const [hostname, script, runtime] = [activity.hostname, activity.script, activity.runtime].map((text) =>
+    text.slice(0, 64)
+  )
+  const [calls, topics] = [fitted(activity.calls), fitted(activity.topics)]
+  const discarded = activity.discarded?.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
+  const failingJobs = activity.failingJobs && fitted(activity.failingJobs, 1_000)
+  const contested = activity.contested && fitted(activity.contested, 600)
+  return JSON.stringify({
+    activity: { ...activity, hostname, script, runtime, calls, topics, discarded, failingJobs, contested }
+  })
+}
+
+type Check = (value: unknown) => boolean
+
+const isText: Check = (value) => typeof value === "string"
+
+/** Whether a value is a non-negative number. It must not be huge either, so that sums of such values stay finite. */
+const isAmount: Check = (value) => typeof value === "number" && value >= 0 && value <= Number.MAX_SAFE_INTEGER
+
+const each = (keys: string, check: Check): ReadonlyArray<readonly [string, Check]> =>
+  keys.split(" ").map((key) => [key, check])
+
+const optional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined || check(value)
+
+const isListOf =
+  (check: Check): Check =>
+  (value) =>
+    Array.isArray(value) && value.every(check)
+
+const discardFields = [...each("cause channel", isText), ...each("count", isAmount)]
+const isDiscard: Check = (row) => pick(row, discardFields) !== undefined
+
+const nodeFields = [
+  ...each("at", (value) => isAmount(value) && Number.isInteger(value)),
+  ...each("hostname script runtime", isText),
+  ...each("pid memory stalledTime", isAmount),
+  ...each("busyTime", optional(isAmount)),
+  ...each("calls topics", Array.isArray),
+  ...each("discarded", optional(isListOf(isDiscard))),
+  ...each("failingJobs contested", optional(isListOf(isText)))
+]
+const callFields = [
+  ...each("name", isText),
+  ...each("isServed", (value) => typeof value === "boolean"),
+  ...each("answered failed cancelled unserved running time", isAmount)
+]
+const topicFields = [
+  ...each("name", isText),
+  ...each("published received dropped overflowed gaps subscriptions queuedBytes", isAmount),
+  ...each("invalid", optional(isAmount))
+]
+
+/** Returns the given fields of an object without those of later releases, or `undefined` if one is invalid. */
+const pick = (value: unknown, fields: typeof nodeFields): Record<string, unknown> | undefined =>
+  isReadonlyObject(value) && fields.every(([key, check]) => check(value[key]))
+    ? Object.fromEntries(fields.flatMap(([key]) => (value[key] === undefined ? [] : [[key, value[key]]])))
+    : undefined
+
+/** Decodes the report. Returns `undefined` if it is invalid, as the answers of earlier releases are. */
+export const decodeActivity = (text: string): Activity | undefined => {
+  const report = parseReport(text)
+  const node = pick(isReadonlyObject(report) ? report["activity"] : undefined, nodeFields)
+  if (node === undefined) return undefined
+  const calls = (node["calls"] as Array<unknown>).map((row) => pick(row, callFields))
+  const topics = (node["topics"] as Array<unknown>).map((row) => pick(row, topicFields))
+  if (calls.includes(undefined) || topics.includes(undefined)) return undefined
+  return { _tag: "Activity", ...node, calls, topics } as unknown as Activity
+}

@@ -1,0 +1,187 @@
+import * as ConfigProvider from "effect/ConfigProvider"
+import * as Effect from "effect/Effect"
+import type * as SchemaAST from "effect/SchemaAST"
+import { ConfigurationError, FileUnreadable, type Problem } from "../../errors/ConfigurationError.ts"
+import * as OptionKeys from "../../options/OptionKeys.ts"
+import type { Plugins } from "../../plugin/Plugin.ts"
+import { trimText } from "../../options/internal/freeText.ts"
+import { unknownOption } from "../../options/internal/optionSentence.ts"
+import { asFlag, asNumber } from "../../options/internal/optionValues.ts"
+import { readVariable } from "../../cluster/internal/options/variables.ts"
+import { expectedOf, fieldsOf, holdsSecret, itemOf, type Kind, kindsOf } from "./schemaFacts.ts"
+import { placesOf } from "./fileSchema.ts"
+
+/** An environment variable, and the path in the file that it sets. */
+export interface Variable {
+  readonly name: string
+  readonly path: ReadonlyArray<string>
+  readonly ast: SchemaAST.AST
+}
+
+/** Converts a key to the form of a variable: `multicastTtl` to `MULTICAST_TTL`. */
+export const constantCase = (key: string): string =>
+  key
+    .replace(/([a-z0-9])([A-Z])/g, "$1_$2")
+    .replace(/[^A-Za-z0-9]+/g, "_")
+    .toUpperCase()
+
+export const environmentName = (path: ReadonlyArray<string>): string =>
+  path.length === 1 && path[0] === "node" ? "GC_NODE_NAME" : `GC_${path.map(constantCase).join("_")}`
+
+const maxDepth = 8
+
+const variablesIn = (path: ReadonlyArray<string>, ast: SchemaAST.AST): ReadonlyArray<Variable> => [
+  { name: environmentName(path), path, ast },
+  ...(path.length < maxDepth ? fieldsOf(ast).flatMap(({ name, type }) => variablesIn([...path, name], type)) : [])
+]
+
+/** Lists the environment variables for all options. The variable for an object comes before those for its fields. */
+export const variablesOf = (plugins: Plugins): ReadonlyArray<Variable> =>
+  placesOf(plugins).flatMap(({ ast, path }) => variablesIn(path, ast))
+
+const parseJson = (text: string): { readonly value: unknown } | undefined => {
+  try {
+    return { value: JSON.parse(text) }
+  } catch {
+    return undefined
+  }
+}
+
+/**
+ * Whether a variable's value must keep its whitespace. Secrets and the cluster name do, because release 0.0.1 doesn't
+ * trim them.
+ */
+const isVerbatim = ({ ast, path }: Variable): boolean => holdsSecret(ast) || path.join() === "cluster"
+
+/** The start of a list that begins with an IPv6 address in brackets, such as `[::1]:4370,web-1:4370`. JSON has no colon there. */
+const bracketedAddress = /^\[[\da-f]*:[\da-f:.]*(?:%[^\]]+)?\]/i
+
+/** Returns the number or the flag that a string stands for, if the option accepts one. */
+export const scalarOf = (kinds: ReadonlySet<Kind>, text: string): boolean | number | undefined => {
+  const [flag, number] = [asFlag(text), asNumber(text)]
+  if (kinds.has("flag") && typeof flag === "boolean") return flag
+  return kinds.has("number") && typeof number === "number" ? number : undefined
+}
+
+/** Converts the text of a variable to the type that the schema expects. Other texts remain strings, which the schema refuses. */
+const parseVariable = (
+  ast: SchemaAST.AST,
+  given: string,
+  text = trimText(given)
+): { readonly value: unknown } | undefined => {
+  const kinds = kindsOf(ast)
+  const accepts = (kind: Kind): boolean => kinds.has(kind)
+  const isJsonList = text.startsWith("[") && !bracketedAddress.test(text)
+  if ((accepts("object") && text.startsWith("{")) || (accepts("list") && isJsonList)) {
+    return parseJson(text) ?? (accepts("text") ? { value: given } : undefined)
+  }
+  const scalar = scalarOf(kinds, text)
+  if (scalar !== undefined) return { value: scalar }
+  const item = itemOf(ast)
+  if (item !== undefined && (text.includes(",") || !accepts("text")) && kindsOf(item).has("text")) {
+    const parts = text.split(",").map(trimText)
+    return { value: parts.filter((part) => part !== "").map((part) => parseVariable(item, part)?.value) }
+  }
+  return { value: given }
+}
+
+/** The values of the environment variables that are set, and the errors from parsing them. */
+export interface Environment {
+  readonly values: ReadonlyArray<{ readonly variable: Variable; readonly value: unknown }>
+  readonly problems: ReadonlyArray<Problem>
+}
+
+const unreadable = (path: string, { message }: ConfigProvider.SourceError): ConfigurationError => {
+  const remedy = "check the source that the ConfigProvider reads from"
+  return new ConfigurationError({ reason: new FileUnreadable({ path, detail: message, remedy }) })
+}
+
+/** Reads all variables by name. */
+export const readEnvironment = (variables: ReadonlyArray<Variable>): Effect.Effect<Environment, ConfigurationError> =>
+  Effect.gen(function* () {
+    const values: Array<Environment["values"][number]> = []
+    const problems: Array<Problem> = []
+    for (const variable of variables) {
+      const text = yield* Effect.mapError(readVariable(variable.name), (error) => unreadable(variable.name, error))
+      if (text === undefined) continue
+      const read = parseVariable(variable.ast, isVerbatim(variable) ? text : trimText(text))
+      if (read !== undefined) values.push({ variable, value: read.value })
+      else
+        problems.push({ key: variable.name, value: "not valid JSON", expected: `${expectedOf(variable.ast)}, as JSON` })
+    }
+    return { values, problems }
+  })
+
+/** The names of all variables that begin with `GC_`, if the provider can list them. */
+export const environmentNames: Effect.Effect<ReadonlyArray<string>, ConfigurationError> = Effect.gen(function* () {
+  const provider = yield* ConfigProvider.ConfigProvider
+  const found: Array<string> = []
+  const visit = Effect.fnUntraced(function* (
+    path: ReadonlyArray<string>
+  ): Effect.fn.Return<void, ConfigProvider.SourceError> {
+    const node = yield* provider.load(path)
+    if (node === undefined) return
+    if (node.value !== undefined && node.value !== "") found.push(path.join("_"))
+    if (path.length < 4 * maxDepth) for (const key of childKeys(node)) yield* visit([...path, key])
+  })
+  yield* visit(["GC"])
+  return found
+}).pipe(Effect.mapError((error) => unreadable("the environment", error)))
+
+const childKeys = (node: ConfigProvider.Node): ReadonlyArray<string> => {
+  if (node._tag === "Record") return [...node.keys]
+  return node._tag === "Array" ? Array.from({ length: Math.min(node.length, 100) }, (_, index) => String(index)) : []
+}
+
+/**
+ * Matches `GC_*` variables that aren't options: gcluster's `GC_CONFIG`, and those that Kubernetes sets for a service
+ * with a name such as gc-discovery.
+ */
+const foreign = /^GC_(?:CONFIG$|(?:TRANSPORT_|DISCOVERY_|RESOLVER_)?(?:SERVICE|PORT)(?:_|$))/
+
+export const isForeign = (name: string): boolean => foreign.test(name)
+
+/** The common prefix of a group, such as `GC_DISCOVERY_`. It does not count when names are compared. */
+const groupPrefix = /^GC_(?:(?:TRANSPORT|DISCOVERY|RESOLVER)_)?/
+
+/** The variables that Kubernetes sets for services such as gc-node or gc-metadata. */
+const kubernetesSuffix = /_(?:SERVICE|PORT)(?:_|$)/
+
+/** Returns the known variable that an unknown name probably means: a similar one, a longer one, or the object that contains it. */
+const meantBy = (name: string, known: ReadonlyArray<string>): string | undefined => {
+  const [prefix = ""] = groupPrefix.exec(name) ?? []
+  const rests = known.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length))
+  const near = OptionKeys.nearest(name.slice(prefix.length), rests)
+  if (near !== undefined) return `${prefix}${near}`
+  return kubernetesSuffix.test(name)
+    ? undefined
+    : known.find((each) => each.startsWith(`${name}_`) || name.startsWith(`${each}_`))
+}
+
+/** An unknown variable that is probably meant for this node. */
+export interface UnknownVariable {
+  readonly name: string
+  readonly meant: string | undefined
+}
+
+/** Returns the unknown variables among `names`. */
+export const unknownVariables = (
+  names: ReadonlyArray<string>,
+  known: ReadonlyArray<string>
+): ReadonlyArray<UnknownVariable> =>
+  names.flatMap((name) => {
+    if (known.includes(name) || isForeign(name)) return []
+    const meant = meantBy(name, known)
+    const isOfGroup = /^GC_(?:TRANSPORT|DISCOVERY|RESOLVER)_/.test(name)
+    return meant === undefined && !isOfGroup ? [] : { name, meant }
+  })
+
+export const warningOf = ({ meant, name }: UnknownVariable): string =>
+  `the environment variable ${name} has no effect${meant === undefined ? "" : `; did you mean ${meant}?`}`
+
+/**
+ * Turns a probably misspelt variable into an extra item for a configuration error, since it may be why an option is
+ * missing.
+ */
+export const misspellingProblem = ({ meant, name }: UnknownVariable): ReadonlyArray<Problem> =>
+  meant === undefined ? [] : [{ key: name, value: unknownOption, expected: meant }]

@@ -1,0 +1,165 @@
+import * as Result from "effect/Result"
+import * as Schema from "effect/Schema"
+import type { DiscoveryPlugin, Plugins, ResolverPlugin, TransportPlugin } from "../../plugin/Plugin.ts"
+import type { SecurityMode } from "../../transport/Transport.ts"
+import { unknownOption } from "../../options/internal/optionSentence.ts"
+import { type Findings, kindOf, maxProblems, problemsOf, unknownKey } from "./problems.ts"
+import { brokenRules } from "./crossFieldRules.ts"
+import { type AnyPlugin, entryKeys, entrySchema, type Group } from "./fileSchema.ts"
+import { isTree, type Tree } from "./fileSource.ts"
+
+/** An entry, decoded by the schema of its plugin. */
+export interface Decoded<Plugin extends AnyPlugin = AnyPlugin> {
+  readonly plugin: Plugin
+  readonly settings: unknown
+  readonly security: SecurityMode | undefined
+}
+
+const strictly = { errors: "all", onExcessProperty: "error" } as const
+const decodeOwn = Schema.decodeUnknownResult(entrySchema, strictly)
+
+const nouns: Readonly<Record<Group, string>> = {
+  transport: "a transport",
+  discovery: "a discovery",
+  resolver: "a resolver"
+}
+
+/** Example entries for an error message, for apps that load their plugins on demand and so have none to list. */
+const example: Readonly<Record<Group, string>> = {
+  transport: '{ "tcp": {} }',
+  discovery: '{ "epmd": {} }',
+  resolver: '{ "epmd": {} }'
+}
+
+const anEntry = "an object of options, or {} to use the defaults"
+
+/** Decodes an entry. If the schema throws, the error names the plugin. */
+const decodeSettings = (group: Group, { key, schema }: AnyPlugin, given: Tree) => {
+  try {
+    return Schema.decodeUnknownResult(schema, strictly)(given)
+  } catch (cause) {
+    throw new Error(`the schema of the ${group}.${key} plugin must be synchronous and must not throw`, { cause })
+  }
+}
+
+const decodeEntry = <Plugin extends AnyPlugin>(
+  group: Group,
+  plugin: Plugin,
+  entry: unknown,
+  { locate, problems }: Findings
+): Decoded<Plugin> | undefined => {
+  const prefix = [group, plugin.key]
+  if (!isTree(entry)) {
+    problems.push({ key: locate(prefix), value: kindOf(entry), expected: anEntry })
+    return undefined
+  }
+  const coreKeys = entryKeys(group)
+  const core = decodeOwn(Object.fromEntries(Object.entries(entry).filter(([key]) => coreKeys.includes(key))))
+  const given = Object.fromEntries(Object.entries(entry).filter(([key]) => !coreKeys.includes(key)))
+  const settings = decodeSettings(group, plugin, given)
+  if (Result.isFailure(core)) {
+    problems.push(...problemsOf(core.failure.issue, { ast: entrySchema.ast, value: entry, prefix, locate }))
+  }
+  if (Result.isFailure(settings)) {
+    const { ast } = plugin.schema
+    const from = { ast, value: given, prefix, locate, alsoKnown: coreKeys }
+    const own = problemsOf(settings.failure.issue, from)
+    const broken = brokenRules(ast, given).flatMap((issue) => problemsOf(issue, from))
+    problems.push(...own, ...broken.filter(({ key }) => own.every((each) => each.key !== key)))
+  }
+  return Result.isSuccess(core) && Result.isSuccess(settings)
+    ? { plugin, settings: settings.success, security: core.success.security }
+    : undefined
+}
+
+const noneOf = (group: Group, known: ReadonlyArray<string>): string =>
+  known.length === 0 ? `${nouns[group]} that your app provides, but it provides none` : `one of ${known.join(", ")}`
+
+const decodeGroup = <Plugin extends AnyPlugin>(
+  tree: Tree,
+  group: Group,
+  plugins: ReadonlyArray<Plugin>,
+  findings: Findings
+): ReadonlyArray<Decoded<Plugin>> => {
+  const { locate, problems } = findings
+  const entries = tree[group]
+  const known = plugins.map(({ key }) => key)
+  const duplicate = known.find((key, index) => known.indexOf(key) !== index)
+  if (duplicate !== undefined) {
+    problems.push({
+      key: `${group}.${duplicate}`,
+      value: "used by two plugins",
+      expected: "only one plugin with this key"
+    })
+  }
+  if (entries === undefined) return []
+  if (!isTree(entries)) {
+    problems.push({
+      key: locate([group]),
+      value: kindOf(entries),
+      expected: `an object with entries${known.length === 0 ? ` such as ${example[group]}` : `: ${noneOf(group, known)}`}`
+    })
+    return []
+  }
+  return Object.entries(entries).flatMap(([key, entry]) => {
+    const plugin = plugins.find((each) => each.key === key)
+    if (plugin !== undefined) return decodeEntry(group, plugin, entry, findings) ?? []
+    if (problems.length > maxProblems) return []
+    const { expected } = unknownKey([group, key], known, locate)
+    // The hint goes between the list of keys and the guess at a misspelling, if there is one.
+    const hinted = expected.replace(/;|$/, ", or one that you add to your app's plugins$&")
+    const missing = known.length === 0 ? noneOf(group, known) : hinted
+    problems.push({ key: locate([group, key]).slice(0, 200), value: unknownOption, expected: missing })
+    return []
+  })
+}
+
+/** The transport of a configuration without one: `tcp`, or the only transport of the program. */
+const defaultTransport = (plugins: ReadonlyArray<TransportPlugin>): TransportPlugin | undefined =>
+  plugins.find(({ key }) => key === "tcp") ?? (plugins.length === 1 ? plugins[0] : undefined)
+
+const transportsOf = (
+  tree: Tree,
+  plugins: ReadonlyArray<TransportPlugin>,
+  findings: Findings
+): ReadonlyArray<Decoded<TransportPlugin>> => {
+  const { transport } = tree
+  const named = transport !== undefined && !(isTree(transport) && Object.keys(transport).length === 0)
+  if (named) return decodeGroup(tree, "transport", plugins, findings)
+  const plugin = defaultTransport(plugins)
+  if (plugin !== undefined) {
+    const decoded = decodeEntry("transport", plugin, {}, findings)
+    return decoded === undefined ? [] : [decoded]
+  }
+  const known = plugins.map(({ key }) => key)
+  findings.problems.push({
+    key: findings.locate(["transport"]),
+    value: "missing",
+    expected: noneOf("transport", known)
+  })
+  return []
+}
+
+const resolverOf = (tree: Tree, plugins: ReadonlyArray<ResolverPlugin>, findings: Findings) => {
+  const decoded = decodeGroup(tree, "resolver", plugins, findings)
+  if (decoded.length > 1) {
+    const keys = decoded.map(({ plugin }) => plugin.key).join(", ")
+    findings.problems.push({ key: findings.locate(["resolver"]), value: keys, expected: "only one entry" })
+  }
+  return decoded
+}
+
+/** Decodes all entries with the schemas of their plugins. */
+export const decodeEntries = (
+  tree: Tree,
+  plugins: Plugins,
+  findings: Findings
+): {
+  readonly transport: ReadonlyArray<Decoded<TransportPlugin>>
+  readonly discovery: ReadonlyArray<Decoded<DiscoveryPlugin>>
+  readonly resolver: ReadonlyArray<Decoded<ResolverPlugin>>
+} => ({
+  transport: transportsOf(tree, plugins.transport ?? [], findings),
+  discovery: decodeGroup(tree, "discovery", plugins.discovery ?? [], findings),
+  resolver: resolverOf(tree, plugins.resolver ?? [], findings)
+})

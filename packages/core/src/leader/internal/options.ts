@@ -1,0 +1,60 @@
+import * as Cron from "effect/Cron"
+import * as Duration from "effect/Duration"
+import * as Result from "effect/Result"
+import * as Field from "../../options/Field.ts"
+import { clip } from "../../safeguards/internal/foreign.ts"
+import { readCron } from "./cron.ts"
+
+const election = {
+  minMembers: Field.integer({
+    description: "How many candidates there must be, counting your own node, before the job starts.",
+    default: 1,
+    minimum: 1
+  }),
+  settle: Field.duration({
+    description:
+      "How long a new node looks for other candidates before it starts the job. The wait ends early if another node is already running the job. Before a node becomes the first leader, it also connects to the members that it has heard of, and checks with each that it knows about all candidates. That can take longer if the network is slow, the cluster is busy or a member is paused.",
+    default: "3 seconds",
+    read: (length) => Result.succeed(length)
+  }),
+  stopTimeout: Field.duration({
+    description:
+      "How long a node that is leaving waits for its job to stop. It stays the leader until then, so that the job doesn't run on two nodes at once.",
+    otherwise: "the node's `drainTimeout`",
+    read: (length) => Result.succeed(length)
+  })
+}
+
+/** All options of `Leader.make` and `Leader.run`. */
+export const options = Field.struct(election)
+
+/**
+ * The options of `Leader.schedule`, except `lastRun`. This is a function, so that bundlers can drop `Cron` from apps
+ * that have no schedules.
+ */
+export const scheduleOptions = () =>
+  Field.struct({
+    cron: Field.text({
+      description: "When to run, as a cron expression.",
+      expected: 'a cron expression such as "0 3 * * *"',
+      read: (text) => Result.map(readCron(clip(text)), () => text)
+    }),
+    timeZone: Field.text({
+      description: "The time zone for `cron`.",
+      otherwise: "the machine's time zone",
+      expected: 'a time zone such as "Europe/Berlin" or "UTC"',
+      read: (zone) => (Result.isSuccess(Cron.parse("* * * * *", clip(zone))) ? Result.succeed(zone) : Result.fail(""))
+    }),
+    catchUp: Field.duration({
+      description:
+        "How late a run may start. Runs that are overdue by more than this are skipped, and gc logs a warning.",
+      default: "1 day",
+      read: Result.liftPredicate(Duration.isPositive, () => "")
+    }),
+    missed: Field.oneOf(["all", "latest"], {
+      description:
+        'Which runs to do if several are overdue: `"all"` does each of them in order, and `"latest"` only the newest.',
+      default: "all"
+    }),
+    ...election
+  })

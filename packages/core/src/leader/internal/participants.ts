@@ -1,0 +1,83 @@
+import * as Effect from "effect/Effect"
+import type * as Scope from "effect/Scope"
+import { OptionInvalid } from "../../errors/ClusterError.ts"
+import type { LocalNode } from "../../nodes/LocalNode.ts"
+import type { Member } from "../../nodes/Member.ts"
+import { type JobEntry, jobPrefix, readEntry } from "../protocol/jobMetadata.ts"
+import { metadataProblem } from "../../protocol/wire/metadata.ts"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import { clip } from "../../safeguards/internal/foreign.ts"
+import { show } from "../../options/internal/optionValues.ts"
+
+/** A member that is a candidate for a job. */
+export interface Participant extends JobEntry {
+  readonly name: string
+  readonly self: boolean
+}
+
+/**
+ * The metadata keys that each node's jobs are using. We can't look them up in the metadata itself, because changes made
+ * inside an event listener only show up there later.
+ */
+const reserved = new WeakMap<LocalNode, Set<string>>()
+
+const refuseName = (name: unknown, expected: string): Effect.Effect<never, OptionInvalid> =>
+  Effect.fail(new OptionInvalid({ key: "name", value: show(name), expected }))
+
+/** Fails unless the name of a job fits into a metadata key. Call it before you put the name into any other text. */
+export const checkJobName = (name: unknown): Effect.Effect<void, OptionInvalid> =>
+  typeof name === "string" && name !== "" && metadataProblem({ [jobPrefix + clip(name)]: "" }) === undefined
+    ? Effect.void
+    : refuseName(name, 'a string of 1 to 57 letters, digits, "_", "." or "-"')
+
+/** Returns the metadata key of a job with a valid name, and reserves it until the scope closes. Fails if this node already runs the job. */
+export const reserveKey = (name: string, self: LocalNode): Effect.Effect<string, OptionInvalid, Scope.Scope> => {
+  const key = jobPrefix + name
+  const keys = reserved.get(self) ?? new Set()
+  reserved.set(self, keys)
+  const reserve = Effect.suspend(() => {
+    if (keys.has(key)) return refuseName(name, "a name that no other job on this node is using")
+    keys.add(key)
+    return Effect.succeed(key)
+  })
+  return Effect.acquireRelease(reserve, () => Effect.sync(() => keys.delete(key)))
+}
+
+/**
+ * Returns the start time that a leader publishes after a pause of this many milliseconds. It is far in the future, so
+ * the leader loses to any rival that wasn't paused, or was paused for less time.
+ */
+export const sinceAfter = (pause: number): number => Math.min(9e12 + pause, 1e13 - 1)
+
+/** Returns the members that are candidates for the job with this metadata key. */
+export const participantsIn = (members: ReadonlyArray<Member>, key: string): ReadonlyArray<Participant> =>
+  members.flatMap(({ metadata, name, self }) => {
+    const entry = readEntry(metadata[key])
+    return entry === undefined ? [] : [{ ...entry, name, self }]
+  })
+
+const isEarlier = (one: Participant, other: Participant): boolean =>
+  one.since < other.since || (one.since === other.since && one.name < other.name)
+
+/**
+ * Returns the member that should run the job. That is the oldest candidate that is already running it, or else the
+ * oldest of all, provided that there are at least `minMembers`.
+ */
+export const choose = (all: ReadonlyArray<Participant>, minMembers: number): Participant | undefined => {
+  const running = all.filter(({ runs }) => runs)
+  const candidates = running.length > 0 ? running : all.length >= minMembers ? all : []
+  return candidates.reduce<Participant | undefined>(
+    (first, each) => (first === undefined || isEarlier(each, first) ? each : first),
+    undefined
+  )
+}
+
+/** Whether a member could answer a ping from this node, because it is another node and is reachable. */
+export const canAnswer = ({ self, state }: Member): boolean => !self && state !== "unreachable"
+
+/**
+ * Whether every reachable member has confirmed that we have its metadata as of `since`. `hasConfirmed` also sends the
+ * question, so this uses `filter` to ask all members at once.
+ */
+export const haveConfirmed = (handle: NodeHandle, members: ReadonlyArray<Member>, since: number): boolean =>
+  members.filter((member) => canAnswer(member) && !handle.hasConfirmed(member.name, since)).length === 0

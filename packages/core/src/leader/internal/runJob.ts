@@ -1,0 +1,88 @@
+import * as Clock from "effect/Clock"
+import * as Duration from "effect/Duration"
+import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
+import * as Latch from "effect/Latch"
+import * as Stream from "effect/Stream"
+import type { Leader } from "../Leader.ts"
+import { maxDelay, onFailure } from "../../safeguards/internal/background.ts"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+
+/**
+ * How long a job's timers are delayed once this node has lost the lead, so that the interruption reaches the job first.
+ * Timers in uninterruptible code still fire afterwards.
+ */
+const interruptionTime = Duration.seconds(1)
+
+/** How long the tools show a job as failing, in milliseconds. It covers the longest delay between two attempts. */
+const failingFor = 2 * maxDelay
+
+/**
+ * Runs a job with a clock whose timers only fire once this node is sure that it is still the leader. After a pause of
+ * the process, an overdue timer would otherwise repeat work that the new leader has done.
+ */
+const withLeaderCheckedTimers = <A, E, R>(leader: Leader, job: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+  Effect.clockWith((clock) => {
+    const confirm = Effect.flatMap(leader.isSelf, (leads) => (leads ? Effect.void : clock.sleep(interruptionTime)))
+    const sleep = (duration: Duration.Duration) =>
+      Effect.flatMap(leader.isSelf, (leads) => Effect.andThen(clock.sleep(duration), leads ? confirm : Effect.void))
+    return Effect.provideService(job, Clock.Clock, Object.assign(Object.create(clock) as Clock.Clock, { sleep }))
+  })
+
+/** The settings for stopping a job when its node leaves the cluster. */
+interface Stopping {
+  readonly name: string
+  readonly handle: NodeHandle | undefined
+  readonly stopTimeout: Duration.Duration | undefined
+  /** The effects that stop the jobs of this candidate when its node leaves. */
+  readonly stops: Set<Effect.Effect<void>>
+}
+
+/** Runs a job whenever this node leads, and interrupts it when that ends. The node only leaves once the job has stopped. */
+export const runJob = <A, E, R>(
+  leader: Leader,
+  job: Effect.Effect<A, E, R>,
+  { handle, name, stops, stopTimeout }: Stopping
+): Effect.Effect<never, E, R> => {
+  // Log a failure here, because jobs usually run in a forked fiber that nobody observes. The cause is wrapped, or the
+  // stream would mistake a `Done` failure for its own end.
+  const logged = onFailure(
+    Effect.scoped(Effect.andThen(job, Effect.never)),
+    `the job ${name} failed, and is no longer running on this node`,
+    (cause) =>
+      Effect.andThen(
+        Effect.sync(() => handle?.setFailing(name, failingFor)),
+        Effect.fail({ cause })
+      )
+  )
+  const term = Stream.fromEffect(withLeaderCheckedTimers(leader, logged))
+  const terms = Stream.runDrain(Stream.switchMap(leader.changes, (leads) => (leads ? term : Stream.empty))).pipe(
+    Effect.catch(({ cause }) => Effect.failCause(cause))
+  )
+  if (handle === undefined) return Effect.andThen(terms, Effect.never)
+  const millis = stopTimeout === undefined ? handle.drainTimeout : Duration.toMillis(stopTimeout)
+  return Effect.scoped(
+    Effect.gen(function* () {
+      /** Waits up to `stopTimeout` for the job to stop, and otherwise logs a warning that names the consequence. */
+      const stopped = (consequence: string): Effect.Effect<void> => {
+        const text = `the job ${name} did not stop within ${millis / 1_000} s, so ${consequence}; stop the job when it is told to, or raise its stopTimeout option`
+        const orElse = (): Effect.Effect<void> => Effect.sync(() => void handle.log.warn(`stop ${name}`, text, {}))
+        return Effect.timeoutOrElse(
+          Effect.suspend(() => Effect.asVoid(Fiber.await(running))),
+          { duration: millis, orElse }
+        )
+      }
+      const leaving = Latch.makeUnsafe()
+      const stop = Effect.andThen(leaving.open, stopped("the next leader may start it while it is still running here"))
+      // This finalizer is added first so that it runs last. A leaving node then also waits for a job that is being
+      // interrupted.
+      yield* Effect.addFinalizer(() => Effect.sync(() => stops.delete(stop)))
+      const running: Fiber.Fiber<void, E> = yield* Effect.forkScoped(Effect.raceFirst(terms, leaving.await))
+      // Warn if the job is slow to stop. Closing the scope waits for it without a limit, and the node stays the leader.
+      yield* Effect.addFinalizer(() => Effect.sync(() => handle.fork(stopped("no other node can take it over yet"))))
+      stops.add(stop)
+      handle.stopTimeout = Math.max(handle.stopTimeout, millis)
+      return yield* Effect.andThen(Fiber.join(running), Effect.never)
+    })
+  )
+}

@@ -1,0 +1,49 @@
+/**
+ * Creates the findings of `gcluster doctor`, with the sentences of `Reason`. Only gc's own packages may use this module.
+ *
+ * @since 0.2.0
+ */
+import type { Finding } from "../Plugin.ts"
+import * as Reason from "../../errors/Reason.ts"
+
+/** A finding that names its step. @category models @since 0.2.0 */
+export type StepFinding = Finding & { readonly step: string }
+
+type Problem = (step: string, about: string, reason: Reason.Reason, seen?: string) => StepFinding
+
+const problem =
+  (status: Finding["status"]): Problem =>
+  (step, about, reason, seen) => {
+    const { detail, remedy } = Reason.explain(reason, seen)
+    // A fix such as "chmod 600 FILE" gets the path that the finding is about. Names such as GC_COOKIE_FILE stay as they are.
+    return {
+      step,
+      about,
+      status,
+      reason: Reason.codeOf(reason),
+      detail,
+      remedy: remedy.replace(/\bFILE\b/, () => about)
+    }
+  }
+
+/** Creates a finding for a check that has passed. @category constructors @since 0.2.0 */
+export const ok = (step: string, about: string, detail: string): StepFinding => ({ step, about, status: "ok", detail })
+
+/**
+ * Creates a finding for a failure. `seen` is what was observed, such as an address, an error code or a date.
+ *
+ * @category constructors
+ * @since 0.2.0
+ */
+export const failed: Problem = problem("failed")
+
+/** Creates a finding for a problem that doesn't keep the node from working. @category constructors @since 0.2.0 */
+export const warning: Problem = problem("warning")
+
+/** Creates a finding for a check that couldn't run. @category constructors @since 0.2.0 */
+export const skipped = (step: string, about: string, detail: string): StepFinding => ({
+  step,
+  about,
+  status: "skipped",
+  detail
+})

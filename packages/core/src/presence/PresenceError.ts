@@ -1,0 +1,45 @@
+/**
+ * The errors that you get when an entry can't be published. You can also import them from `Presence`.
+ *
+ * @since 0.1.0
+ */
+import * as Schema from "effect/Schema"
+import { maxKeyLength } from "./protocol/entries.ts"
+import { TaggedError } from "../errors/TaggedError.ts"
+import { printable } from "../safeguards/internal/printable.ts"
+
+/** The key is invalid, the value is too long, or the value doesn't match the schema. @category errors @since 0.1.0 */
+export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/EntryInvalid")("EntryInvalid", {
+  detail: Schema.String
+}) {
+  override get message(): string {
+    return this.detail
+  }
+}
+
+/** The entry would take this node's entries over the limit of 1 MiB. @category errors @since 0.1.0 */
+export class PresenceFull extends TaggedError<PresenceFull>("@gc/core/PresenceFull")("PresenceFull", {
+  bytes: Schema.Finite,
+  limit: Schema.Finite
+}) {
+  override get message(): string {
+    return `this node's entries would take up ${this.bytes} bytes, but the limit is ${this.limit}; publish fewer keys or shorter values`
+  }
+}
+
+/**
+ * Publishing or updating an entry failed. `presence` and `key` identify the entry, and `reason` says why.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
+export class PresenceError extends TaggedError<PresenceError>("@gc/core/PresenceError")("PresenceError", {
+  presence: Schema.String,
+  key: Schema.String,
+  reason: Schema.Union([EntryInvalid, PresenceFull])
+}) {
+  override get message(): string {
+    const key = this.key.length > maxKeyLength ? `${this.key.slice(0, 40)}…` : this.key
+    return `presence ${this.presence}, key ${printable(JSON.stringify(key))}: ${this.reason.message}`
+  }
+}

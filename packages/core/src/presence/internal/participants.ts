@@ -1,0 +1,110 @@
+import * as Effect from "effect/Effect"
+import * as Latch from "effect/Latch"
+import type { Message } from "../../cluster/Channel.ts"
+import type { NodeName } from "../../nodes/NodeName.ts"
+import type { MemberEvent } from "../../protocol/node/base/inputsAndOutputs.ts"
+import { announcedSession, metadataKeyOf } from "../protocol/names.ts"
+import { Replica } from "../protocol/replica.ts"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { Readers } from "./readers.ts"
+import { Mismatch } from "../../safeguards/internal/jsonValues.ts"
+import type { ValueCodec } from "./valueCodec.ts"
+import type { View } from "./view.ts"
+
+/** The other components of a presence that `Participants` uses. */
+interface Parts<A> {
+  readonly name: string
+  readonly view: View<A>
+  readonly readers: Readers
+  readonly codec: ValueCodec<A>
+  readonly log: NodeHandle["log"]
+  /** Counts a message that was discarded in whole or in part. */
+  readonly onInvalid: () => void
+}
+
+/** The other members that have opened a presence, and their entries. */
+export class Participants<A> {
+  readonly #parts: Parts<A>
+  readonly #replicas = new Map<string, Replica<A | Mismatch>>()
+  /** The reachable members that have opened the presence, but whose entries haven't arrived yet. */
+  readonly #awaited = new Set<string>()
+  readonly #hasArrived = Latch.makeUnsafe()
+
+  constructor(parts: Parts<A>) {
+    this.#parts = parts
+  }
+
+  /**
+   * Waits until the entries of all reachable participants have arrived. It then yields, so that the app's code never
+   * runs in the middle of the node's own processing.
+   */
+  readonly synced: Effect.Effect<void> = Effect.suspend(() => {
+    if (this.#awaited.size === 0) return Effect.void
+    this.#hasArrived.closeUnsafe()
+    return this.#hasArrived.await.pipe(Effect.andThen(Effect.yieldNow), Effect.andThen(this.synced))
+  })
+
+  /**
+   * Handles a membership event. A member's entries are dropped when it is gone, or has closed or reopened the presence.
+   */
+  onEvent({ _tag, member }: MemberEvent): void {
+    if (_tag === "NameConflict" || _tag === "Removed") return
+    const { name, readers, view } = this.#parts
+    const node = member.name as NodeName
+    const isGone = _tag === "Down" || _tag === "Left"
+    const session = isGone ? undefined : announcedSession(member.metadata[metadataKeyOf(name)])
+    if (session !== this.#replicas.get(node)?.session) {
+      this.#replicas.get(node)?.entries.clear()
+      this.#remove(node)
+      if (session !== undefined) {
+        const replica = new Replica(session, view.listenerOf(node))
+        this.#replicas.set(node, replica)
+        view.members.set(node, replica.entries)
+        readers.add(node)
+      }
+    }
+    if (this.#replicas.get(node)?.isAwaited === true && member.state !== "unreachable") this.#awaited.add(node)
+    else this.#stopAwaiting(node)
+  }
+
+  /** Applies a message from a participant. The bytes are only valid until this method returns. */
+  onMessage({ from, message }: Message<Uint8Array>): void {
+    const replica = this.#replicas.get(from)
+    if (replica === undefined) return
+    const { codec, log, name } = this.#parts
+    let mismatch: { readonly key: string; readonly detail: string } | undefined
+    const problem = replica.read(message, (key, parsed) => {
+      const value = codec.decode(parsed)
+      if (value instanceof Mismatch) mismatch ??= { key, detail: value.detail }
+      return value
+    })
+    if (!replica.isAwaited) this.#stopAwaiting(from)
+    if (problem === undefined && mismatch === undefined) return
+    this.#parts.onInvalid()
+    const text =
+      problem === undefined
+        ? `skipped an entry from ${from}, because it does not match the schema of the presence ${name}; use the same schema on all nodes`
+        : `dropped the entries from ${from} in the presence ${name}: ${problem}; check that both nodes run compatible releases of gc`
+    log.warn(`presence ${name} ${from} ${problem === undefined}`, text, { presence: name, peer: from, ...mismatch })
+  }
+
+  /** Whether the entries of a participant have not arrived, or were refused. */
+  lacks(node: string): boolean {
+    return this.#replicas.get(node)?.isKnown === false
+  }
+
+  end(): void {
+    for (const node of this.#replicas.keys()) this.#remove(node as NodeName)
+  }
+
+  #remove(node: NodeName): void {
+    this.#replicas.delete(node)
+    this.#parts.view.members.delete(node)
+    this.#parts.readers.remove(node)
+    this.#stopAwaiting(node)
+  }
+
+  #stopAwaiting(node: string): void {
+    if (this.#awaited.delete(node) && this.#awaited.size === 0) this.#hasArrived.openUnsafe()
+  }
+}

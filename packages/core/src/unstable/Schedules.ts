@@ -1,7 +1,0 @@
-/**
- * The schedule behind `Leader.layerSchedule`, without its wait for the first lookups. Only gc's own packages may use this
- * module.
- *
- * @since 0.2.0
- */
-export { keepSchedule } from "../internal/leader/keepSchedule.ts"

@@ -1,0 +1,60 @@
+import { assert, describe, it } from "@effect/vitest"
+import * as Context from "effect/Context"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Fiber from "effect/Fiber"
+import * as Layer from "effect/Layer"
+import * as Scope from "effect/Scope"
+import * as TestClock from "effect/testing/TestClock"
+import * as Readiness from "../../src/cluster/Readiness.ts"
+
+/** A server that reports its state as its route would. */
+class Server extends Context.Service<Server, { readonly atStart: boolean; readonly state: Effect.Effect<string> }>()(
+  "Server"
+) {}
+
+const ServerLive = Layer.effect(
+  Server,
+  Effect.gen(function* () {
+    const { isReady } = yield* Readiness.Readiness
+    let isOpen = true
+    yield* Effect.addFinalizer(() => Effect.sync(() => (isOpen = false)))
+    const state = Effect.map(isReady, (ready) => (ready ? "ready" : isOpen ? "draining" : "closed"))
+    return { atStart: yield* Readiness.isReady, state }
+  })
+)
+
+describe("a server with Readiness.around", () => {
+  it.effect.each([
+    [undefined, 3_000],
+    ["10 seconds", 10_000]
+  ] as const)("is ready after its start, and unready for drainDelay before it closes (%s)", ([drainDelay, millis]) =>
+    Effect.gen(function* () {
+      const scope = yield* Scope.make()
+      const services = yield* Layer.buildWithScope(Readiness.around(ServerLive, { drainDelay }), scope)
+      const { atStart, state } = Context.get(services, Server)
+      assert.deepStrictEqual([atStart, yield* state], [false, "ready"])
+      const closing = yield* Effect.forkChild(Scope.close(scope, Exit.void), { startImmediately: true })
+      yield* TestClock.adjust(millis - 1)
+      assert.strictEqual(yield* state, "draining")
+      yield* TestClock.adjust(1)
+      yield* Fiber.join(closing)
+      assert.strictEqual(yield* state, "closed")
+    })
+  )
+
+  it.effect("fails without a delay if it cannot start", () =>
+    Effect.gen(function* () {
+      const failing = Readiness.around(Layer.effectDiscard(Effect.fail("the port is in use")))
+      assert.strictEqual(yield* Effect.flip(Effect.scoped(Layer.build(failing))), "the port is in use")
+    })
+  )
+
+  it.effect.each([Infinity, -1, "soon"])("does not start with the invalid drainDelay %s", (drainDelay) =>
+    Effect.gen(function* () {
+      const wrong = Readiness.around(ServerLive, { drainDelay: drainDelay as number })
+      const { message } = yield* Effect.flip(Layer.build(wrong))
+      assert.match(message, /^option "drainDelay" is .*: expected a finite duration/)
+    })
+  )
+})

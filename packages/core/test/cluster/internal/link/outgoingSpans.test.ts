@@ -1,0 +1,31 @@
+import { assert, describe, it } from "vitest"
+import { OutgoingChannels } from "../../../../src/cluster/internal/link/outgoingChannels.ts"
+import { costOf } from "../../../../src/protocol/channel/sendWindow.ts"
+import { decodeLinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
+import type { OutboundFrame } from "../../../../src/transport/Transport.ts"
+
+const span = { traceId: "0af7651916cd43dd8448eb211c80319c", spanId: "b7ad6b7169203331" }
+
+/** The frames of two messages that were sent in a span, the second one in parts. */
+const sent = (readsSpans: boolean): ReadonlyArray<string> => {
+  const channels = new OutgoingChannels(() => assert.fail("no message has changed"))
+  channels.readsSpans = readsSpans
+  const messages = [new Uint8Array(1), new Uint8Array(100_000)]
+  channels.push("chat", { messages, cost: costOf(messages), span, settle: undefined, cancel: undefined })
+  assert.isTrue(channels.tryPush("chat", [new Uint8Array(2)], 66, span))
+  const batch: Array<OutboundFrame> = []
+  channels.fill(batch, Infinity)
+  return batch.map((frame) => {
+    if (!(frame instanceof Uint8Array)) return `Data ${frame.length - 1}`
+    const decoded = decodeLinkFrame(frame)
+    return decoded.ok ? decoded.value._tag : decoded.reason
+  })
+}
+
+describe("the tracing span of a message", () => {
+  it("is sent once before the message if the peer supports spans", () =>
+    assert.deepStrictEqual(sent(true), ["Channel", "Span", "Data 1", "Span", "Data 1", "Data 1", "Span", "Data 1"]))
+
+  it("is never sent to a node that does not know the frame", () =>
+    assert.deepStrictEqual(sent(false), ["Channel", "Data 1", "Data 1", "Data 1", "Data 1"]))
+})

@@ -1,0 +1,130 @@
+import { assert, describe, it } from "@effect/vitest"
+import { parseCookieFile, parseCookieText } from "../../../src/cluster/internal/options/cookieText.ts"
+import { decodeText, howToConvert, trimText } from "../../../src/options/internal/freeText.ts"
+
+const utf16be = (text: string): Uint8Array => Buffer.from(text, "utf16le").swap16()
+
+describe("trimText", () => {
+  it("removes what an editor, a shell, Docker or Windows adds", () => {
+    for (const text of ["orders\n", "orders\r\n", "orders\r", " orders\t", "\ufefforders", '"orders"', "'orders'\n"]) {
+      assert.strictEqual(trimText(text), "orders", JSON.stringify(text))
+    }
+    assert.strictEqual(trimText(`"orders\n"`), "orders")
+    assert.strictEqual(trimText(`'"orders"'`), "orders")
+  })
+
+  it("keeps the text itself", () => {
+    for (const text of ["two words", `it's`, `"one" or "two"`, `"`, `'`, `"half`, `"mixed'`, ""]) {
+      assert.strictEqual(trimText(text), text)
+    }
+  })
+
+  it("is idempotent", () => {
+    for (const text of [`" '  a  ' "`, `""`, `"'"'"`, `' " '`, `""a""`]) {
+      assert.strictEqual(trimText(trimText(text)), trimText(text), text)
+    }
+  })
+
+  it("gets its text from decodeText, which accepts only UTF-8 and UTF-16", () => {
+    for (const bytes of [
+      Buffer.from("größer"),
+      Buffer.from("\ufeffgrößer"),
+      Buffer.from("\ufeffgrößer", "utf16le"),
+      Buffer.from("größer", "utf16le"),
+      utf16be("\ufeffgrößer"),
+      utf16be("größer")
+    ]) {
+      assert.strictEqual(decodeText(bytes), "größer")
+    }
+    assert.strictEqual(decodeText(new Uint8Array()), "")
+    assert.isUndefined(decodeText(Buffer.from("größer", "latin1")))
+    assert.isUndefined(decodeText(Buffer.from([0xff, 0xfe, 0x61])))
+  })
+})
+
+describe("the text of a cookie", () => {
+  const phrase = "correct horse battery staple"
+  const cookie = { _tag: "Passphrase", text: phrase } as const
+
+  it("also yields the untrimmed cookie if the first release would have used that", () => {
+    assert.deepStrictEqual(parseCookieText(phrase), { ok: true, value: { cookie } })
+    assert.deepStrictEqual(parseCookieText(`${phrase} `), {
+      ok: true,
+      value: { cookie, asWritten: { _tag: "Passphrase", text: `${phrase} ` } }
+    })
+    const hex = `hex:${"5a".repeat(32)}`
+    const raw = parseCookieText(hex)
+    assert.isTrue(raw.ok && raw.value.cookie._tag === "Raw" && raw.value.asWritten === undefined)
+    // The first version refused it.
+    assert.deepStrictEqual(parseCookieText(`${hex}\n`), raw)
+  })
+
+  it("keeps its blanks and quotes, with a warning, if it is too short without them", () => {
+    const text = '"fourteen chars"'
+    const read = parseCookieText(text)
+    assert.deepStrictEqual(read.ok && read.value.cookie, { _tag: "Passphrase", text })
+    assert.include(read.ok && read.value.warning, "it would be too short without them")
+    assert.isFalse(parseCookieText("fifteen chars.!").ok)
+  })
+
+  it("is refused if it has only blanks and quotes", () => {
+    for (const text of [
+      " ".repeat(32),
+      "\r\n".repeat(16),
+      '"'.repeat(20),
+      `"${" ".repeat(20)}"`,
+      `'" '`.repeat(8),
+      "\ufeff".repeat(16)
+    ]) {
+      assert.deepInclude(parseCookieText(text), { ok: false, reason: "it contains nothing but whitespace and quotes" })
+      assert.isFalse(parseCookieFile(Buffer.from(text))?.ok, JSON.stringify(text))
+    }
+  })
+
+  it("is read from files in all forms that editors and shells write", () => {
+    const read = (bytes: Uint8Array) => {
+      const parsed = parseCookieFile(bytes)
+      return parsed?.ok === true ? parsed.value : undefined
+    }
+    for (const end of ["", "\n", "\r\n"]) {
+      assert.deepStrictEqual(read(Buffer.from(phrase + end)), { cookie })
+      assert.deepStrictEqual(read(Buffer.from(`\ufeff${phrase}${end}`)), { cookie })
+    }
+    for (const bytes of [
+      Buffer.from(`${phrase}\n\n`),
+      Buffer.from(` ${phrase}`),
+      Buffer.from(`"${phrase}"\n`),
+      Buffer.from(`\ufeff${phrase}\r\n`, "utf16le"),
+      utf16be(`\ufeff${phrase}\r\n`)
+    ]) {
+      const found = read(bytes)
+      assert.deepStrictEqual(found?.cookie, cookie)
+      assert.isDefined(found?.asWritten)
+    }
+  })
+
+  it("is refused in Latin-1, and is read from UTF-16 with a warning and no second cookie", () => {
+    const text = "zwölf große Vögel"
+    assert.isUndefined(parseCookieFile(Buffer.from(text, "latin1")))
+    const read = parseCookieFile(Buffer.from(`\ufeff${text}`, "utf16le"))
+    assert.deepStrictEqual(read?.ok === true && read.value.cookie, { _tag: "Passphrase", text })
+    assert.isTrue(read?.ok === true && read.value.asWritten === undefined && read.value.warning !== undefined)
+  })
+
+  it("is accepted with a warning if it contains Unicode replacement characters", () => {
+    const read = parseCookieText("zw\ufffdlf gro\ufffde V\ufffdgel")
+    assert.include(read.ok && read.value.warning, "may be easy to guess")
+  })
+
+  it("is converted by a command that a shell can run unchanged", () => {
+    assert.include(howToConvert("/etc/gc/cookie"), "UTF-8 /etc/gc/cookie > /etc/gc/cookie.utf8 && mv ")
+    assert.include(howToConvert("/my files/it's"), String.raw`UTF-8 '/my files/it'\''s' > `)
+  })
+})
+
+it("howToConvert names no Unix command on Windows", () => {
+  assert.strictEqual(
+    howToConvert("C:\\cookie", "win32"),
+    "it is not encoded as UTF-8; open C:\\cookie in Notepad, and save it with the encoding UTF-8"
+  )
+})

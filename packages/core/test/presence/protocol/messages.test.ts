@@ -1,0 +1,159 @@
+import { describe, expect, it } from "vitest"
+import { makeRandom, type Random } from "../../../src/protocol/node/base/random.ts"
+import { maxMessageBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
+import { decodeMessage, encodeMessage, type Message } from "../../../src/presence/protocol/messages.ts"
+import { announce, announcedSession, sessionFor } from "../../../src/presence/protocol/names.ts"
+import { Published } from "../../../src/presence/protocol/published.ts"
+import { Replica } from "../../../src/presence/protocol/replica.ts"
+
+const below = (random: Random, bound: number): number => Math.floor(random.next() * bound)
+
+const pieces = ["a", "7", '"', "\\", ",", "]", "\n", "\0", "é", "😀", "\ud800", "\ufeff", "__proto__"]
+
+const textOf = (random: Random): string =>
+  Array.from({ length: 1 + below(random, 5) }, () => pieces[below(random, pieces.length)]).join("")
+
+const jsonOf = (random: Random, depth = 0): unknown => {
+  const parts = () => Array.from({ length: below(random, 4) }, () => jsonOf(random, depth + 1))
+  const kinds = [
+    () => null,
+    () => random.next() < 0.5,
+    () => (random.next() - 0.5) * 10 ** below(random, 30),
+    () => textOf(random),
+    parts,
+    () => Object.fromEntries(parts().map((part) => [textOf(random), part]))
+  ]
+  return kinds[below(random, depth < 3 ? 6 : 4)]?.()
+}
+
+const valueOf = (key: string, value: unknown) => measure(key, JSON.stringify(value), value) as Value<unknown>
+
+const messageOf = (random: Random): Message => {
+  const from = below(random, 2) * below(random, 2 ** 47)
+  const keys = Array.from({ length: below(random, 8) }, () => textOf(random))
+  const changes = new Map(keys.map((key) => [key, random.next() < 0.3 ? undefined : valueOf(key, jsonOf(random))]))
+  return { session: sessionFor(below(random, 2 ** 32)), from, to: from + 1 + below(random, 2 ** 46), changes }
+}
+
+const withHead = (json: string, head = "00000007 000000000000 000000000002"): Uint8Array =>
+  Buffer.concat([Buffer.from(head.replaceAll(" ", ""), "hex"), Buffer.from(json)])
+
+const pair = () => ({ published: new Published<unknown>(7, () => {}), replica: new Replica<unknown>(7, () => {}) })
+const read = (replica: Replica<unknown>, bytes: Uint8Array) => replica.read(bytes, (_, parsed) => parsed)
+const fromOf = (bytes: Uint8Array): number => Buffer.from(bytes).readUIntBE(4, 6)
+
+describe("a message of a presence", () => {
+  it("has the bytes of the example in the protocol", () => {
+    const changes = new Map([["user:7", valueOf("user:7", { since: 1 })]])
+    expect(encodeMessage({ session: 0x2a5f01c3, from: 1, to: 2, changes })).toEqual(
+      withHead('[["user:7",{"since":1}]]', "2a5f01c3 000000000001 000000000002")
+    )
+  })
+
+  it("is decoded as it was encoded", () => {
+    const random = makeRandom(1)
+    for (let round = 0; round < 500; round++) {
+      const message = messageOf(random)
+      expect(decodeMessage(encodeMessage(message))).toEqual({ ok: true, value: message })
+    }
+  })
+
+  it("is accepted or refused whatever its bytes are, and an accepted one survives another encoding", () => {
+    const random = makeRandom(2)
+    const counts = { accepted: 0, refused: 0 }
+    for (let round = 0; round < 4_000; round++) {
+      const valid = encodeMessage(messageOf(random))
+      const bytes = round % 4 === 0 ? valid.subarray(0, below(random, valid.length)) : valid
+      const flips = round % 16 === 1 ? bytes.length : below(random, 3)
+      for (let flip = 0; flip < flips; flip++) bytes[below(random, bytes.length)] = below(random, round % 2 ? 256 : 128)
+      const decoded = decodeMessage(bytes)
+      counts[decoded.ok ? "accepted" : "refused"]++
+      if (!decoded.ok) continue
+      const again = encodeMessage(decoded.value)
+      const second = decodeMessage(again)
+      expect(second.ok && Buffer.compare(encodeMessage(second.value), again)).toBe(0)
+    }
+    expect(Math.min(counts.accepted, counts.refused)).toBeGreaterThan(500)
+  })
+
+  it.for<[string, Uint8Array, RegExp]>([
+    ["a short head", new Uint8Array(15), /15 bytes/],
+    ["more than 1 MiB", withHead(`[[]]${" ".repeat(maxMessageBytes)}`), /between 16 and 1048576/],
+    ["a state that does not advance", withHead("[[]]", "00000007 000000000002 000000000002"), /later state/],
+    ["invalid UTF-8", Buffer.concat([withHead('[["'), Buffer.of(255), Buffer.from('",1]]')]), /UTF-8/],
+    ["an object", withHead("{}"), /expected a list/],
+    ["a key without a value", withHead('[["a"]]'), /expected a list/],
+    ["three lists", withHead("[[],[],[]]"), /expected a list/],
+    ["an empty key", withHead('[["",1]]'), /keys of 1 to 256/],
+    ["a key of 257 characters", withHead(`[["${"k".repeat(257)}",1]]`), /keys of 1 to 256/],
+    ["a number as removed key", withHead("[[],[1]]"), /keys of 1 to 256/],
+    ["a key that is set and removed", withHead('[["a",1],["a"]]'), /unique keys/],
+    ["an entry of 4,097 characters", withHead(`[["a","${"x".repeat(4_091)}"]]`), /4097 characters/],
+    ["deep nesting", withHead(`[["a",${"[".repeat(100_000)}${"]".repeat(100_000)}]]`), /too deeply|200004 characters/]
+  ])("is refused with %s", ([, bytes, reason]) => {
+    expect(decodeMessage(bytes)).toEqual({ ok: false, reason: expect.stringMatching(reason) as string })
+  })
+})
+
+describe("the session number of a presence in a node's metadata", () => {
+  it("is read only from a well-formed value of format 1", () => {
+    const sessions = [0, 2 ** 32 - 3, 2 ** 32 - 1].map(sessionFor)
+    expect(sessions.map(announce).map(announcedSession)).toEqual([1, 2 ** 32 - 2, 2])
+    for (const value of [undefined, "", "1", "2 7", "1 0", "1 7.5", "1 07", "1 7 8", "1 4294967295"]) {
+      expect(announcedSession(value)).toBeUndefined()
+    }
+  })
+})
+
+describe("the replica of a member's presence entries", () => {
+  it("equals the member's entries after each message, however far it was behind", () => {
+    const random = makeRandom(3)
+    const { published, replica } = pair()
+    let state = 0
+    const kinds = new Set<boolean>()
+    for (let round = 0; round < 60; round++) {
+      for (let writes = below(random, round % 10 === 9 ? 6_000 : 30); writes >= 0; writes--) {
+        const key = `é${below(random, 40)}`
+        published.entries.set(key, random.next() < 0.3 ? undefined : valueOf(key, [writes, textOf(random)]))
+      }
+      if (published.state === state) continue
+      const message = published.since(state)
+      if (round > 0) kinds.add(fromOf(message) === 0)
+      expect(read(replica, message)).toBeUndefined()
+      state = published.state
+      expect(replica.entries.values).toEqual(published.entries.values)
+      expect([replica.entries.bytes, published.entries.bytes]).toEqual(Array(2).fill(published.since(0).length))
+    }
+    expect(kinds.size).toBe(2)
+  })
+
+  it("ignores messages of another session, and changes to a state that it does not have", () => {
+    const { replica } = pair()
+    read(replica, withHead('[["a",1]]', "00000008 000000000000 000000000002"))
+    read(replica, withHead('[["a",2]]', "00000007 000000000001 000000000002"))
+    expect([replica.isAwaited, replica.entries.values.size]).toEqual([true, 0])
+    read(replica, withHead('[["a",3]]'))
+    read(replica, withHead('[["a",4]]', "00000007 000000000003 000000000004"))
+    expect(replica.entries.values.get("a")?.value).toBe(3)
+  })
+
+  it("gets the whole map if the removed keys exceed the size of a message", () => {
+    const { published } = pair()
+    const keys = (prefix: string) => Array.from({ length: 500 }, (_, index) => `${prefix}${index}`.padEnd(256))
+    for (const key of keys("old")) published.entries.set(key, valueOf(key, 0))
+    const { state } = published
+    published.entries.clear()
+    expect(fromOf(published.since(state))).toBe(state)
+    for (const key of keys("new")) published.entries.set(key, valueOf(key, "x".repeat(1_800)))
+    expect(fromOf(published.since(state))).toBe(0)
+    expect(published.since(state).length).toBeLessThanOrEqual(maxMessageBytes)
+  })
+})
+
+describe("the removed keys of a message", () => {
+  it("must be a list", () => {
+    const head = encodeMessage({ session: 7, from: 1, to: 2, changes: new Map() }).subarray(0, 16)
+    const isRead = (json: string) => decodeMessage(Buffer.concat([head, Buffer.from(json)])).ok
+    expect(['[[],["a"]]', '[[],"a"]'].map(isRead)).toEqual([true, false])
+  })
+})

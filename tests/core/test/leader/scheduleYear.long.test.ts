@@ -1,0 +1,87 @@
+import { assert, it } from "@effect/vitest"
+import * as Effect from "effect/Effect"
+import * as Random from "effect/Random"
+import { type Host, hosts, scheduling } from "../support/schedules.ts"
+
+const [hour, week] = [3_600_000, 7 * 86_400_000]
+const [from, to] = [Date.UTC(2027, 0, 1, 12), Date.UTC(2028, 0, 1, 12)]
+
+/** The expressions, with the number of runs in a year. */
+const expressions = { "*/15 * * * *": 365 * 96, "30 2 * * *": 365, "0 23 L * *": 12 }
+
+it.effect.each(["Europe/Berlin", "America/New_York"])(
+  "a year in %s, with a deploy and a kill each week, does every run and repeats only those that were killed",
+  (timeZone) =>
+    Effect.gen(function* () {
+      const world = yield* scheduling(new Date(from).toISOString())
+      /** The next runs take a second, so that a fault meets them. */
+      let isSlow = false
+      const schedules = Object.entries(expressions).map(([cron, due], index) => ({
+        name: `job${index}`,
+        cron,
+        due,
+        stored: from,
+        starts: new Map<number, number>(),
+        ended: new Set<number>(),
+        killed: 0,
+        runsOn: undefined as Host | undefined
+      }))
+      const join = Effect.fnUntraced(function* (host: Host) {
+        for (const each of schedules) {
+          const options = { cron: each.cron, timeZone, lastRun: Effect.sync(() => each.stored) }
+          const run = Effect.fnUntraced(function* (due: Date) {
+            const at = due.getTime()
+            assert.isAtMost(at, world.now(), "no run is early")
+            each.starts.set(at, (each.starts.get(at) ?? 0) + 1)
+            each.runsOn = host
+            if (isSlow) yield* Effect.sleep("1 second")
+            each.runsOn = undefined
+            each.ended.add(at)
+            // One run in twenty fails, and stores nothing.
+            if ((yield* Random.next) >= 0.05) each.stored = at
+          }, Effect.uninterruptible)
+          yield* world.schedule(host, each.name, options, run)
+        }
+      })
+      const replace = Effect.fnUntraced(function* (host: Host, how: "kill" | "stop") {
+        for (const each of schedules) if (how === "kill" && each.runsOn === host) each.killed++
+        yield* world.nodes[host][how]
+        isSlow = false
+        yield* world.pass(1)
+        yield* world.restart(host)
+        yield* join(host)
+        yield* world.pass(2)
+      })
+      /** Moves the wall clock, and lets the leaders notice within their longest sleep. */
+      const advance = Effect.fnUntraced(function* (millis: number) {
+        world.jump(Math.max(0, Math.min(millis, to - world.now())))
+        yield* world.pass(10)
+      })
+      /** Lets time pass until a run is in progress, and returns its host. */
+      const duringRun = Effect.gen(function* () {
+        isSlow = true
+        world.jump(hour)
+        while (schedules[0]?.runsOn === undefined) yield* world.pass(0.25)
+        return schedules[0].runsOn
+      })
+
+      for (const host of hosts) yield* join(host)
+      yield* world.pass(5)
+      for (let faultAt = from + week / 2, isDeploy = true; world.now() < to;) {
+        yield* advance(yield* Random.nextIntBetween(hour, 20 * hour))
+        if (world.now() < faultAt || world.now() > to - 2 * hour) continue
+        const leader = yield* duringRun
+        if (isDeploy) for (const host of hosts) yield* replace(host, "stop")
+        else yield* replace(leader, "kill")
+        faultAt += week / 2
+        isDeploy = !isDeploy
+      }
+      yield* world.pass(10)
+
+      for (const { cron, due, ended, killed, starts } of schedules) {
+        const repeated = [...starts.values()].reduce((sum, count) => sum + count - 1, 0)
+        assert.deepStrictEqual({ cron, done: ended.size, repeated }, { cron, done: due, repeated: killed })
+      }
+      assert.isAtLeast(schedules[0]?.killed ?? 0, 50)
+    }).pipe(Random.withSeed(7))
+)
