@@ -1,17 +1,5 @@
-/**
- * Tells the entries that gc puts into a node's metadata from those of the app. Only gc's own packages may use this
- * module.
- *
- * @since 0.1.0
- */
+/** Tells the entries that gc puts into a node's metadata from those of the app. */
 import { isEntryOf, keysOfKind, type OwnKey, ownKeys, ownValue } from "../../protocol/wire/ownKeys.ts"
-
-export {
-  /** The table of all keys that gc's packages publish. @category constants @since 0.2.0 */
-  ownKeys,
-  /** Reads an entry, unless it belongs to the app. @category conversions @since 0.2.0 */
-  ownValue
-}
 
 /** What a summary calls some kinds of entry. Those without `many` are left out of it. */
 const labels: ReadonlyArray<{ readonly kinds: ReadonlyArray<OwnKey>; readonly one: string; readonly many?: string }> = [
@@ -29,18 +17,13 @@ const packages = [
   [ownKeys.socketIo, "socket.io"]
 ] as const
 
-/** Names what an entry of gc announces, such as `the presence "online"`. @category conversions @since 0.1.0 */
+/** Names what an entry of gc announces, such as `the presence "online"`. */
 export const describe = (key: string, value: string): string | undefined => {
   const label = labels.find(({ kinds }) => kinds.some((kind) => isEntryOf(kind, key, value)))
   return label && `the ${label.one} "${key.slice(key.indexOf(".") + 1)}"`
 }
 
-/**
- * Splits metadata into the entries of the app, and counts such as `"2 presences"` for those of gc.
- *
- * @category conversions
- * @since 0.1.0
- */
+/** Splits metadata into the entries of the app, and counts such as `"2 presences"` for those of gc. */
 export const summarise = (
   metadata: Readonly<Record<string, string>>
 ): { readonly entries: ReadonlyArray<readonly [string, string]>; readonly counts: ReadonlyArray<string> } => {

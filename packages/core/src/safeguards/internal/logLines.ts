@@ -1,8 +1,4 @@
-/**
- * What the log lines of all of gc's packages have in common. Only gc's own packages may use this module.
- *
- * @since 0.2.0
- */
+/** What the log lines of all of gc's packages have in common. */
 import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
@@ -11,9 +7,6 @@ import { tame } from "./foreign.ts"
 /**
  * The level at which a node logs that it has joined, and that its members have changed. A program that prints these
  * events itself lowers it, so that each appears only once.
- *
- * @category references
- * @since 0.2.0
  */
 export const MemberLevel: Context.Reference<"Info" | "Debug"> = Context.Reference("@gc/core/LogLines/MemberLevel", {
   defaultValue: (): "Info" | "Debug" => "Info"
@@ -22,14 +15,11 @@ export const MemberLevel: Context.Reference<"Info" | "Debug"> = Context.Referenc
 /**
  * Ends a line about a failed connection with its reason, as `gcluster doctor` prints it. The fields of the line contain
  * the codes of the protocol and of TLS instead, which are other names for the same fault.
- *
- * @category conversions
- * @since 0.2.0
  */
 export const endingWith = (text: string, reason: string | undefined): string =>
   reason === undefined ? text : `${text} [${reason}]`
 
-/** Replaces the errors and defects of the app that can't be formatted safely with copies. @category conversions @since 0.2.0 */
+/** Replaces the errors and defects of the app that can't be formatted safely with copies. */
 export const tamed = (cause: Cause.Cause<unknown>, limit?: number): Cause.Cause<unknown> =>
   Cause.fromReasons(
     cause.reasons.map((reason) => {
@@ -41,10 +31,10 @@ export const tamed = (cause: Cause.Cause<unknown>, limit?: number): Cause.Cause<
     })
   )
 
-/** Logs a line from a fiber that has to go on, even if the app's logger throws. @category logging @since 0.2.0 */
+/** Logs a line from a fiber that has to go on, even if the app's logger throws. */
 export const logSafely = (level: "Warn" | "Error", text: string): Effect.Effect<void> =>
   Effect.ignoreCause(Effect.logWithLevel(level)(text))
 
-/** Logs why code of the app has failed. It never fails itself, whatever the cause or the logger. @category logging @since 0.2.0 */
+/** Logs why code of the app has failed. It never fails itself, whatever the cause or the logger. */
 export const logCause = (text: string, cause: Cause.Cause<unknown>): Effect.Effect<void> =>
   Effect.ignoreCause(Effect.suspend(() => Effect.logError(text, tamed(cause))))

@@ -1,19 +1,12 @@
 /**
- * Explains values that are nested too deeply. Only gc's own packages may use this module.
+ * Explains values that are nested too deeply.
  *
  * `JSON.parse` reads any depth, but `JSON.stringify` and schemas recurse until the stack is full. gc doesn't count the levels of a
  * message in advance, because that would cost a second walk, and reject messages that this runtime can send.
- *
- * @since 0.1.0
  */
 import { copyOf, isError } from "./foreign.ts"
 
-/**
- * Returns an explanation if an error says that the stack was full, and otherwise `undefined`.
- *
- * @category conversions
- * @since 0.1.0
- */
+/** Returns an explanation if an error says that the stack was full, and otherwise `undefined`. */
 export const tooDeep = (error: unknown): string | undefined =>
   isError(error) && copyOf(error, 1).message.startsWith("Maximum call stack size exceeded")
     ? "the value is nested too deeply (JSON is limited to 2,000 levels, and a recursive schema to fewer)"

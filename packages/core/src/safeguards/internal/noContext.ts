@@ -1,11 +1,9 @@
 /**
- * Keeps the handlers of an app out of the requests of others. Only gc's own packages may use this module.
+ * Keeps the handlers of an app out of the requests of others.
  *
  * No runtime has a public function for an empty async context, and frameworks load modules inside requests. gc therefore keeps one
  * `AsyncResource`, which it creates as early as it can and empties through private parts of Node.js and Deno. Bun has none, so there the
  * resource keeps the context in which gc was loaded. `isIsolated` tries all this out, because private parts can change in any release.
- *
- * @since 0.2.0
  */
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks"
 

@@ -1,16 +1,8 @@
-/**
- * Escapes text that comes from users or other nodes, before it goes into a log or onto a terminal. Only gc's own
- * packages may use this module.
- *
- * @since 0.1.0
- */
+/** Escapes text that comes from users or other nodes, before it goes into a log or onto a terminal. */
 
 /**
  * Escapes control characters, which could forge a line or rewrite the screen, and the characters that change the writing
  * direction.
- *
- * @category conversions
- * @since 0.1.0
  */
 export const printable = (text: string): string =>
   text.replaceAll(
@@ -21,9 +13,6 @@ export const printable = (text: string): string =>
 /**
  * Escapes a message like `printable`, but joins its lines with spaces. Use it for errors that have several lines, such as
  * those of a schema.
- *
- * @category conversions
- * @since 0.2.0
  */
 export const oneLine = (text: string): string =>
   printable(
@@ -38,13 +27,10 @@ export const oneLine = (text: string): string =>
 
 /**
  * Escapes a field of a log line. `detail` quotes an error, whereas in a name or a key, a line break has to stay visible.
- *
- * @category conversions
- * @since 0.2.0
  */
 export const printableField = (key: string, value: string): string =>
   key === "detail" ? oneLine(value) : printable(value)
 
-/** Quotes the start of a name for an error, and escapes it like `printable`. @category conversions @since 0.2.0 */
+/** Quotes the start of a name for an error, and escapes it like `printable`. */
 export const quoted = (text: string): string =>
   printable(JSON.stringify(text.length > 200 ? `${text.slice(0, 200)}…` : text))

@@ -1,8 +1,4 @@
-/**
- * Notices that a process joins a cluster again by accident. Only gc's own packages may use this module.
- *
- * @since 0.2.0
- */
+/** Notices that a process joins a cluster again by accident. */
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import { ClusterError, ListenFailed } from "../../../errors/ClusterError.ts"

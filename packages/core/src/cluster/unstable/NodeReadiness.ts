@@ -1,0 +1,6 @@
+/**
+ * Decides whether a node is ready for requests, for both APIs. Only gc's own packages may use this module.
+ *
+ * @since 0.2.0
+ */
+export { isReady, look } from "../internal/nodeReadiness.ts"
