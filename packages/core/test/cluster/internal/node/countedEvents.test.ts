@@ -2,6 +2,7 @@ import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, it } from "vitest"
 import { countedEvents } from "../../../../src/cluster/internal/node/countedEvents.ts"
+import type { DiscardCause } from "../../../../src/cluster/internal/node/activityReport.ts"
 import type { FailureReason } from "../../../../src/calls/protocol/call.ts"
 import { refusals } from "../../../../src/protocol/handshake/decisions.ts"
 import type { DialFailure, MemberEvent } from "../../../../src/protocol/node/base/inputsAndOutputs.ts"
@@ -21,6 +22,8 @@ const calls: Record<FailureReason | "timeout", 0> = {
   unreadable: 0,
   unsendable: 0
 }
+
+const discards: Record<DiscardCause, 0> = { changed: 0, invalid: 0, stale: 0, unclaimed: 0, unsent: 0 }
 
 const tags: Record<MemberEvent["_tag"], 0> = {
   Down: 0,
@@ -43,5 +46,6 @@ it("countedEvents lists exactly the events that the sources count, so that each 
   const dials = Object.keys({ ...failures, ...refusals }).map((outcome) => `dials_${outcome}`)
   const events = Object.keys(tags).map((tag) => `events_${tag}`)
   const failedCalls = Object.keys(calls).map((reason) => `calls_${reason}`)
-  expect(new Set(countedEvents)).toEqual(new Set([...literals, ...dials, ...events, ...failedCalls]))
+  const discarded = Object.keys(discards).map((cause) => `messages_${cause}`)
+  expect(new Set(countedEvents)).toEqual(new Set([...literals, ...dials, ...events, ...failedCalls, ...discarded]))
 })
