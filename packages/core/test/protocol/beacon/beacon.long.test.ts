@@ -299,6 +299,11 @@ describe("beacons without a cookie", () => {
     assert.strictEqual(verdict(open, plain, sentAt + 40_000), "Skewed")
     assert.strictEqual(verdict(open, seal()), "suite")
     assert.strictEqual(verdict(receiver(), plain), "suite")
+    // The tools warn about `suite`, so an unrelated cluster must not cause it.
+    const tag = clusterTag("billing")
+    const foreign = encodeBeacon(beacon, { clusterTag: tag, label: "", key: undefined, counter: 1n })
+    assert.strictEqual(verdict(receiver(), foreign), "cluster")
+    assert.strictEqual(verdict(open, seal({}, { tag })), "cluster")
     const same = { ...beacon, instance: own.instance }
     const mine = encodeBeacon(same, { clusterTag: clusterTag(cluster), label: "", key: undefined, counter: 1n })
     assert.strictEqual(verdict(open, mine), "Own")
