@@ -315,6 +315,15 @@ describe("a crashed node that discovery doesn't list", () => {
     assert.deepStrictEqual(absentAfter(up("c")), [])
     assert.deepStrictEqual(absentAfter(down("c", "closed")), ["c@c"])
   })
+
+  it("is still shown when another node that went down before it comes back", () => {
+    const overview = meshOf("a")
+    const absent = [up("b"), up("c"), down("b", "closed"), down("c", "closed"), up("b"), up("d")].map((event) => {
+      overview.onEvent("a@a", event, 0)
+      return Object.keys(overview.state(0).state.absent)
+    })
+    assert.deepStrictEqual(absent.slice(3), [["b@b", "c@c"], ["c@c"], []])
+  })
 })
 
 describe("the label of a node with a generated name", () => {

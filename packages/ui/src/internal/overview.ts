@@ -46,7 +46,7 @@ interface Gone {
   readonly since: number
   readonly addresses: ReadonlyArray<string>
   cause: Cause
-  /** The number of members while it was one. */
+  /** The number of members before it, and the others that are still missing, went down. */
   readonly among?: number
 }
 
@@ -214,7 +214,9 @@ export class Overview {
     if (gone !== undefined && gone.was !== "never" && !(gone.was === "down" && was === "left")) return
     const cause = reason === undefined ? { why: "it left the cluster." } : causeOf(reason)
     const since = gone?.was === "down" ? gone.since : at
-    const among = this.#present.size + Number(!this.#present.has(name))
+    // If several nodes go down in turn, the return of one must not pass for the replacement of the next.
+    const sizes = Array.from(this.#gone.values(), (each) => (each.was === "down" ? (each.among ?? 0) : 0))
+    const among = Math.max(this.#present.size + Number(!this.#present.has(name)), ...sizes)
     this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause, among })
   }
 
