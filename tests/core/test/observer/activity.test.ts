@@ -1,16 +1,20 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Channel from "@gc/core/Channel"
 import { Cluster } from "@gc/core/Cluster"
+import * as Leader from "@gc/core/Leader"
 import * as Observer from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
 import * as Topics from "@gc/core/Topics"
 import { Transport } from "@gc/core/Transport"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
+import * as Layer from "effect/Layer"
 import * as Metric from "effect/Metric"
+import * as References from "effect/References"
 import * as Schema from "effect/Schema"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
+import * as TestClock from "effect/testing/TestClock"
 import { hostname } from "node:os"
 import { pass } from "../support/topics.ts"
 import { addressOf, makeWorld } from "../support/world.ts"
@@ -117,6 +121,26 @@ describe("an observer of activity", () => {
       })
     )
   }
+
+  const cron = "*/20 * * * * *"
+  it.effect.each<[string, (query: Effect.Effect<undefined, string>) => Layer.Layer<never, unknown, Cluster>]>([
+    ["a job", (query) => Leader.layer("backup", query)],
+    ["a schedule", (query) => Leader.layerSchedule("backup", { cron }, () => query)],
+    ["a schedule's lastRun", (lastRun) => Leader.layerSchedule("backup", { cron, lastRun }, () => Effect.void)]
+  ])("learns that %s keeps failing, and that it has recovered", ([, layerOf]) =>
+    Effect.gen(function* () {
+      const { node, observer } = yield* start()
+      let isDown = true
+      const layer = layerOf(Effect.suspend(() => (isDown ? Effect.fail("the database is down") : Effect.undefined)))
+      yield* Effect.forkScoped(Effect.provideService(Layer.launch(layer), Cluster, node.cluster))
+      const { reports } = yield* collect(Observer.observeActivity(observer, peer))
+      yield* TestClock.adjust("100 seconds")
+      assert.deepStrictEqual(reports().at(-1)?.failingJobs, ["backup"])
+      isDown = false
+      yield* TestClock.adjust("100 seconds")
+      assert.deepStrictEqual(reports().at(-1)?.failingJobs, [])
+    }).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
+  )
 
   it.effect("asks only once if the node doesn't know the question, and keeps watching", () =>
     Effect.gen(function* () {

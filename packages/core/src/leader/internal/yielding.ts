@@ -1,6 +1,7 @@
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import { Cluster } from "../../cluster/Cluster.ts"
+import { handles } from "../../cluster/internal/nodeHandle.ts"
 import { jobPrefix } from "../protocol/jobMetadata.ts"
 import type { Memory } from "./lastRun.ts"
 import { participantsIn } from "./participants.ts"
@@ -15,7 +16,13 @@ const firstPatience = 60_000
  */
 const laterPatience = 3_600_000
 
-/** Makes a leader give a schedule up if it can't read the last run, because another candidate may be able to. */
+/** How long a leader tries to read the last run before the tools show the schedule as failing, in milliseconds. */
+const failingAfter = 30_000
+
+/**
+ * Makes a leader give a schedule up if it can't read the last run, because another candidate may be able to. No run
+ * starts meanwhile, so the schedule counts as failing.
+ */
 export const yielding = <R>(
   name: string,
   memory: Memory<never, R>
@@ -32,5 +39,6 @@ export const yielding = <R>(
       return yield* Effect.fail(new Cause.TimeoutError(text))
     })
     const lastRun = Effect.tap(memory.lastRun, () => Effect.sync(() => (patience = firstPatience)))
-    return { ...memory, lastRun, giveUp }
+    const report = Effect.sync(() => handles.get(cluster.self)?.setFailing(name, 2 * failingAfter))
+    return { ...memory, lastRun, giveUp: Effect.raceFirst(giveUp, Effect.forever(Effect.delay(report, failingAfter))) }
   })
