@@ -46,9 +46,9 @@ describe("a lost member", () => {
     expect(checkLost("a@web", peers, 100 * minutes).map(({ status }) => status)).toEqual(["ok"])
   })
 
-  it("causes no warning once it is replaced, but each peer that has connected since only replaces one", () => {
-    const connected = (name: string, since: number): PeerStatus => ({ ...lost(name, since), state: "connected" })
-    const peers = [connected("old", 0), lost("b", 1), lost("c", 2), connected("new", 3)]
+  it("causes no warning once it is replaced, which a peer that has only connected again doesn't do", () => {
+    const back: PeerStatus = { ...lost("back", 3), state: "connected" }
+    const peers = [lost("b", 1), { ...lost("c", 0), isReplaced: true }, back]
     expect(checkLost("a@web", peers, 4)).toMatchObject([
       { status: "warning", detail: expect.stringContaining("(b@web)") },
       { status: "ok", detail: expect.stringContaining("(c@web)") }

@@ -1,11 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as Observer from "@gc/core/Observer"
+import * as Peer from "@gc/core/Peer"
 import * as Reason from "@gc/core/Reason"
+import { Transport } from "@gc/core/Transport"
 import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
 import * as Logger from "effect/Logger"
 import * as Metric from "effect/Metric"
 import * as References from "effect/References"
 import * as TestClock from "effect/testing/TestClock"
-import { allSee, makeWorld, until } from "../support/world.ts"
+import { addressOf, allSee, cookie, makeWorld, until } from "../support/world.ts"
 
 describe("a member that crashes, and that discovery does not list", () => {
   it.effect("causes one warning with its name, and is in neither the peers of the app nor their metrics", () =>
@@ -42,5 +46,33 @@ describe("a member that crashes, and that discovery does not list", () => {
         held: 0
       })
     }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
+  )
+
+  it.effect("is shown to an observer as replaced once a new node has joined, but not if a known one comes back", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      const a = yield* world.start("a")
+      const join = (name: string) => world.start(name, { peers: ["a"] })
+      const [b, c, d] = [yield* join("b"), yield* join("c"), yield* join("d")]
+      yield* until("one cluster", allSee([a, b, c, d], ["a", "b", "c", "d"]))
+      const making = Observer.make({ cluster: "test", cookie })
+      const observer = yield* Effect.provideService(making, Transport, world.network.transport("w"))
+      const lost = Effect.gen(function* () {
+        yield* TestClock.adjust("90 seconds")
+        const asking = yield* Effect.forkScoped(observer.peers(Peer.fromAddress(addressOf("a"))))
+        yield* TestClock.adjust("1 second")
+        const { peers } = yield* Fiber.join(asking)
+        return peers.filter(({ state }) => state !== "connected").map(({ isReplaced, name }) => `${name} ${isReplaced}`)
+      })
+      for (const node of [b, c, d]) {
+        yield* world.kill(node)
+        yield* TestClock.adjust("10 seconds")
+      }
+      yield* world.network.restart("b")
+      yield* join("b")
+      assert.deepStrictEqual(yield* lost, ["d@d undefined", "c@c undefined"])
+      yield* join("e")
+      assert.deepStrictEqual(yield* lost, ["d@d true", "c@c undefined"])
+    })
   )
 })

@@ -16,7 +16,7 @@ import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 
 /** A key, because the test clock does not wait for the derivation of one from a passphrase. */
-const cookie = `hex:${"0123456789abcdef".repeat(4)}`
+export const cookie = `hex:${"0123456789abcdef".repeat(4)}`
 
 const port = 4370
 

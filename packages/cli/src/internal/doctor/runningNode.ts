@@ -18,24 +18,14 @@ const maxNames = 10
 const listNames = (peers: ReadonlyArray<PeerStatus>): string =>
   [...peers.slice(0, maxNames).map(nameOf), ...(peers.length > maxNames ? ["…"] : [])].join(", ")
 
-/** The members that a node has lost in the last hour, unless they were replaced. Each peer that has connected since replaces one. */
-export const recentlyLost = (peers: ReadonlyArray<PeerStatus>, now: number): ReadonlyArray<PeerStatus> => {
-  const latestFirst = peers.toSorted((one, other) => other.since - one.since)
-  let newcomers = 0
-  const missed = latestFirst.filter((peer) => {
-    if (peer.state === "connected") newcomers++
-    if (!isLost(peer) || now - peer.since >= warnFor) return false
-    if (newcomers === 0) return true
-    newcomers--
-    return false
-  })
-  return peers.filter((peer) => missed.includes(peer))
-}
+/** Whether a peer is a member that the node has lost in the last hour, and that wasn't replaced. */
+export const isRecentlyLost = (peer: PeerStatus, now: number): boolean =>
+  isLost(peer) && peer.isReplaced !== true && now - peer.since < warnFor
 
 /** One finding for the members that the node has recently lost, and one for those that were probably replaced. */
 export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: number): ReadonlyArray<Finding> => {
-  const recent = recentlyLost(peers, now)
-  const old = peers.filter((peer) => isLost(peer) && !recent.includes(peer))
+  const recent = peers.filter((peer) => isRecentlyLost(peer, now))
+  const old = peers.filter((peer) => isLost(peer) && !isRecentlyLost(peer, now))
   const detail = `the node is still searching for members that it lost over an hour ago, or before others joined (${listNames(old)}), which only matters if they are running`
   return [
     ...(recent.length > 0 ? [warning("running", name, "members_lost", listNames(recent))] : []),

@@ -6,7 +6,7 @@ import { isLost } from "@gc/core/unstable/LostMembers"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import type { Reached } from "../doctor/reach.ts"
-import { recentlyLost } from "../doctor/runningNode.ts"
+import { isRecentlyLost } from "../doctor/runningNode.ts"
 import { type Listing, listJobs, unaskedLeaders } from "../listings.ts"
 
 /** What `gcluster stats` shows besides the rates. */
@@ -24,13 +24,12 @@ const missingOf = (
   now: number
 ): ReadonlyArray<PeerStatus> => {
   const present = new Set(members.flatMap(({ addresses, name }) => [name, ...addresses.map(Address.format)]))
-  const lost = recentlyLost(peers, now)
   return peers.filter((peer) => {
     const { addresses, failure, name, state } = peer
     if (state === "connected" || state === "held") return false
     if (name === undefined ? addresses.some((each) => present.has(Address.format(each))) : present.has(name))
       return false
-    return isLost(peer) ? lost.includes(peer) : failure !== undefined
+    return isLost(peer) ? isRecentlyLost(peer, now) : failure !== undefined
   })
 }
 

@@ -94,7 +94,8 @@ const decodePeer = (value: unknown): ReadonlyArray<PeerStatus> => {
       since: numberAt(value, "since") ?? 0,
       ...(failure !== undefined && { failure }),
       ...(nextTryAt !== undefined && { nextTryAt }),
-      ...(heldBecause !== undefined && { heldBecause })
+      ...(heldBecause !== undefined && { heldBecause }),
+      ...(value["isReplaced"] === true && { isReplaced: true })
     }
   ]
 }
