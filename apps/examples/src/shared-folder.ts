@@ -1,47 +1,24 @@
 /**
- * This custom discovery is a registry that is written with Effect. Each node keeps writing its addresses to a file in a
- * shared folder, and removes the file when it leaves.
+ * This custom discovery is a registry. Each node keeps writing its addresses to a file in a shared folder, and removes
+ * the file when it leaves.
  */
-import * as Discovery from "@gc/core/Discovery"
-import * as Field from "@gc/core/Field"
-import * as Plugin from "@gc/core/Plugin"
-import * as Effect from "effect/Effect"
-import * as Layer from "effect/Layer"
+import type { Discovery } from "@gc/core"
 import { existsSync } from "node:fs"
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises"
 import { basename, join } from "node:path"
 
-const options = Field.struct({
-  folder: Field.text({
-    description: "The folder in which the nodes write their addresses.",
-    expected: "the path of a folder"
-  }),
-  interval: Field.positiveDuration({
-    description: "The interval between lookups.",
-    otherwise: "the cluster's `refreshInterval`"
+/** Lets a configuration select this discovery: `{ "discovery": { "shared-folder": { "folder": "/run/orders" } } }` */
+export const plugin: Discovery.RegistryPlugin<{ readonly folder: string }> = {
+  kind: "discovery",
+  key: "shared-folder",
+  plain: 2,
+  options: { folder: { type: "text", description: "The folder in which the nodes write their addresses." } },
+  open: ({ folder, lease }) => ({
+    announce: ({ cluster, instance, addresses }) => write(join(folder, `${instance}.node`), cluster, addresses),
+    withdraw: ({ instance }) => rm(join(folder, `${instance}.node`), { force: true }),
+    list: (cluster) => read(folder, cluster, lease)
   })
-})
-
-type Options = Field.Given<typeof options.fields>
-
-/** A file counts for this many milliseconds after it was written, so the clocks of the machines have to agree. */
-const lease = 15_000
-
-const make = ({ folder, interval }: Options): Discovery.Source =>
-  Discovery.registry({
-    name: "shared-folder",
-    lease,
-    interval,
-    open: ({ self: { cluster, instance } }) => {
-      const file = join(folder, `${instance}.node`)
-      return Effect.succeed({
-        // The write can't be interrupted, because it could otherwise finish after the withdrawal.
-        announce: ({ addresses }) => Effect.uninterruptible(Effect.tryPromise(() => write(file, cluster, addresses))),
-        withdraw: () => Effect.tryPromise(() => rm(file, { force: true })),
-        list: () => Effect.tryPromise(() => read(folder, cluster))
-      })
-    }
-  })
+}
 
 /** Replaces the file atomically. Its first line is the cluster, and the others are the addresses. */
 const write = async (file: string, cluster: string, addresses: ReadonlyArray<string>) => {
@@ -52,8 +29,14 @@ const write = async (file: string, cluster: string, addresses: ReadonlyArray<str
   return result
 }
 
-const read = async (folder: string, cluster: string): Promise<ReadonlyArray<Discovery.RegistryEntry>> => {
+/** A file counts for one lease after it was written, so the clocks of the machines have to agree. */
+const read = async (
+  folder: string,
+  cluster: string,
+  lease: number
+): Promise<ReadonlyArray<Discovery.RegistryEntry>> => {
   const entries: Array<Discovery.RegistryEntry> = []
+  if (!existsSync(folder)) return entries
   for (const name of (await readdir(folder)).filter((each) => each.endsWith(".node"))) {
     try {
       if ((await stat(join(folder, name))).mtimeMs < Date.now() - lease) continue
@@ -66,13 +49,3 @@ const read = async (folder: string, cluster: string): Promise<ReadonlyArray<Disc
   }
   return entries
 }
-
-export const layer = (options: Options): Layer.Layer<Discovery.Discovery> =>
-  Layer.succeed(Discovery.Discovery, make(options))
-
-/** Lets a configuration select this discovery: `{ "discovery": { "shared-folder": { "folder": "/run/orders" } } }` */
-export const plugin = Plugin.discovery({
-  key: "shared-folder",
-  options,
-  layer: ({ folder, interval }, { files }) => layer({ folder: files.resolve(folder), interval })
-})

@@ -18,7 +18,7 @@ describe.concurrent("a node with a configuration file", () => {
   it.live("finds others by a custom discovery", () =>
     Effect.gen(function* () {
       const place = yield* folder
-      const discovery = { "shared-folder": { folder: "nodes", interval: 100 } }
+      const discovery = { "shared-folder": { folder: join(place, "nodes"), interval: 100 } }
       const nodes = yield* Effect.forEach(["a", "b", "c"], (node) => start(place, node, 0, { discovery }))
       for (const [index, node] of nodes.entries()) {
         const others = ["a", "b", "c"].toSpliced(index, 1)
