@@ -5,8 +5,8 @@ import { fileOf, variablesOf } from "./support/page.ts"
 const secondsIn = (text: string, pattern: RegExp): number =>
   Number(pattern.exec(text)?.[1] ?? assert.fail(`nothing matches ${pattern}`))
 
-const reference = readFileSync(new URL("../../../docs/reference/node.md", import.meta.url), "utf8")
-const leaveTimeout = secondsIn(reference, /Leaving takes at most .*, which is (\d+) seconds by default/)
+const page = readFileSync(new URL("../../../docs/deploy/platforms.md", import.meta.url), "utf8")
+const leaveTimeout = secondsIn(page, /plus 7 seconds, which\s+is (\d+) seconds by default/)
 
 describe("the grace period", () => {
   it.each<readonly [file: string, setting: RegExp]>([
