@@ -1,3 +1,10 @@
+/**
+ * The memory of received messages.
+ *
+ * When a lot of memory outside the heap becomes garbage, V8 collects its whole heap again and again. gc therefore
+ * copies small unread messages into shared slabs, so that it can release the socket's buffers immediately. `consume`
+ * and typed channels need no copy, because they read messages in place (see `lentMemory.ts`).
+ */
 import { concat, uninitialized } from "../wire/bytes.ts"
 import { worthSending } from "./sendWindow.ts"
 import { dataHeadLength, maxPayload } from "../wire/frames.ts"

@@ -1,3 +1,8 @@
+/**
+ * The memory of outgoing messages. The app's bytes aren't copied, so if it transfers their buffer to a worker before
+ * they have been sent, gc skips the message and logs it (see `changedMemory.ts`). What gc encodes itself goes into the
+ * buffers of this file, which are reused.
+ */
 import { worthSending } from "./sendWindow.ts"
 
 /**

@@ -9,7 +9,10 @@ import type { Link } from "../link/link.ts"
 /** The maximum time for which a stopped link waits until the peer closes it, and the last frames are written. */
 const grace = Effect.sleep("1 second")
 
-/** Writes until the link has stopped and its last frames are written, or `grace` is over. */
+/**
+ * Writes until the link has stopped and its last frames are written, or `grace` is over. If a write fails, the link is
+ * still read for that long, because the peer's goodbye may have arrived just before the connection was reset.
+ */
 const writeToEnd = (link: Link): Effect.Effect<void, TransportError> =>
   Effect.raceFirst(
     Effect.catchCause(link.writer, (cause) =>

@@ -1,4 +1,4 @@
-/** The rows of nodes, calls and topics. `unstable/Rates` describes their units. */
+/** The rows of nodes, calls and topics. `unstable/Rates.ts` describes their units. */
 import type { Member } from "../../../nodes/Member.ts"
 import type { Activity, CallCounts, TopicCounts } from "../../Observer.ts"
 import { keysOfKind, type OwnKey, ownKeys } from "../../../protocol/wire/ownKeys.ts"
