@@ -49,7 +49,7 @@ export interface ReportedEvent {
 export type DiscoveryMode = "whole" | "empty" | "failing" | "half" | "chain" | "seed"
 
 /** An answer of discovery. */
-export type Answer = Extract<Input, { readonly _tag: "Look" | "LookFailed" | "Resolved" }>
+export type Answer = Extract<Input, { readonly _tag: "Lookup" | "LookupFailed" | "Resolved" }>
 
 /** Asks all discovery sources of the node on a host. */
 export type Lookup = (host: number) => ReadonlyArray<Answer>

@@ -32,25 +32,25 @@ const peerOf = (text: unknown): Peer.Peer => {
 export class ClusterInsight {
   readonly #cluster: Service
   readonly #runner: Runner
-  readonly #looking: Fiber.Fiber<void>
+  readonly #trying: Fiber.Fiber<void>
   readonly #stopReporting: (() => void) | undefined
 
   constructor(cluster: Service, runner: Runner, { openTelemetry, settle }: InsightOptions) {
     this.#cluster = cluster
     this.#runner = runner
-    this.#looking = runner.fork(NodeReadiness.look(cluster, settle))
+    this.#trying = runner.fork(NodeReadiness.tryFirstPeers(cluster, settle))
     this.#stopReporting = openTelemetry && observe(openTelemetry, () => samplesOf(runner.context, cluster.self))
   }
 
   get isReady(): boolean {
-    return NodeReadiness.isReady(this.#cluster, this.#looking)
+    return NodeReadiness.isReady(this.#cluster, this.#trying)
   }
 
   /**
    * Waits until the node has tried to connect to every peer that its first discovery lookups found.
    */
-  get looked(): Effect.Effect<void> {
-    return Effect.asVoid(Fiber.await(this.#looking))
+  get firstPeersTried(): Effect.Effect<void> {
+    return Effect.asVoid(Fiber.await(this.#trying))
   }
 
   metrics(format: unknown): string | ReadonlyArray<Sample> {
@@ -86,7 +86,7 @@ export class ClusterInsight {
   }
 
   end(): void {
-    this.#looking.interruptUnsafe()
+    this.#trying.interruptUnsafe()
     this.#stopReporting?.()
   }
 }

@@ -49,7 +49,7 @@ export class Experience {
 
   record(input: Input, outputs: ReadonlyArray<Output>, at: number): void {
     if (input._tag === "Connect") this.requested.push(input.peer.name)
-    else if (input._tag === "Look") this.#onLookup(input.source, input.peers, at)
+    else if (input._tag === "Lookup") this.#onLookup(input.source, input.peers, at)
     else if (input._tag === "Resolved") this.#onResolved(input.address, input.addresses, at)
     else if (input._tag === "Welcomed") {
       const { address = "", isCheck = false } = this.#dialed.get(input.dial) ?? {}

@@ -10,16 +10,16 @@ const nextChunk = Effect.callback<Option.Option<Uint8Array>>((resume) => {
   const { stdin } = process
   const events = ["readable", "end", "close", "error"] as const
   const off = () => {
-    for (const event of events) stdin.off(event, look)
+    for (const event of events) stdin.off(event, read)
   }
-  const look = () => {
+  const read = () => {
     const chunk = stdin.read() as Buffer | null
     if (chunk === null && !stdin.readableEnded && !stdin.destroyed) return
     off()
     resume(Effect.succeed(Option.fromNullOr(chunk)))
   }
-  for (const event of events) stdin.on(event, look)
-  look()
+  for (const event of events) stdin.on(event, read)
+  read()
   return Effect.sync(off)
 })
 

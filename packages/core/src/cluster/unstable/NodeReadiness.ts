@@ -3,4 +3,4 @@
  *
  * @since 0.2.0
  */
-export { isReady, look } from "../internal/nodeReadiness.ts"
+export { isReady, tryFirstPeers } from "../internal/nodeReadiness.ts"
