@@ -87,7 +87,9 @@ describe.each(extensions)("three processes that run a recipe's .%s file", (exten
           start(`rooms.${other}`, ["red"]),
           start(file, ["blue"])
         ])
-        yield* repeatsUntilHeard(blue, blue, "ready")
+        // A process hears itself once it has started, which can take long on a busy machine.
+        for (const node of [red, killed, blue]) node.child.type("ready")
+        for (const node of [red, killed, blue]) yield* node.said(": ready")
         yield* repeatsUntilHeard(killed, red, "hello")
         yield* repeatsUntilHeard(red, killed, "welcome")
         yield* red.said(": welcome")
