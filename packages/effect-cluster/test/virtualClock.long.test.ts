@@ -7,6 +7,7 @@ import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Logger from "effect/Logger"
+import * as Metric from "effect/Metric"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
@@ -50,6 +51,23 @@ describe("under the test clock", () => {
       assert.isAtLeast(Duration.toMillis(duration), 2_000)
       assert.isBelow(Duration.toMillis(duration), 5_000)
     }).pipe(withDatabase)
+  )
+
+  it.effect("a reply that doesn't match the caller's schema counts as a discarded message", () =>
+    Effect.gen(function* () {
+      const { nodes, run } = yield* TestNodes.make(["a", "b"])
+      yield* nodes.b.build(RoomsLive)
+      const caller = yield* nodes.a.build(EffectCluster.layerClientOnly({ shardingConfig: { shardsPerGroup: 12 } }))
+      const rooms = yield* Effect.provide(
+        Entity.make("Room", [Rpc.make("Where", { success: Schema.Int })]).client,
+        caller
+      )
+      yield* run(Effect.andThen(Effect.exit(rooms("hall").Where()), Effect.sleep("2 seconds")))
+      const counted = (yield* Metric.snapshot).flatMap(({ attributes, state }) =>
+        attributes?.["event"] === "messages_invalid" && "count" in state && state.count > 0 ? [attributes["node"]] : []
+      )
+      assert.deepStrictEqual(counted, ["node@a"])
+    }).pipe(withDatabase, Effect.provideService(Metric.MetricRegistry, new Map()))
   )
 
   it.effect("two unconnected programs with the same node name and database both log an error", () =>

@@ -98,7 +98,7 @@ describe.concurrent("the doctor, stats and the live page", () => {
     }
   }
 
-  for (const [fault, { cause, dropsMessages, effect, node }] of Object.entries(appFaults)) {
+  for (const [fault, { cause, dropsMessages, effect, node, other }] of Object.entries(appFaults)) {
     for (const api of ["Effect", "@gc/node"]) {
       row(
         `name ${fault}, with ${api}`,
@@ -122,7 +122,7 @@ describe.concurrent("the doctor, stats and the live page", () => {
             const send = fault.includes("topics") ? topics.publish("all", "tea") : channel.send(faulty.name, "tea")
             return yield* Effect.forever(Effect.delay(send, "200 millis"))
           })
-          if (dropsMessages) yield* Effect.forkScoped(Effect.provideService(sending, Cluster, sound.cluster))
+          if (dropsMessages) yield* Effect.forkScoped(Effect.provideService(other ?? sending, Cluster, sound.cluster))
           const isNamed = (text: string) => cause.test(text) && text.includes(faulty.name)
           const page = yield* Tools.page(sound.settings())
           yield* until("the page names the node and the cause", () => page().complaints.some(isNamed), page)

@@ -5,9 +5,13 @@ import * as Leader from "@gc/core/Leader"
 import type { PeerStatus } from "@gc/core/PeerStatus"
 import * as Topics from "@gc/core/Topics"
 import { freePort } from "@gc/harness/ports"
-import type * as Node from "@gc/node"
+import * as Node from "@gc/node"
+import * as ClusterRpc from "@gc/rpc"
+import * as Procedures from "@gc/rpc/Procedures"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
+import * as Rpc from "effect/rpc/Rpc"
+import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
@@ -152,6 +156,8 @@ export const changes: Readonly<Record<string, Setup<Sound>>> = {
 interface AppFault {
   readonly cause: RegExp
   readonly dropsMessages: boolean
+  /** What the other node does instead of sending. */
+  readonly other?: Effect.Effect<unknown, unknown, Cluster | Scope.Scope>
   readonly effect: Effect.Effect<unknown, unknown, Cluster | Scope.Scope>
   readonly node: (cluster: Node.Cluster) => unknown
 }
@@ -161,6 +167,10 @@ const cron = "* * * * * *"
 const fail = (): never => {
   throw new Error("the database is down")
 }
+
+const totalsOf = (success: Schema.Codec<unknown>) => RpcGroup.make(Rpc.make("total", { success }))
+const servedTotals = totalsOf(Schema.String)
+class Totals extends Procedures.Service<Totals>()("verdicts/Totals", { group: servedTotals }) {}
 
 export const appFaults: Readonly<Record<string, AppFault>> = {
   "messages of topics that fail their schema": {
@@ -184,6 +194,23 @@ export const appFaults: Readonly<Record<string, AppFault>> = {
     dropsMessages: true,
     effect: Effect.void,
     node: (cluster) => cluster.channel("orders")
+  },
+  "answers that fail the caller's schema": {
+    cause: /total.* match the schema/,
+    dropsMessages: true,
+    other: Layer.merge(ClusterRpc.layerServer("total", servedTotals), Totals.layerServer()).pipe(
+      Layer.provide(servedTotals.toLayer({ total: () => Effect.succeed("tea") })),
+      Layer.launch
+    ),
+    effect: Effect.flatMap(ClusterRpc.makeClients("total", totalsOf(Schema.Finite)), ({ any }) =>
+      Effect.forever(Effect.delay(Effect.exit(any.total()), "200 millis"))
+    ),
+    node: async (cluster) => {
+      const total = Node.procedure("total", { input: Schema.toStandardSchemaV1(Schema.Void), output: schema })
+      const mayRecur = (error: unknown) => error instanceof Node.CallError && (error.retryable || error.mayHaveRun)
+      // This ends when the node has left, because the failure is then permanent.
+      while (await cluster.call(total, undefined).catch(mayRecur)) await setTimeout(200)
+    }
   },
   "a schedule that always fails": {
     cause: /job backup failed/,

@@ -108,12 +108,27 @@ const candidatesOf = (json: unknown): ReadonlyArray<unknown> => {
   return Object.keys(own).join() === "value" ? [own["value"], own] : [own]
 }
 
-/** Fails with the declared error that an answer stands for, or else dies with an error that says where it came from. */
-export const failWith = (codec: Codec, json: unknown, origin: Origin): Effect.Effect<never, unknown> =>
+/** Whether `describeDeclared` has written an error. Its server counts any other error as a failed call. */
+const isDeclared = (json: unknown): boolean => {
+  const fields = peek(json, "fields")
+  return Predicate.isObject(fields) && fields["defect"] !== true && peek(json, "name") === fields["_tag"]
+}
+
+/**
+ * Fails with the declared error that an answer stands for, or else dies with an error that says where it came from. It
+ * calls `onUnreadable` if only the server declares the error.
+ */
+export const failWith = (
+  codec: Codec,
+  json: unknown,
+  origin: Origin,
+  onUnreadable: () => void
+): Effect.Effect<never, unknown> =>
   candidatesOf(json).reduceRight<Effect.Effect<never, unknown>>(
     (otherwise, candidate) =>
       Effect.matchCauseEffect(codec.decode(candidate), { onSuccess: Effect.fail, onFailure: () => otherwise }),
     Effect.suspend(() => {
+      if (isDeclared(json)) onUnreadable()
       const error = decodeError(json, origin)
       error.stack = `${error.stack}\n${callFrame(origin)}`
       return Effect.die(error)

@@ -85,7 +85,7 @@ interface Dropping {
 /** Messages that aren't those of topics. */
 interface Discarding {
   readonly kind: "discarding"
-  /** The channel of the latest one. */
+  /** The channel of the latest one, or its call if it was an answer, such as `call.price`. */
   readonly name: string
   readonly period: number
   readonly lost: number
@@ -278,7 +278,8 @@ export const describe = (problem: Problem, labelOf: (node: string) => string = (
     return { headline: `${problem.name} is failing on ${where}`, detail, fix: "Find the error in that node's log." }
   }
   const [why, fix] = lossWords(problem.cause, where)
-  const name = problem.kind === "dropping" ? problem.name : `The channel ${problem.name}`
+  const isChannel = problem.kind === "discarding" && !/^(?:call|rpc)\./.test(problem.name)
+  const name = isChannel ? `The channel ${problem.name}` : problem.name
   const detail = `${name} dropped ${counted(problem.lost, "message")} in ${period}, because ${why}.`
   return { headline: `${name} is dropping messages`, detail, fix }
 }
