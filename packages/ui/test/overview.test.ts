@@ -249,6 +249,16 @@ describe("the overview of all reports", () => {
     assert.isFalse(overview.listFirst([first]))
   })
 
+  it("gives a source a minute to notice that a node has left", () => {
+    const overview = meshOf("a", "b")
+    overview.onEvent("a@a", { _tag: "Left", member: member("b") }, 1_000)
+    overview.onLinkEnd("b@b", true, 1_000)
+    const { state, until } = overview.state(60_999)
+    assert.deepInclude(state.absent["b@b"], { was: "left", why: "it left the cluster.", sources: [] })
+    assert.strictEqual(until, 61_000)
+    assert.deepInclude(overview.state(until).state.absent["b@b"], { was: "left", sources: ["static"] })
+  })
+
   it("forgets a node ten seconds after it left, unless a source lists it", () => {
     const overview = meshOf("a", "b")
     overview.onListed("static", [])

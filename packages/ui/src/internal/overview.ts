@@ -21,6 +21,9 @@ const settleTime = 2_500
 /** Milliseconds for which a node that left is shown, unless a source lists it. */
 const leftFor = 10_000
 
+/** Milliseconds that a source has to notice that a node has left. Gossip, for example, lists it for another 30 seconds. */
+const noticeTime = 60_000
+
 /** Milliseconds for which a node that is down is shown, unless a source lists it. */
 const downFor = 600_000
 
@@ -432,8 +435,8 @@ export class Overview {
         this.#gone.delete(key)
         if (!found.has(key)) this.#forget(key)
       } else {
-        const why =
-          was === "left" && by.length > 0 ? "it left the cluster, but a discovery source still lists it." : cause.why
+        const isStale = was === "left" && by.length > 0 && expires(since + noticeTime)
+        const why = isStale ? "it left the cluster, but a discovery source still lists it." : cause.why
         const nextTryAt = was === "left" ? undefined : this.#nextTryOf(key, expires)
         const version = was === "never" ? undefined : this.#known.get(key)?.appVersion
         absent[key] = {
@@ -441,7 +444,7 @@ export class Overview {
           since,
           ...cause,
           why,
-          sources: by,
+          sources: was === "left" && !isStale ? [] : by,
           addresses,
           ...(nextTryAt !== undefined && { nextTryAt }),
           ...(version !== undefined && { version })

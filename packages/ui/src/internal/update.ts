@@ -50,7 +50,7 @@ export interface Absent {
   readonly remedy?: string
   /** The detail of the diagnosis step that failed. */
   readonly detail?: string
-  /** The discovery sources that list it. */
+  /** The discovery sources that list it. If it has left, they only count once they have had time to notice. */
   readonly sources: ReadonlyArray<string>
   readonly addresses: ReadonlyArray<string>
   /** The time at which a node dials it next. */
