@@ -1,6 +1,8 @@
 import * as Address from "@gc/core/Address"
 import * as Peer from "@gc/core/Peer"
+import * as Static from "@gc/discovery-static"
 import * as Effect from "effect/Effect"
+import * as Stream from "effect/Stream"
 import { assert, describe, it } from "vitest"
 import { checkLoopback } from "../src/internal/doctor/peers.ts"
 import {
@@ -82,6 +84,21 @@ describe("doctor, checking the handshake with a peer,", () => {
         onlyIn(broken, "names")
         const third = yield* node("c@127.0.0.1")
         isWell(yield* examined(listing(at(one), at(third))), "names")
+      })
+    ))
+
+  it("warns once of a peer that only other nodes list and miss, but not of this node before it starts", () =>
+    run(
+      Effect.gen(function* () {
+        const port = yield* freePort
+        const stranger = yield* node("x@127.0.0.1", { cookie: otherCookie })
+        const discovery = yield* Static.make([at(stranger), `127.0.0.1:${port}`])
+        const nodes = yield* Effect.forEach(["b", "c"], (name) => node(`${name}@127.0.0.1`, {}, {}, discovery))
+        for (const { peerChanges } of nodes)
+          yield* Stream.runHead(Stream.filter(peerChanges, (all) => all.filter(({ failure }) => failure).length === 2))
+        const transport = { tcp: { host: "127.0.0.1", port } }
+        const examination = yield* examined({ transport, ...listing(...nodes.map(at)) })
+        assert.deepStrictEqual(warnings(examination), ["running wrong_cookie"])
       })
     ))
 

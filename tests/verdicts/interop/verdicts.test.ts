@@ -18,6 +18,7 @@ import {
   formed,
   makeDeployment,
   namesOf,
+  type Running,
   type Servers,
   startServers,
   transports
@@ -49,6 +50,13 @@ const pairsOf = (situation: number) =>
     ? allPairs
     : transports.map((transport, index) => ({ transport, discovery: discoveries[(situation + 2 + 5 * index) % 6]! }))
 
+/** Removes the name and the port from a node's settings, like the file of an app that sets them in its code. */
+const ofNoNode = (settings: object): object => {
+  const { node: _, transport, ...shared } = settings as { node: string; transport: Record<string, object> }
+  const anyPort = Object.entries(transport).map(([key, options]) => [key, { ...options, port: 0 }])
+  return { ...shared, transport: Object.fromEntries(anyPort) }
+}
+
 describe.concurrent("the doctor, stats and the live page", () => {
   for (const [index, [fault, [cause, setUp]]] of Object.entries(faults).entries()) {
     for (const { discovery, transport } of pairsOf(index)) {
@@ -62,12 +70,18 @@ describe.concurrent("the doctor, stats and the live page", () => {
           const where = [faulty.name, `:${faulty.port}`, "127.0.0.1 sent beacons"]
           const isNamed = (text: string) => cause.test(text) && where.some((each) => text.includes(each))
           yield* until("the page names the node and the cause", () => page().complaints.some(isNamed), page)
-          const [beside, own, stats] = yield* Effect.all(
-            [Tools.doctor(sound.settings()), Tools.doctor(faulty.settings()), Tools.stats(sound.settings())],
+          const [beside, own, apart, stats] = yield* Effect.all(
+            [
+              Tools.doctor(sound.settings()),
+              Tools.doctor(faulty.settings()),
+              Tools.doctor(ofNoNode(sound.settings())),
+              Tools.stats(sound.settings())
+            ],
             { concurrency: "unbounded" }
           )
           expect(beside, "the doctor beside a sound node").not.toEqual([])
           expect(own, "the doctor beside the faulty node").not.toEqual([])
+          expect(apart, "the doctor whose configuration names no running node").not.toEqual([])
           expect([...beside, ...own, ...stats]).toSatisfy((said: Array<string>) => said.some(isNamed))
         })
       )
@@ -80,18 +94,22 @@ describe.concurrent("the doctor, stats and the live page", () => {
         `don't warn ${change}, with ${discovery} over ${transport}`,
         Effect.gen(function* () {
           const { nodes, page } = yield* setUp(yield* makeDeployment(servers, discovery, transport, "10 seconds"))
-          const { cluster, port, settings } = nodes[0]!
-          const isSelf = (addresses: ReadonlyArray<{ readonly port: number }>) => addresses[0]?.port === port
+          const { settings } = nodes[0]!
           // A node that has gone is rightly missed for as long as discovery or a neighbour reports it.
-          const isSettled = Effect.map(cluster.peers, (all) =>
-            all.every(
-              ({ addresses, sources, state }) => state === "connected" || sources.length === 0 || isSelf(addresses)
+          const isSettled = ({ cluster, port }: Running) =>
+            Effect.map(cluster.peers, (all) =>
+              all.every(
+                ({ addresses, sources, state }) =>
+                  state === "connected" || sources.length === 0 || addresses[0]?.port === port
+              )
             )
-          )
-          yield* until("nothing reports a former member", () => isSettled)
+          for (const each of nodes) yield* until("nothing reports a former member", () => isSettled(each))
           const isCalm = () => page().names.join() === namesOf(nodes) && page().complaints.length === 0
           yield* until("the page has no problem", isCalm, page)
-          const said = yield* Effect.all([Tools.doctor(settings()), Tools.stats(settings())], { concurrency: 2 })
+          const said = yield* Effect.all(
+            [Tools.doctor(settings()), Tools.doctor(ofNoNode(settings())), Tools.stats(settings())],
+            { concurrency: "unbounded" }
+          )
           expect([...said.flat(), ...page().complaints]).toEqual([])
         })
       )

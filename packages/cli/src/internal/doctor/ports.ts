@@ -19,7 +19,7 @@ import { lookup } from "node:dns/promises"
 import { isIP } from "node:net"
 import { messageOf } from "../failure.ts"
 import { addressOptions } from "./addressOptions.ts"
-import { checkContested, queryRunningNode } from "./runningNode.ts"
+import { queryRunningNode } from "./runningNode.ts"
 import { failed, type Finding, ok, skipped, warning } from "./finding.ts"
 
 /** What doctor needs to check the ports of one transport. */
@@ -205,10 +205,7 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
     })
   )
   const addresses = found.addresses.filter((_, index) => advertised[index]?.status === "ok")
-  const missed = [
-    ...(yield* queryRunningNode(observer, found.name, address)),
-    ...(yield* checkContested(observer, address))
-  ]
+  const missed = yield* queryRunningNode(observer, found.name, Peer.fromAddress(address))
   return { findings: [here, ...advertised, ...missed], addresses: [address, ...addresses], instance: found.instance }
 })
 

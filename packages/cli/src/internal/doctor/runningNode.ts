@@ -1,13 +1,12 @@
 import { observeActivity, type Observer } from "@gc/core/Observer"
-import * as Peer from "@gc/core/Peer"
-import type { Address } from "@gc/core/Address"
+import type { Peer } from "@gc/core/Peer"
 import type { PeerStatus } from "@gc/core/PeerStatus"
 import { isLost } from "@gc/core/unstable/LostMembers"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 import * as Stream from "effect/Stream"
 import { type Finding, ok, skipped, warning } from "./finding.ts"
-import { peerCountText } from "./peers.ts"
+import { addressKey, type Examined, peerCountText } from "./peers.ts"
 import { nameOf } from "./printPeerStatus.ts"
 
 /** How long a lost member is pointed out, in milliseconds. After that, the member has most likely been replaced. */
@@ -34,28 +33,29 @@ export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: n
 }
 
 /** Asks the running node which names are taken twice. Discovery may only list one of the two nodes, as epmd does. */
-export const checkContested = (observer: Observer, address: Address): Effect.Effect<ReadonlyArray<Finding>> =>
-  observeActivity(observer, Peer.fromAddress(address)).pipe(
+const checkContested = (observer: Observer, asked: Peer): Effect.Effect<ReadonlyArray<Finding>> =>
+  observeActivity(observer, asked).pipe(
     Stream.filter((event) => event._tag === "Activity" || event._tag === "NoActivity"),
     Stream.take(1),
     Stream.flatMap((event) => Stream.fromIterable(event._tag === "Activity" ? (event.contested ?? []) : [])),
     Stream.map((name) => warning("running", name, "name_conflict")),
     Stream.runCollect,
     Effect.timeout("5 seconds"),
-    // `queryRunningNode` reports a node that doesn't answer.
+    // `checkMissed` reports a node that doesn't answer.
     Effect.orElseSucceed(() => [])
   )
 
 /** Queries the peers of the running node, which knows why some are missing. */
-export const queryRunningNode = (
+const checkMissed = (
   observer: Observer,
   name: string,
-  address: Address
+  asked: Peer,
+  matters: (peer: PeerStatus) => boolean
 ): Effect.Effect<ReadonlyArray<Finding>> =>
-  Effect.map(Effect.result(observer.peers(Peer.fromAddress(address))), (answer) => {
+  Effect.map(Effect.result(observer.peers(asked)), (answer) => {
     if (Result.isFailure(answer))
       return [skipped("running", name, `the node did not report its peers: ${answer.failure.detail}`)]
-    const { peers } = answer.success
+    const peers = answer.success.peers.filter(matters)
     const connected = peers.filter(({ state }) => state === "connected").length
     const missed = peers.flatMap((peer): ReadonlyArray<Finding> => {
       const { failure, state } = peer
@@ -80,3 +80,37 @@ export const queryRunningNode = (
       ...checkLost(name, peers, Date.now())
     ]
   })
+
+/** Asks a running node what it knows: which of the peers that matter it is missing, and which names are taken twice. */
+export const queryRunningNode = (
+  observer: Observer,
+  name: string,
+  asked: Peer,
+  matters: (peer: PeerStatus) => boolean = () => true
+): Effect.Effect<ReadonlyArray<Finding>> =>
+  Effect.zipWith(checkMissed(observer, name, asked, matters), checkContested(observer, asked), (missed, contested) => [
+    ...missed,
+    ...contested
+  ])
+
+/**
+ * Returns the warnings of the nodes that the doctor has reached. They leave out the peers that it has already found
+ * fault with, and the checked node, which may not have started yet. `own` contains that node's keys from `addressKey`.
+ */
+export const queryReached = (
+  observer: Observer,
+  examined: ReadonlyArray<Examined>,
+  own: ReadonlySet<string>,
+  ownName: string | undefined
+): Effect.Effect<ReadonlyArray<Finding>> => {
+  const broken = examined.flatMap(({ diagnosis, peer }) => (diagnosis.ok ? [] : [peer]))
+  const names = new Set([ownName, ...broken.map(({ name }) => name)])
+  const keys = new Set([...own, ...broken.flatMap(({ address }) => (address === undefined ? [] : addressKey(address)))])
+  const matters = ({ addresses, name }: PeerStatus): boolean =>
+    (name === undefined || !names.has(name)) && !addresses.some((each) => keys.has(addressKey(each)))
+  const ask = ({ diagnosis: { node, ok: isReached }, peer }: Examined) =>
+    isReached && node !== undefined ? queryRunningNode(observer, node.name, peer, matters) : Effect.succeed([])
+  return Effect.map(Effect.forEach(examined, ask, { concurrency: 8 }), (all) =>
+    all.flat().filter(({ status }) => status === "warning")
+  )
+}
