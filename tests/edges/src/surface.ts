@@ -3,7 +3,8 @@ import { readdirSync, readFileSync } from "node:fs"
 
 const reports = new URL("../../../scripts/api/", import.meta.url)
 
-const section = /^\/\/ ---- @gc\/(\S+): (\S+)/
+/** The heading of a module. A public module of core is named without the folder of its part, as apps import it. */
+const section = /^\/\/ ---- @gc\/(\S+): (?:\w+\/(?=[A-Z]))?(\S+)/
 const holder = /^export (?:interface|declare (?:abstract )?class) (\w+)/
 const exported = /^export declare const (\w+): (?:<|\((?!\))|\{$)/
 const method = /^ {4}(?:(\w+)|readonly (\w+): )(?:<|\((?!\)))/

@@ -211,7 +211,7 @@ export const renewal = (subject: TransportUnderTest): void => {
           }
           const warnings = lines.filter((line) => line.includes("peers will refuse"))
           assert.lengthOf(warnings, 1)
-          assert.match(warnings[0] ?? "", /for a different host .*DNS:a\.test.*not for a@c\.test/)
+          assert.match(warnings[0] ?? "", /for a different host, .*DNS:a\.test.*not for a@c\.test/)
         })
       )
     )
