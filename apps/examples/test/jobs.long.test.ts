@@ -70,7 +70,8 @@ describe("three processes of the examples for jobs", { concurrent: true }, () =>
         // Two runs become due while no node does them.
         yield* Effect.sleep("2 seconds")
         yield* kill(leader)
-        yield* onlyRunner(others, beyondSettle)
+        // The first of these runs may be a repeat.
+        yield* onlyRunner(others, beyondSettle + 1)
         yield* Effect.forEach(others, kill)
 
         const printed = [leader, ...others]
