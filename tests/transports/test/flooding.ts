@@ -1,7 +1,6 @@
 import type * as Address from "@gc/core/Address"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import { existsSync, readFileSync } from "node:fs"
 import * as net from "node:net"
 import { Worker } from "node:worker_threads"
 import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
@@ -50,15 +49,6 @@ export const flood = ({ from, opening, port, sockets }: Flood): Effect.Effect<()
       () =>
         Atomics.load(new Int32Array(counter), 0)
   )
-
-/**
- * Returns the milliseconds in which this thread was ready to run, but the machine ran others. Only Linux reports them.
- * 0 elsewhere.
- */
-export const starved = (): number => {
-  const file = "/proc/thread-self/schedstat"
-  return existsSync(file) ? Number(readFileSync(file, "utf8").split(" ")[1]) / 1_000_000 : 0
-}
 
 /** Starts a TCP proxy that delays each direction by `millis`. Connections arrive from 127.0.0.1. */
 export const farAway = (
