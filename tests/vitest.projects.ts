@@ -1,4 +1,5 @@
 /** What the projects of `vitest.config.ts` and `vitest.long.config.ts` have in common. */
+import { quickStart } from "./harness/src/Child.ts"
 import { shared } from "./vitest.shared.ts"
 import { existsSync } from "node:fs"
 import { delimiter, dirname, join, relative } from "node:path"
@@ -27,6 +28,7 @@ const excluded = process.argv.flatMap((argument) => /^--exclude=(.*)/.exec(argum
 
 export const common: TestUserConfig = {
   ...shared,
+  execArgv: [...(shared.execArgv ?? []), quickStart],
   exclude: ["**/node_modules/**", "**/.released/**", ...excluded],
   setupFiles: process.platform === "win32" ? ["tests/vitest.windows.ts"] : []
 }

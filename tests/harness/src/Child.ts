@@ -36,10 +36,14 @@ export interface Outcome {
   readonly stderr: string
 }
 
-/** The command that runs a program in Node. */
+/** The flag that preloads `quickStart.ts`. */
+export const quickStart = `--require=${fileURLToPath(new URL("quickStart.ts", import.meta.url))}`
+
+/** The command that runs a program in Node. It gets `quickStart` if this process has it. */
 export const node = (program: URL | string, ...args: ReadonlyArray<string>): ReadonlyArray<string> => [
   process.execPath,
   "--no-warnings",
+  ...process.execArgv.filter((flag) => flag === quickStart),
   program instanceof URL ? fileURLToPath(program) : program,
   ...args
 ]
