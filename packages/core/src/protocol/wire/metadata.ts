@@ -33,7 +33,9 @@ const encode = (metadata: Metadata): Uint8Array => {
 /** The reason why metadata cannot be published, as a sentence; `undefined` if it can. */
 export const metadataProblem = (metadata: Metadata): string | undefined => {
   let length = 2
-  for (const [key, value] of Object.entries(metadata)) {
+  // For a record without a prototype, `Object.entries` takes three times as long.
+  for (const key of Object.keys(metadata)) {
+    const value = metadata[key]
     if (!keySyntax.test(key))
       return `the metadata key ${JSON.stringify(key)} must consist of 1 to 64 letters, digits, "_", "." or "-"`
     if (typeof value !== "string" || !isWellFormed(value))

@@ -3,7 +3,7 @@ import * as Result from "effect/Result"
 import type * as Scope from "effect/Scope"
 import { OptionInvalid } from "../../../errors/ClusterError.ts"
 import { listName, ownKeys, versions } from "../../../protocol/wire/ownKeys.ts"
-import { maxMetadataBytes, type Metadata } from "../../../protocol/wire/metadata.ts"
+import { maxMetadataBytes, type Metadata, metadataProblem } from "../../../protocol/wire/metadata.ts"
 import { textOf } from "../../../safeguards/internal/foreign.ts"
 import * as OwnMetadata from "../ownMetadata.ts"
 import { readMetadata } from "../options/clusterOptions.ts"
@@ -129,15 +129,15 @@ export class NodeMetadata {
     names: ReadonlyArray<Annotation>
   ): string | undefined {
     for (let shown = names; ; shown = shown.slice(0, -1)) {
-      const largest = readMetadata(merge(given, [...annotations, ...this.#withList(shown)], longer))
-      if (Result.isSuccess(largest)) {
+      const largest = merge(given, [...annotations, ...this.#withList(shown)], longer)
+      if (metadataProblem(largest) === undefined) {
         this.#given = given
         this.#annotations = annotations
         this.#shown = shown
         this.#republish()
         return undefined
       }
-      if (shown.length === 0) return largest.failure
+      if (shown.length === 0) return validate(largest)
     }
   }
 
@@ -160,18 +160,17 @@ export class NodeMetadata {
   }
 }
 
-/** Validates one entry. Returns the rule that it breaks, or `undefined` if it is valid. */
-const validateEntry = ({ key, value }: Annotation): string | undefined =>
-  Result.match(readMetadata({ [key]: value }), { onFailure: (expected) => expected, onSuccess: () => undefined })
+/** Returns the rule that metadata breaks, or `undefined` if it is valid. */
+const validate = (metadata: Metadata): string | undefined =>
+  Result.match(readMetadata(metadata), { onFailure: (expected) => expected, onSuccess: () => undefined })
+
+const validateEntry = ({ key, value }: Annotation): string | undefined => validate({ [key]: value })
 
 const latest = (_below: string, value: string): string => value
 
-/**
- * Returns the longer of two values, for checking the worst case. A non-string is returned too, so that it gets
- * rejected.
- */
+/** Returns the longer of two values, for checking the worst case. */
 const longer = (below: string, value: string): string =>
-  typeof value === "string" && Buffer.byteLength(below) > Buffer.byteLength(value) ? below : value
+  below !== "" && Buffer.byteLength(below) > Buffer.byteLength(value) ? below : value
 
 const merge = (given: Metadata, annotations: ReadonlyArray<Annotation>, choose = latest): Metadata => {
   const all: Record<string, string> = Object.assign(Object.create(null), given)
