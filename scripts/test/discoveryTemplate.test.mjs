@@ -10,6 +10,7 @@ const installed = ["core", "node", "testkit"].map((name) => readManifest(`packag
 /** The versions that each template pins. Copies of a released template keep theirs, so never change those. */
 const pinned = {
   "the template of 0.1.0": { "@effect/vitest": "4.0.5", effect: "4.1.0", vitest: "5.1.1" },
+  "the template of 0.2.0": { "@effect/vitest": "4.0.5", effect: "4.1.0", vitest: "5.1.1" },
   "the current template": template.devDependencies
 }
 

@@ -47,7 +47,7 @@ const develop = async (folder: string, ...files: ReadonlyArray<string>) => {
   assert.match(await run(folder, 200, "npm", "test", "--", ...files), /Tests +\d+ passed \| \d+ skipped/)
 }
 
-// The conformance suite spends most of its time waiting, so both copies run it at once.
+// The conformance suite spends most of its time waiting, so all copies run it at once.
 describe("the template for a discovery package", { concurrent: true, timeout: 340_000 }, () => {
   let author = ""
 
@@ -63,11 +63,14 @@ describe("the template for a discovery package", { concurrent: true, timeout: 34
     await run(author, 60, "npm", "pack")
   })
 
-  // This copy borrows the installed packages. scripts/test/discoveryTemplate.test.mjs checks that its own would install too.
-  it("still compiles and passes the conformance suite as it was released in 0.1.0", async () => {
-    const folder = makeFolder("earlier")
-    const archive = join(place, "earlier.tar")
-    await run(root, 60, "git", "archive", `--output=${archive}`, "f3360b39:apps/third-party-discovery/template")
+  // These copies borrow the installed packages. scripts/test/discoveryTemplate.test.mjs checks that their own would install too.
+  it.each([
+    ["0.1.0", "f3360b39"],
+    ["0.2.0", "4b90bb2b"]
+  ])("still compiles and passes the conformance suite as it was released in %s", async (version, commit) => {
+    const folder = makeFolder(version)
+    const archive = join(place, `${version}.tar`)
+    await run(root, 60, "git", "archive", `--output=${archive}`, `${commit}:apps/third-party-discovery/template`)
     await run(folder, 60, "tar", "-xf", archive)
     symlinkSync(join(author, "node_modules"), join(folder, "node_modules"))
     await develop(folder, "test/suite.test.ts")
