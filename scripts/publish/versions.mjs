@@ -9,7 +9,7 @@ export const currentVersion = (folder = root) => JSON.parse(read(folder, "packag
 
 const bumps = ["major", "minor", "patch"]
 
-/** The changesets that haven't been released, each with its text and the kinds of bump that it asks for. */
+/** The changesets that haven't been released, each with its file's name, its text and the kinds of bump that it asks for. */
 export const pendingChanges = (folder = root) =>
   readdirSync(join(folder, ".changeset"))
     .filter((name) => name.endsWith(".md") && name !== "README.md")
@@ -17,7 +17,7 @@ export const pendingChanges = (folder = root) =>
     .map((name) => {
       const [, head, text] = /^---$(.*?)^---$(.*)/ms.exec(read(folder, `.changeset/${name}`)) ?? []
       if (head === undefined) throw new Error(`.changeset/${name} doesn't start with a list of packages between ---`)
-      return { text: text.trim(), bumps: bumps.filter((bump) => new RegExp(`: *["']?${bump}\\b`).test(head)) }
+      return { name, text: text.trim(), bumps: bumps.filter((bump) => new RegExp(`: *["']?${bump}\\b`).test(head)) }
     })
 
 /** The version that the changesets lead to. Without any, this is the current version. */
@@ -29,6 +29,19 @@ export const nextVersion = (folder = root) => {
     .split(".")
     .map((number, index) => (index < place ? number : index === place ? Number(number) + 1 : 0))
     .join(".")
+}
+
+/** The note for the next version. It lists the changesets, below the text of `.changeset/summary.md` if there is one. */
+export const nextNote = (folder = root) => {
+  const changes = pendingChanges(folder).filter(({ text }) => text !== "")
+  const summary = changes.find(({ name }) => name === "summary.md")
+  // Sorting groups the entries by their first word, such as "Added:" or "Fixed:".
+  const list = changes
+    .filter((change) => change !== summary)
+    .map(({ text }) => `- ${text.replaceAll(/\n(?=.)/g, "\n  ")}`)
+    .sort((a, b) => (a < b ? -1 : 1))
+    .join("\n")
+  return summary === undefined ? list : `${summary.text}\n\n### All changes\n\n${list}`
 }
 
 /** The text under each version in CHANGELOG.md, starting with the newest. */

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { repositoryOf, strayRepositories, withRepository } from "../publish/address.mjs"
-import { nextVersion, releaseNotes, unwrapped } from "../publish/versions.mjs"
+import { nextNote, nextVersion, releaseNotes, unwrapped } from "../publish/versions.mjs"
 
 const checkoutWith = (files) => {
   const folder = mkdtempSync(join(tmpdir(), "gc-versions-"))
@@ -32,6 +32,16 @@ describe("the next version", () => {
 })
 
 describe("the release notes", () => {
+  it("list the changesets by kind, below the summary if there is one", () => {
+    const changeset = (text) => `---\n"@gc/node": patch\n---\n\n${text}\n`
+    const changes = { ".changeset/a.md": changeset("Fixed: a\nb."), ".changeset/z.md": changeset("Added: c.") }
+    const list = "- Added: c.\n- Fixed: a\n  b."
+    expect(nextNote(checkoutWith(changes))).toBe(list)
+    expect(nextNote(checkoutWith({ ...changes, ".changeset/summary.md": changeset("Read\nthis.") }))).toBe(
+      `Read\nthis.\n\n### All changes\n\n${list}`
+    )
+  })
+
   it("are the sections of the changelog, with their own headings", () => {
     const changelog = "# Changelog\n\n## 0.2.0\n\n- Added: a\n\n## 0.1.0\n\nFirst.\n\n### Limits\n\nSome.\n"
     expect([...releaseNotes(checkoutWith({ "CHANGELOG.md": changelog }))]).toEqual([
