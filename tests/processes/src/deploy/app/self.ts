@@ -67,7 +67,14 @@ export const receive = (carrier: Carrier, item: Item, key = item.key): Item => {
 /** How long a node that is stopping waits for its work. Only a busy machine needs more than the defaults. */
 export const patience = 30_000
 
-export const options = { cluster: "shop", node: role.name, cookie: `hex:${"5a".repeat(32)}`, drainTimeout: patience }
+export const options = {
+  cluster: "shop",
+  node: role.name,
+  cookie: `hex:${"5a".repeat(32)}`,
+  drainTimeout: patience,
+  // No node fails in a deploy, but a busy machine can leave one without CPU time for longer than the default allows.
+  detector: "erlang"
+} as const
 
 export const schedule = {
   name: `report-${role.api.replaceAll(/\W/g, "")}`,
