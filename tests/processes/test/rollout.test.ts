@@ -1,7 +1,8 @@
 /** The checker of a rollout accepts a good history, and each of its checks rejects a doctored one. */
 import { assert, describe, it } from "vitest"
 import { Checker } from "../src/rollout/checker.ts"
-import { type Api, apis, type Build, type Fact } from "../src/rollout/history.ts"
+import { requiredErrands } from "../src/rollout/errands.ts"
+import { type Api, apis, type Build, type Errand, errands, type Fact } from "../src/rollout/history.ts"
 
 const joins = (by: string, api: Api, build: Build, peers: ReadonlyArray<string>): ReadonlyArray<Fact> => [
   { is: "started", by, name: by, api, build },
@@ -36,10 +37,29 @@ const run = (by: string, due: number): ReadonlyArray<Fact> => [
   { is: "ran", by, due }
 ]
 
-/** A process answers a last call, and leaves its peers. */
+const asks = (by: string, errand: Errand, n: number): Fact => ({ is: "asking", by, errand, n })
+
+const handles = (by: string, caller: string, n: number, step = 1): Fact => ({ is: "handled", by, caller, n, step })
+
+const returns = (by: string, n: number, indexes: ReadonlyArray<number>): Fact => ({ is: "returned", by, n, indexes })
+
+const upTo = (length: number): ReadonlyArray<number> => Array.from({ length }, (_, at) => at + 1)
+
+/** The server does the first step of an errand, and the caller any second one. */
+const errand = (by: string, server: string, kind: Errand, n: number): ReadonlyArray<Fact> => [
+  asks(by, kind, n),
+  ...upTo(errands[kind].steps).map((step) => handles(step === 1 ? server : by, by, n, step)),
+  returns(by, n, upTo(errands[kind].answers))
+]
+
+const allErrands = (by: string, server: string): ReadonlyArray<Fact> =>
+  Object.keys(errands).flatMap((kind, n) => errand(by, server, kind as Errand, n))
+
+/** A process answers a last call and a last stream, and leaves its peers. */
 const leaves = (by: string, caller: string, peers: ReadonlyArray<string>): ReadonlyArray<Fact> => [
   { is: "terminated", by },
   ...call(caller, by, 2),
+  ...errand(caller, by, "streams", 8),
   ...peers.flatMap((peer): ReadonlyArray<Fact> => [
     { is: "seen", by: peer, peer: by, event: "left" },
     { is: "entry", by: peer, owner: by }
@@ -53,6 +73,8 @@ const rolloutWith = (api: Api, [old, next, a, b]: readonly [string, string, stri
   ...joins(next, api, "new", [old]),
   ...call(old, next, 1),
   ...call(next, old, 1),
+  ...allErrands(old, next),
+  ...allErrands(next, old),
   ...publishes(old, 1, old, next),
   ...publishes(next, 1, old, next),
   ...updates(old, next),
@@ -81,6 +103,15 @@ const violationsOf = (history: ReadonlyArray<Fact>): ReadonlyArray<string> => {
   return checker.verdict().violations
 }
 
+/** A stream whose caller receives these items. */
+const streamed = (indexes: ReadonlyArray<number>): ReadonlyArray<Fact> => [
+  asks("a", "streams", 9),
+  handles("b", "a", 9),
+  returns("a", 9, indexes)
+]
+
+const items = upTo(errands.streams.answers)
+
 const rejected: Record<string, readonly [RegExp, ...Array<Fact>]> = {
   "a call that fails": [/failed with left/, { is: "failed", by: "a", n: 9, error: "left" }],
   "a call without an outcome": [/call 9 of a never ended/, { is: "calling", by: "a", n: 9 }],
@@ -91,6 +122,27 @@ const rejected: Record<string, readonly [RegExp, ...Array<Fact>]> = {
     { is: "served", by: "b", caller: "a", n: 9 },
     { is: "answered", by: "a", n: 9, answer: 8 }
   ],
+  "a stream that ends early": [/returned the parcels/, ...streamed(items.slice(0, -1))],
+  "a stream that repeats an item in place of another": [/returned the parcels 1,1,3/, ...streamed(items.with(1, 1))],
+  "a stream that never ends": [/errand 9 of a never finished/, ...streamed(items).slice(0, -1)],
+  "a stream that fails after its last item": [
+    /failed with left/,
+    ...streamed(items).slice(0, -1),
+    { is: "returned", by: "a", n: 9, indexes: items, error: "left" }
+  ],
+  "a message that an entity handles twice": [
+    /did step 1 on a after step 1/,
+    ...errand("a", "b", "persisted messages", 9),
+    handles("a", "a", 9)
+  ],
+  "a workflow that never wakes up": [
+    /errand 9 of a never finished/,
+    asks("a", "workflows with a timer", 9),
+    handles("b", "a", 9),
+    returns("a", 9, [])
+  ],
+  "an errand that nobody started": [/never started/, handles("b", "a", 9)],
+  "a changed value": [/b received 13/, { is: "changed", by: "b", value: "13" }],
   "a loss between two messages": [/at b, .* without a gap/, ...publishes("a", 1, "a"), ...publishes("a", 2, "a", "b")],
   "a loss of the last message": [/at b, the last messages were lost/, ...publishes("a", 1, "a")],
   "a loss with a gap for another node": [
@@ -166,5 +218,9 @@ describe("the checker of a rollout", () => {
     }
     const idle = violationsOf(good.filter((fact) => fact.is !== "served" || fact.n !== 2))
     assert.include(idle, "too little: no calls that new nodes finished while leaving")
+    assert.includeMembers(
+      [...violationsOf(good.filter(({ is }) => is !== "handled"))],
+      requiredErrands.map((what) => `too little: no ${what}`)
+    )
   })
 })

@@ -24,7 +24,7 @@ describe("a cluster of released nodes and nodes of this commit", () => {
     })
   )
 
-  // rollout.long.test.ts does the same for the later releases.
+  // interop/rollout.test.ts does the same for the later releases.
   it.live("is upgraded node by node from 0.0.3 when discovery lists only one seed", () =>
     Effect.gen(function* () {
       const { fleet, old } = yield* upgradeBySeed(4, "7130eaee", () => {})

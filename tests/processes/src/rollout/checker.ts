@@ -1,6 +1,7 @@
 /** Judges the history of a rollout. A rollout has no faults, so nothing is excused. */
 import { TopicLedger } from "@gc/harness/TopicLedger"
-import { type Api, apis, type Build, type Fact, type Id, runInterval } from "./history.ts"
+import { Errands, requiredErrands } from "./errands.ts"
+import { type Api, apis, type Build, directions, type Fact, type Id, runInterval } from "./history.ts"
 
 export interface Process {
   readonly id: Id
@@ -35,14 +36,13 @@ interface Run {
   hasEnded: boolean
 }
 
-const directions = ["old to new", "new to old"]
-
 /** The counts that have to be above 0. */
 const required = [
   ...["calls", "messages", "updates of entries", "handovers"].flatMap((what) =>
     apis.flatMap((api) => directions.map((direction) => `${api}: ${what} from ${direction}`))
   ),
-  ...["old", "new"].map((build) => `calls that ${build} nodes finished while leaving`)
+  ...["old", "new"].map((build) => `calls that ${build} nodes finished while leaving`),
+  ...requiredErrands
 ]
 
 export class Checker {
@@ -51,6 +51,7 @@ export class Checker {
   readonly runs = new Map<Api, Run>()
   /** The violations so far. `verdict` adds those that only the whole history shows. */
   readonly violations: Array<string> = []
+  readonly errands = new Errands((what, amount) => this.#count(what, amount))
   readonly #counts = new Map(["calls", "messages", "gaps", "runs", "downs"].map((what) => [what, 0]))
   readonly #ledger = new TopicLedger()
 
@@ -162,6 +163,14 @@ export class Checker {
         return
       case "running":
         return this.#onRun(self, fact.due)
+      case "asking":
+      case "handled":
+      case "returned":
+      case "changed": {
+        const violation = this.errands.read(self, fact)
+        if (violation !== undefined) this.violations.push(violation)
+        return
+      }
       case "ran": {
         const run = this.runs.get(self.api)
         if (run?.by === self) run.hasEnded = true
@@ -180,6 +189,7 @@ export class Checker {
       violations: [
         ...this.violations,
         ...unanswered,
+        ...this.errands.unfinished,
         ...this.unsettled,
         ...this.staleEntries,
         ...this.brokenSubscriptions,
@@ -243,8 +253,8 @@ export class Checker {
     if (!holds) this.violations.push(violation)
   }
 
-  #count(what: string): void {
-    this.#counts.set(what, (this.#counts.get(what) ?? 0) + 1)
+  #count(what: string, amount = 1): void {
+    this.#counts.set(what, (this.#counts.get(what) ?? 0) + amount)
   }
 
   #countBetween(what: string, from: Process, to: Process): void {

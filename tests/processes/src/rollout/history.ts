@@ -3,6 +3,8 @@
 /** The release, or this commit. A version can't tell them apart, because it only changes with the next release. */
 export type Build = "old" | "new"
 
+export const directions = ["old to new", "new to old"] as const
+
 export const apis = ["@gc/node", "Effect"] as const
 
 export type Api = (typeof apis)[number]
@@ -23,6 +25,8 @@ export interface Role {
   readonly history: string
   /** The file in which the schedule of its API stores its runs. */
   readonly store: string
+  /** The URL of the PostgreSQL database for entities and workflows. */
+  readonly database: string
 }
 
 /** The time between two runs of each schedule, in milliseconds. */
@@ -30,6 +34,18 @@ export const runInterval = 1_000
 
 /** Each node publishes to all of these in turn, and subscribes to one. */
 export const topics = ["red", "green", "blue"] as const
+
+/** The work that nodes with the Effect API ask of each other, with the number of its steps and of the parcels in its answer. */
+export const errands = {
+  streams: { steps: 1, answers: 30 },
+  "calls to entities": { steps: 1, answers: 1 },
+  "persisted messages": { steps: 1, answers: 1 },
+  "streams of entities": { steps: 1, answers: 10 },
+  workflows: { steps: 2, answers: 1 },
+  "workflows with a timer": { steps: 2, answers: 0 }
+} as const
+
+export type Errand = keyof typeof errands
 
 export type Fact = { readonly by: Id } & Deed
 
@@ -58,5 +74,15 @@ export type Deed =
   /** It has become a candidate for the schedule of its API. */
   | { readonly is: "candidate" }
   | { readonly is: "running" | "ran"; readonly due: number }
+  | ErrandDeed
+
+export type ErrandDeed =
+  | { readonly is: "asking"; readonly errand: Errand; readonly n: number }
+  /** It has finished a step of an errand, counted from 1. */
+  | { readonly is: "handled"; readonly caller: Id; readonly n: number; readonly step: number }
+  /** The answer has ended, after the parcels with these positions. */
+  | { readonly is: "returned"; readonly n: number; readonly indexes: ReadonlyArray<number>; readonly error?: string }
+  /** It has received a parcel that differs from what was sent. */
+  | { readonly is: "changed"; readonly value: string }
 
 export type MemberEvent = "up" | "down" | "left"

@@ -1,5 +1,6 @@
 /** Upgrades a cluster that is under traffic node by node, as the manual's page on upgrading describes, and then rolls it back. */
 import { Child, node } from "@gc/harness/Child"
+import { postgres } from "@gc/harness/postgres"
 import type { Release } from "@gc/harness/released"
 import { loopbackSlots, peerOf, type Slot } from "@gc/harness/slots"
 import { folder } from "@gc/harness/start"
@@ -26,6 +27,7 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     old: yield* Effect.promise(() => bundle(program, join(home, "old"), release)),
     new: yield* Effect.promise(() => bundle(program, join(home, "new")))
   }
+  const { url: database } = yield* postgres()
   const slots = yield* loopbackSlots(nodes)
   const history = join(home, "history.jsonl")
   const storeOf = (api: Api): string => join(home, `runs-${apis.indexOf(api)}`)
@@ -44,7 +46,8 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     if (turn === undefined) return
     const { build, slot } = turn
     const [id, api] = [`n${slots.indexOf(slot) + 1}.${children.length + 1}`, apiOf(slot)]
-    const role: Role = { ...slot, id, api, nodes, seed: peerOf(slots[0] as Slot), history, store: storeOf(api) }
+    const seed = peerOf(slots[0] as Slot)
+    const role: Role = { ...slot, id, api, nodes, seed, history, store: storeOf(api), database }
     // The bundles are new in each run, so a shared cache would only grow.
     const env = { NODE_COMPILE_CACHE: join(home, "cache") }
     children.push(new Child(node(...noOptimiser, programs[build], JSON.stringify(role)), { name: id, env }))
@@ -100,6 +103,6 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
   }
   for (const child of children) child.closeInput()
   yield* awaitAll(() => checker.live.filter(({ isQuiet }) => !isQuiet).map(({ id }) => `${id} still has a call`))
-  yield* awaitAll(() => [...checker.staleEntries, ...checker.brokenSubscriptions])
+  yield* awaitAll(() => [...checker.staleEntries, ...checker.brokenSubscriptions, ...checker.errands.unfinished])
   return checker.verdict()
 })

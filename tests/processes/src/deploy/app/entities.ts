@@ -1,16 +1,13 @@
 /** The entities and workflows of the app. Version 2 adds `Coupon` and `Refund`. */
-import * as PgClient from "@effect/sql-pg/PgClient"
-import * as EffectCluster from "@gc/effect-cluster"
 import * as ClusterSchema from "effect/cluster/ClusterSchema"
-import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
 import * as Entity from "effect/cluster/Entity"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
-import * as Redacted from "effect/Redacted"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Activity from "effect/workflow/Activity"
 import * as DurableClock from "effect/workflow/DurableClock"
 import * as Workflow from "effect/workflow/Workflow"
+import { layerRunner } from "../../rollout/node/runner.ts"
 import type { Carrier, Job } from "../history.ts"
 import { isNew, Item, patience, receive, record, role } from "./self.ts"
 
@@ -60,19 +57,10 @@ const RefundLive = Refund.toLayer(({ item }) =>
   )
 )
 
-const shardingConfig = {
-  shardsPerGroup: 30,
-  entityRegistrationTimeout: registrationTimeout,
-  entityTerminationTimeout: patience,
-  entityMessagePollInterval: 1_000
-}
+const settings = { entityRegistrationTimeout: registrationTimeout, entityTerminationTimeout: patience }
 
 export const EntitiesLive = Layer.mergeAll(
   CartLive,
   OrderLive,
   isNew ? Layer.merge(CouponLive, RefundLive) : Layer.empty
-).pipe(
-  Layer.provideMerge(ClusterWorkflowEngine.layer),
-  Layer.provideMerge(EffectCluster.layer({ shardingConfig })),
-  Layer.provide(PgClient.layer({ url: Redacted.make(role.database), maxConnections: 5 }))
-)
+).pipe(Layer.provideMerge(layerRunner(role.database, settings)))

@@ -1,9 +1,9 @@
 /** The role of this process, and the part of the app that is the same in both APIs. */
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
-import { setTimeout as sleep } from "node:timers/promises"
 import { isDeepStrictEqual } from "node:util"
 import { writerOf } from "../../harness/historyFile.ts"
+import { repeatAll } from "../../rollout/node/activities.ts"
 import { type Carrier, type Deed, type Fact, type Role, runIntervals } from "../history.ts"
 
 export const role = JSON.parse(process.argv[2] as string) as Role
@@ -87,22 +87,15 @@ export type Activity = readonly [pause: number, act: (item: Item) => unknown]
 
 /** Repeats each activity until the returned function is called, which then waits for the last answers. */
 export const startTraffic = (activities: ReadonlyArray<Activity>): (() => Promise<unknown>) => {
-  const stopping = new AbortController()
   let count = 0
-  const loops = activities.map(async ([pause, act]) => {
-    while (!stopping.signal.aborted) {
-      try {
-        await act(itemOf(`${role.id}/${++count}`))
-        record({ is: "answered" })
-      } catch (error) {
-        record({ is: "failed", error: String(error) })
-      }
-      await sleep(pause, undefined, { signal: stopping.signal }).catch(() => {})
+  const attempt = async (act: Activity[1]): Promise<void> => {
+    try {
+      await act(itemOf(`${role.id}/${++count}`))
+      record({ is: "answered" })
+    } catch (error) {
+      record({ is: "failed", error: String(error) })
     }
-  })
-  process.stdin.unref()
-  return () => {
-    stopping.abort()
-    return Promise.all(loops)
   }
+  process.stdin.unref()
+  return repeatAll(activities.map(([pause, act]) => [pause, () => attempt(act)]))
 }

@@ -16,8 +16,8 @@ export interface Numbered {
   readonly n: number
 }
 
-/** How long a node that is leaving waits for calls and runs. Only a busy machine needs more than the defaults. */
-const patience = 30_000
+/** How long a node that is leaving waits for calls, entities and runs. Only a busy machine needs more than the defaults. */
+export const patience = 30_000
 
 export const options = {
   cluster: "rollout",
@@ -58,13 +58,15 @@ interface Traffic {
   readonly call: (question: Numbered) => Promise<number>
   readonly publish: (topic: string, message: Numbered) => unknown
   readonly announce: (n: number) => unknown
+  /** Stops any further traffic that only this API has, and waits for its last answers. */
+  readonly stopRest?: () => Promise<unknown>
 }
 
 /** The number of calls after which a node updates its entry in the presence. */
 const callsPerUpdate = 24
 
 /** Makes one call after the other, every second one with a message. Returns a function that stops this, and waits for the last answer. */
-export const startTraffic = ({ announce, call, publish }: Traffic): (() => Promise<void>) => {
+export const startTraffic = ({ announce, call, publish, stopRest }: Traffic): (() => Promise<void>) => {
   const stopping = new AbortController()
   const loop = async (): Promise<void> => {
     for (let n = 1; !stopping.signal.aborted; n++) {
@@ -84,6 +86,7 @@ export const startTraffic = ({ announce, call, publish }: Traffic): (() => Promi
         record({ is: "failed", n, error: String(error) })
       }
     }
+    await stopRest?.()
     record({ is: "quiet" })
   }
   const stopped = loop()

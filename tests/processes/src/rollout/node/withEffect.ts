@@ -14,6 +14,7 @@ import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import type { Deed, Id, MemberEvent } from "../history.ts"
+import { ParcelsLive, startErrands } from "./parcels.ts"
 import { handle, options, ownTopic, record, role, schedule, startTraffic } from "./self.ts"
 import { awaitTurn } from "./turn.ts"
 
@@ -23,6 +24,7 @@ const Calls = RpcGroup.make(Rpc.make("Echo", { payload: Numbered, success: Schem
 
 const Live = ClusterRpc.layerServer("calls", Calls).pipe(
   Layer.provide(Calls.toLayer({ Echo: (question) => Effect.promise(() => handle(question)) })),
+  Layer.merge(ParcelsLive),
   Layer.provideMerge(Cluster.layer(options)),
   Layer.provide([Static.layer([role.seed]), Tcp.layer({ host: role.host, port: role.port })])
 )
@@ -59,7 +61,8 @@ const program = Effect.gen(function* () {
   const stopTraffic = startTraffic({
     call: (question) => run(clients.any.Echo(question)),
     publish: (topic, message) => run(topics.publish(topic, message)),
-    announce: (n) => run(entry.update(n))
+    announce: (n) => run(entry.update(n)),
+    stopRest: yield* startErrands
   })
   yield* Effect.addFinalizer(() => Effect.promise(stopTraffic))
 

@@ -11,10 +11,10 @@ const timeout = 900_000
 const releases = (["f3360b39", "4b90bb2b"] as const).map((release) => [versionOf(release), release] as const)
 
 describe.each(releases)(
-  `${nodes} nodes of %s with calls, topics, a presence and a schedule in both APIs`,
+  `${nodes} nodes of %s with calls, streams, topics, a presence, a schedule, entities and workflows`,
   (_, release) => {
     it.live(
-      "are upgraded one by one and rolled back without a lost call, a silent loss, a down, or a repeated or skipped run",
+      "are upgraded one by one and rolled back without a down, and without anything being lost, repeated or changed",
       () =>
         Effect.gen(function* () {
           const { counts, violations } = yield* rollOut(nodes, release)

@@ -1,0 +1,14 @@
+import * as PgClient from "@effect/sql-pg/PgClient"
+import * as EffectCluster from "@gc/effect-cluster"
+import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
+import * as Layer from "effect/Layer"
+import * as Redacted from "effect/Redacted"
+
+/** Lets a node run entities and workflows on the PostgreSQL database at `url`. */
+export const layerRunner = (url: string, settings: EffectCluster.Options["shardingConfig"]) =>
+  ClusterWorkflowEngine.layer.pipe(
+    Layer.provideMerge(
+      EffectCluster.layer({ shardingConfig: { shardsPerGroup: 30, entityMessagePollInterval: 1_000, ...settings } })
+    ),
+    Layer.provide(PgClient.layer({ url: Redacted.make(url), maxConnections: 5 }))
+  )
