@@ -10,7 +10,7 @@ export const currentVersion = (folder = root) => JSON.parse(read(folder, "packag
 const bumps = ["major", "minor", "patch"]
 
 /** The changesets that haven't been released, each with its file's name, its text and the kinds of bump that it asks for. */
-export const pendingChanges = (folder = root) =>
+const pendingChanges = (folder = root) =>
   readdirSync(join(folder, ".changeset"))
     .filter((name) => name.endsWith(".md") && name !== "README.md")
     .sort((a, b) => (a < b ? -1 : 1))
