@@ -60,8 +60,11 @@ describe("run", () => {
     return steps
   })
 
-  it.effect("merges the empty steps while the effect sleeps", () =>
-    Effect.map(stepsOf(Effect.sleep("1 minute")), (steps) => assert.isBelow(steps, 600))
+  it.effect("merges the empty steps while the effect sleeps", ({ skip }) =>
+    Effect.gen(function* () {
+      skip(!("stateUnsafe" in (yield* Clock.Clock)), "before Effect 4.1.2, a test clock doesn't list its timers")
+      assert.isBelow(yield* stepsOf(Effect.sleep("1 minute")), 600)
+    })
   )
 
   it.effect("takes every step while the effect waits for something else, which may be real I/O", () =>

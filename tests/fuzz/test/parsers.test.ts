@@ -2,6 +2,7 @@ import { assert, describe, it } from "vitest"
 import { describeFailure, runBatch } from "../src/batch.ts"
 import { adapterWire } from "../src/internals.ts"
 import { parsers } from "../src/parsers.ts"
+import { unavailable } from "../src/schemas/pairs.ts"
 import { joinMessages } from "../src/values.ts"
 
 const seed = 1
@@ -9,7 +10,8 @@ const seed = 1
 const countOf = (name: string): number => (["configuration", "variables"].includes(name) ? 40 : 200)
 
 describe("fuzzing with valid, edited and random inputs", () => {
-  it.for(parsers)("finds no fault in the parser $name", async (parser) => {
+  it.for(parsers)("finds no fault in the parser $name", async (parser, { skip }) => {
+    skip(parser.name.startsWith("shape-") && unavailable !== undefined, unavailable)
     const { counts, failure } = await runBatch(parser, seed, countOf(parser.name))
     if (failure !== undefined) assert.fail(describeFailure(parser.name, seed, failure))
     assert.isAbove(counts.valid.accepted, 0)

@@ -1,7 +1,9 @@
-import { assert, describe, it } from "vitest"
+import { assert, beforeEach, describe, it } from "vitest"
 import { tryCodecs } from "../src/schemas/codecs.ts"
-import { editCount } from "../src/schemas/pairs.ts"
+import { editCount, unavailable } from "../src/schemas/pairs.ts"
 import { tryCarriers } from "../src/schemas/processes.ts"
+
+beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable))
 
 describe("values between a generated schema and an edit of it", { timeout: 600_000 }, () => {
   it("pass the codecs of calls and channels unchanged, or fail as they would with JSON", () => {

@@ -1,9 +1,10 @@
 import { assert, describe, it } from "vitest"
 import { tryCodecs } from "../src/schemas/codecs.ts"
-import { editCount } from "../src/schemas/pairs.ts"
+import { editCount, unavailable } from "../src/schemas/pairs.ts"
 
 describe("values between a generated schema and an edit of it", () => {
-  it("pass the codecs of calls and channels unchanged, or fail as they would with JSON", () => {
+  it("pass the codecs of calls and channels unchanged, or fail as they would with JSON", ({ skip }) => {
+    skip(unavailable !== undefined, unavailable)
     const { counts, faults } = tryCodecs(0, 6 * editCount)
     assert.strictEqual(faults.join("\n"), "")
     for (const { error, right } of Object.values(counts)) assert.isAbove(Math.min(error, right), 50)

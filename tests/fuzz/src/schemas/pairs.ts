@@ -4,6 +4,10 @@ import * as SchemaBinary from "effect/encoding/SchemaBinary"
 import * as Option from "effect/Option"
 import * as Schema from "effect/Schema"
 
+/** Why there are no pairs, if the tests run with an Effect that core accepts but `@gc/rpc` doesn't. */
+export const unavailable: string | undefined =
+  "int32" in SchemaBinary ? undefined : "the generated schemas need the Effect of @gc/rpc"
+
 export type Plain = Schema.Codec<unknown, unknown>
 
 /** One direction between the two versions of a schema, with the values that the writer sends. */
