@@ -105,7 +105,8 @@ export const examples: Readonly<Record<string, Plan>> = {
     balancer,
     { kind: "firewalled", at: 0, hosts: [0] },
     { kind: "busy", at: 21_583, hosts: [0], lasts: 2_000, rests: 314 },
-    { kind: "reset", at: 103_447, hosts: [1] }
+    // The load balancer passes only half of the redials to the firewall, so a single reset would leave it to chance.
+    ...upTo(10).map((index): Fault => ({ kind: "reset", at: 103_447 + index * 30_000, hosts: [1] }))
   ),
   "a split after a disconnect that the unlisted node has ended": withoutExchange(
     world(
