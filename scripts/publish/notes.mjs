@@ -1,6 +1,10 @@
 /** Prints the release note of the current version. */
-import { currentVersion, releaseNotes, unwrapped } from "./versions.mjs"
+import manifest from "../../package.json" with { type: "json" }
+import { repositoryOf } from "./address.mjs"
+import { currentVersion, releaseNotes, shortened, unwrapped } from "./versions.mjs"
 
-const note = releaseNotes().get(currentVersion())
-if (note === undefined) throw new Error(`CHANGELOG.md has no section for ${currentVersion()}`)
-process.stdout.write(`${unwrapped(note)}\n`)
+const version = currentVersion()
+const note = releaseNotes().get(version)
+if (note === undefined) throw new Error(`CHANGELOG.md has no section for ${version}`)
+const changelog = `https://github.com/${repositoryOf(manifest)}/blob/v${version}/CHANGELOG.md#all-changes`
+process.stdout.write(`${unwrapped(shortened(note, changelog))}\n`)

@@ -31,6 +31,8 @@ export const nextVersion = (folder = root) => {
     .join(".")
 }
 
+const aboveList = "\n\n### All changes\n\n"
+
 /** The note for the next version. It lists the changesets, below the text of `.changeset/summary.md` if there is one. */
 export const nextNote = (folder = root) => {
   const changes = pendingChanges(folder).filter(({ text }) => text !== "")
@@ -41,8 +43,12 @@ export const nextNote = (folder = root) => {
     .map(({ text }) => `- ${text.replaceAll(/\n(?=.)/g, "\n  ")}`)
     .sort((a, b) => (a < b ? -1 : 1))
     .join("\n")
-  return summary === undefined ? list : `${summary.text}\n\n### All changes\n\n${list}`
+  return summary === undefined ? list : summary.text + aboveList + list
 }
+
+/** Replaces the list below a summary with a link to the changelog, so that the note fits on one screen. */
+export const shortened = (note, changelog) =>
+  note.includes(aboveList) ? `${note.split(aboveList, 1)[0]}\n\nThe [changelog](${changelog}) lists all changes.` : note
 
 /** The text under each version in CHANGELOG.md, starting with the newest. */
 export const releaseNotes = (folder = root) => {

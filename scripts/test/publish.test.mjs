@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { repositoryOf, strayRepositories, withRepository } from "../publish/address.mjs"
-import { nextNote, nextVersion, releaseNotes, unwrapped } from "../publish/versions.mjs"
+import { nextNote, nextVersion, releaseNotes, shortened, unwrapped } from "../publish/versions.mjs"
 
 const checkoutWith = (files) => {
   const folder = mkdtempSync(join(tmpdir(), "gc-versions-"))
@@ -48,6 +48,13 @@ describe("the release notes", () => {
       ["0.2.0", "- Added: a"],
       ["0.1.0", "First.\n\n### Limits\n\nSome."]
     ])
+  })
+
+  it("link to the list on GitHub if they have a summary, and otherwise keep it", () => {
+    expect(shortened("Read this.\n\n### All changes\n\n- Fixed: a", "URL")).toBe(
+      "Read this.\n\nThe [changelog](URL) lists all changes."
+    )
+    expect(shortened("- Fixed: a", "URL")).toBe("- Fixed: a")
   })
 
   it("have one line for each paragraph and list item on GitHub", () => {
