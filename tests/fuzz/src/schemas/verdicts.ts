@@ -75,7 +75,8 @@ export const mustArrive = (carrier: string, trial: Trial, value: unknown): boole
 
 const verdictOf = (carrier: string, trial: Trial, value: unknown, arrival: Arrival): Verdict => {
   if (arrival === null) return mustArrive(carrier, trial, value) ? "needless" : "error"
-  if (arrival === show(value) || arrival === throughJson(trial, value)) return "right"
+  if (arrival === show(value)) return "right"
+  if ([value, withoutUndefined(value)].some((each) => throughJson(trial, each) === arrival)) return "right"
   const encoded = Schema.encodeSync(trial.writer.schema)(value)
   return [encoded, withoutUndefined(encoded)].some((each) => readBy(trial, each) === arrival) ? "right" : "wrong"
 }
