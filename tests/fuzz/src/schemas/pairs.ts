@@ -143,6 +143,13 @@ const change =
   (before, dice) =>
     before.kind === kind && { ...before, ...changes(before, dice) }
 
+/**
+ * Such a member comes last in a union. Otherwise it would take the dates of the other member, and the manual excludes from its promise
+ * what `Unknown` does to those.
+ */
+const takesAnything = ({ kind, of }: Part): boolean =>
+  kind === "Unknown" || (kind === "NullOr" && of.some(takesAnything))
+
 const edits: Readonly<Record<string, Edit>> = {
   none: (before) => before,
   optional: toMode("optional"),
@@ -152,7 +159,8 @@ const edits: Readonly<Record<string, Edit>> = {
   nullable: wrap("NullOr"),
   Option: wrap("Option", "OptionFromNullOr"),
   array: wrap("Array"),
-  union: (before, dice) => before.kind !== "field" && part("Union", [before, leaf(dice)]),
+  union: (before, dice) =>
+    before.kind !== "field" && part("Union", takesAnything(before) ? [leaf(dice), before] : [before, leaf(dice)]),
   "member added": change("Union", ({ of }, dice) => ({ of: [struct(dice, 1, "C"), ...of] })),
   "members reordered": change("Union", ({ of }) => ({ of: of.toReversed() })),
   "literal added": change("Literals", ({ literals = [] }, dice) => ({ literals: [dice.pick(["c", 0]), ...literals] })),
