@@ -74,15 +74,17 @@ const publish = async ({ manifest, tarball }, tag, url) => {
       [file]: { content_type: "application/octet-stream", data: data.toString("base64"), length: data.length }
     }
   }
+  const fail = (reason) => {
+    throw new Error(`cannot publish ${name}@${version} to the registry on loopback: ${reason}`)
+  }
   const answer = await fetch(`${url}${encodeURIComponent(name)}`, {
     method: "PUT",
-    headers: { "content-type": "application/json", authorization: "Bearer anybody" },
+    // A busy registry can close an idle connection although the next request is already waiting on it.
+    headers: { "content-type": "application/json", authorization: "Bearer anybody", connection: "close" },
     body: JSON.stringify(body),
     signal: AbortSignal.timeout(600_000)
-  })
-  if (!answer.ok) {
-    throw new Error(`cannot publish ${name}@${version} to the registry on loopback: ${await answer.text()}`)
-  }
+  }).catch((error) => fail(error.cause ?? error))
+  if (!answer.ok) fail(await answer.text())
 }
 
 /** Downloads the newest version in a range from the usual registry. */
