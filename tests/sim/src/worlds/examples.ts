@@ -150,5 +150,18 @@ export const examples: Readonly<Record<string, Plan>> = {
       { kind: "move", at: 10_000, hosts: [0] },
       { kind: "split", at: 60_000, hosts: [0], lasts: 30_000 }
     )
-  )
+  ),
+  "a reset that witnesses of 0.1.0 behind a load balancer take for a crash": withoutExchange({
+    ...world(
+      12_300_001,
+      6,
+      balancer,
+      { kind: "released", at: 0, hosts: [1, 4] },
+      { kind: "reset", at: 2_584, hosts: [5] }
+    ),
+    sources: [
+      { kind: "balancer", isRoundRobin: true },
+      { kind: "host-name", records: 3, cachedFor: 10_000 }
+    ]
+  })
 }

@@ -3,6 +3,7 @@ import { codes } from "../../../src/protocol/handshake/decisions.ts"
 import type { NodeOptions } from "../../../src/protocol/node/base/inputsAndOutputs.ts"
 import { peerViews } from "../../../src/protocol/node/dialing/peerViews.ts"
 import { addressOf, Bench, discover, peer } from "./bench.ts"
+import { witness } from "./witnessing.ts"
 
 const balancer = "tcp://balancer:1"
 const self = "m@host"
@@ -182,6 +183,21 @@ describe("the redial of a link that a load balancer has forwarded", () => {
     node.pass(2_000)
     expect(node.events()).toEqual(["Up a@host", "Suspected a@host"])
     expect(node.take("Dial").map(({ address }) => address)).toContain(addressOf("a@host"))
+  })
+
+  it.each([
+    ["b@host", codes.name_mismatch],
+    [self, codes.self_connect]
+  ])("waits for the member's own address before it believes a witness, if %s has answered", (name, code) => {
+    const { link, node } = linkedThrough()
+    const witnesses = [node.accept(peer("w@host"))]
+    node.events()
+    node.close(link)
+    node.welcome(node.take("Dial")[0]!.dial, peer(name), code)
+    expect(witness({ node, witnesses }, 2_000, { verdict: "closed", ageMs: 0 })).toBeGreaterThan(0)
+    expect(node.events()).toEqual(["Suspected a@host"])
+    node.answerDials("refused")
+    expect(node.events()).toEqual(["Down(closed) a@host"])
   })
 
   it("causes no warning about equal addresses when it comes back to this node", () => {
