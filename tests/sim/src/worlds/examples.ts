@@ -25,6 +25,15 @@ const droppedAndReset: Plan = world(
   { kind: "reset-pair", at: 135_494, hosts: [0, 1] }
 )
 
+const resetBesideOldWitnesses = (seed: number): Plan =>
+  withoutExchange({
+    ...world(seed, 6, balancer, { kind: "released", at: 0, hosts: [1, 4] }, { kind: "reset", at: 2_584, hosts: [5] }),
+    sources: [
+      { kind: "balancer", isRoundRobin: true },
+      { kind: "host-name", records: 3, cachedFor: 10_000 }
+    ]
+  })
+
 /** The smallest world of each kind that has broken the promise. Some are too rare to count on the generator for them. */
 export const examples: Readonly<Record<string, Plan>> = {
   "a split after the seed has crashed": world(
@@ -151,17 +160,7 @@ export const examples: Readonly<Record<string, Plan>> = {
       { kind: "split", at: 60_000, hosts: [0], lasts: 30_000 }
     )
   ),
-  "a reset that witnesses of 0.1.0 behind a load balancer take for a crash": withoutExchange({
-    ...world(
-      12_300_001,
-      6,
-      balancer,
-      { kind: "released", at: 0, hosts: [1, 4] },
-      { kind: "reset", at: 2_584, hosts: [5] }
-    ),
-    sources: [
-      { kind: "balancer", isRoundRobin: true },
-      { kind: "host-name", records: 3, cachedFor: 10_000 }
-    ]
-  })
+  "a reset that witnesses of 0.1.0 behind a load balancer take for a crash": resetBesideOldWitnesses(12_300_001),
+  "the same reset, if the load balancer answers while the member's own address is being dialed":
+    resetBesideOldWitnesses(16)
 }

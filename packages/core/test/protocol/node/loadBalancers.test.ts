@@ -185,18 +185,40 @@ describe("the redial of a link that a load balancer has forwarded", () => {
     expect(node.take("Dial").map(({ address }) => address)).toContain(addressOf("a@host"))
   })
 
-  it.each([
-    ["b@host", codes.name_mismatch],
-    [self, codes.self_connect]
-  ])("waits for the member's own address before it believes a witness, if %s has answered", (name, code) => {
+  const unclearResults: Record<string, (node: Bench, dial: number) => unknown> = {
+    "another node": (node, dial) => node.welcome(dial, peer("b@host"), codes.name_mismatch),
+    "this node": (node, dial) => node.welcome(dial, peer(self), codes.self_connect),
+    "a REJECT": (node, dial) => node.feed({ _tag: "DialRejected", dial, code: codes.busy, retryAfterMs: 0 }),
+    "a failure": (node, dial) => node.feed({ _tag: "DialFailed", dial, failure: "failed" })
+  }
+
+  // After 1.5 s, an ordinary dial of the member's own address is in progress.
+  it.each(Object.keys(unclearResults).flatMap((result) => [0, 1_500].map((delay) => [result, delay] as const)))(
+    "waits for the member's own address before it believes a witness, if it meets %s after %d ms",
+    (result, delay) => {
+      const { link, node } = linkedThrough()
+      const witnesses = [node.accept(peer("w@host"))]
+      node.events()
+      node.close(link)
+      const { dial } = node.take("Dial")[0]!
+      node.pass(delay)
+      unclearResults[result]!(node, dial)
+      expect(witness({ node, witnesses }, 2_000, { verdict: "closed", ageMs: 0 })).toBeGreaterThan(0)
+      expect(node.events()).toEqual(["Suspected a@host"])
+      node.answerDials("refused")
+      expect(node.events()).toEqual(["Down(closed) a@host"])
+    }
+  )
+
+  it("outweighs a witness if the member answers that it still has the link", () => {
     const { link, node } = linkedThrough()
     const witnesses = [node.accept(peer("w@host"))]
     node.events()
     node.close(link)
-    node.welcome(node.take("Dial")[0]!.dial, peer(name), code)
+    node.welcome(node.take("Dial")[0]!.dial, peer("a@host"), codes.already_connected)
     expect(witness({ node, witnesses }, 2_000, { verdict: "closed", ageMs: 0 })).toBeGreaterThan(0)
     expect(node.events()).toEqual(["Suspected a@host"])
-    node.answerDials("refused")
+    witness({ node, witnesses }, 3_000, { verdict: "closed", ageMs: 0 })
     expect(node.events()).toEqual(["Down(closed) a@host"])
   })
 
