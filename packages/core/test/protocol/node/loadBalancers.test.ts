@@ -218,8 +218,29 @@ describe("the redial of a link that a load balancer has forwarded", () => {
     node.welcome(node.take("Dial")[0]!.dial, peer("a@host"), codes.already_connected)
     expect(witness({ node, witnesses }, 2_000, { verdict: "closed", ageMs: 0 })).toBeGreaterThan(0)
     expect(node.events()).toEqual(["Suspected a@host"])
-    witness({ node, witnesses }, 3_000, { verdict: "closed", ageMs: 0 })
+    witness({ node, witnesses }, 5_000, { verdict: "closed", ageMs: 0 })
+    expect(node.events()).toEqual(["Down(timeout) a@host"])
+  })
+
+  it("lets a crash soon after such an answer be reported at once", () => {
+    const { link, node } = linkedThrough()
+    node.close(link)
+    node.welcome(node.take("Dial")[0]!.dial, peer("a@host"), codes.already_connected)
+    const next = node.accept(peer("a@host"))
+    node.pass(1_200)
+    node.events()
+    node.close(next)
+    node.answerDials("refused")
     expect(node.events()).toEqual(["Down(closed) a@host"])
+  })
+
+  it("does not dial the member's own address twice, which would delay the next dial of the load balancer", () => {
+    const { link, node } = linkedThrough()
+    node.close(link)
+    node.pass(1_500)
+    const [redial] = node.take("Dial")
+    node.feed({ _tag: "DialFailed", dial: redial!.dial, failure: "failed" })
+    expect(node.take("Dial")).toEqual([])
   })
 
   it("causes no warning about equal addresses when it comes back to this node", () => {
