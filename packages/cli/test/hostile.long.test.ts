@@ -2,7 +2,7 @@ import type { Member } from "@gc/core/Member"
 import { spawnSync } from "node:child_process"
 import { stripVTControlCharacters } from "node:util"
 import { afterEach, assert, beforeEach, describe, it } from "vitest"
-import { tableOf } from "../src/internal/doctor/printMembers.ts"
+import { tableOf } from "../src/internal/print/printMembers.ts"
 import { lineOf } from "../src/internal/events.ts"
 import { bin, Place } from "./support/program.ts"
 

@@ -2,7 +2,7 @@ import * as NodeName from "@gc/core/NodeName"
 import type { PeerStatus } from "@gc/core/PeerStatus"
 import { describe, expect, it } from "vitest"
 import { lineOfSummary } from "../src/internal/doctor/print.ts"
-import { linesOfPeer, recordOfPeer } from "../src/internal/doctor/printPeerStatus.ts"
+import { linesOfPeer, recordOfPeer } from "../src/internal/print/printPeerStatus.ts"
 import { checkLost } from "../src/internal/doctor/runningNode.ts"
 
 const minutes = 60_000

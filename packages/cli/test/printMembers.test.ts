@@ -1,7 +1,7 @@
 import type { Member } from "@gc/core/Member"
 import type { NodeName } from "@gc/core/NodeName"
 import { expect, it } from "vitest"
-import { recordOfMember, tableOf } from "../src/internal/doctor/printMembers.ts"
+import { recordOfMember, tableOf } from "../src/internal/print/printMembers.ts"
 
 const member: Member = {
   name: "web@10.0.0.7" as NodeName,

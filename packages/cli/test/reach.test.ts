@@ -6,8 +6,8 @@ import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Stream from "effect/Stream"
 import { vi } from "vitest"
-import type { Entrance } from "../src/internal/doctor/entrance.ts"
-import { reach } from "../src/internal/doctor/reach.ts"
+import type { Entrance } from "../src/internal/cluster/entrance.ts"
+import { reach } from "../src/internal/cluster/reach.ts"
 
 const peerAt = (host: string): Peer.Peer => Peer.fromAddress(Address.make("tcp", host, 4370))
 

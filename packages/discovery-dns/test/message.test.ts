@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { decode, encode } from "dns-packet"
-import { decodeResponse, encodeQuery, rcodeText } from "../src/internal/message.ts"
+import { decodeResponse, encodeQuery, rcodeText } from "../src/internal/resolver/message.ts"
 
 const question = { name: "web.shop", type: "A" } as const
 const wireQuestion = { name: "web.shop", type: "A", class: "IN" } as const

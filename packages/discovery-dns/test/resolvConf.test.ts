@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Result from "effect/Result"
-import { candidates, refuseName, reverseName } from "../src/internal/names.ts"
-import { defaults, parseResolvConf } from "../src/internal/resolvConf.ts"
-import { formatServer, parseServer } from "../src/internal/servers.ts"
+import { candidates, refuseName, reverseName } from "../src/internal/resolver/names.ts"
+import { defaults, parseResolvConf } from "../src/internal/resolver/resolvConf.ts"
+import { formatServer, parseServer } from "../src/internal/resolver/servers.ts"
 
 const at = (host: string) => ({ host, port: 53 })
 

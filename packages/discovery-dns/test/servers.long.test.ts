@@ -7,10 +7,10 @@ import * as Result from "effect/Result"
 import * as FS from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { ServerOrder } from "../src/internal/serverOrder.ts"
-import { lookUp } from "../src/internal/lookUp.ts"
-import { parseResolvConf } from "../src/internal/resolvConf.ts"
-import { parseServer } from "../src/internal/servers.ts"
+import { ServerOrder } from "../src/internal/resolver/serverOrder.ts"
+import { lookUp } from "../src/internal/resolver/lookUp.ts"
+import { parseResolvConf } from "../src/internal/resolver/resolvConf.ts"
+import { parseServer } from "../src/internal/resolver/servers.ts"
 
 const web = [a("web.shop", "10.0.0.1")]
 

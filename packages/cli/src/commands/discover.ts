@@ -2,7 +2,7 @@ import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Command from "effect/cli/Command"
 import { requireConfiguration } from "../internal/context.ts"
-import { lengthOf, listenFor } from "../internal/doctor/listenFor.ts"
+import { lengthOf, listenFor } from "../internal/cluster/listenFor.ts"
 import { failure } from "../internal/failure.ts"
 import { config, json } from "../internal/flags.ts"
 import { note, print, printJson } from "../internal/output.ts"
@@ -22,11 +22,11 @@ export const discover = Command.make("discover", { config, for: listenFor, json 
     Effect.fnUntraced(function* (given) {
       const length = yield* lengthOf(given.for)
       const configuration = yield* requireConfiguration(given.config)
-      const { prepare } = yield* Effect.promise(() => import("../internal/doctor/prepare.ts"))
+      const { prepare } = yield* Effect.promise(() => import("../internal/cluster/prepare.ts"))
       const { defaultListening, listens, lookUpAll } = yield* Effect.promise(
-        () => import("../internal/doctor/sources.ts")
+        () => import("../internal/cluster/sources.ts")
       )
-      const { linesOfSeen, recordsOfSeen } = yield* Effect.promise(() => import("../internal/doctor/printPeers.ts"))
+      const { linesOfSeen, recordsOfSeen } = yield* Effect.promise(() => import("../internal/print/printPeers.ts"))
       const { discoveries } = configuration
       if (discoveries.length === 0) {
         return yield* failure(

@@ -1,7 +1,7 @@
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Command from "effect/cli/Command"
-import { flags } from "../internal/doctor/entranceFlags.ts"
+import { flags } from "../internal/cluster/entranceFlags.ts"
 import { config, json } from "../internal/flags.ts"
 
 export const leaders = Command.make("leaders", { config, ...flags, json }).pipe(
@@ -17,8 +17,8 @@ export const leaders = Command.make("leaders", { config, ...flags, json }).pipe(
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
       const { jobsOf } = yield* Effect.promise(() => import("@gc/core/Observer"))
-      const { enter } = yield* Effect.promise(() => import("../internal/doctor/entrance.ts"))
-      const { snapshot } = yield* Effect.promise(() => import("../internal/doctor/watching.ts"))
+      const { enter } = yield* Effect.promise(() => import("../internal/cluster/entrance.ts"))
+      const { snapshot } = yield* Effect.promise(() => import("../internal/cluster/watching.ts"))
       const { listJobs, printListing } = yield* Effect.promise(() => import("../internal/listings.ts"))
       const listing = yield* Effect.gen(function* () {
         const entrance = yield* enter(given)

@@ -1,6 +1,6 @@
 import * as Effect from "effect/Effect"
 import * as Command from "effect/cli/Command"
-import { flags } from "../internal/doctor/entranceFlags.ts"
+import { flags } from "../internal/cluster/entranceFlags.ts"
 import { config, json } from "../internal/flags.ts"
 import { note, print, printJson } from "../internal/output.ts"
 
@@ -24,9 +24,9 @@ export const members = Command.make("members", { config, ...flags, json }).pipe(
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
-      const { enter } = yield* Effect.promise(() => import("../internal/doctor/entrance.ts"))
-      const { snapshot } = yield* Effect.promise(() => import("../internal/doctor/watching.ts"))
-      const { recordOfMember, tableOf } = yield* Effect.promise(() => import("../internal/doctor/printMembers.ts"))
+      const { enter } = yield* Effect.promise(() => import("../internal/cluster/entrance.ts"))
+      const { snapshot } = yield* Effect.promise(() => import("../internal/cluster/watching.ts"))
+      const { recordOfMember, tableOf } = yield* Effect.promise(() => import("../internal/print/printMembers.ts"))
       const { by, view } = yield* Effect.scoped(Effect.flatMap(enter(given), snapshot))
       if (given.json) {
         yield* Effect.forEach(view.members, (member) => printJson(recordOfMember(member)), { discard: true })

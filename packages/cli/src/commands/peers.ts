@@ -3,7 +3,7 @@ import type { PeerStatus } from "@gc/core/PeerStatus"
 import * as Effect from "effect/Effect"
 import * as Command from "effect/cli/Command"
 import * as Flag from "effect/cli/Flag"
-import { flags } from "../internal/doctor/entranceFlags.ts"
+import { flags } from "../internal/cluster/entranceFlags.ts"
 import { failure } from "../internal/failure.ts"
 import { config, json } from "../internal/flags.ts"
 import { note, print, printJson } from "../internal/output.ts"
@@ -37,10 +37,10 @@ export const peers = Command.make("peers", { config, ...flags, watch, json }).pi
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
-      const { enter } = yield* Effect.promise(() => import("../internal/doctor/entrance.ts"))
-      const { reach } = yield* Effect.promise(() => import("../internal/doctor/reach.ts"))
+      const { enter } = yield* Effect.promise(() => import("../internal/cluster/entrance.ts"))
+      const { reach } = yield* Effect.promise(() => import("../internal/cluster/reach.ts"))
       const { linesOfPeer, nameOf, recordOfPeer } = yield* Effect.promise(
-        () => import("../internal/doctor/printPeerStatus.ts")
+        () => import("../internal/print/printPeerStatus.ts")
       )
       const printed = new Map<string, string>()
       const printPeer = (peer: PeerStatus, link: LinkStatus | undefined) => {

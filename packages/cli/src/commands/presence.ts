@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Argument from "effect/cli/Argument"
 import * as Command from "effect/cli/Command"
-import { flags } from "../internal/doctor/entranceFlags.ts"
+import { flags } from "../internal/cluster/entranceFlags.ts"
 import { failure } from "../internal/failure.ts"
 import { config, json } from "../internal/flags.ts"
 
@@ -31,8 +31,8 @@ export const presence = Command.make("presence", { ...parameters, config, ...fla
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
-      const { enter } = yield* Effect.promise(() => import("../internal/doctor/entrance.ts"))
-      const { snapshot } = yield* Effect.promise(() => import("../internal/doctor/watching.ts"))
+      const { enter } = yield* Effect.promise(() => import("../internal/cluster/entrance.ts"))
+      const { snapshot } = yield* Effect.promise(() => import("../internal/cluster/watching.ts"))
       const { listParticipants, listPresences, printListing } = yield* Effect.promise(
         () => import("../internal/listings.ts")
       )

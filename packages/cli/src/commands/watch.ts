@@ -1,6 +1,6 @@
 import * as Effect from "effect/Effect"
 import * as Command from "effect/cli/Command"
-import { flags } from "../internal/doctor/entranceFlags.ts"
+import { flags } from "../internal/cluster/entranceFlags.ts"
 import { config, json } from "../internal/flags.ts"
 import { note } from "../internal/output.ts"
 import { untilStopped } from "../internal/stopping.ts"
@@ -25,8 +25,8 @@ export const watch = Command.make("watch", { config, ...flags, json }).pipe(
   ]),
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
-      const { enter } = yield* Effect.promise(() => import("../internal/doctor/entrance.ts"))
-      const { watchCluster } = yield* Effect.promise(() => import("../internal/doctor/watching.ts"))
+      const { enter } = yield* Effect.promise(() => import("../internal/cluster/entrance.ts"))
+      const { watchCluster } = yield* Effect.promise(() => import("../internal/cluster/watching.ts"))
       const { makePrinter } = yield* Effect.promise(() => import("../internal/events.ts"))
       const watching = Effect.flatMap(enter(given), (entrance) =>
         watchCluster(entrance, { emit: makePrinter(given.json), say: note })

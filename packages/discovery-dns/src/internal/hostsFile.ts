@@ -1,6 +1,6 @@
 import { decodeText } from "@gc/core/unstable/FileText"
 import { readFileSync } from "node:fs"
-import { canonical } from "./names.ts"
+import { canonical } from "./resolver/names.ts"
 
 /** The path of this machine's hosts file. */
 export const hostsFile: string =

@@ -2,7 +2,7 @@ import type { LookupFailed } from "@gc/core/Discovery"
 import * as Effect from "effect/Effect"
 import type { Answer } from "../Resolver.ts"
 import { type Endpoints, lowestTtl, type Resolve, resolveAll } from "./endpoints.ts"
-import { literal } from "./names.ts"
+import { literal } from "./resolver/names.ts"
 
 type Family = "A" | "AAAA"
 

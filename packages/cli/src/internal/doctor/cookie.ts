@@ -5,7 +5,7 @@ import { accessSync, constants, existsSync, statSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { messageOf } from "../failure.ts"
 import { failed, type Finding, ok } from "./finding.ts"
-import type { Prepared } from "./prepare.ts"
+import type { Prepared } from "../cluster/prepare.ts"
 
 /** Whether the cluster needs a cookie. With certificates, it is optional. */
 export const needsCookie = ({ options, transports }: Configuration): boolean =>

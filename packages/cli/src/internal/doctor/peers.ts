@@ -4,7 +4,7 @@ import type { Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
 import * as Effect from "effect/Effect"
 import { failed, type Finding, ok, skipped, warning } from "./finding.ts"
-import type { Seen } from "./sources.ts"
+import type { Seen } from "../cluster/sources.ts"
 
 /** The maximum numbers of peers to check, and to check at once. */
 const [maxPeers, concurrency] = [32, 8]

@@ -18,7 +18,7 @@ import { randomBytes } from "node:crypto"
 import { lookup } from "node:dns/promises"
 import { isIP } from "node:net"
 import { messageOf } from "../failure.ts"
-import { addressOptions } from "./addressOptions.ts"
+import { addressOptions } from "../cluster/addressOptions.ts"
 import { queryRunningNode } from "./runningNode.ts"
 import { failed, type Finding, ok, skipped, warning } from "./finding.ts"
 

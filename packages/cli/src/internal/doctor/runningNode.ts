@@ -7,7 +7,7 @@ import * as Result from "effect/Result"
 import * as Stream from "effect/Stream"
 import { type Finding, ok, skipped, warning } from "./finding.ts"
 import { addressKey, type Examined, peerCountText } from "./peers.ts"
-import { nameOf } from "./printPeerStatus.ts"
+import { nameOf } from "../print/printPeerStatus.ts"
 
 /** How long a lost member is pointed out, in milliseconds. After that, the member has most likely been replaced. */
 const warnFor = 3_600_000

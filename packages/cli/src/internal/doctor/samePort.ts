@@ -1,7 +1,7 @@
 import { isUnspecified } from "@gc/core/Address"
 import type { Configuration, ConfiguredTransport } from "@gc/core/Configuration"
 import { defaultPort } from "@gc/core/NameResolver"
-import { addressOptions } from "./addressOptions.ts"
+import { addressOptions } from "../cluster/addressOptions.ts"
 import { failed, type Finding } from "./finding.ts"
 
 /** The host and port to which a gc transport binds. `host` is undefined for all interfaces. */

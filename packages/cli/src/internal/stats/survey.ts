@@ -5,7 +5,7 @@ import type { PeerStatus } from "@gc/core/PeerStatus"
 import { isLost } from "@gc/core/unstable/LostMembers"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
-import type { Reached } from "../doctor/reach.ts"
+import type { Reached } from "../cluster/reach.ts"
 import { isRecentlyLost } from "../doctor/runningNode.ts"
 import { type Listing, listJobs, unaskedLeaders } from "../listings.ts"
 

@@ -6,7 +6,7 @@ import {
   type TopicsOnNode,
   type TopicsRow
 } from "@gc/core/unstable/Rates"
-import { nameOf, recordOfPeer } from "../doctor/printPeerStatus.ts"
+import { nameOf, recordOfPeer } from "../print/printPeerStatus.ts"
 import { type Listing, tableOf } from "../listings.ts"
 import { paint, printable } from "../output.ts"
 import type { Measured } from "./measure.ts"

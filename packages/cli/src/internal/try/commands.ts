@@ -7,7 +7,7 @@ import type { Member } from "@gc/core/Member"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import { aligned } from "../columns.ts"
-import { recordOfMember } from "../doctor/printMembers.ts"
+import { recordOfMember } from "../print/printMembers.ts"
 import { note, paint, print, printable, printJson } from "../output.ts"
 
 const help = `/who    lists the members, with their state, uptime and address

@@ -1,7 +1,7 @@
 import { Entropy } from "@gc/core/Entropy"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
-import { AnswerTruncated, type ResolveReason, ServerFailure, ServerUnreachable } from "../ResolveError.ts"
+import { AnswerTruncated, type ResolveReason, ServerFailure, ServerUnreachable } from "../../ResolveError.ts"
 import { type Mismatch, type Question, rcodes, rcodeText, type Response } from "./message.ts"
 import { countIgnored, countQuery, countTruncated, startCounting } from "./metrics.ts"
 import { queryTcp } from "./queryTcp.ts"

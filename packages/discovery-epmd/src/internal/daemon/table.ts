@@ -1,4 +1,4 @@
-import { encodeDump, encodeNames, type Entry, maxBytes } from "./codec.ts"
+import { encodeDump, encodeNames, type Entry, maxBytes } from "../codec.ts"
 
 interface Record {
   readonly entry: Entry

@@ -1,9 +1,9 @@
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
-import type { Answer, RecordType, Resolver } from "../Resolver.ts"
+import type { Answer, RecordType, Resolver } from "../../Resolver.ts"
 import { lookUp } from "./lookUp.ts"
 import { ServerOrder } from "./serverOrder.ts"
-import type { ResolverSettings } from "./settings.ts"
+import type { ResolverSettings } from "../settings.ts"
 
 export const makeResolver = ({ configuration, lookupTimeout }: ResolverSettings): Resolver => {
   const serverOrder = new ServerOrder()

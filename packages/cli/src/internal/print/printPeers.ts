@@ -1,6 +1,6 @@
 import * as Address from "@gc/core/Address"
 import { paint, printable } from "../output.ts"
-import type { Seen } from "./sources.ts"
+import type { Seen } from "../cluster/sources.ts"
 
 const rowsOf = ({ peers = [] }: Seen) =>
   peers.map(({ address, name }) => ({

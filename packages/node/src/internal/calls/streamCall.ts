@@ -1,5 +1,5 @@
 import { decode, unreadablePart } from "@gc/core/unstable/ProcedureFormat"
-import { validate } from "./codecs.ts"
+import { validate } from "../codecs.ts"
 import { PendingCall } from "./pendingCall.ts"
 
 /** A call whose answer arrives in parts. */

@@ -2,7 +2,7 @@ import * as KeepAlive from "@gc/core/KeepAlive"
 import * as LocalMachine from "@gc/core/LocalMachine"
 import * as Effect from "effect/Effect"
 import { createServer, type Server } from "node:net"
-import { BindFailed, EpmdError } from "../EpmdError.ts"
+import { BindFailed, EpmdError } from "../../EpmdError.ts"
 
 /**
  * The loopback addresses. Whichever process listens on the first is the host's epmd. Erlang nodes that use IPv6 connect

@@ -1,6 +1,6 @@
 import type { Call } from "@gc/core/Calls"
 import * as Context from "effect/Context"
-import { maxDelay } from "./clock.ts"
+import { maxDelay } from "../clock.ts"
 
 /** The timers for the timeouts of calls. A test cluster replaces them, so that they follow its virtual time. */
 export interface CallTimers {

@@ -2,7 +2,7 @@ import { errorCode, monotonicMillis } from "@gc/core/LocalMachine"
 import * as Effect from "effect/Effect"
 import { promises as files } from "node:fs"
 import { hostname } from "node:os"
-import { ConfigurationUnreadable } from "../ResolveError.ts"
+import { ConfigurationUnreadable } from "../../ResolveError.ts"
 import { type Configuration, parseResolvConf } from "./resolvConf.ts"
 
 /** The time before a file is checked for changes again, in milliseconds. */

@@ -1,5 +1,5 @@
 import type { Socket } from "node:net"
-import { decodeRequest, type Entry, maxBytes, type Request } from "./codec.ts"
+import { decodeRequest, type Entry, maxBytes, type Request } from "../codec.ts"
 import { respond } from "./respond.ts"
 import type { Table } from "./table.ts"
 

@@ -1,4 +1,4 @@
-import { encodeAlive, encodePort, type Request } from "./codec.ts"
+import { encodeAlive, encodePort, type Request } from "../codec.ts"
 import type { Table } from "./table.ts"
 
 /** The client that sent a request. */

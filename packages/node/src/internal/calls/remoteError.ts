@@ -8,9 +8,9 @@ import {
   type Origin,
   receivedFields
 } from "@gc/core/unstable/ProcedureFormat"
-import { CallError, GcError } from "../GcError.ts"
-import { jsonOf } from "./codecs.ts"
-import { small } from "./options.ts"
+import { CallError, GcError } from "../../GcError.ts"
+import { jsonOf } from "../codecs.ts"
+import { small } from "../options.ts"
 
 /**
  * The properties of an error that are encoded separately, and so are not repeated among its extra

@@ -11,13 +11,13 @@ import {
   requestFor,
   wrongPairing
 } from "@gc/core/unstable/ProcedureFormat"
-import type { StandardSchema } from "../Cluster.ts"
-import { CallError, type CallErrorCode, type GcError } from "../GcError.ts"
+import type { StandardSchema } from "../../Cluster.ts"
+import { CallError, type CallErrorCode, type GcError } from "../../GcError.ts"
 import type { Settings } from "./callSettings.ts"
 import type { CallTimers } from "./callTimers.ts"
-import { type Decoded, type Mismatch, validate } from "./codecs.ts"
+import { type Decoded, type Mismatch, validate } from "../codecs.ts"
 import { withCallers } from "./remoteError.ts"
-import type { EndSpan } from "./tracing.ts"
+import type { EndSpan } from "../tracing.ts"
 
 const texts: { readonly [Code in CallErrorCode]: (name: string, node: string) => string } = {
   notSent: (name, node) => `cannot send a call to ${name}${node && ` on ${node}`}`,

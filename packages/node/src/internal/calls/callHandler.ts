@@ -9,13 +9,13 @@ import {
   outcome,
   unexpectedStream
 } from "@gc/core/unstable/ProcedureFormat"
-import type { FailedCall, HandlerContext, StandardSchema } from "../Cluster.ts"
-import { GcError } from "../GcError.ts"
-import { type Decoded, payloadOf, validate } from "./codecs.ts"
+import type { FailedCall, HandlerContext, StandardSchema } from "../../Cluster.ts"
+import { GcError } from "../../GcError.ts"
+import { type Decoded, payloadOf, validate } from "../codecs.ts"
 import { isAbort, isPromise } from "./outcomes.ts"
 import { encodeError, forCaller } from "./remoteError.ts"
 import { discardItems, sendItems } from "./sendItems.ts"
-import type { EndSpan, Tracing } from "./tracing.ts"
+import type { EndSpan, Tracing } from "../tracing.ts"
 
 /** The handler that the app has passed to `serve`, with everything that is needed to run it. */
 export interface Handling {

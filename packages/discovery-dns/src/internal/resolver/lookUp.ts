@@ -8,8 +8,8 @@ import {
   NoAnswer,
   ResolveError,
   type ResolveReason
-} from "../ResolveError.ts"
-import type { Answer, RecordType } from "../Resolver.ts"
+} from "../../ResolveError.ts"
+import type { Answer, RecordType } from "../../Resolver.ts"
 import { followAliases, type Resolved } from "./followAliases.ts"
 import { candidates, refuseName } from "./names.ts"
 import { needsDomain } from "./needsDomain.ts"

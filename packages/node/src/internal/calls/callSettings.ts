@@ -2,7 +2,7 @@ import * as NodeName from "@gc/core/NodeName"
 import { type Headers, isHeaders } from "@gc/core/unstable/ProcedureFormat"
 import * as Duration from "effect/Duration"
 import * as Result from "effect/Result"
-import { callOptions, readOptions, small } from "./options.ts"
+import { callOptions, readOptions, small } from "../options.ts"
 
 /** The options of a call, after they have been checked. */
 export interface Settings {

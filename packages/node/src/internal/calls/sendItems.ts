@@ -1,7 +1,7 @@
 import type { Served } from "@gc/core/Calls"
 import { attempt, copyOf, peek, releaseStreams } from "@gc/core/unstable/Foreign"
 import { Parts } from "@gc/core/unstable/ProcedureFormat"
-import { jsonOf } from "./codecs.ts"
+import { jsonOf } from "../codecs.ts"
 
 /**
  * A uniform reader for the stream or iterable that a handler has returned. `close` ends it even
