@@ -56,4 +56,14 @@ describe("makeProtocols and layerServerProtocol", () => {
       assert.strictEqual((yield* to(NodeName.make("a@a"))).codecFor, codecFor)
     })
   )
+
+  it.live("return the same codec for the same schema, so that Effect compiles it only once", () =>
+    Effect.gen(function* () {
+      const { nodes } = yield* makeNodes("a")
+      const [a] = nodes as [TestNode]
+      const client = yield* a.run(ClusterRpc.makeProtocols("greeter"))
+      const server = yield* a.run(Effect.provide(RpcServer.Protocol, ClusterRpc.layerServerProtocol("greeter")))
+      for (const { codecFor } of [client, server]) assert.strictEqual(codecFor(Schema.String), codecFor(Schema.String))
+    })
+  )
 })

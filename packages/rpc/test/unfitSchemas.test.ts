@@ -10,6 +10,7 @@ import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import * as ClusterRpc from "../src/index.ts"
+import { codecFor } from "../src/internal/codecs.ts"
 import { makeVirtualNodes, type TestNode } from "./support/nodes.ts"
 
 /**
@@ -36,7 +37,21 @@ const UnfitLive = ClusterRpc.layerServer("unfit", Unfit).pipe(
   )
 )
 
+const endless = (): Schema.Codec<unknown> => Schema.Array(Schema.suspend(endless))
+
 describe("a schema that the binary format cannot represent", () => {
+  it.for([
+    ["structs without tags", Untagged, value, "its own tag"],
+    ["two arrays", Schema.Union([Schema.Array(Schema.String), Schema.Array(Schema.Int)]), [], "into tagged structs"],
+    ["a new schema at each level", endless(), [], "return a constant"]
+  ] as const)("gets a codec that fails with the fix, instead of an exception, for %s", ([, schema, sent, fix]) => {
+    const codec = codecFor(schema)
+    for (const exit of [Schema.encodeExit(codec)(sent), Schema.decodeUnknownExit(codec)(Uint8Array.of(1, 0))]) {
+      assert(exit._tag === "Failure" && !Cause.hasDies(exit.cause))
+      assert.include(String(exit.cause), fix)
+    }
+  })
+
   it.effect("ends its call with a defect that names the cause", () =>
     Effect.gen(function* () {
       const [a, b] = (yield* makeVirtualNodes("lan", "a", "b")).nodes as [TestNode, TestNode]
@@ -52,7 +67,7 @@ describe("a schema that the binary format cannot represent", () => {
         yield* TestClock.adjust("1 second")
         const exit = fiber.pollUnsafe()
         assert(exit !== undefined && Exit.isFailure(exit) && Exit.hasDies(exit))
-        assert.match(String(Cause.squash(exit.cause)), /union/i)
+        assert.match(String(Cause.squash(exit.cause)), /give each struct of a union its own tag/)
       }
     })
   )
