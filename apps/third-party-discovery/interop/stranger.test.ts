@@ -1,6 +1,7 @@
 /**
  * Uses the packages of gc as an author and a user of a third-party discovery do: installed from tarballs, outside of the repository.
  */
+import { releases, since } from "@gc/harness/released"
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
@@ -64,17 +65,18 @@ describe("the template for a discovery package", { concurrent: true, timeout: 34
   })
 
   // These copies borrow the installed packages. scripts/test/discoveryTemplate.test.mjs checks that their own would install too.
-  it.each([
-    ["0.1.0", "f3360b39"],
-    ["0.2.0", "4b90bb2b"]
-  ])("still compiles and passes the conformance suite as it was released in %s", async (version, commit) => {
-    const folder = makeFolder(version)
-    const archive = join(place, `${version}.tar`)
-    await run(root, 60, "git", "archive", `--output=${archive}`, `${commit}:apps/third-party-discovery/template`)
-    await run(folder, 60, "tar", "-xf", archive)
-    symlinkSync(join(author, "node_modules"), join(folder, "node_modules"))
-    await develop(folder, "test/suite.test.ts")
-  })
+  it.each(since("0.1.0"))(
+    "still compiles and passes the conformance suite as it was released in %s",
+    async (version) => {
+      const { commit } = releases[version]
+      const folder = makeFolder(version)
+      const archive = join(place, `${version}.tar`)
+      await run(root, 60, "git", "archive", `--output=${archive}`, `${commit}:apps/third-party-discovery/template`)
+      await run(folder, 60, "tar", "-xf", archive)
+      symlinkSync(join(author, "node_modules"), join(folder, "node_modules"))
+      await develop(folder, "test/suite.test.ts")
+    }
+  )
 })
 
 /** Creates a project with that package, and returns its folder and the names of all packages in it. */

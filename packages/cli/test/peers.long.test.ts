@@ -92,8 +92,8 @@ describe("gcluster peers", () => {
     await b.kill()
     await a.event("down", "b@127.0.0.1")
 
-    await unpackReleased("f3360b39")
-    const oldBin = join(folderOf("f3360b39"), "packages/cli/src/bin.ts")
+    await unpackReleased("0.1.0")
+    const oldBin = join(folderOf("0.1.0"), "packages/cli/src/bin.ts")
     const [text, doctor, old] = await Promise.all([
       place.run(["peers", "--config", "a.json"]),
       place.run(["doctor", "--config", "a.json", "--json"]),

@@ -17,7 +17,7 @@ const escape = "\u001b[2J\u009b"
 /** Starts a node of the last release, with metadata that looks like a presence, and the participants a and b. */
 beforeAll(async () => {
   place = await Place.make()
-  await unpackReleased("cf2a487")
+  await unpackReleased("0.0.2")
   ports = await freePorts(3)
   const [seed = 0, a = 0, b = 0] = ports
   writeFile(place, "old", {
@@ -27,7 +27,7 @@ beforeAll(async () => {
     transport: { tcp: { host: "127.0.0.1", port: seed } },
     metadata: { "presence.similar": "1 7" }
   })
-  const bin = join(folderOf("cf2a487"), "packages/cli/src/bin.ts")
+  const bin = join(folderOf("0.0.2"), "packages/cli/src/bin.ts")
   released = new Child(node(bin, "start", "--json", "--config", "old.json"), { cwd: place.folder, name: "old" })
   children.push(released)
   const start = (name: string, port: number, presences: Options["presences"]) => {

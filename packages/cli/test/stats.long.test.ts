@@ -8,11 +8,11 @@ import { cookie, writeFile } from "./doctor/clusters.ts"
 import { Place } from "./support/program.ts"
 
 it("gcluster stats shows the failing calls of a node, and nothing but its name for a node of 0.1.0", async () => {
-  const [place, port] = await Promise.all([Place.make(), freePort(), unpackReleased("f3360b39")])
+  const [place, port] = await Promise.all([Place.make(), freePort(), unpackReleased("0.1.0")])
   onTestFinished(() => place.close())
   const transport = { tcp: { host: "127.0.0.1", port } }
   writeFile(place, "old", { cluster: "orders", node: "old@127.0.0.1", cookie, transport })
-  const bin = join(folderOf("f3360b39"), "packages/cli/src/bin.ts")
+  const bin = join(folderOf("0.1.0"), "packages/cli/src/bin.ts")
   const old = new Child(node(bin, "start", "--json", "--config", "old.json"), { cwd: place.folder, name: "old" })
   const current = new Child(node(new URL("./support/failingServer.ts", import.meta.url), cookie, String(port)))
   onTestFinished(async () => void (await Promise.all([old.kill(), current.kill()])))

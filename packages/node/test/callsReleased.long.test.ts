@@ -1,5 +1,5 @@
 import { Child, node } from "@gc/harness/Child"
-import { type Release, unpackReleased } from "@gc/harness/released"
+import { type Release, since, unpackReleased } from "@gc/harness/released"
 import { expect, it, onTestFinished } from "vitest"
 
 const resultsWith = async (release: Release, program = "callsReleased"): Promise<unknown> => {
@@ -15,27 +15,21 @@ const fromOld = { answer: { a: 1 }, error, stream: "unsendable", nameInMetadata:
 const fromNew = { answer: { a: 1 }, error, remote: { node: "old@127.0.0.1", call: "old.fail" }, items: [[1, 2]] }
 
 it("calls work in both directions with a node of 0.0.3, which is sent no headers", async () => {
-  expect(await resultsWith("7130eaee")).toEqual({ fromOld, fromNew })
+  expect(await resultsWith("0.0.3")).toEqual({ fromOld, fromNew })
 })
 
-it.each([
-  ["0.1.0", "f3360b39"],
-  ["0.2.0", "4b90bb2b"]
-] as const)("calls, headers and streams work in both directions with a node of %s", async (_, release) => {
+it.each(since("0.1.0"))("calls, headers and streams work in both directions with a node of %s", async (release) => {
   expect(await resultsWith(release)).toEqual({
     fromOld: { ...fromOld, context: ["a", "7"] },
     fromNew: { ...fromNew, remote: { ...fromNew.remote, statusCode: 409 }, context: ["b", "7"] }
   })
 })
 
-it.each([
-  ["0.0.3", "7130eaee", ["a"], {}],
-  ["0.1.0", "f3360b39", ["a", "7"], { items: ["b", "7"] }],
-  ["0.2.0", "4b90bb2b", ["a", "7"], { items: ["b", "7"] }]
-] as const)(
+it.each(since("0.0.3"))(
   "Effect and a node of %s call each other's procedures",
   { timeout: 120_000 },
-  async (_, release, items, more) => {
+  async (release) => {
+    const [items, more] = release === "0.0.3" ? [["a"], {}] : [["a", "7"], { items: ["b", "7"] }]
     expect(await resultsWith(release, "effectReleased")).toEqual({
       fromEffect: { wait: "cancelled", answer: 3, error: { _tag: "SoldOut", message: "no tea" }, items },
       fromOld: {

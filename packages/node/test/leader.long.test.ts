@@ -29,11 +29,11 @@ it("a leader does no work after SIGCONT if another node has taken over", async (
 })
 
 it("a leader shares an election with `Oldest` on a 0.0.2 node, also after a pause", async () => {
-  await unpackReleased("cf2a487")
+  await unpackReleased("0.0.2")
   const a = await joinTest(settings("a"))
   const leader = a.leader("report", { settle: 0 })
   const program = new URL("programs/released.mjs", import.meta.url)
-  const child = new Child(node(program, "cf2a487", settings("a").cookie as string, ...a.self.addresses))
+  const child = new Child(node(program, "0.0.2", settings("a").cookie as string, ...a.self.addresses))
   onTestFinished(() => void child.kill())
   const takesPart = () => a.members.some(({ metadata, self }) => !self && "oldest.report" in metadata)
   await vi.waitUntil(takesPart, { timeout: 120_000 })

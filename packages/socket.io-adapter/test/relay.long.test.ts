@@ -49,8 +49,8 @@ const connectBoth = async (port: number) => {
 
 describe("three processes that relay sessions", () => {
   it("serve clients behind a round-robin balancer, next to a server of 0.0.2, and let them reconnect after each kill", async () => {
-    const [[a, b, c]] = await Promise.all([startThree(), unpackReleased("cf2a487")])
-    const released = new Server("released", [a.address], "released", folderOf("cf2a487"))
+    const [[a, b, c]] = await Promise.all([startThree(), unpackReleased("0.0.2")])
+    const released = new Server("released", [a.address], "released", folderOf("0.0.2"))
     const { port = 0 } = await released.started()
     await released.until("count", 4)
     const balancer = await balance(roundRobin(a.port, b.port, c.port))

@@ -1,10 +1,10 @@
-import { folderOf, unpackReleased, versionOf } from "@gc/harness/released"
+import { folderOf, unpackReleased } from "@gc/harness/released"
 import { assert, beforeAll, describe, it } from "vitest"
 import { connect, Server } from "./support/servers.ts"
 
-const release = "cf2a487"
+const release = "0.0.2"
 
-describe(`a server of socket.io of release ${versionOf(release)} and one of this commit`, () => {
+describe(`a server of socket.io of release ${release} and one of this commit`, () => {
   beforeAll(() => unpackReleased(release))
 
   it("reach the clients and handlers of each other", async () => {

@@ -76,9 +76,9 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
   })
 
   it("shows failing calls and dropped messages beside a node of 0.1.0, by keyboard, in light and on a dark phone", async () => {
-    ;[nodes] = await Promise.all([Processes.of("good", "bad", "old"), unpackReleased("f3360b39")])
+    ;[nodes] = await Promise.all([Processes.of("good", "bad", "old"), unpackReleased("0.1.0")])
     const markup = `<img src=x onerror="document.title='taken'">`
-    const library = pathToFileURL(`${folderOf("f3360b39")}/packages/node/src/index.ts`).href
+    const library = pathToFileURL(`${folderOf("0.1.0")}/packages/node/src/index.ts`).href
     nodes.start("good", { isUnnamed: true, serves: { price: "answers" } })
     nodes.start("bad", { version: "2.5.0", serves: { price: "throws" }, floods: "chat", metadata: { role: markup } })
     nodes.start("old", { library, version: "1.0.0", serves: { tax: "answers" } })

@@ -1,4 +1,5 @@
 import { Child, node } from "@gc/harness/Child"
+import { allReleases, releases } from "@gc/harness/released"
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -7,11 +8,11 @@ import { command, timeout } from "./support/command.ts"
 
 const passed = { code: 0, signal: null, stdout: "compat ok\n", stderr: "" }
 
-it.for([
-  ["0.0.1", "main"],
-  ["0.1.0", "main4"],
-  ["0.2.0", "main5"]
-] as const)("a program written against %s runs", { timeout }, async ([, program], { onTestFinished }) => {
+// The program of 0.0.2 needs servers, so interop/programs.test.ts runs it.
+const withoutServers = allReleases.filter((release) => release !== "0.0.2")
+
+it.for(withoutServers)("a program written against %s runs", { timeout }, async (release, { onTestFinished }) => {
+  const { program } = releases[release]
   const home = mkdtempSync(join(tmpdir(), "gc-compat-"))
   onTestFinished(() => rmSync(home, { recursive: true, force: true }))
   assert.deepStrictEqual(await new Child(command(program), { env: { HOME: home } }).ended, passed)

@@ -20,7 +20,7 @@ describe("values between a generated schema and an edit of it", { timeout: 600_0
 
 describe("a node of 0.2.0 and one of this commit, with equal schemas", { timeout: 600_000 }, () => {
   it.for(["caller", "server"] as const)("exchange values on every carrier if the old node is the %s", async (role) => {
-    const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: 3, hasEqualSchemas: true, [role]: "4b90bb2b" })
+    const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: 3, hasEqualSchemas: true, [role]: "0.2.0" })
     assert.strictEqual(faults.join("\n"), "")
     assert.isAtLeast(Object.keys(counts).length, 24)
     for (const { error, right } of Object.values(counts)) assert.isTrue(error === 0 && right > 0)

@@ -5,45 +5,28 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 
-/** Every release whose nodes must work with those of this commit. `frames` is its module that lists the types of frames. */
+/** Every release that this commit has to work with, oldest first. `program` names its program in `tests/compat/src`. */
 export const releases = {
-  "2452f11": {
-    version: "0.0.1",
-    commit: "2452f11bf385e61ac61a08cb89bd6300d999b236",
-    frames: "core/src/protocol/frames.ts"
-  },
-  cf2a487: {
-    version: "0.0.2",
-    commit: "cf2a4879d977537b6adc6369db008f2c68671786",
-    frames: "core/src/protocol/wire/frames.ts"
-  },
-  "7130eaee": {
-    version: "0.0.3",
-    commit: "7130eaee8a442cf226800d417047f0c5a8432718",
-    frames: "core/src/protocol/wire/frames.ts"
-  },
-  f3360b39: {
-    version: "0.1.0",
-    commit: "f3360b39c85808ac5db01439ad4d7a96394b2c2f",
-    frames: "core/src/protocol/wire/frames.ts"
-  },
-  "4b90bb2b": {
-    version: "0.2.0",
-    commit: "4b90bb2b86f76837df70824d99ebdc2914d946f6",
-    frames: "core/src/protocol/wire/frames.ts"
-  }
+  "0.0.1": { commit: "2452f11bf385e61ac61a08cb89bd6300d999b236", program: "main" },
+  "0.0.2": { commit: "cf2a4879d977537b6adc6369db008f2c68671786", program: "main2" },
+  "0.0.3": { commit: "7130eaee8a442cf226800d417047f0c5a8432718", program: "main3" },
+  "0.1.0": { commit: "f3360b39c85808ac5db01439ad4d7a96394b2c2f", program: "main4" },
+  "0.2.0": { commit: "4b90bb2b86f76837df70824d99ebdc2914d946f6", program: "main5" },
+  "0.3.0": { commit: "7203f5456c2ef652bf33d3f7d07c0fd1dea43090", program: "main6" }
 } as const
 
-/** A release, named after its commit. */
+/** The version of a release. */
 export type Release = keyof typeof releases
 
 export const allReleases = Object.keys(releases) as ReadonlyArray<Release>
 
-/** The releases that have no presence, and therefore let a program open its channels. */
-export const releasesWithoutPresence: ReadonlyArray<Release> = ["2452f11", "cf2a487"]
+export const latest = allReleases.at(-1) as Release
 
-/** The name of a release in output, such as `0.0.2`. */
-export const versionOf = (release: Release): string => releases[release].version
+/** Returns this release and all later ones, oldest first. */
+export const since = (first: Release): ReadonlyArray<Release> => allReleases.slice(allReleases.indexOf(first))
+
+/** The releases that have no presence, and therefore let a program open its channels. */
+export const releasesWithoutPresence: ReadonlyArray<Release> = ["0.0.1", "0.0.2"]
 
 const root = fileURLToPath(new URL("../../../", import.meta.url))
 const cache = fileURLToPath(new URL("../.released/", import.meta.url))
@@ -59,7 +42,7 @@ const unpack = async (release: Release, folder: string): Promise<void> => {
     await run("git", ["-C", root, "archive", `--output=${archive}`, releases[release].commit, "packages"])
   } catch (error) {
     const remedy = "fetch the whole history with git fetch --unshallow"
-    throw new Error(`cannot read the packages of ${versionOf(release)}: ${(error as Error).message}: ${remedy}`, {
+    throw new Error(`cannot read the packages of ${release}: ${(error as Error).message}: ${remedy}`, {
       cause: error
     })
   }

@@ -40,11 +40,11 @@ same("a process says goodbye when a framework makes it exit", "left", (api) => e
 
 describe("an upgrade of an Effect app that sets GC_COOKIE, which 0.1.0 ignores", () => {
   it("keeps one cluster, whichever of the two versions dials", async () => {
-    await unpackReleased("f3360b39")
+    await unpackReleased("0.1.0")
     const env = { HOME: mkdtempSync(join(tmpdir(), "gc-parity-")), GC_COOKIE: cookie }
     onTestFinished(() => rmSync(env.HOME, { recursive: true }))
     for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value)
-    const first = await run("f3360b39", env)
+    const first = await run("0.1.0", env)
     const upgraded = await start("effect", [first], { options: {} })
     const awaitMembers = (count: number) =>
       upgraded.on({ node: () => {}, effect: Cluster.Cluster.use((cluster) => cluster.awaitMembers(count)) })
@@ -53,7 +53,7 @@ describe("an upgrade of an Effect app that sets GC_COOKIE, which 0.1.0 ignores",
     // Without the first node, nobody can introduce the next one, so that has to get through with its own dial.
     await first.child.stop()
     await expect.poll(() => upgraded.on(memberCount)).toBe(1)
-    await run("f3360b39", env, upgraded.addresses)
+    await run("0.1.0", env, upgraded.addresses)
     await awaitMembers(2)
   })
 })

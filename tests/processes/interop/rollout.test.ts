@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { versionOf } from "@gc/harness/released"
+import { since } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { rollOut } from "../src/rollout/rollout.ts"
 
@@ -8,11 +8,9 @@ const nodes = 20
 /** Each of the 40 replacements waits for the one before it, which adds up on a busy machine. */
 const timeout = 900_000
 
-const releases = (["f3360b39", "4b90bb2b"] as const).map((release) => [versionOf(release), release] as const)
-
-describe.each(releases)(
+describe.each(since("0.1.0"))(
   `${nodes} nodes of %s with calls, streams, topics, a presence, a schedule, entities and workflows`,
-  (_, release) => {
+  (release) => {
     it.live(
       "are upgraded one by one and rolled back without a down, and without anything being lost, repeated or changed",
       () =>

@@ -1,5 +1,6 @@
 /** The checker of `nemesis` accepts a good history, and each of its rules rejects a doctored one. */
 import { assert, describe, it } from "@effect/vitest"
+import { since } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { Checker } from "../src/nemesis/checker/checker.ts"
 import {
@@ -91,15 +92,17 @@ const stream = (
   streamed(by, n, outcome, items)
 ]
 
-const [bun, older, newer, newest] = ["n7.7", "n8.8", "n6.6", "n5.55"]
+const [bun, older] = ["n7.7", "n8.8"]
 
-/** A node on Bun and one each of 0.0.3, 0.1.0 and 0.2.0 exchange everything that they can with `a`, and are killed. */
+/** A process of each release that has topics. */
+const newer = new Map(since("0.1.0").map((release, index) => [`n${50 + index}.${50 + index}`, release]))
+
+/** A node on Bun and one of each release since 0.0.3 exchange everything that they can with `a`, and are killed. */
 const visits: ReadonlyArray<Fact> = [
   { is: "started", by: bun, kind: "full", isBun: true },
   { is: "started", by: older, kind: "0.0.3" },
-  { is: "started", by: newer, kind: "0.1.0" },
-  { is: "started", by: newest, kind: "0.2.0" },
-  ...[bun, newer, newest].flatMap((by): ReadonlyArray<Fact> => [
+  ...[...newer].map(([by, kind]): Fact => ({ is: "started", by, kind })),
+  ...[bun, ...newer.keys()].flatMap((by): ReadonlyArray<Fact> => [
     ...subscribed(by, 1),
     posted(by, 1),
     { is: "delivered", by: a, all: [[1, by, "red", 1]] },
@@ -109,7 +112,7 @@ const visits: ReadonlyArray<Fact> = [
   streaming(a, 50),
   producing(a, 50, bun),
   streamed(a, 50, "complete", [7, 8, 9]),
-  ...[bun, older, newer, newest].flatMap((by, index): ReadonlyArray<Fact> => [
+  ...[bun, older, ...newer.keys()].flatMap((by, index): ReadonlyArray<Fact> => [
     { is: "sent", by, over: "channel", n: 1 },
     { is: "heard", by: a, over: "channel", all: [[by, 1]] },
     { is: "heard", by, over: "channel", all: [[a, 1]] },
@@ -560,8 +563,9 @@ describe("the checker of histories from runs with random faults", () => {
     assert.match(unheard.join("\n"), /^too little: no 0.0.3: calls from it [^\n]*$/)
     assert.include(withSilent(older).join("\n"), "too little: no 0.0.3: messages to it")
     for (const what of ["messages", "topics", "calls"]) {
-      assert.include(withSilent(newer).join("\n"), `too little: no 0.1.0: ${what} to it`)
-      assert.include(withSilent(newest).join("\n"), `too little: no 0.2.0: ${what} to it`)
+      for (const [by, release] of newer) {
+        assert.include(withSilent(by).join("\n"), `too little: no ${release}: ${what} to it`)
+      }
     }
   })
 

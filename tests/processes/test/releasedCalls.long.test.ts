@@ -1,13 +1,13 @@
 import { Child, node } from "@gc/harness/Child"
-import { unpackReleased, versionOf } from "@gc/harness/released"
+import { unpackReleased } from "@gc/harness/released"
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 
-const release = "cf2a487"
+const release = "0.0.2"
 
-describe(`a node of the release ${versionOf(release)} and one of this commit`, () => {
+describe(`a node of the release ${release} and one of this commit`, () => {
   it(
     "call the servers and entities of each other, and the new one answers a call at SIGTERM",
     { timeout: 180_000 },

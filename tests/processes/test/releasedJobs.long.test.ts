@@ -1,15 +1,11 @@
 import { Child, node } from "@gc/harness/Child"
-import { unpackReleased, versionOf } from "@gc/harness/released"
+import { since, unpackReleased } from "@gc/harness/released"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 
-const releases = (["7130eaee", "f3360b39", "4b90bb2b"] as const).map(
-  (release) => [versionOf(release), release] as const
-)
-
-describe.each(releases)("nodes of the release %s and one of this commit", (version, release) => {
+describe.each(since("0.0.3"))("nodes of the release %s and one of this commit", (release) => {
   it(
     "hand a job and a schedule back and forth, without skipping or repeating a run",
     { timeout: 180_000 },
@@ -39,7 +35,7 @@ describe.each(releases)("nodes of the release %s and one of this commit", (versi
       const log = readFileSync(file, "utf8")
       assert.include(log, "before stops the job\n")
       // 0.0.3 hands the job over before it tells its own program, so only later versions promise an order.
-      if (version !== "0.0.3") assert.isBelow(log.indexOf("before stops"), log.indexOf("current starts"))
+      if (release !== "0.0.3") assert.isBelow(log.indexOf("before stops"), log.indexOf("current starts"))
       assert.deepStrictEqual(log.match(/^(?!before stops).* the job$/gm), [
         "before starts the job",
         "current starts the job",

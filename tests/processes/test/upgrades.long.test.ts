@@ -7,7 +7,7 @@ import { unavailable } from "@gc/harness/network"
 import { allReleases } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { pairs } from "../src/harness/histories.ts"
-import { labelOf, movable, renumberOne } from "../src/scenarios/renumber.ts"
+import { movable, renumberOne } from "../src/scenarios/renumber.ts"
 import { upgradeAll, upgradeBySeed } from "../src/scenarios/upgrade.ts"
 import { assertHistories } from "./assertions.ts"
 
@@ -27,14 +27,14 @@ describe("a cluster of released nodes and nodes of this commit", () => {
   // interop/rollout.test.ts does the same for the later releases.
   it.live("is upgraded node by node from 0.0.3 when discovery lists only one seed", () =>
     Effect.gen(function* () {
-      const { fleet, old } = yield* upgradeBySeed(4, "7130eaee", () => {})
+      const { fleet, old } = yield* upgradeBySeed(4, "0.0.3", () => {})
       assertHistories(old, /^Up Left$/)
       assertHistories(pairs(fleet.joined, fleet.live), /^(Up)?$/)
     })
   )
 
   for (const which of movable) {
-    it.live(`has a full mesh again after the address of one ${labelOf(which)} node has changed`, (context) =>
+    it.live(`has a full mesh again after the address of one ${which} node has changed`, (context) =>
       Effect.gen(function* () {
         const reason = yield* unavailable
         if (reason !== undefined) return context.skip(reason)

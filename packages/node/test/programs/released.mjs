@@ -28,7 +28,7 @@ const program = Effect.gen(function* () {
   yield* Effect.forkScoped(
     Effect.forever(Effect.flatMap(echo.receive, ([{ from, message }]) => echo.send(from, message)))
   )
-  if (release === "cf2a487") {
+  if (release === "0.0.2") {
     const Oldest = yield* Effect.promise(() => import("@gc/core/Oldest"))
     yield* Effect.forkScoped(Oldest.run("report", print("runs the job"), { minMembers: 2 }))
   }

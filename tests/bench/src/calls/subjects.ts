@@ -14,7 +14,7 @@ export const subjects: ReadonlyArray<Subject> = [
     about: "@gc/rpc of that release",
     calls: true,
     rival: true,
-    release: "cf2a487"
+    release: "0.0.2"
   },
   { name: "moleculer", pair: "moleculer", about: "Moleculer's TCP transporter: actions", calls: true, rival: true },
   { name: "libp2p", pair: "libp2p", about: "js-libp2p: tcp, noise, yamux, one stream", calls: true, rival: true }

@@ -2,14 +2,14 @@
  * All nodes publish flat out while one of them runs an earlier release, as during an upgrade. The section fails if any node
  * misses a message, or receives one twice or out of order.
  */
-import { type Release, unpackReleased, versionOf } from "@gc/harness/released"
+import { type Release, unpackReleased } from "@gc/harness/released"
 import { Samples } from "../samples.ts"
 import type { RunSection } from "../section.ts"
 import { measureTeams } from "./measure.ts"
 import { subjects } from "./subjects.ts"
 import { flood, type Trial } from "./trials.ts"
 
-const release: Release = "4b90bb2b"
+const release: Release = "0.2.0"
 
 export const mixed: RunSection = async (context) => {
   const samples = new Samples("mixed")
@@ -18,7 +18,7 @@ export const mixed: RunSection = async (context) => {
   await unpackReleased(release)
   for (const nodes of context.nodes ?? [10]) {
     const trial: Trial = {
-      what: `${nodes} nodes that all publish, one of which runs ${versionOf(release)}`,
+      what: `${nodes} nodes that all publish, one of which runs ${release}`,
       kind: "members",
       millis: 500,
       warmUp: 0,

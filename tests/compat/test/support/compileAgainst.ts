@@ -1,4 +1,4 @@
-/** Compiles files against the packages of a release: `node compileAgainst.ts COMMIT FILE…`. */
+/** Compiles files against the packages of a release: `node compileAgainst.ts VERSION FILE…`. */
 import { allReleases, folderOf, unpackReleased } from "@gc/harness/released"
 import { spawnSync } from "node:child_process"
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
@@ -7,10 +7,10 @@ import { fileURLToPath } from "node:url"
 
 const inRepository = (path: string): string => fileURLToPath(new URL(`../../../../${path}`, import.meta.url))
 
-const [commit, ...files] = process.argv.slice(2)
-const release = allReleases.find((each) => each === commit)
+const [version, ...files] = process.argv.slice(2)
+const release = allReleases.find((each) => each === version)
 if (release === undefined || files.length === 0) {
-  throw new Error(`expected one of the commits ${allReleases.join(", ")}, followed by the files to compile`)
+  throw new Error(`expected one of the versions ${allReleases.join(", ")}, followed by the files to compile`)
 }
 
 await unpackReleased(release)

@@ -7,8 +7,8 @@ import { Child, node } from "@gc/harness/Child"
 import { unpackReleased } from "@gc/harness/released"
 
 const rounds = Number(process.argv[2] ?? 40)
-await unpackReleased("4b90bb2b")
-const children = ["4b90bb2b", ""].map(
+await unpackReleased("0.2.0")
+const children = ["0.2.0", ""].map(
   (release) =>
     new Child(node(new URL("start.ts", import.meta.url)), { env: { RELEASE: release, PROGRAM: "costApp.ts" } })
 )

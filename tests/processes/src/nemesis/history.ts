@@ -1,4 +1,5 @@
 /** The facts that the history of a run consists of. */
+import type { Release } from "@gc/harness/released"
 
 export const faultKinds = [
   "kill",
@@ -24,7 +25,7 @@ export type FaultKind = (typeof faultKinds)[number]
 export const kindsWithVictim = faultKinds.filter((kind) => !["disk", "database", "dns", "release"].includes(kind))
 
 /** What a process runs: this build with everything on top, this build with only a channel and topics, or a release. */
-export type Kind = "full" | "plain" | "0.0.2" | "0.0.3" | "0.1.0" | "0.2.0"
+export type Kind = "full" | "plain" | Release
 
 export const hasTopics = (kind: Kind): boolean => kind !== "0.0.2" && kind !== "0.0.3"
 

@@ -3,7 +3,7 @@ import { Child } from "@gc/harness/Child"
 import { now } from "@gc/harness/clock"
 import { makeNetwork } from "@gc/harness/network"
 import { handOver, isInstalled, postgres } from "@gc/harness/postgres"
-import { unpackReleased, versionOf } from "@gc/harness/released"
+import { since, unpackReleased } from "@gc/harness/released"
 import { inRuntime, installRuntimes, offline } from "@gc/harness/runtimes"
 import { HarnessError, type Slot } from "@gc/harness/slots"
 import { folder, start } from "@gc/harness/start"
@@ -20,7 +20,7 @@ import { bunSlots, elders, fullNodes, seedSlots } from "./plan.ts"
 const domain = "nodes.test"
 
 /** The releases that take part. Each has a slot after those of this build. */
-const releases = ["cf2a487", "7130eaee", "f3360b39", "4b90bb2b"] as const
+const releases = since("0.0.2")
 
 /** The time that a process has to end after SIGTERM, in milliseconds. Without its database it takes 30 seconds. */
 const endTimeout = 180_000
@@ -89,7 +89,7 @@ export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string
     const { host, name, port, prefix } = network.slots[index] as Slot
     const id = `n${index + 1}.${++started}`
     const release = releases[index - nodes]
-    const kind = release === undefined ? (index < fullNodes ? "full" : "plain") : (versionOf(release) as Kind)
+    const kind: Kind = release ?? (index < fullNodes ? "full" : "plain")
     const isBun = release === undefined && bunSlots.includes(index)
     const web = join(sockets, id)
     // No static list has a plain node, so that only DNS lists those.

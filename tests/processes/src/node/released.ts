@@ -3,7 +3,7 @@
  * does not know.
  */
 import type { Connection } from "@gc/core/Transport"
-import { folderOf, type Release, releases, versionOf } from "@gc/harness/released"
+import { folderOf, type Release } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { registerHooks } from "node:module"
 import { join } from "node:path"
@@ -22,7 +22,8 @@ registerHooks({
   }
 })
 
-const frames = pathToFileURL(join(folder, "packages", releases[release].frames)).href
+const wire = release === "0.0.1" ? "protocol" : "protocol/wire"
+const frames = pathToFileURL(join(folder, "packages/core/src", wire, "frames.ts")).href
 const { frameType } = (await import(frames)) as { readonly frameType: Readonly<Record<string, number>> }
 const { capabilities } = await import("@gc/core/protocol")
 
@@ -47,7 +48,7 @@ const checked =
         const misread = misreadFrame(frame, node)
         return misread === undefined
           ? Effect.void
-          : report({ event: "failed", message: `a node of ${versionOf(release)} received a frame ${misread}` })
+          : report({ event: "failed", message: `a node of ${release} received a frame ${misread}` })
       })
     )
   })

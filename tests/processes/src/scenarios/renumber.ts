@@ -1,6 +1,6 @@
 import { now } from "@gc/harness/clock"
 import { makeNetwork } from "@gc/harness/network"
-import { allReleases, type Release, versionOf } from "@gc/harness/released"
+import { allReleases, type Release } from "@gc/harness/released"
 import type { Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { makeFleet } from "../harness/fleet.ts"
@@ -17,8 +17,6 @@ const unused = ({ host }: Slot, step: number): string =>
 
 /** The nodes whose address can change: one of this commit (`upgraded`), or one of a release. */
 export const movable = ["upgraded", ...allReleases] as const
-
-export const labelOf = (which: "upgraded" | Release): string => (which === "upgraded" ? which : versionOf(which))
 
 /**
  * Changes the address of one node, in a cluster where half of the nodes, and at least one for each release, are released ones. A node of this commit first gets a second
@@ -69,7 +67,7 @@ export const renumber: Scenario = {
     )
     return [
       ...passes.map(({ took, which }) =>
-        times(`${labelOf(which)} node: new address, until its last new link`, took, 1, { max: 40_000 })
+        times(`${which} node: new address, until its last new link`, took, 1, { max: 40_000 })
       ),
       unexpected(
         "other nodes: unexpected events",

@@ -1,4 +1,4 @@
-import { allReleases, type Release, unpackReleased, versionOf } from "@gc/harness/released"
+import { allReleases, type Release, since, unpackReleased } from "@gc/harness/released"
 import { HarnessError, loopbackSlots, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
@@ -93,7 +93,7 @@ export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: 
 /** Upgrades a running cluster from the releases to this commit. */
 export const upgrade: Scenario = {
   name: "upgrade",
-  about: `restarts nodes of ${allReleases.map(versionOf).join(", ")} one after the other as nodes of this commit, under broadcasts of all`,
+  about: `restarts nodes of ${allReleases.join(", ")} one after the other as nodes of this commit, under broadcasts of all`,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
     const { fleet, lost, next, old, ups } = yield* upgradeAll(nodes, progress)
     return [
@@ -106,7 +106,7 @@ export const upgrade: Scenario = {
 }
 
 /** The releases whose nodes watch each other in a ring once the cluster is large. */
-const releasesWithRing = allReleases.slice(allReleases.indexOf("7130eaee"))
+const releasesWithRing = since("0.0.3")
 
 /**
  * Upgrades a cluster of a release one by one. Discovery lists only the first node, so the others depend on peer exchange. The
@@ -138,17 +138,16 @@ export const upgradeBySeed = Effect.fnUntraced(function* (
 /** Upgrades a cluster that is large enough for the ring, and whose nodes find each other by a seed. */
 export const upgradeSeed: Scenario = {
   name: "upgrade-seed",
-  about: `restarts 20 nodes of ${releasesWithRing.map(versionOf).join(", then of ")} that know only one seed as nodes of this commit, one after the other`,
+  about: `restarts 20 nodes of ${releasesWithRing.join(", then of ")} that know only one seed as nodes of this commit, one after the other`,
   nodes: 20,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
     const passes = yield* Effect.forEach(releasesWithRing, (release) =>
       Effect.scoped(
         Effect.map(upgradeBySeed(nodes, release, progress), ({ fleet, next, old, ups }) => {
-          const version = versionOf(release)
           return [
-            times(`${version}: new incarnation listens, until Up`, ups, next.length, {}),
-            unexpected(`${version}: old incarnation: histories other than Left`, old, /^Up Left$/),
-            unexpected(`${version}: live nodes: unexpected events`, pairs(fleet.joined, fleet.live), /^(Up)?$/)
+            times(`${release}: new incarnation listens, until Up`, ups, next.length, {}),
+            unexpected(`${release}: old incarnation: histories other than Left`, old, /^Up Left$/),
+            unexpected(`${release}: live nodes: unexpected events`, pairs(fleet.joined, fleet.live), /^(Up)?$/)
           ]
         })
       )

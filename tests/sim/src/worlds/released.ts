@@ -13,8 +13,8 @@ const asReleased = (input: Input): Input =>
 
 /** Loads the protocol of release 0.1.0 from the history of this clone. */
 export const loadReleased = async (): Promise<Protocol> => {
-  await unpackReleased("f3360b39")
-  const index = pathToFileURL(join(folderOf("f3360b39"), "packages/core/src/protocol/index.ts"))
+  await unpackReleased("0.1.0")
+  const index = pathToFileURL(join(folderOf("0.1.0"), "packages/core/src/protocol/index.ts"))
   const { initial, members, step } = await loadProtocol(index.href)
   return { initial, members, step: (state, input, now) => step(state, asReleased(input), now) }
 }

@@ -1,4 +1,5 @@
 /** Judges a history, line by line. It reads no clock and no file, and forgets what is older than some minutes. */
+import { since } from "@gc/harness/released"
 import { faultKinds, type Id, kindsWithVictim, type Line } from "../history.ts"
 import { calls } from "./calls.ts"
 import { guests } from "./guests.ts"
@@ -48,8 +49,7 @@ const always = [
   "streams: thrown",
   "streams: abandoned",
   ...bothWays("0.0.3", "messages", "calls"),
-  ...bothWays("0.1.0", "messages", "topics", "calls"),
-  ...bothWays("0.2.0", "messages", "topics", "calls"),
+  ...since("0.1.0").flatMap((release) => bothWays(release, "messages", "topics", "calls")),
   ...bothWays("Bun", "messages", "topics", "calls", "streamed calls")
 ]
 
