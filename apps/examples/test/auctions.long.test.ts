@@ -1,8 +1,9 @@
 import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import { assert, describe, it } from "@effect/vitest"
 import * as EffectCluster from "@gc/effect-cluster"
+import { logTo } from "@gc/harness/logs"
 import { TestNodes } from "@gc/testkit"
-import { Effect, Layer, Logger } from "effect"
+import { Effect, Layer } from "effect"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { Auction, AuctionLive } from "../src/auctions/auction.ts"
@@ -33,7 +34,7 @@ describe("the auction house", () => {
   it.effect("logs the number of bids once a minute, also after one of two nodes has left", () =>
     Effect.gen(function* () {
       const lines: Array<string> = []
-      const logger = Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])
+      const logger = logTo(lines)
       const { nodes, run } = yield* TestNodes.make(["a", "b"])
       for (const node of [nodes.a, nodes.b]) yield* node.build(Layer.provide(HouseLive, logger))
       yield* run(Effect.sleep("90 seconds"))

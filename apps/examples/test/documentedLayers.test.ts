@@ -3,10 +3,11 @@ import * as NodeFileSystem from "@effect/platform-node/NodeFileSystem"
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import { afterAll, assert, describe, it } from "@effect/vitest"
 import type { Cluster, Presence } from "@gc/core"
+import { logTo } from "@gc/harness/logs"
 import { freePort } from "@gc/harness/ports"
 import { folder } from "@gc/harness/start"
 import { TestNodes } from "@gc/testkit"
-import { ConfigProvider, Context, Effect, Layer, Logger, Queue, Stream } from "effect"
+import { ConfigProvider, Context, Effect, Layer, Queue, Stream } from "effect"
 import { HttpClient, HttpRouter } from "effect/http"
 import { randomBytes } from "node:crypto"
 import { mkdirSync, rmSync, writeFileSync } from "node:fs"
@@ -39,7 +40,7 @@ const connect = Effect.fnUntraced(function* (server: App, service: Service) {
   const { nodes, run } = yield* TestNodes.make(["a", "b"])
   yield* nodes.b.build(server)
   const lines: Array<string> = []
-  const log = Logger.layer([Logger.make(({ message }) => lines.push(String(message)))])
+  const log = logTo(lines)
   const services = yield* nodes.a.build(Layer.merge(service.layer, log))
   yield* run(Effect.sleep("1 second"))
   return { lines, b: nodes.b.cluster.self.name, call: <A>(work: Work<A>) => run(Effect.provide(work, services)) }

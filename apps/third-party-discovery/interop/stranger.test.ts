@@ -1,12 +1,12 @@
 /**
  * Uses the packages of gc as an author and a user of a third-party discovery do: installed from tarballs, outside of the repository.
  */
-import { releases, since } from "@gc/harness/released"
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterAll, assert, beforeAll, describe, it } from "vitest"
+import { releases, since } from "../../../tests/harness/src/released.ts"
 import { type Etcd, startEtcd } from "../template/test/server.ts"
 import { type Program, run, start } from "./commands.ts"
 

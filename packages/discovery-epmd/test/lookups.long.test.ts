@@ -2,11 +2,11 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import * as Epmd from "@gc/discovery-epmd"
 import { Client, Daemon } from "@gc/discovery-epmd"
+import { logTo } from "@gc/harness/logs"
 import { until } from "@gc/harness/until"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
-import * as Logger from "effect/Logger"
 import * as Option from "effect/Option"
 import * as Scope from "effect/Scope"
 import { encodeNames, encodePort } from "../src/internal/codec.ts"
@@ -36,7 +36,7 @@ const firstLookup = Effect.fnUntraced(function* (listed: FakeEpmd["listed"], opt
 /** Collects the messages of the log. */
 const logs = () => {
   const lines: Array<string> = []
-  return { lines, layer: Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))]) }
+  return { lines, layer: logTo(lines) }
 }
 
 describe("a lookup", () => {

@@ -5,11 +5,12 @@ import { freePort } from "@gc/harness/ports"
 import { postgres } from "@gc/harness/postgres"
 import { redis } from "@gc/harness/redis"
 import { allRuntimes, inRuntime, type Runtime } from "@gc/harness/runtimes"
+import { sized } from "@gc/harness/size"
 import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { mkdtempSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { beforeAll, beforeEach, describe, expect } from "vitest"
+import { beforeAll, describe, expect } from "vitest"
 import {
   cookie,
   dialing,
@@ -23,17 +24,12 @@ import {
 } from "../test/support/members.ts"
 import { makeProject, removeProject, setupTimeout } from "../test/support/project.ts"
 
-const isWanted = process.env["GC_RUNTIMES"] === "all"
-
 let project = ""
 
 beforeAll(async () => {
-  if (!isWanted) return
   project = await makeProject()
   return () => removeProject(project)
 }, setupTimeout)
-
-beforeEach((context) => context.skip(!isWanted, "the whole matrix of Bun and Deno runs nightly: set GC_RUNTIMES=all"))
 
 const startAll = (
   runtimes: ReadonlyArray<Runtime>,
@@ -86,7 +82,7 @@ describe("nodes on Node.js, Bun and Deno", () => {
     })
   )
 
-  it.live.each(allRuntimes)("find peers through the epmd daemon of a node on %s", (runtime) =>
+  it.live.each(sized(["deno"], allRuntimes))("find peers through the epmd daemon of a node on %s", (runtime) =>
     Effect.gen(function* () {
       const discovery = { epmd: { port: yield* Effect.promise(freePort), hosts: ["127.0.0.1"] } }
       const [daemon] = yield* Effect.promise(() => startAll([runtime], 4, { discovery }))
@@ -116,7 +112,7 @@ const copyCertificate = (name: string, authority: string, to = mkdtempSync(join(
   }
 }
 
-describe.for(["tcp", "ws"])("nodes on different runtimes, connected over %s", (key) => {
+describe.for(sized(["ws"], ["tcp", "ws"]))("nodes on different runtimes, connected over %s", (key) => {
   const withCertificate = (tls: object) => ({
     security: "mtls",
     reconnect: { initial: 100, max: 1_000 },
@@ -200,22 +196,30 @@ describe("rpc and entities, over WebSocket on the app's own server", () => {
 })
 
 describe.for(["bun", "deno"] as const)("gcluster on %s", (runtime) => {
-  it.for(programs)("runs every command of %s", async (program) => {
-    const [member] = await startAll(["node"], 1, {})
-    const settings = { cluster: "runtimes", cookie, transport: { tcp: onLoopback }, ...dialing(member ? [member] : []) }
-    writeFileSync(join(project, "gc.json"), JSON.stringify(settings))
-    const run = (command: string) => gcluster(runtime, program, ...command.split(" "))
-    expect((await gcluster(runtime, program, "keygen").ended).stdout).toMatch(/^hex:[\da-f]{64}\n$/)
-    for (const command of ["config check", "discover", "doctor", "members", "peers", "presence", "leaders"]) {
-      const { code, stderr, stdout } = await run(command).ended
-      expect(code, `${command}: ${stdout}${stderr}`).toBe(0)
+  it.for(sized(runtime === "bun" ? programs.slice(0, 1) : programs.slice(1), programs))(
+    "runs every command of %s",
+    async (program) => {
+      const [member] = await startAll(["node"], 1, {})
+      const settings = {
+        cluster: "runtimes",
+        cookie,
+        transport: { tcp: onLoopback },
+        ...dialing(member ? [member] : [])
+      }
+      writeFileSync(join(project, "gc.json"), JSON.stringify(settings))
+      const run = (command: string) => gcluster(runtime, program, ...command.split(" "))
+      expect((await gcluster(runtime, program, "keygen").ended).stdout).toMatch(/^hex:[\da-f]{64}\n$/)
+      for (const command of ["config check", "discover", "doctor", "members", "peers", "presence", "leaders"]) {
+        const { code, stderr, stdout } = await run(command).ended
+        expect(code, `${command}: ${stdout}${stderr}`).toBe(0)
+      }
+      for (const command of ["watch", "start"]) {
+        const child = run(command)
+        await child.said(`${member?.name}`)
+        expect((await child.stop("SIGINT", 60_000)).signal).not.toBe("SIGKILL")
+      }
+      const [page = ""] = await run("ui --port 0").matched(/http:\/\/127\.0\.0\.1:\d+\//)
+      expect(await (await fetch(page)).text()).toContain("<script>")
     }
-    for (const command of ["watch", "start"]) {
-      const child = run(command)
-      await child.said(`${member?.name}`)
-      expect((await child.stop("SIGINT", 60_000)).signal).not.toBe("SIGKILL")
-    }
-    const [page = ""] = await run("ui --port 0").matched(/http:\/\/127\.0\.0\.1:\d+\//)
-    expect(await (await fetch(page)).text()).toContain("<script>")
-  })
+  )
 })

@@ -4,8 +4,8 @@ import * as Cluster from "@gc/core/Cluster"
 import * as Discovery from "@gc/core/Discovery"
 import { certificateProblems, type TlsMaterial } from "@gc/core/StreamTls"
 import { Transport } from "@gc/core/Transport"
+import { logTo } from "@gc/harness/logs"
 import * as Effect from "effect/Effect"
-import * as Logger from "effect/Logger"
 import * as Redacted from "effect/Redacted"
 import * as TestClock from "effect/testing/TestClock"
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
@@ -20,7 +20,7 @@ import { addressOf, reasonOf } from "./support.ts"
 const withLog = <E, R>(test: (lines: ReadonlyArray<string>) => Effect.Effect<void, E, R>) =>
   Effect.suspend(() => {
     const lines: Array<string> = []
-    const logs = Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])
+    const logs = logTo(lines)
     return Effect.provide(Effect.andThen(TestClock.setTime(Date.now()), test(lines)), logs)
   })
 

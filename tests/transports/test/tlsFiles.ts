@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
+import { logTo } from "@gc/harness/logs"
 import * as Effect from "effect/Effect"
-import * as Logger from "effect/Logger"
 import { createPrivateKey } from "node:crypto"
 import { configured, files, nodeFiles, problems, transportOf } from "./configuring.ts"
 import type { TransportUnderTest } from "./transportUnderTest.ts"
@@ -136,7 +136,7 @@ export const tlsFiles = (subject: TransportUnderTest): void => {
     it.live("are accepted with a warning that names the certificate if it has expired", () =>
       Effect.gen(function* () {
         const lines: Array<string> = []
-        const logs = Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])
+        const logs = logTo(lines)
         const read = configured(
           subject,
           { host: "127.0.0.1", port: 0, security: "mtls", tls: files },

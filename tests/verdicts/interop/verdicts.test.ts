@@ -1,10 +1,11 @@
 /**
  * A broken cluster never gets an all-clear, and a sound one never gets a warning. Each situation runs with two pairs of
- * a discovery and a transport, which cover all of them, or with every pair if `GC_VERDICTS` is `all`.
+ * a discovery and a transport, which cover all of them, or with every pair at the full size.
  */
 import * as Channel from "@gc/core/Channel"
 import { Cluster } from "@gc/core/Cluster"
 import * as Topics from "@gc/core/Topics"
+import { isFull } from "@gc/harness/size"
 import { whileRunning } from "@gc/harness/whileRunning"
 import { type Configuration, join } from "@gc/node"
 import * as Effect from "effect/Effect"
@@ -46,7 +47,7 @@ const allPairs = transports.flatMap((transport) => discoveries.map((discovery) =
 
 /** One pair for each transport. The offset gives gossip the first two faults, which it is most likely to hide. */
 const pairsOf = (situation: number) =>
-  process.env["GC_VERDICTS"] === "all"
+  isFull
     ? allPairs
     : transports.map((transport, index) => ({ transport, discovery: discoveries[(situation + 2 + 5 * index) % 6]! }))
 

@@ -3,12 +3,12 @@ import * as Cluster from "@gc/core/Cluster"
 import * as Configuration from "@gc/core/Configuration"
 import * as Discovery from "@gc/core/Discovery"
 import * as Plugin from "@gc/core/Plugin"
+import { logTo } from "@gc/harness/logs"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
 import * as Layer from "effect/Layer"
-import * as Logger from "effect/Logger"
 import * as Schema from "effect/Schema"
 import * as TestClock from "effect/testing/TestClock"
 import { execFileSync } from "node:child_process"
@@ -109,7 +109,7 @@ describe("an option of a third-party plugin", () => {
   it.effect("causes a log line if the plugin's layer hangs, which can still be interrupted", () =>
     Effect.gen(function* () {
       const lines: Array<string> = []
-      const logs = Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])
+      const logs = logTo(lines)
       let closed = 0
       const waiting = Effect.acquireRelease(Effect.void, () => Effect.sync(() => void closed++))
       const plugin = Plugin.discovery({

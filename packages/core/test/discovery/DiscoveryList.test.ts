@@ -1,9 +1,9 @@
 import { assert, describe, expectTypeOf, it } from "@effect/vitest"
+import { logTo } from "@gc/harness/logs"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Layer from "effect/Layer"
-import * as Logger from "effect/Logger"
 import * as Redacted from "effect/Redacted"
 import * as TestClock from "effect/testing/TestClock"
 import * as Cluster from "../../src/cluster/Cluster.ts"
@@ -37,7 +37,7 @@ const run = Effect.fnUntraced(function* (open: (settings: object) => unknown, in
   const options = { token: Redacted.make("sesame"), interval: "1 second", timeout: "1 second" } as const
   const services = yield* Layer.build(Discovery.layerRegistry({ ...plugin, open: open as typeof plugin.open }, options))
   const logs: Array<string> = []
-  const logger = Logger.layer([Logger.make(({ message }) => void logs.push(String(message)))])
+  const logger = logTo(logs)
   const source = Context.get(services, Discovery.Discovery)
   const running = yield* Effect.provide(record(source, inContext), logger)
   yield* pass(0)

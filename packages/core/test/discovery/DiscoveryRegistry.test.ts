@@ -1,11 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
+import { logTo } from "@gc/harness/logs"
 import * as Clock from "effect/Clock"
 import * as Context from "effect/Context"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Layer from "effect/Layer"
-import * as Logger from "effect/Logger"
 import * as Redacted from "effect/Redacted"
 import * as TestClock from "effect/testing/TestClock"
 import * as Address from "../../src/nodes/Address.ts"
@@ -29,7 +29,7 @@ const pass = Effect.fnUntraced(function* (seconds: number) {
 /** Runs a source, and collects its log. */
 const run = Effect.fnUntraced(function* (source: Discovery.Source, inContext = context) {
   const logs: Array<string> = []
-  const logger = Logger.layer([Logger.make(({ message }) => void logs.push(String(message)))])
+  const logger = logTo(logs)
   const running = yield* Effect.provide(record(source, inContext), logger)
   yield* pass(0)
   return { ...running, logs, last: () => running.lines.at(-1)?.replace(/^\d+ \w+: /, "") }

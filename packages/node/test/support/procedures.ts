@@ -1,8 +1,9 @@
+import { logTo } from "@gc/harness/logs"
 import { make } from "@gc/node/effect"
 import * as ClusterRpc from "@gc/rpc"
 import * as Procedures from "@gc/rpc/Procedures"
 import { TestNodes } from "@gc/testkit"
-import { Cause, Context, Effect, Layer, Logger, Schema, Stream } from "effect"
+import { Cause, Context, Effect, Layer, Schema, Stream } from "effect"
 import { Rpc, RpcGroup, RpcMiddleware } from "effect/rpc"
 import { TestClock } from "effect/testing"
 import type { Cluster } from "../../src/Cluster.ts"
@@ -37,7 +38,7 @@ export const twoApis = Effect.gen(function* () {
   const plain = Context.get(yield* net.nodes.plain.build(Layer.effect(Plain, make)), Plain)
   const shop = Context.get(yield* net.nodes.effect.build(Shop.layer), Shop)
   const logs: Array<string> = []
-  const logger = Logger.layer([Logger.make(({ message }) => void logs.push(String(message)))])
+  const logger = logTo(logs)
   return {
     ...net,
     logs,

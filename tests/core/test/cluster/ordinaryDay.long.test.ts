@@ -4,6 +4,7 @@ import * as Discovery from "@gc/core/Discovery"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import * as Reason from "@gc/core/Reason"
+import { sized } from "@gc/harness/size"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Random from "effect/Random"
@@ -25,8 +26,8 @@ const discoveries = {
   "PostgreSQL and Redis": { early: 0, late: 0, hasNames: true, newHosts: true }
 }
 
-/** The quiet time between two changes. `GC_WHOLE_DAY=1` makes the day last 24 hours, which takes minutes for each discovery. */
-const quiet = process.env["GC_WHOLE_DAY"] === "1" ? "4 hours" : "100 seconds"
+/** The quiet time between two changes. The full size makes the day last 24 hours, which takes minutes for each discovery. */
+const quiet = sized("100 seconds", "4 hours")
 
 const seconds = (count: number) => TestClock.adjust(Math.max(0, count) * 1_000)
 
@@ -113,7 +114,7 @@ describe("a day with a start, rolling updates and scaling", () => {
           assert.deepStrictEqual(warnings(), [])
           assert.lengthOf(running, 3)
         }),
-      process.env["GC_WHOLE_DAY"] === "1" ? 3_600_000 : undefined
+      sized(undefined, 3_600_000)
     )
   }
 })

@@ -1,14 +1,14 @@
 /**
  * Puts `Leader.layerSchedule` through random outages, crashes and restarts, with each way of remembering the last run, and
- * checks the guarantees of the guide. `GC_SCHEDULE_SEEDS` chooses other seeds, as in `100-199`.
+ * checks the guarantees of the guide.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { Leader } from "@gc/core"
+import { seeds } from "@gc/harness/size"
 import { TestNodes } from "@gc/testkit"
 import { Clock, Effect, Layer, Random } from "effect"
 import { TestClock } from "effect/testing"
 import { failures, logging } from "../support/background.ts"
-import { seedsIn } from "../support/healing/worlds.ts"
 
 const hosts = ["a", "b", "c"] as const
 const interval = 5_000
@@ -177,7 +177,7 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
 })
 
 describe.each(memories)("a schedule that remembers its last run with %s", (memory) => {
-  it.effect.each(seedsIn(process.env["GC_SCHEDULE_SEEDS"] ?? "7-9"))(
+  it.effect.each(seeds("7-9"))(
     "starts each run once, logs each failure and recovers from random faults (seed %i)",
     (seed) => Random.withSeed(world(memory, seed), `${memory} ${seed}`)
   )

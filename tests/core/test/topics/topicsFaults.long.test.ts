@@ -1,5 +1,6 @@
 import { assert, it } from "@effect/vitest"
 import * as Topics from "@gc/core/Topics"
+import { seeds } from "@gc/harness/size"
 import { type Received, TopicLedger } from "@gc/harness/TopicLedger"
 import { SeededEntropy, TestNodes } from "@gc/testkit"
 import * as Effect from "effect/Effect"
@@ -112,7 +113,6 @@ const run = Effect.fnUntraced(function* (seed: number) {
   assert.isNotEmpty(subscriptions.flatMap(({ record }) => record.entries))
 }, quietly)
 
-it.effect.each(Array.from({ length: Number(process.env["GC_SEEDS"] ?? 30) }, (_, index) => index + 1))(
-  "topics deliver each message or report a gap on a network with faults, seed %i",
-  (seed) => run(seed)
+it.effect.each(seeds(30))("topics deliver each message or report a gap on a network with faults, seed %i", (seed) =>
+  run(seed)
 )

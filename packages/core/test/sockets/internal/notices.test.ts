@@ -1,6 +1,6 @@
 import { assert, it } from "@effect/vitest"
+import { logTo } from "@gc/harness/logs"
 import * as Effect from "effect/Effect"
-import * as Logger from "effect/Logger"
 import { Notices } from "../../../src/sockets/internal/notices.ts"
 
 it.effect("a listener logs a TLS handshake that fails, but not one that times out because a process was paused", () => {
@@ -12,5 +12,5 @@ it.effect("a listener logs a TLS handshake that fails, but not one that times ou
     }
     assert.lengthOf(lines, 1)
     assert.notInclude(lines[0], "TIMEOUT")
-  }).pipe(Effect.provide(Logger.layer([Logger.make(({ message }) => void lines.push(String(message)))])))
+  }).pipe(Effect.provide(logTo(lines)))
 })

@@ -93,14 +93,6 @@ const shrink = async (plan: Plan, problem: string): Promise<string> => {
   return [problem, ...[rest, ...faults].map((part) => JSON.stringify(part))].join("\n")
 }
 
-/** Returns the seeds of a range such as `100-199`, or a single one. */
-export const seedsIn = (range: string): ReadonlyArray<number> => {
-  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? []
-  const length = Number(last) - Number(first) + 1
-  assert.isTrue(length > 0, `the seeds are "${range}": expected a seed, or a range such as 100-199`)
-  return Array.from({ length }, (_, index) => Number(first) + index)
-}
-
 /** Defines a test for each seed. Its timeout leaves room for shrinking. */
 export const testWorlds = (seeds: ReadonlyArray<number>): void =>
   it.each(seeds)(
@@ -110,8 +102,6 @@ export const testWorlds = (seeds: ReadonlyArray<number>): void =>
       const plan = planOf(seed)
       const problem = await problemOf(plan)
       if (problem === undefined) return
-      assert.fail(
-        `fails with GC_HEALING_SEEDS=${seed}: ${problem}\n\nWith fewer faults: ${await shrink(plan, problem)}`
-      )
+      assert.fail(`fails with TEST_SEEDS=${seed}: ${problem}\n\nWith fewer faults: ${await shrink(plan, problem)}`)
     }
   )
