@@ -28,7 +28,7 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
     )
   }
   const tag = randomBytes(6).toString("base64url")
-  const warn = createWarn()
+  const warn = createWarn(channel)
   const generateId = engine.generateId.bind(engine)
   const close = engine.close.bind(engine)
   const local: Handlers = {

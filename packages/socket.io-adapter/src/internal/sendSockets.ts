@@ -1,13 +1,12 @@
 import type { Outcome } from "./servers.ts"
 import { type SocketDetails, withoutUnencodable } from "./socketDetails.ts"
+import type { Warn } from "./warnings.ts"
 
 /** The maximum number of sockets in one message. */
 const socketsPerMessage = 100
 
 /** Sends one batch of sockets. `more` says whether further batches follow. */
 type Send = (sockets: ReadonlyArray<SocketDetails>, more: boolean) => Promise<Outcome>
-
-type Warn = (kind: string, text: string) => void
 
 /**
  * Retries a socket that could not be sent: first without the values that JSON can't represent, then

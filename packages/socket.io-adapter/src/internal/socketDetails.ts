@@ -1,3 +1,4 @@
+import type { Warn } from "./warnings.ts"
 import { isEncodable } from "./wire.ts"
 
 /** A socket as `fetchSockets` returns it on another server. The program may have assigned any value to `data`. */
@@ -37,11 +38,7 @@ const keysOf = (value: object): ReadonlyArray<string> => {
 const asInReply = (value: unknown): unknown => ({ data: { sockets: [{ value }] } })
 
 /** Removes the values of a socket that JSON cannot represent, so that the others arrive. Calls `warn` with their names. */
-export const withoutUnencodable = (
-  socket: SocketDetails,
-  warn: (kind: string, text: string) => void,
-  limit: number
-): SocketDetails => {
+export const withoutUnencodable = (socket: SocketDetails, warn: Warn, limit: number): SocketDetails => {
   const encodable = (name: "data" | "handshake"): unknown => {
     const value = socket[name] as Readonly<Record<string, unknown>>
     if (isEncodable(() => asInReply(value), limit)) return value

@@ -2,7 +2,7 @@ import type { Channel, Member, Message } from "@gc/node"
 import { randomInt } from "node:crypto"
 import { type ClusterOfServers, countDiscarded } from "./clusterOfServers.ts"
 import { type Signal, Tunnel } from "./tunnel.ts"
-import { createWarn } from "./warnings.ts"
+import { createWarn, type Warn } from "./warnings.ts"
 import { prepare, read, write } from "./wire.ts"
 
 /**
@@ -28,7 +28,7 @@ export class Tunnels {
   readonly #maxCount: number
   readonly #onTunnel: (tunnel: Tunnel, client: object) => void
   readonly #byServer = new Map<string, Map<number, Entry>>()
-  readonly #warn = createWarn()
+  readonly #warn: Warn
   /** The number of tunnels, including closed ones whose messages still wait for the link. */
   #count = 0
   /**
@@ -46,6 +46,7 @@ export class Tunnels {
   ) {
     this.#cluster = cluster
     this.#channel = channel
+    this.#warn = createWarn(channel)
     this.#maxCount = maxCount
     this.#onTunnel = onTunnel
     channel.on("message", this.#onMessage)
