@@ -1,4 +1,6 @@
+import { execFileSync } from "node:child_process"
 import { describe, expect, it } from "vitest"
+import { releases, since } from "../../tests/harness/src/released.ts"
 import { readManifest } from "../sources.mjs"
 import { admits } from "../versions/ranges.mjs"
 
@@ -7,10 +9,16 @@ const template = readManifest("apps/third-party-discovery/template")
 /** The packages of gc that the author of a discovery installs. */
 const installed = ["core", "node", "testkit"].map((name) => readManifest(`packages/${name}`))
 
-/** The versions that each template pins. Copies of a released template keep theirs, so never change those. */
+const releasedTemplate = (release) => {
+  const file = `${releases[release].commit}:apps/third-party-discovery/template/package.json`
+  return JSON.parse(execFileSync("git", ["show", file], { cwd: import.meta.dirname, encoding: "utf8" }))
+}
+
+/** The versions that each template pins. Copies of a released template keep theirs. */
 const pinned = {
-  "the template of 0.1.0": { "@effect/vitest": "4.0.5", effect: "4.1.0", vitest: "5.1.1" },
-  "the template of 0.2.0": { "@effect/vitest": "4.0.5", effect: "4.1.0", vitest: "5.1.1" },
+  ...Object.fromEntries(
+    since("0.1.0").map((release) => [`the template of ${release}`, releasedTemplate(release).devDependencies])
+  ),
   "the current template": template.devDependencies
 }
 

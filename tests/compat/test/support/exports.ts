@@ -4,7 +4,7 @@
  *
  *     node exports.ts                   # checks everything
  *     node exports.ts --except ENTRY    # leaves out an entry point that this project cannot load
- *     node exports.ts --add             # after a release: adds the new names, and removes none
+ *     node exports.ts --add             # for a release: adds the new names, and removes none
  */
 import { readFileSync, writeFileSync } from "node:fs"
 import { parseArgs } from "node:util"

@@ -4,7 +4,7 @@
  * It prints `compat ok`, or else what was lost. It also runs in a project that has installed the packages.
  *
  *     node identities.ts          # checks everything
- *     node identities.ts --add    # after a release, and after exports.ts: adds the new words, and removes none
+ *     node identities.ts --add    # for a release, and after exports.ts: adds the new words, and removes none
  */
 import { isKey } from "effect/Context"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
