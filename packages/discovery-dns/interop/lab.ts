@@ -1,4 +1,5 @@
 import type { Child } from "@gc/harness/Child"
+import { dnsmasqFlags } from "@gc/harness/dnsmasq"
 import { freePort } from "@gc/harness/ports"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
@@ -97,19 +98,8 @@ const dnsmasq: Kind = {
   path: pathOf("dnsmasq", "dnsmasq-base"),
   versionFlag: "--version",
   args: (at, port, { aliases = {}, services = {}, ttl }) => [
-    "--keep-in-foreground",
-    "--conf-file=/dev/null",
-    "--user=root",
-    "--pid-file=",
-    "--log-facility=-",
+    ...dnsmasqFlags(join(at, "hosts"), { host: "127.0.0.1", port, domain: origin }),
     "--log-queries",
-    `--port=${port}`,
-    "--listen-address=127.0.0.1",
-    "--bind-interfaces",
-    "--no-resolv",
-    "--no-hosts",
-    `--addn-hosts=${join(at, "hosts")}`,
-    `--local=/${origin}/`,
     `--local-ttl=${ttl}`,
     ...Object.entries(aliases).map(([name, target]) => `--cname=${name}.${origin},${target}.${origin}`),
     ...Object.entries(services).flatMap(([name, targets]) =>

@@ -4,6 +4,7 @@ import type * as Scope from "effect/Scope"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { Bridge, type Interface } from "./bridge.ts"
+import { dnsmasq, type Names, type Services } from "./dnsmasq.ts"
 import { inside, makeNamespace } from "./namespaces.ts"
 import { folder, start, type Started } from "./start.ts"
 
@@ -15,12 +16,6 @@ export interface Machine {
     options?: { readonly env?: Readonly<Record<string, string>>; readonly cwd?: string }
   ) => Effect.Effect<Started, never, Scope.Scope>
 }
-
-/** Host names with their addresses. */
-export type Names = Readonly<Record<string, ReadonlyArray<string>>>
-
-/** SRV records: service names, such as `_gc._tcp.web`, with their targets. */
-export type Services = Readonly<Record<string, ReadonlyArray<readonly [target: string, port: number]>>>
 
 export interface Network {
   /** The machine that runs the DNS server. */
@@ -38,7 +33,7 @@ export interface Network {
  * Creates a network whose DNS server has the address `server`. `etc` has files that the machines see in /etc. Default: a `resolv.conf`
  * with the DNS server.
  */
-export const makeNetwork = Effect.fnUntraced(function* (
+export const makeMachines = Effect.fnUntraced(function* (
   server: Interface,
   { etc = {}, services = {} }: { readonly services?: Services; readonly etc?: Readonly<Record<string, string>> } = {}
 ) {
@@ -57,28 +52,7 @@ export const makeNetwork = Effect.fnUntraced(function* (
     start: (command, options) => start([...inside(name), "sh", "-c", script, "sh", ...command], options)
   })
 
-  const hosts = join(files, "names")
-  writeFileSync(hosts, "")
-  const targets = Object.entries(services).flatMap(([name, offers]) =>
-    offers.map(([target, port]) => `--srv-host=${name},${target},${port}`)
-  )
-  const dnsmasq = yield* at(center).start([
-    "dnsmasq",
-    "--keep-in-foreground",
-    "--conf-file=/dev/null",
-    "--user=root",
-    "--pid-file=",
-    "--log-facility=-",
-    `--listen-address=${nameserver}`,
-    "--bind-interfaces",
-    "--no-resolv",
-    "--no-hosts",
-    `--addn-hosts=${hosts}`,
-    "--local=//",
-    ...targets
-  ])
-  const reads = () => dnsmasq.child.stderr.split(`read ${hosts}`).length
-  yield* dnsmasq.until("it has read its host names", () => reads() > 1)
+  const answer = yield* dnsmasq({ host: nameserver, prefix: inside(center), services })
 
   const network: Network = {
     server: at(center),
@@ -88,14 +62,7 @@ export const makeNetwork = Effect.fnUntraced(function* (
         if (elsewhere.length > 0) bridge.unplug(bridge.plug(name, elsewhere, "eth1"))
         return at(name)
       }),
-    answer: (names) =>
-      Effect.suspend(() => {
-        const lines = Object.entries(names).flatMap(([name, all]) => all.map((address) => `${address} ${name}`))
-        writeFileSync(hosts, `${lines.join("\n")}\n`)
-        const before = reads()
-        dnsmasq.child.signal("SIGHUP")
-        return Effect.asVoid(dnsmasq.until("it has read its host names", () => reads() > before))
-      })
+    answer
   }
   return network
 })

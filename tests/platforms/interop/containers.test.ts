@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { makeNetwork, type Machine } from "@gc/harness/machines"
+import { makeMachines, type Machine } from "@gc/harness/machines"
 import type { Started } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { execFileSync } from "node:child_process"
@@ -38,7 +38,7 @@ describe("Docker Compose", () => {
   it.live("forms a cluster of its containers, and of another one after scaling", () =>
     Effect.gen(function* () {
       const { deploy, environment } = yield* serviceOf("compose.yaml")
-      const network = yield* makeNetwork("172.20.0.2/16")
+      const network = yield* makeMachines("172.20.0.2/16")
       const machineAt = (host: number) => network.machine([`172.20.0.${host}/16`])
       const addresses = numbers(deploy.replicas + 1).map((host) => `172.20.0.${host}`)
       yield* network.answer({ web: addresses.slice(0, -1) })
@@ -54,7 +54,7 @@ describe("Docker Swarm", () => {
   it.live("forms a cluster of its tasks, which advertise the shared network", () =>
     Effect.gen(function* () {
       const { deploy, environment } = yield* serviceOf("stack.yaml")
-      const network = yield* makeNetwork("10.20.0.2/24")
+      const network = yield* makeMachines("10.20.0.2/24")
       const machines = yield* Effect.forEach(numbers(deploy.replicas), (host) =>
         network.machine([`10.20.0.${host}/24`], ["172.18.0.3/16"])
       )
@@ -101,7 +101,7 @@ describe("Kubernetes", () => {
       const [container] = template.spec.containers
       const environment = Object.fromEntries((container?.env ?? []).map((each) => [each.name, each.value ?? cookie]))
       const search = "search default.svc.cluster.local svc.cluster.local cluster.local"
-      const network = yield* makeNetwork("10.96.0.10/12", {
+      const network = yield* makeMachines("10.96.0.10/12", {
         etc: { "resolv.conf": `nameserver 10.96.0.10\n${search}\noptions ndots:5\n` }
       })
       const addresses = numbers(replicas).map((host) => `10.96.1.${host}`)
@@ -116,7 +116,7 @@ describe("Fly.io", () => {
   it.live("forms a cluster of the started Machines, with IPv6 only", () =>
     Effect.gen(function* () {
       const file = parseToml(fileOf("fly.toml")) as { readonly app: string; readonly env: Environment }
-      const network = yield* makeNetwork("fdaa:0:18::3/48")
+      const network = yield* makeMachines("fdaa:0:18::3/48")
       const addresses = numbers(3).map((host) => `fdaa:0:18:a7b:7d:f066:b83b:${host}`)
       // Machines cannot reach each other at these addresses, and the IPv4 address is the same on all of them.
       const machines = yield* Effect.forEach(addresses, (address, index) =>
@@ -146,7 +146,7 @@ describe("Render", () => {
   it.live("forms a cluster of the instances behind the discovery hostname, which the start command passes on", () =>
     Effect.gen(function* () {
       const [{ envVars, numInstances, startCommand }] = (parseYaml(fileOf("render.yaml")) as Blueprint).services
-      const network = yield* makeNetwork("10.210.0.2/24", {
+      const network = yield* makeMachines("10.210.0.2/24", {
         etc: { "resolv.conf": "nameserver 10.210.0.2\nsearch team.svc.cluster.local\n" }
       })
       const addresses = numbers(numInstances).map((host) => `10.210.0.${host}`)
@@ -166,7 +166,7 @@ describe("Render", () => {
 describe("Railway", () => {
   it.live("forms a cluster of the replicas, on a private network that only has IPv6", () =>
     Effect.gen(function* () {
-      const network = yield* makeNetwork("fd12::10/16")
+      const network = yield* makeMachines("fd12::10/16")
       const addresses = numbers(3).map((host) => `fd12:0:8::${host}`)
       // The replicas cannot reach each other at their IPv4 addresses.
       const machines = yield* Effect.forEach(addresses, (address, index) =>
@@ -206,7 +206,7 @@ describe("AWS ECS", () => {
         const environment = Object.fromEntries(
           (Resources.Task.Properties.ContainerDefinitions[0]?.Environment ?? []).map(({ Name, Value }) => [Name, Value])
         )
-        const network = yield* makeNetwork("10.0.0.2/24")
+        const network = yield* makeMachines("10.0.0.2/24")
         const name = `${Resources.Discovery.Properties.Name}.${Resources.Namespace.Properties.Name}`
         const addresses = numbers(10).map((host) => `10.0.0.${host}`)
         const answerSome = Effect.suspend(() => {

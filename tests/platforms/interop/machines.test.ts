@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
-import { makeNetwork } from "@gc/harness/machines"
+import { makeMachines } from "@gc/harness/machines"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { execFileSync } from "node:child_process"
@@ -38,7 +38,7 @@ describe("machines with systemd", () => {
       const environment = valuesOf(fileOf("/etc/orders.env"))
       const [first, second, third] = (environment["GC_DISCOVERY_STATIC_NODES"] ?? "").split(/:\d+,?/)
       const hosts = `127.0.0.1 localhost\n10.0.0.11 ${first}\n10.0.0.12 ${second}\n10.0.0.13 ${third}\n`
-      const network = yield* makeNetwork("10.0.0.2/24", { etc: { hosts } })
+      const network = yield* makeMachines("10.0.0.2/24", { etc: { hosts } })
       const command = (valuesOf(local)["ExecStart"] ?? "").split(" ")
       const nodes = yield* Effect.forEach([11, 12, 14], (host) =>
         Effect.flatMap(network.machine([`10.0.0.${host}/24`]), (machine) =>

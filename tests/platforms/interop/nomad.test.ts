@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
-import { makeNetwork, type Machine } from "@gc/harness/machines"
+import { makeMachines, type Machine } from "@gc/harness/machines"
 import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { globSync, readFileSync, writeFileSync } from "node:fs"
@@ -67,7 +67,7 @@ interface AllocatedPort {
 describe("Nomad and Consul", () => {
   it.live("form a cluster of the allocations of the job", () =>
     Effect.gen(function* () {
-      const network = yield* makeNetwork("10.20.0.2/24")
+      const network = yield* makeMachines("10.20.0.2/24")
       const machine = yield* network.machine([`${address}/24`])
       const at = yield* copyFiles("main.ts")
       const files = yield* folder

@@ -1,14 +1,12 @@
 /** A DNS server with SRV records of the nodes: dnsmasq if it is installed, and otherwise a minimal one in this process. */
+import { dnsmasq } from "@gc/harness/dnsmasq"
 import { a, dnsServer, srv, zone } from "@gc/harness/dnsServer"
 import { freePort } from "@gc/harness/ports"
-import { HarnessError, type Slot } from "@gc/harness/slots"
-import { start } from "@gc/harness/start"
-import { encode } from "dns-packet"
+import type { HarnessError, Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
 import { spawnSync } from "node:child_process"
-import { createSocket } from "node:dgram"
 
 const domain = "_gc._tcp.nodes.test"
 
@@ -36,44 +34,16 @@ const scripted: Serve = (port, slots) => {
   return Effect.asVoid(dnsServer(zone(records, { addsTargets: true }), "127.0.0.1", port))
 }
 
-const dnsmasq: Serve = Effect.fnUntraced(function* (port, slots) {
-  const args = [
-    "--keep-in-foreground",
-    "--conf-file=/dev/null",
-    "--pid-file=",
-    "--no-resolv",
-    "--no-hosts",
-    "--local=/test/",
-    "--listen-address=127.0.0.1",
-    "--bind-interfaces",
-    `--port=${port}`,
-    ...(process.getuid?.() === 0 ? ["--user=root"] : []),
-    ...slots.map((slot, index) => `--srv-host=${domain},${targetOf(index)},${slot.port}`),
-    ...slots.map(({ host }, index) => `--host-record=${targetOf(index)},${host}`)
-  ]
-  yield* start([program, ...args])
-  yield* untilAnswered(port).pipe(
-    Effect.timeoutOrElse({
-      duration: "20 seconds",
-      orElse: () => Effect.fail(new HarnessError({ what: `dnsmasq does not answer at 127.0.0.1:${port}` }))
+const withDnsmasq: Serve = (port, slots) =>
+  Effect.asVoid(
+    dnsmasq({
+      host: "127.0.0.1",
+      port,
+      domain: "test",
+      names: Object.fromEntries(slots.map(({ host }, index) => [targetOf(index), [host]])),
+      services: { [domain]: slots.map((slot, index) => [targetOf(index), slot.port]) }
     })
   )
-})
-
-/** Queries the server until it answers. */
-const untilAnswered = (port: number): Effect.Effect<void> =>
-  Effect.callback((resume) => {
-    const socket = createSocket("udp4")
-    const question = encode({ type: "query", id: 1, questions: [{ type: "SRV", name: domain }] })
-    const timer = setInterval(() => socket.send(question, port, "127.0.0.1"), 20)
-    socket.on("error", () => {})
-    socket.once("message", () => resume(close))
-    const close = Effect.sync(() => {
-      clearInterval(timer)
-      socket.close()
-    })
-    return close
-  })
 
 /** The version of dnsmasq, or `undefined` if it is not installed. */
 const version = (): string | undefined =>
@@ -92,7 +62,7 @@ export const makeNameServer = Effect.fnUntraced(function* (
     source: { by: "dns", domain, server: `127.0.0.1:${port}` },
     serve: Effect.fnUntraced(function* (slots) {
       running = yield* Scope.fork(outer)
-      yield* Scope.provide((real === undefined ? scripted : dnsmasq)(port, slots), running)
+      yield* Scope.provide((real === undefined ? scripted : withDnsmasq)(port, slots), running)
     }),
     kill: Effect.suspend(() => (running === undefined ? Effect.void : Scope.close(running, Exit.void)))
   }

@@ -1,15 +1,16 @@
 /** The place of a run: its network, disk, database, DNS server and processes. */
 import { Child } from "@gc/harness/Child"
 import { now } from "@gc/harness/clock"
+import { dnsmasq } from "@gc/harness/dnsmasq"
 import { makeNetwork } from "@gc/harness/network"
 import { handOver, isInstalled, postgres } from "@gc/harness/postgres"
 import { since, unpackReleased } from "@gc/harness/released"
 import { inRuntime, installRuntimes, offline } from "@gc/harness/runtimes"
 import { HarnessError, type Slot } from "@gc/harness/slots"
-import { folder, start } from "@gc/harness/start"
+import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { randomBytes } from "node:crypto"
-import { mkdirSync, renameSync, writeFileSync } from "node:fs"
+import { mkdirSync } from "node:fs"
 import { join } from "node:path"
 import { startClient } from "./client.ts"
 import { makeDisk } from "./disk.ts"
@@ -27,21 +28,8 @@ const endTimeout = 180_000
 
 /** Starts dnsmasq, and returns a function that replaces its records. */
 const serveNames = Effect.fnUntraced(function* ({ host, prefix }: Slot, hosts: ReadonlyArray<string>) {
-  const file = join(yield* folder, "hosts")
-  const list = (listed: ReadonlyArray<string>) => {
-    writeFileSync(`${file}.new`, listed.map((each) => `${each} ${domain}\n`).join(""))
-    renameSync(`${file}.new`, file)
-  }
-  list(hosts)
-  const flags = ["--keep-in-foreground", "--conf-file=/dev/null", "--pid-file=", "--no-resolv", "--no-hosts"]
-  const place = ["--user=root", "--log-facility=-", "--local=/test/", `--listen-address=${host}`, "--bind-interfaces"]
-  const server = yield* start([...prefix, "dnsmasq", ...flags, ...place, `--addn-hosts=${file}`])
-  yield* server.until("it has read its records", ({ stderr }) => stderr.includes(`read ${file}`))
-  return (listed: ReadonlyArray<string>) =>
-    Effect.sync(() => {
-      list(listed)
-      server.child.signal("SIGHUP")
-    })
+  const answer = yield* dnsmasq({ host, prefix, domain: "test", names: { [domain]: hosts } })
+  return (listed: ReadonlyArray<string>) => answer({ [domain]: listed })
 })
 
 /** Starts PostgreSQL with its tables in a folder. */
