@@ -1,11 +1,12 @@
 import { assert, describe, it } from "@effect/vitest"
 import type * as Discovery from "@gc/core/Discovery"
 import * as Dns from "@gc/discovery-dns"
+import { runSource } from "@gc/harness/discovery"
 import { freePort } from "@gc/harness/ports"
 import { markdownTable } from "@gc/harness/table"
+import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import * as Stream from "effect/Stream"
 import { afterAll } from "vitest"
 import { context, type Seen, seen } from "./clients.ts"
 import { type Lab, labs, type Zone } from "./lab.ts"
@@ -49,26 +50,13 @@ const watch = (
       lookupTimeout: "3 seconds",
       ...options
     })
-    const all: Array<Discovery.Lookup> = []
-    yield* Effect.forkScoped(
-      Effect.ignoreCause(
-        Stream.runForEach(source.looks(context), (lookup) => Effect.sync(() => void all.push(lookup))),
-        { log: "Error" }
-      )
-    )
-    const until = (expected: Seen) => {
+    const { exit, lookups: all } = yield* runSource(source, context, (lookup) => lookup)
+    const untilSeen = (expected: Seen) => {
       const from = all.length
-      const isSeen: Effect.Effect<void> = Effect.suspend(() =>
-        all.slice(from).some((lookup) => JSON.stringify(seen(lookup)) === JSON.stringify(expected))
-          ? Effect.void
-          : Effect.andThen(Effect.sleep("2 millis"), isSeen)
-      )
-      return Effect.timeoutOrElse(isSeen, {
-        duration: "20 seconds",
-        orElse: () => Effect.die(new Error(`${String(expected)} was never seen: ${JSON.stringify(all.slice(-3))}`))
-      })
+      const isSeen = () => all.slice(from).some((lookup) => JSON.stringify(seen(lookup)) === JSON.stringify(expected))
+      return until(String(expected), isSeen, () => exit() ?? all.slice(-3))
     }
-    return { all, until }
+    return { all, until: untilSeen }
   })
 
 const distinct = (all: ReadonlyArray<Discovery.Lookup>): ReadonlyArray<string> => [

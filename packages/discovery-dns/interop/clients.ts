@@ -1,10 +1,9 @@
 import type * as Discovery from "@gc/core/Discovery"
-import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import * as Dns from "@gc/discovery-dns"
+import { nodeContext } from "@gc/harness/discovery"
 import { decode, encode } from "dns-packet"
 import * as Effect from "effect/Effect"
-import * as Option from "effect/Option"
 import * as Stream from "effect/Stream"
 import { createSocket } from "node:dgram"
 import { Resolver } from "node:dns/promises"
@@ -18,11 +17,7 @@ export interface Lookup extends Omit<Dns.Options, "domain" | "type" | "servers">
   readonly type?: Dns.Type
 }
 
-export const context: Discovery.DiscoveryContext = {
-  self: { cluster: "test", name: NodeName.make("a@rosa"), instance: "00".repeat(16), generation: 1, addresses: [] },
-  key: () => Option.none(),
-  keys: () => []
-}
+export const context = nodeContext("a@rosa")
 
 /** The first lookup of this package. */
 export const firstLookup = (servers: ReadonlyArray<string>, lookup: Lookup): Effect.Effect<Discovery.Lookup, unknown> =>

@@ -1,18 +1,12 @@
-import type * as Discovery from "@gc/core/Discovery"
-import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import * as Dns from "@gc/discovery-dns"
+import { nodeContext } from "@gc/harness/discovery"
 import { a, aaaa, dnsServer, zone } from "@gc/harness/dnsServer"
 import type { Answer } from "dns-packet"
 import * as Effect from "effect/Effect"
-import * as Option from "effect/Option"
 import * as Stream from "effect/Stream"
 
-export const context: Discovery.DiscoveryContext = {
-  self: { cluster: "test", name: NodeName.make("a@rosa"), instance: "00".repeat(16), generation: 1, addresses: [] },
-  key: () => Option.none(),
-  keys: () => []
-}
+export const context = nodeContext("a@rosa")
 
 export const firstLookup = (options: Dns.Options, defaultProtocol?: string) =>
   Effect.gen(function* () {

@@ -1,21 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import * as Peer from "@gc/core/Peer"
-import type { DiscoveryContext } from "@gc/core/Discovery"
-import * as NodeName from "@gc/core/NodeName"
+import { nodeContext } from "@gc/harness/discovery"
 import { TestDiscovery } from "@gc/testkit"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
-import * as Option from "effect/Option"
 import * as Stream from "effect/Stream"
 
 const [a, b] = [1, 2].map((port) => Peer.fromAddress(Address.make("memory", "a", port))) as [Peer.Peer, Peer.Peer]
 
-const context: DiscoveryContext = {
-  self: { cluster: "c", name: NodeName.make("a@a"), instance: "0".repeat(32), generation: 1, addresses: [] },
-  key: () => Option.none(),
-  keys: () => []
-}
+const context = nodeContext("a@a", [], { cluster: "c" })
 
 /** Runs the source for a node, and collects its lookups as strings. */
 const listen = (discovery: TestDiscovery.TestDiscovery) =>

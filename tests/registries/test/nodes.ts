@@ -1,13 +1,10 @@
-import * as Address from "@gc/core/Address"
-import * as Discovery from "@gc/core/Discovery"
+import type * as Discovery from "@gc/core/Discovery"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
+import { nodeContext, runSource } from "@gc/harness/discovery"
 import { until } from "@gc/harness/until"
-import * as Duration from "effect/Duration"
+import type * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
-import * as Fiber from "effect/Fiber"
-import * as Option from "effect/Option"
-import * as Stream from "effect/Stream"
 import { randomBytes } from "node:crypto"
 
 const ports: Readonly<Record<string, number>> = { a: 5_001, b: 5_002, c: 5_003 }
@@ -16,16 +13,12 @@ const ports: Readonly<Record<string, number>> = { a: 5_001, b: 5_002, c: 5_003 }
 export const contextOf = (
   name: string,
   { announce, cluster = "test" }: { readonly announce?: boolean; readonly cluster?: string } = {}
-): Discovery.DiscoveryContext & { readonly self: { addresses: ReadonlyArray<Address.Address> } } => ({
-  self: {
+) => ({
+  ...nodeContext(`${name}@127.0.0.1`, [`tcp://127.0.0.1:${ports[name] ?? 5_000}`], {
     cluster,
-    name: NodeName.make(`${name}@127.0.0.1`),
     instance: randomBytes(16).toString("hex"),
-    generation: Date.now(),
-    addresses: [Address.make("tcp", "127.0.0.1", ports[name] ?? 5_000)]
-  },
-  key: () => Option.none(),
-  keys: () => [],
+    generation: Date.now()
+  }),
   announce
 })
 
@@ -38,19 +31,14 @@ export const run = Effect.fnUntraced(function* (
   context: Discovery.DiscoveryContext,
   interval: Duration.Input = "100 millis"
 ) {
-  const lookups: Array<string> = []
   const peers: Array<string> = []
-  const collect = Stream.runForEach(source.looks(context), (lookup) =>
-    Effect.sync(() => {
-      if (lookup._tag === "Unknown") return void lookups.push(lookup.error.message)
-      peers.splice(0, peers.length, ...lookup.peers.map(Peer.format))
-      lookups.push(namesOf(lookup.peers))
-    })
-  )
-  const fiber = yield* Effect.forkScoped(
-    Effect.provideService(collect, Discovery.RefreshInterval, Duration.fromInputUnsafe(interval))
-  )
-  return { lookups, peers, ended: () => fiber.pollUnsafe() !== undefined, stop: Fiber.interrupt(fiber) }
+  const note = (lookup: Discovery.Lookup): string => {
+    if (lookup._tag === "Unknown") return lookup.error.message
+    peers.splice(0, peers.length, ...lookup.peers.map(Peer.format))
+    return namesOf(lookup.peers)
+  }
+  const { exit, lookups, stop } = yield* runSource(source, context, note, interval)
+  return { lookups, peers, ended: () => exit() !== undefined, stop }
 })
 
 export type Running = Effect.Success<ReturnType<typeof run>>

@@ -1,7 +1,7 @@
+import { nodeContext } from "@gc/harness/discovery"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import type * as Fiber from "effect/Fiber"
-import * as Option from "effect/Option"
 import * as Random from "effect/Random"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
@@ -12,17 +12,7 @@ import * as NodeName from "../../src/nodes/NodeName.ts"
 import * as Peer from "../../src/nodes/Peer.ts"
 
 /** The context of a source for the node `a@rosa`, which has no cookie. */
-export const context: Discovery.DiscoveryContext = {
-  self: {
-    cluster: "test",
-    name: NodeName.make("a@rosa"),
-    instance: "00112233445566778899aabbccddeeff",
-    generation: 1,
-    addresses: [Address.make("tcp", "10.0.0.1", 4370)]
-  },
-  key: () => Option.none(),
-  keys: () => []
-}
+export const context = nodeContext("a@rosa", ["tcp://10.0.0.1:4370"], { instance: "00112233445566778899aabbccddeeff" })
 
 /** Creates a peer from a name or an address. */
 export const peer = (text: string): Peer.Peer =>

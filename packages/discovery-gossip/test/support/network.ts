@@ -1,7 +1,6 @@
 import type { DiscoveryContext } from "@gc/core/Discovery"
-import * as Address from "@gc/core/Address"
-import * as NodeName from "@gc/core/NodeName"
 import { type Beacon, clusterTag, deriveBeaconKey, encodeBeacon } from "@gc/core/protocol"
+import { nodeContext } from "@gc/harness/discovery"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Redacted from "effect/Redacted"
@@ -64,13 +63,10 @@ export const contextOf = (
 ): DiscoveryContext => {
   const keys = (given.keys ?? [["k0", 1]]).map(([label, byte]) => ({ label, key: Redacted.make(key(byte)) }))
   return {
-    self: {
-      cluster: "test",
-      name: NodeName.make(`${name}@127.0.0.1`),
+    ...nodeContext(`${name}@127.0.0.1`, [`tcp://${loopback}:${given.port ?? 4370}`], {
       instance: instanceOf(name),
-      generation: 1_700_000_000_000,
-      addresses: [Address.make("tcp", loopback, given.port ?? 4370)]
-    },
+      generation: 1_700_000_000_000
+    }),
     key: () => Option.map(Option.fromUndefinedOr(keys[0]), (first) => first.key),
     keys: () => keys
   }

@@ -1,27 +1,14 @@
-import type { DiscoveryContext, DiscoveryError, Lookup, Source } from "@gc/core/Discovery"
+import type { DiscoveryContext, Lookup, Source } from "@gc/core/Discovery"
 import * as Peer from "@gc/core/Peer"
+import { runSource } from "@gc/harness/discovery"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
-import type * as Exit from "effect/Exit"
-import * as Fiber from "effect/Fiber"
 import * as Metric from "effect/Metric"
-import * as Stream from "effect/Stream"
-
-export interface Running {
-  readonly lookups: ReadonlyArray<Lookup>
-  readonly exit: () => Exit.Exit<void, DiscoveryError> | undefined
-  readonly stop: Effect.Effect<void>
-}
 
 /** Runs a source until the scope closes. */
-export const run = Effect.fnUntraced(function* (source: Source, context: DiscoveryContext) {
-  const lookups: Array<Lookup> = []
-  const fiber = yield* Stream.runForEach(source.looks(context), (lookup) =>
-    Effect.sync(() => void lookups.push(lookup))
-  ).pipe(Effect.forkScoped({ startImmediately: true }))
-  const running: Running = { lookups, exit: () => fiber.pollUnsafe(), stop: Fiber.interrupt(fiber) }
-  return running
-})
+export const run = (source: Source, context: DiscoveryContext) => runSource(source, context, (lookup) => lookup)
+
+export type Running = Effect.Success<ReturnType<typeof run>>
 
 /** Formats a lookup: its peers, or `unknown: …`. */
 export const textOf = (lookup: Lookup | undefined): string => {
