@@ -1,9 +1,9 @@
 import * as Reason from "@gc/core/Reason"
 import { inside, ip } from "@gc/harness/namespaces"
+import { eventually } from "@gc/harness/until"
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { setTimeout } from "node:timers/promises"
 import { afterEach, assert, beforeEach, describe, it, onTestFinished } from "vitest"
 import { Machines, unavailable } from "./doctor/namespaces.ts"
 import { Program } from "./support/program.ts"
@@ -89,7 +89,7 @@ describe("two nodes without a configured address", () => {
       const address = pattern.replace("N", String(index + 1))
       ip("-n", name, "addr", "add", address, "dev", device, ...(address.includes(":") ? ["nodad"] : []))
       // Node lists an interface once the kernel reports it as running.
-      while (!ip("-n", name, "link", "show", device).includes("state UP")) await setTimeout(20)
+      await eventually(() => ip("-n", name, "link", "show", device).includes("state UP"))
     }
     const a = machines.start(machines.names[0], ["start", "--json", "--config", config("a@rosa", {})])
     const address = `tls://${host}:4370`
@@ -133,6 +133,6 @@ describe("a node that only its own machine can reach", () => {
     const node = program("start")
     onTestFinished(async () => void (await node.kill()))
     await node.event("started", "a@rosa")
-    while (!node.stderr.includes(detail)) await setTimeout(20)
+    await eventually(() => node.stderr.includes(detail))
   })
 })

@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Resolver } from "@gc/discovery-dns"
 import { a, aaaa, answer, cname, failing, message, dnsServer, silent, srv, zone } from "@gc/harness/dnsServer"
+import { until } from "@gc/harness/until"
 import { TRUNCATED_RESPONSE } from "dns-packet"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
@@ -257,7 +258,7 @@ describe("an interrupted lookup", () => {
       const resolver = yield* using([server.address])
       const before = process.getActiveResourcesInfo().filter((each) => each === "UDPWRAP").length
       const asking = yield* Effect.forkChild(resolver.resolve("web.shop", "A"), { startImmediately: true })
-      while (server.queries.length < 2) yield* Effect.sleep("5 millis")
+      yield* until(() => server.queries.length >= 2)
       yield* Fiber.interrupt(asking)
       yield* Effect.promise(() => new Promise((resolve) => setImmediate(resolve)))
       assert.strictEqual(process.getActiveResourcesInfo().filter((each) => each === "UDPWRAP").length, before)

@@ -26,7 +26,10 @@ const isListening = (port: number) =>
 const epmd = Effect.gen(function* () {
   const port = yield* Effect.promise(freePort)
   const { child } = yield* start(["epmd", "-port", String(port), "-address", "127.0.0.1"])
-  while (child.outcome === undefined && !(yield* isListening(port))) yield* Effect.sleep("20 millis")
+  yield* until("Elixir listens or exits", () => child.outcome !== undefined || isListening(port), {
+    interval: "20 millis",
+    timeout: "1 minute"
+  })
   return child.outcome === undefined ? port : yield* Effect.fail(child.problem("does not serve"))
 }).pipe(Effect.timeout("20 seconds"))
 

@@ -1,10 +1,9 @@
+import { eventually } from "@gc/harness/until"
 import { join } from "@gc/node"
 import { once } from "node:events"
 import { setTimeout as sleep } from "node:timers/promises"
 import { assert, describe, it, onTestFinished, vi } from "vitest"
 import { failureOf, joinPair, joinTest, settings } from "./support/nodes.ts"
-
-const until = (check: () => unknown) => vi.waitUntil(check, { timeout: 20_000, interval: 10 })
 
 describe("leader", () => {
   it("moves to the next candidate after end() and after leave(), and emits each change", async () => {
@@ -35,7 +34,7 @@ describe("leader", () => {
     const seen: Array<boolean> = []
     leader.once("change", () => void leader.end())
     leader.on("change", (isSelf) => seen.push(isSelf))
-    await until(() => seen.length === 2)
+    await eventually(() => seen.length === 2)
     assert.deepStrictEqual(seen, [true, false])
   })
 
@@ -58,7 +57,7 @@ describe("leader", () => {
     leader.on("change", (isSelf) => changes.push(isSelf))
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400)
     assert.isFalse(leader.isSelf)
-    await until(() => changes.length >= 2)
+    await eventually(() => changes.length >= 2)
     assert.deepStrictEqual(changes, [false, true])
   })
 
@@ -110,7 +109,7 @@ describe("leader.run", () => {
     const events: Array<string> = []
     let fail: ((error: Error) => void) | undefined
     const failed = a.leader("job", { settle: 0 }).run(() => new Promise((_, reject) => (fail = reject)))
-    await until(() => fail && b.members.some(({ metadata }) => metadata["oldest.job"]?.endsWith("runs")))
+    await eventually(() => fail && b.members.some(({ metadata }) => metadata["oldest.job"]?.endsWith("runs")))
     const leader = b.leader("job")
     const done = leader.run(async ({ signal }) => {
       events.push("b begins")
@@ -120,7 +119,7 @@ describe("leader.run", () => {
     })
     fail?.(new Error("broken"))
     assert.strictEqual((await failureOf(failed)).message, "broken")
-    await until(() => events.length > 0)
+    await eventually(() => events.length > 0)
     await leader.end()
     assert.deepStrictEqual(events, ["b begins", "b stops as runs"])
     await done
@@ -136,7 +135,7 @@ describe("leader.run", () => {
       run("brief", async (signal) => signal.addEventListener("abort", () => (isAborted = true))),
       run("messy", (signal) => once(signal, "abort").then(() => Promise.reject(new Error("cannot flush"))))
     ])
-    await until(() => begun === 3)
+    await eventually(() => begun === 3)
     await a.leave()
     await done
     assert.isTrue(isAborted, "the signal of a job that has returned aborts too")
@@ -161,11 +160,11 @@ describe("schedule", () => {
       await new Promise((done) => setTimeout(done, 100))
       table.push([due.getTime(), "a"])
     })
-    await until(() => hasBegun)
-    await until(() => b.members.some(({ metadata }) => metadata["oldest.report"]?.endsWith("runs")))
+    await eventually(() => hasBegun)
+    await eventually(() => b.members.some(({ metadata }) => metadata["oldest.report"]?.endsWith("runs")))
     b.schedule("report", options, (due) => table.push([due.getTime(), "b"]))
     await a.leave()
-    await until(() => table.length >= 3)
+    await eventually(() => table.length >= 3)
     assert.deepStrictEqual(table.slice(0, 3), [
       [start + 1_000, "a"],
       [start + 2_000, "b"],
@@ -185,20 +184,20 @@ describe("schedule", () => {
     const job = a.schedule("report", { cron: "* * * * * *", lastRun, settle: 0 }, (due) => {
       if (runs.push(due.getTime() - start) === 1) throw new Error("no disk")
     })
-    await until(() => runs.length >= 3)
+    await eventually(() => runs.length >= 3)
     await job.end()
     assert.deepStrictEqual(runs.slice(0, 3), [1_000, 2_000, 3_000])
     const errors = a.warnings.filter((line) => / (schedule|run of) report/.test(line))
     assert.lengthOf(errors, 2)
     assert.match(errors[0] ?? "", /^lastRun failed for the schedule report; calling it again in 1 s Error: no database/)
     assert.match(errors[1] ?? "", /^the scheduled run of report that was due at \S+ failed Error: no disk/)
-    await until(() => !("oldest.report" in a.self.metadata))
+    await eventually(() => !("oldest.report" in a.self.metadata))
   })
 
   it("logs an error and withdraws as a candidate if lastRun returns something that isn't a time", async () => {
     const a = await joinTest(settings("a"))
     a.schedule("report", { cron: "* * * * * *", lastRun: () => "yesterday" as never, settle: 0 }, () => {})
-    await until(() => a.warnings.some((line) => /the job report failed.*"lastRun" is "yesterday"/.test(line)))
-    await until(() => !("oldest.report" in a.self.metadata))
+    await eventually(() => a.warnings.some((line) => /the job report failed.*"lastRun" is "yesterday"/.test(line)))
+    await eventually(() => !("oldest.report" in a.self.metadata))
   })
 })

@@ -5,6 +5,7 @@ import * as Discovery from "@gc/core/Discovery"
 import type * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import { Transport } from "@gc/core/Transport"
+import { until } from "@gc/harness/until"
 import { TestDiscovery } from "@gc/testkit"
 import * as Tcp from "@gc/transport-tcp"
 import * as Clock from "effect/Clock"
@@ -30,8 +31,8 @@ const silentPeers = Effect.acquireRelease(
 )
 
 /** Waits in real time, while the clock of the nodes stands still. */
-const until = (holds: Effect.Effect<boolean>): Effect.Effect<void> =>
-  Effect.asVoid(Effect.repeat(Effect.andThen(TestClock.withLive(Effect.sleep(5)), holds), { until: (is) => is }))
+const untilLive = (holds: Effect.Effect<boolean>) =>
+  TestClock.withLive(until("the dials to settle", () => Effect.delay(holds, 5)))
 
 /** Starts a node, and counts the dials that reach its transport. */
 const start = Effect.fnUntraced(function* (
@@ -51,7 +52,7 @@ const start = Effect.fnUntraced(function* (
     Effect.provide(Logger.layer([]))
   )
   const dialing = Effect.map(cluster.peers, (all) => all.filter(({ state }) => state === "dialing").length)
-  if (peers.length > 0) yield* until(Effect.map(dialing, (each) => each === 4))
+  if (peers.length > 0) yield* untilLive(Effect.map(dialing, (each) => each === 4))
   return cluster
 })
 
@@ -59,7 +60,7 @@ const start = Effect.fnUntraced(function* (
 const crowded = Effect.gen(function* () {
   const [peers, count] = [yield* silentPeers, { dials: 0 }]
   const nodes = yield* Effect.forEach(["a", "b", "c"], (name) => start(name, peers, count))
-  yield* until(Effect.sync(() => count.dials >= 4))
+  yield* untilLive(Effect.sync(() => count.dials >= 4))
   return { peers, count, last: nodes[2] as Cluster.Service }
 })
 
@@ -69,7 +70,7 @@ describe("the dial queue that the nodes of a process share", () => {
       const { count } = yield* crowded
       assert.strictEqual(count.dials, 4)
       yield* TestClock.adjust(50)
-      yield* until(Effect.sync(() => count.dials >= 8))
+      yield* untilLive(Effect.sync(() => count.dials >= 8))
       assert.strictEqual(count.dials, 8)
     })
   )
@@ -89,7 +90,7 @@ describe("the dial queue that the nodes of a process share", () => {
       const others = { dials: 0 }
       yield* Effect.provideService(start("other", peers, others), Clock.Clock, yield* TestClock.make())
       yield* start("simulated", peers, others, ["memory"])
-      yield* until(Effect.sync(() => others.dials === 8))
+      yield* untilLive(Effect.sync(() => others.dials === 8))
       assert.strictEqual(count.dials, 4)
     })
   )

@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { untilCounted } from "@gc/transport-tests/support"
 import * as Ws from "@gc/transport-ws"
 import * as Effect from "effect/Effect"
 import * as Logger from "effect/Logger"
@@ -64,7 +65,8 @@ describe("a request that is no health check", () => {
     withOwnMetrics(
       Effect.gen(function* () {
         assert.match(yield* answersTo(addressOf(yield* Ws.make(local).listen(plain)), request), answer)
-        while ((yield* counted("gc_ws_dropped")) !== 1) yield* Effect.sleep("2 millis")
+        yield* untilCounted("gc_ws_dropped", 1)
+        assert.strictEqual(yield* counted("gc_ws_dropped"), 1)
       })
     )
   )

@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import type * as Transport from "@gc/core/Transport"
+import { untilCounted } from "@gc/transport-tests/support"
 import * as Ws from "@gc/transport-ws"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -125,7 +126,8 @@ describe("an HTTP request", () => {
           const headers = Object.fromEntries(Object.entries({ ...asking, ...changes }).filter(([, value]) => value))
           assert.strictEqual((yield* ask(addressOf(listener).port, path, headers)).status, status)
           if (status !== 101) {
-            while ((yield* counted("gc_ws_dropped")) !== 1) yield* Effect.sleep("2 millis")
+            yield* untilCounted("gc_ws_dropped", 1)
+            assert.strictEqual(yield* counted("gc_ws_dropped"), 1)
           }
         })
       )
@@ -148,7 +150,7 @@ describe("an HTTP request", () => {
           )
         )
         yield* until(() => silent.closed && slow.closed)
-        while ((yield* counted("gc_ws_dropped", { reason: "handshake" })) < 2) yield* Effect.sleep("2 millis")
+        yield* untilCounted("gc_ws_dropped", 2, { reason: "handshake" })
       })
     )
   )
@@ -193,7 +195,7 @@ describe("accept", () => {
         const listener = yield* Ws.make(local).listen(plain)
         const raw = yield* rawClient(addressOf(listener))
         raw.send("text")
-        while ((yield* counted("gc_ws_dropped", { reason: "cut" })) === 0) yield* Effect.sleep("2 millis")
+        yield* untilCounted("gc_ws_dropped", 1, { reason: "cut" })
         const last = yield* rawClient(addressOf(listener))
         last.send(onWire(numbered(1, 3)))
         assertSameFrames(yield* (yield* listener.accept).receive, [numbered(1, 3)])

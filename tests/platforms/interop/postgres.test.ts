@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
 import { postgres, type Server } from "@gc/harness/postgres"
 import { folder, start, type Started } from "@gc/harness/start"
+import { until } from "@gc/harness/until"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import { readFileSync, writeFileSync } from "node:fs"
@@ -78,7 +79,10 @@ describe("ten processes that find each other only through PostgreSQL", () => {
         yield* Effect.sleep("1 minute")
         yield* server.start
         const renewed = server.query("SELECT name FROM gc_nodes WHERE expires_at > now() + interval '20 seconds'")
-        while ((yield* renewed).length < nodes.length) yield* Effect.sleep("200 millis")
+        yield* until("all leases are renewed", () => Effect.map(renewed, ({ length }) => length >= nodes.length), {
+          interval: "200 millis",
+          timeout: "90 seconds"
+        })
         assert.deepStrictEqual(lossesOf(nodes), [])
         for (const each of nodes) assert.strictEqual(membersOf(each).size, nodes.length - 1)
         yield* Effect.logInfo(`${perSecond.toFixed(1)} statements/s`)

@@ -8,7 +8,7 @@ import * as Logger from "effect/Logger"
 import * as References from "effect/References"
 import * as tls from "node:tls"
 import type { StreamOptions } from "@gc/core/StreamOptions"
-import { until, addressOf, reasonOf, counted, quietly, withOwnMetrics } from "./support.ts"
+import { addressOf, counted, quietly, reasonOf, until, untilCounted, withOwnMetrics } from "./support.ts"
 import { plain, pskOf, psk, local, fixture } from "./security.ts"
 import { rawTls, pair, bareKey, bareDial, foreignServer } from "./peers.ts"
 import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
@@ -110,7 +110,7 @@ export const preSharedKeys = (subject: TransportUnderTest): void => {
             bareDial(subject, address.port, { ...bareKey(7), ALPNProtocols: [] })
           )
           if (nameless instanceof tls.TLSSocket) yield* until(() => nameless.resume().closed)
-          while ((yield* counted(`gc_${subject.name}_dropped`)) < 6) yield* Effect.sleep("1 millis")
+          yield* untilCounted(`gc_${subject.name}_dropped`, 6)
           assert.strictEqual(yield* counted(`gc_${subject.name}_dropped`, { reason: "unproven" }), 1)
           assert.isFalse(accepted())
         })

@@ -1,7 +1,9 @@
 import type * as Address from "@gc/core/Address"
 import * as Transport from "@gc/core/Transport"
 import { assert } from "@effect/vitest"
+import { until as untilHolds } from "@gc/harness/until"
 import * as Cause from "effect/Cause"
+import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Metric from "effect/Metric"
@@ -10,14 +12,10 @@ import type * as Scope from "effect/Scope"
 
 /** Waits for a condition, at most until the test times out. */
 export const until = (condition: () => boolean): Effect.Effect<void> =>
-  Effect.callback((resume) => {
-    const timer = setInterval(() => {
-      if (!condition()) return
-      clearInterval(timer)
-      resume(Effect.void)
-    }, 2)
-    return Effect.sync(() => clearInterval(timer))
-  })
+  untilHolds(String(condition), condition, { interval: "2 millis", timeout: "50 seconds" }).pipe(
+    // Some of these tests run on the test clock, while their sockets need real time.
+    Effect.provideService(Clock.Clock, Clock.Clock.defaultValue())
+  )
 
 /** Waits a few turns of the event loop, in which everything in flight on loopback arrives. */
 export const turns: Effect.Effect<void> = Effect.repeat(
@@ -108,7 +106,7 @@ export const untilCounted = Effect.fnUntraced(function* (
   least: number,
   attributes: Record<string, string> = {}
 ) {
-  while ((yield* counted(name, attributes)) < least) yield* Effect.sleep("1 millis")
+  yield* untilHolds(`${name} reaches ${least}`, () => Effect.map(counted(name, attributes), (count) => count >= least))
 })
 
 /** Turns off the log, for tests in which listeners warn of refused connections. */

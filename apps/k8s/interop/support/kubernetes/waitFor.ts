@@ -1,13 +1,8 @@
-import { setTimeout as sleep } from "node:timers/promises"
+import { eventually } from "@gc/harness/until"
 
 /** Far more than any step needs on a busy machine, in milliseconds. */
 export const timeout = 180_000
 
 /** Polls until the condition holds. Fails after `timeout` with `what` it waited for. */
-export const waitFor = async (what: string, holds: () => boolean | Promise<boolean>): Promise<void> => {
-  const deadline = performance.now() + timeout
-  while (!(await holds())) {
-    if (performance.now() > deadline) throw new Error(`not within ${timeout / 1_000} s: ${what}`)
-    await sleep(200)
-  }
-}
+export const waitFor = (what: string, holds: () => boolean | Promise<boolean>): Promise<void> =>
+  eventually(what, holds, { interval: 200, timeout })
