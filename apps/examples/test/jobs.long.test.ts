@@ -31,8 +31,7 @@ const three = Effect.fnUntraced(function* (file: string, args: ReadonlyArray<str
   yield* first.until("its first run", () => runsOf(first).length > 0)
   const nodes = [first, yield* start(file, args), yield* start(file, args)]
   const count = Effect.map(registered, (names) => names === 3)
-  // Unlike `until`, this waits for the start of processes as long as the test lasts.
-  yield* until("the count is reached", () => count, { interval: "20 millis", timeout: "2 minutes" })
+  yield* until("three nodes are registered", () => count, { interval: "20 millis", timeout: "2 minutes" })
   const leader = yield* onlyRunner(nodes, runs)
   return { home, leader, others: nodes.filter((node) => node !== leader) }
 })

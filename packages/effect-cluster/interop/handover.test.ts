@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { delayedPort } from "@gc/harness/delay"
 import { clientOf, postgres } from "@gc/harness/postgres"
 import * as Context from "effect/Context"
 import * as Entity from "effect/cluster/Entity"
@@ -11,7 +12,6 @@ import * as Schema from "effect/Schema"
 import * as EffectCluster from "../src/index.ts"
 import { makeNodes, type TestNode } from "../test/support/nodes.ts"
 import { Runs } from "../test/support/runs.ts"
-import { slowly } from "./slowly.ts"
 
 const Cart = Entity.make("Cart", [Rpc.make("Where", { success: Schema.String })])
 
@@ -21,7 +21,7 @@ describe("a handover with a slow connection to PostgreSQL", () => {
   it.live("moves 200 shards with slowly stopping entities, and runs none on two nodes at once", () =>
     Effect.gen(function* () {
       const server = yield* postgres()
-      const url = server.url.replace(`:${server.port}`, `:${yield* slowly(server.port, 20)}`)
+      const url = server.url.replace(`:${server.port}`, `:${yield* delayedPort(server.port, 20)}`)
       const { nodes } = yield* makeNodes("a", "b", "c")
       const runs = new Runs()
       const start = Effect.fnUntraced(function* (node: TestNode) {

@@ -1,7 +1,7 @@
 import type * as Address from "@gc/core/Address"
+import { delayedPort } from "@gc/harness/delay"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import * as net from "node:net"
 import { Worker } from "node:worker_threads"
 import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 
@@ -56,29 +56,4 @@ export const farAway = (
   port: number,
   millis: number
 ): Effect.Effect<Address.Address, never, Scope.Scope> =>
-  Effect.map(
-    Effect.acquireRelease(
-      Effect.callback<{ readonly server: net.Server; readonly sockets: Set<net.Socket> }>((resume) => {
-        const sockets = new Set<net.Socket>()
-        const server = net.createServer({ noDelay: true }, (near) => {
-          const far = net.connect({ host: "127.0.0.1", port, noDelay: true })
-          for (const [from, into] of [
-            [near, far],
-            [far, near]
-          ] as const) {
-            sockets.add(from)
-            from.on("error", () => {})
-            from.on("data", (bytes: Uint8Array) => setTimeout(() => into.write(bytes), millis))
-            from.on("close", () => setTimeout(() => into.destroy(), millis))
-          }
-        })
-        server.listen(0, "127.0.0.1", () => resume(Effect.succeed({ server, sockets })))
-      }),
-      ({ server, sockets }) =>
-        Effect.sync(() => {
-          server.close()
-          for (const socket of sockets) socket.destroy()
-        })
-    ),
-    ({ server }) => addressAt(subject, (server.address() as net.AddressInfo).port)
-  )
+  Effect.map(delayedPort(port, millis), (proxy) => addressAt(subject, proxy))

@@ -1,4 +1,5 @@
 /** Calls that return a stream: in chunks and in single rows on loopback, and in single rows over a network with a delay. */
+import { type Delayed, delayed } from "@gc/harness/delay"
 import { median } from "@gc/harness/statistics"
 import { streamLabels } from "../labels.ts"
 import { LinkPair } from "../links/pair.ts"
@@ -6,7 +7,6 @@ import type { Sampler } from "../links/sampler.ts"
 import { runSteps, type Step } from "../links/steps.ts"
 import { chosen, type Subject } from "../links/subjects.ts"
 import type { RunContext, RunSection } from "../section.ts"
-import { type Delayed, delayed } from "./delay.ts"
 import { subjects } from "./subjects.ts"
 
 /** The delay in each direction, in milliseconds. It is long enough for the CPU time to matter little. */
