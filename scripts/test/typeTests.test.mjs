@@ -1,0 +1,15 @@
+import { globSync, readFileSync } from "node:fs"
+import { join } from "node:path"
+import { expect, it } from "vitest"
+import { root } from "../bootstrap.mjs"
+
+const read = (file) => readFileSync(join(root, file), "utf8")
+
+it("tests/tsconfig.checked.json lists each test that asserts a type, because that can't fail at run time", () => {
+  const tests = globSync("{packages,apps,tests}/*/test/**/*.ts", { cwd: root }).map((file) =>
+    file.replaceAll("\\", "/")
+  )
+  const aboutTypes = tests.filter((file) => /expectTypeOf|assertType|@ts-expect-error/.test(read(file)))
+  expect(aboutTypes).not.toEqual([])
+  expect(aboutTypes.filter((file) => !read("tests/tsconfig.checked.json").includes(`"../${file}"`))).toEqual([])
+})
