@@ -36,7 +36,12 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
     handleUpgrade: engine.handleUpgrade.bind(engine)
   }
   const accept = createAccept(local, engine.opts.transports.includes("websocket"))
-  const tunnels = new Tunnels(cluster, channel, maxRelayed, accept)
+  const tunnels = new Tunnels(cluster, channel, maxRelayed, (tunnel, client, server) => {
+    // A member's last messages can follow the event that has closed its tunnels, and nothing would close this one.
+    if (membersOf(cluster).some((member) => member.name === server && member.state !== "unreachable"))
+      accept(tunnel, client)
+    else tunnel.destroy()
+  })
   let isRelaying = true
 
   const annotate = (value: string | undefined): void =>

@@ -26,7 +26,7 @@ export class Tunnels {
   readonly #cluster: ClusterOfServers
   readonly #channel: Channel<Uint8Array>
   readonly #maxCount: number
-  readonly #onTunnel: (tunnel: Tunnel, client: object) => void
+  readonly #onTunnel: (tunnel: Tunnel, client: object, server: string) => void
   readonly #byServer = new Map<string, Map<number, Entry>>()
   readonly #warn: Warn
   /** The number of tunnels, including closed ones whose messages still wait for the link. */
@@ -42,7 +42,7 @@ export class Tunnels {
     cluster: ClusterOfServers,
     channel: Channel<Uint8Array>,
     maxCount: number,
-    onTunnel: (tunnel: Tunnel, client: object) => void
+    onTunnel: (tunnel: Tunnel, client: object, server: string) => void
   ) {
     this.#cluster = cluster
     this.#channel = channel
@@ -126,7 +126,7 @@ export class Tunnels {
       else entry?.tunnel.destroy()
     } else if (entry === undefined) {
       if (this.#isFull()) void this.#send(from, [id, 0, null])
-      else this.#onTunnel(this.#add(from, id, 0, 1), value)
+      else this.#onTunnel(this.#add(from, id, 0, 1), value, from)
     }
   }
 }
