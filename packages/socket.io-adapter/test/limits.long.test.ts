@@ -20,6 +20,15 @@ const simulate = async () => {
 }
 
 describe("the adapter", () => {
+  it("sends nothing when a member changes metadata that doesn't concern socket.io", async () => {
+    const { net } = await simulate()
+    let received = 0
+    net.nodes.b.bytes("socket.io").on("message", () => received++)
+    await net.nodes.b.annotate("zone", "north")
+    await net.advance("1 second")
+    expect(received).toBe(0)
+  })
+
   it("throws if the server enables connectionStateRecovery", async () => {
     const adapter = createAdapter((await simulate()).net.nodes.a, { channel: "other" })
     expect(() => new Server({ adapter, connectionStateRecovery: {} })).toThrow(

@@ -1,4 +1,4 @@
-import { createAdapter } from "@gc/socket.io-adapter"
+import { type ClusterOfServers, createAdapter } from "@gc/socket.io-adapter"
 import { once } from "node:events"
 import { Server } from "socket.io"
 import { assert, describe, it, onTestFinished } from "vitest"
@@ -147,6 +147,18 @@ describe("a broadcast with a callback", () => {
 })
 
 describe("two servers of socket.io in one process", () => {
+  it("can follow each other, even if the second one has its own view of the cluster", async () => {
+    const { all, clusters, io } = await start(2, { clients: 0 })
+    await io.close()
+    const cluster = clusters[0] ?? assert.fail("no cluster")
+    const methods = (["on", "off", "bytes", "annotate"] as const).map((name) => [name, cluster[name].bind(cluster)])
+    const view = { ...Object.fromEntries(methods), self: cluster.self, members: cluster.members } as ClusterOfServers
+    const successor = new Server({ adapter: createAdapter(view) })
+    successor.on("ask", (reply: (value: string) => void) => setImmediate(reply, "successor"))
+    await successor.fetchSockets()
+    assert.deepStrictEqual(await all[1]?.serverSideEmitWithAck("ask"), ["successor"])
+  })
+
   it("need different channels", async () => {
     const { clusters, io } = await start(2, { clients: 0 })
     const [cluster] = clusters

@@ -65,3 +65,4 @@ export const receive = (
   check()
   return cancel
 }
+export { drainOnLeave, type WhenSent } from "../internal/channel/drain.ts"
