@@ -1,6 +1,7 @@
 import type { Socket } from "socket.io"
 import { assert, describe, it } from "vitest"
 import { type Servers, start } from "./support/likeOneServer.ts"
+import { randomOf } from "./support/random.ts"
 import { isBefore } from "./support/version.ts"
 
 type Io = Servers["io"]
@@ -327,11 +328,3 @@ describe("two servers, compared with a single server", () => {
 })
 
 const ascending = (a: number, b: number): number => a - b
-
-/** Random numbers from 0 to 1, the same for the same seed (mulberry32). */
-const randomOf = (seed: number) => () => {
-  seed = (seed + 0x6d2b79f5) | 0
-  let mixed = Math.imul(seed ^ (seed >>> 15), 1 | seed)
-  mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed
-  return ((mixed ^ (mixed >>> 14)) >>> 0) / 4_294_967_296
-}

@@ -1,10 +1,8 @@
-import { folderOf, unpackReleased } from "@gc/harness/released"
+import { folderOf, latest, unpackReleased } from "@gc/harness/released"
 import { assert, beforeAll, describe, it } from "vitest"
 import { connect, Server } from "./support/servers.ts"
 
-const release = "0.0.2"
-
-describe(`a server of socket.io of release ${release} and one of this commit`, () => {
+describe.each(["0.0.2", latest] as const)("a server of socket.io of release %s and one of this commit", (release) => {
   beforeAll(() => unpackReleased(release))
 
   it("reach the clients and handlers of each other", async () => {

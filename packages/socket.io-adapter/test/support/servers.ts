@@ -3,7 +3,11 @@ import { io, type Socket } from "socket.io-client"
 import { onTestFinished } from "vitest"
 
 /** The programs other than `server.mjs`, by the argument that selects them. */
-const programs: Readonly<Record<string, string>> = { express: "express.mjs", released: "released.mjs" }
+const programs: Readonly<Record<string, string>> = {
+  chat: "chat.mjs",
+  express: "express.mjs",
+  released: "released.mjs"
+}
 
 interface Line {
   readonly id?: number

@@ -1,0 +1,81 @@
+import { Cluster } from "@gc/core"
+import * as Static from "@gc/discovery-static"
+import { eventually } from "@gc/harness/until"
+import { join } from "@gc/node"
+import { make } from "@gc/node/effect"
+import { createAdapter } from "@gc/socket.io-adapter"
+import * as Tcp from "@gc/transport-tcp"
+import { Effect, Layer, ManagedRuntime, Redacted } from "effect"
+import { once } from "node:events"
+import { Server } from "socket.io"
+import { describe, expect, it, onTestFinished } from "vitest"
+import { start } from "./support/likeOneServer.ts"
+
+type Worker = (nodes: ReadonlyArray<string>, work: (io: Server) => unknown) => Promise<unknown>
+
+const cookie = `hex:${"5a".repeat(32)}`
+const tcp = { host: "127.0.0.1", port: 0 }
+const settings = { cluster: "one", drainTimeout: "30 seconds" } as const
+
+const withNode: Worker = async (nodes, work) => {
+  const cluster = await join(
+    { ...settings, cookie, transport: { tcp }, discovery: { static: { nodes } } },
+    { environment: false, signals: false, settle: "20 seconds", log: () => {} }
+  )
+  onTestFinished(() => cluster.leave())
+  await work(new Server({ adapter: createAdapter(cluster) }))
+  await cluster.leave()
+}
+
+/** The node outlives the scope of its `Server`. */
+const withEffect: Worker = (nodes, work) => {
+  const layer = Cluster.layer({ ...settings, cookie: Redacted.make(cookie) })
+  const runtime = ManagedRuntime.make(Layer.provide(layer, [Static.layer(nodes), Tcp.layer(tcp)]))
+  onTestFinished(() => runtime.dispose())
+  const program = Effect.gen(function* () {
+    yield* Cluster.Cluster.use((node) => node.awaitDiscovery({ timeout: "20 seconds" }))
+    const io = new Server({ adapter: createAdapter(yield* make) })
+    yield* Effect.promise(async () => work(io))
+  })
+  return runtime.runPromise(Effect.scoped(program))
+}
+
+const startWeb = async () => {
+  const servers = await start(2, {
+    clients: 2,
+    prepare: (io) => io.on("ask", (reply: (value: string) => void) => reply("web"))
+  })
+  return { ...servers, nodes: servers.clusters.flatMap(({ self }) => self.addresses) }
+}
+
+describe.each([
+  ["@gc/node", withNode],
+  ["Effect", withEffect]
+])("a Server without a port, with %s", (_, run) => {
+  it("sends everything that it has emitted before it ends, and is not waited for afterwards", async () => {
+    const { clients, io, nodes } = await startWeb()
+    await run(nodes, (worker) => {
+      for (let count = 0; count < 2_000; count++) worker.emit("news", "x".repeat(1_000))
+    })
+    await expect.poll(() => clients.map(({ heard }) => heard.length)).toEqual([2_000, 2_000])
+    expect(await io.serverSideEmitWithAck("ask")).toEqual(["web"])
+  })
+
+  it("takes part in serverSideEmitWithAck only if it listens to the event", async () => {
+    const { io, nodes } = await startWeb()
+    await run(nodes, async (worker) => {
+      await eventually(async () => (await io.of("/").adapter.serverCount()) === 3)
+      expect(await io.serverSideEmitWithAck("ask")).toEqual(["web"])
+      worker.on("ask", (reply: (value: string) => void) => reply("worker"))
+      expect(await io.serverSideEmitWithAck("ask")).toHaveLength(2)
+    })
+  })
+
+  it("warns about an emit that comes too late", async () => {
+    let ended: Server | undefined
+    await run((await startWeb()).nodes, (worker) => (ended = worker))
+    const warned = once(process, "warning")
+    ended?.emit("news")
+    expect(String(await warned)).toContain("this node left the cluster")
+  })
+})
