@@ -1,7 +1,10 @@
 import { assert } from "@effect/vitest"
 import { pausedTime } from "@gc/harness/pause"
+import { isFull } from "@gc/harness/size"
 import { percentile } from "@gc/harness/statistics"
+import * as Effect from "effect/Effect"
 import { historyOf, type Pair } from "../src/harness/histories.ts"
+import type { Scenario } from "../src/scenarios/scenario.ts"
 
 /** Asserts that all these histories match. */
 export const assertHistories = (observed: ReadonlyArray<Pair>, expected: RegExp): void => {
@@ -29,3 +32,15 @@ export const assertMostWithin = (millis: ReadonlyArray<number>, expected: number
   assert.strictEqual(millis.length, expected)
   assertWithin([percentile(millis, 0.5)], 1, bound)
 }
+
+/** Runs a scenario with five nodes, and checks its rows. The events must match exactly, and the times only their highest bound. */
+export const assertScenario = Effect.fnUntraced(function* ({ namespaces, run }: Scenario) {
+  const rows = yield* run({ nodes: 5, isBrief: !isFull, progress: () => {} })
+  assert.isNotEmpty(rows)
+  for (const { limit, max, measure, notes, ok, p50 } of rows) {
+    assert.isEmpty(notes, `${measure}: ${notes.join("; ")}`)
+    if (limit === undefined) assert.isTrue(ok, measure)
+    // A lost packet can delay a single sample by any amount.
+    else assertWithin([(namespaces === true ? p50 : max) ?? Infinity], 1, limit)
+  }
+})

@@ -1,75 +1,63 @@
 /** Faults of processes on loopback. The events must match exactly, and their times the outer bounds of GC/1 section 8. */
-import { assert, describe, it } from "@effect/vitest"
+import { describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
-import { loopbackFleet, slotOf } from "../src/scenarios/scenario.ts"
-import { allSaw, delays, pairs, historyOf } from "../src/harness/histories.ts"
+import { block } from "../src/scenarios/block.ts"
+import { freeze } from "../src/scenarios/freeze.ts"
+import { kill } from "../src/scenarios/kill.ts"
+import { pause } from "../src/scenarios/pause.ts"
+import { briefWatchMillis, loopbackFleet } from "../src/scenarios/scenario.ts"
+import { pairs } from "../src/harness/histories.ts"
 import type { NodeProcess } from "../src/harness/nodeProcess.ts"
-import { assertHistories, assertWithin } from "./assertions.ts"
+import { term } from "../src/scenarios/term.ts"
+import { assertHistories, assertScenario } from "./assertions.ts"
 
-const nodes = 4
-
-const formed = Effect.tap(loopbackFleet(nodes), (fleet) => fleet.form)
-
+// These run one after the other, because their bounds are too short for a machine on which other clusters are starting.
 describe("a cluster of processes", () => {
-  it.live("sees one Down of a killed node, and one Up of its new incarnation", () =>
+  for (const scenario of [kill, term]) {
+    it.live(`sees exactly the right events when a scenario ${scenario.about}`, () => assertScenario(scenario))
+  }
+})
+
+describe.concurrent("a cluster with paused nodes", () => {
+  for (const scenario of [freeze, block, pause]) {
+    it.live(`sees exactly the right events when a scenario ${scenario.about}`, () => assertScenario(scenario))
+  }
+
+  it.live("sees Suspected and Recovered, but no Down, of a node that was stopped for 4 s", () =>
     Effect.gen(function* () {
-      const fleet = yield* formed
-      const [victim, ...survivors] = fleet.live as [NodeProcess, ...Array<NodeProcess>]
-      const slot = slotOf(fleet, victim)
-      const [successor] = (yield* fleet.prepare([slot])) as [NodeProcess]
-      const observed = pairs(survivors, [victim])
-
-      const at = yield* fleet.kill(victim)
-      yield* fleet.expect("Down at every survivor", () => allSaw(observed, "Down", at))
-      fleet.join(successor, slot)
-      yield* fleet.mesh
-      yield* fleet.flush
-
-      assertHistories(observed, /^Up (Suspected )?Down:closed$/)
-      assertHistories(pairs(survivors, survivors), /^Up$/)
-      assertHistories(pairs(survivors, [successor]), /^Up$/)
-      assertHistories(pairs([successor], survivors), /^Up$/)
-      assert.strictEqual(historyOf({ observer: successor, subject: victim }), "")
-      assertWithin(delays(observed, "Down", at), observed.length, 1_000)
-    })
-  )
-
-  it.live("sees one Down of a stopped node and one Up when it continues; that node declares no other node down", () =>
-    Effect.gen(function* () {
-      const fleet = yield* formed
+      const fleet = yield* loopbackFleet(5)
+      yield* fleet.form
       const [victim, ...others] = fleet.live as [NodeProcess, ...Array<NodeProcess>]
-      const observed = pairs(others, [victim])
-
-      const stopped = yield* fleet.freeze(victim)
-      yield* fleet.expect("Down at every other", () => allSaw(observed, "Down", stopped))
-      const resumed = yield* fleet.thaw(victim)
-      yield* fleet.expect("Up at every other", () => allSaw(observed, "Up", resumed))
+      yield* fleet.freeze(victim)
+      yield* Effect.sleep(4_000)
+      yield* fleet.thaw(victim)
+      yield* Effect.sleep(briefWatchMillis)
       yield* fleet.mesh
       yield* fleet.flush
-
-      assertHistories(observed, /^Up Suspected Down:timeout Up$/)
-      assertHistories(pairs([victim], others), /^Up( Suspected Recovered)?$/)
+      assertHistories(pairs(others, [victim]), /^Up Suspected Recovered$/)
+      assertHistories(pairs([victim], others), /^Up$/)
       assertHistories(pairs(others, others), /^Up$/)
-      assertWithin(delays(observed, "Down", stopped), observed.length, 6_600)
-      assertWithin(delays(observed, "Up", resumed), observed.length, 2_000)
     })
   )
 
-  it.live("sees Left, and never Suspected, of a node that gets SIGTERM", () =>
+  // A member is only silent while it owes a reply, so nodes that stop at the same moment have no silence to discount.
+  it.live("sees no Down when all nodes were stopped for 8 s, although one of them was waiting for replies", () =>
     Effect.gen(function* () {
-      const fleet = yield* formed
-      const [leaver, ...others] = fleet.live as [NodeProcess, ...Array<NodeProcess>]
-      const observed = pairs(others, [leaver])
-
-      const at = yield* fleet.terminate(leaver)
-      yield* fleet.expect("Left at every other", () => allSaw(observed, "Left", at))
-      yield* fleet.expect("the process to end", () => leaver.outcome !== undefined)
+      const fleet = yield* loopbackFleet(3)
+      yield* fleet.form
+      const [waiter, ...others] = fleet.live as [NodeProcess, ...Array<NodeProcess>]
+      yield* Effect.forEach(others, fleet.freeze, { discard: true })
+      yield* Effect.sleep(2_000)
+      yield* fleet.freeze(waiter)
+      yield* Effect.sleep(8_000)
+      // It continues first, so that it has to judge the others before their replies arrive.
+      yield* fleet.thaw(waiter)
+      yield* Effect.sleep(1_500)
+      yield* Effect.forEach(others, fleet.thaw, { discard: true })
+      yield* Effect.sleep(briefWatchMillis)
       yield* fleet.flush
-
-      assertHistories(observed, /^Up Left$/)
-      assertHistories(pairs([leaver], others), /^Up$/)
-      assertHistories(pairs(others, others), /^Up$/)
-      assertWithin(delays(observed, "Left", at), observed.length, 250)
+      assertHistories(pairs([waiter], others), /^Up( Suspected Recovered)?$/)
+      assertHistories(pairs(others, fleet.live), /^Up$/)
     })
   )
 })

@@ -13,6 +13,8 @@ export interface Row {
   readonly value?: number
   /** The bound as text. Absent if there is none. */
   readonly bound?: string
+  /** The highest bound of a row of times. */
+  readonly limit?: number
   readonly ok: boolean
   /** Details about a missed bound, or about how to read the row. */
   readonly notes: ReadonlyArray<string>
@@ -38,7 +40,7 @@ export const times = (measure: string, samples: ReadonlyArray<number>, expected:
     unit: "ms",
     samples: samples.length,
     ...(samples.length > 0 && measured),
-    ...(bound.length > 0 && { bound: bound.join(", ") }),
+    ...(bound.length > 0 && { bound: bound.join(", "), limit: Math.max(...Object.values(bounds)) }),
     ok: missing === 0 && expected > 0 && within,
     notes: missing === 0 ? [] : [`${missing} of ${expected} are missing`]
   }

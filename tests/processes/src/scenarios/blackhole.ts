@@ -10,11 +10,11 @@ export const blackhole: Scenario = {
   name: "blackhole",
   about: "drops all packets of one node in both directions, and heals it",
   namespaces: true,
-  run: Effect.fnUntraced(function* ({ nodes, progress }) {
+  run: Effect.fnUntraced(function* ({ isBrief, nodes, progress }) {
     const { fleet, network } = yield* formed(nodes)
     const [downs, backs]: [Array<number>, Array<number>] = [[], []]
     const allPairs: Array<Pair> = []
-    const victims = fleet.live.slice(1, 3)
+    const victims = fleet.live.slice(1, isBrief ? 2 : 3)
     for (const victim of victims) {
       const observed = pairs(fleet.live, [victim])
       progress(`cut ${victim.name}`)

@@ -2,9 +2,7 @@ import * as Effect from "effect/Effect"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { type Pair, pairs } from "../harness/histories.ts"
 import { occurrences, unexpected } from "../report/rows.ts"
-import { loopbackFleet, type Scenario } from "./scenario.ts"
-
-const rounds = 3
+import { briefWatchMillis, loopbackFleet, type Scenario } from "./scenario.ts"
 
 /** Longer than the silence after which a node is suspected, and just shorter than the one after which it is down. */
 const blockedMillis = 5_000
@@ -16,7 +14,8 @@ const watchMillis = 8_000
 export const block: Scenario = {
   name: "block",
   about: "blocks an event loop for 5 s",
-  run: Effect.fnUntraced(function* ({ nodes, progress }) {
+  run: Effect.fnUntraced(function* ({ isBrief, nodes, progress }) {
+    const rounds = isBrief ? 1 : 3
     const fleet = yield* loopbackFleet(nodes)
     yield* fleet.form
     const allPairs: Array<Pair> = []
@@ -28,7 +27,7 @@ export const block: Scenario = {
       allPairs.push(...pairs(fleet.live, [victim]))
       yield* fleet.block(victim, blockedMillis)
       yield* fleet.mesh
-      yield* Effect.sleep(watchMillis)
+      yield* Effect.sleep(isBrief ? briefWatchMillis : watchMillis)
     }
     yield* fleet.flush
     const others = fleet.live.filter((member) => !victims.includes(member))
@@ -39,7 +38,7 @@ export const block: Scenario = {
         allPairs,
         /^Up Suspected (Recovered|Down:timeout Up)$/
       ),
-      unexpected("other nodes: unexpected events", pairs(others, others), /^Up$/),
+      unexpected("other nodes: unexpected events", pairs(fleet.live, others), /^Up$/),
       occurrences("blocked node: Recovered at others (silent for less than 6 s)", allPairs, /^Recovered$/),
       occurrences("blocked node: Down at others (silent for 6 s, since it was idle before)", allPairs, /^Down/),
       occurrences("blocked node: Suspected about others", pairs(victims, others), /^Suspected/, 0)

@@ -3,10 +3,7 @@ import * as Effect from "effect/Effect"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { occurrences, times, unexpected } from "../report/rows.ts"
-import { loopbackFleet, type Scenario } from "./scenario.ts"
-
-/** The minimum time that each node is stopped. It continues when all others have seen `Down`. */
-const holds = [0, 30_000]
+import { briefWatchMillis, loopbackFleet, type Scenario } from "./scenario.ts"
 
 /** The time in which a false Down would appear: the allowed silence, and the time without verdicts after a pause. */
 const watchMillis = 10_000
@@ -15,7 +12,9 @@ const watchMillis = 10_000
 export const freeze: Scenario = {
   name: "freeze",
   about: "stops a node until it is down at all others, one for 30 s; then continues it",
-  run: Effect.fnUntraced(function* ({ nodes, progress }) {
+  run: Effect.fnUntraced(function* ({ isBrief, nodes, progress }) {
+    // The minimum time that each node is stopped. It continues when all others have seen `Down`.
+    const holds = isBrief ? [0] : [0, 30_000]
     const fleet = yield* loopbackFleet(nodes)
     yield* fleet.form
     const downs: Array<number> = []
@@ -37,7 +36,7 @@ export const freeze: Scenario = {
       allPairs.push(...observed)
       yield* fleet.mesh
       progress("watching")
-      yield* Effect.sleep(watchMillis)
+      yield* Effect.sleep(isBrief ? briefWatchMillis : watchMillis)
     }
     yield* fleet.flush
     const others = fleet.live.filter((member) => !victims.includes(member))
@@ -46,6 +45,11 @@ export const freeze: Scenario = {
       times("SIGCONT, until Up at each other node", ups, allPairs.length, { p99: 2_000 }),
       unexpected("stopped nodes: histories other than one Down, one Up", allPairs, /^Up Suspected Down:timeout Up$/),
       occurrences("stopped nodes: Down about others", pairs(victims, others), /^Down/, 0),
+      unexpected(
+        "stopped nodes: histories of others without a recovery",
+        pairs(victims, others),
+        /^Up( Suspected Recovered)?$/
+      ),
       unexpected("other nodes: unexpected events", pairs(others, others), /^Up$/),
       occurrences("stopped nodes: Suspected about others", pairs(victims, others), /^Suspected/)
     ]

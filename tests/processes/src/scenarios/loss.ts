@@ -2,15 +2,14 @@ import { now } from "@gc/harness/clock"
 import * as Effect from "effect/Effect"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, delays, pairs } from "../harness/histories.ts"
-import { occurrences, times } from "../report/rows.ts"
+import { occurrences, times, unexpected } from "../report/rows.ts"
 import { formed } from "./network.ts"
-import { type Scenario, slotOf, type RunContext } from "./scenario.ts"
-
-/** The time with packet loss before a node is killed. */
-const lossyMillis = 60_000
+import { briefWatchMillis, type RunContext, type Scenario, slotOf } from "./scenario.ts"
 
 const runLoss = (share: number, downBound: number) =>
-  Effect.fnUntraced(function* ({ nodes, progress }: RunContext) {
+  Effect.fnUntraced(function* ({ isBrief, nodes, progress }: RunContext) {
+    // The time with packet loss before a node is killed.
+    const lossyMillis = isBrief ? briefWatchMillis : 60_000
     const { fleet, network } = yield* formed(nodes)
     yield* network.lose(share)
     progress(`${lossyMillis / 1_000} s of loss`)
@@ -18,7 +17,7 @@ const runLoss = (share: number, downBound: number) =>
     yield* fleet.flush
     const all = pairs(fleet.live, fleet.live)
     const lossy = [
-      occurrences(`false Down in ${lossyMillis / 1_000} s`, all, /^Down/, 0),
+      occurrences(`false Down in ${lossyMillis / 1_000} s`, all, /^(Down|Left)/, 0),
       occurrences("Suspected", all, /^Suspected/),
       occurrences("Unreachable", all, /^Unreachable/)
     ]
@@ -39,7 +38,8 @@ const runLoss = (share: number, downBound: number) =>
       ...lossy,
       times("SIGKILL, until Down at each survivor", delays(ofKilled, "Down", killedAt), ofKilled.length, bound),
       times("SIGKILL without a packet, until Down", delays(ofSilenced, "Down", cut), ofSilenced.length, bound),
-      occurrences("false Down among the survivors", pairs(survivors, survivors), /^Down/, 0)
+      unexpected("killed without a packet: histories that end without a timeout", ofSilenced, /^Up .*Down:timeout$/),
+      occurrences("false Down among the survivors", pairs(survivors, survivors), /^(Down|Left)/, 0)
     ]
   })
 

@@ -4,7 +4,7 @@ import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { occurrences, times, unexpected } from "../report/rows.ts"
 import { bothWays, formed, reconnectTimes } from "./network.ts"
-import { type Scenario, slotOf } from "./scenario.ts"
+import { briefWatchMillis, type Scenario, slotOf } from "./scenario.ts"
 
 /** The time in which a false Down would appear after both nodes have noticed the loss. */
 const watchMillis = 15_000
@@ -14,7 +14,7 @@ export const oneWay: Scenario = {
   name: "one-way",
   about: "drops all packets from one node to another, but none in the other direction; then heals them",
   namespaces: true,
-  run: Effect.fnUntraced(function* ({ nodes, progress }) {
+  run: Effect.fnUntraced(function* ({ isBrief, nodes, progress }) {
     const { fleet, network } = yield* formed(nodes)
     const [unreachable, backs]: [Array<number>, Array<number>] = [[], []]
     const apart: Array<Pair> = []
@@ -23,14 +23,14 @@ export const oneWay: Scenario = {
       [live[0], live[1]],
       [live[3], live[2]]
     ] as ReadonlyArray<readonly [NodeProcess, NodeProcess]>
-    for (const [from, to] of links) {
+    for (const [from, to] of isBrief ? links.slice(0, 1) : links) {
       const both = bothWays([{ observer: from, subject: to }])
       progress(`drop packets from ${from.name} to ${to.name}`)
       const cut = now()
       yield* network.oneWay(slotOf(fleet, from), slotOf(fleet, to))
       yield* fleet.waitUntil(() => allSaw(both, "Unreachable", cut), 30_000)
       unreachable.push(...delays(both, "Unreachable", cut))
-      yield* Effect.sleep(watchMillis)
+      yield* Effect.sleep(isBrief ? briefWatchMillis : watchMillis)
       apart.push(...both)
       const healed = now()
       yield* network.heal(slotOf(fleet, to))

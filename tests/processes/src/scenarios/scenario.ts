@@ -8,6 +8,8 @@ import type { Row } from "../report/rows.ts"
 
 export interface RunContext {
   readonly nodes: number
+  /** Whether to take each kind of step only once, and to wait no longer than the events need. */
+  readonly isBrief?: boolean
   /** For `nemesis`: how long it injects faults, the seed that chooses them, and the folder for its history. */
   readonly minutes?: number
   readonly seed?: number
@@ -25,6 +27,9 @@ export interface Scenario {
   readonly namespaces?: true
   readonly run: (stage: RunContext) => Effect.Effect<ReadonlyArray<Row>, HarnessError, Scope.Scope>
 }
+
+/** The shortest time in which a false Down would appear: the silence after which a member is down, and a second. */
+export const briefWatchMillis = 7_000
 
 /** Makes a fleet on loopback. */
 export const loopbackFleet = (nodes: number) => Effect.flatMap(loopbackSlots(nodes), makeFleet)

@@ -4,13 +4,12 @@ import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { times, unexpected } from "../report/rows.ts"
 import { loopbackFleet, type Scenario, slotOf } from "./scenario.ts"
 
-const rounds = 5
-
 /** Sends SIGTERM to one node after the other, and restarts each. */
 export const term: Scenario = {
   name: "term",
   about: "sends SIGTERM to one node after the other",
-  run: Effect.fnUntraced(function* ({ nodes, progress }) {
+  run: Effect.fnUntraced(function* ({ isBrief, nodes, progress }) {
+    const rounds = isBrief ? 1 : 5
     const fleet = yield* loopbackFleet(nodes)
     yield* fleet.form
     const samples: Array<number> = []
