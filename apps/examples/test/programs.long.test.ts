@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node, type Outcome } from "@gc/harness/Child"
+import { sized } from "@gc/harness/size"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
@@ -57,6 +58,13 @@ const occupied = (port: number) =>
 
 const programs = [...shown, ...examples]
 
+/** Returns all these programs at the full size, and otherwise the first one of each API. */
+const sampleOf = (all: ReadonlyArray<Documented>) =>
+  sized(
+    [true, false].flatMap((isPlain) => all.find(({ code }) => code.includes('"@gc/node"') === isPlain) ?? []),
+    all
+  )
+
 describe("the programs in the documents and examples", { concurrent: true }, () => {
   requireMachines()
 
@@ -68,9 +76,10 @@ describe("the programs in the documents and examples", { concurrent: true }, () 
   })
   afterAll(() => rmSync(place, { recursive: true, force: true }))
 
-  const cases = programs.flatMap((program) =>
-    (["SIGTERM", "SIGINT"] as const).map((signal) => [program.name, signal, program] as const)
-  )
+  const cases = [
+    ...programs.map((program) => [program.name, "SIGTERM", program] as const),
+    ...sampleOf(programs).map((program) => [program.name, "SIGINT", program] as const)
+  ]
   it.live.each(cases)("%s exits cleanly on %s when it runs as PID 1", ([, signal, program]) =>
     Effect.gen(function* () {
       const running = yield* run(program, yield* makeHome(), asFirst)
@@ -86,9 +95,9 @@ describe("the programs in the documents and examples", { concurrent: true }, () 
 
   /** The programs with a fixed port, or with any free one. */
   const startsOf = (isFixed: boolean) =>
-    programs
-      .filter(({ code }) => isFixed !== /port: 0\b|listen\(0\b/.test(code))
-      .map((program) => [program.name, program] as const)
+    sampleOf(programs.filter(({ code }) => isFixed !== /port: 0\b|listen\(0\b/.test(code))).map(
+      (program) => [program.name, program] as const
+    )
 
   it.live.each(startsOf(false))("%s rejects a cookie file that others can read", ([, program]) =>
     Effect.gen(function* () {

@@ -1,3 +1,4 @@
+import { eventually } from "@gc/harness/until"
 import { describe, expect, it } from "vitest"
 import { detection } from "../src/detection.ts"
 import { formation } from "../src/formation.ts"
@@ -82,12 +83,21 @@ describe("the benchmark's sections about clusters", () => {
   it("end all processes when the run is aborted", async () => {
     const abort = new AbortController()
     const lines: Array<string> = []
-    const progress = (line: string) => {
-      lines.push(line)
-      setTimeout(() => abort.abort(new Error("enough")), 300)
-    }
-    await expect(formation({ ...context, progress, signal: abort.signal })).rejects.toThrow("enough")
-    expect(lines).toHaveLength(1)
+    const children = () => process.getActiveResourcesInfo().filter((name) => name === "ProcessWrap").length
+    await eventually(() => children() === 0)
+    const run = formation({
+      ...context,
+      subjects: ["gc"],
+      rounds: 50,
+      progress: (line) => void lines.push(line),
+      signal: abort.signal
+    })
+    await eventually(() => children() > 0)
+    const begun = lines.length
+    abort.abort(new Error("enough"))
+    await expect(run).rejects.toThrow("enough")
+    expect(lines).toHaveLength(begun)
+    await eventually(() => children() === 0)
   })
 })
 

@@ -1,3 +1,4 @@
+import { sized } from "@gc/harness/size"
 import { describe, expect, it } from "vitest"
 import { Sink } from "../src/roles/sink.ts"
 import { links } from "../src/links/links.ts"
@@ -26,14 +27,16 @@ const context = (): RunContext & { readonly lines: Array<string> } => {
 }
 
 describe("the benchmark of links", () => {
-  it("measures all subjects without a failure", async () => {
+  it("measures its subjects without a failure", async () => {
     const tested = context()
-    const section = await links(tested)
+    // The brief size has the subjects of the required goals.
+    const subjects = sized(["slab", "gc-tcp-send", "gc-tcp-lent-batch"], [...raw, ...gc])
+    const section = await links(sized({ ...tested, subjects }, tested))
     const { measurements } = section
     expect(tested.lines.filter((line) => /skips|failed/.test(line))).toStrictEqual([])
     for (const what of ["one way, 64 B", "one way, 16 KiB"]) {
       const paces = measurements.filter((one) => one.what === what && one.unit === "messages/s")
-      expect(paces.map(({ contestant: subject }) => subject)).toStrictEqual([...raw, ...gc])
+      expect(paces.map(({ contestant: subject }) => subject)).toStrictEqual(subjects)
     }
     expect(measurements.flatMap(({ samples }) => samples).filter((sample) => !(sample > 0))).toStrictEqual([])
     const required = goalResults([section]).filter((ratio) => ratio.required !== undefined)

@@ -1,3 +1,4 @@
+import { sized } from "@gc/harness/size"
 import { describe, expect, it } from "vitest"
 import { fanOutUnits, topicLabels, topicUnits } from "../src/labels.ts"
 import { allPublish, fanOut, rareTopics } from "../src/topics/fanOut.ts"
@@ -9,7 +10,7 @@ import { topics } from "../src/topics/topics.ts"
 describe("the benchmark's section about topics", () => {
   it("measures the messages and calls of gc and of bare TLS", async () => {
     const { signal } = new AbortController()
-    const publishers = ["gc-topics", "gc-topics-effect", "gc-channel", "bare-tls"]
+    const publishers = sized(["gc-topics", "bare-tls"], ["gc-topics", "gc-topics-effect", "gc-channel", "bare-tls"])
     const subjects = [...publishers, "gc-call"]
     const { measurements } = await topics({
       published: false,

@@ -1,14 +1,15 @@
 import { assert, describe, it } from "@effect/vitest"
-import { since } from "@gc/harness/released"
+import { latest, since } from "@gc/harness/released"
+import { sized } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { rollOut } from "../src/rollout/rollout.ts"
 
-const nodes = 20
+const nodes = sized(6, 20)
 
-/** Each of the 40 replacements waits for the one before it, which adds up on a busy machine. */
+/** Each replacement waits for the one before it, which adds up on a busy machine. */
 const timeout = 900_000
 
-describe.each(since("0.1.0"))(
+describe.each(sized([latest], since("0.1.0")))(
   `${nodes} nodes of %s with calls, streams, topics, a presence, a schedule, entities and workflows`,
   (release) => {
     it.live(

@@ -4,7 +4,8 @@
  */
 import { assert, describe, it } from "@effect/vitest"
 import { unavailable } from "@gc/harness/network"
-import { allReleases } from "@gc/harness/released"
+import { allReleases, latest } from "@gc/harness/released"
+import { sized } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { pairs } from "../src/harness/histories.ts"
 import { movable, renumberOne } from "../src/scenarios/renumber.ts"
@@ -33,7 +34,7 @@ describe("a cluster of released nodes and nodes of this commit", () => {
     })
   )
 
-  for (const which of movable) {
+  for (const which of sized(["upgraded", latest], movable)) {
     it.live(`has a full mesh again after the address of one ${which} node has changed`, (context) =>
       Effect.gen(function* () {
         const reason = yield* unavailable

@@ -1,18 +1,25 @@
 import { assert, it } from "@effect/vitest"
+import { sized } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import * as Random from "effect/Random"
 import { type Host, hosts, scheduling } from "../support/schedules.ts"
 
-const [hour, week] = [3_600_000, 7 * 86_400_000]
-const [from, to] = [Date.UTC(2027, 0, 1, 12), Date.UTC(2028, 0, 1, 12)]
+const [hour, day, week] = [3_600_000, 86_400_000, 7 * 86_400_000]
 
-/** The expressions, with the number of runs in a year. */
-const expressions = { "*/15 * * * *": 365 * 96, "30 2 * * *": 365, "0 23 L * *": 12 }
+/** Periods that begin on the first day of a month in 2027. The brief size has the two months in which the clocks change. */
+const periods = sized(
+  [3, 10].map((month) => ({ timeZone: "Europe/Berlin", month, months: 1 })),
+  ["Europe/Berlin", "America/New_York"].map((timeZone) => ({ timeZone, month: 1, months: 12 }))
+)
 
-it.effect.each(["Europe/Berlin", "America/New_York"])(
-  "a year in %s, with a deploy and a kill each week, does every run and repeats only those that were killed",
-  (timeZone) =>
+it.effect.each(periods)(
+  "a schedule with a deploy and a kill each week does every run and repeats only those that were killed: %j",
+  ({ month, months, timeZone }) =>
     Effect.gen(function* () {
+      const [from, to] = [Date.UTC(2027, month - 1, 1, 12), Date.UTC(2027, month - 1 + months, 1, 12)]
+      const days = (to - from) / day
+      /** The expressions, with the number of their runs. */
+      const expressions = { "*/15 * * * *": days * 96, "30 2 * * *": days, "0 23 L * *": months }
       const world = yield* scheduling(new Date(from).toISOString())
       /** The next runs take a second, so that a fault meets them. */
       let isSlow = false
@@ -82,6 +89,6 @@ it.effect.each(["Europe/Berlin", "America/New_York"])(
         const repeated = [...starts.values()].reduce((sum, count) => sum + count - 1, 0)
         assert.deepStrictEqual({ cron, done: ended.size, repeated }, { cron, done: due, repeated: killed })
       }
-      assert.isAtLeast(schedules[0]?.killed ?? 0, 50)
+      assert.isAtLeast(schedules[0]?.killed ?? 0, sized(4, 50))
     }).pipe(Random.withSeed(7))
 )

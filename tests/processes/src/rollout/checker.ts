@@ -17,6 +17,8 @@ export interface Process {
   readonly entries: Map<Id, number>
   /** The number in its own entry. */
   announced: number
+  /** How many calls and streams it has begun to serve for other processes. */
+  readonly begun: { calls: number; streams: number }
   /** Its calls that have no outcome yet. */
   readonly openCalls: Set<number>
   /** Its calls for which a handler has run. */
@@ -74,6 +76,11 @@ export class Checker {
     ])
   }
 
+  /** The required counts that are still 0. */
+  get tooLittle(): ReadonlyArray<string> {
+    return required.filter((what) => !this.#counts.has(what)).map((what) => `too little: no ${what}`)
+  }
+
   /** The entries of the presence that are older than their owner's. There are none soon after the traffic has stopped. */
   get staleEntries(): ReadonlyArray<string> {
     return this.live.flatMap(({ entries, id }) =>
@@ -115,6 +122,8 @@ export class Checker {
       }
       case "calling":
         return void self.openCalls.add(fact.n)
+      case "serving":
+        return void self.begun[fact.what]++
       case "served": {
         const caller = this.#process(fact.caller)
         this.#check(!caller.servedCalls.has(fact.n), `calls: call ${fact.n} of ${caller.id} ran twice`)
@@ -183,7 +192,6 @@ export class Checker {
     const unanswered = [...this.processes.values()].flatMap(({ id, openCalls }) =>
       [...openCalls].map((n) => `calls: call ${n} of ${id} never ended`)
     )
-    const tooLittle = required.filter((what) => !this.#counts.has(what)).map((what) => `too little: no ${what}`)
     return {
       counts: { processes: this.processes.size, ...Object.fromEntries(this.#counts) },
       violations: [
@@ -193,7 +201,7 @@ export class Checker {
         ...this.unsettled,
         ...this.staleEntries,
         ...this.brokenSubscriptions,
-        ...tooLittle
+        ...this.tooLittle
       ]
     }
   }
@@ -210,6 +218,7 @@ export class Checker {
       members: new Set(),
       entries: new Map(),
       announced: 0,
+      begun: { calls: 0, streams: 0 },
       openCalls: new Set(),
       servedCalls: new Set(),
       messages: new Map(),

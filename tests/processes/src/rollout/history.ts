@@ -57,6 +57,8 @@ export type Deed =
   // Of a process:
   | { readonly is: "seen"; readonly peer: Id; readonly event: MemberEvent }
   | { readonly is: "calling"; readonly n: number }
+  /** It has begun to answer a call, or to send a stream, for another process. */
+  | { readonly is: "serving"; readonly what: "calls" | "streams" }
   /** A handler has finished. */
   | { readonly is: "served"; readonly caller: Id; readonly n: number }
   | { readonly is: "answered"; readonly n: number; readonly answer: number }

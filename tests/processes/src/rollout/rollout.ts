@@ -9,7 +9,7 @@ import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { readerOf, writerOf } from "../harness/historyFile.ts"
 import { bundle, noOptimiser } from "./bundle.ts"
-import { Checker } from "./checker.ts"
+import { Checker, type Process } from "./checker.ts"
 import { type Api, apis, type Build, type Fact, type Role } from "./history.ts"
 
 /** The time for each step, in milliseconds. It only has to tell a cluster that is stuck from a busy machine. */
@@ -85,11 +85,24 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     ])
   })
 
+  /** Waits until a process begins to serve another, unless its build has already finished such work while leaving. */
+  const awaitWork = ({ api, begun, build, id }: Process) => {
+    read()
+    const what = api === "Effect" ? "streams" : "calls"
+    const isNeeded = checker.tooLittle.some((each) => each.includes(`${what} that ${build} nodes`))
+    const before = begun[what]
+    return awaitAll(() => (isNeeded && begun[what] === before ? [`${id} serves no ${what}`] : []))
+  }
+
+  /** Waits until the builds have exchanged every kind of traffic that needs no node to leave. */
+  const awaitMixed = awaitAll(() => checker.tooLittle.filter((each) => !/handovers|moved|leaving/.test(each)))
+
   loadNext()
   for (const [index, { build, slot }] of turns.entries()) {
     const [previous, child] = [children[index - nodes], children[index] as Child]
     loadNext()
     if (previous !== undefined) {
+      yield* awaitWork(checker.processes.get(previous.name) as Process)
       write({ is: "terminated", by: previous.name })
       previous.signal("SIGTERM")
       yield* awaitAll(() => (previous.outcome === undefined ? [`${previous.name} has not ended`] : []))
@@ -99,6 +112,7 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     const isListening = () => checker.processes.get(child.name)?.subscription !== undefined
     if (index < nodes - 1) yield* awaitAll(() => (isListening() ? [] : [`${child.name} has not joined`]))
     else yield* awaitAll(() => checker.unsettled)
+    if (build === "new" && slot === slots[nodes >> 1]) yield* awaitMixed
     if (slot === slots.at(-1)) yield* awaitTraffic
   }
   for (const child of children) child.closeInput()

@@ -78,7 +78,12 @@ const Streams = RpcGroup.make(Rpc.make("List", { ...signature, stream: true }))
 
 const StreamsLive = Layer.provide(
   ClusterRpc.layerServer("streams", Streams),
-  Streams.toLayer({ List: ({ parcel }) => streamOf("streams", parcel) })
+  Streams.toLayer({
+    List: ({ parcel }) => {
+      if (parcel.by !== role.id) record({ is: "serving", what: "streams" })
+      return streamOf("streams", parcel)
+    }
+  })
 )
 
 const Depot = Entity.make("Depot", [

@@ -31,6 +31,7 @@ export const ownTopic = topics[Number.parseInt(role.id.slice(1)) % topics.length
 
 /** Answers a call. That takes long enough for most nodes to have a call in progress when they are told to leave. */
 export const handle = async ({ by, n }: Numbered): Promise<number> => {
+  if (by !== role.id) record({ is: "serving", what: "calls" })
   await sleep(500)
   record({ is: "served", caller: by, n })
   return n
