@@ -23,13 +23,10 @@ export const withoutEpmd = {
   ].join(delimiter)
 }
 
-/** vitest doesn't pass `--exclude=PATTERN` on to projects. */
-const excluded = process.argv.flatMap((argument) => /^--exclude=(.*)/.exec(argument)?.[1] ?? [])
-
 export const common: TestUserConfig = {
   ...shared,
   execArgv: [...(shared.execArgv ?? []), quickStart],
-  exclude: ["**/node_modules/**", "**/.released/**", ...excluded],
+  exclude: ["**/node_modules/**", "**/.released/**"],
   setupFiles: process.platform === "win32" ? ["tests/vitest.windows.ts"] : []
 }
 
