@@ -1,34 +1,28 @@
 import { readFileSync } from "node:fs"
 import { parseAllDocuments } from "yaml"
-import { type Kinds, readObject } from "./shapes.ts"
 
 /** Reads a file of this app. */
 export const readText = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8")
 
 /** Parses the documents of a manifest. Kubernetes uses YAML 1.1, in which 0444 is octal. */
-const readYaml = (path: string): ReadonlyArray<unknown> => {
+const readYaml = (path: string) => {
   const documents = parseAllDocuments(readText(path), { version: "1.1" })
   return [...documents].map((document) => {
     const [problem] = [...document.errors, ...document.warnings]
     if (problem !== undefined) throw new Error(`${path}: ${problem.message}`)
-    return document.toJS() as unknown
+    return document.toJS()
   })
 }
 
-export interface Manifest {
-  readonly service: Kinds["Service"]
-  readonly workload: Kinds["Deployment"] | Kinds["StatefulSet"]
-  readonly budget: Kinds["PodDisruptionBudget"]
-  readonly policy: Kinds["NetworkPolicy"]
-}
+type Manifest = ReturnType<typeof readManifest>
 
-/** Reads a manifest with one object of each kind. */
-export const readManifest = (path: string): Manifest => {
-  const objects = readYaml(path).map(readObject)
-  const only = <Kind extends keyof Kinds>(...wanted: ReadonlyArray<Kind>): Kinds[Kind] => {
-    const found = objects.filter(({ kind }) => (wanted as ReadonlyArray<string>).includes(kind))
+/** Reads a manifest with one object of each kind. The interop test lets Kubernetes validate them. */
+export const readManifest = (path: string) => {
+  const objects = readYaml(path)
+  const only = (...wanted: ReadonlyArray<string>) => {
+    const found = objects.filter(({ kind }) => wanted.includes(kind))
     if (found.length !== 1) throw new Error(`${path} has ${found.length} of ${wanted.join(" and ")}`)
-    return found[0] as Kinds[Kind]
+    return found[0]
   }
   return {
     service: only("Service"),
@@ -46,12 +40,16 @@ export const podOf = ({ workload }: Manifest) => {
 
 /** The environment of a pod. As in Kubernetes, `$(NAME)` can refer only to earlier variables. */
 export const environmentOf = (manifest: Manifest, name: string, address: string): Record<string, string> => {
-  const fields = { "metadata.name": name, "metadata.namespace": "default", "status.podIP": address }
+  const fields: Record<string, string> = {
+    "metadata.name": name,
+    "metadata.namespace": "default",
+    "status.podIP": address
+  }
   const environment: Record<string, string> = {}
   for (const each of podOf(manifest).node.env ?? []) {
     environment[each.name] =
       "value" in each
-        ? each.value.replaceAll(/\$\(([A-Z_]+)\)/g, (whole, key: string) => environment[key] ?? whole)
+        ? each.value.replaceAll(/\$\(([A-Z_]+)\)/g, (whole: string, key: string) => environment[key] ?? whole)
         : fields[each.valueFrom.fieldRef.fieldPath]
   }
   return environment
