@@ -14,6 +14,7 @@ import * as ClusterRpc from "../src/index.ts"
 import { codecFor } from "../src/internal/codecs.ts"
 import { binary } from "../src/internal/serialization.ts"
 import { Exchange } from "../src/internal/shapes/exchange.ts"
+import { idAt } from "../src/internal/shapes/marks.ts"
 import { findShape } from "../src/internal/shapes/store.ts"
 import { nodeOnSocket } from "./support/linked.ts"
 
@@ -66,8 +67,6 @@ describe("a shape from a member", () => {
     ],
     ["contains itself without a lazy type", [["option", [0]]], "a later type"],
     ["lacks a type", [["lazy", [7]]], "a missing type"],
-    ["has a list whose items take no bytes", [["null"], ["union", [0, 0]], ["array", [1], 0]], "a list of null"],
-    ["has a tuple of many nulls", [["null"], ["array", Array(65).fill(0), 65]], "too many constant fields"],
     ["would register symbols", [["symbol"]], "has symbols"],
     ["has a huge symbol", [["symbolLiteral", [], "a".repeat(70_000)]], "too many symbols"],
     ["has an unknown kind", [["constructor"]], "doesn't know"],
@@ -77,11 +76,13 @@ describe("a shape from a member", () => {
   })
 
   it("needs no translation if only its compression differs from the reader's", () => {
-    const Ticks = Schema.NonEmptyArray(Schema.Void)
-    const deflated = deflateRawSync(JSON.stringify([["undefined"], ["array", [0, 0], 1]]), { level: 0 })
-    const value = [Buffer.of(0, 1), idOf(deflated), Schema.encodeSync(binary(Ticks))([undefined])]
+    // No translation could use this shape, because its symbol is too long.
+    const key = "a".repeat(70_000)
+    const Huge = Schema.UniqueSymbol(Symbol.for(key))
+    const deflated = deflateRawSync(JSON.stringify([["symbolLiteral", [], key]]), { level: 0 })
+    const value = [Buffer.of(0, 1), idOf(deflated), Schema.encodeSync(binary(Huge))(Symbol.for(key))]
     const received = new Exchange().receive(Buffer.concat([definitionOf(deflated), ...value]))
-    assert.deepStrictEqual(Schema.decodeSync(codecFor(Ticks))(received), [undefined])
+    assert.deepStrictEqual(Schema.decodeSync(codecFor(Huge))(received), Symbol.for(key))
   })
 
   it.for([
@@ -118,6 +119,47 @@ describe("a shape from a member", () => {
     } finally {
       Object.assign(store, before)
     }
+  })
+})
+
+const carry = (writer: Schema.Codec<unknown>, reader: Schema.Codec<unknown>, value: unknown): unknown =>
+  Schema.decodeSync(codecFor(reader))(Schema.encodeSync(codecFor(writer))(value))
+
+describe("a translation", () => {
+  const Fields = Schema.Record(Schema.String, Schema.Unknown)
+  const Tree: Schema.Codec<unknown> = Schema.Union([
+    Schema.suspend(() => Schema.Record(Schema.String, Tree)),
+    Schema.Uint8Array
+  ])
+
+  it.for<readonly [string, Schema.Codec<unknown>, unknown]>([
+    ["bytes beside a record", Schema.Union([Fields, Schema.Uint8Array]), Uint8Array.of(137, 80)],
+    ["a date beside a union with a record", Schema.Union([Schema.NullOr(Fields), Schema.Date]), new Date(7)],
+    ["bytes in a recursive union", Tree, { logo: Uint8Array.of(137, 80) }],
+    ["a list of items without bytes", Schema.Array(Schema.Void), [undefined, undefined]]
+  ])("keeps %s when an optional field is added", ([, body, value]) => {
+    const [before, after] = [Schema.Struct({ body }), Schema.Struct({ body, owner: Schema.optionalKey(Schema.String) })]
+    assert.deepStrictEqual(carry(before, after, { body: value }), { body: value })
+    assert.deepStrictEqual(carry(after, before, { body: value }), { body: value })
+  })
+
+  it("is compiled once for two shapes, however many large schemas the app has", () => {
+    const Country = Schema.Literals(Array.from({ length: 250 }, (_, index) => `C${index}`))
+    const route = Schema.optionalKey(Schema.Tuple(Array.from({ length: 20 }, () => Country)))
+    const readers = [Schema.Struct({ route }), Schema.Struct({ route })].map((schema) => codecFor(schema))
+    // Only compiling reads the text of a shape.
+    let reads = 0
+    const values = Array.from({ length: 20 }, (_, index) => {
+      const writer = Schema.Struct({ route, [`note${index}`]: Schema.optionalKey(Schema.String) })
+      const value = Schema.encodeSync(codecFor(writer))({}) as Uint8Array
+      const shape = findShape(idAt(value, 0))!
+      const { deflated } = shape
+      Object.defineProperty(shape, "deflated", { get: () => (reads++, deflated) })
+      return value
+    })
+    for (const reader of readers)
+      for (const value of values) assert.deepStrictEqual(Schema.decodeSync(reader)(value), {})
+    assert.strictEqual(reads, values.length)
   })
 })
 

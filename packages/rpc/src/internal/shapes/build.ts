@@ -57,6 +57,25 @@ const symbolOf = (key: string): symbol => {
   return Symbol.for(key)
 }
 
+/** The limit for the total text of the shared lists, in characters. Schemas keep the lists that they already have. */
+const maxListLength = 262_144
+const lists = new Map<string, Plain>()
+let listLength = 0
+
+/** Returns a union of literals. Many shapes repeat a list such as that of all countries, and a copy would be most of their memory. */
+const sharedList = (values: ReadonlyArray<unknown>): Plain => {
+  const key = JSON.stringify(values)
+  const known = lists.get(key)
+  if (known !== undefined) return known
+  if ((listLength += key.length) > maxListLength) {
+    lists.clear()
+    listLength = key.length
+  }
+  const list = Schema.Literals(values.map((value) => literal(value)))
+  lists.set(key, list)
+  return list
+}
+
 /**
  * Returns a schema without the app's checks and transformations. Encoding passes each nested value through `onNested`.
  * The rules of index signatures that only have names are looked up in `keyRules`.
@@ -69,9 +88,32 @@ export const build = (
   const built: Array<Plain> = []
   const at = (index = -1): Plain => (built[index] ??= make(types[index] ?? reject("refers to a missing type")))
 
-  const hasTag = (index: number): boolean => {
+  const isList = (parts: ReadonlyArray<number>): boolean => parts.every((part) => types[part]?.[0] === "literal")
+
+  /** Returns when `SchemaBinary` tries a member of a union: those with tags first, and those that accept any object last. */
+  const rankOf = (index: number): number => {
     const [kind, parts = []] = types[index] ?? []
-    return kind === "struct" && parts.some((part) => /literal$/i.test(types[part]?.[0] ?? ""))
+    if (kind !== "struct") return kind === "json" ? 3 : 1
+    return parts.some((part) => /literal$/i.test(types[part]?.[0] ?? "")) ? 0 : 2
+  }
+
+  /**
+   * Puts all members, including those of inner unions, in that order. Schema takes the first member that accepts a value,
+   * so a struct without tags could otherwise turn bytes, a date or another struct into one of its own values.
+   */
+  const union = (parts: ReadonlyArray<number>): Plain => {
+    const members: Array<readonly [rank: number, Plain]> = []
+    const seen = new Set<number>()
+    const add = (index: number, isLazy: boolean): void => {
+      if (seen.has(index)) return
+      seen.add(index)
+      const [kind, inner = []] = types[index] ?? []
+      if (kind === "lazy" || (kind === "union" && !isList(inner)))
+        for (const part of inner) add(part, isLazy || kind === "lazy")
+      else members.push([rankOf(index), isLazy ? Schema.suspend(() => at(index)) : at(index)])
+    }
+    for (const part of parts) add(part, false)
+    return Schema.Union(members.toSorted(([one], [other]) => one - other).map(([, member]) => member))
   }
 
   const struct = (parts: ReadonlyArray<number>, fields: ReadonlyArray<string>): Plain => {
@@ -117,8 +159,7 @@ export const build = (
       case "reason":
         return Schema.CauseReason(at(first), at(second))
       case "union":
-        // Without its checks, a struct that has no tag could take the values of one that has, and drop their other fields.
-        return Schema.Union([...parts.filter(hasTag), ...parts.filter((part) => !hasTag(part))].map(at))
+        return isList(parts) ? sharedList(parts.map((part) => types[part]?.[2])) : union(parts)
       case "struct":
         return struct(parts, names(detail))
       case "array": {

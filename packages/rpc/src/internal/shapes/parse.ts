@@ -1,4 +1,4 @@
-/** Reads a shape that a member has sent, and rejects one that would take too much time or memory to use. */
+/** Reads a shape that a member has sent, and rejects one that is too large or too deep to compile. */
 import * as Schema from "effect/Schema"
 import { inflateRawSync } from "node:zlib"
 import type { Type } from "./describe.ts"
@@ -8,8 +8,6 @@ export const maxShapeBytes = 1_048_576
 /** The limit for the number of types, where a type counts each time that it is used. */
 const maxTypes = 65_536
 const maxDepth = 128
-/** The limit for the parts of one type that take no bytes, so that a few bytes can't stand for a huge value. */
-const maxConstants = 64
 
 /** The limit for the strings and keys of a translated value, in characters. Each byte of its frame adds `textPerByte`. */
 const maxText = 32 * 1_048_576
@@ -34,42 +32,35 @@ export const inflate = (deflated: Uint8Array): string => {
   }
 }
 
-/** Returns the types of a shape, and an estimate of the memory that their schema needs, counted in types. */
-export const parse = (text: string): { readonly types: ReadonlyArray<Type>; readonly weight: number } => {
+/** Returns the types of a shape. */
+export const parse = (text: string): ReadonlyArray<Type> => {
   const types: unknown = JSON.parse(text)
   if (!isShape(types)) reject("is not a list of types")
-  const typeAt = (index: number): Type => types[index] ?? reject("refers to a missing type")
 
   // Compiling visits a type once for each of its uses, and starts anew at each lazy type.
   let size = 0
   const visit = (index: number, depth: number): Type => {
     if (++size > maxTypes) reject(`has more than ${maxTypes} types`)
     if (depth > maxDepth) reject(`is more than ${maxDepth} levels deep`)
-    return typeAt(index)
+    return types[index] ?? reject("refers to a missing type")
   }
-  /** Returns the kinds that a type's values can have. A type that consists of itself exceeds the depth. */
-  const kindsAt = (index: number, depth: number): ReadonlyArray<string> => {
+  /** Follows the types that only stand for others. A type that consists of itself exceeds the depth. */
+  const resolve = (index: number, depth: number): void => {
     const [kind, parts = []] = visit(index, depth)
-    if (/^(lazy|union|optional)$/.test(kind)) return parts.flatMap((part) => kindsAt(part, depth + 1))
-    return kind === "never" ? [] : [kind]
+    if (/^(lazy|union|optional|others)$/.test(kind)) for (const part of parts) resolve(part, depth + 1)
   }
-  const isEmpty = (index: number): boolean => /^(null|undefined)$/.test([...new Set(kindsAt(index, 0))].join())
   const roots = new Set(types.length === 0 ? [] : [types.length - 1])
   const walk = (index: number, depth: number): void => {
-    const [kind, parts = [], detail] = visit(index, depth)
+    const [kind, parts = []] = visit(index, depth)
     if (kind === "lazy") {
-      kindsAt(index, 0)
+      resolve(index, 0)
       return parts.forEach((part) => roots.add(part))
     }
     if (parts.some((part) => part >= index)) reject("refers to a later type")
-    const isList = kind === "array" && parts.length > Number(detail)
-    const isConstant = (part: number) => (kind === "array" ? isEmpty(part) : /literal$/i.test(typeAt(part)[0]))
-    if (kind !== "union" && parts.filter(isConstant).length > maxConstants) reject("has too many constant fields")
-    if (isList && isEmpty(parts[Number(detail)] ?? -1)) reject("has a list of null or undefined")
     for (const part of parts) walk(part, depth + 1)
   }
   for (const root of roots) walk(root, 0)
-  return { types, weight: size + Math.ceil(text.length / 256) }
+  return types
 }
 
 /**
@@ -82,7 +73,12 @@ export const checkSize = (value: unknown, frame: Uint8Array): void => {
     if (typeof each === "string" || typeof each === "symbol") room -= String(each).length
     else if (typeof each === "bigint") room -= each.toString(16).length
     else if (Array.isArray(each)) each.forEach(count)
-    else if (typeof each === "object" && each !== null && !ArrayBuffer.isView(each)) Object.entries(each).forEach(count)
+    else if (typeof each === "object" && each !== null && !ArrayBuffer.isView(each)) {
+      for (const key of Object.keys(each)) {
+        room -= key.length
+        count(Reflect.get(each, key))
+      }
+    }
     if (room < 0) reject("makes this value too large to translate")
   }
   count(value)

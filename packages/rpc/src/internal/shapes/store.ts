@@ -42,7 +42,8 @@ export const findShape = (id: string): Shape | undefined => store.kept.get(id) ?
 /** Adds the shape of one of the app's schemas, and returns its ID. */
 export const addOwnShape = (shape: Shape): string => {
   const id = idOf(shape.deflated)
-  store.kept.set(id, shape)
+  // Keep an equal entry, because its compiled conversions would go with it.
+  if (keptShape(id)?.hasNested !== shape.hasNested) store.kept.set(id, shape)
   return id
 }
 

@@ -12,54 +12,46 @@
  */
 import { errorMessage } from "@gc/core/LocalMachine"
 import * as Exit from "effect/Exit"
+import { flow } from "effect/Function"
 import * as Schema from "effect/Schema"
 import * as SchemaIssue from "effect/SchemaIssue"
-import { randomUUID } from "node:crypto"
 import { deflateRawSync } from "node:zlib"
 import { binary } from "../serialization.ts"
 import { build } from "./build.ts"
 import { describe, type Description, type Type, unnamedCheck } from "./describe.ts"
 import { frameOf, idAt, isMarkAt, markLength, marks, writeMark } from "./marks.ts"
 import { checkSize, inflate, parse, reject } from "./parse.ts"
-import { addOwnShape, findShape, keptShape } from "./store.ts"
+import { addOwnShape, findShape, keptShape, type Shape } from "./store.ts"
 
 type Convert = (bytes: Uint8Array) => Uint8Array
 type Types = ReadonlyArray<Type>
 
-/** The limit for the cache of conversions, counted in types. A type takes roughly a kilobyte once it is compiled. */
-const maxWeight = 65_536
-/** What a conversion weighs besides its two shapes. */
-const baseWeight = 32
+/**
+ * The conversions for one purpose, by the shape that they read. Each lasts as long as the store has its shape. A limit of
+ * their own would make an app that exceeds it compile on nearly every call.
+ */
+type Conversions = WeakMap<Shape, Convert>
 
-const conversions = new Map<string, Convert>()
-let totalWeight = 0
+const toBare: Conversions = new WeakMap()
+/** The translations into the app's shapes, by ID. All schemas with the same shape share them, and keep them alive. */
+const toOwn = new Map<string, WeakRef<Conversions>>()
 
-/** Returns the conversion of the frames that have a shape. It is compiled once for each purpose, even if that fails. */
-const conversionOf = (id: string, purpose: string, own: Types, compile: (types: Types) => Convert) => {
-  const known = conversions.get(id + purpose)
-  if (known !== undefined) return known
-  const { deflated } = findShape(id) ?? reject("was not described, because the message had no room left for that")
-  let [convert, weight]: [Convert, number] = [unchanged, baseWeight + own.length]
+/** Returns the conversion of the frames that have a shape. It is compiled once, even if that fails. */
+const conversionOf = (id: string, conversions: Conversions, own: Types, compile: (types: Types) => Convert) => {
+  const shape = findShape(id) ?? reject("was not described, because the message had no room left for that")
+  let convert = conversions.get(shape)
+  if (convert !== undefined) return convert
   try {
     // Another runtime may compress the same text differently, which gives the shape another ID.
-    const text = inflate(deflated)
-    if (text !== JSON.stringify(own)) {
-      const shape = parse(text)
-      weight += shape.weight
-      convert = compile(shape.types)
-    }
+    const text = inflate(shape.deflated)
+    convert = text === JSON.stringify(own) ? unchanged : compile(parse(text))
   } catch (problem) {
     const message = errorMessage(problem).slice(0, 256)
     convert = () => {
       throw new Error(message)
     }
   }
-  if (totalWeight + weight > maxWeight) {
-    conversions.clear()
-    totalWeight = 0
-  }
-  totalWeight += weight
-  conversions.set(id + purpose, convert)
+  conversions.set(shape, convert)
   return convert
 }
 
@@ -70,7 +62,7 @@ export const bare: Convert = (value) => {
   if (!isMarkAt(marks.value, value, 0)) return value
   const id = idAt(value, 0)
   if (keptShape(id)?.hasNested !== true) return frameOf(value)
-  const convert = conversionOf(id, "bare", [], (types) => {
+  const convert = conversionOf(id, toBare, [], (types) => {
     const codec = binary(build(types, new Map(), bare))
     const [decode, encode] = [Schema.decodeSync(codec), Schema.encodeSync(codec)]
     return (frame) => encode(decode(frame))
@@ -92,14 +84,16 @@ const translation = (types: Types, own: Description): Convert => {
   const sharedRules = new Map([...own.keyRules].filter(([name]) => !name.includes(unnamedCheck)))
   const [theirs, ours] = [build(types, sharedRules), build(own.types, own.keyRules)]
   const [decode, encode] = [Schema.decodeSync(binary(theirs)), Schema.encodeSync(binary(ours))]
-  const toJson = Schema.encodeSync(Schema.toCodecJson(theirs))
-  const fromJson = Schema.decodeSync(Schema.toCodecJson(ours))
+  // Most changes never need the JSON codecs, so compile them on first use.
+  let throughJson: ((value: unknown) => unknown) | undefined
   const fit = Schema.decodeExit(ours)
   return (frame) => {
     const value = decode(frame)
     checkSize(value, frame)
     const fitted = fit(value)
-    return encode(Exit.isSuccess(fitted) ? fitted.value : fromJson(toJson(value)))
+    if (Exit.isSuccess(fitted)) return encode(fitted.value)
+    throughJson ??= flow(Schema.encodeSync(Schema.toCodecJson(theirs)), Schema.decodeSync(Schema.toCodecJson(ours)))
+    return encode(throughJson(value))
   }
 }
 
@@ -117,7 +111,8 @@ export const shapingOf = (schema: Schema.Constraint): Shaping => {
   const id = addOwnShape({ deflated: new Uint8Array(deflateRawSync(JSON.stringify(own.types))), hasNested })
   const mark = writeMark(marks.value, id)
   // Schemas with the same shape may still have different rules for their keys, so those can't share their translations.
-  const purpose = own.keyRules.size === 0 ? id : randomUUID()
+  const translations: Conversions = toOwn.get(id)?.deref() ?? new WeakMap()
+  if (own.keyRules.size === 0) toOwn.set(id, new WeakRef(translations))
   const isOwn = (value: Uint8Array): boolean => {
     for (let index = 0; index < markLength; index++) if (value[index] !== mark[index]) return false
     return true
@@ -133,7 +128,7 @@ export const shapingOf = (schema: Schema.Constraint): Shaping => {
       if (isOwn(value) || !isMarkAt(marks.value, value, 0) || own.types.length === 0)
         return Exit.succeed(frameOf(value))
       try {
-        const convert = conversionOf(idAt(value, 0), purpose, own.types, (types) => translation(types, own))
+        const convert = conversionOf(idAt(value, 0), translations, own.types, (types) => translation(types, own))
         return Exit.succeed(convert(frameOf(value)))
       } catch (problem) {
         const message = errorMessage(problem)
