@@ -1,3 +1,4 @@
+import { sized } from "@gc/harness/size"
 import { assert, beforeEach, describe, it } from "vitest"
 import { tryCodecs } from "../src/schemas/codecs.ts"
 import { editCount, unavailable } from "../src/schemas/pairs.ts"
@@ -6,8 +7,8 @@ import { tryCarriers } from "../src/schemas/processes.ts"
 beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable))
 
 describe("values between a generated schema and an edit of it", { timeout: 600_000 }, () => {
-  it("pass the codecs of calls and channels unchanged, or fail as they would with JSON", () => {
-    assert.strictEqual(tryCodecs(1_000, 2_000).faults.join("\n"), "")
+  it("pass the codecs of calls and channels unchanged, or fail as they would with JSON", async () => {
+    assert.strictEqual((await tryCodecs(1_000, sized(1_000, 2_000))).faults.join("\n"), "")
   })
 
   it("arrive unchanged on every carrier between two processes, or fail as they would with JSON", async () => {

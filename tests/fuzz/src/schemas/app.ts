@@ -30,7 +30,7 @@ import * as RpcServer from "effect/rpc/RpcServer"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import * as Workflow from "effect/workflow/Workflow"
-import { fitsBinary, pairOf, type Trial } from "./pairs.ts"
+import { pairOf, type Trial } from "./pairs.ts"
 import type { Job } from "./processes.ts"
 import { type Arrival, hasInfinity, judge, mustArrive, noResults, show } from "./verdicts.ts"
 
@@ -39,7 +39,6 @@ const server = "server@127.0.0.1"
 
 const trials = Array.from({ length: pairs }, (_, index) => pairOf(firstSeed + index))
   .flat()
-  .filter(fitsBinary)
   .map((trial): Trial => (hasEqualSchemas ? { ...trial, reader: trial.writer } : trial))
 
 const Which = { n: Schema.Int }

@@ -1,9 +1,10 @@
 /** Sends values through the codecs alone, which is a hundred times faster than with nodes. */
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
+import { setImmediate } from "node:timers/promises"
 import { messageCodec, rpcCodecs } from "../internals.ts"
-import { fitsBinary, pairOf, type Trial } from "./pairs.ts"
-import { arrivalOf, hasInfinity, judge, noResults, type Results } from "./verdicts.ts"
+import { grownPairOf, pairOf, type Trial } from "./pairs.ts"
+import { type Arrival, arrivalOf, hasInfinity, judge, noResults, type Results, strictVerdictOf } from "./verdicts.ts"
 
 const throughCall = ({ reader, writer }: Trial, value: unknown): unknown =>
   Schema.decodeUnknownSync(rpcCodecs.codecFor(reader.schema))(
@@ -18,27 +19,26 @@ const throughChannel = ({ reader, writer }: Trial, value: unknown): unknown => {
   return Effect.runSync(reading.decode(bytes))
 }
 
-export const tryCodecs = (firstSeed: number, pairs: number): Results => {
+const codecs = { calls: throughCall, channels: throughChannel }
+
+export const tryCodecs = async (firstSeed: number, pairs: number): Promise<Results> => {
   const results = noResults()
   for (let seed = firstSeed; seed < firstSeed + pairs; seed++) {
-    for (const trial of pairOf(seed)) {
-      for (const value of trial.values) {
-        if (fitsBinary(trial))
-          judge(
-            results,
-            "codec of calls",
-            trial,
-            value,
-            arrivalOf(() => throughCall(trial, value))
-          )
-        if (!hasInfinity(value))
-          judge(
-            results,
-            "codec of channels",
-            trial,
-            value,
-            arrivalOf(() => throughChannel(trial, value))
-          )
+    // The translations of earlier pairs can only be collected between turns of the event loop.
+    await setImmediate()
+    const [edited, grown] = [pairOf(seed), grownPairOf(seed)]
+    for (const [name, through] of Object.entries(codecs)) {
+      const send = (trial: Trial, value: unknown): Arrival => arrivalOf(() => through(trial, value))
+      const valuesOf = ({ values }: Trial) => values.filter((value) => name === "calls" || !hasInfinity(value))
+      for (const trial of edited) {
+        for (const value of valuesOf(trial)) judge(results, `codec of ${name}`, trial, value, send(trial, value))
+      }
+      for (const trial of grown) {
+        for (const value of valuesOf(trial)) {
+          const arrival = send(trial, value)
+          const unchanged = grown.map(({ writer }) => send({ ...trial, writer, reader: writer }, value))
+          judge(results, `added field in ${name}`, trial, value, arrival, strictVerdictOf(arrival, unchanged))
+        }
       }
     }
   }

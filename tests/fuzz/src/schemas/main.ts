@@ -35,7 +35,7 @@ await begin(parse(process.argv.slice(2)), help, async ({ minutes, seed }) => {
   let firstSeed = seed
   do {
     for (const { counts, faults } of [
-      tryCodecs(firstSeed, codecPairs),
+      await tryCodecs(firstSeed, codecPairs),
       await tryCarriers({ firstSeed, pairs: carrierPairs })
     ]) {
       for (const [carrier, each] of Object.entries(counts)) {

@@ -29,6 +29,7 @@ const leaves = {
   String: [Schema.String, ["tea", "", "12", "a", "grüß", "2026-01-02T03:04:05.000Z"]],
   Int: [Schema.Int, [0, 1, 250, -7, 2 ** 40]],
   Number: [Schema.Number, [0, 3, 250, 2.5, -0.1, 1e300, 7, 42, Infinity]],
+  Null: [Schema.Null, [null]],
   Boolean: [Schema.Boolean, [true, false]],
   Date: [Schema.Date, dates],
   DateFromString: [Schema.DateFromString, dates],
@@ -45,7 +46,7 @@ const leaves = {
 } satisfies Record<string, readonly [Plain, ReadonlyArray<unknown>]>
 
 type Leaf = keyof typeof leaves
-type Wrapper = "Array" | "Record" | "Option" | "OptionFromNullOr" | "NullOr" | "Map" | "Tree"
+type Wrapper = "Array" | "Record" | "Option" | "OptionFromNullOr" | "NullOr" | "Map" | "Tree" | "suspend"
 type Mode = "" | "optional" | "optionalKey" | "withDecodingDefault" | "withDecodingDefaultKey"
 
 /** A part of a schema, in a form that is easy to edit. */
@@ -161,6 +162,8 @@ const edits: Readonly<Record<string, Edit>> = {
   array: wrap("Array"),
   union: (before, dice) =>
     before.kind !== "field" && part("Union", takesAnything(before) ? [leaf(dice), before] : [before, leaf(dice)]),
+  "untagged member added": (before, dice) =>
+    before.kind === "Struct" && part("Union", [before, part("Struct", [field("y", leaf(dice), "")])]),
   "member added": change("Union", ({ of }, dice) => ({ of: [struct(dice, 1, "C"), ...of] })),
   "members reordered": change("Union", ({ of }) => ({ of: of.toReversed() })),
   "literal added": change("Literals", ({ literals = [] }, dice) => ({ literals: [dice.pick(["c", 0]), ...literals] })),
@@ -239,6 +242,8 @@ const schemaOf = (given: Part, parts: ReadonlyArray<Built>, dice: Dice): readonl
         () => ({ value: one.value(), children: dice.some(0, 2, () => ({ value: one.value(), children: [] })) })
       ]
     }
+    case "suspend":
+      return [Schema.suspend(() => one.schema), one.value]
     case "Literals":
       return [Schema.Literals(literals), () => dice.pick(literals)]
     case "Array":
@@ -306,6 +311,34 @@ export const pairOf = (seed: number): ReadonlyArray<Trial> => {
     })
     return [trial(before, after), trial(after, before)]
   }
+}
+
+/** Returns a union without tags. Its members are often objects, which a record or a struct could take for its own values. */
+const looseUnion = (dice: Dice, depth: number): Part => {
+  const member = (): Part =>
+    dice.pick([
+      () => part("Record", [part(dice.pick(["Unknown", "Int"]))]),
+      () => part("Struct", [field("a", leaf(dice), "optionalKey")]),
+      () => part(dice.pick(["Date", "Uint8Array"])),
+      () => part(dice.pick(["Option", "Array"]), [leaf(dice)]),
+      () => struct(dice, 1, dice.pick(["A", "B"])),
+      () => part(dice.pick(["NullOr", "suspend"]), [depth > 0 ? looseUnion(dice, depth - 1) : member()]),
+      () => anyType(dice, 1)
+    ])()
+  return part("Union", dice.some(1, 3, member))
+}
+
+/** Returns both directions between a struct with a random field, and the same struct with one more optional field. */
+export const grownPairOf = (seed: number): ReadonlyArray<Trial> => {
+  const dice = new Dice(seed)
+  const kept = field("a", seed % 2 === 0 ? looseUnion(dice, 1) : anyType(dice, 3), "")
+  const before = build(part("Struct", [kept]), dice)
+  const after = build(part("Struct", [kept, field("z", leaf(dice), dice.pick(["optional", "optionalKey"]))]), dice)
+  const common = { seed, edit: "optional field added", values: dice.some(3, 3, before.value) }
+  return [
+    { ...common, writer: before, reader: after },
+    { ...common, writer: after, reader: before }
+  ]
 }
 
 /** Whether `SchemaBinary` can represent both schemas. If not, calls fail even between equal ones. */

@@ -4,7 +4,7 @@
  */
 import * as Option from "effect/Option"
 import * as Schema from "effect/Schema"
-import type { Trial } from "./pairs.ts"
+import { fitsBinary, type Trial } from "./pairs.ts"
 
 /** Returns a text for comparing values. It ignores classes, the order of keys, and keys whose value is `undefined`. */
 export const show = (value: unknown): string => {
@@ -59,13 +59,15 @@ const withoutUndefined = (value: unknown): unknown => {
 const readBy = ({ reader }: Trial, encoded: unknown): Arrival =>
   arrivalOf(() => Schema.decodeSync(reader.schema)(encoded))
 
+const isBinary = (carrier: string): boolean => !/channel|topic|presence|Procedures/.test(carrier)
+
 /**
  * Whether an error would be needless. The JSON codecs take `null` and `undefined` for each other, which a channel needn't.
  * It leaves out a field that is `undefined`, so a reader that requires the field is right to fail.
  */
 export const mustArrive = (carrier: string, trial: Trial, value: unknown): boolean => {
   const [encoded, expected] = [Schema.encodeSync(trial.writer.schema)(value), throughJson(trial, value)]
-  if (expected === null) return false
+  if (expected === null || (isBinary(carrier) && !fitsBinary(trial))) return false
   return !(
     carrier.includes("channel") &&
     (show(encoded) + expected).includes("null") &&
@@ -81,6 +83,16 @@ const verdictOf = (carrier: string, trial: Trial, value: unknown, arrival: Arriv
   return [encoded, withoutUndefined(encoded)].some((each) => readBy(trial, each) === arrival) ? "right" : "wrong"
 }
 
+/**
+ * Judges an arrival after a safe change, which has to be what one of the two versions delivers to itself. Those differ
+ * only if a union is ambiguous, because `SchemaBinary` lets Schema choose the member for some schemas and not for others.
+ */
+export const strictVerdictOf = (arrival: Arrival, withinVersions: ReadonlyArray<Arrival>): Verdict => {
+  const isUnchanged = withinVersions.includes(arrival)
+  if (arrival === null) return isUnchanged ? "error" : "needless"
+  return isUnchanged ? "right" : "wrong"
+}
+
 export interface Results {
   readonly counts: Record<string, Record<Verdict, number>>
   /** A description of each wrong value and each needless error. */
@@ -92,8 +104,15 @@ export const noResults = (): Results => ({ counts: {}, faults: [] })
 export const countsOf = ({ counts }: Results, carrier: string): Record<Verdict, number> =>
   (counts[carrier] ??= { right: 0, error: 0, needless: 0, wrong: 0 })
 
-export const judge = (results: Results, carrier: string, trial: Trial, value: unknown, arrival: Arrival): void => {
-  const verdict = verdictOf(carrier, trial, value, arrival)
+/** Counts an arrival, and describes it if it is a fault. */
+export const judge = (
+  results: Results,
+  carrier: string,
+  trial: Trial,
+  value: unknown,
+  arrival: Arrival,
+  verdict: Verdict = verdictOf(carrier, trial, value, arrival)
+): void => {
   countsOf(results, carrier)[verdict]++
   if (verdict === "right" || verdict === "error") return
   const { edit, reader, seed, writer } = trial
