@@ -86,6 +86,15 @@ const cpuOf = async (servers: ReadonlyArray<Process>) => {
   return { at: now(), sender, servers: broker + sum(all.map(({ own }) => own)), clients: (user + system) / 1_000 }
 }
 
+/** Returns the CPU time that all servers need for one `fetchSockets` after a warm-up, in microseconds. */
+const cpuOfFetch = async (servers: ReadonlyArray<Process>, sockets: number, quick: boolean): Promise<number> => {
+  const order = { order: "fetch", count: Math.ceil((quick ? 100 : 10_000) / sockets), sockets } as const
+  await ask(servers[0] as Process, order)
+  const before = await cpuOf(servers)
+  await ask(servers[0] as Process, order)
+  return (1_000 * ((await cpuOf(servers)).servers - before.servers)) / order.count
+}
+
 /** Measures servers that have their adapter. The first process and the first port are those of the sender. */
 const measure = async (
   { cpuProf, quick }: RunContext,
@@ -128,6 +137,12 @@ const measure = async (
       add(broadcastUnits.p50, percentile(clients.delays, 0.5))
       add(broadcastUnits.p99, percentile(clients.delays, 0.99))
     }
+    samples.add(
+      subject,
+      `fetchSockets among ${ports.length} servers`,
+      broadcastUnits.servers,
+      await cpuOfFetch(servers, ports.length - 1, quick)
+    )
   } finally {
     clients.close()
   }

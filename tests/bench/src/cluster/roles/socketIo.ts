@@ -80,6 +80,14 @@ const orders = {
     }
     return true
   },
+  /** Calls `fetchSockets` one call after another, and checks that each finds all sockets. */
+  fetch: async ({ count, sockets }: { count: number; sockets: number }) => {
+    for (let made = 0; made < count; made++) {
+      const { length } = await io.fetchSockets()
+      if (length !== sockets) throw new Error(`fetchSockets found ${length} of ${sockets} sockets`)
+    }
+    return true
+  },
   /** The CPU time of this process and of Redis since their starts, in milliseconds. */
   cpu: async () => {
     const { system, user } = process.cpuUsage()
