@@ -1,6 +1,7 @@
 /** The command line of the program. */
 import { resolve } from "node:path"
 import { chosen, commandLine, WrongOption, integer } from "@gc/harness/commandLine"
+import { subjects as builds } from "./calls/costs.ts"
 import { subjects as callers } from "./calls/subjects.ts"
 import { subjects as clusters } from "./cluster/subjects.ts"
 import { subjects as idlers } from "./idleNodes.ts"
@@ -55,6 +56,9 @@ ${subjects.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")
 contestants of calls and streams:
   ${callers.map(({ name }) => name).join(", ")}
 
+contestants of entities, schemas and changed-schemas:
+  ${builds.map(({ name }) => name).join(", ")}
+
 contestants of the sections about topics (fan-out measures gc-topics, redis and nats unless you name others):
 ${publishers.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
 
@@ -75,7 +79,9 @@ const names = (some: ReadonlyArray<{ readonly name: string }>) => some.map(({ na
 
 /** Each subject once: some take part in several sections. */
 const allSubjects = [
-  ...new Map([...subjects, ...callers, ...publishers, ...clusters, ...adapters].map((one) => [one.name, one])).values()
+  ...new Map(
+    [...subjects, ...callers, ...builds, ...publishers, ...clusters, ...adapters].map((one) => [one.name, one])
+  ).values()
 ]
 
 const integers = (flag: string, values: ReadonlyArray<string>, min: number, max: number) =>

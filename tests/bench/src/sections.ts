@@ -1,5 +1,6 @@
 /** The sections of the benchmark, in the order of the report. */
 import { calls } from "./calls/calls.ts"
+import { changedSchemas, entities, schemas } from "./calls/costs.ts"
 import { streams } from "./calls/streams.ts"
 import { detection } from "./detection.ts"
 import { formation } from "./formation.ts"
@@ -28,6 +29,9 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "links", about: "messages one way, round trips, and a hundred requests at a time", run: links },
   { name: "calls", about: "calls one after another, and a hundred at a time", run: calls },
   { name: "streams", about: "streams in chunks and in single rows, on loopback and over a delay", run: streams },
+  { name: "entities", about: "the CPU time of local and remote entity calls, beside earlier releases", run: entities },
+  { name: "schemas", about: "the same for calls and streamed rows with 3 and 200 fields", run: schemas },
+  { name: "changed-schemas", about: "the same for calls between two versions of a large app", run: changedSchemas },
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },
   {
     name: "lone-message",

@@ -37,19 +37,19 @@ export const saveProfiles = async (
   await Promise.all(processes.map((each, index) => each.ask({ order: "saveProfile", file: fileOf(index) }, timeout)))
 }
 
-/** Passes `use` a function that starts a process of the program. All of them are killed afterwards, or when the signal aborts. */
+/** Passes `use` a function that starts a process of the program, or of another one. All of them are killed afterwards, or when the signal aborts. */
 export const withWorkers = async <Order extends Named, Answers extends object, A>(
   { name, program, signal }: { readonly name: string; readonly program: string; readonly signal: AbortSignal },
-  use: (spawn: () => Worker<Order, Answers>) => Promise<A>
+  use: (spawn: (other?: string) => Worker<Order, Answers>) => Promise<A>
 ): Promise<A> => {
   const all: Array<Worker<Order, Answers>> = []
   const killAll = () => Promise.all(all.map((each) => each.kill()))
   const abort = (): void => void killAll()
   signal.addEventListener("abort", abort)
   try {
-    return await use(() => {
+    return await use((other = program) => {
       signal.throwIfAborted()
-      const worker = new Worker<Order, Answers>(node(program), {}, { name })
+      const worker = new Worker<Order, Answers>(node(other), {}, { name })
       all.push(worker)
       return worker
     })

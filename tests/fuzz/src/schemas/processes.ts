@@ -32,7 +32,7 @@ export const tryCarriers = async (options: Options): Promise<Results> => {
     if (release !== undefined) await unpackReleased(release)
     const job: Job = { ...options, ...more, database: join(folder, "messages.sqlite"), skipped }
     const command = node(new URL("start.ts", import.meta.url), JSON.stringify(job))
-    const child = new Child(command, { name, env: { RELEASE: release ?? "", PROGRAM: "app.ts" } })
+    const child = new Child(command, { name, env: { RELEASE: release ?? "" } })
     children.push(child)
     return child
   }

@@ -1,4 +1,4 @@
-/** Runs the program in this folder that `PROGRAM` names, with the packages of the release that `RELEASE` names, if any. */
+/** Runs `app.ts` with the packages of the release that `RELEASE` names, if any. */
 import { folderOf, type Release } from "@gc/harness/released"
 import { registerHooks } from "node:module"
 import { join } from "node:path"
@@ -13,4 +13,4 @@ if (release !== undefined && release !== "") {
   })
 }
 
-await import(`./${process.env["PROGRAM"]}`)
+await import("./app.ts")

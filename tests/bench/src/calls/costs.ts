@@ -1,0 +1,114 @@
+/**
+ * Compares the CPU time of entity calls, and of calls and rows with several schemas, between builds of gc. The speed of a
+ * shared machine changes within a second, so the builds take short turns. Each round has new processes.
+ */
+import { latest, unpackReleased } from "@gc/harness/released"
+import type { Worker } from "@gc/harness/Worker"
+import { fileURLToPath } from "node:url"
+import { type Built, chosenOf, homeOf } from "../builds.ts"
+import { compiled } from "../cluster/compiled.ts"
+import type { Answers, Kind, Order } from "../cluster/roles/costs.ts"
+import { ask, withWorkers } from "../cluster/workers.ts"
+import { ratioOf } from "../report/statistics.ts"
+import { orderOf, roundsOf } from "../rounds.ts"
+import { Samples } from "../samples.ts"
+import { atMost, type Ratio, type RunContext, type RunSection } from "../section.ts"
+
+const source = fileURLToPath(new URL("../cluster/roles/costs.ts", import.meta.url))
+
+/** 0.2.0 is the last release whose values have no shapes. */
+export const subjects: ReadonlyArray<Built> = [
+  { name: "gc" },
+  ...(["0.2.0", latest] as const).map((release) => ({ name: `gc-${release}`, release }))
+]
+
+const labels: Readonly<Record<Kind, string>> = {
+  localEntity: "a call to a local entity",
+  remoteEntity: "a call to a remote entity",
+  smallCall: "a call with 3 fields",
+  smallRow: "a row with 3 fields",
+  largeCall: "a call with 200 fields",
+  largeRow: "a row with 200 fields",
+  sparseCall: "a call with 3 of 200 optional fields",
+  sparseRow: "a row with 3 of 200 optional fields",
+  oneVersion: "one of 200 large rpcs, within a version",
+  twoVersions: "one of 200 large rpcs, between two versions"
+}
+
+const cpuUnit = "µs of CPU"
+
+/** The CPU time of the warm-up for each kind of call, and that of a turn, in milliseconds. */
+const millis = { warmUp: 3_000, turn: 60 }
+
+const measure = async (
+  context: RunContext,
+  name: string,
+  kinds: ReadonlyArray<Kind>,
+  turns: number
+): Promise<Samples> => {
+  const { progress, published, quick, signal } = context
+  const samples = new Samples(name)
+  const chosen = chosenOf(subjects, context, ({ release }) => release === undefined)
+  for (const { release } of chosen) if (release !== undefined) await unpackReleased(release)
+  const programOf = (subject: Built): string =>
+    published || subject.release !== undefined ? compiled(source, homeOf(subject)) : source
+
+  const round = async (spawn: (program: string) => Worker<Order, Answers>): Promise<void> => {
+    const all = chosen.map((subject) => [subject.name, spawn(programOf(subject))] as const)
+    for (const kind of kinds) {
+      await Promise.all(all.map(([, each]) => ask(each, { order: "turn", kind, millis: quick ? 0 : millis.warmUp })))
+    }
+    for (let turn = 1; turn <= (quick ? 1 : turns); turn++) {
+      for (const kind of kinds) {
+        for (const [subject, each] of orderOf(all, turn)) {
+          const { bytes, cpu } = await ask(each, { order: "turn", kind, millis: millis.turn })
+          samples.add(subject, labels[kind], cpuUnit, cpu)
+          if (kind !== "localEntity") samples.add(subject, labels[kind], "bytes", bytes)
+        }
+      }
+    }
+  }
+  for (let number = 1; number <= roundsOf(context, 1); number++) {
+    progress(`${name}: round ${number}`)
+    await withWorkers({ name: `process of ${name}`, program: source, signal }, round)
+  }
+  return samples
+}
+
+/** Returns the ratios of this build to each release. */
+const toReleases = (samples: Samples, kinds: ReadonlyArray<Kind>): ReadonlyArray<Ratio> =>
+  kinds.flatMap((kind) =>
+    subjects.slice(1).flatMap(({ name }) =>
+      ratioOf(samples.of("gc", labels[kind], cpuUnit), samples.of(name, labels[kind], cpuUnit), {
+        what: labels[kind],
+        likeForLike: "like for like: the same program",
+        target: atMost(1.1)
+      })
+    )
+  )
+
+const comparing =
+  (name: string, kinds: ReadonlyArray<Kind>, turns: number): RunSection =>
+  async (context) => {
+    const samples = await measure(context, name, kinds, turns)
+    return { name, measurements: samples.measurements, ratios: toReleases(samples, kinds) }
+  }
+
+export const entities: RunSection = comparing("entities", ["localEntity", "remoteEntity"], 40)
+
+export const schemas: RunSection = comparing(
+  "schemas",
+  ["smallCall", "smallRow", "largeCall", "largeRow", "sparseCall", "sparseRow"],
+  15
+)
+
+export const changedSchemas: RunSection = async (context) => {
+  const name = "changed-schemas"
+  const samples = await measure(context, name, ["oneVersion", "twoVersions"], 20)
+  const ratios = ratioOf(samples.of("gc", labels.twoVersions, cpuUnit), samples.of("gc", labels.oneVersion, cpuUnit), {
+    what: "a call between two versions, vs. one within a version",
+    likeForLike: "like for like: the same values",
+    target: atMost(2)
+  })
+  return { name, measurements: samples.measurements, ratios }
+}

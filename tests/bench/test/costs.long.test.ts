@@ -1,0 +1,28 @@
+import { sized } from "@gc/harness/size"
+import { describe, expect, it } from "vitest"
+import { changedSchemas, entities, schemas } from "../src/calls/costs.ts"
+
+describe("the benchmark's comparison with earlier releases", () => {
+  const all = [
+    ["entities", entities, 2],
+    ["schemas", schemas, 6],
+    ["changed-schemas", changedSchemas, 1]
+  ] as const
+
+  it.for(all.slice(0, sized(1, all.length)))(
+    "returns the ratios of %s",
+    { timeout: 180_000 },
+    async ([, section, count], { signal }) => {
+      const subjects = ["gc", "gc-0.2.0"]
+      const { ratios } = await section({
+        published: false,
+        subjects,
+        quick: true,
+        rounds: 1,
+        progress: () => {},
+        signal
+      })
+      expect(ratios.filter(({ value }) => value > 0 && Number.isFinite(value))).toHaveLength(count)
+    }
+  )
+})
