@@ -4,19 +4,13 @@ import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
 import * as Stream from "effect/Stream"
 import * as ClusterRpc from "../src/index.ts"
-import { makeNodes, type TestNode } from "./support/nodes.ts"
+import { makeNodes } from "./support/nodes.ts"
 import { clients, serve, until } from "./support/shop.ts"
-
-const three = Effect.fnUntraced(function* () {
-  const { network, nodes } = yield* makeNodes("a", "b", "c")
-  const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
-  return { network, a, b, c }
-})
 
 describe("a call through ClusterRpc", () => {
   it.live("gets its result from another server if it is repeatable and its server is killed", () =>
     Effect.gen(function* () {
-      const { a, b, c, network } = yield* three()
+      const { a, b, c, network } = yield* makeNodes("a", "b", "c")
       yield* serve(b)
       yield* serve(c)
       const shop = yield* clients(a)
@@ -42,11 +36,11 @@ describe("a call through ClusterRpc", () => {
 
   it.live("has its handler interrupted when the caller is killed", () =>
     Effect.gen(function* () {
-      const { a, b, network } = yield* three()
+      const { a, b, network } = yield* makeNodes("a", "b", "c")
       const hanging: Array<string> = []
       yield* serve(b, hanging)
       const shop = yield* clients(a)
-      yield* Effect.forkScoped(Effect.exit(shop.to("b@b").Hang()))
+      yield* Effect.forkScoped(Effect.exit(shop.to("node@b").Hang()))
       yield* until(() => hanging.length > 0)
       yield* network.kill("a")
       yield* until(() => hanging.length === 0)
@@ -55,47 +49,48 @@ describe("a call through ClusterRpc", () => {
 
   it.live("dies with a clear message if its result exceeds maxMessageSize, without affecting later calls", () =>
     Effect.gen(function* () {
-      const { a, b } = yield* three()
+      const { a, b } = yield* makeNodes("a", "b", "c")
       yield* serve(b)
       const shop = yield* clients(a)
-      const exit = yield* Effect.exit(shop.to("b@b").Letters({ count: 17 * 1024 * 1024 }))
+      const exit = yield* Effect.exit(shop.to("node@b").Letters({ count: 17 * 1024 * 1024 }))
       assert.match(String(Exit.isFailure(exit) && exit.cause), /maxMessageSize/)
-      assert.strictEqual((yield* shop.to("b@b").Letters({ count: 10 })).length, 10)
+      assert.strictEqual((yield* shop.to("node@b").Letters({ count: 10 })).length, 10)
     })
   )
 
   it.live("fails with busy if its node has 4,096 calls in progress there, while other nodes can still call", () =>
     Effect.gen(function* () {
-      const { a, b, c } = yield* three()
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
       const hanging: Array<string> = []
       yield* serve(b, hanging)
       const shop = yield* clients(a)
-      for (let each = 0; each < 4_096; each++) yield* Effect.forkScoped(Effect.exit(shop.to("b@b").Hang()))
+      for (let each = 0; each < 4_096; each++) yield* Effect.forkScoped(Effect.exit(shop.to("node@b").Hang()))
       yield* until(() => hanging.length === 4_096)
-      const refused = yield* Effect.flip(shop.to("b@b").WhoCalls())
+      const refused = yield* Effect.flip(shop.to("node@b").WhoCalls())
       assert.strictEqual(ClusterRpc.failureOf(refused)?.reason, "busy")
-      assert.strictEqual(yield* (yield* clients(c)).to("b@b").WhoCalls(), "c@c calls b@b")
+      assert.strictEqual(yield* (yield* clients(c)).to("node@b").WhoCalls(), "node@c calls node@b")
     })
   )
 
   it.live("cannot forge the caller's name with a header", () =>
     Effect.gen(function* () {
-      const { a, b } = yield* three()
+      const { a, b } = yield* makeNodes("a", "b", "c")
       yield* serve(b)
       const shop = yield* clients(a)
-      const forged = shop.to("b@b").WhoCalls(undefined, { headers: { "gc-node": "c@c", "GC-Node": "c@c" } })
-      assert.strictEqual(yield* forged, "a@a calls b@b")
+      const forged = shop.to("node@b").WhoCalls(undefined, { headers: { "gc-node": "node@c", "GC-Node": "node@c" } })
+      assert.strictEqual(yield* forged, "node@a calls node@b")
     })
   )
 
   it.live("is answered while another call's stream is not being read", () =>
     Effect.gen(function* () {
-      const { a, b } = yield* three()
+      const { a, b } = yield* makeNodes("a", "b", "c")
       yield* serve(b)
       const shop = yield* clients(a)
-      yield* Effect.forkScoped(Stream.runForEach(shop.to("b@b").Count({ to: 1_000_000 }), () => Effect.never))
+      yield* Effect.forkScoped(Stream.runForEach(shop.to("node@b").Count({ to: 1_000_000 }), () => Effect.never))
       yield* Effect.sleep("100 millis")
-      for (let value = 0; value < 100; value++) assert.strictEqual(yield* shop.to("b@b").Double({ value }), 2 * value)
+      for (let value = 0; value < 100; value++)
+        assert.strictEqual(yield* shop.to("node@b").Double({ value }), 2 * value)
     })
   )
 })

@@ -6,7 +6,7 @@ import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as ClusterRpc from "../src/index.ts"
 import * as Procedures from "../src/Procedures.ts"
-import { makeVirtualNodes, type TestNode } from "./support/nodes.ts"
+import { makeNodesWith } from "./support/nodes.ts"
 
 const group = RpcGroup.make(Rpc.make("Open"), Rpc.make("Close"))
 
@@ -14,7 +14,7 @@ const group = RpcGroup.make(Rpc.make("Open"), Rpc.make("Close"))
  * Builds a layer even if its requirements are missing, and returns the lines that it has logged.
  */
 const logsOf = Effect.fnUntraced(function* <E, R>(layer: Layer.Layer<never, E, R>) {
-  const [node] = (yield* makeVirtualNodes("lan", "a")).nodes as [TestNode]
+  const { a: node } = yield* makeNodesWith("lan", "a")
   const logs: Array<string> = []
   const logger = Logger.layer([Logger.make(({ message }) => void logs.push(String(message)))])
   yield* node.run(Layer.build(Layer.provide(layer as Layer.Layer<never, E>, logger)))

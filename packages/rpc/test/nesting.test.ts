@@ -9,7 +9,7 @@ import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
 import * as TestClock from "effect/testing/TestClock"
 import * as ClusterRpc from "../src/index.ts"
-import { makeVirtualNodes, type TestNode } from "./support/nodes.ts"
+import { makeNodesWith } from "./support/nodes.ts"
 
 const nested = (depth: number): unknown => JSON.parse(`${"[".repeat(depth)}${"]".repeat(depth)}`)
 
@@ -27,9 +27,9 @@ const TreesLive = ClusterRpc.layerServer("trees", Trees).pipe(
 describe("a value that is nested too deeply", () => {
   it.effect("fails only its own call, and a later call with a shallow value works", () =>
     Effect.gen(function* () {
-      const [a, b] = (yield* makeVirtualNodes("lan", "a", "b")).nodes as [TestNode, TestNode]
+      const { a, b } = yield* makeNodesWith("lan", "a", "b")
       yield* b.run(Layer.build(TreesLive)).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
-      const client = (yield* a.run(ClusterRpc.makeClients("trees", Trees))).to("b@b")
+      const client = (yield* a.run(ClusterRpc.makeClients("trees", Trees))).to("node@b")
       for (const depth of [100_000, 600, 200]) {
         const calls = [Effect.suspend(() => client.Take({ tree: nested(depth) })), client.Give({ depth })]
         const calling = yield* Effect.forkChild(Effect.forEach(calls, (call) => Effect.exit(call)))

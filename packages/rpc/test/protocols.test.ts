@@ -28,8 +28,7 @@ const serve = (node: TestNode) =>
 describe("makeProtocols and layerServerProtocol", () => {
   it.live("connect effect's own clients and servers, with one client for each node", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a", "b", "c")
-      const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
       yield* serve(b)
       yield* serve(c)
       const protocols = yield* a.run(ClusterRpc.makeProtocols("greeter"))
@@ -37,30 +36,28 @@ describe("makeProtocols and layerServerProtocol", () => {
         Effect.flatMap(protocols.to(NodeName.make(name)), (protocol) =>
           Effect.provideService(RpcClient.make(Greeter), RpcClient.Protocol, protocol)
         )
-      const toB = yield* clientOf("b@b")
+      const toB = yield* clientOf("node@b")
       const scope = yield* Scope.make()
-      const toC = yield* Scope.provide(clientOf("c@c"), scope)
+      const toC = yield* Scope.provide(clientOf("node@c"), scope)
       const greetings = Effect.all([toB.Greet({ name: "Rosa" }), toC.Greet({ name: "Ada" })], { concurrency: 2 })
-      assert.deepStrictEqual(yield* greetings, ["b@b greets Rosa", "c@c greets Ada"])
+      assert.deepStrictEqual(yield* greetings, ["node@b greets Rosa", "node@c greets Ada"])
       // Closing a client does not affect the others.
       yield* Scope.close(scope, Exit.void)
-      assert.strictEqual(yield* toB.Greet({ name: "Rosa" }), "b@b greets Rosa")
+      assert.strictEqual(yield* toB.Greet({ name: "Rosa" }), "node@b greets Rosa")
     })
   )
 
   it.live("give each protocol the same codecFor that makeProtocols returns", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a")
-      const [a] = nodes as [TestNode]
+      const { a } = yield* makeNodes("a")
       const { codecFor, to } = yield* a.run(ClusterRpc.makeProtocols("greeter"))
-      assert.strictEqual((yield* to(NodeName.make("a@a"))).codecFor, codecFor)
+      assert.strictEqual((yield* to(NodeName.make("node@a"))).codecFor, codecFor)
     })
   )
 
   it.live("return the same codec for the same schema, so that Effect compiles it only once", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a")
-      const [a] = nodes as [TestNode]
+      const { a } = yield* makeNodes("a")
       const client = yield* a.run(ClusterRpc.makeProtocols("greeter"))
       const server = yield* a.run(Effect.provide(RpcServer.Protocol, ClusterRpc.layerServerProtocol("greeter")))
       for (const { codecFor } of [client, server]) assert.strictEqual(codecFor(Schema.String), codecFor(Schema.String))

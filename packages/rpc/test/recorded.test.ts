@@ -13,7 +13,7 @@ import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { readFileSync } from "node:fs"
 import * as ClusterRpc from "../src/index.ts"
-import { makeVirtualNodes, type TestNode } from "./support/nodes.ts"
+import { makeNodesWith, type TestNode } from "./support/nodes.ts"
 
 interface Recording {
   readonly channels: { readonly requests: string; readonly replies: string }
@@ -43,8 +43,7 @@ describe.each(Object.entries(recordings))(
   "the frames recorded from release %s",
   (_, { caller, channels, replies, requests, version }) => {
     const start = Effect.gen(function* () {
-      const { nodes, warnings } = yield* makeVirtualNodes("lan", "a", "b")
-      const [a, b] = nodes as [TestNode, TestNode]
+      const { a, b, warnings } = yield* makeNodesWith("lan", "a", "b")
       const send = Effect.fnUntraced(function* (to: TestNode, frames: ReadonlyArray<string>) {
         const sender = yield* to === b
           ? a.cluster.openSender(channels.requests)
@@ -120,7 +119,7 @@ describe.each(Object.entries(recordings))(
         assert.isEmpty(events)
         assert.match(
           warnings.join(),
-          /^cannot read a call message from a@a: (its length is wrong|the request's header is incomplete)/
+          /^cannot read a call message from node@a: (its length is wrong|the request's header is incomplete)/
         )
       })
     )

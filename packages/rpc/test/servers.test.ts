@@ -12,7 +12,7 @@ import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import * as ClusterRpc from "../src/index.ts"
-import { makeVirtualNodes, type TestNode } from "./support/nodes.ts"
+import { makeNodesWith, type TestNode } from "./support/nodes.ts"
 
 const Work = RpcGroup.make(
   Rpc.make("Work", { payload: { millis: Schema.Int }, success: Schema.String, error: Schema.String }),
@@ -51,8 +51,8 @@ const serve = Effect.fnUntraced(function* (
   return { stop: Scope.close(scope, Exit.void), interrupted }
 })
 
-const start = Effect.fnUntraced(function* (...names: ReadonlyArray<string>) {
-  const [a, b, c, d] = (yield* makeVirtualNodes("lan", ...names)).nodes as [TestNode, TestNode, TestNode, TestNode]
+const start = Effect.fnUntraced(function* (...names: ReadonlyArray<"a" | "b" | "c" | "d">) {
+  const { a, b, c, d } = yield* makeNodesWith("lan", ...names)
   return { b, c, d, work: yield* a.run(ClusterRpc.makeClients("work", Work)) }
 })
 
@@ -75,8 +75,8 @@ describe.each(Object.entries(servers))("a server created with %s", (name, server
         assert.isUndefined(stopping.pollUnsafe())
         yield* TestClock.adjust("400 millis")
         assert.isDefined(stopping.pollUnsafe())
-        assert.strictEqual(yield* Fiber.join(begun), "b@b")
-        assert.deepStrictEqual(new Set(yield* Fiber.joinAll(later)), new Set(["c@c"]))
+        assert.strictEqual(yield* Fiber.join(begun), "node@b")
+        assert.deepStrictEqual(new Set(yield* Fiber.joinAll(later)), new Set(["node@c"]))
       })
   )
 
@@ -134,7 +134,7 @@ describe("a server whose handlers fail immediately", () => {
       })
       assert.isAtMost((yield* exits).filter(Exit.isFailure).length, 5)
       isSick = false
-      assert.isAbove((yield* exits).filter((exit) => Exit.isSuccess(exit) && exit.value === "d@d").length, 25)
+      assert.isAbove((yield* exits).filter((exit) => Exit.isSuccess(exit) && exit.value === "node@d").length, 25)
     })
   )
 })

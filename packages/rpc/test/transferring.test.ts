@@ -6,15 +6,14 @@ import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
 import * as ClusterRpc from "../src/index.ts"
-import { makeNodes, type TestNode } from "./support/nodes.ts"
+import { makeNodes } from "./support/nodes.ts"
 
 const Mirror = RpcGroup.make(Rpc.make("Show", { payload: { bytes: Schema.Uint8Array }, success: Schema.Uint8Array }))
 
 describe("the bytes of a call", () => {
   it.live("are unaffected if the caller or the handler detaches its ArrayBuffer after handing it over", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a", "b")
-      const [a, b] = nodes as [TestNode, TestNode]
+      const { a, b } = yield* makeNodes("a", "b")
       const answers: Array<Uint8Array<ArrayBuffer>> = []
       const handlers = Mirror.toLayer({
         Show: ({ bytes }) =>
@@ -28,7 +27,7 @@ describe("the bytes of a call", () => {
       const mirror = yield* a.run(ClusterRpc.makeClients("mirror", Mirror))
       for (const length of [1, 3_000, 20_000, 300_000]) {
         const bytes = new Uint8Array(length).fill(length)
-        const calling = yield* Effect.forkChild(mirror.to("b@b").Show({ bytes }), { startImmediately: true })
+        const calling = yield* Effect.forkChild(mirror.to("node@b").Show({ bytes }), { startImmediately: true })
         bytes.buffer.transfer()
         const answer = yield* Fiber.join(calling)
         for (const { buffer } of answers.splice(0)) buffer.transfer()

@@ -11,7 +11,7 @@ import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import * as ClusterRpc from "../src/index.ts"
 import { codecFor } from "../src/internal/codecs.ts"
-import { makeVirtualNodes, type TestNode } from "./support/nodes.ts"
+import { makeNodesWith } from "./support/nodes.ts"
 
 /**
  * A union that the binary format can't represent, because its members have no tag to tell them
@@ -54,7 +54,7 @@ describe("a schema that the binary format cannot represent", () => {
 
   it.effect("ends its call with a defect that names the cause", () =>
     Effect.gen(function* () {
-      const [a, b] = (yield* makeVirtualNodes("lan", "a", "b")).nodes as [TestNode, TestNode]
+      const { a, b } = yield* makeNodesWith("lan", "a", "b")
       yield* b.run(Layer.build(UnfitLive)).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
       const { any } = yield* a.run(ClusterRpc.makeClients("unfit", Unfit))
       const calls: ReadonlyArray<Effect.Effect<unknown, unknown>> = [

@@ -14,7 +14,7 @@ import * as Tracer from "effect/Tracer"
 import { inspect } from "node:util"
 import * as ClusterRpc from "../../src/index.ts"
 import * as Procedures from "../../src/Procedures.ts"
-import { makeNodes, type TestNode } from "../support/nodes.ts"
+import { makeNodes } from "../support/nodes.ts"
 
 class SignIn extends RpcMiddleware.Service<SignIn>()("SignIn", { requiredForClient: true }) {}
 
@@ -38,8 +38,8 @@ const formats = {
 
 describe.for(Object.entries(formats))("%s", ([, { clients, server }]) => {
   const desks = Effect.gen(function* () {
-    const nodes = (yield* makeNodes("a", "b")).nodes as [TestNode, TestNode]
-    for (const { name, run } of nodes) {
+    const { a, b } = yield* makeNodes("a", "b")
+    for (const { name, run } of [a, b]) {
       const handlers = Desk.toLayer({
         Where: () => Effect.succeed(name),
         Trace: () => Effect.map(Effect.orDie(Effect.currentSpan), ({ traceId }) => traceId),
@@ -52,8 +52,8 @@ describe.for(Object.entries(formats))("%s", ([, { clients, server }]) => {
     const replacing = RpcMiddleware.layerClient(SignIn, ({ next, request }) =>
       next({ ...request, headers: Headers.fromInput({ authorization: "Ada" }) })
     )
-    const made = yield* nodes[0].run(Effect.provide(clients, replacing))
-    for (const { name } of nodes) yield* made.to(name).Trace()
+    const made = yield* a.run(Effect.provide(clients, replacing))
+    for (const { name } of [a, b]) yield* made.to(name).Trace()
     return made
   }).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
 
@@ -62,7 +62,7 @@ describe.for(Object.entries(formats))("%s", ([, { clients, server }]) => {
       const made = yield* desks
       const serversOf = (client: typeof made.any) =>
         Effect.map(Effect.replicateEffect(client.Where(), 30), (names) => [...new Set(names)])
-      assert.deepStrictEqual(yield* serversOf(made.to("b@b")), ["b@b"])
+      assert.deepStrictEqual(yield* serversOf(made.to("node@b")), ["node@b"])
       assert.lengthOf(yield* serversOf(made.for("room:7")), 1)
     })
   )
@@ -71,7 +71,7 @@ describe.for(Object.entries(formats))("%s", ([, { clients, server }]) => {
     Effect.gen(function* () {
       const { to } = yield* desks
       const isContinued = Effect.gen(function* () {
-        return (yield* to("b@b").Trace()) === (yield* Effect.currentSpan).traceId
+        return (yield* to("node@b").Trace()) === (yield* Effect.currentSpan).traceId
       })
       const disabled = Effect.provideService(isContinued, Tracer.DisablePropagation, true)
       assert.isTrue(yield* Effect.withSpan(isContinued, "shopping"))
@@ -81,7 +81,7 @@ describe.for(Object.entries(formats))("%s", ([, { clients, server }]) => {
 
   it.live("sends only what the RPC's schema for defects lets through", () =>
     Effect.gen(function* () {
-      const cause = yield* Effect.flip(Effect.sandbox((yield* desks).to("b@b").Slip()))
+      const cause = yield* Effect.flip(Effect.sandbox((yield* desks).to("node@b").Slip()))
       assert.isTrue(Cause.hasDies(cause))
       assert.include(inspect(Cause.squash(cause)), "internal error")
       assert.notInclude(inspect(Cause.squash(cause)), "password")
