@@ -1,7 +1,7 @@
 /** Judges the history of a rollout. A rollout has no faults, so nothing is excused. */
 import { TopicLedger } from "@gc/harness/TopicLedger"
 import { Errands, requiredErrands } from "./errands.ts"
-import { type Api, apis, type Build, directions, type Fact, type Id, runInterval } from "./history.ts"
+import { type Api, apis, type Build, directions, type Fact, type Id, runInterval, type Work } from "./history.ts"
 
 export interface Process {
   readonly id: Id
@@ -17,8 +17,8 @@ export interface Process {
   readonly entries: Map<Id, number>
   /** The number in its own entry. */
   announced: number
-  /** How many calls and streams it has begun to serve for other processes. */
-  readonly begun: { calls: number; streams: number }
+  /** How much of each kind of work it has begun. */
+  readonly begun: Record<Work, number>
   /** Its calls that have no outcome yet. */
   readonly openCalls: Set<number>
   /** Its calls for which a handler has run. */
@@ -218,7 +218,7 @@ export class Checker {
       members: new Set(),
       entries: new Map(),
       announced: 0,
-      begun: { calls: 0, streams: 0 },
+      begun: { calls: 0, streams: 0, workflows: 0 },
       openCalls: new Set(),
       servedCalls: new Set(),
       messages: new Map(),

@@ -57,8 +57,8 @@ export type Deed =
   // Of a process:
   | { readonly is: "seen"; readonly peer: Id; readonly event: MemberEvent }
   | { readonly is: "calling"; readonly n: number }
-  /** It has begun to answer a call, or to send a stream, for another process. */
-  | { readonly is: "serving"; readonly what: "calls" | "streams" }
+  /** It has begun a call or a stream for another process, or a workflow with a timer. */
+  | { readonly is: "serving"; readonly what: Work }
   /** A handler has finished. */
   | { readonly is: "served"; readonly caller: Id; readonly n: number }
   | { readonly is: "answered"; readonly n: number; readonly answer: number }
@@ -86,5 +86,7 @@ export type ErrandDeed =
   | { readonly is: "returned"; readonly n: number; readonly indexes: ReadonlyArray<number>; readonly error?: string }
   /** It has received a parcel that differs from what was sent. */
   | { readonly is: "changed"; readonly value: string }
+
+export type Work = "calls" | "streams" | "workflows"
 
 export type MemberEvent = "up" | "down" | "left"

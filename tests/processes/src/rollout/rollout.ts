@@ -10,7 +10,7 @@ import { join } from "node:path"
 import { readerOf, writerOf } from "../harness/historyFile.ts"
 import { bundle, noOptimiser } from "./bundle.ts"
 import { Checker, type Process } from "./checker.ts"
-import { type Api, apis, type Build, type Fact, type Role } from "./history.ts"
+import { type Api, apis, type Build, type Fact, type Role, type Work } from "./history.ts"
 
 /** The time for each step, in milliseconds. It only has to tell a cluster that is stuck from a busy machine. */
 const stepTimeout = 90_000
@@ -85,14 +85,23 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     ])
   })
 
-  /** Waits until a process begins to serve another, unless its build has already finished such work while leaving. */
-  const awaitWork = ({ api, begun, build, id }: Process) => {
+  const lacking = (count: string) => checker.tooLittle.filter((each) => each.includes(count))
+
+  /** Waits until a process begins such work, unless the required count that depends on it has been reached. */
+  const awaitWork = ({ begun, id }: Process, what: Work, count: string) => {
     read()
-    const what = api === "Effect" ? "streams" : "calls"
-    const isNeeded = checker.tooLittle.some((each) => each.includes(`${what} that ${build} nodes`))
     const before = begun[what]
-    return awaitAll(() => (isNeeded && begun[what] === before ? [`${id} serves no ${what}`] : []))
+    return awaitAll(() => (lacking(count).length > 0 && begun[what] === before ? [`${id} begins no ${what}`] : []))
   }
+
+  /** Waits until a process is in the middle of the work that a node has to finish, or to hand over, when it leaves. */
+  const awaitBusy = Effect.fnUntraced(function* (leaver: Process) {
+    const { api, build } = leaver
+    const isLast = !checker.live.some((each) => each !== leaver && each.api === api && each.build === build)
+    if (api === "Effect" && isLast) yield* awaitWork(leaver, "workflows", `moved from ${build}`)
+    const what = api === "Effect" ? "streams" : "calls"
+    yield* awaitWork(leaver, what, `${what} that ${build} nodes`)
+  })
 
   /** Waits until the builds have exchanged every kind of traffic that needs no node to leave. */
   const awaitMixed = awaitAll(() => checker.tooLittle.filter((each) => !/handovers|moved|leaving/.test(each)))
@@ -102,7 +111,7 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     const [previous, child] = [children[index - nodes], children[index] as Child]
     loadNext()
     if (previous !== undefined) {
-      yield* awaitWork(checker.processes.get(previous.name) as Process)
+      yield* awaitBusy(checker.processes.get(previous.name) as Process)
       write({ is: "terminated", by: previous.name })
       previous.signal("SIGTERM")
       yield* awaitAll(() => (previous.outcome === undefined ? [`${previous.name} has not ended`] : []))
@@ -114,6 +123,7 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     else yield* awaitAll(() => checker.unsettled)
     if (build === "new" && slot === slots[nodes >> 1]) yield* awaitMixed
     if (slot === slots.at(-1)) yield* awaitTraffic
+    if (build === "new" && slot === slots.at(-1)) yield* awaitAll(() => lacking("moved from old"))
   }
   for (const child of children) child.closeInput()
   yield* awaitAll(() => checker.live.filter(({ isQuiet }) => !isQuiet).map(({ id }) => `${id} still has a call`))

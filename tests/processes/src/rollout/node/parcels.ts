@@ -107,7 +107,10 @@ const Delivery = Workflow.make("Delivery", {
 /** A slow delivery outlasts a replacement, so one build often continues from what the other has stored. */
 const DeliveryLive = Delivery.toLayer(
   Effect.fnUntraced(function* ({ isSlow, parcel }) {
-    const packed = yield* Activity.make({ name: "Pack", success: Parcel, execute: handle(parcel) })
+    const pack = Effect.tap(handle(parcel), () =>
+      Effect.sync(() => isSlow && record({ is: "serving", what: "workflows" }))
+    )
+    const packed = yield* Activity.make({ name: "Pack", success: Parcel, execute: pack })
     check(packed, parcel)
     if (isSlow) yield* DurableClock.sleep({ name: "Travel", duration: "10 seconds", inMemoryThreshold: 0 })
     return yield* Activity.make({ name: "Deliver", success: Parcel, execute: handle(packed, 2) })
