@@ -1,9 +1,13 @@
 /** The project `long`. It has a file of its own, because only then can `--project long` select all of its parts. */
-import { common, folder, project, root, within, withoutEpmd } from "./vitest.projects.ts"
-import { posix } from "node:path"
+import { sized } from "./harness/src/size.ts"
+import { common, folder, inFolder, project, root, within, withoutEpmd } from "./vitest.projects.ts"
 import { defineConfig } from "vitest/config"
 
-const alone = "*.alone.long.test.ts"
+/** Each of these needs the whole machine. */
+const alone = [
+  `${folder}/test/**/*.alone.long.test.ts`,
+  ...inFolder(sized([], ["apps/entities/test/faults.long.test.ts"]))
+]
 
 /** These tests start no process and open no socket. Like the quick tests, they share workers, which load effect and core only once. */
 const inMemory = [
@@ -21,17 +25,17 @@ export default defineConfig({
     env: withoutEpmd,
     projects: [
       project("in memory", 2, {
-        include: inMemory.filter((pattern) => posix.matchesGlob(pattern.split("/test/")[0] as string, folder)),
+        include: inFolder(inMemory),
+        exclude: alone,
         isolate: false,
         maxWorkers: 4
       }),
       project("together", 2, {
         include: [`${folder}/test/**/*.long.test.{ts,mjs}`],
-        exclude: [`**/${alone}`, ...inMemory],
+        exclude: [...alone, ...inMemory],
         maxWorkers: 4
       }),
-      // Each of these needs the whole machine.
-      project("alone", 3, { include: [`${folder}/test/**/${alone}`], maxWorkers: 1 })
+      project("alone", 3, { include: alone, maxWorkers: 1 })
     ]
   }
 })

@@ -1,14 +1,18 @@
-/** What the projects of `vitest.config.ts` and `vitest.long.config.ts` have in common. */
+/** What the projects of vitest have in common. */
 import { quickStart } from "./harness/src/Child.ts"
 import { shared } from "./vitest.shared.ts"
 import { existsSync } from "node:fs"
-import { delimiter, dirname, join, relative } from "node:path"
+import { delimiter, dirname, join, posix, relative } from "node:path"
 import type { TestUserConfig } from "vitest/config"
 
 export const root = dirname(import.meta.dirname)
 
 /** In the folder of a package, only its own tests run. */
 export const folder = relative(root, process.cwd()).replaceAll("\\", "/") || "{packages/*,apps/*,tests/*,scripts}"
+
+/** Returns those of these paths or patterns that belong to `folder`. */
+export const inFolder = (paths: ReadonlyArray<string>): Array<string> =>
+  paths.filter((path) => posix.matchesGlob(path, `${folder}/**`))
 
 /** An editor starts vitest without the repository's Node and tools on the PATH. */
 export const searchPath = [dirname(process.execPath), join(root, "node_modules/.bin"), process.env["PATH"]].join(
