@@ -5,7 +5,8 @@ import { root } from "../bootstrap.mjs"
 
 const read = (file) => readFileSync(join(root, file), "utf8")
 
-it("tests/tsconfig.checked.json lists each test that asserts a type, because that can't fail at run time", () => {
+// An assertion about a type only fails in the type checker.
+it("tests/tsconfig.checked.json lists each test that asserts a type", () => {
   const tests = globSync("{packages,apps,tests}/*/test/**/*.ts", { cwd: root }).map((file) =>
     file.replaceAll("\\", "/")
   )

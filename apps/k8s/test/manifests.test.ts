@@ -3,7 +3,7 @@ import * as ConfigProvider from "effect/ConfigProvider"
 import * as Effect from "effect/Effect"
 import { renameVariables } from "../src/olderVariables.ts"
 import { checkVariables, healthPort } from "../src/settings.ts"
-import { environmentOf, podOf, readManifest } from "./support/manifests.ts"
+import { environmentOf, podOf, readManifest, readText } from "./support/manifests.ts"
 
 const paths = ["manifests/a.yaml", "manifests/srv.yaml"] as const
 
@@ -17,7 +17,7 @@ for (const path of paths) {
   describe(`the manifest ${path}`, () => {
     const manifest = readManifest(path)
     const { budget, policy, service, workload } = manifest
-    const { node } = podOf(manifest)
+    const { node, pod } = podOf(manifest)
     const environment = environmentOf(manifest, `${service.metadata.name}-0`, "10.0.0.7")
     const provider = ConfigProvider.fromUnknown(environment)
 
@@ -41,6 +41,17 @@ for (const path of paths) {
       assert.deepStrictEqual(service.spec.ports, [{ name, port, targetPort: name, protocol: "TCP" }])
       assert.deepStrictEqual(policy.spec.ingress[0]?.ports, [{ port: name, protocol: "TCP" }])
       assert.deepStrictEqual(policy.spec.policyTypes, ["Ingress"])
+    })
+
+    it("exposes the same ports as the image", () => {
+      const ports = node.ports.map(({ containerPort }: { containerPort: number }) => containerPort)
+      assert.include(readText("Dockerfile"), `\nEXPOSE ${ports.join(" ")}\n`)
+    })
+
+    it("has the safeguards that a restricted namespace doesn't enforce", () => {
+      assert.isTrue(node.securityContext.readOnlyRootFilesystem)
+      assert.isFalse(pod.automountServiceAccountToken)
+      assert.isDefined(node.resources.limits.memory)
     })
 
     it("looks up the records of the Service, in the search domains of the pod", () => {
@@ -78,4 +89,8 @@ describe("the StatefulSet", () => {
     assert.strictEqual("serviceName" in workload.spec ? workload.spec.serviceName : "", service.metadata.name)
     assert.strictEqual(environmentOf(manifest, "gc-srv-2", "10.0.0.9")["GC_NODE_NAME"], "gc-srv-2@gc-srv-2.gc-srv")
   })
+})
+
+it("the Dockerfile installs with the repository's version of pnpm", () => {
+  assert.include(readText("Dockerfile"), ` ${JSON.parse(readText("../../package.json")).packageManager} install `)
 })

@@ -26,7 +26,7 @@ const isListening = (port: number) =>
 const epmd = Effect.gen(function* () {
   const port = yield* Effect.promise(freePort)
   const { child } = yield* start(["epmd", "-port", String(port), "-address", "127.0.0.1"])
-  yield* until("Elixir listens or exits", () => child.outcome !== undefined || isListening(port), {
+  yield* until("epmd listens or exits", () => child.outcome !== undefined || isListening(port), {
     interval: "20 millis",
     timeout: "1 minute"
   })

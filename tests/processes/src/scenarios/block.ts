@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { type Pair, pairs } from "../harness/histories.ts"
 import { occurrences, unexpected } from "../report/rows.ts"
-import { briefWatchMillis, loopbackFleet, type Scenario } from "./scenario.ts"
+import { loopbackFleet, type Scenario } from "./scenario.ts"
 
 /** Longer than the silence after which a node is suspected, and just shorter than the one after which it is down. */
 const blockedMillis = 5_000
@@ -27,7 +27,7 @@ export const block: Scenario = {
       allPairs.push(...pairs(fleet.live, [victim]))
       yield* fleet.block(victim, blockedMillis)
       yield* fleet.mesh
-      yield* Effect.sleep(isBrief ? briefWatchMillis : watchMillis)
+      yield* Effect.sleep(watchMillis)
     }
     yield* fleet.flush
     const others = fleet.live.filter((member) => !victims.includes(member))

@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import type { NodeProcess } from "../harness/nodeProcess.ts"
 import { allSaw, delays, type Pair, pairs } from "../harness/histories.ts"
 import { occurrences, times, unexpected } from "../report/rows.ts"
-import { briefWatchMillis, loopbackFleet, type Scenario } from "./scenario.ts"
+import { loopbackFleet, type Scenario } from "./scenario.ts"
 
 /** The time in which a false Down would appear: the allowed silence, and the time without verdicts after a pause. */
 const watchMillis = 10_000
@@ -11,7 +11,7 @@ const watchMillis = 10_000
 /** Stops nodes until all others have declared them down, and continues them. */
 export const freeze: Scenario = {
   name: "freeze",
-  about: "stops a node until it is down at all others, one for 30 s; then continues it",
+  about: "stops a node until it is down at all others, and then continues it",
   run: Effect.fnUntraced(function* ({ isBrief, nodes, progress }) {
     // The minimum time that each node is stopped. It continues when all others have seen `Down`.
     const holds = isBrief ? [0] : [0, 30_000]
@@ -36,7 +36,7 @@ export const freeze: Scenario = {
       allPairs.push(...observed)
       yield* fleet.mesh
       progress("watching")
-      yield* Effect.sleep(isBrief ? briefWatchMillis : watchMillis)
+      yield* Effect.sleep(watchMillis)
     }
     yield* fleet.flush
     const others = fleet.live.filter((member) => !victims.includes(member))

@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import { pairs } from "../harness/histories.ts"
 import { occurrences, unexpected } from "../report/rows.ts"
-import { briefWatchMillis, loopbackFleet, type Scenario } from "./scenario.ts"
+import { loopbackFleet, type Scenario } from "./scenario.ts"
 
 /** Longer than the silence after which a member is down. */
 const pausedMillis = 10_000
@@ -23,7 +23,7 @@ export const pause: Scenario = {
       yield* Effect.forEach(live, fleet.freeze, { discard: true })
       yield* Effect.sleep(pausedMillis)
       yield* Effect.forEach(live, fleet.thaw, { discard: true })
-      yield* Effect.sleep(isBrief ? briefWatchMillis : watchMillis)
+      yield* Effect.sleep(watchMillis)
     }
     yield* fleet.mesh
     yield* fleet.flush
