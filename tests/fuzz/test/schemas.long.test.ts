@@ -1,3 +1,4 @@
+import { since } from "@gc/harness/released"
 import { sized } from "@gc/harness/size"
 import { assert, beforeEach, describe, it } from "vitest"
 import { tryCodecs } from "../src/schemas/codecs.ts"
@@ -19,11 +20,18 @@ describe("values between a generated schema and an edit of it", { timeout: 600_0
   })
 })
 
-describe("a node of 0.2.0 and one of this commit, with equal schemas", { timeout: 600_000 }, () => {
-  it.for(["caller", "server"] as const)("exchange values on every carrier if the old node is the %s", async (role) => {
-    const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: 3, hasEqualSchemas: true, [role]: "0.2.0" })
-    assert.strictEqual(faults.join("\n"), "")
-    assert.isAtLeast(Object.keys(counts).length, 24)
-    for (const { error, right } of Object.values(counts)) assert.isTrue(error === 0 && right > 0)
-  })
-})
+describe.each(since("0.2.0"))(
+  "a node of %s and one of this commit, with equal schemas",
+  { timeout: 600_000 },
+  (release) => {
+    it.for(["caller", "server"] as const)(
+      "exchange values on every carrier if the old node is the %s",
+      async (role) => {
+        const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: 3, hasEqualSchemas: true, [role]: release })
+        assert.strictEqual(faults.join("\n"), "")
+        assert.isAtLeast(Object.keys(counts).length, 24)
+        for (const { error, right } of Object.values(counts)) assert.isTrue(error === 0 && right > 0)
+      }
+    )
+  }
+)
