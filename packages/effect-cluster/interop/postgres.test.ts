@@ -6,7 +6,7 @@ import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import { SqlClient } from "effect/sql/SqlClient"
 import * as EffectCluster from "../src/index.ts"
-import { checkedClient } from "../src/internal/databaseClient.ts"
+import { checkedClient } from "../src/internal/checks/databaseClient.ts"
 import { sell } from "../test/support/carts.ts"
 import { makeNodes, type TestNode } from "../test/support/nodes.ts"
 

@@ -6,7 +6,7 @@ import * as RunnerAddress from "effect/cluster/RunnerAddress"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as TestClock from "effect/testing/TestClock"
-import { awaitRunners } from "../src/internal/awaitRunners.ts"
+import { awaitRunners } from "../src/internal/runners/awaitRunners.ts"
 
 const runnerOf = (name: string) =>
   [Runner.make({ address: RunnerAddress.make(name, 1), groups: ["default"], weight: 1 }), true] as const

@@ -4,7 +4,7 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Logger from "effect/Logger"
 import * as TestClock from "effect/testing/TestClock"
-import { warnOfFailures } from "../src/internal/failures.ts"
+import { warnOfFailures } from "../src/internal/checks/failures.ts"
 import { memoryStorage } from "./support/memoryStorage.ts"
 import { withStoppedDate } from "./support/stoppedDate.ts"
 

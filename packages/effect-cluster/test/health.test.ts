@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Runner from "effect/cluster/Runner"
 import * as RunnerAddress from "effect/cluster/RunnerAddress"
-import { healthAfterLeaving, healthOf } from "../src/internal/health.ts"
+import { healthAfterLeaving, healthOf } from "../src/internal/runners/health.ts"
 
 /** Creates a runner from a short name, in which `a1` means the first process of node `a`. */
 const runner = (text: string) =>

@@ -4,7 +4,7 @@ import * as ShardId from "effect/cluster/ShardId"
 import * as Effect from "effect/Effect"
 import * as Logger from "effect/Logger"
 import * as TestClock from "effect/testing/TestClock"
-import { warnOfLostLocks } from "../src/internal/lostLocks.ts"
+import { warnOfLostLocks } from "../src/internal/checks/lostLocks.ts"
 import { memoryStorage } from "./support/memoryStorage.ts"
 
 const [a, b] = [RunnerAddress.make("a@a", 1), RunnerAddress.make("b@b", 1)]

@@ -6,7 +6,7 @@ import * as NodeName from "@gc/core/NodeName"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Stream from "effect/Stream"
-import { watchMembers } from "../src/internal/members.ts"
+import { watchMembers } from "../src/internal/runners/members.ts"
 
 const node = { name: NodeName.make("a@a"), instance: "0".repeat(32), cluster: "shop", generation: 1, addresses: [] }
 const member = { name: NodeName.make("b@b"), instance: "0000000000001".padEnd(32, "f") } as Member

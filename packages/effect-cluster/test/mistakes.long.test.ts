@@ -9,7 +9,7 @@ import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import * as EffectCluster from "../src/index.ts"
-import { checkedAddressOf } from "../src/internal/runnerAddress.ts"
+import { checkedAddressOf } from "../src/internal/runners/runnerAddress.ts"
 import { sell } from "./support/carts.ts"
 import { database, makeNodes, type TestNode } from "./support/nodes.ts"
 

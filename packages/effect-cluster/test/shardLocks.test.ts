@@ -4,7 +4,7 @@ import * as ShardId from "effect/cluster/ShardId"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as TestClock from "effect/testing/TestClock"
-import { makeShardLocks } from "../src/internal/shardLocks.ts"
+import { makeShardLocks } from "../src/internal/runners/shardLocks.ts"
 import { memoryStorage } from "./support/memoryStorage.ts"
 import { withStoppedDate } from "./support/stoppedDate.ts"
 

@@ -12,7 +12,7 @@ import { RpcClientDefect, RpcClientError } from "effect/rpc/RpcClientError"
 import type { FromServerEncoded } from "effect/rpc/RpcMessage"
 import * as Schema from "effect/Schema"
 import * as EffectCluster from "../src/index.ts"
-import { withRightRetries } from "../src/internal/retries.ts"
+import { withRightRetries } from "../src/internal/corrections/retries.ts"
 import { memoryStorage } from "./support/memoryStorage.ts"
 
 describe("layerRunnerStorage", () => {

@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import { SqlClient } from "effect/sql/SqlClient"
 import { isSqlError } from "effect/sql/SqlError"
-import { SetupFailed } from "../SetupFailed.ts"
+import { SetupFailed } from "../../SetupFailed.ts"
 import { innermost } from "./innermost.ts"
 
 export const databaseFailed = (cause: unknown): SetupFailed =>

@@ -4,7 +4,7 @@ import * as ShardingConfig from "effect/cluster/ShardingConfig"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
-import { SetupFailed } from "../SetupFailed.ts"
+import { SetupFailed } from "../../SetupFailed.ts"
 
 /** Returns the value for the metadata: the number of shards in each group, followed by the groups. */
 const formatSettings = (config: ShardingConfig.ShardingConfig["Service"]): string =>

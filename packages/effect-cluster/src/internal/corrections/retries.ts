@@ -24,7 +24,7 @@ import type { ClientProtocolError, RequestEncoded, ResponseExitEncoded } from "e
 import type { CodecFor } from "effect/rpc/RpcSerialization"
 import * as Schema from "effect/Schema"
 import * as SchemaTransformation from "effect/SchemaTransformation"
-import { makeWarning } from "./warning.ts"
+import { makeWarning } from "../checks/warning.ts"
 
 type Protocol = RpcClient.Protocol["Service"]
 

@@ -1,7 +1,7 @@
 import type { LocalNode } from "@gc/core/LocalNode"
 import * as RunnerAddress from "effect/cluster/RunnerAddress"
 import * as Effect from "effect/Effect"
-import { SetupFailed } from "../SetupFailed.ts"
+import { SetupFailed } from "../../SetupFailed.ts"
 
 type Node = Pick<LocalNode, "instance" | "name">
 

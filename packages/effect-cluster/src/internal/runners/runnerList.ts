@@ -11,10 +11,10 @@
  * - The locks keep a shard from having two owners. Membership only decides who tries to take it, and `shardLocks.ts`
  *   makes the handover fast.
  * - A runner's address names one run of a node's process (`runnerAddress.ts`). Nothing listens there, because runners
- *   call each other through `@gc/rpc`. `retries.ts` decides which of those calls are repeated.
+ *   call each other through `@gc/rpc`.
  *
- * `missingTypes.ts` keeps persisted messages safe during a deploy. Most other files warn about a mistake that Effect
- * would pass over in silence, such as members with different databases or shard settings.
+ * The package has two more folders. `corrections` changes what Effect does with calls, and `checks` reports a wrong
+ * setup or a lasting problem that Effect would pass over in silence.
  */
 import type * as Cluster from "@gc/core/Cluster"
 import { monotonicMillis } from "@gc/core/LocalMachine"
@@ -23,20 +23,21 @@ import type { Runner } from "effect/cluster/Runner"
 import type * as RunnerStorage from "effect/cluster/RunnerStorage"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
+import { minorityWarning, namesakeWarning, otherDatabaseWarnings } from "../checks/runnerProblems.ts"
+import { makeReporter } from "../checks/warning.ts"
 import { makeAnnouncement } from "./announcement.ts"
 import { awaitRunners } from "./awaitRunners.ts"
 import { healthAfterLeaving, healthOf } from "./health.ts"
-import { LastingProblems } from "./lastingProblems.ts"
 import { type Members, watchMembers } from "./members.ts"
-import { minorityWarning } from "./minority.ts"
-import { namesakeWarning } from "./namesakes.ts"
-import { otherDatabaseWarnings } from "./otherDatabases.ts"
 import { runnerAddressOf, formatAddress } from "./runnerAddress.ts"
 
 type Storage = RunnerStorage.RunnerStorage["Service"]
 
 /** The maximum age of the cached list while no member changes, in milliseconds. */
 const maxAge = 3_000
+
+/** How many milliseconds the runners and the members may disagree before that is logged. */
+const problemDelay = 2_000
 
 /**
  * How many milliseconds a runner waits before it registers again after dropping off the list.
@@ -61,7 +62,7 @@ export const makeRunnerList = (
 ): Effect.Effect<RunnerList, never, Scope.Scope> =>
   Effect.gen(function* () {
     const self = formatAddress(runnerAddressOf(cluster.self))
-    const problems = new LastingProblems()
+    const report = makeReporter(problemDelay, Effect.logError)
     /**
      * Incremented by every event that can change the list of runners, so that a result read during
      * such an event is not cached.
@@ -95,14 +96,11 @@ export const makeRunnerList = (
       return new Map(addresses.map(({ host, port }) => [host, port]))
     })
 
-    const warn = Effect.fnUntraced(function* (runners: ReadonlyArray<Runner>, now: number) {
-      const warnings = new Map(otherDatabaseWarnings(yield* members.all, runners))
+    const warn = Effect.fnUntraced(function* (runners: ReadonlyArray<Runner>) {
       const live = yield* incarnations
       const minority = members.hasLeft() ? undefined : minorityWarning(live, healthOf(live, runners))
-      if (minority !== undefined) warnings.set("minority", minority)
       const namesake = members.hasLeft() ? undefined : namesakeWarning(runnerAddressOf(cluster.self), runners)
-      if (namesake !== undefined) warnings.set("namesake", namesake)
-      yield* Effect.forEach(problems.due(warnings, now), (each) => Effect.logError(each), { discard: true })
+      yield* report({ ...otherDatabaseWarnings(yield* members.all, runners), minority, namesake })
     })
 
     const read: Effect.Effect<ReadonlyArray<Runner>, PersistenceError> = Effect.gen(function* () {
@@ -115,7 +113,7 @@ export const makeRunnerList = (
       )
       const now = yield* monotonicMillis
       if (version === before) cached = { runners, until: now + maxAge }
-      yield* warn(runners, now)
+      yield* warn(runners)
       return runners
     })
 
