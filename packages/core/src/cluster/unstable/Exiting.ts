@@ -15,3 +15,4 @@ export { expectExit } from "../../os/internal/expectedExit.ts"
  */
 export const beforeGoodbye = ({ self }: Service, action: () => void): void =>
   void handles.get(self)?.atExit.first.add(action)
+export { IsStopping } from "../internal/stopping.ts"
