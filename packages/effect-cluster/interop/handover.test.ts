@@ -22,7 +22,7 @@ describe("a handover with a slow connection to PostgreSQL", () => {
     Effect.gen(function* () {
       const server = yield* postgres()
       const url = server.url.replace(`:${server.port}`, `:${yield* delayedPort(server.port, 20)}`)
-      const { nodes } = yield* makeNodes("a", "b", "c")
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
       const runs = new Runs()
       const start = Effect.fnUntraced(function* (node: TestNode) {
         const carts = Cart.toLayer(
@@ -39,11 +39,10 @@ describe("a handover with a slow connection to PostgreSQL", () => {
         const context = yield* node.build(layer, Layer.fresh(clientOf(url)))
         return yield* Effect.provideService(Cart.client, Sharding.Sharding, Context.get(context, Sharding.Sharding))
       })
-      const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
       const places = (client: Effect.Success<ReturnType<typeof start>>) =>
         Effect.forEach(ids, (id) => client(id).Where(), { concurrency: "unbounded" })
       const client = yield* start(a)
-      assert.deepStrictEqual(new Set(yield* places(client)), new Set(["a@a"]))
+      assert.deepStrictEqual(new Set(yield* places(client)), new Set(["node@a"]))
       yield* Effect.all([start(b), start(c)], { concurrency: 2 })
       const isOver = Effect.gen(function* () {
         if (runs.overlaps.length > 0) return true

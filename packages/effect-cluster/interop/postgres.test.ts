@@ -8,7 +8,7 @@ import { SqlClient } from "effect/sql/SqlClient"
 import * as EffectCluster from "../src/index.ts"
 import { checkedClient } from "../src/internal/checks/databaseClient.ts"
 import { sell } from "../test/support/carts.ts"
-import { makeNodes, type TestNode } from "../test/support/nodes.ts"
+import { makeNodes } from "../test/support/nodes.ts"
 
 const ids = Array.from({ length: 30 }, (_, index) => `cart-${index}`)
 
@@ -16,16 +16,15 @@ describe.concurrent("with PostgreSQL", () => {
   it.live("entities spread over all nodes, and move when their node leaves", () =>
     Effect.gen(function* () {
       const { url } = yield* postgres()
-      const { nodes } = yield* makeNodes("a", "b", "c")
-      const [a, , c] = nodes as [TestNode, TestNode, TestNode]
-      const clients = yield* Effect.forEach(nodes, (node) => sell(node, {}, Layer.fresh(clientOf(url))))
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
+      const clients = yield* Effect.forEach([a, b, c], (node) => sell(node, {}, Layer.fresh(clientOf(url))))
       const places = Effect.map(
         Effect.forEach(ids, (id) => clients[2]!(id).Where(), { concurrency: "unbounded" }),
         (all) => [...new Set(all)].toSorted()
       )
       while ((yield* places).length < 3) yield* Effect.sleep("20 millis")
       yield* a.stop
-      assert.deepStrictEqual(yield* places, ["b@b", "c@c"])
+      assert.deepStrictEqual(yield* places, ["node@b", "node@c"])
       assert.deepStrictEqual(c.log, [])
     })
   )
@@ -33,10 +32,9 @@ describe.concurrent("with PostgreSQL", () => {
   it.live("a node stops even while the server is frozen", () =>
     Effect.gen(function* () {
       const server = yield* postgres()
-      const { nodes } = yield* makeNodes("a")
-      const [a] = nodes as [TestNode]
+      const { a } = yield* makeNodes("a")
       const carts = yield* sell(a, {}, Layer.fresh(clientOf(server.url)))
-      assert.strictEqual(yield* carts("one").Where(), "a@a")
+      assert.strictEqual(yield* carts("one").Where(), "node@a")
       yield* server.freeze
       yield* a.stop
       yield* server.thaw
@@ -48,8 +46,7 @@ describe.concurrent("with PostgreSQL", () => {
     () =>
       Effect.gen(function* () {
         const server = yield* postgres()
-        const { nodes } = yield* makeNodes("a")
-        const [a] = nodes as [TestNode]
+        const { a } = yield* makeNodes("a")
         const { url } = yield* pgbouncer(server.port)
         const gone = `postgres://owner@127.0.0.1:${yield* Effect.promise(freePort)}/postgres`
         const [unreachable, pooler, connections] = yield* Effect.all(

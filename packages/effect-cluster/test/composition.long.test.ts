@@ -18,9 +18,9 @@ const ids = Array.from({ length: 30 }, (_, index) => `cart-${index}`)
 describe("layerRunnerStorage and layerClientProtocol", () => {
   it.live("run entities with a runner storage of the program, without a database", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a", "b")
+      const { a, b } = yield* makeNodes("a", "b")
       const storage = Layer.succeed(RunnerStorage.RunnerStorage, memoryStorage().service)
-      const clients = yield* Effect.forEach(nodes, (node) =>
+      const clients = yield* Effect.forEach([a, b], (node) =>
         Effect.gen(function* () {
           const runners = RunnerServer.layerWithClients.pipe(
             Layer.provide([
@@ -43,8 +43,8 @@ describe("layerRunnerStorage and layerClientProtocol", () => {
       )
       const places = Effect.forEach(ids, (id) => clients[0]!(id).Where())
       while (new Set(yield* places).size < 2) yield* Effect.sleep("20 millis")
-      yield* nodes[1]!.stop
-      assert.deepStrictEqual(new Set(yield* places), new Set(["a@a"]))
+      yield* b.stop
+      assert.deepStrictEqual(new Set(yield* places), new Set(["node@a"]))
     })
   )
 })

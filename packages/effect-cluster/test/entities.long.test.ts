@@ -2,15 +2,14 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import * as EffectCluster from "../src/index.ts"
 import { clientIn, sell } from "./support/carts.ts"
-import { makeNodes, type TestNode } from "./support/nodes.ts"
+import { makeNodes } from "./support/nodes.ts"
 
 const ids = Array.from({ length: 30 }, (_, index) => `cart-${index}`)
 
 describe("entities", () => {
   it.live("spread over all nodes, answer calls from each, and move when their node leaves", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a", "b", "c")
-      const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
       const clients = yield* Effect.forEach([a, b, c], (node) => sell(node))
       const places = (client: (typeof clients)[number]) =>
         Effect.forEach(ids, (id) => client(id).Where(), { concurrency: "unbounded" })
@@ -21,17 +20,16 @@ describe("entities", () => {
       const [one, other] = yield* Effect.forEach(clients, places)
       assert.deepStrictEqual(one, other)
       yield* b.stop
-      assert.deepStrictEqual([...new Set(yield* places(clients[2]!))].toSorted(), ["a@a", "c@c"])
+      assert.deepStrictEqual([...new Set(yield* places(clients[2]!))].toSorted(), ["node@a", "node@c"])
     })
   )
 
   it.live("answer calls from a node that uses layerClientOnly and runs no entities itself", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a", "b")
-      const [a, b] = nodes as [TestNode, TestNode]
+      const { a, b } = yield* makeNodes("a", "b")
       const carts = yield* clientIn(yield* b.build(EffectCluster.layerClientOnly()))
       yield* sell(a)
-      for (const id of ids) assert.strictEqual(yield* carts(id).Where(), "a@a")
+      for (const id of ids) assert.strictEqual(yield* carts(id).Where(), "node@a")
     })
   )
 })

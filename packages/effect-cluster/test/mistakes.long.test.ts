@@ -21,8 +21,7 @@ const until = (holds: () => boolean) =>
 describe("EffectCluster.layer", () => {
   it.live("fails if the program provides no SQL client", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a")
-      const [a] = nodes as [TestNode]
+      const { a } = yield* makeNodes("a")
       const lacking = EffectCluster.layer().pipe(Layer.provide(Layer.succeed(Cluster.Cluster, a.cluster)))
       const error = yield* Effect.flip(Layer.build(lacking as Layer.Layer<unknown, EffectCluster.SetupFailed>))
       assert.match(String(error), /no SQL client was provided; provide one to EffectCluster.layer/)
@@ -37,8 +36,7 @@ describe("EffectCluster.layer", () => {
       )
       const filename = join(folder, "shop.sqlite")
       yield* Effect.scoped(Layer.build(SqliteClient.layer({ filename })))
-      const { nodes } = yield* makeNodes("a")
-      const [a] = nodes as [TestNode]
+      const { a } = yield* makeNodes("a")
       const error = yield* Effect.flip(a.build(EffectCluster.layer(), SqliteClient.layer({ filename, readonly: true })))
       assert.match(error.message, /^the database cannot store entities; .*\(attempt to write a readonly database\)$/)
     })
@@ -58,41 +56,40 @@ describe("EffectCluster.layer", () => {
 
   it.live("logs an error on both nodes if they have different shards", () =>
     Effect.gen(function* () {
-      const { nodes } = yield* makeNodes("a", "b", "c")
-      const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
       yield* sell(a)
       yield* sell(c)
       yield* sell(b, { shardingConfig: { shardsPerGroup: 200 } })
       const hasLogged = ({ log }: TestNode, text: string) => log.some((line) => line.startsWith(`Error ${text}`))
-      yield* until(() => hasLogged(a, 'b@b uses the shard settings "200 default" but this node uses "300 default"'))
-      yield* until(() => hasLogged(b, 'a@a uses the shard settings "300 default" but this node uses "200 default"'))
-      assert.isFalse(hasLogged(a, "c@c"))
+      yield* until(() => hasLogged(a, 'node@b uses the shard settings "200 default" but this node uses "300 default"'))
+      yield* until(() => hasLogged(b, 'node@a uses the shard settings "300 default" but this node uses "200 default"'))
+      assert.isFalse(hasLogged(a, "node@c"))
     })
   )
 
   it.live("logs an error on both nodes if they have different databases", () =>
     Effect.gen(function* () {
       const other = yield* database
-      const { nodes } = yield* makeNodes("a", "b", "c")
-      const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
       yield* sell(a)
       yield* sell(c)
       yield* sell(b, {}, Layer.succeed(SqlClient, other))
       const hasLogged = ({ log }: TestNode, name: string) =>
         log.some((line) => line.startsWith(`Error ${name} runs entities but is not registered in this node's database`))
-      yield* until(() => hasLogged(a, "b@b") && hasLogged(b, "a@a"))
-      assert.isFalse(hasLogged(a, "c@c"))
+      yield* until(() => hasLogged(a, "node@b") && hasLogged(b, "node@a"))
+      assert.isFalse(hasLogged(a, "node@c"))
     })
   )
 
   it.live("logs an error on the smaller side of a split, where no entities run", () =>
     Effect.gen(function* () {
-      const { network, nodes } = yield* makeNodes("a", "b", "c")
-      const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
-      for (const node of nodes) yield* sell(node)
+      const { a, b, c, network } = yield* makeNodes("a", "b", "c")
+      for (const node of [a, b, c]) yield* sell(node)
       yield* network.partition([["a", "c"], ["b"]])
       yield* until(() =>
-        b.log.some((line) => /^Error this node is not running entities, .* \((a@a, c@c|c@c, a@a)\)/.test(line))
+        b.log.some((line) =>
+          /^Error this node is not running entities, .* \((node@a, node@c|node@c, node@a)\)/.test(line)
+        )
       )
       for (const { log } of [a, c])
         assert.isFalse(log.some((line) => line.includes("this node is not running entities")))

@@ -9,7 +9,7 @@ import { makeNodes, type TestNode } from "./support/nodes.ts"
 
 /** Three nodes with one storage. Their cached lists never expire, so only events change them. */
 const three = Effect.fnUntraced(function* (areLocksRows = false) {
-  const { network, nodes, start } = yield* makeNodes("a", "b", "c")
+  const { a, b, c, network, start } = yield* makeNodes("a", "b", "c")
   const storage = memoryStorage()
   const stoppedClock: Clock.Clock = Object.assign(Object.create(yield* Clock.Clock) as Clock.Clock, {
     monotonicTimeNanos: Effect.succeed(0n)
@@ -34,7 +34,6 @@ const three = Effect.fnUntraced(function* (areLocksRows = false) {
       unregister: list.unregister(runner.address)
     }
   })
-  const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
   return {
     network,
     start,
@@ -51,7 +50,7 @@ describe("the list of runners", () => {
       const { lists, storage } = yield* three()
       const [a, b, c] = lists
       for (const { register } of lists) yield* register
-      yield* a.awaitRunners("a@a b@b c@c")
+      yield* a.awaitRunners("node@a node@b node@c")
       // The last event may still be in flight.
       let before: number
       do {
@@ -60,10 +59,10 @@ describe("the list of runners", () => {
         for (let each = 0; each < 50; each++) yield* a.names
       } while (storage.calls.length > before)
       yield* b.unregister
-      yield* a.awaitRunners("a@a c@c")
-      yield* c.awaitRunners("a@a c@c")
+      yield* a.awaitRunners("node@a node@c")
+      yield* c.awaitRunners("node@a node@c")
       yield* b.register
-      yield* a.awaitRunners("a@a b@b c@c")
+      yield* a.awaitRunners("node@a node@b node@c")
     })
   )
 
@@ -73,17 +72,17 @@ describe("the list of runners", () => {
         const { lists, network, storage } = yield* three(areLocksRows)
         const [a] = lists
         for (const { register } of lists) yield* register
-        yield* a.awaitRunners("a@a b@b c@c")
-        const [registered] = [...storage.runners].filter(([key]) => key.startsWith("b@b"))
+        yield* a.awaitRunners("node@a node@b node@c")
+        const [registered] = [...storage.runners].filter(([key]) => key.startsWith("node@b"))
         yield* network.kill("b")
-        yield* a.awaitRunners("a@a c@c")
-        assert.isFalse([...storage.runners.keys()].some((key) => key.startsWith("b@b")))
-        assert.strictEqual(storage.calls.includes("releaseAll b@b"), areLocksRows)
+        yield* a.awaitRunners("node@a node@c")
+        assert.isFalse([...storage.runners.keys()].some((key) => key.startsWith("node@b")))
+        assert.strictEqual(storage.calls.includes("releaseAll node@b"), areLocksRows)
         // If it registers again, it is alive. It stays listed, and is unhealthy until it is a member.
         assert(registered !== undefined)
         storage.runners.set(...registered)
         yield* lists[2].unregister
-        yield* a.awaitRunners("(b@b) a@a")
+        yield* a.awaitRunners("(node@b) node@a")
       }
     })
   )
@@ -93,17 +92,17 @@ describe("the list of runners", () => {
       const { lists, network, nodes, storage } = yield* three(true)
       const [a, b] = lists
       for (const { register } of lists) yield* register
-      yield* a.awaitRunners("a@a b@b c@c")
+      yield* a.awaitRunners("node@a node@b node@c")
       yield* network.partition([["a", "c"], ["b"]])
-      yield* a.awaitRunners("(b@b) a@a c@c")
+      yield* a.awaitRunners("(node@b) node@a node@c")
       // The other side comes to the same result.
-      yield* b.awaitRunners("(b@b) a@a c@c")
+      yield* b.awaitRunners("(node@b) node@a node@c")
       assert.lengthOf(yield* nodes.b.cluster.members, 1)
-      assert.notInclude(storage.calls, "unregister b@b")
-      assert.notInclude(storage.calls, "releaseAll b@b")
+      assert.notInclude(storage.calls, "unregister node@b")
+      assert.notInclude(storage.calls, "releaseAll node@b")
       yield* network.heal
-      yield* a.awaitRunners("a@a b@b c@c")
-      yield* b.awaitRunners("a@a b@b c@c")
+      yield* a.awaitRunners("node@a node@b node@c")
+      yield* b.awaitRunners("node@a node@b node@c")
     })
   )
 
@@ -114,8 +113,8 @@ describe("the list of runners", () => {
       yield* nodes.b.stop
       const again = yield* listOf(yield* start("b"))
       yield* again.register
-      yield* lists[0].awaitRunners("a@a b@b c@c")
-      while (storage.runners.size > 3) yield* lists[0].awaitRunners("a@a b@b c@c")
+      yield* lists[0].awaitRunners("node@a node@b node@c")
+      while (storage.runners.size > 3) yield* lists[0].awaitRunners("node@a node@b node@c")
     })
   )
 
@@ -124,10 +123,10 @@ describe("the list of runners", () => {
       const { lists, nodes } = yield* three()
       const [a, b] = lists
       for (const { register } of lists) yield* register
-      yield* a.awaitRunners("a@a b@b c@c")
+      yield* a.awaitRunners("node@a node@b node@c")
       yield* nodes.b.cluster.leave
-      yield* a.awaitRunners("a@a c@c")
-      yield* b.awaitRunners("a@a c@c")
+      yield* a.awaitRunners("node@a node@c")
+      yield* b.awaitRunners("node@a node@c")
     })
   )
 })
