@@ -10,14 +10,14 @@ import { join } from "node:path"
 const program = new URL("shopProcess.ts", import.meta.url)
 
 /** Starts three processes with one database. They write what they do to a journal. */
-const makeThree = Effect.fnUntraced(function* (database: string | undefined) {
+export const makeThree = Effect.fnUntraced(function* (database: string | undefined, work?: string) {
   const shop = yield* folder
   const names = ["a", "b", "c"]
   const ports = yield* Effect.promise(() => freePorts(3))
   const processes = yield* Effect.forEach(names, (name, index) =>
     start(node(program, name, `${ports[index]}`, shop, ...ports.map(String)), {
       name,
-      env: { DATABASE_URL: database }
+      env: { DATABASE_URL: database, WORK: work }
     })
   )
   const journal = () => (existsSync(join(shop, "journal")) ? readFileSync(join(shop, "journal"), "utf8") : "")
@@ -36,13 +36,14 @@ const makeThree = Effect.fnUntraced(function* (database: string | undefined) {
       return writersOf(what)
     })
   const kill = (name: string) => Effect.promise(() => processes[names.indexOf(name)]!.child.kill())
-  return { kill, written, writersOf }
+  const terminate = (name: string) => processes[names.indexOf(name)]!.child.signal("SIGTERM")
+  return { kill, names, terminate, written, writersOf }
 })
 
 /** Tests that work continues after its process is killed. `url` is `undefined` for a SQLite file. */
 export const crashes = (database: string, url: Effect.Effect<string | undefined, never, Scope.Scope>): void => {
   describe(`after its process is killed, with ${database},`, () => {
-    const three = Effect.flatMap(url, makeThree)
+    const three = Effect.flatMap(url, (each) => makeThree(each))
 
     it.live("a sleeping workflow continues on another node, and repeats no activity", () =>
       Effect.gen(function* () {

@@ -1,6 +1,6 @@
 /**
  * A process with one node: `node shopProcess.ts NAME PORT FOLDER PORTS…`. It writes each thing that it does to the file `journal` in the
- * folder, as a line that begins with its name.
+ * folder, as a line that begins with its name. The environment variable `WORK` chooses its calls.
  */
 import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import * as Cluster from "@gc/core/Cluster"
@@ -15,6 +15,7 @@ import * as Singleton from "effect/cluster/Singleton"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Rpc from "effect/rpc/Rpc"
+import * as Schedule from "effect/Schedule"
 import * as Schema from "effect/Schema"
 import type { SqlClient } from "effect/sql/SqlClient"
 import type { SqlError } from "effect/sql/SqlError"
@@ -66,6 +67,17 @@ const LedgerLive = Ledger.toLayer(
   )
 )
 
+/** An entity that handles one call at a time, so that a queue forms. */
+const Till = Entity.make("Till", [
+  Rpc.make("Serve"),
+  Rpc.make("Post", { payload: { sender: Schema.String } }).annotate(ClusterSchema.Persisted, true)
+])
+const TillLive = Till.toLayer({
+  Serve: () => Effect.andThen(note("serves"), Effect.sleep("200 millis")),
+  Post: ({ payload: { sender } }) =>
+    Effect.andThen(note(`posts for ${sender}`), Effect.delay(note(`posted for ${sender}`), "1 second"))
+})
+
 const Doorman = Singleton.make("Doorman", Effect.andThen(note("opens"), Effect.never))
 
 const ClusterLive = Cluster.layer({
@@ -79,13 +91,19 @@ const ClusterLive = Cluster.layer({
   ])
 )
 
+const work = process.env["WORK"]
 const url = process.env["DATABASE_URL"]
 const DatabaseLive: Layer.Layer<SqlClient, SqlError> =
   url === undefined ? SqliteClient.layer({ filename: join(folder, "shop.sqlite") }) : clientOf(url)
 
-const Live = Layer.mergeAll(OrderLive, LedgerLive, Doorman).pipe(
+const Live = Layer.mergeAll(OrderLive, LedgerLive, TillLive, Doorman).pipe(
   Layer.provideMerge(ClusterWorkflowEngine.layer),
-  Layer.provideMerge(EffectCluster.layer()),
+  // Locks in rows outlive an outage, so no move of the shards releases the claims of their messages.
+  Layer.provideMerge(
+    EffectCluster.layer({
+      shardingConfig: work === "outage" ? { shardLockDisableAdvisory: true, entityMessagePollInterval: "1 second" } : {}
+    })
+  ),
   Layer.provide(DatabaseLive),
   Layer.provideMerge(ClusterLive)
 )
@@ -102,14 +120,18 @@ const program = Effect.gen(function* () {
   // Start the work only when all nodes are ready. The tests kill the working node, and a node that
   // had never seen it as a member would keep waiting for it.
   while (countReady() < ports.length) yield* Effect.sleep("10 millis")
-  const ledger = yield* Ledger.client
-  yield* Effect.all(
-    [
-      Effect.flatMap(Order.execute({ id: "apples" }), (answer) => note(`received: ${answer}`)),
-      Effect.flatMap(ledger("main").Book({ amount: 7 }), (amount) => note(`received: ${amount}`))
-    ],
-    { concurrency: 2 }
+  const book = Effect.flatMap((yield* Ledger.client)("main").Book({ amount: 7 }), (amount) =>
+    note(`received: ${amount}`)
   )
+  const order = Effect.flatMap(Order.execute({ id: "apples" }), (answer) => note(`received: ${answer}`))
+  const till = (yield* Till.client)("main")
+  if (work === undefined) yield* Effect.all([order, book], { concurrency: 2 })
+  if (work === "queue")
+    yield* Effect.replicateEffect(Effect.andThen(till.Serve(), note("was served")), 8, { concurrency: 8 })
+  if (work === "retry")
+    yield* Effect.timeoutOrElse(book, { duration: "1 second", orElse: () => Effect.andThen(note("gives up"), book) })
+  if (work === "outage") yield* Effect.retry(book, Schedule.spaced("100 millis"))
+  if (work === "post") yield* till.Post({ sender: name })
   return yield* Effect.never
 })
 

@@ -1,0 +1,199 @@
+/**
+ * Shows the fault behind each file in `src/internal/corrections`, on Effect's own layers and cured on gc's. Once none of a
+ * file's faults shows with the oldest version of Effect that gc accepts, delete that file.
+ */
+import { assert, describe, it } from "@effect/vitest"
+import { TestNodes } from "@gc/testkit"
+import * as ClusterSchema from "effect/cluster/ClusterSchema"
+import * as Entity from "effect/cluster/Entity"
+import * as Duration from "effect/Duration"
+import * as Effect from "effect/Effect"
+import * as Layer from "effect/Layer"
+import { MinimumLogLevel } from "effect/References"
+import * as Rpc from "effect/rpc/Rpc"
+import { SqlClient } from "effect/sql/SqlClient"
+import * as EffectCluster from "../src/index.ts"
+import { makeDatabase } from "./endings/database.ts"
+import { effectLayers } from "./endings/effectLayers.ts"
+import { examine } from "./endings/judge.ts"
+import type { Layers } from "./endings/play.ts"
+import type { Call, Kind, Situation } from "./endings/situation.ts"
+
+/** One runner, and a client that calls it. */
+const calm: Situation = {
+  seed: 0,
+  runners: 1,
+  hasClient: true,
+  latency: 1,
+  databaseLatency: 2,
+  config: {},
+  entityOptions: {},
+  loadTime: 0,
+  forksStreams: false,
+  knowsSignals: true,
+  singleton: "runs",
+  calls: [],
+  events: []
+}
+
+const call = (kind: Kind, more: Partial<Call> = {}): Call => ({
+  at: 0,
+  kind,
+  from: 0,
+  entity: "desk",
+  takes: 0,
+  ...more
+})
+
+const times = (length: number, make: (index: number) => Call) => Array.from({ length }, (_, index) => make(index))
+
+/** Calls to the entities of several shards, from the client and from the runner itself. */
+const spread = (kind: Kind, more: Partial<Call>) =>
+  times(12, (n) => call(kind, { entity: `desk-${n >> 1}`, from: n, ...more }))
+
+const join = { at: 100, fault: "join" } as const
+const stop = { at: 100, fault: "stop", on: 1 } as const
+
+const faults: ReadonlyArray<[file: string, fault: string, symptom: RegExp, situation: Partial<Situation>]> = [
+  [
+    "cancelledKeys",
+    "a timeout spoils a key",
+    /was interrupted/,
+    { calls: spread("Book", { takes: 1_000, timeout: 100 }) }
+  ],
+  [
+    "earlyReplies",
+    "the first item finds no listener",
+    /never ended/,
+    { databaseLatency: 0, calls: times(3, (n) => call("Rows", { at: n * 500 })) }
+  ],
+  ["failedSingletons", "a singleton fails", /singleton has stopped in silence/, { singleton: "fails" }],
+  [
+    "fullNode",
+    "a full node misses stored replies",
+    /never ended/,
+    { latency: 20, config: { maxResidentEntities: 1 }, calls: times(30, (n) => call("Store", { at: n * 8 })) }
+  ],
+  [
+    "fullNode",
+    "a full node delays messages",
+    /waited in silence/,
+    { config: { maxResidentEntities: 1 }, calls: [call("Ask"), call("Store", { at: 100, entity: "other" })] }
+  ],
+  [
+    "hiddenInterrupts",
+    "a reader that gives up blocks its entity",
+    /Ask 1 never ended/,
+    { latency: 20, calls: [call("Rows", { timeout: 35 }), call("Ask", { at: 1_000 })] }
+  ],
+  [
+    "missingTypes",
+    "an old node rejects a persisted message",
+    /not registered/,
+    { config: { entityRegistrationTimeout: 1_000 }, calls: [call("Redeem"), call("Redeem", { from: 1 })] }
+  ],
+  [
+    "movedCalls",
+    "a join interrupts calls",
+    /was interrupted/,
+    { calls: spread("Ask", { takes: 3_000 }), events: [join] }
+  ],
+  [
+    "movedCalls",
+    "a stop without preemptiveShutdown interrupts calls",
+    /was interrupted/,
+    { config: { preemptiveShutdown: false }, calls: [call("Ask", { takes: 3_000 })], events: [stop] }
+  ],
+  [
+    "movedCalls",
+    "a handler throws during a move",
+    /never ended/,
+    { calls: spread("Ask", { takes: 1_000, handler: "throws" }), events: [join] }
+  ],
+  [
+    "retries",
+    "a stop interrupts the call to an entity that is loading",
+    /was interrupted/,
+    { loadTime: 1_500, calls: [call("Ask")], events: [stop] }
+  ],
+  [
+    "staleClaims",
+    "a short outage leaves a message claimed",
+    /never ended/,
+    { calls: [call("Store", { takes: 300 })], events: [{ at: 100, fault: "refuse", lasts: 500 }] }
+  ],
+  [
+    "stoppedCallers",
+    "a signal cancels a persisted message",
+    /never handled/,
+    { calls: [call("Store", { takes: 1_000 })], events: [{ ...stop, on: 0 }] }
+  ],
+  [
+    "unsavedItems",
+    "an outage stalls a stream",
+    /never ended/,
+    { calls: [call("Rows", { takes: 900 })], events: [{ at: 400, fault: "refuse", lasts: 1_200 }] }
+  ],
+  [
+    "unsavedItems",
+    "a lost answer hides an item",
+    /never ended/,
+    { calls: [call("Rows", { takes: 900 })], events: [{ at: 200, fault: "loseAnswers", lasts: 200 }] }
+  ],
+  [
+    "unsavedItems",
+    "a restart of the entity drops an item",
+    /delivered the items/,
+    {
+      forksStreams: true,
+      calls: [call("Rows", { takes: 900 }), call("Ask", { at: 400, handler: "throws" })],
+      events: [{ at: 200, fault: "refuse", lasts: 900 }]
+    }
+  ],
+  [
+    "unsavedItems",
+    "a frozen owner stores an item late",
+    /never ended|delivered the items/,
+    { calls: [call("Rows", { takes: 40_000 })], events: [{ at: 100, fault: "freeze", lasts: 42_000 }, join] }
+  ]
+]
+
+describe.each(faults)("%s.ts: %s", (_file, _fault, symptom, situation) => {
+  it.live("is still a fault of Effect's own layers", () =>
+    Effect.map(examine({ ...calm, ...situation }, { layers: effectLayers, patience: 40_000 }), ({ violations }) =>
+      assert.match(violations.join("\n"), symptom)
+    )
+  )
+
+  it.live("is corrected", () =>
+    Effect.map(examine({ ...calm, ...situation }), ({ violations }) => assert.deepStrictEqual(violations, []))
+  )
+})
+
+describe("firstMessages.ts: the first persisted call of a node waits for a poll", () => {
+  const Desk = Entity.make("Desk", [Rpc.make("Store").annotate(ClusterSchema.Persisted, true)])
+
+  const millisOfFirstCall = Effect.fnUntraced(
+    function* ({ layer, layerClientOnly }: Layers) {
+      const clientOf = yield* makeDatabase(2)
+      const database = Layer.effect(SqlClient, clientOf({ refuse: 0, hang: 0, loseAnswers: 0 }, Effect.void))
+      const { nodes, run } = yield* TestNodes.make(["runner", "script"])
+      yield* nodes.runner.build(
+        Desk.toLayer({ Store: () => Effect.void }).pipe(Layer.provide(layer()), Layer.provide(database))
+      )
+      yield* run(Effect.sleep("2 seconds"))
+      const script = Layer.effectDiscard(Effect.flatMap(Desk.client, (desk) => desk("one").Store()))
+      const [took] = yield* Effect.timed(
+        nodes.script.build(script.pipe(Layer.provide(layerClientOnly()), Layer.provide(database)))
+      )
+      return Duration.toMillis(took)
+    },
+    Effect.provideService(MinimumLogLevel, "None")
+  )
+
+  it.effect("is still a fault of Effect's own layers", () =>
+    Effect.map(millisOfFirstCall(effectLayers), (millis) => assert.isAbove(millis, 5_000))
+  )
+
+  it.effect("is corrected", () => Effect.map(millisOfFirstCall(EffectCluster), (millis) => assert.isBelow(millis, 100)))
+})

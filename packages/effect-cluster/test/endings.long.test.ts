@@ -1,0 +1,22 @@
+/** Checks in generated situations that every call ends, or that a log line says why it waits. */
+import { afterAll, assert, describe, it } from "@effect/vitest"
+import { isFull, seeds } from "@gc/harness/size"
+import * as Effect from "effect/Effect"
+import { examine } from "./endings/judge.ts"
+import { generate } from "./endings/situation.ts"
+
+describe("calls to entities and workflows keep their promise", () => {
+  const excused: Record<string, number> = {}
+  afterAll(() => {
+    if (isFull) process.stdout.write(`How often each limit applied: ${JSON.stringify(excused, undefined, 2)}\n`)
+  })
+
+  it.live.each(seeds(15, 200))("in the situation with the seed %i", (seed) =>
+    Effect.gen(function* () {
+      const situation = generate(seed)
+      const { excuses, history, violations } = yield* examine(situation)
+      for (const limit of excuses) excused[limit] = (excused[limit] ?? 0) + 1
+      assert.deepStrictEqual(violations, [], JSON.stringify({ ...situation, faults: history.faults }))
+    })
+  )
+})

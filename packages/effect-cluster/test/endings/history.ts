@@ -1,0 +1,36 @@
+/** What the app saw of a situation. A `to` of `Infinity` means that something hasn't ended. */
+import type * as Exit from "effect/Exit"
+import type { Event } from "./situation.ts"
+
+export interface Span {
+  readonly node: string
+  readonly from: number
+  to: number
+}
+
+/** One run of a handler, an activity or the singleton. */
+export interface Run extends Span {
+  /** The index of its call in the situation. */
+  readonly id: number | undefined
+  readonly entity: string
+  /** Whether it has ended other than by an interruption. */
+  isComplete: boolean
+}
+
+/** One call, as its caller saw it. */
+export interface Attempt extends Span {
+  readonly id: number
+  readonly items: Array<number>
+  exit?: Exit.Exit<unknown, unknown>
+  /** Why the caller stopped waiting. */
+  left?: "timeout" | "stop" | "death"
+}
+
+export interface History {
+  readonly attempts: Array<Attempt>
+  readonly runs: Array<Run>
+  readonly faults: Array<Span & Pick<Event, "fault">>
+  /** The warnings and errors of Effect Cluster and of this package. */
+  readonly log: Array<{ readonly at: number; readonly node: string; readonly text: string }>
+  endedAt: number
+}

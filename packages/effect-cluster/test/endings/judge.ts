@@ -1,0 +1,175 @@
+/** Holds a history to the promise in the guide for entities. Each limit of that promise only applies under its own condition. */
+import * as Cause from "effect/Cause"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Predicate from "effect/Predicate"
+import { entityOf, items } from "./app.ts"
+import type { Attempt, History, Run, Span } from "./history.ts"
+import { type Options, play } from "./play.ts"
+import { databaseFaults, type Event, faults, isPersisted, isStream, type Situation } from "./situation.ts"
+
+/** How long a call may wait for the cluster without a warning, and for how long a warning counts, in milliseconds. */
+const [maxSilence, warningInterval] = [35_000, 60_000]
+
+const overlap = (one: Omit<Span, "node">, other: Omit<Span, "node">) =>
+  Math.min(one.to, other.to) - Math.max(one.from, other.from)
+
+export const judge = (situation: Situation, history: History) => {
+  const { calls, config, entityOptions } = situation
+  const { attempts, endedAt, log, runs } = history
+  const violations: Array<string> = []
+  /** The name of a limit, for each time that it has excused something. */
+  const excuses: Array<string> = []
+  const report = (violation: string, limits: Record<string, boolean> = {}) => {
+    const limit = Object.keys(limits).find((name) => limits[name])
+    if (limit === undefined) violations.push(violation)
+    else excuses.push(limit)
+  }
+  const nameOf = (id: number) => `${calls[id]!.kind} ${id}`
+  const runsOf = (id: number) => runs.filter((run) => run.id === id)
+  /** Whether such a fault happened during a span, or at most `before` milliseconds earlier. */
+  const met = (kinds: ReadonlyArray<Event["fault"]>, { from, to }: Span, node?: string, before = 0) =>
+    history.faults.some(
+      (each) =>
+        kinds.includes(each.fault) &&
+        (node ?? each.node) === each.node &&
+        overlap(each, { from: from - before, to }) >= 0
+    )
+  /** A fault can move shards until the locks have expired. */
+  const mayHaveMoved = (span: Span) => met(faults, span, undefined, 50_000)
+
+  const hasLostReader = ({ id, to }: Run) =>
+    to === Infinity &&
+    attempts.some(
+      (reader) =>
+        reader.id === id &&
+        calls[id]!.kind === "Rows" &&
+        reader.to < Infinity &&
+        (reader.left === "death" || met(databaseFaults, { ...reader, to: reader.to + 1_000 }, reader.node))
+    )
+
+  /** The limits that let a call wait for ever. */
+  const waitingLimits = (id: number) => {
+    const blockers = runs.filter((run) => run.entity === entityOf(calls[id]!, id) && hasLostReader(run))
+    const places = Math.min(
+      situation.forksStreams ? Infinity : (entityOptions.concurrency ?? 1),
+      Number(config.entityMailboxCapacity ?? Infinity)
+    )
+    const isFullForGood = (node: string) =>
+      new Set(runs.filter((run) => run.node === node && hasLostReader(run)).map(({ entity }) => entity)).size ===
+      config.maxResidentEntities
+    return {
+      "a persisted stream waits for a lost reader": blockers.length >= places,
+      "no entity on a full node becomes idle":
+        isPersisted(calls[id]!.kind) && runs.some(({ node }) => isFullForGood(node))
+    }
+  }
+
+  const checkFailure = (attempt: Attempt, cause: Cause.Cause<unknown>) => {
+    const { id, node } = attempt
+    const { handler, kind } = calls[id]!
+    if (Cause.hasInterrupts(cause)) {
+      return report(`${nameOf(id)} was interrupted`, {
+        "a move interrupts an ordinary stream that has delivered an item":
+          kind === "Watch" && attempt.items.length > 0 && mayHaveMoved(attempt)
+      })
+    }
+    const error = Cause.squash(cause)
+    const is = (tag: string) => Predicate.isTagged(error, tag)
+    const hasLostDatabase = is("PersistenceError") && met(databaseFaults, attempt, node)
+    if (Cause.hasDies(cause)) {
+      if (handler === "throws" && String(error).endsWith(`defect ${id}`)) return
+      return report(`${nameOf(id)} ended with the defect ${String(error)}`, {
+        "the binary format rejects a result": kind === "AskOdd" && String(error).includes("union"),
+        "Workflow.execute ends with a defect if the database fails": kind === "Order" && hasLostDatabase
+      })
+    }
+    if (handler === "fails" && error === `failure ${id}`) return
+    report(`${nameOf(id)} failed with ${String(error)}`, {
+      PersistenceError: isPersisted(kind) && hasLostDatabase,
+      MailboxFull:
+        is("MailboxFull") &&
+        !isPersisted(kind) &&
+        (config.entityMailboxCapacity ?? config.maxResidentEntities) !== undefined,
+      AlreadyProcessingMessage: is("AlreadyProcessingMessage") && !isPersisted(kind) && mayHaveMoved(attempt)
+    })
+  }
+
+  const checkEnding = (attempt: Attempt) => {
+    const { exit, id, left } = attempt
+    const { discard, handler, kind } = calls[id]!
+    const expected = isStream(kind) && exit?._tag === "Success" ? items : items.slice(0, attempt.items.length)
+    if (attempt.items.join() !== expected.join()) {
+      report(`${nameOf(id)} delivered the items ${attempt.items.join()}`, {
+        "an ordinary stream starts again":
+          kind === "Watch" && runsOf(id).length > 1 && /^(0(12?)?)+$/.test(attempt.items.join(""))
+      })
+    }
+    if (left !== undefined) return
+    if (exit === undefined) return report(`${nameOf(id)} never ended`, waitingLimits(id))
+    if (Exit.isFailure(exit)) return checkFailure(attempt, exit.cause)
+    if (discard) return
+    if (handler === "fails" || !runsOf(id).some((run) => run.isComplete) || (!isStream(kind) && exit.value !== id)) {
+      report(`${nameOf(id)} returned ${String(exit.value)}, which its handler didn't`)
+    }
+  }
+
+  const checkSilence = ({ from, id, node, to }: Attempt) => {
+    const explained = [
+      ...runs.filter(({ entity }) => entity === entityOf(calls[id]!, id)),
+      // A caller that is frozen isn't waiting.
+      ...history.faults.filter((each) => each.fault === "freeze" && each.node === node),
+      ...log.map(({ at }) => ({ from: at, to: at + warningInterval })),
+      { from: Math.min(to, endedAt), to: Infinity }
+    ]
+    let since = from
+    for (const span of explained.toSorted((one, other) => one.from - other.from)) {
+      if (span.from - since > maxSilence) return report(`${nameOf(id)} waited in silence from ${since} to ${span.from}`)
+      since = Math.max(since, span.to)
+    }
+  }
+
+  const checkHandled = ({ exit, id, left, ...span }: Attempt) => {
+    const { kind } = calls[id]!
+    const hasStarted = runs.some((run) => run.id === id || run.entity === `order-${id}`)
+    if (isStream(kind) || runsOf(id).some((run) => run.isComplete)) return
+    if (exit?._tag !== "Success" && !(isPersisted(kind) && hasStarted)) return
+    const canBeCancelled = kind === "Store" || kind === "StoreOdd" || kind === "Redeem"
+    report(`${nameOf(id)} was never handled to its end`, {
+      "a timeout cancels a persisted message without a key": canBeCancelled && left === "timeout",
+      "so does a stop without Program.run": canBeCancelled && left === "stop" && !situation.knowsSignals,
+      "an ordinary call with discard is lost in a move": !isPersisted(kind) && mayHaveMoved({ ...span, to: endedAt }),
+      ...waitingLimits(id)
+    })
+  }
+
+  for (const attempt of attempts) for (const check of [checkEnding, checkSilence, checkHandled]) check(attempt)
+
+  for (const [index, one] of runs.entries()) {
+    for (const other of runs.slice(index + 1)) {
+      if (one.entity !== other.entity || one.node === other.node || !(overlap(one, other) > 0)) continue
+      const both = { from: other.from, to: Math.min(one.to, other.to) }
+      report(`${one.entity} ran on ${one.node} and ${other.node} from ${both.from} to ${both.to}`, {
+        "a process resumes after its locks have expired": history.faults.some(
+          ({ fault, from, node, to }) =>
+            fault === "freeze" && [one.node, other.node].includes(node) && both.from > from && both.to <= to + 2_500
+        )
+      })
+    }
+  }
+  const feed = runs.findLast(({ entity }) => entity === "Feed")
+  const hasLoggedFailure = log.some(({ at, text }) => at >= (feed?.from ?? 0) && text.includes('singleton "Feed"'))
+  if (!runs.some(({ entity, to }) => entity === "Feed" && to === Infinity) && !hasLoggedFailure) {
+    report("the singleton has stopped in silence")
+  }
+  for (const { node, to } of history.faults) if (to === Infinity) report(`${node} never stopped`)
+  return { violations, excuses }
+}
+
+/** Plays a situation, and judges it. It ends early once every call and handler has ended, and nothing is wrong. */
+export const examine = (situation: Situation, options?: Options) => {
+  const isSettled = (history: History) =>
+    [...history.attempts, ...history.runs.filter(({ entity }) => entity !== "Feed")].every(({ to }) => to < Infinity) &&
+    judge(situation, history).violations.length === 0
+  return Effect.map(play(situation, isSettled, options), (history) => ({ history, ...judge(situation, history) }))
+}

@@ -1,0 +1,255 @@
+/** Plays a situation with real nodes in virtual time, and returns its history. */
+import { Cluster } from "@gc/core/Cluster"
+import { IsStopping } from "@gc/core/unstable/Exiting"
+import { TestNodes } from "@gc/testkit"
+import * as Clock from "effect/Clock"
+import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
+import type * as Context from "effect/Context"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Latch from "effect/Latch"
+import * as Layer from "effect/Layer"
+import * as Logger from "effect/Logger"
+import * as Metric from "effect/Metric"
+import * as Random from "effect/Random"
+import { MinimumLogLevel } from "effect/References"
+import * as Scope from "effect/Scope"
+import { SqlClient } from "effect/sql/SqlClient"
+import * as TestClock from "effect/testing/TestClock"
+import * as EffectCluster from "../../src/index.ts"
+import { layerApp, send } from "./app.ts"
+import { makeDatabase, type Outages } from "./database.ts"
+import type { Attempt, History } from "./history.ts"
+import { type Call, type Event, randomOf, type Situation } from "./situation.ts"
+
+export type Layers = Pick<typeof EffectCluster, "layer" | "layerClientOnly">
+
+export interface Options {
+  readonly layers?: Layers
+  /** How many milliseconds to wait at the end while nothing moves. */
+  readonly patience?: number
+}
+
+/** The nodes have this many milliseconds to start before a situation's time begins. */
+const warmUp = 4_000
+
+interface Process {
+  readonly host: string
+  readonly node: TestNodes.TestNode
+  readonly outages: Outages
+  readonly awake: Latch.Latch
+  readonly layers: Scope.Closeable
+  readonly callers: Scope.Closeable
+  state: "starting" | "running" | "stopping" | "dead"
+  services?: Context.Context<Effect.Services<ReturnType<typeof send>>>
+}
+
+/** Effect draws a client's machine ID with `Math.random`. This makes it repeatable, and unlike the low IDs of the runners. */
+const seedMachineIds = (seed: number) =>
+  Effect.acquireRelease(
+    Effect.sync(() => {
+      const [original, random] = [Math.random, randomOf(`machines ${seed}`)]
+      Math.random = () => 0.1 + 0.9 * random()
+      return original
+    }),
+    (original) => Effect.sync(() => (Math.random = original))
+  )
+
+const playOut = Effect.fnUntraced(function* (
+  situation: Situation,
+  { layers = EffectCluster, ...limits }: Options,
+  isSettled: (history: History) => boolean
+) {
+  const { calls, events, latency, seed } = situation
+  yield* seedMachineIds(seed)
+  yield* TestClock.setTime(Date.UTC(2030, 0))
+  const clientOf = yield* makeDatabase(situation.databaseLatency)
+  const hosts = [
+    ...(situation.hasClient ? ["client"] : []),
+    ...Array.from({ length: situation.runners }, (_, n) => `r${n}`)
+  ]
+  // New nodes find the others through this one, which runs no app.
+  const { network, nodes, start } = yield* TestNodes.make(["seed", ...hosts], { network: { latency, seed } })
+  const clock = yield* Clock.Clock
+  const zero = clock.currentTimeMillisUnsafe() + warmUp
+  const now = () => clock.currentTimeMillisUnsafe() - zero
+  const history: History = { attempts: [], runs: [], faults: [], log: [], endedAt: 0 }
+  const processes: Array<Process> = []
+  const running = () => processes.filter(({ awake, state }) => state === "running" && awake.isOpen())
+  const isRunner = ({ host }: Process) => host !== "client"
+  const isOld = ({ host }: Process) => host === "r0" && calls.some(({ kind }) => kind === "Redeem")
+  const fork = <A, E>(effect: Effect.Effect<A, E>) => Effect.forkDetach(effect, { startImmediately: true })
+
+  const launch = Effect.fnUntraced(function* (host: string, node: TestNodes.TestNode) {
+    const process: Process = {
+      host,
+      node,
+      outages: { refuse: 0, hang: 0, loseAnswers: 0 },
+      awake: Latch.makeUnsafe(true),
+      layers: Scope.makeUnsafe(),
+      callers: Scope.makeUnsafe("parallel"),
+      state: "starting"
+    }
+    processes.push(process)
+    const logger = Logger.make(({ message }) => {
+      if (process.state !== "dead") history.log.push({ at: now(), node: host, text: String(message) })
+    })
+    const ownClock = Object.assign(Object.create(network.clock(host)) as Clock.Clock, {
+      sleep: (...given: Parameters<typeof clock.sleep>) => Effect.andThen(clock.sleep(...given), process.awake.await)
+    })
+    const options = { shardingConfig: { shardsPerGroup: 8, ...situation.config } }
+    const app = isRunner(process) ? layerApp(situation, history, host, now, isOld(process)) : Layer.empty
+    const build = Effect.gen(function* () {
+      process.services = yield* app.pipe(
+        Layer.provideMerge(ClusterWorkflowEngine.layer),
+        Layer.provideMerge(isRunner(process) ? layers.layer(options) : layers.layerClientOnly(options)),
+        Layer.provideMerge([
+          Layer.effect(SqlClient, clientOf(process.outages, process.awake.await)),
+          Layer.succeed(Cluster, node.cluster),
+          Layer.succeed(Clock.Clock, ownClock),
+          Layer.succeed(IsStopping, () => situation.knowsSignals && process.state === "stopping"),
+          Layer.succeed(MinimumLogLevel, "Warn"),
+          Logger.layer([logger])
+        ]),
+        Layer.fresh,
+        Layer.buildWithScope(process.layers)
+      )
+      process.state = "running"
+    })
+    yield* fork(build)
+  })
+
+  const join = Effect.suspend(() => {
+    const host = `r${processes.filter(isRunner).length}`
+    history.faults.push({ fault: "join", node: host, from: now(), to: now() })
+    return Effect.flatMap(Effect.orDie(start(host)), (node) => launch(host, node))
+  })
+
+  const leave = ({ host }: Process, left: Attempt["left"]) => {
+    for (const attempt of history.attempts) {
+      if (attempt.node === host && attempt.to === Infinity) Object.assign(attempt, { left, to: now() })
+    }
+  }
+
+  const die = (process: Process) => {
+    process.state = "dead"
+    process.awake.closeUnsafe()
+    leave(process, "death")
+    for (const run of history.runs) if (run.node === process.host) run.to = Math.min(run.to, now())
+  }
+
+  const stop = Effect.fnUntraced(function* (process: Process) {
+    const span = { fault: "stop" as const, node: process.host, from: now(), to: Infinity }
+    history.faults.push(span)
+    process.state = "stopping"
+    leave(process, "stop")
+    yield* Scope.close(process.callers, Exit.void)
+    yield* Effect.exit(Scope.close(process.layers, Exit.void))
+    yield* process.node.cluster.leave
+    span.to = now()
+    die(process)
+  }, fork)
+
+  const attempt = Effect.fnUntraced(function* (call: Call, id: number, node: string, timeout = Infinity) {
+    const own: Attempt = { id, node, from: now(), to: Infinity, items: [] }
+    history.attempts.push(own)
+    const end = (how: Partial<Attempt>) =>
+      Effect.sync(() => own.to === Infinity && Object.assign(own, how, { to: now() }))
+    const sent = Effect.exit(Effect.onExit(send(call, own), (exit) => end({ exit })))
+    yield* timeout === Infinity ? sent : Effect.raceFirst(sent, Effect.delay(end({ left: "timeout" }), timeout))
+    return own
+  })
+
+  const makeCall = Effect.fnUntraced(function* (call: Call, id: number) {
+    const caller = running()[call.from % running().length]
+    if (caller === undefined) return
+    const hasKey = call.kind === "Book" || call.kind === "Order"
+    yield* attempt(call, id, caller.host, call.timeout).pipe(
+      Effect.tap(({ left }) =>
+        left === "timeout" && hasKey ? Effect.delay(attempt(call, id, caller.host), 500) : Effect.void
+      ),
+      Effect.provideContext(caller.services!),
+      Effect.forkIn(caller.callers, { startImmediately: true })
+    )
+  })
+
+  const inject = Effect.fnUntraced(function* ({ fault, isForAll, lasts = 0, on }: Event) {
+    if (fault === "join") return yield* join
+    if (fault === "stopAll") return yield* Effect.forEach(running().filter(isRunner), stop, { discard: true })
+    const busy = on === undefined ? running().find(({ host }) => host === history.runs.at(-1)?.node) : undefined
+    const victim = busy ?? running()[(on ?? 0) % running().length]
+    if (victim === undefined) return
+    if (fault === "stop") return void (yield* stop(victim))
+    const { host } = victim
+    const note = (node: string) => history.faults.push({ fault, node, from: now(), to: now() + lasts })
+    const afterwards = (effect: Effect.Effect<unknown>) => Effect.asVoid(fork(Effect.delay(effect, lasts)))
+    if (fault === "refuse" || fault === "hang" || fault === "loseAnswers") {
+      for (const each of isForAll ? processes.filter(({ state }) => state !== "starting") : [victim]) {
+        note(each.host)
+        each.outages[fault] = Math.max(each.outages[fault], zero + now() + lasts)
+      }
+      return
+    }
+    note(host)
+    switch (fault) {
+      case "kill":
+      case "powerLoss":
+        die(victim)
+        return yield* fault === "kill" ? victim.node.kill : network.pause(host)
+      case "freeze":
+        yield* Effect.andThen(victim.awake.close, network.pause(host))
+        return yield* afterwards(Effect.andThen(victim.awake.open, network.resume(host)))
+      case "cut":
+        for (const other of processes) if (other !== victim) yield* network.cut(host, other.host)
+        return
+      case "partition":
+        yield* network.partition([[host]])
+        return yield* afterwards(network.heal)
+    }
+  })
+
+  for (const host of hosts) yield* launch(host, nodes[host]!)
+  const healedAt = Math.max(0, ...calls.map(({ at }) => at), ...events.map(({ at, lasts = 0 }) => at + lasts))
+  const steps = [
+    ...calls.map((call, id) => ({ at: call.at, run: makeCall(call, id) })),
+    ...events.map((event) => ({ at: event.at, run: inject(event) })),
+    {
+      at: healedAt + 1_000,
+      run: Effect.suspend(() => Effect.forEach(running().filter(isOld), stop, { discard: true }))
+    },
+    { at: healedAt + 1_000, run: Effect.suspend(() => (running().some(isRunner) ? Effect.void : join)) }
+  ]
+  for (const { at, run } of steps.toSorted((one, other) => one.at - other.at)) {
+    if (at > now()) yield* TestClock.adjust(at - now())
+    yield* run
+  }
+
+  // A full node frees a place after up to two minutes, while a forgotten claim lasts ten.
+  const { patience = situation.config.maxResidentEntities === undefined ? 100_000 : 200_000 } = limits
+  const movedAt = () =>
+    Math.max(
+      healedAt,
+      ...[...history.attempts, ...history.runs].flatMap(({ from, to }) => [from, to]).filter(Number.isFinite)
+    )
+  do {
+    yield* TestClock.adjust("5 seconds")
+    history.endedAt = now()
+  } while (!isSettled(history) && now() - movedAt() < patience && now() < 3_600_000)
+
+  // Closing the nodes would change the history, so this returns a copy.
+  for (const { awake } of processes) awake.closeUnsafe()
+  const copy = <A>(all: Array<A>) => all.map((each) => ({ ...each }))
+  const { attempts, endedAt, faults, log, runs } = history
+  return { attempts: copy(attempts), runs: copy(runs), faults: copy(faults), log: copy(log), endedAt } satisfies History
+})
+
+/** After the last fault, it waits until the history `isSettled`, or nothing has moved for a long time. */
+export const play = (situation: Situation, isSettled: (history: History) => boolean, options: Options = {}) =>
+  playOut(situation, options, isSettled).pipe(
+    Effect.scoped,
+    Effect.provide(Layer.fresh(TestClock.layer())),
+    Effect.provideService(MinimumLogLevel, "None"),
+    Effect.provideService(Metric.MetricRegistry, new Map()),
+    Effect.withTracerEnabled(false),
+    Random.withSeed(situation.seed)
+  )
