@@ -8,9 +8,14 @@ const documented = (key: string): string =>
   new RegExp(`^\\| \`${key}\` \\| \`?(.*?)\`? \\|`, "m").exec(guide)?.[1] ?? ""
 
 describe("the defaults on the page for entities", () => {
-  it.each(["shardsPerGroup", "availableShardGroups", "assignedShardGroups", "runnerShardWeight"] as const)(
-    "match the default in Effect for %s",
-    (key) => expect(JSON.parse(documented(key))).toEqual(ShardingConfig.defaults[key])
+  it.each([
+    "shardsPerGroup",
+    "availableShardGroups",
+    "assignedShardGroups",
+    "runnerShardWeight",
+    "maxResidentEntities"
+  ] as const)("match the default in Effect for %s", (key) =>
+    expect(JSON.parse(documented(key))).toEqual(ShardingConfig.defaults[key])
   )
 
   it.each([
