@@ -33,6 +33,8 @@ export class End {
   readonly initiator: boolean
   /** The dial that opened the connection, at the initiator's end. */
   readonly dial: number
+  /** The address of that dial. */
+  dialed: string | undefined
   other: End
   /** Whether the owner still reads and writes. */
   open = true

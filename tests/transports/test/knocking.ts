@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import * as Transport from "@gc/core/Transport"
+import { TransportError, Unreachable } from "@gc/core/TransportError"
 import * as Effect from "effect/Effect"
 import * as Logger from "effect/Logger"
 import * as References from "effect/References"
@@ -14,6 +15,14 @@ type Service = Transport.Transport["Service"]
 
 const knockAt = ({ dial }: Service, address: Address.Address): Effect.Effect<Transport.KnockResult> =>
   Effect.callback((resume) => void dial.knock?.(address, 30_000, (result) => resume(Effect.succeed(result))))
+
+const noRoute = (address: Address.Address) =>
+  new TransportError({
+    transport: "test",
+    operation: "dial",
+    address: Address.format(address),
+    reason: new Unreachable({ code: "ENETUNREACH" })
+  })
 
 export const knocking = (subject: TransportUnderTest): void => {
   const make = (): Service => subject.make({ host: "127.0.0.1", port: 0 })
@@ -47,7 +56,7 @@ export const knocking = (subject: TransportUnderTest): void => {
    * Connects `a` to `b` through a proxy. `b` never dials, and `steps` records the knocks and dials of `a` from now on.
    *
    * Three timers would race the answer to a knock. The knock therefore gets a long timeout. `a` can't reach the address
-   * that `b` advertises, which it dials after a backoff. And without peer exchange, `a` doesn't dial the proxy to check
+   * that `b` advertises, as behind a port mapping. And without peer exchange, `a` doesn't dial the proxy to check
    * whether it is a load balancer.
    */
   const throughProxy = Effect.fnUntraced(function* (keepsKnock: boolean) {
@@ -57,15 +66,20 @@ export const knocking = (subject: TransportUnderTest): void => {
     const inner = make()
     const steps: Array<string> = []
     const dial: Service["dial"] = (address, security) => {
-      if (address.port !== between.address.port) return Effect.never
+      if (address.port !== between.address.port) return keepsKnock ? Effect.never : Effect.fail(noRoute(address))
       steps.push("dial")
       return inner.dial(address, security)
     }
-    const knock: Transport.Knock = (address, _timeout, onResult) =>
-      inner.dial.knock!(address, 30_000, (result) => {
+    const knock: Transport.Knock = (address, timeout, onResult) => {
+      if (address.port !== between.address.port) {
+        const timer = setTimeout(onResult, timeout, "unanswered")
+        return () => clearTimeout(timer)
+      }
+      return inner.dial.knock!(address, 30_000, (result) => {
         steps.push(result)
         onResult(result)
       })
+    }
     const transport = { ...inner, dial: keepsKnock ? Object.assign(dial, { knock }) : dial }
     const a = yield* start(subject, "a", { ...settings, peers: [between.address], transport })
     yield* sees(a, "a", "b")
@@ -144,6 +158,21 @@ export const knocking = (subject: TransportUnderTest): void => {
         yield* until(() => downOf(a) !== undefined)
         assert.deepInclude(downOf(a), { reason: "closed" })
         assert.strictEqual(steps[0], "refused")
+      })
+    )
+
+    it.live("keeps the member if a load balancer stops, and the address that the member advertises works", () =>
+      Effect.gen(function* () {
+        const settings = { detector: "erlang", peerExchange: false } as const
+        const b = yield* start(subject, "b", { ...settings, transport: { ...make(), dial: () => Effect.never } })
+        const between = yield* proxy(b.address)
+        const a = yield* start(subject, "a", { ...settings, peers: [between.address] })
+        yield* sees(a, "a", "b")
+        const linkedAt = () => Effect.runSync(a.cluster.links)[0]?.since ?? 0
+        const before = linkedAt()
+        between.close()
+        yield* until(() => linkedAt() > before)
+        assert.isUndefined(downOf(a))
       })
     )
 

@@ -18,20 +18,25 @@ export const judgeDown = (
   const subject = world.nodeOf(event.member.instance) as SimNode
   if (mayTimeOut(node, subject) || subject.state.phase === "leaving") return "right"
   if (!event.member.addresses.includes(subject.address) && subject.movedAt > -Infinity) return "moved"
-  // Until a node has noticed a load balancer, it cannot tell whose refusal that passes on.
-  const experience = knowledge.of(node)
-  const isBalanced = plan.sources.some(({ kind }) => kind === "balancer") && !experience.knowsBalancer
-  const isRefused = world.hosts.some(
-    ({ index }) => !world.network.isSoundSince(node.host, index, world.now - node.state.times.downAfter)
-  )
-  if (event.reason === "closed" && isBalanced && isRefused && hasFault(plan, "rejecting-split")) return "refusal"
   const limit = whyNoRedial(plan, world, knowledge, node, subject)
   if (limit !== "undialable") return limit ?? "wrong"
+  if (event.reason === "closed" && hasBalancerRefused(plan, world, node)) return "refusal"
   // Only the member can restore the link, and it is in no hurry once it has given up this node.
   const last = knowledge.lastEvent(subject, node)
   const isRestoring =
     last !== undefined && isLive(last) && whyNoRedial(plan, world, knowledge, subject, node) === undefined
   return isRestoring ? "wrong" : limit
+}
+
+/** Whether the load balancer has been stopped for longer than the grace, or may have passed on a firewall's refusal. */
+const hasBalancerRefused = (plan: Plan, { balancerStops, hosts, network, now }: World, node: SimNode): boolean => {
+  const { downAfter, lossGrace } = node.state.times
+  if (balancerStops.some(({ from, until }) => now + 1 >= from + lossGrace && now < until + downAfter)) return true
+  return (
+    plan.sources.some(({ kind }) => kind === "balancer") &&
+    hasFault(plan, "rejecting-split") &&
+    hosts.some(({ index }) => !network.isSoundSince(node.host, index, now - downAfter))
+  )
 }
 
 /** The limit that keeps a node from restoring a link that has broken. */

@@ -25,6 +25,16 @@ const droppedAndReset: Plan = world(
   { kind: "reset-pair", at: 135_494, hosts: [0, 1] }
 )
 
+const redialAtFirewall: Plan = world(
+  7_100_521,
+  2,
+  balancer,
+  { kind: "firewalled", at: 0, hosts: [0] },
+  { kind: "busy", at: 21_583, hosts: [0], lasts: 2_000, rests: 314 },
+  // The load balancer passes only half of the redials to the firewall, so a single reset would leave it to chance.
+  ...upTo(10).map((index): Fault => ({ kind: "reset", at: 103_447 + index * 30_000, hosts: [1] }))
+)
+
 const resetBesideOldWitnesses = (seed: number): Plan =>
   withoutExchange({
     ...world(seed, 6, balancer, { kind: "released", at: 0, hosts: [1, 4] }, { kind: "reset", at: 2_584, hosts: [5] }),
@@ -108,15 +118,40 @@ export const examples: Readonly<Record<string, Plan>> = {
     at: 30_000,
     hosts: [0, 1]
   }),
-  "a redial that a load balancer passes to a firewall": world(
-    7_100_521,
+  "a restart of a load balancer": world(2, 4, balancer, {
+    kind: "balancer-restart",
+    at: 2_000,
+    hosts: [],
+    lasts: 3_000
+  }),
+  "a restart of a load balancer while nodes behind it are paused": world(
     2,
+    4,
     balancer,
-    { kind: "firewalled", at: 0, hosts: [0] },
-    { kind: "busy", at: 21_583, hosts: [0], lasts: 2_000, rests: 314 },
-    // The load balancer passes only half of the redials to the firewall, so a single reset would leave it to chance.
-    ...upTo(10).map((index): Fault => ({ kind: "reset", at: 103_447 + index * 30_000, hosts: [1] }))
+    { kind: "pause", at: 1_900, hosts: [0, 1], lasts: 3_000 },
+    { kind: "balancer-restart", at: 2_000, hosts: [], lasts: 3_000 }
   ),
+  "a restart of a load balancer in front of a node that advertises no address": {
+    ...world(
+      9_000_439,
+      2,
+      { ...balancer, isRoundRobin: true },
+      { kind: "unadvertised", at: 0, hosts: [1] },
+      { kind: "balancer-restart", at: 30_052, hosts: [], lasts: 3_000 }
+    ),
+    startWithin: 30_000
+  },
+  "a redial that a load balancer passes to a firewall": redialAtFirewall,
+  "the same redial, if only a second discovery knows the member's address": {
+    ...redialAtFirewall,
+    seed: 1,
+    sources: [balancer, { kind: "list", hosts: [1], follows: true, named: true }],
+    faults: [
+      { kind: "unadvertised", at: 0, hosts: [1] },
+      { kind: "lookups-fail", at: 0, hosts: [], lasts: 20_000, source: 1 },
+      ...redialAtFirewall.faults
+    ]
+  },
   "a split after a disconnect that the unlisted node has ended": withoutExchange(
     world(
       1,

@@ -40,8 +40,6 @@ export class Experience {
   idleChecks = 0
   /** The name for which each pending `connect` of the program waits, the oldest first. */
   readonly requested: Array<string | undefined> = []
-  /** Whether it has warned of a load balancer. */
-  knowsBalancer = false
 
   constructor(name: string) {
     this.#name = name
@@ -67,7 +65,6 @@ export class Experience {
       if (output._tag === "Dial")
         this.#dialed.set(output.dial, { address: output.address, isCheck: output.name === this.#name })
       else if (output._tag === "Connected" || output._tag === "ConnectFailed") this.requested.shift()
-      else if (output._tag === "Log") this.knowsBalancer ||= output.reason === "load_balancer"
       else if (output._tag === "Event" && output.event._tag !== "NameConflict") {
         this.events.set(output.event.member.name, { ...output.event, at })
         this.#note(output.event.member.name, output.event.member.addresses)

@@ -179,10 +179,11 @@ describe("the redial of a link that a load balancer has forwarded", () => {
   it("does not prove that the member is gone when another node answers", () => {
     const { link, node } = linkedThrough()
     node.close(link)
-    node.welcome(node.take("Dial")[0]!.dial, peer("b@host"), codes.name_mismatch)
+    const [redial, crossCheck] = node.take("Dial")
+    node.welcome(redial!.dial, peer("b@host"), codes.name_mismatch)
     node.pass(2_000)
     expect(node.events()).toEqual(["Up a@host", "Suspected a@host"])
-    expect(node.take("Dial").map(({ address }) => address)).toContain(addressOf("a@host"))
+    expect(crossCheck?.address).toBe(addressOf("a@host"))
   })
 
   const unclearResults: Record<string, (node: Bench, dial: number) => unknown> = {
@@ -192,7 +193,6 @@ describe("the redial of a link that a load balancer has forwarded", () => {
     "a failure": (node, dial) => node.feed({ _tag: "DialFailed", dial, failure: "failed" })
   }
 
-  // After 1.5 s, an ordinary dial of the member's own address is in progress.
   it.each(Object.keys(unclearResults).flatMap((result) => [0, 1_500].map((delay) => [result, delay] as const)))(
     "waits for the member's own address before it believes a witness, if it meets %s after %d ms",
     (result, delay) => {
@@ -200,15 +200,71 @@ describe("the redial of a link that a load balancer has forwarded", () => {
       const witnesses = [node.accept(peer("w@host"))]
       node.events()
       node.close(link)
-      const { dial } = node.take("Dial")[0]!
+      const [redial, crossCheck] = node.take("Dial")
       node.pass(delay)
-      unclearResults[result]!(node, dial)
+      unclearResults[result]!(node, redial!.dial)
       expect(witness({ node, witnesses }, 2_000, { verdict: "closed", ageMs: 0 })).toBeGreaterThan(0)
       expect(node.events()).toEqual(["Suspected a@host"])
-      node.answerDials("refused")
+      node.feed({ _tag: "DialFailed", dial: crossCheck!.dial, failure: "refused" })
       expect(node.events()).toEqual(["Down(closed) a@host"])
     }
   )
+
+  const results: typeof unclearResults = {
+    ...unclearResults,
+    "a refusal": (node, dial) => node.feed({ _tag: "DialFailed", dial, failure: "refused" }),
+    "no machine": (node, dial) => node.feed({ _tag: "DialFailed", dial, failure: "failed", isUnreachable: true }),
+    "the member": (node, dial) => node.welcome(dial, peer("a@host"), codes.already_connected),
+    "a busy process": () => {}
+  }
+
+  it.each([[[0, 1]], [[1, 0]]])(
+    "only shows a crash if it is refused, and the member's own address doesn't lead to it, in the order %j",
+    (order) => {
+      const pairs = Object.keys(results).flatMap((one) => Object.keys(results).map((other) => [one, other]))
+      const fatal = pairs.filter((pair) => {
+        const { link, node } = linkedThrough()
+        node.close(link)
+        const dials = node.take("Dial")
+        for (const index of order) results[pair[index]!]!(node, dials[index]!.dial)
+        node.pass(4_000)
+        return node.stateOf("a@host") === "down"
+      })
+      expect(fatal).toEqual(["another node", "this node", "a refusal", "no machine"].map((own) => ["a refusal", own]))
+    }
+  )
+
+  it("limits the knock at the member's own address to the grace, so that a crash behind a port mapping is noticed in it", () => {
+    const { link, node } = linkedThrough()
+    node.close(link)
+    const [redial, crossCheck] = node.take("Dial")
+    expect(redial?.answerWithin).toBeUndefined()
+    expect(crossCheck?.answerWithin).toBeLessThan(node.state.times.lossGrace)
+  })
+
+  it.each([0, 1_000])(
+    "gives a member that can't be dialed the grace to dial this node, if the results take %d ms",
+    (delay) => {
+      const { link, node } = linkedThrough()
+      node.close(link)
+      const [redial, crossCheck] = node.take("Dial")
+      node.pass(delay)
+      results["a refusal"]!(node, redial!.dial)
+      results["no machine"]!(node, crossCheck!.dial)
+      expect(node.stateOf("a@host")).toBe(delay === 0 ? "suspect" : "down")
+      node.pass(750)
+      expect(node.events().at(-1)).toBe("Down(closed) a@host")
+    }
+  )
+
+  it("needs no cross-check if the member advertises a host name of that address", () => {
+    const { link, node } = linkedThrough()
+    discover(node, addressOf("a@host"))
+    node.feed({ _tag: "Resolved", address: addressOf("a@host"), addresses: [balancer] })
+    node.close(link)
+    expect(node.answerDials("refused")).toHaveLength(1)
+    expect(node.stateOf("a@host")).toBe("down")
+  })
 
   it("outweighs a witness if the member answers that it still has the link", () => {
     const { link, node } = linkedThrough()
@@ -250,7 +306,7 @@ describe("the redial of a link that a load balancer has forwarded", () => {
     expect(logged(node)).toEqual([])
   })
 
-  it("is followed by a dial of the member's own address while it gets no answer", () => {
+  it("is accompanied by a dial of the member's own address while it gets no answer", () => {
     const { link, node } = linkedThrough()
     node.close(link)
     node.pass(1_500)

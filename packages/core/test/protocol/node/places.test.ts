@@ -98,7 +98,7 @@ describe("a listed address without a name", () => {
     node.frame(first, { _tag: "Meta", version: 1, metadata: {} })
     node.close(first)
     const redials = node.take("Dial")
-    expect(redials.map(({ address }) => address)).toEqual(["tcp://seed:1"])
+    expect(redials.map(({ address }) => address)).toEqual(["tcp://seed:1", addressOf("first@host")])
     node.welcome(redials[0]!.dial, peer("second@host"), codes.name_mismatch)
     node.pass(1_000)
     expect(node.take("Dial")).toContainEqual(expect.objectContaining({ name: "second@host", address: "tcp://seed:1" }))

@@ -104,7 +104,8 @@ const onDialFailed = (engine: Engine, output: DialOutput, cause: Cause.Cause<unk
   } else if (known !== undefined && failure === "starved") {
     engine.log.warn("dial starved", `cannot connect to peers: ${known.reason.message}; gc will keep trying`, fields)
   } else engine.log.write("Debug", `a connection attempt failed: ${detail}`, fields)
-  engine.dispatch({ _tag: "DialFailed", dial: output.dial, failure, detail })
+  const isUnreachable = known?.reason._tag === "Unreachable" || known?.reason._tag === "HostUnknown"
+  engine.dispatch({ _tag: "DialFailed", dial: output.dial, failure, detail, isUnreachable })
 }
 
 /** Describes the step at which a dial failed, in the form that `diagnose` reports. */

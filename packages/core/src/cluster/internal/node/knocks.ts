@@ -2,7 +2,7 @@ import * as Cause from "effect/Cause"
 import * as Address from "../../../nodes/Address.ts"
 import type { KnockResult, Output } from "../../../protocol/node/base/inputsAndOutputs.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"
-import { Refused } from "../../../errors/TransportError.ts"
+import { ConnectTimeout, Refused } from "../../../errors/TransportError.ts"
 import { dialFailed } from "../diagnosis/steps.ts"
 import { dialFailure } from "../handshake/dialContext.ts"
 import type { Engine } from "./engine.ts"
@@ -35,16 +35,23 @@ export class Knocks {
    * the cost of TLS, a fiber and an error object.
    */
   beforeDial(output: DialOutput, dial: () => void): void {
-    const { address, knocksFirst } = output
+    const { address, answerWithin, knocksFirst } = output
     if (!knocksFirst || address === undefined) return dial()
-    this.#start(output.dial, address, limits.redialKnockTimeout, (result) => {
-      if (result !== "refused") return dial()
+    this.#start(output.dial, address, answerWithin ?? limits.redialKnockTimeout, (result) => {
+      const isUnreachable = result === "unanswered" && answerWithin !== undefined
+      if (result !== "refused" && !isUnreachable) return dial()
       const engine = this.#engine
       engine.noteFailure(output.dial, () => {
-        const cause = Cause.fail(dialFailure(engine.dialContext, output, new Refused({})))
+        const reason = isUnreachable ? new ConnectTimeout({ millis: answerWithin }) : new Refused({})
+        const cause = Cause.fail(dialFailure(engine.dialContext, output, reason))
         return dialFailed(engine.parts.security.mode, Address.parseUnsafe(address).protocol, cause).at(-1)
       })
-      engine.dispatch({ _tag: "DialFailed", dial: output.dial, failure: "refused" })
+      engine.dispatch({
+        _tag: "DialFailed",
+        dial: output.dial,
+        failure: isUnreachable ? "failed" : "refused",
+        isUnreachable
+      })
     })
   }
 
