@@ -21,7 +21,7 @@ export class NotConnected extends TaggedError<NotConnected>("@gc/core/NotConnect
 }) {
   override get message(): string {
     if (this.detail !== undefined) return this.detail
-    return "there is no link to that node, because it is down, has left or was never a member; wait for it with awaitMembers, and check that discovery lists it"
+    return "there is no link to that node, because it has left, is down or was never a member; if it has stopped, as in a deploy, use another node; otherwise, wait for it with awaitMembers, and check that discovery lists it"
   }
 }
 

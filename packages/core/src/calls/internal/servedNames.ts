@@ -18,6 +18,15 @@ export const isProcedureName = (name: unknown): boolean =>
 
 export const aProcedureName = '1 to 59 letters, digits, "_", "." or "-"'
 
+/** The usual reason why a particular node doesn't serve a name. Advice about the app's code has to come after it. */
+const mayBeStopping = "perhaps because it is shutting down"
+
+/** Explains `notServed`. `node` is empty if any member would do, and `how` says how to serve the name in the caller's API. */
+export const notServedText = (name: string, node: string, how: string): string =>
+  node === ""
+    ? `no member is serving ${name}; start a node that serves it`
+    : `${node} is not serving ${name}, ${mayBeStopping}; if it isn't, ${how} on that node`
+
 /**
  * Builds a hint that lists the groups on offer when a procedure wasn't found, or the procedures when a group wasn't.
  * Callers can't see the RPCs inside a group, so any of them may be what the user meant.
@@ -34,7 +43,7 @@ const otherKind = (calls: Calls, isGroup: boolean, node: string): string | undef
   const fix = isGroup
     ? `if you mean a procedure (${list}), call it with @gc/rpc/Procedures`
     : `if it is an RPC in a group of @gc/rpc (${list}), serve that group there with @gc/rpc/Procedures`
-  return `${missing}; ${fix}; otherwise, ${node === "" ? "start a node that serves it" : "serve it on that node"}`
+  return `${missing}${node && `, ${mayBeStopping}`}; ${fix}; otherwise, ${node === "" ? "start a node that serves it" : "serve it on that node"}`
 }
 
 /**

@@ -5,6 +5,7 @@ import {
   decodeAnswer,
   decodeError,
   discardAnswer,
+  notServedText,
   type Origin,
   outcome,
   prefix,
@@ -21,10 +22,7 @@ import type { EndSpan } from "../tracing.ts"
 
 const texts: { readonly [Code in CallErrorCode]: (name: string, node: string) => string } = {
   notSent: (name, node) => `cannot send a call to ${name}${node && ` on ${node}`}`,
-  notServed: (name, node) =>
-    node === ""
-      ? `no member is serving ${name}; start a node that serves it`
-      : `${node} is not serving ${name}; call serve() on that node`,
+  notServed: (name, node) => notServedText(name, node, "call serve()"),
   busy: (name, node) =>
     node === ""
       ? `cannot queue a call to ${name}`
