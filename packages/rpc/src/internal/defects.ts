@@ -27,7 +27,7 @@ export const withLoggedDefects = <A, E, R>(served: string, requests: Effect.Effe
     return yield* Effect.provideService(requests, ErrorReporter.CurrentErrorReporters, new Set([...others, reporter]))
   })
 
-/** Logs the defect of a payload's schema, such as a check whose database is down. A payload that is merely wrong is the caller's problem. */
+/** Logs the defect of a payload's schema, such as a check whose database is down. */
 export const logSchemaDefect = (tag: string, cause: Cause.Cause<unknown>): Effect.Effect<void> =>
   Cause.hasDies(cause) && tooDeep(Cause.squash(cause)) === undefined
     ? logCause(`the payload schema of "${tag}" failed with a defect`, cause)

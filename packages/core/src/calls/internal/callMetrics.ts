@@ -24,6 +24,13 @@ const maxNames = 128
 const maxTimedCalls = 1_000
 const timingInterval = 17
 
+/** What the log says about each kind of failure. These aren't warnings, because the app is told of each one. */
+const failureTexts = {
+  failed: "failed on this node, and its caller has received the error",
+  cancelled: "was cancelled or timed out before this node had answered it",
+  unserved: "that this node made has reached no handler"
+}
+
 /** The running totals of the calls to one name. */
 export class Tally {
   answered = 0
@@ -35,6 +42,8 @@ export class Tally {
   time = 0
   /** The calls that have begun in this second. */
   recent = 0
+  /** The latest request of this second that didn't match the server's schema. */
+  mismatch: { readonly peer: string; readonly detail: string } | undefined = undefined
 
   /** Notes that a call has begun. Returns the number of calls that its time stands for, which is 0 if it isn't timed. */
   begin(): number {
@@ -69,7 +78,19 @@ export class CallMetrics {
     return row.now
   }
 
-  /** Copies the totals to the metrics. It runs each second, and when the node ends. */
+  #logFailure(name: string, outcome: keyof typeof failureTexts, tally: Tally): void {
+    const { log } = this.#handle
+    if (outcome === "failed" && tally.mismatch !== undefined) {
+      const text = `rejected a call to ${name}, because it does not match the schema on this node; use compatible schemas on both nodes`
+      log.warn(`mismatch ${name}`, text, tally.mismatch)
+      tally.mismatch = undefined
+    } else
+      log.writeLimited("Info", `${outcome} ${name}`, `a call to ${name} ${failureTexts[outcome]}`, {
+        total: tally[outcome]
+      })
+  }
+
+  /** Copies the totals to the metrics, and logs new failures. It runs each second, and when the node ends. */
   report(): void {
     const { context } = this.#handle
     for (const [name, { now, reported }] of this.#rows) {
@@ -78,6 +99,7 @@ export class CallMetrics {
         if (now[outcome] === reported[outcome]) continue
         calls.add(context, now[outcome] - reported[outcome], { name, outcome })
         reported[outcome] = now[outcome]
+        if (outcome !== "answered") this.#logFailure(name, outcome, now)
       }
       if (now.time === reported.time) continue
       seconds.add(context, (now.time - reported.time) / 1_000, { name })

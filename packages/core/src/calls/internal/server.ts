@@ -143,7 +143,10 @@ export class Server {
     const tally = this.#tally
     tally.running--
     if (call.outcome === "answered") tally.answered++
-    else if (call.outcome !== "uncounted") tally[call.outcome]++
+    else if (call.outcome !== "uncounted") {
+      tally[call.outcome]++
+      if (call.mismatch !== undefined) tally.mismatch = { peer: call.from, detail: call.mismatch.slice(0, 500) }
+    }
     if (call === this.#latest) this.#latest = undefined
     else this.#earlier.delete(call)
     if (this.#awaited === undefined) return

@@ -27,6 +27,12 @@ const queuedBytes = gauge({
   description: 'Bytes of topics that are waiting for slow members, by the attribute "name"'
 })
 
+/** Why messages were lost. The log lines about them aren't warnings, because the subscriptions report a gap. */
+const losses = [
+  ["dropped", "they were published faster than a member took them"],
+  ["overflowed", "a subscription was not read in time"]
+] as const
+
 /** How long the metrics may lag behind, in milliseconds. Updating them costs more than publishing a message. */
 const reportDelay = 1_000
 
@@ -73,6 +79,11 @@ export class TopicMetrics {
     overflowed.add(context, now.overflowed - (before?.overflowed ?? 0), { name })
     subscriptions.set(context, now.subscriptions, { name })
     queuedBytes.set(context, now.queuedBytes, { name })
+    for (const [loss, why] of losses) {
+      if (now[loss] === (before?.[loss] ?? 0)) continue
+      const text = `dropped messages of the topics ${name}, because ${why}`
+      this.#handle.log.writeLimited("Info", `topics ${loss}`, text, { total: now[loss] })
+    }
     return now
   }
 }

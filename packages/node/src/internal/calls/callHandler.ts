@@ -107,6 +107,7 @@ class Invocation {
     const { handle, name } = this.#handling
     const proceed = (checked: Decoded<unknown>): unknown => {
       if ("value" in checked) return handle(checked.value as never, this.#context)
+      this.#call.mismatch = checked.why
       throw inputInvalid(name, checked.why, checked.issues, checked.thrown)
     }
     const checked = validate(input, message)

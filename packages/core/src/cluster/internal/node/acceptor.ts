@@ -60,6 +60,8 @@ export const makeAcceptor = (engine: Engine): ((listener: Listener) => Effect.Ef
         const host = Option.getOrUndefined(connection.remoteHost)
         if (unauthenticated.isCrowded(host)) {
           engine.metrics.add("connections_refused")
+          const text = "refused a connection, because too many handshakes from its host are in progress"
+          engine.log.writeLimited("Info", "crowded", text, { remote: connection.remote })
           fork(Scope.close(scope, Exit.void))
           return
         }
@@ -92,6 +94,8 @@ const abort = (engine: Engine, { fiber }: Handshaking): void => {
 
 const evict = (engine: Engine, entry: Handshaking): void => {
   engine.metrics.add("connections_evicted")
+  const text = "closed a connection during its handshake, to make room for a new one"
+  engine.log.writeLimited("Info", "evicted", text, { remote: entry.link.connection.remote })
   abort(engine, entry)
 }
 
