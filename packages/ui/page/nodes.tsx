@@ -55,7 +55,7 @@ const rowOf = (shown: Shown, name: string, load: Load | undefined, hasVersions: 
           name={name}
           value={load?.busy === undefined ? undefined : `${Math.round(load.busy * 100)}%`}
           top={1}
-          alarm={troubleOf(known.figures, name) !== undefined}
+          alarm={(troubleOf(known.figures, name)?.kind ?? "") in nodeStates}
         />
         <Cell value={load?.memory === undefined ? undefined : bytes(load.memory)} wide />
         <Cell value={load && figure(load.calls)} wide />

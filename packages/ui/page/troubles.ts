@@ -27,10 +27,9 @@ const remedyOf = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Part> =>
 /** What the page calls a node that has a problem of this kind. */
 export const nodeStates = { overloaded: "overloaded", overdue: "not reporting" } as const
 
-const merged = (
-  kind: Exclude<Trouble["kind"], "duplicate" | "failingJob" | "discarding">,
-  names: ReadonlyArray<string>
-): Wording => {
+const mergedKinds = ["overloaded", "overdue", "failing", "dropping"] as const
+
+const merged = (kind: (typeof mergedKinds)[number], names: ReadonlyArray<string>): Wording => {
   const keys = list(names, 3, (key) => ({ key }))
   if (kind === "overloaded" || kind === "overdue") {
     const state = nodeStates[kind]
@@ -44,7 +43,8 @@ const merged = (
 /** Lists the problems that the figures reveal, in their order of priority for the headline. */
 export const troubleProblems = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Listed> =>
   [...Map.groupBy(troubles, ({ kind }) => kind)].flatMap(([kind, found]): ReadonlyArray<Listed> => {
-    if (found.length <= maxApart || kind === "duplicate" || kind === "failingJob" || kind === "discarding") {
+    const mergedKind = mergedKinds.find((each) => each === kind)
+    if (found.length <= maxApart || mergedKind === undefined) {
       return found.map((each) => {
         const { detail: what, headline, name, since } = each
         return { key: `${kind} ${name} ${each.fix}`, isBad: false, since, headline, what, remedy: remedyOf([each]) }
@@ -52,7 +52,7 @@ export const troubleProblems = (troubles: ReadonlyArray<Trouble>): ReadonlyArray
     }
     const names = found.map(({ name }) => name)
     const since = Math.min(...found.map((each) => each.since))
-    return [{ key: kind, isBad: false, since, remedy: remedyOf(found), ...merged(kind, names) }]
+    return [{ key: kind, isBad: false, since, remedy: remedyOf(found), ...merged(mergedKind, names) }]
   })
 
 /** The problem of a node, a call or a set of topics, if it has one. */

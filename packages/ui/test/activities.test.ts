@@ -44,7 +44,7 @@ describe("the figures of the page", () => {
       since: 2_000,
       headline: [key, " is failing on ", { name: "b@b" }],
       detail: [key, " failed 40 times in the last 4 seconds, and only on nodes that run ", { text: "2\n0\n" }, "."],
-      fix: "Find the error in the servers' logs."
+      fix: "Find the error in the servers' logs. The callers have received it too."
     })
   })
 

@@ -344,6 +344,14 @@ const rows = table({
     "lost contact with members that are not listed by discovery, so gc will search for them for 24 hours",
     "if they have crashed or been replaced, do nothing; if they are running, the network has split, and gcluster peers shows why"
   ],
+  keeps_restarting: [
+    "a node keeps restarting",
+    "unless you are restarting it yourself, check its log and that of its supervisor to see why it exits"
+  ],
+  link_keeps_breaking: [
+    "the link to a member keeps breaking, and messages may be lost each time",
+    "check the timeouts of any proxy or firewall between the two nodes, and look for pauses in their logs"
+  ],
   source_too_large: [
     "a discovery source lists more peers than a node can accept, so the rest are ignored",
     "reduce the number of peers that the source lists"
@@ -492,6 +500,10 @@ const rows = table({
   another_program: ["a different program is answering at this address", advertise],
   nobody_there: ["this node cannot be reached at this address", advertise],
   not_reachable: ["this machine cannot reach its own address", `open the port in the firewall, or ${advertise}`],
+  behind_nat: [
+    "this machine cannot reach the address in the advertise option, which is normal behind NAT",
+    "run gcluster doctor on another machine; if that cannot reach the address either, correct the option or the port mapping"
+  ],
   unseen: ["the node disappeared while no node was being watched", "check that node's log"],
   name_in_use: [
     "a node with this name is already running",

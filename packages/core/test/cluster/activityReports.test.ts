@@ -31,6 +31,7 @@ describe("a report of activity", () => {
       calls: many(call),
       topics: many(set),
       discarded: Array.from({ length: 5 }, () => ({ cause: "unclaimed", channel: name, count: 2 ** 53 - 1 })),
+      faults: many({}).map((row) => ({ cause: "unreached", about: row.name })),
       contested: many({}).map((row) => row.name),
       failingJobs: many({}).map((row) => row.name)
     })

@@ -39,7 +39,13 @@ const topicFiguresOf = (row: Rates.TopicsRow | Rates.TopicsOnNode, latest?: numb
   return published === undefined ? undefined : { published, latest, received, dropped, queuedBytes }
 }
 
-const prefixes = { failing: "", failingJob: "job.", dropping: topicsPrefix, discarding: "channel." }
+const prefixes = {
+  failing: "",
+  failingJob: "job.",
+  failingDiscovery: "discovery.",
+  dropping: topicsPrefix,
+  discarding: "channel."
+}
 
 const nameOf = (problem: Rates.Problem): string => {
   if ("node" in problem) return problem.node
@@ -97,7 +103,8 @@ export class Activities {
   measure(members: ReadonlyArray<Member>, at: number): Figures {
     const measured = (this.#measured = this.#history.figuresOf(members, at, this.#overdue(members, at)))
     const latest = this.#latest(members, at)
-    const problems = measured.problems.slice(0, maxRows)
+    // The page finds missing links by comparing the members of all nodes.
+    const problems = measured.problems.filter(({ kind }) => kind !== "unlinked").slice(0, maxRows)
     this.#since = new Map(problems.map(nameOf).map((name) => [name, this.#since.get(name) ?? at]))
     const bounded = <Row extends { readonly name: string }>(rows: ReadonlyArray<Row>) =>
       rows.filter(({ name }, index) => index < maxRows || this.#since.has(name))

@@ -173,7 +173,18 @@ export type Part = string | { readonly name: string } | { readonly key: string }
 
 /** A problem that the figures show. */
 export interface Trouble {
-  readonly kind: "duplicate" | "overloaded" | "overdue" | "failing" | "failingJob" | "dropping" | "discarding"
+  readonly kind:
+    | "duplicate"
+    | "overloaded"
+    | "overdue"
+    | "restarting"
+    | "unlinked"
+    | "breaking"
+    | "failingDiscovery"
+    | "failing"
+    | "failingJob"
+    | "dropping"
+    | "discarding"
   /** The name of the node, or the key of the call, the set of topics, the job or the channel. */
   readonly name: string
   readonly since: number

@@ -1,4 +1,4 @@
-import { observeActivity, type Observer } from "@gc/core/Observer"
+import { type Activity, observeActivity, type Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
 import type { PeerStatus } from "@gc/core/PeerStatus"
 import { isLost } from "@gc/core/unstable/LostMembers"
@@ -32,13 +32,26 @@ export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: n
   ]
 }
 
-/** Asks the running node which names are taken twice. Discovery may only list one of the two nodes, as epmd does. */
-const checkContested = (observer: Observer, asked: Peer): Effect.Effect<ReadonlyArray<Finding>> =>
+/** The warnings in the report of the node `name`. The peers that it can't reach are left to `checkMissed`, which knows why. */
+const warningsIn = (name: string, { contested = [], faults = [] }: Activity): ReadonlyArray<Finding> => [
+  ...contested.map((each) => warning("running", each, "name_conflict")),
+  ...faults.flatMap(({ about, cause, count }) => {
+    const times = `${count} times in the last 10 minutes`
+    if (cause === "keeps_restarting") return warning("running", about, cause, times)
+    if (cause === "link_keeps_breaking") return warning("running", [name, about].toSorted().join(" and "), cause, times)
+    return cause === "source_failed" ? warning("running", about, cause, `the log of ${name} has the error`) : []
+  })
+]
+
+/**
+ * Asks the running node which faults keep recurring, and which names are taken twice. Discovery may only list one of
+ * the two nodes, as epmd does.
+ */
+const checkActivity = (observer: Observer, name: string, asked: Peer): Effect.Effect<ReadonlyArray<Finding>> =>
   observeActivity(observer, asked).pipe(
     Stream.filter((event) => event._tag === "Activity" || event._tag === "NoActivity"),
     Stream.take(1),
-    Stream.flatMap((event) => Stream.fromIterable(event._tag === "Activity" ? (event.contested ?? []) : [])),
-    Stream.map((name) => warning("running", name, "name_conflict")),
+    Stream.flatMap((event) => Stream.fromIterable(event._tag === "Activity" ? warningsIn(name, event) : [])),
     Stream.runCollect,
     Effect.timeout("5 seconds"),
     // `checkMissed` reports a node that doesn't answer.
@@ -81,17 +94,18 @@ const checkMissed = (
     ]
   })
 
-/** Asks a running node what it knows: which of the peers that matter it is missing, and which names are taken twice. */
+/** Asks a running node what it knows: which of the peers that matter it is missing, and what else is wrong. */
 export const queryRunningNode = (
   observer: Observer,
   name: string,
   asked: Peer,
   matters: (peer: PeerStatus) => boolean = () => true
 ): Effect.Effect<ReadonlyArray<Finding>> =>
-  Effect.zipWith(checkMissed(observer, name, asked, matters), checkContested(observer, asked), (missed, contested) => [
-    ...missed,
-    ...contested
-  ])
+  Effect.zipWith(
+    checkMissed(observer, name, asked, matters),
+    checkActivity(observer, name, asked),
+    (missed, reported) => [...missed, ...reported]
+  )
 
 /**
  * Returns the warnings of the nodes that the doctor has reached. They leave out the peers that it has already found

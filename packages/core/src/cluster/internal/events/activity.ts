@@ -19,12 +19,17 @@ export const encodeActivity = (activity: Omit<Activity, "_tag">): string => {
   const [hostname, script, runtime] = [activity.hostname, activity.script, activity.runtime].map((text) =>
     text.slice(0, 64)
   )
-  const [calls, topics] = [fitted(activity.calls), fitted(activity.topics)]
+  const faults = activity.faults && fitted(activity.faults, 2_000)
+  // The frame has no room to spare, so the faults take theirs from the calls.
+  const [calls, topics] = [
+    fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(faults ?? []))),
+    fitted(activity.topics)
+  ]
   const discarded = activity.discarded?.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
   const failingJobs = activity.failingJobs && fitted(activity.failingJobs, 1_000)
   const contested = activity.contested && fitted(activity.contested, 600)
   return JSON.stringify({
-    activity: { ...activity, hostname, script, runtime, calls, topics, discarded, failingJobs, contested }
+    activity: { ...activity, hostname, script, runtime, calls, topics, discarded, failingJobs, contested, faults }
   })
 }
 
@@ -51,6 +56,9 @@ const isListOf =
 const discardFields = [...each("cause channel", isText), ...each("count", isAmount)]
 const isDiscard: Check = (row) => pick(row, discardFields) !== undefined
 
+const faultFields = [...each("cause about", isText), ...each("count", optional(isAmount))]
+const isFault: Check = (row) => pick(row, faultFields) !== undefined
+
 const nodeFields = [
   ...each("at", (value) => isAmount(value) && Number.isInteger(value)),
   ...each("hostname script runtime", isText),
@@ -58,6 +66,7 @@ const nodeFields = [
   ...each("busyTime", optional(isAmount)),
   ...each("calls topics", Array.isArray),
   ...each("discarded", optional(isListOf(isDiscard))),
+  ...each("faults", optional(isListOf(isFault))),
   ...each("failingJobs contested", optional(isListOf(isText)))
 ]
 const callFields = [

@@ -78,7 +78,15 @@ export interface Activity {
   readonly failingJobs?: ReadonlyArray<string>
   /** The names of members that a second running node has tried to join with in the last 10 seconds. */
   readonly contested?: ReadonlyArray<string>
+  /**
+   * The faults that keep recurring, as this node sees them. `cause` is the reason `keeps_restarting`,
+   * `link_keeps_breaking` or `unreached` if `about` is another node, or `source_failed` if it is a discovery source.
+   * The first two have a `count` for the last ten minutes. Nodes of release 0.3.0 and older don't report this.
+   */
+  readonly faults?: ReadonlyArray<{ readonly cause: string; readonly about: string; readonly count?: number }>
 }
+
+export type Fault = NonNullable<Activity["faults"]>[number]
 
 /**
  * The state of a schedule, as its leader reports it. Times are in milliseconds since 1970, by the leader's clock.

@@ -1,5 +1,5 @@
 import { hostname } from "node:os"
-import type { CallCounts, TopicCounts } from "../events/reportTypes.ts"
+import type { CallCounts, Fault, TopicCounts } from "../events/reportTypes.ts"
 import { encodeActivity } from "../events/activity.ts"
 
 /**
@@ -46,7 +46,8 @@ export const reportActivity = (
   counters: Counters,
   at: number,
   stalledTime: number,
-  contested: ReadonlyArray<string>
+  contested: ReadonlyArray<string>,
+  faults: ReadonlyArray<Fault>
 ): string => {
   const { calls, discarded, failingJobs, topics } = counters
   const runtime = ["bun", "deno"].find((name) => name in process.versions) ?? "node"
@@ -64,6 +65,7 @@ export const reportActivity = (
     topics: topics.map((read) => read()),
     discarded: Array.from(discarded, ([cause, row]) => ({ cause, ...row })),
     contested,
+    faults,
     failingJobs: [...failingJobs].flatMap(([name, until]) => (at < until ? [name] : []))
   })
 }

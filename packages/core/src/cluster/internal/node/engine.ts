@@ -51,6 +51,7 @@ import { Knocks } from "./knocks.ts"
 import { linksOf } from "./linkStatuses.ts"
 import { PathWatch } from "./pathWatch.ts"
 import { observedPeersOf } from "./peers.ts"
+import { RecurringFaults, unreachedPeers } from "./recurringFaults.ts"
 import { WakeTimer } from "./wakeTimer.ts"
 
 /**
@@ -121,6 +122,7 @@ export class Engine {
   readonly answerers = new Map<string | undefined, (question: string) => string>()
   readonly counters: Counters = { calls: () => [], topics: [], discarded: new Map(), failingJobs: new Map() }
   readonly #memberLog: MemberLog
+  readonly #faults: RecurringFaults
   /** The discovery sources that have answered at least once, with peers or a failure. */
   readonly answeredSources = new Set<string>()
   /**
@@ -155,6 +157,7 @@ export class Engine {
     this.metrics = new ClusterMetrics(context, self)
     this.log = new RateLimitedLog({ fields: { cluster: self.cluster, node: self.name }, now, fork })
     this.#memberLog = new MemberLog(this.log, Context.get(context, MemberLevel), now, fork)
+    this.#faults = new RecurringFaults(this.log)
     this.hub = new EventHub(this.#membership)
     this.mailboxes = new Mailboxes(
       (channel, count) => {
@@ -179,7 +182,11 @@ export class Engine {
         onMessage: (channel, from, bytes, span) =>
           this.mailboxes.deliver(channel.name, from, bytes, channel, span, now),
         onDelivered: () => this.mailboxes.wake(),
-        onStale: (channel) => this.countDiscarded(channel, "stale"),
+        onStale: (channel) => {
+          this.countDiscarded(channel, "stale")
+          const text = "dropped a message, because its sender had restarted before it could be delivered"
+          this.log.writeLimited("Info", "stale", text, { channel })
+        },
         onViolation: (link, reason) => this.#onViolation(link, reason),
         onChanged: (link, channel, how) => this.#onChanged(link, channel, how)
       },
@@ -189,7 +196,10 @@ export class Engine {
       (member, since) => this.#reportGap(member, since)
     )
     this.answerers.set(activityQuestion, () =>
-      reportActivity(this.counters, now(), this.state.pausedFor, contestedNames(this.state, now()))
+      reportActivity(this.counters, now(), this.state.pausedFor, contestedNames(this.state, now()), [
+        ...this.#faults.list(now()),
+        ...unreachedPeers(this.state)
+      ])
     )
     this.#timer = new WakeTimer(now, () => this.#tick(), fork)
   }
@@ -200,6 +210,7 @@ export class Engine {
     const fields = { peer: member, since: new Date(gap.since).toISOString() }
     const text = `messages to or from ${member} may have been lost, because the link was interrupted`
     this.log.writeLimited("Info", `gap ${member}`, text, fields)
+    this.#faults.onGap(this.state.members.get(member)?.instance ?? "", this.now())
     this.gaps.publish(member, gap)
   }
 
@@ -234,6 +245,8 @@ export class Engine {
   }
 
   dispatch(input: Input): void {
+    if (input._tag === "Lookup" || input._tag === "LookupFailed")
+      this.#faults.onLookup(input.source, input._tag === "LookupFailed", this.now())
     this.#inputs.push(input)
     if (this.#stepping) return
     this.#stepping = true
@@ -274,6 +287,7 @@ export class Engine {
       hasEvents = true
       this.hub.publish(output.event)
       this.#memberLog.log(output.event)
+      this.#faults.onEvent(output.event, this.now())
     }
     return hasEvents
   }

@@ -17,8 +17,8 @@ export interface Figures extends Rows {
   /** The number of members that are missing from the sums, because they haven't reported enough. */
   readonly unknown: number
   /**
-   * Duplicate names come first, then overloaded nodes, overdue reports, failing calls and jobs, and dropped messages.
-   * Within each kind, the worst comes first.
+   * Duplicate names come first, then overloaded nodes, overdue reports, recurring faults, failing calls and jobs, and
+   * dropped messages. Within each kind, the worst comes first.
    */
   readonly problems: ReadonlyArray<Problem>
   /** Whether every member has reported, and no call has failed and no message has been dropped. */
@@ -66,7 +66,7 @@ export class History {
     const isFlawless =
       members.length > 0 &&
       unknown === 0 &&
-      problems.every(({ kind }) => kind !== "discarding") &&
+      problems.every(({ kind }) => kind !== "discarding" && kind !== "breaking") &&
       rows.calls.every(({ failures }) => (failures ?? 0) === 0) &&
       // A report only has room for a node's first sets of topics, and the others may be losing messages.
       rows.topics.every((row) => row.unknown === 0 && row.lost === 0)

@@ -1,4 +1,5 @@
 /** The problems that the rows of a cluster reveal, with their conditions and their fixes. */
+import { describeRecurring, type Recurring, recurringOf } from "./faults.ts"
 import {
   type CallOnNode,
   type CallRow,
@@ -102,7 +103,7 @@ interface FailingJob {
 }
 
 /** Something that needs an operator's attention, although the nodes are up. `period` is the measured time. */
-export type Problem = Duplicate | Overloaded | Overdue | Failing | FailingJob | Dropping | Discarding
+export type Problem = Duplicate | Overloaded | Overdue | Recurring | Failing | FailingJob | Dropping | Discarding
 
 const descending = <A>(list: ReadonlyArray<A>, valueOf: (each: A) => number | undefined): ReadonlyArray<A> =>
   list.toSorted((one, other) => (valueOf(other) ?? 0) - (valueOf(one) ?? 0))
@@ -181,6 +182,7 @@ export const problemsOf = (
     ...Array.from(contested, (node): Duplicate => ({ kind: "duplicate", node, period })),
     ...descending(nodes.flatMap(overloadOf), (each) => (each.busy ?? 0) + each.blockedTime / each.period),
     ...descending(late, (each) => each.period),
+    ...recurringOf(samples, period),
     ...descending(failing, ({ failures }) => failures),
     ...failingJobsOf(samples, period),
     ...descending([...dropping, ...discardingOf(samples, period)], ({ lost }) => lost)
@@ -202,7 +204,7 @@ const percent = (share: number): string => `${Math.round(share * 100)}%`
 const fixOf = ({ cause, name }: Failing): string => {
   if (cause === "unserved") return "Start a node that serves this name. If there is one, check that it can keep up."
   if (cause === "cancelled") return "Speed up the handler, or give the callers a longer timeout."
-  if (name.startsWith("rpc.")) return "Find the error in the servers' logs."
+  if (name.startsWith("rpc.")) return "Find the error in the servers' logs. The callers have received it too."
   return "Find the error in the callers' logs, or log handlerError events on the servers."
 }
 
@@ -261,6 +263,8 @@ export const describe = (problem: Problem, labelOf: (node: string) => string = (
   }
   const [first = "", ...others] = problem.nodes
   const where = labelOf(first) + (others.length === 0 ? "" : ` and ${counted(others.length, "other node")}`)
+  if ("count" in problem)
+    return describeRecurring(problem, "node" in problem ? labelOf(problem.node) : problem.name, where)
   if (problem.kind === "failing") {
     const name = problem.name.replace(/^(?:call|rpc)\./, "")
     const version = problem.version === undefined ? "" : `, and only on nodes that run ${problem.version}`
