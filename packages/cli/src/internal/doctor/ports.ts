@@ -17,6 +17,7 @@ import * as Semaphore from "effect/Semaphore"
 import { randomBytes } from "node:crypto"
 import { lookup } from "node:dns/promises"
 import { isIP } from "node:net"
+import { networkInterfaces } from "node:os"
 import { messageOf } from "../failure.ts"
 import { addressOptions } from "../cluster/addressOptions.ts"
 import { queryRunningNode } from "./runningNode.ts"
@@ -41,6 +42,8 @@ export interface Ports {
 export interface Found {
   readonly findings: ReadonlyArray<Finding>
   readonly addresses: ReadonlyArray<Address.Address>
+  /** What a running node advertises. Its `addresses` also have the one at which the doctor has found it. */
+  readonly advertised?: ReadonlyArray<Address.Address>
   readonly instance: string | undefined
 }
 
@@ -111,11 +114,22 @@ const leadsElsewhere = Effect.fnUntraced(function* ({ isUncertified, observer }:
     : failed("advertise", text, "another_program")
 })
 
-const unreachable = (text: string, error: unknown): Finding => {
+/** The finding for an advertised address at which nothing answers. Other machines may reach one that isn't this machine's. */
+const unanswered = ({ entry }: Ports, address: Address.Address, reason: Reason, seen: string): Finding => {
+  const local = Object.values(networkInterfaces()).flatMap((all = []) => all.map((each) => each.address))
+  return advertises(entry) && !["localhost", ...local].includes(address.host)
+    ? warning("advertise", Address.format(address), "behind_nat", seen)
+    : failed("advertise", Address.format(address), reason, seen)
+}
+
+const mayLeadHere = (finding: Finding | undefined): boolean =>
+  finding?.status === "ok" || finding?.reason === "behind_nat"
+
+const unreachable = (ports: Ports, address: Address.Address, error: unknown): Finding => {
   const reason = error instanceof TransportError ? error.reason : undefined
-  if (reason?._tag === "Refused") return failed("advertise", text, "nobody_there", "the connection was refused")
-  if (reason?._tag === "HostUnknown") return failed("advertise", text, "host_unknown", reason.code)
-  return failed("advertise", text, "not_reachable", reason?.message ?? messageOf(error))
+  if (reason?._tag === "Refused") return unanswered(ports, address, "nobody_there", "the connection was refused")
+  if (reason?._tag === "HostUnknown") return failed("advertise", Address.format(address), "host_unknown", reason.code)
+  return unanswered(ports, address, "not_reachable", reason?.message ?? messageOf(error))
 }
 
 /** Dials an advertised address, and checks that the listener of doctor answers. */
@@ -137,9 +151,9 @@ const leadsHere = Effect.fnUntraced(function* (
   if (Result.isFailure(dialed)) {
     const tag = dialed.failure.reason._tag
     const answered = tag === "SecurityFailed" || tag === "Reset" || tag === "Closed"
-    return answered ? yield* leadsElsewhere(ports, address) : unreachable(text, dialed.failure)
+    return answered ? yield* leadsElsewhere(ports, address) : unreachable(ports, address, dialed.failure)
   }
-  if (dialed.success === undefined) return unreachable(text, new Error(`no response within ${dialTimeout}`))
+  if (dialed.success === undefined) return unreachable(ports, address, new Error(`no response within ${dialTimeout}`))
   if (dialed.success) return ok("advertise", text, "this address reaches this machine")
   return yield* leadsElsewhere(ports, address)
 })
@@ -158,7 +172,7 @@ const listenBriefly = Effect.fnUntraced(function* (ports: Ports, security: LinkS
     : listener.addresses.map(Address.format).join(" ")
   const findings: Array<Finding> = [ok("listen", where, "the node can listen here")]
   for (const address of listener.addresses) findings.push(yield* leadsHere(ports, address, security, token))
-  const leadHere = listener.addresses.filter((_, index) => findings[index + 1]?.status === "ok")
+  const leadHere = listener.addresses.filter((_, index) => mayLeadHere(findings[index + 1]))
   return { findings, addresses: leadHere, instance: undefined } satisfies Found as Found
 })
 
@@ -201,12 +215,20 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
         return ok("advertise", text, "this address reaches the running node")
       if (diagnosis.node !== undefined) return yield* leadsElsewhere(ports, each)
       const broken = diagnosis.steps.find((step) => !step.ok)
-      return failed("advertise", text, "nobody_there", broken?.detail ?? "no response")
+      const seen = broken?.detail ?? "no response"
+      return ["refused", "no_connection", "no_answer"].includes(broken?.reason ?? "")
+        ? unanswered(ports, each, "nobody_there", seen)
+        : failed("advertise", text, "nobody_there", seen)
     })
   )
-  const addresses = found.addresses.filter((_, index) => advertised[index]?.status === "ok")
+  const addresses = found.addresses.filter((_, index) => mayLeadHere(advertised[index]))
   const missed = yield* queryRunningNode(observer, found.name, Peer.fromAddress(address))
-  return { findings: [here, ...advertised, ...missed], addresses: [address, ...addresses], instance: found.instance }
+  return {
+    findings: [here, ...advertised, ...missed],
+    addresses: [address, ...addresses],
+    advertised: found.addresses,
+    instance: found.instance
+  }
 })
 
 /** Rewrites the findings about a taken port for a node that would pick another port and start anyway. */
