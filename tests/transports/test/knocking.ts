@@ -19,7 +19,6 @@ const knockAt = ({ dial }: Service, address: Address.Address): Effect.Effect<Tra
 const noRoute = (address: Address.Address) =>
   new TransportError({
     transport: "test",
-    operation: "dial",
     address: Address.format(address),
     reason: new Unreachable({ code: "ENETUNREACH" })
   })

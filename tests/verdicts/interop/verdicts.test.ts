@@ -10,6 +10,7 @@ import { whileRunning } from "@gc/harness/whileRunning"
 import { type Configuration, join } from "@gc/node"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
+import * as Fiber from "effect/Fiber"
 import * as References from "effect/References"
 import * as Schema from "effect/Schema"
 import * as Scope from "effect/Scope"
@@ -24,7 +25,16 @@ import {
   startServers,
   transports
 } from "./support/deployment.ts"
-import { appFaults, changes, faults } from "./support/situations.ts"
+import { recurringFaults } from "./support/recurring.ts"
+import {
+  type AppFault,
+  appFaults,
+  changes,
+  failingCalls,
+  faults,
+  priceClients,
+  servePrices
+} from "./support/situations.ts"
 import * as Tools from "./support/tools.ts"
 import { until } from "./support/until.ts"
 
@@ -58,6 +68,32 @@ const ofNoNode = (settings: object): object => {
   return { ...shared, transport: Object.fromEntries(anyPort) }
 }
 
+/** Starts a sound node, and one that runs an app in either API. `log` and `stop` belong to the second. */
+const besideApp = Effect.fnUntraced(function* (api: string, { effect, node }: Pick<AppFault, "effect" | "node">) {
+  const deployment = yield* makeDeployment(servers, "static", "tcp", "")
+  const [planned, faulty] = [yield* deployment.plan("a"), yield* deployment.plan("c")]
+  const sound = yield* deployment.run(planned)
+  const app = yield* Effect.gen(function* () {
+    if (api === "Effect") {
+      const { cluster, log, stop } = yield* deployment.run(faulty)
+      const fiber = yield* Effect.forkScoped(Effect.provideService(effect, Cluster, cluster))
+      return { log, stop: Effect.andThen(Fiber.interrupt(fiber), stop) }
+    }
+    const log: Array<string> = []
+    const joining = Effect.promise(() =>
+      join(faulty.settings() as Configuration, {
+        signals: false,
+        log: ({ level, message }) => void log.push(`${level} ${message}`)
+      })
+    )
+    const cluster = yield* Effect.acquireRelease(joining, (each) => Effect.promise(() => each.leave()))
+    yield* Effect.forkScoped(Effect.promise(async () => node(cluster)))
+    return { log, stop: Effect.promise(() => cluster.leave()) }
+  })
+  yield* formed([sound], [sound, faulty])
+  return { sound, faulty, ...app }
+})
+
 describe.concurrent("the doctor, stats and the live page", () => {
   for (const [index, [fault, [cause, setUp]]] of Object.entries(faults).entries()) {
     for (const { discovery, transport } of pairsOf(index)) {
@@ -87,6 +123,78 @@ describe.concurrent("the doctor, stats and the live page", () => {
         })
       )
     }
+  }
+
+  for (const [index, [fault, { cause, setUp, warning }]] of Object.entries(recurringFaults).entries()) {
+    for (const transport of isFull ? transports : [transports[index % 2]!]) {
+      row(
+        `name ${fault}, over ${transport}`,
+        Effect.gen(function* () {
+          const { culprit, sound } = yield* setUp(yield* makeDeployment(servers, "static", transport, ""))
+          const isNamed = (text: string) => cause.test(text) && text.includes(culprit)
+          const page = yield* Tools.page(sound.settings())
+          yield* until("the page names the culprit and the cause", () => page().complaints.some(isNamed), page)
+          const namesIt = (said: Array<string>) => said.some(isNamed)
+          expect(yield* Tools.stats(sound.settings()), "stats").toSatisfy(namesIt)
+          expect(yield* Tools.doctor(sound.settings()), "the doctor").toSatisfy(namesIt)
+          if (warning) expect(sound.log.filter((line) => /level=warn/i.test(line)).join("\n")).toMatch(warning)
+        })
+      )
+    }
+  }
+
+  row(
+    "don't miss a node behind NAT that can't reach its own listed address",
+    Effect.gen(function* () {
+      const { plan, run } = yield* makeDeployment(servers, "static", "tcp", "")
+      const other = yield* run(yield* plan("a"))
+      const advertise = `127.0.0.2:${other.port}`
+      const discovery = { static: { nodes: [advertise, `127.0.0.1:${other.port}`] } }
+      const planned = yield* plan("c", { transport: { advertise }, settings: { discovery } })
+      const onlyNat = [expect.stringContaining("normal behind NAT")]
+      expect(yield* Tools.doctor(planned.settings()), "before the start").toEqual(onlyNat)
+      const node = yield* run(planned)
+      yield* formed([node, other])
+      expect(yield* Tools.stats(node.settings())).toEqual([])
+      expect(yield* Tools.doctor(node.settings())).toEqual(onlyNat)
+    })
+  )
+
+  for (const [fault, [apis, line, call]] of Object.entries(failingCalls)) {
+    for (const api of apis) {
+      row(
+        `name ${fault}, which the server logs, with ${api}`,
+        Effect.gen(function* () {
+          const { log, sound } = yield* besideApp(api, servePrices)
+          const clients = yield* Effect.provideService(priceClients, Cluster, sound.cluster)
+          yield* Effect.forkScoped(Effect.forever(Effect.delay(Effect.exit(call(clients)), "200 millis")))
+          yield* until(
+            "the server has logged the failure",
+            () => log.some((each) => line.test(each)),
+            () => log
+          )
+          expect((yield* Tools.stats(sound.settings())).join()).toMatch(/price failed/)
+        })
+      )
+    }
+  }
+
+  for (const api of ["Effect", "@gc/node"]) {
+    row(
+      `leave it to a call's error to say that its node is shutting down, with ${api}`,
+      Effect.gen(function* () {
+        const { faulty, sound, stop } = yield* besideApp(api, servePrices)
+        const { group, procedures } = yield* Effect.provideService(priceClients, Cluster, sound.cluster)
+        const calls = (api === "Effect" ? [group, procedures] : [procedures]).map((each) =>
+          each.to(faulty.name).price(1)
+        )
+        yield* Effect.all(calls)
+        yield* Effect.forkScoped(stop)
+        const errors = yield* Effect.forEach(calls, (call) => Effect.flip(Effect.forever(call)), { concurrency: 2 })
+        for (const { message } of errors)
+          expect(message).toMatch(/shutting down|deploy|left the cluster|stopped serving/)
+      })
+    )
   }
 
   for (const [index, [change, setUp]] of Object.entries(changes).entries()) {
@@ -122,19 +230,7 @@ describe.concurrent("the doctor, stats and the live page", () => {
       row(
         `name ${fault}, with ${api}`,
         Effect.gen(function* () {
-          const deployment = yield* makeDeployment(servers, "static", "tcp", "")
-          const [planned, faulty] = [yield* deployment.plan("a"), yield* deployment.plan("c")]
-          const sound = yield* deployment.run(planned)
-          if (api === "Effect") {
-            yield* Effect.forkScoped(Effect.provideService(effect, Cluster, (yield* deployment.run(faulty)).cluster))
-          } else {
-            const joining = Effect.promise(() =>
-              join(faulty.settings() as Configuration, { signals: false, log: () => {} })
-            )
-            const cluster = yield* Effect.acquireRelease(joining, (each) => Effect.promise(() => each.leave()))
-            yield* Effect.forkScoped(Effect.promise(async () => node(cluster)))
-          }
-          yield* formed([sound], [sound, faulty])
+          const { faulty, sound } = yield* besideApp(api, { effect, node })
           const sending = Effect.gen(function* () {
             const topics = yield* Topics.make("orders", Schema.String)
             const channel = yield* Channel.make("orders", Schema.String)

@@ -1,6 +1,8 @@
 /** Starts real nodes on loopback, with any discovery and either transport. */
 import { Cluster } from "@gc/core/Cluster"
 import * as Configuration from "@gc/core/Configuration"
+import { Transport } from "@gc/core/Transport"
+import { Refused, TransportError } from "@gc/core/TransportError"
 import { Daemon } from "@gc/discovery-epmd"
 import { node } from "@gc/harness/Child"
 import { a, dnsServer, srv, zone } from "@gc/harness/dnsServer"
@@ -12,6 +14,8 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Layer from "effect/Layer"
+import * as Logger from "effect/Logger"
+import * as References from "effect/References"
 import * as Scope from "effect/Scope"
 import { execFileSync } from "node:child_process"
 import { writeFileSync } from "node:fs"
@@ -66,6 +70,31 @@ export interface Planned {
   readonly name: string
   readonly port: number
   readonly settings: () => object
+  /** A port at which the dials of this node are refused, as by a firewall. */
+  readonly blockedPort?: number
+}
+
+const withFirewall = (
+  configuration: Configuration.Configuration,
+  blocked: number | undefined
+): Configuration.Configuration => {
+  if (blocked === undefined) return configuration
+  const refusal = new TransportError({
+    transport: "firewall",
+    address: `127.0.0.1:${blocked}`,
+    reason: new Refused({})
+  })
+  const firewall = Layer.effect(
+    Transport,
+    Transport.useSync((inner) =>
+      Transport.of({
+        ...inner,
+        dial: (address, security) => (address.port === blocked ? Effect.fail(refusal) : inner.dial(address, security))
+      })
+    )
+  )
+  const transports = configuration.transports.map((each) => ({ ...each, layer: Layer.provide(firewall, each.layer) }))
+  return { ...configuration, transports }
 }
 
 let deployments = 0
@@ -115,12 +144,18 @@ export const makeDeployment = Effect.fnUntraced(function* (
     return { name: identity.node, port: advertisedPort ?? own, settings } satisfies Planned
   })
 
-  /** Runs a node in this process. */
+  /** Runs a node in this process, and collects its log. */
   const run = Effect.fnUntraced(function* (planned: Planned) {
+    const configuration = withFirewall(yield* read(planned.settings()), planned.blockedPort)
     const scope = yield* Scope.fork(yield* Effect.scope)
-    const built = yield* Layer.buildWithScope(Configuration.layer(yield* read(planned.settings())), scope)
+    const log: Array<string> = []
+    const logger = Logger.map(Logger.formatLogFmt, (line) => void log.push(line))
+    const built = yield* Layer.buildWithScope(Configuration.layer(configuration), scope).pipe(
+      Effect.provideService(Logger.CurrentLoggers, new Set([logger])),
+      Effect.provideService(References.MinimumLogLevel, "Info")
+    )
     const stop = Effect.map(Scope.close(scope, Exit.void), () => void listed.delete(planned.port))
-    return { ...planned, cluster: Context.get(built, Cluster), stop }
+    return { ...planned, cluster: Context.get(built, Cluster), stop, log }
   })
 
   /** Runs a node in a process of its own, which can be paused or killed. */

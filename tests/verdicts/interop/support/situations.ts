@@ -8,6 +8,7 @@ import { freePort } from "@gc/harness/ports"
 import * as Node from "@gc/node"
 import * as ClusterRpc from "@gc/rpc"
 import * as Procedures from "@gc/rpc/Procedures"
+import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Rpc from "effect/rpc/Rpc"
@@ -153,7 +154,7 @@ export const changes: Readonly<Record<string, Setup<Sound>>> = {
 }
 
 /** A fault of the app, in both APIs. Another node keeps sending strings to the topics and the channel `orders`. */
-interface AppFault {
+export interface AppFault {
   readonly cause: RegExp
   readonly dropsMessages: boolean
   /** What the other node does instead of sending. */
@@ -171,6 +172,59 @@ const fail = (): never => {
 const totalsOf = (success: Schema.Codec<unknown>) => RpcGroup.make(Rpc.make("total", { success }))
 const servedTotals = totalsOf(Schema.String)
 class Totals extends Procedures.Service<Totals>()("verdicts/Totals", { group: servedTotals }) {}
+
+const Prices = RpcGroup.make(Rpc.make("price", { payload: Schema.Finite }))
+class PriceProcedures extends Procedures.Service<PriceProcedures>()("verdicts/Prices", { group: Prices }) {}
+const NewPrices = RpcGroup.make(
+  Rpc.make("price", { payload: Schema.Union([Schema.Finite, Schema.String]) }),
+  Rpc.make("discount")
+)
+class NewPriceProcedures extends Procedures.Service<NewPriceProcedures>()("verdicts/NewPrices", { group: NewPrices }) {}
+
+/** Serves `price` both as a group and as a procedure, with a handler that fails for 0. */
+export const servePrices = {
+  effect: Layer.merge(ClusterRpc.layerServer("price", Prices), PriceProcedures.layerServer()).pipe(
+    Layer.provide(Prices.toLayer({ price: (item) => (item === 0 ? Effect.sync(fail) : Effect.void) })),
+    Layer.launch
+  ),
+  node: (cluster: Node.Cluster) =>
+    cluster.serve(Node.procedure("price", { input: schema }), (item) => (item === 0 ? fail() : undefined))
+}
+
+/** The clients of a newer version of the app. */
+export const priceClients = Effect.all({
+  group: ClusterRpc.makeClients("price", NewPrices),
+  procedures: Effect.map(Layer.build(NewPriceProcedures.layer), Context.get(NewPriceProcedures))
+})
+
+/** Calls that fail, with the APIs that can serve them and the line that the server has to log. */
+export const failingCalls: Readonly<
+  Record<
+    string,
+    readonly [
+      apis: ReadonlyArray<string>,
+      line: RegExp,
+      call: (clients: Effect.Success<typeof priceClients>) => Effect.Effect<unknown, unknown>
+    ]
+  >
+> = {
+  "calls that fail a group's schema": [
+    ["Effect"],
+    /warn.*rpc.price.*schema.*a@127.*price: /i,
+    ({ group }) => group.any.price("tea")
+  ],
+  "calls with an unknown tag": [["Effect"], /warn.*rpc.price.*a@127.*discount/i, ({ group }) => group.any.discount()],
+  "calls that fail a procedure's schema": [
+    ["Effect", "@gc/node"],
+    /warn.*call.price.*schema.*a@127/i,
+    ({ procedures }) => procedures.any.price("tea")
+  ],
+  "calls whose handler throws": [
+    ["Effect", "@gc/node"],
+    /call.price failed/,
+    ({ procedures }) => procedures.any.price(0)
+  ]
+}
 
 export const appFaults: Readonly<Record<string, AppFault>> = {
   "messages of topics that fail their schema": {
