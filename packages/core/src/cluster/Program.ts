@@ -105,7 +105,7 @@ interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknow
  * - If you forget to provide a layer, the TypeScript error names the missing service, as in `MissingLayers<Transport>`.
  *
  * You can use `NodeRuntime.runMain` from `@effect/platform-node` instead. It differs in that it also logs a stack
- * trace, and exits with code 130 after a signal.
+ * trace, exits with code 130 after a signal, and leaves errors of stdout and stderr to you.
  *
  * **Example** (Running just a node)
  *
