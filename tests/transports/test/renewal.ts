@@ -24,8 +24,20 @@ const withLog = <E, R>(test: (lines: ReadonlyArray<string>) => Effect.Effect<voi
     return Effect.provide(Effect.andThen(TestClock.setTime(Date.now()), test(lines)), logs)
   })
 
+/** Waits until no file has been in use for several turns of the event loop. */
+const readsFinished = Effect.promise(async () => {
+  for (let idleTurns = 0; idleTurns < 5; idleTurns++) {
+    await new Promise((resolve) => setImmediate(resolve))
+    if (process.getActiveResourcesInfo().some((name) => /^FSReq|CloseReq/.test(name))) idleTurns = 0
+  }
+})
+
+/** Advances the virtual clock, which by itself doesn't wait for real reads. */
+export const passSeconds = (seconds: number) =>
+  Effect.repeat(Effect.andThen(TestClock.adjust("1 second"), readsFinished), { times: seconds - 1 })
+
 /** The time in which a node uses changed files. */
-const renewed = TestClock.adjust("6 seconds")
+const renewed = passSeconds(6)
 
 const chained = `${fixture("chained.pem")}${fixture("middle.pem")}`
 
@@ -62,7 +74,7 @@ export const renewal = (subject: TransportUnderTest): void => {
           const accepted = yield* listener.accept
           // A renewal that is read between two files logs no warning.
           write(folder, { "node.key": fixture("node-b.key") })
-          yield* TestClock.adjust("2 seconds")
+          yield* passSeconds(2)
           write(folder, { "node.pem": fixture("node-b.pem") })
           yield* renewed
           assert.deepStrictEqual(yield* namesAt(address), ["b.test"])
@@ -127,7 +139,7 @@ export const renewal = (subject: TransportUnderTest): void => {
         Effect.fnUntraced(function* (lines) {
           const { address, folder, transport } = yield* started()
           write(folder, contents)
-          yield* TestClock.adjust("20 seconds")
+          yield* passSeconds(20)
           assert.deepStrictEqual(yield* namesAt(address, transport), ["a.test", "localhost"])
           assert.lengthOf(lines, 1)
           assert.match(

@@ -2,7 +2,8 @@ import * as Effect from "effect/Effect"
 import * as Redacted from "effect/Redacted"
 import type { ConfigurationError, Problem } from "../../errors/ConfigurationError.ts"
 import type { Files } from "../../plugin/Plugin.ts"
-import { absolute, readBounded } from "../../os/internal/files.ts"
+import { readOptionFile } from "../../os/internal/backgroundReads.ts"
+import { absolute } from "../../os/internal/files.ts"
 import { valuesInvalid } from "./problems.ts"
 
 /** Formats the mode of a file: `0644`. */
@@ -27,16 +28,16 @@ export const makeFiles = (source: string, directory: string | undefined): Files 
   const refuse = (problem: Problem): Effect.Effect<never, ConfigurationError> =>
     Effect.fail(valuesInvalid(source, [problem]))
   const readWith = (key: string, given: string, secret: boolean): Effect.Effect<Uint8Array, ConfigurationError> =>
-    Effect.suspend(() => {
+    Effect.gen(function* () {
       const path = absolute(given, directory)
-      const file = readBounded(path)
+      const file = yield* readOptionFile(path)
       switch (file._tag) {
         case "Missing":
-          return refuse(unreadable(key, path, "it does not exist"))
+          return yield* refuse(unreadable(key, path, "it does not exist"))
         case "Failed":
-          return refuse(unreadable(key, path, file.detail))
+          return yield* refuse(unreadable(key, path, file.detail))
         case "Read":
-          return secret && file.isExposed ? refuse(exposed(key, path, file.mode)) : Effect.succeed(file.bytes)
+          return secret && file.isExposed ? yield* refuse(exposed(key, path, file.mode)) : file.bytes
       }
     })
   return {

@@ -10,6 +10,7 @@ import {
   type Stats,
   writeFileSync
 } from "node:fs"
+import { open } from "node:fs/promises"
 import { dirname, resolve, sep } from "node:path"
 import * as LocalMachine from "../LocalMachine.ts"
 
@@ -80,6 +81,8 @@ const linkIntoPlace = (draft: string, path: string, text: string): void => {
 /** The maximum size of a file that a configuration names. */
 const maxFileBytes = 1024 * 1024
 
+const chunkBytes = 16 * 1024
+
 /** The result of reading a file. `mode` is such as 0o644. */
 export type BoundedFile =
   | { readonly _tag: "Read"; readonly bytes: Uint8Array; readonly mode: number; readonly isExposed: boolean }
@@ -96,27 +99,62 @@ const isExposed = ({ mode, uid }: Stats): boolean =>
 /** Open files without blocking, because a pipe without a writer would hang the process. Windows has no such flag. */
 const openFlags = constants.O_RDONLY | (process.platform === "win32" ? 0 : constants.O_NONBLOCK)
 
-/** Reads a regular file of at most 1 MiB. It never blocks on pipes or devices. */
+const noHome: BoundedFile = { _tag: "Failed", detail: "HOME is not set, and this user has no home directory" }
+
+const irregular = (status: Stats): BoundedFile => ({
+  _tag: "Failed",
+  detail: status.isDirectory() ? "it is a directory" : "it is a pipe or a device"
+})
+
+const bounded = (status: Stats, bytes: Uint8Array): BoundedFile =>
+  bytes.length > maxFileBytes
+    ? { _tag: "Failed", detail: `it is larger than ${maxFileBytes} bytes` }
+    : { _tag: "Read", bytes, mode: status.mode & 0o777, isExposed: isExposed(status) }
+
+const failed = (error: unknown): BoundedFile =>
+  LocalMachine.errorCode(error) === "ENOENT"
+    ? { _tag: "Missing" }
+    : { _tag: "Failed", detail: describeFileError(error) }
+
+/** Reads a regular file of at most 1 MiB. It never blocks on pipes or devices, but does on a mount that hangs, so only use it at the start. */
 export const readBounded = (given: string): BoundedFile => {
   try {
     const path = absolute(given)
-    if (isInHome(path)) return { _tag: "Failed", detail: "HOME is not set, and this user has no home directory" }
+    if (isInHome(path)) return noHome
     const file = openSync(path, openFlags)
     try {
       const status = fstatSync(file)
-      if (status.isDirectory()) return { _tag: "Failed", detail: "it is a directory" }
-      if (!status.isFile()) return { _tag: "Failed", detail: "it is a pipe or a device" }
-      const bytes = readUpTo(file, maxFileBytes + 1)
-      return bytes.length > maxFileBytes
-        ? { _tag: "Failed", detail: `it is larger than ${maxFileBytes} bytes` }
-        : { _tag: "Read", bytes, mode: status.mode & 0o777, isExposed: isExposed(status) }
+      return status.isFile() ? bounded(status, readUpTo(file, maxFileBytes + 1)) : irregular(status)
     } finally {
       closeSync(file)
     }
   } catch (error) {
-    return LocalMachine.errorCode(error) === "ENOENT"
-      ? { _tag: "Missing" }
-      : { _tag: "Failed", detail: describeFileError(error) }
+    return failed(error)
+  }
+}
+
+/** Like `readBounded`, but in Node's thread pool. It never rejects. */
+export const readBoundedAsync = async (given: string): Promise<BoundedFile> => {
+  try {
+    const path = absolute(given)
+    if (isInHome(path)) return noHome
+    const file = await open(path, openFlags)
+    try {
+      const status = await file.stat()
+      if (!status.isFile()) return irregular(status)
+      const chunks: Array<Uint8Array> = []
+      for (let length = 0; length <= maxFileBytes;) {
+        const { buffer, bytesRead } = await file.read(new Uint8Array(chunkBytes), 0, chunkBytes, length)
+        if (bytesRead === 0) break
+        chunks.push(buffer.subarray(0, bytesRead))
+        length += bytesRead
+      }
+      return bounded(status, Buffer.concat(chunks))
+    } finally {
+      await file.close()
+    }
+  } catch (error) {
+    return failed(error)
   }
 }
 
@@ -124,7 +162,7 @@ const readUpTo = (file: number, limit: number): Uint8Array => {
   const chunks: Array<Uint8Array> = []
   let length = 0
   while (length < limit) {
-    const chunk = new Uint8Array(Math.min(64 * 1024, limit - length))
+    const chunk = new Uint8Array(Math.min(chunkBytes, limit - length))
     const count = readSync(file, chunk)
     if (count === 0) break
     chunks.push(chunk.subarray(0, count))

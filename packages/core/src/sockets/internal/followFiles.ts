@@ -4,9 +4,13 @@ import * as Option from "effect/Option"
 import * as Scope from "effect/Scope"
 import { createHash } from "node:crypto"
 import type { ConfigurationError } from "../../errors/ConfigurationError.ts"
+import { ReadsInBackground } from "../../os/internal/backgroundReads.ts"
 import type { Files } from "../../plugin/Plugin.ts"
 import { renewalInterval } from "./certificates.ts"
 import { pemText } from "./pem.ts"
+
+/** The time after which a read that has not finished is logged, in seconds. */
+const hangSeconds = 10
 
 /** Whether a file ends in the middle of a PEM block. OpenSSL would silently use only the blocks before it. */
 const isCutOff = (pem: string): boolean => pem.lastIndexOf("-----BEGIN") > pem.lastIndexOf("-----END")
@@ -21,6 +25,7 @@ const isCutOff = (pem: string): boolean => pem.lastIndexOf("-----BEGIN") > pem.l
  *   symbolic link is noticed too.
  * - A change only takes effect once two reads in a row agree, because a renewal writes the files one after another.
  * - If the new files can't be used, the object stays as it is and the reason is logged once.
+ * - Only the first read is synchronous. If a later one hangs, the object stays as it is and a warning is logged.
  *
  * @category utils
  * @since 0.1.0
@@ -70,7 +75,19 @@ export const followFiles = Effect.fnUntraced(function* <A extends object>(option
     used = problem === undefined ? last : undefined
     warning = problem
   })
+  const warnOfHang = Effect.logWarning(
+    `${key}: still using the last good files, because reading them has not finished after ${hangSeconds} s; check whether a mount with gc's certificates hangs`
+  ).pipe(
+    Effect.annotateLogs({ files: paths.join(", ") }),
+    Effect.delay(hangSeconds * 1_000),
+    Effect.andThen(Effect.never)
+  )
+  const follow = Effect.raceFirst(check, warnOfHang).pipe(
+    Effect.delay(renewalInterval),
+    Effect.forever,
+    Effect.provideService(ReadsInBackground, true)
+  )
   const scope = yield* Effect.serviceOption(Scope.Scope)
-  if (Option.isSome(scope)) yield* Effect.forkIn(Effect.forever(Effect.delay(check, renewalInterval)), scope.value)
+  if (Option.isSome(scope)) yield* Effect.forkIn(follow, scope.value)
   return loaded
 })
