@@ -85,7 +85,7 @@ export class Participants<A> {
       problem === undefined
         ? `skipped an entry from ${from}, because it does not match the schema of the presence ${name}; use the same schema on all nodes`
         : `dropped the entries from ${from} in the presence ${name}: ${problem}; check that both nodes run compatible releases of gc`
-    log.warn(`presence ${name} ${from} ${problem === undefined}`, text, { presence: name, peer: from, ...mismatch })
+    log.warn(`presence ${name} ${problem === undefined} ${from}`, text, { presence: name, peer: from, ...mismatch })
   }
 
   /** Whether the entries of a participant have not arrived, or were refused. */

@@ -1,16 +1,33 @@
 import * as Effect from "effect/Effect"
 import type * as LogLevel from "effect/LogLevel"
+import { limits } from "../../../protocol/node/base/limits.ts"
 import { isLogDue } from "../../../protocol/node/base/logLimit.ts"
 import { oneLine, printableField } from "../../../safeguards/internal/printable.ts"
 
 export type Fields = Readonly<Record<string, string | number>>
 
-/** Writes the log lines of a node, each with the names of the cluster and the node. Repeated ones are written once a minute. */
+/** The maximum number of warnings of one kind in a minute. */
+const maxWarnings = 10
+
+/** The warnings of one kind, in the minute since the first of them. */
+interface Minute {
+  readonly endsAt: number
+  count: number
+}
+
+/**
+ * Writes the log lines of a node, each with the names of the cluster and the node. Repeated ones are written once a minute.
+ *
+ * One outage can affect a thousand peers. After ten warnings of one kind in a minute, the others become debug lines, and one warning at
+ * the end of the minute says how many there were.
+ */
 export class RateLimitedLog {
   readonly #fields: Fields
   readonly #now: () => number
   readonly #fork: (effect: Effect.Effect<void>) => unknown
   readonly #writtenAt = new Map<string, number>()
+  /** The current minute of each kind, the oldest first. */
+  readonly #minutes = new Map<string, Minute>()
 
   constructor(options: {
     readonly fields: Fields
@@ -22,25 +39,63 @@ export class RateLimitedLog {
     this.#fork = options.fork
   }
 
-  /**
-   * Writes a log line. It escapes the fields, because they can contain user input, which most loggers print as it is.
-   */
+  /** Writes a log line. Warnings are of one kind if their texts only differ in what they have in parentheses. */
   write(level: LogLevel.Severity, text: string, fields: Fields): void {
-    const about: Record<string, string | number> = { ...this.#fields }
-    for (const [key, value] of Object.entries(fields))
-      about[key] = typeof value === "string" ? printableField(key, value) : value
-    this.#fork(Effect.logWithLevel(level)(oneLine(text)).pipe(Effect.annotateLogs(about)))
+    if (level === "Warn") this.#warnOf(text.replace(/\(.*\)/, ""), text, fields)
+    else this.#fork(this.#line(level, text, fields))
   }
 
-  /** Writes a line at most once a minute for the same key. Returns whether it did. */
+  /**
+   * Writes a line at most once a minute for the same key. Returns whether it did so at this level. The last word of the key is the
+   * subject, such as a peer, and the words before it are the kind.
+   */
   writeLimited(level: LogLevel.Severity, key: string, text: string, fields: Fields): boolean {
-    const isDue = isLogDue(this.#writtenAt, key, this.#now())
-    if (isDue) this.write(level, text, fields)
-    return isDue
+    if (!isLogDue(this.#writtenAt, key, this.#now())) return false
+    if (level === "Warn") return this.#warnOf(key.replace(/ \S*$/, " *"), text, fields)
+    this.write(level, text, fields)
+    return true
   }
 
   /** Writes a warning at most once a minute for the same key. Returns whether it did. */
   warn(key: string, text: string, fields: Fields): boolean {
     return this.writeLimited("Warn", key, text, fields)
+  }
+
+  #warnOf(kind: string, text: string, fields: Fields): boolean {
+    const minute = this.#minuteOf(kind)
+    const count = ++minute.count
+    this.#fork(this.#line(count <= maxWarnings ? "Warn" : "Debug", text, fields))
+    if (count === maxWarnings + 1) {
+      const sumUp = Effect.suspend(() => {
+        const more = minute.count - maxWarnings
+        return this.#line(
+          "Warn",
+          `logged ${more} more of this kind of warning at the debug level only, such as: ${text}`,
+          fields
+        )
+      })
+      // A node that leaves before the minute is over writes its summary then.
+      this.#fork(Effect.ensuring(Effect.sleep(minute.endsAt - this.#now()), sumUp))
+    }
+    return count <= maxWarnings
+  }
+
+  #minuteOf(kind: string): Minute {
+    const now = this.#now()
+    for (const [each, { endsAt }] of this.#minutes) {
+      if (endsAt > now) break
+      this.#minutes.delete(each)
+    }
+    const minute = this.#minutes.get(kind) ?? { endsAt: now + limits.logInterval, count: 0 }
+    this.#minutes.set(kind, minute)
+    return minute
+  }
+
+  /** Escapes the fields, because they can contain user input, which most loggers print as it is. */
+  #line(level: LogLevel.Severity, text: string, fields: Fields): Effect.Effect<void> {
+    const about: Record<string, string | number> = { ...this.#fields }
+    for (const [key, value] of Object.entries(fields))
+      about[key] = typeof value === "string" ? printableField(key, value) : value
+    return Effect.logWithLevel(level)(oneLine(text)).pipe(Effect.annotateLogs(about))
   }
 }
