@@ -28,7 +28,7 @@ const versions: ReadonlyArray<(table: string) => string> = [
  * The migration as one statement, which is atomic even with a pooler. Because of the lock, only one of several nodes
  * that start at the same time executes it.
  */
-const migrationOf = (table: string): string => {
+export const migrationOf = (table: string): string => {
   const name = quoted(table)
   const steps = versions.map(
     (step, index) => `IF version < ${index + 1} THEN
