@@ -2,6 +2,7 @@ import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type { Connection, Listener } from "../../transport/Transport.ts"
 import { AddressInUse, Closed, type TransportError, type TransportReason } from "../../errors/TransportError.ts"
+import { listenAddressOf } from "../../os/internal/lookUpHost.ts"
 import type { Backlog, Incoming, Pending } from "./backlog.ts"
 import type { Remote } from "./byteStream.ts"
 import { failure, networkDenied, openReason } from "./errors.ts"
@@ -46,9 +47,15 @@ export const bind = (
   host: string | undefined,
   port: number
 ): Effect.Effect<number, TransportReason> =>
-  Effect.callback((resume) => {
+  Effect.suspend(() => {
     // With a host, `listen` would throw in a later tick, where nothing can catch it.
-    if (isNetworkDenied()) return resume(Effect.fail(networkDenied()))
+    if (isNetworkDenied()) return Effect.fail(networkDenied())
+    if (host === undefined) return bindAddress(server, host, port)
+    return Effect.flatMap(Effect.mapError(listenAddressOf(host), openReason), (ip) => bindAddress(server, ip, port))
+  })
+
+const bindAddress: typeof bind = (server, host, port) =>
+  Effect.callback((resume) => {
     const refused = (error: Error) => {
       const reason = openReason(error)
       const noneLeft = port === 0 && reason._tag === "AddressInUse"
@@ -61,7 +68,7 @@ export const bind = (
       const bound = server.address()
       resume(Effect.succeed(typeof bound === "object" && bound !== null ? bound.port : port))
     })
-    // If the host name is still being looked up, the server begins to listen after it was closed.
+    // With a host, the server begins to listen in a later tick, even if it was closed in between.
     return Effect.sync(() => server.once("listening", () => server.close()))
   })
 

@@ -19,6 +19,7 @@ import {
   type TlsStream,
   unusable
 } from "./tlsModes.ts"
+import { lookUpHost } from "../../os/internal/lookUpHost.ts"
 import { runtimeProblem } from "../../os/internal/tlsRuntime.ts"
 
 /** The options that a transport sets on all of its sockets. @category models @since 0.1.0 */
@@ -113,7 +114,8 @@ export const connectTo = <Socket extends ConnectingSocket>(
   { host, port }: Pick<DialOptions, "host" | "port">
 ): Socket => {
   const options = socketOptions(settings)
-  const socket = streams.connect({ ...options, host, port, ...LocalMachine.addressTimeout(settings.handshakeTimeout) })
+  const byName = { lookup: lookUpHost, ...LocalMachine.addressTimeout(settings.handshakeTimeout) }
+  const socket = streams.connect({ ...options, host, port, ...byName })
   if (streams.encrypted) {
     socket.once("connect", () => {
       socket.setNoDelay(options.noDelay)

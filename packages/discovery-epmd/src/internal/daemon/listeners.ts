@@ -1,6 +1,9 @@
 import * as KeepAlive from "@gc/core/KeepAlive"
 import * as LocalMachine from "@gc/core/LocalMachine"
+import { listenAddressOf } from "@gc/core/unstable/HostNames"
 import * as Effect from "effect/Effect"
+import * as Semaphore from "effect/Semaphore"
+// oxlint-disable-next-line no-restricted-imports -- names go through `listenAddressOf`
 import { createServer, type Server } from "node:net"
 import { BindFailed, EpmdError } from "../../EpmdError.ts"
 
@@ -30,6 +33,8 @@ export class Listeners {
   #port = 0
   /** The hosts that were passed to `expand`, and for which `listen` hasn't finished yet. */
   readonly #pending = new Set<string>()
+  /** Those hosts are bound one at a time, so that they stay within `maxAddresses`. */
+  readonly #binding = Semaphore.makeUnsafe(1)
   #isClosed = false
 
   constructor(onListening: (server: Server, port: number) => void) {
@@ -54,14 +59,19 @@ export class Listeners {
       .filter((host) => !this.#pending.has(host))
       .slice(0, maxPending - this.#pending.size)
     for (const host of added) this.#pending.add(host)
-    const listen = (host: string) =>
-      Effect.suspend(() =>
-        this.#isClosed || this.#servers.size >= maxAddresses
-          ? Effect.void
-          : Effect.ignore(this.#listen(host, this.#port))
-      ).pipe(Effect.ensuring(Effect.sync(() => this.#pending.delete(host))))
-    // In parallel, because resolving a host name takes long if no DNS server responds.
-    return Effect.forEach(added, listen, { concurrency: 4, discard: true })
+    const listen = (address: string) =>
+      this.#isClosed || this.#servers.size >= maxAddresses ? Effect.void : this.#listen(address, this.#port)
+    // All names are asked for together, so that those that time out don't hold up the others.
+    return Effect.forEach(
+      added,
+      (host) =>
+        listenAddressOf(host).pipe(
+          Effect.flatMap((address) => this.#binding.withPermit(Effect.suspend(() => listen(address)))),
+          Effect.ignore,
+          Effect.ensuring(Effect.sync(() => this.#pending.delete(host)))
+        ),
+      { concurrency: "unbounded", discard: true }
+    )
   }
 
   close(): void {
@@ -71,15 +81,26 @@ export class Listeners {
 
   /** Listens on `host`. `undefined` stands for every address, IPv4 and IPv6 if the machine has both. */
   #listen(host: string | undefined, port: number): Effect.Effect<number, EpmdError> {
+    return Effect.suspend(() => {
+      // With a host, `listen` would throw in a later tick, where nothing can catch it.
+      if (isNetworkDenied())
+        return Effect.fail(Object.assign(new Error("access denied"), { code: "ERR_ACCESS_DENIED" }))
+      return host === undefined
+        ? this.#bind(host, port)
+        : Effect.flatMap(listenAddressOf(host), (ip) => this.#bind(ip, port))
+    }).pipe(
+      Effect.mapError((error) => {
+        const reason = new BindFailed({ code: LocalMachine.errorCode(error) })
+        return new EpmdError({ host: host ?? "0.0.0.0", port, reason })
+      })
+    )
+  }
+
+  #bind(host: string | undefined, port: number): Effect.Effect<number, Error> {
     return Effect.callback((resume) => {
       const server = KeepAlive.track(createServer({ noDelay: true }))
       server.on("connection", KeepAlive.track)
-      const onError = (error: Error) => {
-        const reason = new BindFailed({ code: LocalMachine.errorCode(error) })
-        resume(Effect.fail(new EpmdError({ host: host ?? "0.0.0.0", port, reason })))
-      }
-      // With a host, `listen` would throw in a later tick, where nothing can catch it.
-      if (isNetworkDenied()) return onError(Object.assign(new Error("access denied"), { code: "ERR_ACCESS_DENIED" }))
+      const onError = (error: Error): void => resume(Effect.fail(error))
       server.once("error", onError)
       // Without `exclusive`, the workers of node:cluster would share the port.
       server.listen({ ...(host !== undefined && { host }), port, exclusive: true }, () => {

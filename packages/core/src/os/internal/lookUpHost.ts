@@ -1,0 +1,52 @@
+import * as Effect from "effect/Effect"
+import { AsyncResource } from "node:async_hooks"
+import dns from "node:dns"
+import { isIP, type LookupFunction } from "node:net"
+import * as KeepAlive from "../KeepAlive.ts"
+import { type Addresses, LookupQueue } from "./lookupQueue.ts"
+import { probeNames } from "./probeNames.ts"
+
+const key = Symbol.for("@gc/core/LookupQueue")
+
+/** The one function that looks up host names. All copies of this module share its queue, as they share Node's threads. */
+const lookUp = (host: string, hints = 0): Promise<Addresses> => {
+  const queue = ((globalThis as { [key]?: LookupQueue })[key] ??= new LookupQueue(probeNames))
+  // Apps and tracers replace `dns.lookup`, so it is read late, and called in the caller's async context.
+  const run = (): Promise<Addresses> =>
+    new Promise((resolve, reject) =>
+      dns.lookup(host, { all: true, hints }, (error, found) => {
+        if (!error && found.length > 0) resolve(found)
+        else reject(error ?? Object.assign(new Error(`${host} has no address`), { code: "ENOTFOUND" }))
+      })
+    )
+  return queue.lookUp(host, hints, AsyncResource.bind(run))
+}
+
+/** Pass this as the `lookup` option of every socket that may connect to a host name. It returns addresses of both families. */
+export const lookUpHost: LookupFunction = (host, { all, hints }, answer) =>
+  void lookUp(host, hints).then(
+    (found) => (all === true ? answer(null, [...found]) : answer(null, found[0]!.address, found[0]!.family)),
+    (error: Error) => answer(error, [])
+  )
+
+/** Returns the IP addresses of a host name. */
+export const addressesOfHost = (host: string): Effect.Effect<ReadonlyArray<string>, Error> =>
+  Effect.tryPromise({
+    try: async () => (await lookUp(host)).map(({ address }) => address),
+    catch: (error) => error as Error
+  })
+
+/** Returns the IP address that `server.listen` would choose for a host, so that it doesn't look up the name by itself. */
+export const listenAddressOf = (host: string): Effect.Effect<string, Error> =>
+  host === "" || isIP(host) !== 0
+    ? Effect.succeed(host)
+    : Effect.acquireUseRelease(
+        // The queue doesn't keep the process alive, and a node that isn't listening yet has nothing else that does.
+        Effect.sync(() => KeepAlive.track(setInterval(() => {}, 60_000))),
+        () => Effect.map(addressesOfHost(host), (all) => all.find((each) => !/^fe[89ab].:/i.test(each)) ?? all[0]!),
+        (timer) =>
+          Effect.sync(() => {
+            clearInterval(timer)
+            KeepAlive.untrack(timer)
+          })
+      )

@@ -1,0 +1,114 @@
+import { seeds } from "@gc/harness/size"
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest"
+import { LookupQueue } from "../../../src/os/internal/lookupQueue.ts"
+
+const sleep = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis))
+
+/** A queue in front of a resolver that takes `delay` for the names in `zone`, and times out after 10 seconds for all others. */
+const fixture = ({ delay = 2, isProbed = (_host: string): boolean => true } = {}) => {
+  const zone = new Map<string, string>()
+  const counts = { running: 0, most: 0, lookups: 0, probes: 0 }
+  const queue = new LookupQueue(async (hosts) => {
+    counts.probes++
+    await sleep(300)
+    return new Set(hosts.filter((host) => zone.has(host) && isProbed(host)))
+  })
+  const ask = (host: string) => {
+    const asked: { answer?: string } = {}
+    const run = async () => {
+      counts.lookups++
+      counts.most = Math.max(counts.most, ++counts.running)
+      const address = zone.get(host)
+      await sleep(address === undefined ? 10_000 : delay)
+      counts.running--
+      if (address === undefined) throw new Error("timed out")
+      return [{ address, family: 4 }]
+    }
+    queue.lookUp(host, 0, run).then(
+      ([first]) => (asked.answer = first!.address),
+      (error: Error) => (asked.answer = error.message)
+    )
+    return asked
+  }
+  return { ask, counts, zone }
+}
+
+const names = (count: number) => Array.from({ length: count }, (_, index) => `web-${index}`)
+const pass = (millis: number) => vi.advanceTimersByTimeAsync(millis)
+
+describe("LookupQueue", () => {
+  beforeEach(
+    () =>
+      void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "setImmediate", "performance"] })
+  )
+  afterEach(() => void vi.useRealTimers())
+
+  it.each(seeds(20, 500))(
+    "runs one lookup at a time, and a working name waits for one dead name at most (seed %i)",
+    async (seed) => {
+      let state = seed * 7_919
+      const below = (limit: number) => (state = (state * 48_271) % 2_147_483_647) % limit
+      const { ask, counts, zone } = fixture()
+      const others = names(1 + below(20))
+      for (const host of others) {
+        if (below(2) === 0) zone.set(host, "10.0.0.9")
+        setInterval(() => ask(host), 1_000 + below(5_000))
+      }
+      await pass(below(30_000))
+      zone.clear()
+      await pass(below(30_000))
+      zone.set("good", "10.0.0.1")
+      const first = ask("good")
+      await pass(11_000)
+      expect(first.answer).toBe("10.0.0.1")
+      await pass(below(30_000))
+      zone.set("good", "10.0.0.2")
+      const again = ask("good")
+      await pass(60)
+      expect(again.answer).toMatch(/^10\.0\.0\.[12]$/)
+      await pass(11_000)
+      const moved = ask("good")
+      await pass(60)
+      expect(moved.answer).toBe("10.0.0.2")
+      expect(counts.most).toBe(1)
+    }
+  )
+
+  it("starts a new list with its working name", async () => {
+    const { ask, zone } = fixture()
+    zone.set("web-5", "10.0.0.1")
+    const last = names(6).map(ask)[5]
+    await pass(400)
+    expect(last?.answer).toBe("10.0.0.1")
+  })
+
+  it("shares lookups, returns fresh addresses and stops probing while all names work", async () => {
+    const { ask, counts, zone } = fixture()
+    for (const address of ["10.0.0.1", "10.0.0.2", "10.0.0.3"]) {
+      for (const host of names(3)) zone.set(host, address)
+      const asked = [...names(3), ...names(3)].map(ask)
+      await pass(5_000)
+      expect(new Set(asked.map(({ answer }) => answer))).toEqual(new Set([address]))
+    }
+    expect(counts).toMatchObject({ lookups: 9, probes: 1 })
+  })
+
+  it("reaches a name that no probe sees, even if all lookups are slow", async () => {
+    const { ask, zone } = fixture({ delay: 5_000, isProbed: (host) => host !== "web.local" })
+    for (const host of [...names(3), "web.local"]) zone.set(host, "10.0.0.1")
+    setInterval(() => names(3).map(ask), 1_000)
+    await pass(2_000)
+    const asked = ask("web.local")
+    await pass(25_000)
+    expect(asked.answer).toBe("10.0.0.1")
+  })
+
+  it("ends every wait, and drops the lookups that nobody asks for any more", async () => {
+    const { ask, counts } = fixture()
+    const last = names(100).map(ask)[99]
+    await pass(61_000)
+    expect(last?.answer).toContain("cannot look up web-99")
+    await pass(1_000_000)
+    expect(counts.lookups).toBeLessThan(15)
+  })
+})
