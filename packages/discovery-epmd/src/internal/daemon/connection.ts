@@ -51,6 +51,11 @@ export class Connection {
     return this.#name !== undefined
   }
 
+  /** Whether the whole response has been sent, so that closing the connection takes nothing from the client. */
+  get isFinished(): boolean {
+    return this.#socket.writableFinished
+  }
+
   destroy(): void {
     this.#unregister()
     this.#socket.destroy()
