@@ -1,4 +1,5 @@
 import { decodeText } from "@gc/core/unstable/FileText"
+// oxlint-disable-next-line no-restricted-imports -- only the doctor reads this file
 import { readFileSync } from "node:fs"
 import { canonical } from "./resolver/names.ts"
 

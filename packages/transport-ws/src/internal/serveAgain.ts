@@ -1,3 +1,4 @@
+// oxlint-disable-next-line no-restricted-imports -- it only handles incoming connections
 import * as http from "node:http"
 import type { HttpServer } from "../Ws.ts"
 import { closeAfterResponse, type Upgrade } from "./upgrades.ts"

@@ -1,5 +1,7 @@
 import * as Option from "effect/Option"
+// oxlint-disable-next-line no-restricted-imports -- it only uses IP addresses
 import { createSocket, type Socket, type SocketOptions } from "node:dgram"
+// oxlint-disable-next-line no-restricted-imports -- it only reads /proc and /sys, which the kernel answers from memory
 import { existsSync, readFileSync } from "node:fs"
 import * as LocalMachine from "../LocalMachine.ts"
 

@@ -1,5 +1,6 @@
 import { errorCode } from "@gc/core/LocalMachine"
 import * as Effect from "effect/Effect"
+// oxlint-disable-next-line no-restricted-imports -- it only uses IP addresses
 import { connect } from "node:net"
 import { decodeResponse, encodeQuery, type Question, type Response } from "./message.ts"
 import type { Server } from "./servers.ts"

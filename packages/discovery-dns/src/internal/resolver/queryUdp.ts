@@ -1,5 +1,6 @@
 import { errorCode } from "@gc/core/LocalMachine"
 import * as Effect from "effect/Effect"
+// oxlint-disable-next-line no-restricted-imports -- it only uses IP addresses
 import { createSocket } from "node:dgram"
 import { isIPv6 } from "node:net"
 import { decodeResponse, encodeQuery, type Mismatch, type Question, type Response } from "./message.ts"

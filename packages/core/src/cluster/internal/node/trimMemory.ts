@@ -17,6 +17,7 @@ let isTrimmed = false
  * also shrinks V8's young generation immediately.
  */
 const collect = (): void => {
+  // oxlint-disable-next-line no-restricted-properties -- the inspector is only loaded when it is needed
   const session = new (process.getBuiltinModule("node:inspector").Session)()
   session.connect()
   // Node deadlocks if the session ends inside of this callback.
