@@ -2,7 +2,7 @@ import { since } from "@gc/harness/released"
 import { sized } from "@gc/harness/size"
 import { assert, beforeEach, describe, it } from "vitest"
 import { tryCodecs } from "../src/schemas/codecs.ts"
-import { editCount, unavailable } from "../src/schemas/pairs.ts"
+import { editCount, fitsBinary, pairOf, unavailable } from "../src/schemas/pairs.ts"
 import { tryCarriers } from "../src/schemas/processes.ts"
 
 beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable))
@@ -13,6 +13,8 @@ describe("values between a generated schema and an edit of it", { timeout: 600_0
   })
 
   it("arrive unchanged on every carrier between two processes, or fail as they would with JSON", async () => {
+    const trials = Array.from({ length: editCount }, (_, seed) => pairOf(seed)).flat()
+    assert.isFalse(trials.every(fitsBinary), "the binary format has to reject one of the schemas")
     const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: editCount })
     assert.strictEqual(faults.join("\n"), "")
     assert.lengthOf(Object.keys(counts), 25)

@@ -162,8 +162,10 @@ const edits: Readonly<Record<string, Edit>> = {
   array: wrap("Array"),
   union: (before, dice) =>
     before.kind !== "field" && part("Union", takesAnything(before) ? [leaf(dice), before] : [before, leaf(dice)]),
-  "untagged member added": (before, dice) =>
-    before.kind === "Struct" && part("Union", [before, part("Struct", [field("y", leaf(dice), "")])]),
+  // The binary format always rejects this union.
+  "untagged members added": (before) =>
+    before.kind === "Struct" &&
+    part("Union", [...["x", "y"].map((name) => part("Struct", [field(name, part("String"), "")])), before]),
   "member added": change("Union", ({ of }, dice) => ({ of: [struct(dice, 1, "C"), ...of] })),
   "members reordered": change("Union", ({ of }) => ({ of: of.toReversed() })),
   "literal added": change("Literals", ({ literals = [] }, dice) => ({ literals: [dice.pick(["c", 0]), ...literals] })),
