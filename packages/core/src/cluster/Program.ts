@@ -13,12 +13,16 @@ import type * as Scope from "effect/Scope"
 import { constants } from "node:os"
 import { signalExitListeners } from "../os/internal/signalExit.ts"
 import * as LocalMachine from "../os/LocalMachine.ts"
+import { IsStopping } from "./internal/stopping.ts"
 
 /** The milliseconds within which a second signal is ignored: npm repeats the Ctrl-C that the terminal also sends. */
 const signalEcho = 500
 
 /** The milliseconds for which open handles may delay the end of the process. */
 const exitDelay = 1_000
+
+/** Whether this process has received a signal to stop. */
+let isStopping = false
 
 const runMain = Runtime.makeRunMain(({ fiber, teardown }) => {
   let signalledAt: number | undefined
@@ -27,6 +31,7 @@ const runMain = Runtime.makeRunMain(({ fiber, teardown }) => {
       process.exit(128 + constants.signals[signal])
     }
     signalledAt ??= performance.now()
+    isStopping = true
     fiber.interruptUnsafe()
   }
   // Shuts down on SIGHUP, unless the app has its own listener, which may want to reload its configuration instead.
@@ -134,6 +139,7 @@ export const run = <A, E, R = Scope.Scope>(
       Effect.tapCause((cause) =>
         Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logFatal(failureMessage(cause))
       ),
+      Effect.provideService(IsStopping, () => isStopping),
       Effect.provide(logger)
     ),
     { disableErrorReporting: true }
