@@ -143,13 +143,16 @@ describe("a translation", () => {
     assert.deepStrictEqual(carry(after, before, { body: value }), { body: value })
   })
 
-  it("is compiled once for two shapes, however many large schemas the app has", () => {
-    const Country = Schema.Literals(Array.from({ length: 250 }, (_, index) => `C${index}`))
+  it.for([
+    ["is compiled once for two shapes, however large the schemas are", 20, 1],
+    ["is dropped if members send too many other shapes for one schema", 33, 2]
+  ] as const)("%s", ([, shapes, compilations]) => {
+    const Country = Schema.Literals(Array.from({ length: 250 }, (_, index) => `C${shapes}.${index}`))
     const route = Schema.optionalKey(Schema.Tuple(Array.from({ length: 20 }, () => Country)))
     const readers = [Schema.Struct({ route }), Schema.Struct({ route })].map((schema) => codecFor(schema))
     // Only compiling reads the text of a shape.
     let reads = 0
-    const values = Array.from({ length: 20 }, (_, index) => {
+    const values = Array.from({ length: shapes }, (_, index) => {
       const writer = Schema.Struct({ route, [`note${index}`]: Schema.optionalKey(Schema.String) })
       const value = Schema.encodeSync(codecFor(writer))({}) as Uint8Array
       const shape = findShape(idAt(value, 0))!
@@ -159,7 +162,7 @@ describe("a translation", () => {
     })
     for (const reader of readers)
       for (const value of values) assert.deepStrictEqual(Schema.decodeSync(reader)(value), {})
-    assert.strictEqual(reads, values.length)
+    assert.strictEqual(reads, compilations * shapes)
   })
 })
 

@@ -42,8 +42,7 @@ export const findShape = (id: string): Shape | undefined => store.kept.get(id) ?
 /** Adds the shape of one of the app's schemas, and returns its ID. */
 export const addOwnShape = (shape: Shape): string => {
   const id = idOf(shape.deflated)
-  // Keep an equal entry, because its compiled conversions would go with it.
-  if (keptShape(id)?.hasNested !== shape.hasNested) store.kept.set(id, shape)
+  store.kept.set(id, shape)
   return id
 }
 

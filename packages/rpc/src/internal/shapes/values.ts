@@ -21,26 +21,29 @@ import { build } from "./build.ts"
 import { describe, type Description, type Type, unnamedCheck } from "./describe.ts"
 import { frameOf, idAt, isMarkAt, markLength, marks, writeMark } from "./marks.ts"
 import { checkSize, inflate, parse, reject } from "./parse.ts"
-import { addOwnShape, findShape, keptShape, type Shape } from "./store.ts"
+import { addOwnShape, findShape, keptShape } from "./store.ts"
 
 type Convert = (bytes: Uint8Array) => Uint8Array
 type Types = ReadonlyArray<Type>
 
-/**
- * The conversions for one purpose, by the shape that they read. Each lasts as long as the store has its shape. A limit of
- * their own would make an app that exceeds it compile on nearly every call.
- */
-type Conversions = WeakMap<Shape, Convert>
+/** The conversions for one purpose, by the ID of the shape that they read. */
+type Conversions = Map<string, Convert>
 
-const toBare: Conversions = new WeakMap()
+/**
+ * The limit for the translations into one of the app's shapes, which members can fill. A limit for the whole process would
+ * make a large app compile on nearly every call.
+ */
+const maxTranslations = 32
+
+const toBare: Conversions = new Map()
 /** The translations into the app's shapes, by ID. All schemas with the same shape share them, and keep them alive. */
 const toOwn = new Map<string, WeakRef<Conversions>>()
 
 /** Returns the conversion of the frames that have a shape. It is compiled once, even if that fails. */
 const conversionOf = (id: string, conversions: Conversions, own: Types, compile: (types: Types) => Convert) => {
-  const shape = findShape(id) ?? reject("was not described, because the message had no room left for that")
-  let convert = conversions.get(shape)
+  let convert = conversions.get(id)
   if (convert !== undefined) return convert
+  const shape = findShape(id) ?? reject("was not described, because the message had no room left for that")
   try {
     // Another runtime may compress the same text differently, which gives the shape another ID.
     const text = inflate(shape.deflated)
@@ -51,7 +54,7 @@ const conversionOf = (id: string, conversions: Conversions, own: Types, compile:
       throw new Error(message)
     }
   }
-  conversions.set(shape, convert)
+  conversions.set(id, convert)
   return convert
 }
 
@@ -111,7 +114,7 @@ export const shapingOf = (schema: Schema.Constraint): Shaping => {
   const id = addOwnShape({ deflated: new Uint8Array(deflateRawSync(JSON.stringify(own.types))), hasNested })
   const mark = writeMark(marks.value, id)
   // Schemas with the same shape may still have different rules for their keys, so those can't share their translations.
-  const translations: Conversions = toOwn.get(id)?.deref() ?? new WeakMap()
+  const translations: Conversions = toOwn.get(id)?.deref() ?? new Map()
   if (own.keyRules.size === 0) toOwn.set(id, new WeakRef(translations))
   const isOwn = (value: Uint8Array): boolean => {
     for (let index = 0; index < markLength; index++) if (value[index] !== mark[index]) return false
@@ -129,6 +132,7 @@ export const shapingOf = (schema: Schema.Constraint): Shaping => {
         return Exit.succeed(frameOf(value))
       try {
         const convert = conversionOf(idAt(value, 0), translations, own.types, (types) => translation(types, own))
+        if (translations.size > maxTranslations) translations.delete(translations.keys().next().value as string)
         return Exit.succeed(convert(frameOf(value)))
       } catch (problem) {
         const message = errorMessage(problem)
