@@ -42,6 +42,11 @@ export class FrameQueue {
     return this.#bytes
   }
 
+  /** The number of the last frame that was begun. */
+  get last(): number {
+    return this.#previous
+  }
+
   /** Starts a new frame, which acknowledges the peer's frames that this node has handled so far. Returns its number. */
   begin(): number {
     this.#makeRoom(0)

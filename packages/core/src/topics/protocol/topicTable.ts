@@ -7,33 +7,43 @@
 /** An upper bound on the memory of an entry, in bytes: two for each character, the string's header, and room in a `Map`. */
 const costOf = (topic: string): number => 2 * topic.length + 144
 
+/** What a budget needs of a `TopicTable`, or of a peer's `Filters`. */
+interface Table {
+  readonly bytes: number
+  readonly forget: () => void
+}
+
 /** Bounds the memory of several tables together. */
 export class TopicBudget {
   readonly #maxBytes: number
   /** The tables that aren't empty. */
-  readonly #tables = new Set<TopicTable>()
+  readonly #tables = new Set<Table>()
   #bytes = 0
 
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes
   }
 
+  hasRoomFor(bytes: number): boolean {
+    return this.#bytes + bytes <= this.#maxBytes
+  }
+
   /** If an entry of this size doesn't fit, frees at least half of the budget. Small tables keep their topics. */
   makeRoom(bytes: number): void {
-    if (this.#bytes + bytes <= this.#maxBytes) return
+    if (this.hasRoomFor(bytes)) return
     const small = this.#bytes / this.#tables.size / 2
     for (const table of this.#tables) if (table.bytes > small) table.forget()
   }
 
   /** Records that a table has grown by these bytes, or shrunk if they are negative. */
-  onChange(table: TopicTable, bytes: number): void {
+  onChange(table: Table, bytes: number): void {
     this.#bytes += bytes
     if (table.bytes > 0) this.#tables.add(table)
     else this.#tables.delete(table)
   }
 }
 
-/** The budgets of a node, for the topics that its peers have muted and for those that it has no subscriber for. */
+/** The budgets of a node, for the mutes and filters of its peers, and for the topics that it has no subscriber for. */
 export type TopicBudgets = Readonly<Record<"muted" | "unwanted", TopicBudget>>
 
 export const makeBudgets = (bytes: number): TopicBudgets => ({

@@ -2,7 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { getHeapStatistics, setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
 import { Exchange, type Host } from "../../../src/topics/protocol/exchange.ts"
-import { encodeFrame, encodeMessage, encodeWish, headLength } from "../../../src/topics/protocol/frames.ts"
+import { encodeFrame, encodeMarks, encodeMessage, encodeWish, headLength } from "../../../src/topics/protocol/frames.ts"
 import { limits, topicTableBytes } from "../../../src/topics/protocol/limits.ts"
 import { makeBudgets } from "../../../src/topics/protocol/topicTable.ts"
 
@@ -39,4 +39,39 @@ describe("a node with 300 peers and two names", () => {
     assert.strictEqual(exchanges[0]!.counts.unwanted, 8 * perRound * peers.length)
     assert.isBelow(most, 64 * 2 ** 20)
   })
+})
+
+it("a node keeps the full filters of 100 peers within the budget for mutes", () => {
+  const exchange = new Exchange(host, limits, makeBudgets(topicTableBytes))
+  const records = Array.from({ length: 256 }, (_, group) => encodeMarks("only", group, "€".repeat(limits.maxMarks)))
+  const length = records.reduce((sum, record) => sum + record.length, headLength)
+  const frame = encodeFrame({ pair: 7, previous: 0, number: 1, read: 0 }, records, length)
+  const before = usedBytes()
+  for (let peer = 0; peer < 100; peer++) {
+    exchange.onPeer(`n${peer}`, 7)
+    exchange.receive(`n${peer}`, frame)
+  }
+  assert.closeTo(usedBytes() - before, topicTableBytes / 2, 3 * 2 ** 20)
+  assert.isTrue(exchange.hasRoom)
+})
+
+it("100,000 subscriptions take little more memory while they wait for the greetings of 29 peers", () => {
+  const kept: Array<Exchange> = []
+  const bytesWith = (peers: number) => {
+    const exchange = new Exchange(host, limits, makeBudgets(topicTableBytes))
+    kept.push(exchange)
+    for (let peer = 0; peer < peers; peer++) exchange.onPeer(`n${peer}`, 7)
+    let ready = 0
+    const listener = { onReady: () => void ready++, onMessage: () => {}, onGap: () => {} }
+    const before = usedBytes()
+    for (let user = 0; user < 100_000; user++) exchange.subscribe(`user/${user}`, listener)
+    const bytes = usedBytes() - before
+    for (let peer = 0; peer < peers; peer++) {
+      assert.strictEqual(ready, 0)
+      exchange.receive(`n${peer}`, encodeFrame({ pair: 7, previous: 0, number: 1, read: peer + 1 }, [], headLength))
+    }
+    assert.strictEqual(ready, 100_000)
+    return bytes
+  }
+  assert.isBelow(bytesWith(29), 1.5 * bytesWith(0))
 })
