@@ -50,7 +50,7 @@ export const sections: ReadonlyArray<NamedSection> = [
   },
   {
     name: "rare-topics",
-    about: "the same among 10 processes, on 3,000 topics with one subscriber each",
+    about: "the same among 10 and 30 nodes, on 3,000 topics with two subscribers each",
     run: rareTopics
   },
   { name: "questions", about: "one of 3 and 10 processes asks on a topic, and waits for each answer", run: questions },
