@@ -26,8 +26,11 @@ const discoveries = {
   "PostgreSQL and Redis": { early: 0, late: 0, hasNames: true, newHosts: true }
 }
 
-/** The quiet time between two changes. The full size makes the day last 24 hours, which takes minutes for each discovery. */
-const quiet = sized("100 seconds", "4 hours")
+/** A day of 24 hours takes minutes, so the full size has one with machines that stay, and one with machines that go. */
+const wholeDays: ReadonlyArray<unknown> = sized(
+  [],
+  [discoveries.static, discoveries["DNS that lists pods before they are ready"]]
+)
 
 const seconds = (count: number) => TestClock.adjust(Math.max(0, count) * 1_000)
 
@@ -109,7 +112,7 @@ describe("a day with a start, rolling updates and scaling", () => {
           const outAndIn = Effect.all([grow(7), seconds(30), shrink(7)])
           for (const change of [grow(3), update, outAndIn, update, Effect.andThen(grow(2), update), shrink(2)]) {
             yield* change
-            yield* TestClock.adjust(quiet)
+            yield* TestClock.adjust(wholeDays.includes(how) ? "4 hours" : "100 seconds")
           }
           assert.deepStrictEqual(warnings(), [])
           assert.lengthOf(running, 3)
