@@ -123,6 +123,16 @@ const faults: ReadonlyArray<[file: string, fault: string, symptom: RegExp, situa
     { calls: [call("Store", { takes: 300 })], events: [{ at: 100, fault: "refuse", lasts: 500 }] }
   ],
   [
+    "staleClaims",
+    "a slow read claims a message of the next owner",
+    /never ended/,
+    {
+      latency: 20,
+      calls: times(6, (n) => call("Store", { at: 45_090, entity: `desk-${n}` })),
+      events: [{ at: 100, fault: "hang", lasts: 45_000 }, join]
+    }
+  ],
+  [
     "stoppedCallers",
     "a signal cancels a persisted message",
     /never handled/,
