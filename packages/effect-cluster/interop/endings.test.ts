@@ -36,4 +36,15 @@ describe("with PostgreSQL and three processes,", () => {
       yield* written("received: 7", 3)
     })
   )
+
+  it.live("a persisted message is handled although its caller gets SIGTERM", () =>
+    Effect.gen(function* () {
+      const { names, terminate, writersOf, written } = yield* makeThree((yield* postgres()).url, "post")
+      const remoteSender = () => names.find((name) => writersOf(`posts for ${name}`).some((owner) => owner !== name))
+      yield* until(() => remoteSender() !== undefined)
+      const sender = remoteSender() ?? ""
+      terminate(sender)
+      yield* written(`posted for ${sender}`)
+    })
+  )
 })

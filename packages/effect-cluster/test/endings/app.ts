@@ -6,6 +6,7 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Layer from "effect/Layer"
 import * as Option from "effect/Option"
+import * as PrimaryKey from "effect/PrimaryKey"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
@@ -24,6 +25,13 @@ const odd = {
   success: Schema.Union([Schema.Struct({ card: Schema.Int }), Schema.Struct({ iban: Schema.Int })])
 }
 
+/** Once this class is annotated, only its values show that it has a key. */
+class Booking extends Schema.Class<Booking>("Booking")(plain.payload) {
+  [PrimaryKey.symbol]() {
+    return `${this.id}`
+  }
+}
+
 const { Persisted, Uninterruptible } = ClusterSchema
 
 const Desk = Entity.make("Desk", [
@@ -33,7 +41,7 @@ const Desk = Entity.make("Desk", [
   Rpc.make("Store", plain).annotate(Persisted, true),
   Rpc.make("StoreOdd", odd).annotate(Persisted, true),
   Rpc.make("Insist", plain).annotate(Persisted, true).annotate(Uninterruptible, "client"),
-  Rpc.make("Book", { ...plain, primaryKey: ({ id }) => `${id}` }).annotate(Persisted, true),
+  Rpc.make("Book", { ...plain, payload: Booking.annotate({ title: "Booking" }) }).annotate(Persisted, true),
   Rpc.make("Rows", { ...plain, stream: true }).annotate(Persisted, true)
 ])
 
@@ -69,7 +77,10 @@ export const layerApp = (situation: Situation, { runs }: History, node: string, 
   const pause = (millis: number) => (millis === 0 ? Effect.void : Effect.sleep(millis))
   const finish = Effect.fnUntraced(function* (id: number) {
     const { handler } = calls[id]!
-    if (handler === "relays") yield* Effect.ignore((yield* Clerk.client)(`clerk-${id % 2}`).Help())
+    if (handler === "relays") {
+      const help = (yield* Clerk.client)(`clerk-${id % 2}`).Help()
+      yield* Effect.ignore(Effect.catchTag(help, "EntityNotAssignedToRunner", () => Effect.die(new Error("no clerk"))))
+    }
     if (handler === "fails") return yield* Effect.fail(`failure ${id}`)
     if (handler === "throws" && runs.filter((run) => run.id === id).length === 1) throw new Error(`defect ${id}`)
     return id
@@ -131,6 +142,7 @@ export const send = Effect.fnUntraced(function* (call: Call, { id, items: receiv
   if (kind === "Watch" || kind === "Rows") {
     return yield* Stream.runForEach(desk[kind]({ id }), (item) => Effect.sync(() => received.push(item)))
   }
+  if (kind === "Book") return yield* desk.Book(new Booking({ id }), { discard })
   const result: unknown = yield* desk[kind as "Ask"]({ id }, { discard })
   return kind.endsWith("Odd") && !discard ? (result as { card: number }).card : result
 })

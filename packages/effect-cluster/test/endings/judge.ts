@@ -11,6 +11,9 @@ import { databaseFaults, type Event, faults, isPersisted, isStream, type Situati
 /** How long a call may wait for the cluster without a warning, and for how long a warning counts, in milliseconds. */
 const [maxSilence, warningInterval] = [35_000, 60_000]
 
+/** Matches the log lines that say why calls wait. */
+const reasons = /\bwait|database|lock|No healthy runners/
+
 const overlap = (one: Omit<Span, "node">, other: Omit<Span, "node">) =>
   Math.min(one.to, other.to) - Math.max(one.from, other.from)
 
@@ -35,8 +38,32 @@ export const judge = (situation: Situation, history: History) => {
         (node ?? each.node) === each.node &&
         overlap(each, { from: from - before, to }) >= 0
     )
-  /** A fault can move shards until the locks have expired. */
-  const mayHaveMoved = (span: Span) => met(faults, span, undefined, 50_000)
+  /** Any fault but a cut link can move shards, until the locks have expired. */
+  const mayHaveMoved = (span: Span) =>
+    met(
+      faults.filter((fault) => fault !== "cut"),
+      span,
+      undefined,
+      50_000
+    )
+  /** Whether the link between a caller and one of its handlers may have broken. */
+  const mayHaveLostLink = (attempt: Attempt) =>
+    [attempt, ...runs.filter(({ entity }) => entity === calls[attempt.id]!.entity)].some(({ node }) =>
+      met(["cut", "partition", "freeze"], attempt, node, 5_000)
+    )
+  /** Whether enough calls had been made to fill the entity's mailbox, or a node. */
+  const mayBeFull = ({ id, to }: Attempt) => {
+    const earlier = attempts.filter(({ from }) => from <= to).map((each) => ({ ...calls[each.id]!, id: each.id }))
+    const entities = earlier.flatMap((call) => [
+      entityOf(call, call.id),
+      ...(call.kind === "Order" ? [`timer-${call.id}`] : []),
+      ...(call.handler === "relays" ? [`clerk-${call.id % 2}`] : [])
+    ])
+    return (
+      entities.filter((entity) => entity === calls[id]!.entity).length > Number(config.entityMailboxCapacity) ||
+      new Set(entities).size > Number(config.maxResidentEntities)
+    )
+  }
 
   const hasLostReader = ({ id, to }: Run) =>
     to === Infinity &&
@@ -80,6 +107,10 @@ export const judge = (situation: Situation, history: History) => {
     if (Cause.hasDies(cause)) {
       if (handler === "throws" && String(error).endsWith(`defect ${id}`)) return
       return report(`${nameOf(id)} ended with the defect ${String(error)}`, {
+        "a stopping node can't call entities":
+          String(error).endsWith("no clerk") &&
+          (kind === "Order" || entityOptions.disableFatalDefects === true) &&
+          runsOf(id).some((run) => met(["stop"], run, run.node)),
         "the binary format rejects a result": kind === "AskOdd" && String(error).includes("union"),
         "Workflow.execute ends with a defect if the database fails": kind === "Order" && hasLostDatabase
       })
@@ -87,11 +118,8 @@ export const judge = (situation: Situation, history: History) => {
     if (handler === "fails" && error === `failure ${id}`) return
     report(`${nameOf(id)} failed with ${String(error)}`, {
       PersistenceError: isPersisted(kind) && hasLostDatabase,
-      MailboxFull:
-        is("MailboxFull") &&
-        !isPersisted(kind) &&
-        (config.entityMailboxCapacity ?? config.maxResidentEntities) !== undefined,
-      AlreadyProcessingMessage: is("AlreadyProcessingMessage") && !isPersisted(kind) && mayHaveMoved(attempt)
+      MailboxFull: is("MailboxFull") && !isPersisted(kind) && mayBeFull(attempt),
+      AlreadyProcessingMessage: is("AlreadyProcessingMessage") && !isPersisted(kind) && mayHaveLostLink(attempt)
     })
   }
 
@@ -119,7 +147,7 @@ export const judge = (situation: Situation, history: History) => {
       ...runs.filter(({ entity }) => entity === entityOf(calls[id]!, id)),
       // A caller that is frozen isn't waiting.
       ...history.faults.filter((each) => each.fault === "freeze" && each.node === node),
-      ...log.map(({ at }) => ({ from: at, to: at + warningInterval })),
+      ...log.filter(({ text }) => reasons.test(text)).map(({ at }) => ({ from: at, to: at + warningInterval })),
       { from: Math.min(to, endedAt), to: Infinity }
     ]
     let since = from
@@ -133,17 +161,36 @@ export const judge = (situation: Situation, history: History) => {
     const { kind } = calls[id]!
     const hasStarted = runs.some((run) => run.id === id || run.entity === `order-${id}`)
     if (isStream(kind) || runsOf(id).some((run) => run.isComplete)) return
-    if (exit?._tag !== "Success" && !(isPersisted(kind) && hasStarted)) return
+    // A new node may take two seconds to store a message.
+    const isStored =
+      hasStarted ||
+      (left !== undefined && span.to - span.from > 2_500 && !met([...databaseFaults, "freeze"], span, span.node))
+    if (exit?._tag !== "Success" && !(isPersisted(kind) && isStored)) return
+    const queuedUntil = Math.max(
+      span.to,
+      ...runs.filter(({ entity }) => entity === calls[id]!.entity).map(({ to }) => to)
+    )
     const canBeCancelled = kind === "Store" || kind === "StoreOdd" || kind === "Redeem"
     report(`${nameOf(id)} was never handled to its end`, {
       "a timeout cancels a persisted message without a key": canBeCancelled && left === "timeout",
       "so does a stop without Program.run": canBeCancelled && left === "stop" && !situation.knowsSignals,
-      "an ordinary call with discard is lost in a move": !isPersisted(kind) && mayHaveMoved({ ...span, to: endedAt }),
+      "an ordinary call with discard is lost in a move":
+        !isPersisted(kind) && mayHaveMoved({ ...span, to: queuedUntil + situation.loadTime + 1_000 }),
       ...waitingLimits(id)
     })
   }
 
-  for (const attempt of attempts) for (const check of [checkEnding, checkSilence, checkHandled]) check(attempt)
+  const checkRepeats = ({ from, id, node }: Attempt) => {
+    const last = runsOf(id).slice(1).at(-1)
+    if (last === undefined || met(faults, { node, from, to: last.from }, undefined, 50_000)) return
+    const hasRestarted =
+      !entityOptions.disableFatalDefects &&
+      runs.some((run) => run.entity === last.entity && calls[run.id ?? -1]?.handler === "throws")
+    if (!hasRestarted) report(`${nameOf(id)} ran again without a reason`)
+  }
+
+  for (const attempt of attempts)
+    for (const check of [checkEnding, checkSilence, checkHandled, checkRepeats]) check(attempt)
 
   for (const [index, one] of runs.entries()) {
     for (const other of runs.slice(index + 1)) {
@@ -152,7 +199,10 @@ export const judge = (situation: Situation, history: History) => {
       report(`${one.entity} ran on ${one.node} and ${other.node} from ${both.from} to ${both.to}`, {
         "a process resumes after its locks have expired": history.faults.some(
           ({ fault, from, node, to }) =>
-            fault === "freeze" && [one.node, other.node].includes(node) && both.from > from && both.to <= to + 2_500
+            fault === "freeze" &&
+            [one.node, other.node].includes(node) &&
+            (both.from > from + 20_000 || met(databaseFaults, { node, from, to }, node, 10_000)) &&
+            both.to <= to + 2_500
         )
       })
     }
