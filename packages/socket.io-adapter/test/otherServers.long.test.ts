@@ -1,7 +1,8 @@
 import { type ClusterOfServers, createAdapter } from "@gc/socket.io-adapter"
 import { once } from "node:events"
+import { createServer } from "node:http"
 import { Server } from "socket.io"
-import { assert, describe, it, onTestFinished } from "vitest"
+import { assert, describe, expect, it, onTestFinished } from "vitest"
 import { start } from "./support/likeOneServer.ts"
 import { connect } from "./support/servers.ts"
 
@@ -27,6 +28,27 @@ describe("a socket.io server in a cluster", () => {
     assert.lengthOf(await created.fetchSockets(), 1)
     assert.deepStrictEqual(await created.timeout(20_000).emitWithAck("question"), [client.socket.id])
     assert.deepStrictEqual(client.heard, [["first"], ["question"]])
+  })
+
+  it("is no server once it has closed, even if a client is in a middleware, and is one again when it listens", async () => {
+    const { all, clusters, io, ports } = await start(2, { clients: 0 })
+    io.on("ask", (reply: (value: string) => void) => reply("here"))
+    await new Promise((resolve) => {
+      io.use((socket) => resolve(socket.join("a room")))
+      connect(ports[0] ?? 0).catch(() => {})
+    })
+    await io.close()
+    await io.fetchSockets()
+    assert.notProperty(clusters[0]?.self.metadata, "socket.io")
+    await io.attach(createServer()).fetchSockets()
+    assert.deepStrictEqual(await all[1]?.serverSideEmitWithAck("ask"), ["here"])
+  })
+
+  it("disconnects another server's clients before they get what its own disconnect handlers emit", async () => {
+    const { clients, io } = await start(2, { clients: 2 })
+    for (const socket of io.sockets.sockets.values()) socket.on("disconnect", () => io.emit("gone"))
+    io.disconnectSockets()
+    await expect.poll(() => clients[1]?.heard).toEqual(["disconnected"])
   })
 
   it("does not wait for replies from servers that lack the namespace", async () => {
@@ -153,7 +175,9 @@ describe("two servers of socket.io in one process", () => {
     const cluster = clusters[0] ?? assert.fail("no cluster")
     const methods = (["on", "off", "bytes", "annotate"] as const).map((name) => [name, cluster[name].bind(cluster)])
     const view = { ...Object.fromEntries(methods), self: cluster.self, members: cluster.members } as ClusterOfServers
+    const listeners = cluster.listenerCount("up")
     const successor = new Server({ adapter: createAdapter(view) })
+    assert.strictEqual(cluster.listenerCount("up"), listeners)
     successor.on("ask", (reply: (value: string) => void) => setImmediate(reply, "successor"))
     await successor.fetchSockets()
     assert.deepStrictEqual(await all[1]?.serverSideEmitWithAck("ask"), ["successor"])

@@ -1,6 +1,6 @@
 import { seeds } from "@gc/harness/size"
 import { createAdapter } from "@gc/socket.io-adapter"
-import { createRequire } from "node:module"
+import { createRequire, registerHooks } from "node:module"
 import { Server } from "socket.io"
 import { afterAll, assert, describe, it } from "vitest"
 import type { Libraries } from "./situations/fixture.ts"
@@ -9,11 +9,22 @@ import { runSituation } from "./situations/run.ts"
 const require = createRequire(import.meta.url)
 const oldest = require("socket.io-oldest") as Libraries
 
+// A module of the adapter that is loaded with a query passes it on, which gives a whole new copy of the package.
+const hooks = registerHooks({
+  resolve: (specifier, context, next) => {
+    const query = /\?copy=\d+$/.exec(context.parentURL ?? "")?.[0] ?? ""
+    return next(specifier.startsWith(".") ? specifier + query : specifier, context)
+  }
+})
+afterAll(() => hooks.deregister())
+let copies = 0
+const loadCopy = () => import(`../src/index.ts?copy=${++copies}`) as Promise<Pick<Libraries, "createAdapter">>
+
 const all = seeds(8, 200)
 const some = all.filter((_, index) => index % 4 === 0)
 
 const suites: ReadonlyArray<readonly [string, Libraries, ReadonlyArray<number>]> = [
-  ["several servers act like one while they start and stop", { Server, createAdapter }, all],
+  ["several servers act like one while they start and stop", { Server, createAdapter, loadCopy }, all],
   ["several servers of socket.io 4.6.0 act like one", { Server: oldest.Server, createAdapter }, some],
   ["the judge accepts a single server with the default adapter", { Server }, some]
 ]

@@ -7,6 +7,7 @@ import { createAdapter } from "@gc/socket.io-adapter"
 import * as Tcp from "@gc/transport-tcp"
 import { Effect, Layer, ManagedRuntime, Redacted } from "effect"
 import { once } from "node:events"
+import { createServer } from "node:http"
 import { Server } from "socket.io"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { start } from "./support/likeOneServer.ts"
@@ -27,17 +28,21 @@ const withNode: Worker = async (nodes, work) => {
   await cluster.leave()
 }
 
-/** The node outlives the scope of its `Server`. */
-const withEffect: Worker = (nodes, work) => {
+const runtimeOf = (nodes: ReadonlyArray<string>) => {
   const layer = Cluster.layer({ ...settings, cookie: Redacted.make(cookie) })
   const runtime = ManagedRuntime.make(Layer.provide(layer, [Static.layer(nodes), Tcp.layer(tcp)]))
   onTestFinished(() => runtime.dispose())
+  return runtime
+}
+
+/** The node outlives the scope of its `Server`. */
+const withEffect: Worker = (nodes, work) => {
   const program = Effect.gen(function* () {
     yield* Cluster.Cluster.use((node) => node.awaitDiscovery({ timeout: "20 seconds" }))
     const io = new Server({ adapter: createAdapter(yield* make) })
     yield* Effect.promise(async () => work(io))
   })
-  return runtime.runPromise(Effect.scoped(program))
+  return runtimeOf(nodes).runPromise(Effect.scoped(program))
 }
 
 const startWeb = async () => {
@@ -78,4 +83,22 @@ describe.each([
     ended?.emit("news")
     expect(String(await warned)).toContain("this node left the cluster")
   })
+})
+
+it("a Server on a second make throws while the first Server is open, and takes its place once that has closed", async () => {
+  const { nodes } = await startWeb()
+  const program = Effect.gen(function* () {
+    yield* Cluster.Cluster.use((node) => node.awaitMembers(3))
+    const first = new Server(createServer(), { adapter: createAdapter(yield* make) })
+    const adapter = createAdapter(yield* make)
+    expect(() => new Server({ adapter })).toThrow("two socket.io servers")
+    yield* Effect.promise(async () => {
+      await first.close()
+      expect(await new Server({ adapter }).fetchSockets()).toHaveLength(2)
+      const warned = once(process, "warning")
+      first.of("/late").emit("news")
+      expect(String(await warned)).toContain("closed and replaced")
+    })
+  })
+  await runtimeOf(nodes).runPromise(Effect.scoped(program))
 })

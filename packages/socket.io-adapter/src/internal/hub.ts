@@ -4,7 +4,8 @@
  * socket.io creates an adapter for each namespace object, but it closes and replaces those objects while the app still
  * uses them. A handler can emit after `io.close()`, and a client that was in a middleware can connect to a dynamic
  * namespace that has been cleaned up, beside a new one of the same name. So a `NamespaceAdapter` holds only its own
- * clients, and all other state belongs to the `Hub`, which lives as long as the node.
+ * clients, and all other state belongs to the `Hub`, which lives as long as the node, unless another
+ * takes its place (see `takeOver.ts`).
  *
  * The hub lists the adapters by the name of their namespace, and keeps what the node is waiting for in `Requests` and
  * `Acknowledgements`. Its `Servers` knows which members run socket.io, and sends them batches over one byte channel.
@@ -27,12 +28,14 @@ import { expectsReply } from "./messages.ts"
 import { Requests } from "./requests.ts"
 import { type ClosingServer, followClose } from "./serverClose.ts"
 import { Servers, type ServersListener } from "./servers.ts"
+import type { Holder } from "./takeOver.ts"
 import { type Part, putBytes, type ReadMessage } from "./wire.ts"
 
 /** The part of an adapter that the hub uses. */
 export interface Listed {
   readonly namespace: string
   readonly server: ClosingServer
+  readonly isOpen: boolean
   readonly close: () => void
   /** Carries out another server's call, for all adapters of the namespace. */
   readonly onCall: (server: string, type: MessageType, data: unknown, parts: ReadonlyArray<Part>) => void
@@ -57,8 +60,11 @@ interface Reply {
 /** The request ID of an `ADAPTER_CLOSE` that doesn't answer a request. */
 const noRequest = ""
 
+/** Whether a request is from a server up to 0.3.0, which takes a declined request as the end of all its others too. */
+export const isOlderRequest = (requestId: unknown): boolean => typeof requestId !== "string" || !requestId.includes(".")
+
 /** The state of socket.io on one channel of one node. */
-export class Hub<A extends Listed> implements ServersListener {
+export class Hub<A extends Listed> implements Holder, ServersListener {
   readonly servers: Servers
   readonly requests = new Requests()
   readonly acknowledgements = new Acknowledgements()
@@ -72,8 +78,18 @@ export class Hub<A extends Listed> implements ServersListener {
     this.servers = new Servers(cluster, channel, this)
   }
 
+  retire(): boolean {
+    const isInUse = [...this.#namespaces.values()].some(({ adapters }) => adapters.some(({ isOpen }) => isOpen))
+    if (!isInUse) this.servers.end()
+    return this.servers.hasEnded
+  }
+
+  hasServed(server: ClosingServer): boolean {
+    return this.#followed.has(server)
+  }
+
   nextId(): string {
-    return `${this.#idPrefix}${++this.#lastId}`
+    return `${this.#idPrefix}.${++this.#lastId}`
   }
 
   adaptersOf(namespace: string): ReadonlyArray<A> {
@@ -148,7 +164,7 @@ export class Hub<A extends Listed> implements ServersListener {
       case MessageType.HEARTBEAT:
         if (this.servers.present.has(server)) entry?.servers.add(server)
         if (type === MessageType.HEARTBEAT) return
-        if (entry === undefined) return this.#onUnknown(server, namespace, noRequest)
+        if (entry === undefined) return this.decline(server, namespace, noRequest)
         return this.servers.send([server], [namespace, MessageType.HEARTBEAT])
       case MessageType.ADAPTER_CLOSE:
         entry?.servers.delete(server)
@@ -169,12 +185,7 @@ export class Hub<A extends Listed> implements ServersListener {
         return this.acknowledgements.onAcknowledged(data.requestId, server, data.packet)
     }
     if (entry !== undefined) entry.adapters[0]?.onCall(server, type, data, parts)
-    else if (expectsReply(type, data)) this.#onUnknown(server, namespace, data.requestId)
-  }
-
-  #onUnknown(server: string, namespace: string, requestId: string): void {
-    // After a hot reload, another copy of this package may have taken over the channel, and gives the real reply.
-    if (this.#namespaces.size > 0 || !this.servers.isChannelShared) this.decline(server, namespace, requestId)
+    else if (expectsReply(type, data)) this.decline(server, namespace, data.requestId)
   }
 
   #waitingFor(server: string, namespace?: string): ReadonlyArray<string> {
@@ -198,6 +209,7 @@ export class Hub<A extends Listed> implements ServersListener {
         for (const adapter of adapters) if (adapter.server === server) adapter.close()
       }
     }
-    followClose(server, onClose, () => this.requests.fetched())
+    const onReopen = (): void => server._nsps.forEach(({ adapter }) => adapter.open?.())
+    followClose(server, { onClose, onReopen, unfinished: () => this.requests.fetched() })
   }
 }

@@ -34,27 +34,30 @@ interface Context {
 type Replies = ReadonlyArray<{ readonly id: string; readonly number?: number }>
 
 /** Returns the servers that the limit for new servers lets a call miss. */
-const unheardOf = ({ hosts, settings, stepAt = 0 }: Fixture, caller: Host, cause: Call | undefined) =>
-  hosts.filter(({ createdAt, isSecond, name, node }) => {
+const unheardOf = ({ hosts, settings }: Fixture, caller: Host, cause: Call | undefined) =>
+  hosts.filter(({ isNew, isSecond, name, node }) => {
     if (name === cause?.server || node === caller.node) return false
     const member = caller.node.cluster.members.find(({ instance }) => instance === node.cluster.self.instance)
     // The metadata of a second server can't be told from that of the first, whose end may still be on its way.
-    if (createdAt > stepAt) return isSecond || member?.metadata["socket.io"] === undefined
-    return caller.createdAt > stepAt && !settings.listsAll && member === undefined
+    if (isNew) return isSecond || member?.metadata["socket.io"] === undefined
+    return caller.isNew && !settings.listsAll && member === undefined
   })
 
 export const makeCall = (fixture: Fixture, host: Host, place: string, context: Context = {}): Call | undefined => {
   const { chance, pick } = fixture
-  if (fixture.stepAt === undefined || host.node.trouble === "a paused server") return undefined
+  const trouble = fixture.trouble?.isOver ? undefined : fixture.trouble
+  const isTroubled = trouble?.nodes.includes(host.node)
+  if (!fixture.makesCalls || (isTroubled && trouble?.kind.endsWith("pause"))) return undefined
   const { cause, socket } = context
   const usable = methods.filter((each) => fixture.libraries.createAdapter !== undefined || !each.startsWith("server"))
   const method = context.method ?? pick<Method>([...usable, "emit", "emit", "fetchSockets", "fetchSockets"])
   const isForServers = method.startsWith("server")
   const namespace = socket?.nsp ?? host.io.of(context.method === undefined ? pick(namespaces) : "/")
   const others = fixture.removable.filter((each) => each.namespace === namespace.name && each.id !== socket?.id)
-  // Disconnect at most one client, so that enough of them remain. A client that is already going would go twice.
+  // Mostly disconnect one client, so that enough of them remain. A client that is already going would go twice.
+  const isForMany = fixture.anchors.size === 0 && socket === undefined && chance(0.2)
   const to =
-    method === "disconnectSockets"
+    method === "disconnectSockets" && !isForMany
       ? [(place === "in disconnecting" ? undefined : pick(others)?.id) ?? "nobody"]
       : Array.from({ length: pick([0, 0, 1, 2]) }, () => pick(rooms))
   const except = chance(0.2) ? [pick(rooms)] : []
@@ -96,15 +99,19 @@ export const makeCall = (fixture: Fixture, host: Host, place: string, context: C
       const other = hostOf(receiver)
       const ifBlocked = what === "reply" ? blocked : undefined
       if (other.node === host.node) return ifBlocked
-      const trouble = host.node.trouble ?? other.node.trouble
-      if (trouble === "a crash or a broken link" || (trouble && what === "reply" && call.hasTimedOut)) return trouble
+      if (trouble?.nodes.every((node) => node === host.node || node === other.node)) {
+        if (!trouble.kind.endsWith("pause")) return "a crash or a broken link"
+        if (trouble.kind === "long pause" && what === "reply" && call.hasTimedOut) return "a paused server"
+      }
       if (host.node.leftAt < (what === "call" ? call.at : endedAt)) return "the caller's node has left"
       return unheard.includes(other) ? "a new server" : ifBlocked
     },
     mayTimeOut: () => {
+      if (isLocal && !isForServers) return blocked
       if (method === "emitWithAck" && host.node.leftAt < endedAt) return "the caller's node has left"
+      if (trouble?.kind === "long pause") return "a paused server"
       // A server that has crashed is no reason to wait.
-      return fixture.nodes.find(({ leftAt, trouble }) => trouble && leftAt === Infinity)?.trouble ?? blocked
+      return trouble?.kind === "reset" && isTroubled ? "a crash or a broken link" : blocked
     }
   }
   fixture.calls.push(call)

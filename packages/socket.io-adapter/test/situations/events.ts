@@ -24,13 +24,16 @@ const leave: Event = (fixture, host) => around(fixture, host, "leave()", () => f
 
 export const start = async (fixture: Fixture, node: Node) => {
   const host = fixture.serve(node)
-  await around(fixture, host, "its first clients", () => Promise.all([1, 2, 3, 4].map(() => fixture.connect(host))))
+  await Promise.all([
+    fixture.settle().then(() => (host.isNew = false)),
+    around(fixture, host, "its first clients", () => Promise.all([1, 2, 3, 4].map(() => fixture.connect(host))))
+  ])
 }
 
 const kill: Event = async (fixture, host) => {
   const wires = await fixture.wiresOf(host.node)
+  fixture.trouble = { kind: "crash", nodes: [host.node] }
   await around(fixture, host, "its crash", () => {
-    host.node.trouble = "a crash or a broken link"
     host.node.proxy.close()
     for (const wire of wires) wire.reset()
     return Promise.all([fixture.leave(host.node), fixture.close(host)])
@@ -40,7 +43,8 @@ const kill: Event = async (fixture, host) => {
 const shutDown: Event = (fixture, host) => close(fixture, host).then(() => leave(fixture, host))
 
 const runScript = async (fixture: Fixture, awaitsReplies: boolean) => {
-  const script = fixture.serve(await fixture.join("script@127.0.0.1"), false)
+  const copy = await fixture.libraries.loadCopy?.()
+  const script = fixture.serve(await fixture.join("script@127.0.0.1"), false, copy?.createAdapter)
   const { length } = fixture.pending
   makeCall(fixture, script, "in a script", { method: "serverSideEmitWithAck", replyTime: "after the event" })
   makeCall(fixture, script, "in a script")
@@ -68,18 +72,24 @@ export const serverEvents: Record<string, Event> = {
   "sees a script run": (fixture) => runScript(fixture, fixture.chance(0.5)),
   "sees a script run twice": (fixture) => runScript(fixture, false).then(() => runScript(fixture, true)),
   "has a link reset": async (fixture, host) => {
-    const wires = await fixture.wiresOf(host.node)
-    host.node.trouble = "a crash or a broken link"
-    await around(fixture, host, "a reset", async () => fixture.pick(wires)?.reset())
+    const other = fixture.pick(fixture.running.filter((each) => each !== host))
+    if (other === undefined) return
+    const [wire] = await fixture.wiresOf(host.node, other.node)
+    fixture.trouble = { kind: "reset", nodes: [host.node, other.node] }
+    await around(fixture, host, "a reset", async () => wire?.reset())
+    await fixture.settle()
+    fixture.trouble.isOver = true
   },
   // The servers share a process, so a paused one is a server that makes no calls, and whose links stand still.
   "is paused": async (fixture, host) => {
     const wires = await fixture.wiresOf(host.node)
-    const pause = sleep(fixture.pick([100, 1_200]))
-    host.node.trouble = "a paused server"
+    const kind = fixture.pick(["short pause", "long pause"] as const)
+    const pause = sleep(kind === "long pause" ? 1_200 : 100)
+    fixture.trouble = { kind, nodes: [host.node] }
     for (const wire of wires) wire.held = pause
     for (const other of fixture.running) callAround(fixture, other, "during a pause")
     await pause
+    fixture.trouble.isOver = true
   }
 }
 

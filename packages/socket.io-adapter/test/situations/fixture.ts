@@ -11,21 +11,29 @@ import type { Namespace, Server, Socket } from "socket.io"
 import { io as connect, type Socket as ClientSocket } from "socket.io-client"
 import { randomOf } from "../support/random.ts"
 import { bytesOf, dynamicNamespaces, makeCall, namespaces, type Payload, requestsTimeout, rooms } from "./calls.ts"
-import { type Call, isSteady, type Limit, type Receiver } from "./judge.ts"
+import { type Call, isSteady, type Receiver } from "./judge.ts"
 import { startProxy, type Wire } from "./proxy.ts"
 
 export interface Libraries {
   readonly Server: typeof Server
   /** Without it, there is one server with socket.io's default adapter. */
   readonly createAdapter?: typeof createAdapter
+  /** Loads the adapter again for a script, so that it shares no counter with its previous run. */
+  readonly loadCopy?: () => Promise<Pick<Libraries, "createAdapter">>
 }
 
 export interface Node {
   readonly cluster: Cluster
   readonly proxy: Awaited<ReturnType<typeof startProxy>>
   leftAt: number
-  /** What has happened to the node's links in this step. */
-  trouble?: Limit | undefined
+}
+
+/** A fault of the network in this step. */
+interface Trouble {
+  readonly kind: "crash" | "reset" | "short pause" | "long pause"
+  /** The two ends of a link, or one node for all of its links. */
+  readonly nodes: ReadonlyArray<Node>
+  isOver?: boolean
 }
 
 /** A socket.io server. */
@@ -34,7 +42,8 @@ export interface Host {
   readonly node: Node
   readonly io: Server
   readonly http: HttpServer | undefined
-  readonly createdAt: number
+  /** Whether it may not have met all nodes and exchanged a message with each. */
+  isNew: boolean
   readonly isSecond: boolean
   isOpen: boolean
   /** The `fetchSockets` calls that `io.close()` has to wait for. */
@@ -67,10 +76,11 @@ export class Fixture {
   readonly pending: Array<Promise<unknown>> = []
   /** The clients that no event may remove. */
   readonly anchors = new Set<Client>()
-  /** When the step began. Outside a step, handlers make no calls. */
-  stepAt: number | undefined
+  /** Handlers make no calls while the fixture is set up or ended. */
+  makesCalls = false
   /** Resolves once the step's event is over. */
   event: Promise<unknown> = Promise.resolve()
+  trouble: Trouble | undefined
   readonly #logins: Array<Login> = []
   readonly #wires: Array<Wire> = []
   readonly #name = `situation-${crypto.randomUUID().slice(0, 8)}`
@@ -119,8 +129,8 @@ export class Fixture {
     return node
   }
 
-  serve(node: Node, hasPort = true): Host {
-    const { createAdapter, Server } = this.libraries
+  serve(node: Node, hasPort = true, createAdapter = this.libraries.createAdapter): Host {
+    const { Server } = this.libraries
     const http = hasPort ? createServer().listen(0, "127.0.0.1") : undefined
     const options = {
       cleanupEmptyChildNamespaces: this.settings.cleansUp,
@@ -129,7 +139,7 @@ export class Fixture {
     const io = http === undefined ? new Server(options) : new Server(http, options)
     const name = `server ${this.hosts.length} (${node.cluster.self.name})`
     const isSecond = this.hosts.some((each) => each.node === node)
-    const host: Host = { name, node, io, http, createdAt: this.now(), isSecond, isOpen: true, lastFetches: [] }
+    const host: Host = { name, node, io, http, isNew: true, isSecond, isOpen: true, lastFetches: [] }
     this.hosts.push(host)
     if (!hasPort) return host
     for (const namespace of namespaces) {
@@ -158,6 +168,10 @@ export class Fixture {
       (each) => each.server === host.name && each.namespace === namespace.name
     ) as Receiver
     const loginOf = ({ handshake }: Socket) => this.#logins[handshake.auth["login"] as number] as Login
+    namespace.use((socket, decide) => {
+      if (this.chance(0.5)) void socket.join("lobby")
+      decide()
+    })
     namespace.use((socket, decide) => void Promise.resolve(loginOf(socket).middleware?.()).then(() => decide(), decide))
     namespace.on("connection", (socket) => this.#onConnection(host, socket, loginOf(socket), listener))
     namespace.on("event", (payload: Payload, reply?: (value: unknown) => void) => {
@@ -209,7 +223,7 @@ export class Fixture {
     const onHandler = (place: string) => {
       const call = this.chance(0.5) ? makeCall(this, host, `in ${place}`, { socket }) : undefined
       if (call?.method === "fetchSockets" && !host.isOpen) host.lastFetches.push(call)
-      if (this.stepAt === undefined || this.chance(0.5)) return
+      if (!this.makesCalls || this.chance(0.5)) return
       const awaited = this.chance(0.5) ? this.event : sleep(this.pick([0, 10]))
       this.pending.push(awaited.then(() => makeCall(this, host, `after an await in ${place}`, { socket })))
     }
@@ -272,11 +286,12 @@ export class Fixture {
     node.proxy.close()
   }
 
-  /** Finds the links of a node. They are encrypted, so it sends a large message and looks where that passes. */
-  async wiresOf({ cluster }: Node) {
+  /** Finds the links of a node, or the one to `other`. They are encrypted, so it sends a large message and looks where that passes. */
+  async wiresOf({ cluster }: Node, other?: Node) {
     const size = 50_000
+    const [channel, marker] = [cluster.bytes("marker"), new Uint8Array(size)]
     for (const wire of this.#wires) wire.bytes = 0
-    const { length } = await cluster.bytes("marker").broadcast(new Uint8Array(size))
+    const { length } = other ? [await channel.send(other.cluster.self.name, marker)] : await channel.broadcast(marker)
     const marked = () => this.#wires.filter(({ bytes }) => bytes > size)
     await eventually("the marker has passed", () => marked().length >= length)
     return marked()
@@ -299,7 +314,7 @@ export class Fixture {
   }
 
   async end() {
-    this.stepAt = undefined
+    this.makesCalls = false
     for (const { socket } of this.#logins) socket.disconnect()
     await Promise.all(this.hosts.filter(({ http, isOpen }) => http && isOpen).map((host) => this.close(host)))
     await Promise.all(this.nodes.map((node) => this.leave(node)))

@@ -10,7 +10,7 @@ const steps = 6
 const setUp = async (fixture: Fixture) => {
   if (fixture.libraries.createAdapter !== undefined) {
     for (let left = fixture.pick([2, 3]); left > 0; left--) await start(fixture, await fixture.join())
-    return fixture.settle()
+    return
   }
   // A single server loses clients too once a dynamic namespace has emptied, so each keeps a client.
   const host = fixture.serve(await fixture.join())
@@ -54,7 +54,7 @@ export const runSituation = async (seed: number, libraries: Libraries) => {
       const host = running[Math.floor(plan() * running.length)] as (typeof running)[number]
       const firstCall = calls.length
       story.push(`from call ${firstCall}: ${host.name} ${name}`)
-      fixture.stepAt = fixture.now()
+      fixture.makesCalls = true
       const happening = Promise.resolve().then(() => event?.(fixture, host))
       fixture.event = happening.catch(() => {})
       await happening
@@ -62,7 +62,7 @@ export const runSituation = async (seed: number, libraries: Libraries) => {
       const verdict = await finishStep(fixture, firstCall)
       faults.push(...verdict.faults, ...judgeExcess(calls, [...fixture.clients, ...fixture.listeners]))
       excuses.push(...verdict.excuses)
-      for (const node of fixture.nodes) node.trouble = undefined
+      fixture.trouble = undefined
     }
   } catch (error) {
     faults.push(String(error))
