@@ -26,10 +26,7 @@ export const makeConnections = (): SharedConnections => {
     const endOfTurn = Effect.repeat(Effect.sleep(turn), { until: () => queries > maxConnections })
     return Effect.raceFirst(Effect.asSome(query), Effect.as(endOfTurn, Option.none<A>())).pipe(
       others.withPermits(1),
-      // Without the pause, this query would take its permit back before a waiting one wakes up.
-      Effect.flatMap(
-        Option.match({ onSome: Effect.succeed, onNone: () => Effect.delay(inTurns(query, 2 * turn), turn) })
-      )
+      Effect.flatMap(Option.match({ onSome: Effect.succeed, onNone: () => inTurns(query, 2 * turn) }))
     )
   }
   return {

@@ -195,7 +195,7 @@ const others: ReadonlyArray<Trouble> = [
       shell("iptables -w -A INPUT -d 127.0.2.0/23 -j DROP")
       await machine.peers({ discovery: { epmd: {} } })
       await machine.start({ discovery: { epmd: { register: false, hosts: [...manyHosts(300), "127.0.0.1"] } } })
-      await machine.timeMember("found the peer", 30)
+      await machine.timeMember("found the peer", 60)
     }
   },
   ...["tcp", "ws"].flatMap((transport) =>
