@@ -13,6 +13,8 @@ const maxWarnings = 10
 interface Minute {
   readonly endsAt: number
   count: number
+  /** When each key beyond the limit was written. These are kept apart, so that one kind can't use up the keys of all. */
+  readonly demotedAt: Map<string, number>
 }
 
 /**
@@ -46,13 +48,21 @@ export class RateLimitedLog {
   }
 
   /**
-   * Writes a line at most once a minute for the same key. Returns whether it did so at this level. The last word of the key is the
+   * Writes a line at most once a minute for the same key. Returns whether it did. The last word of the key is the
    * subject, such as a peer, and the words before it are the kind.
    */
   writeLimited(level: LogLevel.Severity, key: string, text: string, fields: Fields): boolean {
-    if (!isLogDue(this.#writtenAt, key, this.#now())) return false
-    if (level === "Warn") return this.#warnOf(key.replace(/ \S*$/, " *"), text, fields)
-    this.write(level, text, fields)
+    const now = this.#now()
+    if (now - (this.#writtenAt.get(key) ?? -Infinity) < limits.logInterval) return false
+    const kind = key.replace(/ \S*$/, " *")
+    const minute = this.#minutes.get(kind)
+    const isDue =
+      minute !== undefined && minute.endsAt > now && minute.count >= maxWarnings
+        ? isLogDue(minute.demotedAt, key, now, { keys: limits.entriesPerSource })
+        : isLogDue(this.#writtenAt, key, now)
+    if (!isDue) return false
+    if (level === "Warn") this.#warnOf(kind, text, fields)
+    else this.write(level, text, fields)
     return true
   }
 
@@ -61,7 +71,7 @@ export class RateLimitedLog {
     return this.writeLimited("Warn", key, text, fields)
   }
 
-  #warnOf(kind: string, text: string, fields: Fields): boolean {
+  #warnOf(kind: string, text: string, fields: Fields): void {
     const minute = this.#minuteOf(kind)
     const count = ++minute.count
     this.#fork(this.#line(count <= maxWarnings ? "Warn" : "Debug", text, fields))
@@ -77,7 +87,6 @@ export class RateLimitedLog {
       // A node that leaves before the minute is over writes its summary then.
       this.#fork(Effect.ensuring(Effect.sleep(minute.endsAt - this.#now()), sumUp))
     }
-    return count <= maxWarnings
   }
 
   #minuteOf(kind: string): Minute {
@@ -86,7 +95,7 @@ export class RateLimitedLog {
       if (endsAt > now) break
       this.#minutes.delete(each)
     }
-    const minute = this.#minutes.get(kind) ?? { endsAt: now + limits.logInterval, count: 0 }
+    const minute = this.#minutes.get(kind) ?? { endsAt: now + limits.logInterval, count: 0, demotedAt: new Map() }
     this.#minutes.set(kind, minute)
     return minute
   }

@@ -26,7 +26,7 @@ describe.each<readonly [string, (log: RateLimitedLog, kind: string, peer: number
     Effect.gen(function* () {
       const lines = yield* warningsOf(
         Effect.fnUntraced(function* (log) {
-          for (let peer = 0; peer < 1_000; peer++) warn(log, "silent", peer)
+          for (let peer = 0; peer < 2_000; peer++) warn(log, "silent", peer)
           warn(log, "refused", 0)
           yield* TestClock.adjust("1 minute")
           for (let peer = 0; peer < 12; peer++) warn(log, "silent", peer)
@@ -35,7 +35,7 @@ describe.each<readonly [string, (log: RateLimitedLog, kind: string, peer: number
       )
       assert.lengthOf(lines, 23)
       assert.include(lines[10], "refused")
-      assert.match(lines[11]!, / 990 more .*silent/)
+      assert.match(lines[11]!, / 1990 more .*silent/)
       assert.match(lines[22]!, / 2 more .*silent/)
     })
   )
