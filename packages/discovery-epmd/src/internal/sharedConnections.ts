@@ -11,10 +11,10 @@ const firstTurn = 250
 /** Runs a query once a connection is free. */
 export type WithConnection = <A, E>(query: Effect.Effect<A, E>) => Effect.Effect<A, E>
 
-/** The connections that the sources of one discovery share. Hosts that answer have their own, so that silent ones can't hold them up. */
+/** The connections that the sources of one discovery share. Hosts that answered their last lookup have their own. */
 export interface SharedConnections {
   readonly answering: WithConnection
-  /** If more hosts are waiting than there are connections, they take short turns, so that each is tried within its timeout. */
+  /** If more hosts are waiting than there are connections, they take short turns, so that about 128 are tried each second. */
   readonly others: WithConnection
 }
 
