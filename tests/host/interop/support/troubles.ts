@@ -34,6 +34,7 @@ const names: ReadonlyArray<Trouble> = [
     [true, false].map((isFromStart): Trouble => ({
       name: `five of six listed names time out ${isFromStart ? "from the start" : "later"}, with ${transport}`,
       hasFoundFault: transport === "tcp" && isFromStart,
+      ...(transport === "tcp" && isFromStart && { logs: /host name has timed out/ }),
       run: async (machine) => {
         // The peer lists nobody, so it is the app that has to connect.
         const peerAt = (host: string, role = "") =>
@@ -57,7 +58,8 @@ const names: ReadonlyArray<Trouble> = [
         await machine.timeMember("found the peer", 15)
         for (const name of deadNames) machine.zone.delete(`${name}.internal`)
         await restartAt("127.0.0.2")
-        await machine.timeMember("reconnected", 15)
+        // This is less than one lookup that times out.
+        await machine.timeMember("reconnected", 9)
         if (!isFull) return
         await restartAt("127.0.0.3")
         await machine.timeMember("found its new address", 45)

@@ -22,7 +22,10 @@ const lookUp = (host: string, hints = 0): Promise<Addresses> => {
   return queue.lookUp(host, hints, AsyncResource.bind(run))
 }
 
-/** Pass this as the `lookup` option of every socket that may connect to a host name. It returns addresses of both families. */
+/**
+ * Pass this as the `lookup` option of every socket that may connect to a host name. It returns addresses of both families.
+ * A lookup that is waiting doesn't keep the process alive, so the connection needs a timeout that does.
+ */
 export const lookUpHost: LookupFunction = (host, { all, hints }, answer) =>
   void lookUp(host, hints).then(
     (found) => (all === true ? answer(null, [...found]) : answer(null, found[0]!.address, found[0]!.family)),

@@ -5,7 +5,7 @@
  * seconds, so gc only ever uses one of the two, and leaves the other to the app. Two rules keep gc's working names from waiting for all
  * of its dead ones:
  *
- * - A caller that has to wait for other names gets the last addresses of its own. Its lookup stays in the queue, for the next caller.
+ * - A caller that is held up by slow names gets the last addresses of its own. Its lookup stays in the queue, for the next caller.
  * - Names that promise a quick answer go first. If the past doesn't tell which those are, a probe that needs no thread finds out. The
  *   probe only decides the order, so every address comes from the system's resolver.
  *
@@ -15,7 +15,7 @@ import { remember } from "../../protocol/node/base/emit.ts"
 
 export type Addresses = ReadonlyArray<{ readonly address: string; readonly family: number }>
 
-/** How long a caller waits for its turn before it gets the last addresses, in milliseconds. */
+/** How long a caller waits for its turn before it gets the last addresses once the queue has been busy for `slowTime`, in milliseconds. */
 const staleDelay = 50
 
 /** How long a caller without such addresses waits for its turn, in milliseconds. */
@@ -45,9 +45,12 @@ interface Turn {
 }
 
 const noTurn = (host: string): Error =>
-  Object.assign(new Error(`cannot look up ${host}, because the lookups of other host names keep timing out`), {
-    code: "EAI_AGAIN"
-  })
+  Object.assign(
+    new Error(`cannot look up ${host}, because the system's resolver is too slow for this or other names`),
+    {
+      code: "EAI_AGAIN"
+    }
+  )
 
 export class LookupQueue {
   readonly #probe: (hosts: ReadonlyArray<string>) => Promise<ReadonlySet<string>>
@@ -55,9 +58,11 @@ export class LookupQueue {
   readonly #turns = new Map<string, Turn>()
   readonly #last = new Map<string, { readonly addresses: Addresses | undefined; readonly rank: number }>()
   #running: Turn | undefined
+  /** When the first lookup began since the queue was last empty. */
+  #busySince = Infinity
   #isWorking = false
 
-  /** `probe` returns those of the names that it has found. It has to end soon, and must not fail. */
+  /** `probe` returns those of the names that it has found. It has to end soon. */
   constructor(probe: (hosts: ReadonlyArray<string>) => Promise<ReadonlySet<string>>) {
     this.#probe = probe
   }
@@ -88,11 +93,13 @@ export class LookupQueue {
         turn.callers.delete(settle)
         resolve(result)
       }
+      // The last addresses may be out of date, so a short wait for fresh ones is better.
+      const delay = Math.max(staleDelay, Math.min(slowTime, this.#busySince + slowTime - performance.now()))
       let timer = setTimeout(() => {
         const addresses = this.#last.get(turn.host)?.addresses
         if (addresses !== undefined && turn !== this.#running) settle(addresses)
         else timer = setTimeout(() => settle(Promise.reject(noTurn(turn.host))), turnTimeout).unref()
-      }, staleDelay).unref()
+      }, delay).unref()
       turn.callers.add(settle)
     })
   }
@@ -109,6 +116,7 @@ export class LookupQueue {
       previous = await this.#run(turn)
       if (previous.isSlow) await this.#dropAbandoned()
     }
+    this.#busySince = Infinity
     this.#isWorking = false
   }
 
@@ -122,7 +130,7 @@ export class LookupQueue {
       .toSorted((one, other) => one.probedAt - other.probedAt || one.rank - other.rank)
       .slice(0, maxProbed)
     if (due.length === 0) return best
-    const found = await this.#probe([...new Set(due.map(({ host }) => host))])
+    const found = await this.#probe([...new Set(due.map(({ host }) => host))]).catch(() => new Set<string>())
     for (const turn of due) turn.probedAt = now
     for (const turn of this.#turns.values()) if (found.has(turn.host)) turn.rank = ranks.found
     return this.#best()
@@ -135,14 +143,21 @@ export class LookupQueue {
   async #run(turn: Turn): Promise<{ readonly isSlow: boolean; readonly isFound: boolean }> {
     const startedAt = performance.now()
     this.#running = turn
+    this.#busySince = Math.min(this.#busySince, startedAt)
     const result = turn.run()
-    const addresses = await result.catch(() => undefined)
+    const { code, found } = await result.then(
+      (all) => ({ code: undefined, found: all }),
+      (error?: { readonly code?: unknown }) => ({ code: error?.code, found: undefined })
+    )
     const isSlow = performance.now() - startedAt >= slowTime
     this.#running = undefined
     this.#turns.delete(turn.key)
+    // With search domains, a timeout can also end in ENOTFOUND.
+    const isGone = code === "ENOTFOUND" && !isSlow
+    const addresses = isGone ? undefined : (found ?? this.#last.get(turn.host)?.addresses)
     remember(this.#last, turn.host, { addresses, rank: isSlow ? ranks.slow : ranks.quick }, maxNames)
     for (const settle of turn.callers) settle(result)
-    return { isSlow, isFound: addresses !== undefined }
+    return { isSlow, isFound: found !== undefined }
   }
 
   /** A socket can't withdraw its lookup. This lets the process exit if only the queue is left, and drops what nobody asks for any more. */

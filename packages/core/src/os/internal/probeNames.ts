@@ -28,6 +28,8 @@ export const probeNames = async (hosts: ReadonlyArray<string>): Promise<Readonly
   try {
     const resolver = new dns.promises.Resolver({ tries: 1 })
     const ask = async (host: string): Promise<void> => {
+      // These names belong to mDNS, and must not reach the name server.
+      if (/^[^.]+\.local\.?$/i.test(host)) return
       const names = [host, ...domains.map((domain) => `${host}.${domain}`)]
       await Promise.any(names.flatMap((name) => [resolver.resolve4(name), resolver.resolve6(name)]))
       found.add(host)

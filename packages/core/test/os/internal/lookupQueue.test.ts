@@ -64,11 +64,11 @@ describe("LookupQueue", () => {
       await pass(below(30_000))
       zone.set("good", "10.0.0.2")
       const again = ask("good")
-      await pass(60)
+      await pass(1_000)
       expect(again.answer).toMatch(/^10\.0\.0\.[12]$/)
       await pass(11_000)
       const moved = ask("good")
-      await pass(60)
+      await pass(1_000)
       expect(moved.answer).toBe("10.0.0.2")
       expect(counts.most).toBe(1)
     }
@@ -80,6 +80,31 @@ describe("LookupQueue", () => {
     const last = names(6).map(ask)[5]
     await pass(400)
     expect(last?.answer).toBe("10.0.0.1")
+  })
+
+  it("waits for fresh addresses behind a name that works", async () => {
+    const { ask, zone } = fixture({ delay: 200 })
+    for (const address of ["10.0.0.1", "10.0.0.2"]) {
+      for (const host of names(2)) zone.set(host, address)
+      const second = names(2).map(ask)[1]
+      await pass(5_000)
+      expect(second?.answer).toBe(address)
+    }
+  })
+
+  it("returns the last addresses immediately behind a dead name, even after a timeout of their own name", async () => {
+    const { ask, zone } = fixture()
+    zone.set("good", "10.0.0.1")
+    ask("good")
+    await pass(100)
+    zone.clear()
+    ask("good")
+    await pass(11_000)
+    ask("dead")
+    await pass(2_000)
+    const asked = ask("good")
+    await pass(60)
+    expect(asked.answer).toBe("10.0.0.1")
   })
 
   it("shares lookups, returns fresh addresses and stops probing while all names work", async () => {
