@@ -9,6 +9,7 @@ import * as Exit from "effect/Exit"
 import * as Schedule from "effect/Schedule"
 import * as Stream from "effect/Stream"
 import { within } from "../src/suites/internal/check.ts"
+import { leasing } from "../src/suites/internal/discovery/leasing.ts"
 import { discoverySections } from "../src/suites/internal/discovery/sections.ts"
 import { makeSubject } from "../src/suites/internal/discovery/subject.ts"
 import { brokenSources, changeLookups } from "./support/brokenSources.ts"
@@ -28,7 +29,9 @@ const capabilities: DiscoveryCapabilities.DiscoveryCapabilities = {
   polls: true
 }
 
-const checks = new Map(discoverySections.flatMap((section) => section.checks).map((check) => [check.name, check]))
+// leases.long.test.ts has the broken registries for the checks of leases.
+const sections = discoverySections.filter((section) => section !== leasing)
+const checks = new Map(sections.flatMap((section) => section.checks).map((check) => [check.name, check]))
 
 const silentCheck = "announces no node"
 

@@ -48,6 +48,7 @@ const fixture = Effect.gen(function* () {
   const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`
   return {
     layer: Discovery.layerRegistry(plugin, { url, prefix, timeout: "3 seconds" }),
+    open: (lease: number) => plugin.open({ url, prefix, lease }),
     set,
     fail: Effect.sync(() => void (mode = "fail")),
     hang: Effect.sync(() => void (mode = "hang")),
@@ -64,5 +65,6 @@ discoverySuite("gc-discovery-etcd", fixture, {
   announces: true,
   meets: true,
   polls: true,
+  lease: "8 seconds",
   patience: "15 seconds"
 })

@@ -3,7 +3,7 @@
  *
  * @since 0.1.0
  */
-import type { Discovery } from "@gc/core/Discovery"
+import type { Discovery, RegistryClient } from "@gc/core/Discovery"
 import * as Peer from "@gc/core/Peer"
 import type { NonEmptyReadonlyArray } from "effect/Array"
 import type * as Duration from "effect/Duration"
@@ -35,6 +35,12 @@ export interface DiscoveryWorld {
   readonly hang?: Effect.Effect<void, unknown> | undefined
   /** Returns the number of nodes that the source is currently announcing. */
   readonly announced?: Effect.Effect<number, unknown> | undefined
+  /**
+   * Opens a client of your registry with this lease in milliseconds, as the `open` function of your plugin does.
+   *
+   * @since 0.4.0
+   */
+  readonly open?: ((lease: number) => RegistryClient) | undefined
 }
 
 /**
@@ -73,6 +79,13 @@ export interface DiscoveryCapabilities {
    * its node stays announced.
    */
   readonly polls: boolean
+  /**
+   * The lease with which the suite checks that your registry's entries expire. A check waits for it, so choose a few
+   * seconds. Your fixture must then provide `open`. By default, leases aren't checked.
+   *
+   * @since 0.4.0
+   */
+  readonly lease?: Duration.Input | undefined
   /** How long the suite waits for a lookup, given an interval of 50 milliseconds. Default: 5 seconds. */
   readonly patience?: Duration.Input | undefined
 }
@@ -91,5 +104,6 @@ export const format = (capabilities: DiscoveryCapabilities): string =>
     ...(capabilities.hangs === true ? ["has a timeout"] : []),
     capabilities.announces ? "announces" : "does not announce",
     ...(capabilities.meets === true ? ["lets nodes find each other"] : []),
+    ...(capabilities.lease === undefined ? [] : ["lets entries expire"]),
     capabilities.polls ? "polls" : "receives changes"
   ].join(" · ")

@@ -1,6 +1,7 @@
 import { announcing, unannouncing } from "./announcing.ts"
 import { changing, failing } from "./changing.ts"
 import { hanging } from "./hanging.ts"
+import { leasing } from "./leasing.ts"
 import { meeting } from "./meeting.ts"
 import { finalSet, lookingUp, openSet, polling } from "./lookingUp.ts"
 import type { DiscoverySection } from "./subject.ts"
@@ -16,5 +17,6 @@ export const discoverySections: ReadonlyArray<DiscoverySection> = [
   hanging,
   announcing,
   unannouncing,
-  meeting
+  meeting,
+  leasing
 ]

@@ -26,6 +26,7 @@ export interface Subject {
   readonly parts: number
   readonly world: DiscoveryWorld
   readonly capabilities: DiscoveryCapabilities
+  readonly patience: Duration.Duration
   /** Runs an effect, and fails if it takes longer than the `patience` in the capabilities. */
   readonly soon: <A, E, R>(what: string, effect: Effect.Effect<A, E, R>, seen?: () => string) => Effect.Effect<A, E, R>
 }
@@ -43,13 +44,14 @@ export const makeSubject = Effect.fnUntraced(function* (world: DiscoveryWorld, c
     ["changes", "set"],
     ["fails", "fail"],
     ["hangs", "hang"],
-    ["announces", "announced"]
+    ["announces", "announced"],
+    ["lease", "open"]
   ] as const) {
-    if (capabilities[capability] !== true) continue
+    if (!capabilities[capability]) continue
     assert.isDefined(world[effect], `the capability "${capability}" requires "${effect}" in the fixture`)
   }
   const source = yield* rebuilt
-  const subject: Subject = { source, rebuilt, parts: source.sources?.length ?? 1, world, capabilities, soon }
+  const subject: Subject = { source, rebuilt, parts: source.sources?.length ?? 1, world, capabilities, patience, soon }
   return subject
 })
 
