@@ -18,7 +18,7 @@ const template = fileURLToPath(new URL("projects/promises", import.meta.url))
 export const attached = ["@gc/node", "@gc/socket.io-adapter"]
 
 /** The path at which npx has installed the pnpm of the repository. */
-const pnpm = async (env) => {
+export const pnpm = async (env) => {
   const args = ["--yes", "--package", readManifest(".").packageManager, "--", "which", "pnpm"]
   return (await run("npx", args, { cwd: root, env, seconds: 60 })).split("\n")[0]
 }
@@ -37,7 +37,7 @@ const managers = async (tools, outside) => {
 }
 
 /** Settings that are not in the .npmrc that all of them read. */
-const settings = (url) => ({
+export const settings = (url) => ({
   YARN_NPM_REGISTRY_SERVER: url.replace(/\/$/, ""),
   YARN_UNSAFE_HTTP_WHITELIST: "127.0.0.1",
   YARN_ENABLE_TELEMETRY: "0",

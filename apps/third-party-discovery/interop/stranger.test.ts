@@ -194,8 +194,7 @@ describe("the discovery package that is built from the template", () => {
       writeFileSync(join(folder, "empty.js"), programs.effectPlugin)
       configure(folder, { etcd: { package: "gc-discovery-etcd", url: etcd.url }, empty: { package: "./empty.js" } })
       await gcluster(folder, "a", "config", "check").prints(/cannot load packages that use Effect; install effect and/)
-      // The flag stops npm from requesting each optional peer of @gc/cli in vain.
-      await run(folder, 180, "npm", "install", "--legacy-peer-deps", ...tarballsOf("effect@4.1.0", "core", "cli", "ui"))
+      await run(folder, 180, "npm", "install", ...tarballsOf("effect@4.1.0", "core", "cli", "ui"))
       const program = realpathSync(join(folder, "node_modules/@gc/cli/dist/bin.js"))
       const cli = (name: string, ...args: ReadonlyArray<string>) =>
         start(started, folder, process.execPath, [program, ...args], env(name))
