@@ -1,0 +1,83 @@
+/** A server for devices that exchange lines over TCP. docs/recipes/connections.md shows how to try it. */
+import { join } from "@gc/node"
+import { createServer } from "node:net"
+import { createInterface } from "node:readline"
+import { openDevices } from "../recipes/devices.mjs"
+
+const cluster = await join({
+  cluster: "shop",
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
+  discovery: { epmd: {} }
+})
+const users = cluster.topics("users")
+const devices = openDevices(cluster)
+const sockets = new Set()
+
+async function serve(socket, closed) {
+  const send = (line) => socket.write(`${line}\n`)
+  const lines = createInterface({ input: socket, signal: closed })[Symbol.asyncIterator]()
+  send("hello")
+  // Authenticate the device here, instead of believing its first line.
+  const [user, device] = (await lines.next()).value?.split(" ") ?? []
+  if (device === undefined) return
+
+  const inbox = await users.subscribe(`user/${user}`, { signal: closed })
+  inbox.on("message", ({ message }) => send(`message ${message}`))
+  inbox.on("gap", () => send("reload"))
+  send("reload")
+
+  const waiting = new Map()
+  const release = devices.hold(device, {
+    close: () => socket.destroy(),
+    ask: (id, text, signal) =>
+      new Promise((resolve) => {
+        waiting.set(resolve, id)
+        signal.addEventListener("abort", () => settle(resolve))
+        send(`command ${id} ${text}`)
+      })
+  })
+  function settle(resolve, answer) {
+    waiting.delete(resolve)
+    resolve(answer)
+  }
+  try {
+    for await (const line of lines) {
+      for (const [resolve, id] of waiting) if (line.startsWith(`${id} `)) settle(resolve, line.slice(id.length + 1))
+    }
+  } finally {
+    release()
+    for (const resolve of waiting.keys()) settle(resolve)
+  }
+}
+
+const server = createServer((socket) => {
+  const closed = new AbortController()
+  sockets.add(socket)
+  socket.on("error", () => socket.destroy())
+  socket.on("close", () => {
+    sockets.delete(socket)
+    closed.abort()
+  })
+  serve(socket, closed.signal)
+    .catch((error) => console.log(`a connection broke: ${error}`))
+    .finally(() => socket.destroy())
+})
+server.listen(process.env.PORT ?? 0, "127.0.0.1", () => console.log(`devices connect to port ${server.address().port}`))
+
+process.once("SIGTERM", async () => {
+  server.close()
+  for (const socket of sockets) socket.destroy()
+  await cluster.leave()
+  process.exit()
+})
+
+createInterface({ input: process.stdin }).on("line", async (line) => {
+  const [, verb, name, text] = /^(tell|ask) (\S+) (.*)/.exec(line) ?? []
+  try {
+    if (verb === "tell") users.publish(`user/${name}`, text)
+    else if (verb === "ask") console.log(`${line}: answered ${await devices.command(name, text)}`)
+    else console.log('type "tell USER TEXT" or "ask DEVICE TEXT"')
+  } catch (error) {
+    console.log(`${line}: failed ${error}`)
+  }
+})

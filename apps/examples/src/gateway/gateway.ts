@@ -1,0 +1,73 @@
+/** A server for devices that exchange lines over TCP. docs/recipes/connections.md shows how to try it. */
+import { Cluster, Program, Topics } from "@gc/core"
+import * as Epmd from "@gc/discovery-epmd"
+import * as Tcp from "@gc/transport-tcp"
+import { Console, Effect, FiberSet, Layer, Schema, Stream } from "effect"
+import { type AddressInfo, createServer, type Socket } from "node:net"
+import { createInterface } from "node:readline"
+import { Devices } from "../recipes/devices.ts"
+
+class Users extends Topics.Service<Users>()("app/Users", { name: "users", schema: Schema.String }) {}
+
+const serve = Effect.fn(function* (socket: Socket) {
+  const send = (line: string) => Effect.sync(() => socket.write(`${line}\n`))
+  const lines = createInterface({ input: socket }).setMaxListeners(0)
+  lines.on("error", () => socket.destroy())
+  /** Sends a line, and waits for one that starts with the prefix. */
+  const exchange = (request: string, prefix: string) =>
+    Effect.callback<string>((resume) => {
+      const onLine = (line: string) => {
+        if (!line.startsWith(prefix)) return
+        lines.off("line", onLine)
+        resume(Effect.succeed(line.slice(prefix.length)))
+      }
+      lines.on("line", onLine)
+      socket.write(`${request}\n`)
+      return Effect.sync(() => lines.off("line", onLine))
+    })
+  // Authenticate the device here, instead of believing its first line.
+  const [user, device] = (yield* exchange("hello", "")).split(" ")
+  if (device === undefined) return
+
+  const inbox = yield* Users.use((users) => users.subscribe(`user/${user}`))
+  yield* send("reload")
+  yield* Stream.runForEach(inbox, (event) => send(event._tag === "Gap" ? "reload" : `message ${event.message}`)).pipe(
+    Effect.forkScoped
+  )
+
+  const devices = yield* Devices
+  yield* devices.hold(device, (id, text) => exchange(`command ${id} ${text}`, `${id} `))
+}, Effect.scoped)
+
+const obey = Effect.fn(
+  function* (line: string) {
+    const [, verb, name = "", text = ""] = /^(tell|ask) (\S+) (.*)/.exec(line) ?? []
+    const [users, devices] = [yield* Users, yield* Devices]
+    if (verb === "tell") yield* users.publish(`user/${name}`, text)
+    else if (verb === "ask") yield* Console.log(`${line}: answered ${yield* devices.command(name, text)}`)
+    else yield* Console.log('type "tell USER TEXT" or "ask DEVICE TEXT"')
+  },
+  (effect, line) => effect.pipe(Effect.catch((error) => Console.log(`${line}: failed ${String(error)}`)))
+)
+
+const program = Effect.gen(function* () {
+  // On shutdown, the server closes first, then the connections, and then the node leaves.
+  const fork = yield* FiberSet.makeRuntime<Users | Devices>()
+  const server = createServer((socket) => {
+    const fiber = fork(Effect.ignoreCause(serve(socket), { log: true }))
+    fiber.addObserver(() => socket.destroy())
+    socket.on("error", () => socket.destroy()).on("close", () => fiber.interruptUnsafe())
+  })
+  const input = createInterface({ input: process.stdin }).on("line", (line) => fork(obey(line)))
+  yield* Effect.addFinalizer(() => Effect.sync(() => [server.close(), input.close()]))
+  server.listen(Number(process.env["PORT"] ?? 0), "127.0.0.1", () =>
+    fork(Console.log(`devices connect to port ${(server.address() as AddressInfo).port}`))
+  )
+  return yield* Effect.never
+}).pipe(Effect.scoped)
+
+const ClusterLive = Cluster.layer({ cluster: "shop" }).pipe(
+  Layer.provide([Epmd.layer(), Tcp.layer({ host: "127.0.0.1", port: 0 })])
+)
+
+Program.run(Effect.provide(program, Layer.provide(Layer.merge(Users.layer, Devices.layer), ClusterLive)))

@@ -1,0 +1,49 @@
+import { CallError } from "@gc/node"
+import { randomUUID } from "node:crypto"
+import { setTimeout as sleep } from "node:timers/promises"
+
+export function openDevices(cluster) {
+  const holders = cluster.presence("devices")
+  const held = new Map()
+  const byAge = (a, b) => b.value - a.value || (a.node < b.node ? -1 : 1)
+  const newest = (device) => holders.get(device).toSorted(byAge)[0]
+
+  holders.on("change", (changes) => {
+    for (const { key } of changes)
+      if (newest(key)?.node !== cluster.self.name) held.get(key)?.close()
+  })
+  cluster.serve("command", ({ device, id, text }, { signal }) =>
+    held.get(device)?.ask(id, text, signal)
+  )
+
+  function hold(device, connection) {
+    // This outranks the known entries, even if this server's clock is behind.
+    const since = Math.max(Date.now(), (newest(device)?.value ?? 0) + 1)
+    const entry = holders.publish(device, since)
+    if (entry.error) throw entry.error
+    held.get(device)?.close()
+    held.set(device, connection)
+    return () => {
+      entry.end()
+      if (held.get(device) === connection) held.delete(device)
+    }
+  }
+
+  async function command(device, text, signal = AbortSignal.timeout(15_000)) {
+    const input = { device, id: randomUUID(), text }
+    for (; !signal.aborted; await sleep(100)) {
+      const node = newest(device)?.node
+      if (node === undefined) continue
+      try {
+        const answer = await cluster.call("command", input, { node, signal })
+        if (answer !== undefined) return answer
+      } catch (error) {
+        if (!(error instanceof CallError)) throw error
+        if (!error.retryable && !error.mayHaveRun) throw error
+      }
+    }
+    throw signal.reason
+  }
+
+  return { hold, command }
+}
