@@ -13,6 +13,7 @@ import { memory } from "./links/memory.ts"
 import { presence } from "./presence.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
+import { startup } from "./startup/startup.ts"
 import { allPublish, fanOut, rareTopics } from "./topics/fanOut.ts"
 import { loneMessage } from "./topics/loneMessage.ts"
 import { mixed } from "./topics/mixed.ts"
@@ -85,5 +86,10 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "presence", about: "50 members with 2,000 entries each: memory, changes and a kill", run: presence },
   { name: "socket.io", about: "broadcasts between three servers, over gc and over Redis", run: socketIo },
   { name: "socket.io-many", about: "one broadcast in each turn, to 10 and 30 servers", run: socketIoMany },
+  {
+    name: "startup",
+    about: "the CPU time and memory that an Effect app needs to start, bundled and not",
+    run: startup
+  },
   { name: "import", about: "the import of @gc/core, compared with the modules of Effect that it uses", run: imports }
 ]

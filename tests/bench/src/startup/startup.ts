@@ -1,0 +1,63 @@
+/** Compares the start of an Effect app with the start of its bundle, which is built with the command from the manual. */
+import { execFile } from "node:child_process"
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { promisify } from "node:util"
+import { rivals } from "../builds.ts"
+import { compiled } from "../cluster/compiled.ts"
+import { ratioOf } from "../report/statistics.ts"
+import { schedule } from "../rounds.ts"
+import { Samples } from "../samples.ts"
+import type { RunSection } from "../section.ts"
+
+const run = promisify(execFile)
+
+const root = fileURLToPath(new URL("../../../../", import.meta.url))
+const source = fileURLToPath(new URL("app.ts", import.meta.url))
+
+const measures = [
+  ["CPU time until the first answer", "ms"],
+  ["memory at the first answer", "MiB"]
+] as const
+
+/** Bundles the app into a folder that has no `node_modules`, and returns the file that the manual says to run. */
+const bundle = async (app: string, cwd: string, signal: AbortSignal): Promise<string> => {
+  const page = readFileSync(join(root, "docs/deploy/tuning.md"), "utf8")
+  const [, args, output] = /^npx rolldown (.+)\nnode (.+)$/m.exec(page) ?? []
+  if (args === undefined || output === undefined)
+    throw new Error("cannot find the command that bundles an app in Tuning")
+  writeFileSync(join(cwd, "package.json"), JSON.stringify({ type: "module" }))
+  writeFileSync(join(cwd, "main.ts"), `import ${JSON.stringify(app)}\n`)
+  await run(join(root, "node_modules/.bin/rolldown"), args.split(" "), { cwd, signal })
+  return output
+}
+
+export const startup: RunSection = async ({ progress, published, quick, signal }) => {
+  const cwd = mkdtempSync(join(tmpdir(), "gc-startup-"))
+  const samples = new Samples("startup")
+  const rounds = quick ? 1 : 7
+  progress(`startup: ${rounds} new processes each`)
+  try {
+    const app = published ? compiled(source, rivals) : source
+    const files = { unbundled: app, bundled: await bundle(app, cwd, signal) }
+    for (const [, [name, file]] of schedule(Object.entries(files), () => rounds)) {
+      // The empty environment keeps the process from using a compile cache.
+      const { stdout } = await run(process.execPath, [file], { cwd, env: {}, signal, timeout: 60_000 })
+      const values = /^started (\S+) (\S+)$/m.exec(stdout)
+      if (values === null) throw new Error(`the ${name} app did not start: ${stdout}`)
+      for (const [index, [what, unit]] of measures.entries()) samples.add(name, what, unit, Number(values[index + 1]))
+    }
+  } finally {
+    rmSync(cwd, { recursive: true, force: true })
+  }
+  const likeForLike = "like for like: the same app, without a compile cache"
+  return {
+    name: "startup",
+    measurements: samples.measurements,
+    ratios: measures.flatMap(([what, unit]) =>
+      ratioOf(samples.of("bundled", what, unit), samples.of("unbundled", what, unit), { what, likeForLike })
+    )
+  }
+}

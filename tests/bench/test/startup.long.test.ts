@@ -1,0 +1,16 @@
+import { describe, expect, it } from "vitest"
+import { startup } from "../src/startup/startup.ts"
+
+describe("the benchmark's section about startup", () => {
+  it(
+    "bundles an Effect app with the manual's command, and runs it without node_modules",
+    { timeout: 120_000 },
+    async ({ signal }) => {
+      const { ratios } = await startup({ published: false, quick: true, rounds: 1, progress: () => {}, signal })
+      expect(ratios.map(({ of, value }) => [of, value > 0])).toStrictEqual([
+        ["bundled", true],
+        ["bundled", true]
+      ])
+    }
+  )
+})
