@@ -2,6 +2,7 @@ import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import { assert, describe, it } from "@effect/vitest"
 import * as Cluster from "@gc/core/Cluster"
 import type { NodeName } from "@gc/core/NodeName"
+import { logTo } from "@gc/harness/logs"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import { SqlClient } from "effect/sql/SqlClient"
@@ -25,6 +26,20 @@ describe("EffectCluster.layer", () => {
       const lacking = EffectCluster.layer().pipe(Layer.provide(Layer.succeed(Cluster.Cluster, a.cluster)))
       const error = yield* Effect.flip(Layer.build(lacking as Layer.Layer<unknown, EffectCluster.SetupFailed>))
       assert.match(String(error), /no SQL client was provided; provide one to EffectCluster.layer/)
+    })
+  )
+
+  it.live("warns about unknown options, even if it then cannot start", () =>
+    Effect.gen(function* () {
+      const { a } = yield* makeNodes("a")
+      const lines = []
+      const layer = EffectCluster.layer({ shardConfig: {}, shardingConfig: { shardPerGroup: 1, shardsPerGroup: 2 } })
+      yield* Layer.build(layer).pipe(
+        Effect.provideService(Cluster.Cluster, a.cluster),
+        Effect.provide(logTo(lines)),
+        Effect.flip
+      )
+      assert.sameMembers(lines.join().match(/(?<=did you mean ")\w+/g), ["shardingConfig", "shardsPerGroup"])
     })
   )
 

@@ -11,6 +11,7 @@ import * as Option from "effect/Option"
 import * as Runtime from "effect/Runtime"
 import type * as Scope from "effect/Scope"
 import { constants } from "node:os"
+import { warnOfOptions } from "../options/internal/unknownNames.ts"
 import { signalExitListeners } from "../os/internal/signalExit.ts"
 import * as LocalMachine from "../os/LocalMachine.ts"
 import { IsStopping } from "./internal/stopping.ts"
@@ -126,7 +127,7 @@ interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknow
 export const run = <A, E, R = Scope.Scope>(
   program: Effect.Effect<A, E, R> &
     ([Missing<R>] extends [never] ? unknown : AtMostScope<A, E> | MissingLayers<Missing<R>>),
-  { logger = Layer.empty }: { readonly logger?: Layer.Layer<never> | undefined } = {}
+  options: { readonly logger?: Layer.Layer<never> | undefined } = {}
 ): void => {
   if (!Effect.isEffect(program)) {
     throw new TypeError(
@@ -135,12 +136,13 @@ export const run = <A, E, R = Scope.Scope>(
   }
   surviveOutputErrors()
   runMain(
-    Effect.scoped(program as Effect.Effect<A, E, Scope.Scope>).pipe(
+    warnOfOptions("Program.run", options, ["logger"]).pipe(
+      Effect.andThen(Effect.scoped(program as Effect.Effect<A, E, Scope.Scope>)),
       Effect.tapCause((cause) =>
         Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logFatal(failureMessage(cause))
       ),
       Effect.provideService(IsStopping, () => isStopping),
-      Effect.provide(logger)
+      Effect.provide(options.logger ?? Layer.empty)
     ),
     { disableErrorReporting: true }
   )

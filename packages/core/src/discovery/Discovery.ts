@@ -13,9 +13,10 @@ import * as Layer from "effect/Layer"
 import type * as Option from "effect/Option"
 import type * as Redacted from "effect/Redacted"
 import type * as Scope from "effect/Scope"
-import type * as Stream from "effect/Stream"
+import * as Stream from "effect/Stream"
 import { type DiscoveryError, optionWrong } from "../errors/DiscoveryError.ts"
 import * as Field from "../options/Field.ts"
+import { warnOfOptions } from "../options/internal/unknownNames.ts"
 import { listLookups } from "./internal/listPlugin.ts"
 import * as algebra from "./internal/merge.ts"
 import { orElse as orElse_ } from "./internal/orElse.ts"
@@ -229,7 +230,13 @@ export const make = (options: {
   readonly looks: (context: DiscoveryContext) => Stream.Stream<Lookup, DiscoveryError>
   /** Whether the source tells other nodes which port this one listens on. Default: `false`. */
   readonly announces?: boolean | undefined
-}): Source => leaf(options, options.looks)
+}): Source => {
+  const { looks } = options
+  // A wrapper may spread a merged source into its options, which adds `sources`.
+  return leaf(options, (context) =>
+    Stream.onStart(looks(context), warnOfOptions("Discovery.make", options, ["name", "looks", "announces", "sources"]))
+  )
+}
 
 /**
  * Creates a source that runs `lookup` repeatedly. Each lookup has a timeout, and the interval varies randomly by up to
@@ -271,7 +278,15 @@ export const poll = <E>(options: {
   readonly interval?: Duration.Input | undefined
   /** How long a single lookup may take. Default: 5 seconds. */
   readonly timeout?: Duration.Input | undefined
-}): Source => make({ name: options.name, looks: (context) => pollLookups(options, context, RefreshInterval) })
+}): Source =>
+  make({
+    name: options.name,
+    looks: (context) =>
+      Stream.onStart(
+        pollLookups(options, context, RefreshInterval),
+        warnOfOptions("Discovery.poll", options, ["name", "lookup", "interval", "timeout"])
+      )
+  })
 
 /**
  * A node as it is listed in a registry. gc checks the name and the addresses, so you can return them as you find them.
@@ -355,7 +370,15 @@ export interface RegistryOptions<E> {
  * @since 0.1.0
  */
 export const registry = <E>(options: RegistryOptions<E>): Source =>
-  make({ name: options.name, announces: true, looks: (context) => registryLookups(options, context, RefreshInterval) })
+  make({
+    name: options.name,
+    announces: true,
+    looks: (context) =>
+      Stream.onStart(
+        registryLookups(options, context, RefreshInterval),
+        warnOfOptions("Discovery.registry", options, ["name", "place", "open", "lease", "interval", "timeout"])
+      )
+  })
 
 /**
  * Describes an option of a `RegistryPlugin`. The option is required unless you set `default` or `otherwise`.

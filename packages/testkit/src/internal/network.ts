@@ -1,3 +1,4 @@
+import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -70,6 +71,7 @@ const makeEvents = (now: () => number, onEvent: ((event: NetworkEvent) => void) 
 }
 
 export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
+  yield* warnOfOptions("SimulatedNetwork", options, ["latency", "jitter", "loss", "seed", "window", "onEvent"])
   const timeline = yield* makeTimeline
   const machines = makeMachines()
   const events = makeEvents(timeline.now, options.onEvent)
@@ -93,8 +95,11 @@ export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
   const note = (event: NetworkEvent["event"], from = "", to = "") => events.record({ event, from, to, bytes: 0 })
   const endpointsOf = (machine: Machine) => [...endpoints].filter((endpoint) => endpoint.machine === machine)
   const acknowledge = () => endpoints.forEach((endpoint) => endpoint.acknowledge())
-  const transport = (host = `host-${++unnamed}`, { port = 0 }: { readonly port?: number | undefined } = {}) =>
-    memoryTransport(simulation, machines.machine(host).name, port)
+  const fork = Effect.runForkWith(yield* Effect.context<never>())
+  const transport = (host = `host-${++unnamed}`, settings: { readonly port?: number | undefined } = {}) => {
+    fork(warnOfOptions("a simulated transport", settings, ["port"]))
+    return memoryTransport(simulation, machines.machine(host).name, settings.port ?? 0)
+  }
 
   const stop = (machine: Machine, reason: Transport.TransportReason): void => {
     machine.up = false
@@ -200,12 +205,13 @@ export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
     restart: withMachine("restart", (machine) => {
       machine.up = true
     }),
-    flap: (route, { down, up, times }) =>
-      blackhole(route).pipe(
-        Effect.andThen(Effect.sleep(down)),
+    flap: (route, settings) =>
+      warnOfOptions("flap", settings, ["down", "up", "times"]).pipe(
+        Effect.andThen(blackhole(route)),
+        Effect.andThen(Effect.sleep(settings.down)),
         Effect.andThen(reopen(route)),
-        Effect.andThen(Effect.sleep(up)),
-        Effect.repeat({ times: times - 1 }),
+        Effect.andThen(Effect.sleep(settings.up)),
+        Effect.repeat({ times: settings.times - 1 }),
         Effect.asVoid
       ),
     events: events.read

@@ -1,5 +1,6 @@
 import type { Discovery } from "@gc/core/Discovery"
 import { describe } from "@effect/vitest"
+import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 import type * as Scope from "effect/Scope"
@@ -51,6 +52,20 @@ export const discoverySuite = (
         '"changes" to the capabilities'
     )
   }
+  Effect.runSync(
+    warnOfOptions("discoverySuite", capabilities, [
+      "peers",
+      "ends",
+      "changes",
+      "fails",
+      "hangs",
+      "announces",
+      "meets",
+      "polls",
+      "lease",
+      "patience"
+    ])
+  )
   const makeWorld = Effect.isEffect(world) ? world : Effect.succeed<DiscoveryWorld>({ layer: world })
   describe(`${name}: ${format(capabilities)}`, () => {
     for (const section of discoverySections) {

@@ -1,3 +1,4 @@
+import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import type { Answer, RecordType, Resolver } from "../../Resolver.ts"
@@ -7,8 +8,17 @@ import type { ResolverSettings } from "../settings.ts"
 
 export const makeResolver = ({ configuration, lookupTimeout }: ResolverSettings): Resolver => {
   const serverOrder = new ServerOrder()
-  const resolveTypes: Resolver["resolveTypes"] = (name, types, { timeout = lookupTimeout } = {}) =>
-    lookUp({ name, types, configuration, serverOrder, timeout: Duration.fromInputUnsafe(timeout) })
+  const resolveTypes: Resolver["resolveTypes"] = (name, types, options) =>
+    Effect.andThen(
+      warnOfOptions("the DNS resolver", options, ["timeout"]),
+      lookUp({
+        name,
+        types,
+        configuration,
+        serverOrder,
+        timeout: Duration.fromInputUnsafe(options?.timeout ?? lookupTimeout)
+      })
+    )
   return {
     resolveTypes,
     resolve: <Type extends RecordType>(

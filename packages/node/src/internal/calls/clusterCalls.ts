@@ -3,6 +3,7 @@ import type { Service } from "@gc/core/Cluster"
 import type { NodeName } from "@gc/core/NodeName"
 import { measure } from "@gc/core/unstable/Foreign"
 import { aProcedureName, encodeHead, isProcedureName, prefix } from "@gc/core/unstable/ProcedureFormat"
+import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
 import * as Context from "effect/Context"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
@@ -82,6 +83,7 @@ export class ClusterCalls {
     const name = nameOf(named)
     const key = this.#validatedKey(name)
     const input = schemaOf(named, "input")
+    this.#checkProcedure(named)
     expectFunction(`the handler for "${name}"`, handle)
     if (this.#runner.ended) throw left()
     const { maxMessageSize, serve } = this.#caller.calls
@@ -183,6 +185,12 @@ export class ClusterCalls {
     return Scope.close(this.#scope, Exit.void)
   }
 
+  /** The type of a procedure allows further fields, so they only count as mistakes if a schema is missing. */
+  #checkProcedure(named: Named): void {
+    if (typeof named === "string" || (named.input && (named.output ?? named.yields))) return
+    this.#runner.fork(warnOfOptions("a procedure", named, ["name", "input", "output", "yields"]))
+  }
+
   get #caller(): Caller {
     return (this.#started ??= {
       calls: this.#runner.runSync(callsOf(this.#cluster)),
@@ -209,6 +217,7 @@ export class ClusterCalls {
    */
   #prepare<C extends PendingCall>(call: C, named: Named, settings: Settings, stream?: true): C {
     settings.signal?.throwIfAborted()
+    this.#checkProcedure(named)
     call.schema = (stream && schemaOf(named, "yields")) ?? schemaOf(named, "output")
     const traced = this.#tracing?.call(nameOf(named), settings.headers)
     const headers = traced?.headers ?? settings.headers
