@@ -115,20 +115,32 @@ const leadsElsewhere = Effect.fnUntraced(function* ({ isUncertified, observer }:
 })
 
 /** The finding for an advertised address at which nothing answers. Other machines may reach one that isn't this machine's. */
-const unanswered = ({ entry }: Ports, address: Address.Address, reason: Reason, seen: string): Finding => {
+const unanswered = Effect.fnUntraced(function* (
+  { entry }: Ports,
+  address: Address.Address,
+  reason: Reason,
+  seen: string
+): Effect.fn.Return<Finding> {
   const local = Object.values(networkInterfaces()).flatMap((all = []) => all.map((each) => each.address))
-  return advertises(entry) && !["localhost", ...local].includes(address.host)
+  const resolved = yield* Effect.orElseSucceed(
+    Effect.tryPromise(() => lookup(address.host, { all: true })),
+    () => []
+  )
+  // Debian resolves the machine's own name to 127.0.1.1, which no interface lists.
+  const isForeign = resolved.length > 0 && resolved.every((each) => ![...local, "127.0.1.1"].includes(each.address))
+  return advertises(entry) && isForeign
     ? warning("advertise", Address.format(address), "behind_nat", seen)
     : failed("advertise", Address.format(address), reason, seen)
-}
+})
 
 const mayLeadHere = (finding: Finding | undefined): boolean =>
   finding?.status === "ok" || finding?.reason === "behind_nat"
 
-const unreachable = (ports: Ports, address: Address.Address, error: unknown): Finding => {
+const unreachable = (ports: Ports, address: Address.Address, error: unknown): Effect.Effect<Finding> => {
   const reason = error instanceof TransportError ? error.reason : undefined
   if (reason?._tag === "Refused") return unanswered(ports, address, "nobody_there", "the connection was refused")
-  if (reason?._tag === "HostUnknown") return failed("advertise", Address.format(address), "host_unknown", reason.code)
+  if (reason?._tag === "HostUnknown")
+    return Effect.succeed(failed("advertise", Address.format(address), "host_unknown", reason.code))
   return unanswered(ports, address, "not_reachable", reason?.message ?? messageOf(error))
 }
 
@@ -151,9 +163,10 @@ const leadsHere = Effect.fnUntraced(function* (
   if (Result.isFailure(dialed)) {
     const tag = dialed.failure.reason._tag
     const answered = tag === "SecurityFailed" || tag === "Reset" || tag === "Closed"
-    return answered ? yield* leadsElsewhere(ports, address) : unreachable(ports, address, dialed.failure)
+    return answered ? yield* leadsElsewhere(ports, address) : yield* unreachable(ports, address, dialed.failure)
   }
-  if (dialed.success === undefined) return unreachable(ports, address, new Error(`no response within ${dialTimeout}`))
+  if (dialed.success === undefined)
+    return yield* unreachable(ports, address, new Error(`no response within ${dialTimeout}`))
   if (dialed.success) return ok("advertise", text, "this address reaches this machine")
   return yield* leadsElsewhere(ports, address)
 })
@@ -217,7 +230,7 @@ const takenBy = Effect.fnUntraced(function* (ports: Ports, where: string): Effec
       const broken = diagnosis.steps.find((step) => !step.ok)
       const seen = broken?.detail ?? "no response"
       return ["refused", "no_connection", "no_answer"].includes(broken?.reason ?? "")
-        ? unanswered(ports, each, "nobody_there", seen)
+        ? yield* unanswered(ports, each, "nobody_there", seen)
         : failed("advertise", text, "nobody_there", seen)
     })
   )
