@@ -55,6 +55,18 @@ describe("the recurring faults of a node", () => {
     expect(causes()).toEqual([])
   })
 
+  it.each([
+    ["have an app that keeps failing with a backoff", "web", 1],
+    ["lack a script that has run several times", undefined, 0]
+  ])("%s", (_, name, count) => {
+    const { causes, emit, pass, start } = fixture()
+    for (const delay of [20, 40, 80, 160]) {
+      pass(delay)
+      emit("Left", start(name))
+    }
+    expect(causes()).toHaveLength(count)
+  })
+
   it("have a discovery source from ten seconds of failures until its next success", () => {
     const { causes, faults, pass } = fixture()
     const seen = [true, true, true, false, true].map((hasFailed) => {

@@ -8,7 +8,8 @@
  * A restart is a new run that takes the place of one that has ended: under the same name or, if gc has generated the
  * names, on the same host. Each run inherits the restarts of only one other, so replacing all workers of a host counts
  * once for each. A run that says goodbye was usually stopped by a deploy, but an app that fails also does that. Such a
- * restart therefore only counts if the run was brief and was replaced soon.
+ * restart therefore only counts if the run was brief. Scripts look the same, so a run with a generated name is not
+ * reported once it has left.
  */
 import * as Reason from "../../../errors/Reason.ts"
 import { remember } from "../../../protocol/node/base/emit.ts"
@@ -24,7 +25,7 @@ const [minCount, period] = [3, 600_000]
 /** Faults within this many milliseconds count as one, which also bounds the times that are kept. */
 const minInterval = 1_000
 
-/** The most milliseconds from the start of a run that has left to that of the next, for this to count as a restart. */
+/** A run that leaves after more than this many milliseconds is taken to have been stopped on purpose. */
 const briefRun = 60_000
 
 /** The milliseconds for which a discovery source has to fail before that is reported. */
@@ -35,6 +36,9 @@ interface Run {
   readonly name: string
   readonly place: string
   readonly generation: number
+  readonly upAt: number
+  /** For how long it had been a member at its latest event. */
+  lasted: number
   end: "Down" | "Left" | undefined
   restarts: ReadonlyArray<number>
   breaks: ReadonlyArray<number>
@@ -63,13 +67,23 @@ export class RecurringFaults {
   onEvent({ _tag, member }: MemberEvent, now: number): void {
     if (_tag !== "Up" && _tag !== "Down" && _tag !== "Left") return
     const run = this.#runs.get(member.instance) ?? this.#startRun(member, now)
+    run.lasted = now - run.upAt
     run.end = _tag === "Up" ? undefined : _tag
     remember(this.#runs, member.instance, run, limits.members)
   }
 
   #startRun(member: MemberView, now: number): Run {
     const { generation, name } = member
-    const run: Run = { name, place: placeOf(member), generation, end: undefined, restarts: [], breaks: [] }
+    const run: Run = {
+      name,
+      place: placeOf(member),
+      generation,
+      upAt: now,
+      lasted: 0,
+      end: undefined,
+      restarts: [],
+      breaks: []
+    }
     let before: readonly [string, Run] | undefined
     this.#runs.forEach((each, instance) => {
       if (each.end !== undefined && each.place === run.place && each.generation < generation) before = [instance, each]
@@ -77,7 +91,7 @@ export class RecurringFaults {
     if (before === undefined) return run
     const [instance, earlier] = before
     this.#runs.delete(instance)
-    if (earlier.end === "Left" && generation - earlier.generation > briefRun) return run
+    if (earlier.end === "Left" && earlier.lasted > briefRun) return run
     run.restarts = withAnother(earlier.restarts, now)
     // A developer who keeps restarting an app needs no warning.
     this.#write(earlier.end === "Left" ? "Info" : "Warn", "keeps_restarting", run, run.restarts)
@@ -110,14 +124,15 @@ export class RecurringFaults {
       const count = recent(times, now).length
       return count < minCount ? [] : [{ cause, about, count }]
     }
-    const runs = [...this.#runs.values()]
+    const runs = [...this.#runs.values()].filter(({ end, name, place }) => end !== "Left" || name === place)
     return [
-      ...[...this.#outages].flatMap(([about, since]) =>
-        now - since < minOutage ? [] : { cause: "source_failed", about }
-      ),
       ...runs.flatMap(({ name, restarts }) => recurring("keeps_restarting", name, restarts)),
       ...runs.flatMap(({ breaks, end, name }) =>
         end === undefined ? recurring("link_keeps_breaking", name, breaks) : []
+      ),
+      // These come last, because there may be more than fit into a report.
+      ...[...this.#outages].flatMap(([about, since]) =>
+        now - since < minOutage ? [] : { cause: "source_failed", about }
       )
     ]
   }
