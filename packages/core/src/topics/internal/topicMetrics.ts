@@ -82,7 +82,7 @@ export class TopicMetrics {
     for (const [loss, why] of losses) {
       if (now[loss] === (before?.[loss] ?? 0)) continue
       const text = `dropped messages of the topics ${name}, because ${why}`
-      this.#handle.log.writeLimited("Info", `topics ${loss}`, text, { total: now[loss] })
+      this.#handle.log.writeLimited("Info", `topics ${loss} ${name}`, text, { total: now[loss] })
     }
     return now
   }
