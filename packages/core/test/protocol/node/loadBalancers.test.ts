@@ -257,6 +257,14 @@ describe("the redial of a link that a load balancer has forwarded", () => {
     }
   )
 
+  it("is followed by an ordinary dial of the member's own address if the knocks there get no answer", () => {
+    const { link, node } = linkedThrough()
+    node.close(link)
+    results["no machine"]!(node, node.take("Dial")[1]!.dial)
+    node.pass(1_500)
+    expect(node.take("Dial")).toMatchObject([{ address: addressOf("a@host"), knocksFirst: false }])
+  })
+
   it("needs no cross-check if the member advertises a host name of that address", () => {
     const { link, node } = linkedThrough()
     discover(node, addressOf("a@host"))

@@ -104,7 +104,9 @@ const onDialFailed = (engine: Engine, output: DialOutput, cause: Cause.Cause<unk
   } else if (known !== undefined && failure === "starved") {
     engine.log.warn("dial starved", `cannot connect to peers: ${known.reason.message}; gc will keep trying`, fields)
   } else engine.log.write("Debug", `a connection attempt failed: ${detail}`, fields)
-  const isUnreachable = known?.reason._tag === "Unreachable" || known?.reason._tag === "HostUnknown"
+  // Any other failure of a lookup may be that of the name server.
+  const isUnreachable =
+    known?.reason._tag === "Unreachable" || (known?.reason._tag === "HostUnknown" && known.reason.code === "ENOTFOUND")
   engine.dispatch({ _tag: "DialFailed", dial: output.dial, failure, detail, isUnreachable })
 }
 

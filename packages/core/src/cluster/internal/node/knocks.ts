@@ -37,7 +37,7 @@ export class Knocks {
   beforeDial(output: DialOutput, dial: () => void): void {
     const { address, answerWithin, knocksFirst } = output
     if (!knocksFirst || address === undefined) return dial()
-    this.#start(output.dial, address, answerWithin ?? limits.redialKnockTimeout, (result) => {
+    const onResult = (result: KnockResult): void => {
       const isUnreachable = result === "unanswered" && answerWithin !== undefined
       if (result !== "refused" && !isUnreachable) return dial()
       const engine = this.#engine
@@ -52,6 +52,11 @@ export class Knocks {
         failure: isUnreachable ? "failed" : "refused",
         isUnreachable
       })
+    }
+    this.#start(output.dial, address, limits.redialKnockTimeout, (result) => {
+      if (result === "unanswered" && answerWithin !== undefined)
+        this.#start(output.dial, address, answerWithin, onResult)
+      else onResult(result)
     })
   }
 

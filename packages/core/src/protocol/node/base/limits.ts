@@ -29,8 +29,8 @@ export const limits = {
   dialTimeout: 5_000,
   /** A redial starts without the answer to its knock after this time. */
   redialKnockTimeout: 50,
-  /** A cross-check fails if its knock has no answer by then. It is longer than a round trip, and within `lossGrace`. */
-  crossCheckTimeout: 450,
+  /** A cross-check fails if its second knock has no answer in this time. Both knocks fit into `lossGrace`. */
+  crossCheckTimeout: 400,
   /** The duration of recent dials is forgotten when none has led to a link for this long. */
   paceFor: 10_000,
   /** Where the peer dials first, this node delays its first dial by 25 ± 15 ms, once for each of this many peers. */

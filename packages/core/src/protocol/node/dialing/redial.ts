@@ -3,12 +3,13 @@
  * (GC/1 sections 4.5 and 5.3). In that case, the detector declares the member down without waiting for a timeout.
  *
  * One rule says which addresses are evidence: **only a member's own addresses, those that it advertises, speak for it.
- * A refusal at any other address counts only if none of its own has led to it within `lossGrace`.** That other address
+ * A refusal at any other address counts only if none of its own leads to it.** That other address
  * may belong to a load balancer that is restarting. It may also be a port mapping, which is the only way to the member.
  *
  * The redial goes to the address of the lost link, because a member may advertise others that never answer. If that
  * address is not the member's own, its own are dialed at the same time, as **cross-checks**. A cross-check ends within
- * `lossGrace` if no machine answers its knock. The kernel answers for a busy process, which thus gets its usual time.
+ * `lossGrace` if no machine answers its two knocks. The kernel normally answers for a busy process, which thus gets its
+ * usual time. So does a member at whose address this node can't knock.
  *
  * This file owns `redialsDue` and `endedRedials` of the node, and `redial` and `redialedAt` of a member.
  */
@@ -101,6 +102,9 @@ export const onRedialResult = (state: NodeState, target: TargetRecord, address: 
   const isOwn = isOwnAddress(state, member, address)
   if (showsAbsence(outcome, isOwn)) redial.isProved ||= isOwn
   else redial.conclusive &&= redial.crossChecks.includes(address) && leadsNowhere(outcome)
+  // The knocks may have been lost, so an ordinary dial follows.
+  if (redial.crossChecks.includes(address) && outcome._tag === "Failed" && leadsNowhere(outcome))
+    target.round.push(address)
   redial.isAnswered ||= isAnswer(outcome, codes.already_connected)
   if (redial.unanswered.size > 0) return
   redial.done = true
