@@ -2,6 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
 import { start } from "@gc/harness/start"
+import { isFull, sized } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { survives } from "../test/support/survives.ts"
 
@@ -11,11 +12,12 @@ const timeout = 180_000
 describe("entities that are stored in PostgreSQL", () => {
   it.live(
     "never run twice when a process is killed, gets SIGTERM or joins, or the database is stopped",
-    () => survives({ database: "postgres" }, "kill", "join", "term", "join", "outage"),
+    () => survives({ database: "postgres" }, "kill", "join", "term", ...sized([], ["join"]), "outage"),
     timeout
   )
 
-  it.live(
+  // The busy processes would starve the other tests, so this only runs at the full size.
+  it.live.runIf(isFull)(
     "never run twice on a busy machine when a process is killed, gets SIGTERM or joins",
     () => survives({ database: "postgres", busy: 4 }, "kill", "join", "term", "join"),
     timeout
