@@ -12,8 +12,8 @@ import { join } from "node:path"
 import { afterAll, assert, describe, it, vi } from "vitest"
 import { troubles } from "./support/troubles.ts"
 
-// The rows mostly wait.
-vi.setConfig({ maxConcurrency: 20, testTimeout: 420_000 })
+// The brief rows mostly wait, while some of the others start dozens of nodes.
+vi.setConfig({ maxConcurrency: isFull ? 8 : 20, testTimeout: 420_000 })
 
 const release = process.env["TEST_RELEASE"] as Release | undefined
 if (release !== undefined) await unpackReleased(release)

@@ -108,7 +108,7 @@ export class Machine {
     }
     const command = node("peers.ts", JSON.stringify({ ...defaults, ...own, ...configuration }), `${count}`, role)
     const child = new Child(command, { env: { GC_COOKIE: cookie } })
-    await child.matched(/joined|ready/)
+    await child.until("it had started", () => child.lines.length > 0, 3 * patience)
     return child
   }
 

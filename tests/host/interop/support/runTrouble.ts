@@ -21,16 +21,17 @@ for (const each of ["effect", "@effect"])
 
 const machine = new Machine(api as Api)
 const { notes, wrong } = machine
-const startedAt = performance.now()
 const end = await trouble.run(machine).catch((error: Error) => void wrong.push(error.message))
+if (machine.joinedAt === 0) throw new Error(wrong.join())
 const { app } = machine
 const log = () => app.stdout + app.stderr
+// A node dials 32 peers at a time, so with 300 silent ones, it takes minutes until each has failed repeatedly.
 await Promise.all([
   sleep(Math.max(0, machine.joinedAt + sized(15_000, 30_000) - performance.now())),
   app
-    .until("it had logged the trouble", () => trouble.logs?.test(log()) ?? true)
+    .until("it had logged the trouble", () => trouble.logs?.test(log()) ?? true, 240_000)
     .then(
-      () => sleep(3_000),
+      () => sleep(5_000),
       () => wrong.push("no warning")
     )
 ])
@@ -39,7 +40,7 @@ const report = await machine.report()
 const kinds = (log().match(/(?<=^gc: (warn|error): |(WARN|ERROR) \(#\d+\): ).*/gm) ?? []).map((text) =>
   text.replace(/\d+/g, "").slice(0, 40)
 )
-const minutes = Math.ceil((performance.now() - startedAt) / 60_000)
+const minutes = Math.ceil((performance.now() - machine.joinedAt) / 60_000)
 const figures = {
   lookups: report?.lookups,
   reads: report?.reads,

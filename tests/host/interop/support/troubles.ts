@@ -78,7 +78,7 @@ const servers = Object.entries(failures).flatMap(([how, fail]): ReadonlyArray<Tr
   {
     name: `300 listed peers ${how}`,
     hasFoundFault: how === "refuse",
-    logs: /127\.0\.[23]\./,
+    logs: /(cannot reach a peer[^]*?){10}/,
     run: async (machine) => {
       await fail(4371)
       await machine.start({ discovery: { static: { nodes: manyHosts(300).map((host) => `${host}:4371`) } } })
