@@ -20,6 +20,8 @@ export interface Role {
   readonly host: string
   readonly port: number
   readonly seed: string
+  /** Whether it opens its topics as sparse. */
+  readonly isSparse: boolean
   /** The size of the whole cluster. */
   readonly nodes: number
   readonly history: string

@@ -47,7 +47,8 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     const { build, slot } = turn
     const [id, api] = [`n${slots.indexOf(slot) + 1}.${children.length + 1}`, apiOf(slot)]
     const seed = peerOf(slots[0] as Slot)
-    const role: Role = { ...slot, id, api, nodes, seed, history, store: storeOf(api), database }
+    const isSparse = build === "new" && slots.indexOf(slot) % 3 !== 2
+    const role: Role = { ...slot, id, api, isSparse, nodes, seed, history, store: storeOf(api), database }
     // The bundles are new in each run, so a shared cache would only grow.
     const env = { NODE_COMPILE_CACHE: join(home, "cache") }
     children.push(new Child(node(...noOptimiser, programs[build], JSON.stringify(role)), { name: id, env }))

@@ -15,6 +15,9 @@ const publishInterval = 3_000
 /** The longest time for which a node keeps its changing subscription, in milliseconds. */
 const maxStay = 12_000
 
+/** Two nodes in three open the set as sparse, so each publisher has both filters and mutes. Releases up to 0.3.0 ignore the option. */
+const isSparse = Number.parseInt(by.slice(1)) % 3 !== 0
+
 let subscriptions = 0
 
 /** Subscribes to a random topic, and records what arrives until the scope closes. */
@@ -43,7 +46,7 @@ const follow = Effect.fnUntraced(function* (topics: Topics.Topics<Uint8Array>) {
 })
 
 export const useTopics = Effect.gen(function* () {
-  const topics = yield* Topics.bytes(topicsName)
+  const topics = yield* Topics.bytes(topicsName, { sparse: isSparse })
   // One subscription lasts as long as the process, so that it has to account for every message.
   yield* Effect.forkScoped(Effect.scoped(Effect.andThen(follow(topics), Effect.never)))
   const stay = Effect.flatMap(Random.nextIntBetween(0, maxStay), (millis) => Effect.sleep(millis))

@@ -46,7 +46,7 @@ const program = Effect.gen(function* () {
     ...(_tag === "Set" && { n: value })
   }))
 
-  const topics = yield* Topics.make("numbers", Numbered)
+  const topics = yield* Topics.make("numbers", Numbered, { sparse: role.isSparse })
   const events = yield* topics.subscribe(ownTopic)
   record({ is: "subscribed", topic: ownTopic })
   yield* recordAll(events, (event) =>
