@@ -10,6 +10,11 @@ const publisherOf = (nats: NatsConnection, address: string): Publisher => ({
   publish: async (messages) => {
     for (const message of messages) nats.publish(message.room, JSON.stringify(message))
   },
+  subscribe: async (topic) => {
+    const subscription = nats.subscribe(topic, { callback: () => {} })
+    await nats.flush()
+    return () => subscription.unsubscribe()
+  },
   call: async (message) => (await nats.request("echo", JSON.stringify(message), { timeout: 30_000 })).json<Message>()
 })
 

@@ -128,6 +128,7 @@ export const fanOutUnits = {
   rate: "published per second",
   publisher: "publisher's CPU, µs",
   cpu: "all CPU, µs",
+  writes: "writes of all nodes",
   p50: "delay p50, ms",
   p99: "delay p99, ms"
 } as const

@@ -1,7 +1,8 @@
 /**
  * The traffic of web servers: one message for each request, to many subscribing nodes. In `fan-out` a single node publishes, and in
  * `all-publish` the subscribing nodes take turns, each in a process of its own. In `rare-topics`, each of their messages
- * is for one user, who has a topic and is connected to one node. All figures are for one published message.
+ * is for one user, who has a topic and is connected to two nodes, and there is one subscribe for 100 messages.
+ * All figures are for one published message.
  */
 import { fanOutLabel, fanOutUnits, rareLabel, type Rate } from "../labels.ts"
 import { Samples } from "../samples.ts"
@@ -14,9 +15,13 @@ import { flood, requests, type Trial } from "./trials.ts"
 type Traffic = Omit<Shape, "nodes">
 
 /** Whether a subject can have this traffic. With one publisher, most take part only if `--contestants` names them. */
-const takesPart = ({ measures, name }: Subject, { allPublish }: Traffic, context: RunContext): boolean =>
+const takesPart = (
+  { isSparse, measures, name }: Subject,
+  { allPublish, users }: Traffic,
+  context: RunContext
+): boolean =>
   allPublish
-    ? measures.includes("members")
+    ? measures.includes("members") && (!isSparse || users !== undefined)
     : measures.includes("messages") && (context.subjects !== undefined || ["gc-topics", "redis", "nats"].includes(name))
 
 /** V8 optimises the code of each process separately, so processes that share the messages and the CPUs take longer. */
@@ -31,10 +36,11 @@ const trialOf = (shape: Shape, rate: Rate, isFirst: boolean): Trial => ({
   millis: 1_000,
   warmUp: warmUpOf(shape, rate, isFirst),
   run: rate === "max" ? flood(500, 1, 4) : requests(rate),
-  figures: (team, { count, delays, seconds }, cpu) => ({
+  figures: (team, { count, delays, seconds, writes }, cpu) => ({
     [fanOutUnits.rate]: count / seconds,
     ...(!team.shape.allPublish && { [fanOutUnits.publisher]: cpu.publisher / count }),
     [fanOutUnits.cpu]: (cpu.publisher + cpu.subscribers + cpu.broker) / count,
+    ...(shape.users !== undefined && { [fanOutUnits.writes]: writes / count }),
     ...(delays !== undefined && { [fanOutUnits.p50]: delays.p50, [fanOutUnits.p99]: delays.p99 })
   })
 })
@@ -67,4 +73,8 @@ export const fanOut = sectionOf(
 
 export const allPublish = sectionOf("all-publish", { allPublish: true }, { nodes: [3, 10], rates: [100, 1_000, "max"] })
 
-export const rareTopics = sectionOf("rare-topics", { allPublish: true, users: 3_000 }, { nodes: [10], rates: [1_000] })
+export const rareTopics = sectionOf(
+  "rare-topics",
+  { allPublish: true, users: 3_000 },
+  { nodes: [10, 30], rates: [1_000] }
+)

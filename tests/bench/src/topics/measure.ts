@@ -28,8 +28,12 @@ const obstacleOf = (subject: Subject): string | undefined => {
 }
 
 /** The subjects that can be measured here. It reports the others. */
-export const available = (context: RunContext, all = subjects): ReadonlyArray<Subject> =>
+export const available = (
+  context: RunContext,
+  all = subjects.filter(({ isSparse }) => !isSparse)
+): ReadonlyArray<Subject> =>
   chosenOf(all, context, ({ name }) => name.startsWith("gc-"))
+    .filter(({ isSparse, old }) => !(isSparse && old))
     .filter(({ rival }) => context.published || !rival)
     .filter((subject) => {
       const obstacle = obstacleOf(subject)
@@ -40,17 +44,19 @@ export const available = (context: RunContext, all = subjects): ReadonlyArray<Su
 const sample = async (team: Team, { figures, run, what }: Trial, millis: number, samples: Samples): Promise<void> => {
   const { broker, name } = team.subject
   const version = broker && versionOf(broker)
+  const writesBefore = await team.writes()
   const before = await team.cpu()
   const start = now()
   const result = await run(team, millis)
   const seconds = (now() - start) / 1_000
   const after = await team.cpu()
+  const writes = (await team.writes()) - writesBefore
   const cpu = {
     publisher: after.publisher - before.publisher,
     subscribers: after.subscribers - before.subscribers,
     broker: after.broker - before.broker
   }
-  for (const [unit, value] of Object.entries(figures(team, { ...result, seconds }, cpu))) {
+  for (const [unit, value] of Object.entries(figures(team, { ...result, seconds, writes }, cpu))) {
     samples.add(name, what, unit, value, version)
   }
 }

@@ -11,6 +11,8 @@ export interface Subject extends Built {
   readonly broker?: Broker
   /** Whether it needs a build of gc that has topics. */
   readonly needsTopics?: true
+  /** Whether it takes part only in `rare-topics`, and only with this build. */
+  readonly isSparse?: true
   /** Whether the benchmark has to install its client. Tests run without it. */
   readonly rival?: true
 }
@@ -23,6 +25,13 @@ export const subjects: ReadonlyArray<Subject> = [
     client: "gc-topics",
     measures: ["messages", "members"],
     needsTopics: true
+  },
+  {
+    name: "gc-topics-sparse",
+    about: "the same in a sparse set, only for rare-topics",
+    client: "gc-sparse",
+    measures: ["members"],
+    isSparse: true
   },
   {
     name: "gc-topics-schema",

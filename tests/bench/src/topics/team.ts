@@ -23,7 +23,7 @@ export type Cpu = Readonly<Record<"publisher" | "subscribers" | "broker", number
 export interface Shape {
   /** The number of subscribing nodes. */
   readonly nodes: number
-  /** Whether these nodes take turns in publishing. Otherwise, one more node publishes. Each publisher has a process of its own. */
+  /** Whether these nodes take turns in publishing. Otherwise, one more node publishes. */
   readonly allPublish: boolean
   /** If set, each message is for one of this many users, whose topics are spread over the nodes. */
   readonly users?: number
@@ -39,15 +39,19 @@ const timeout = 60_000
 /** Nodes that only subscribe share up to this many processes. */
 const maxProcesses = 4
 
+/** So do more than this many nodes with users. Any other publisher has a process of its own. */
+const maxSeparateNodes = 10
+
 export class Team {
   readonly subject: Subject
   readonly shape: Shape
+  /** The process of each publishing node. */
   readonly publishers: ReadonlyArray<Process>
   readonly subscribers: ReadonlyArray<Process>
   /** The number of messages that the publishers have been told to publish. */
   published = 0
   #broker: Child | undefined
-  /** A connection to each publishing process, on which a byte is a request to publish. */
+  /** A connection to each publishing node, on which a byte is a request to publish. */
   readonly #requests: Array<Socket> = []
 
   constructor(subject: Subject, shape: Shape, isPublished: boolean) {
@@ -58,13 +62,15 @@ export class Team {
       const hooks = isPublished || release !== undefined ? ["--import", hooksOf(build)] : []
       return new Worker([command, ...hooks, ...args], {}, { name: `${role} of ${subject.name}` })
     }
-    const length = allPublish ? nodes : Math.min(nodes, maxProcesses)
+    const length = allPublish && (users === 0 || nodes <= maxSeparateNodes) ? nodes : Math.min(nodes, maxProcesses)
     this.subject = subject
     this.shape = shape
     this.subscribers = Array.from({ length }, (_, at) =>
       spawn("subscriber", at === length - 1 ? shape.release : undefined)
     )
-    this.publishers = allPublish ? this.subscribers : [spawn("publisher")]
+    this.publishers = allPublish
+      ? Array.from({ length: nodes }, (_, at) => this.subscribers[at % length] as Process)
+      : [spawn("publisher")]
   }
 
   get processes(): ReadonlyArray<Process> {
@@ -87,14 +93,15 @@ export class Team {
       if (allPublish) address = await ask(host, { order: "beMember", address, index, secret })
       else await ask(host, { order: "beSubscriber", address, index, secret })
     }
-    for (const port of await askAll(this.publishers, { order: "acceptRequests" })) {
+    for (const [place, host] of this.publishers.entries()) {
+      const port = await ask(host, { order: "acceptRequests", place })
       // A process that ends is reported by the next order to it.
       const socket = connect({ host: "127.0.0.1", port, noDelay: true }).on("error", () => {})
       this.#requests.push(socket)
       await once(socket, "connect")
     }
     for (const end = now() + timeout; now() < end; await setTimeout(allPublish ? 200 : 20)) {
-      await askAll(this.publishers, { order: "probe" })
+      await askAll([...new Set(this.publishers)], { order: "probe" })
       if (!(await askAll(this.subscribers, { order: "isProbed" })).includes(false)) return
     }
     throw this.publisher.problem(`did not reach its subscribers within ${timeout / 1_000} s`)
@@ -105,7 +112,7 @@ export class Team {
     const shares = this.publishers.map(() => 0)
     for (let told = 0; told < count; told++) (shares[this.#takeTurn()] as number)++
     return Promise.all(
-      this.publishers.map((each, index) => ask(each, { order: "publish", count: shares[index] ?? 0, perTurn }))
+      this.publishers.map((each, place) => ask(each, { order: "publish", count: shares[place] ?? 0, perTurn, place }))
     )
   }
 
@@ -131,12 +138,17 @@ export class Team {
     return { publisher, subscribers: sum(times) - publisher, broker }
   }
 
+  /** The number of writes to sockets so far, without those of the broker. They are only counted with users. */
+  async writes(): Promise<number> {
+    return this.shape.users === undefined ? 0 : sum(await askAll(this.processes, { order: "writes" }))
+  }
+
   async kill(): Promise<void> {
     for (const socket of this.#requests) socket.destroy()
     await Promise.all([...this.processes, this.#broker].map(async (each) => each?.kill()))
   }
 
-  /** Counts a message, and returns the index of the process whose node has to publish it. */
+  /** Counts a message, and returns the index of the node that has to publish it. */
   #takeTurn(): number {
     return this.published++ % this.publishers.length
   }

@@ -21,7 +21,7 @@ export interface Trial {
   /** The figures of a sample by their units, given the time and the CPU time that it took. */
   readonly figures: (
     team: Team,
-    result: Result & { readonly seconds: number },
+    result: Result & { readonly seconds: number; readonly writes: number },
     cpu: Cpu
   ) => Readonly<Record<string, number>>
 }

@@ -1,7 +1,7 @@
 /**
  * The least that the exchange can cost with gc's encryption: length-prefixed JSON over `node:tls`, without topics, membership or
  * timeouts. A frame with an object is a published message, and a frame with an array is a call or its answer, `[id, message]`.
- * In a mesh, the first frame lists the topics of its sender, so that each message goes only to its subscribers.
+ * In a mesh, an array lists further topics of its sender, so that each message goes only to its subscribers. An empty array confirms that.
  */
 import { once } from "node:events"
 import type { Socket } from "node:net"
@@ -45,14 +45,22 @@ const member: NonNullable<Client["member"]> = async (secret, { address, onMessag
   const peers = new Map<Socket, ReadonlySet<string>>()
   const add = (socket: Socket): void => {
     socket.write(framesOf([topics]))
-    read<Message | Array<string>>(socket, (value) =>
-      Array.isArray(value) ? peers.set(socket, new Set(value)) : onMessage(value)
-    )
+    const wanted = new Set<string>()
+    peers.set(socket, wanted)
+    read<Message | Array<string>>(socket, (value) => {
+      if (!Array.isArray(value)) return onMessage(value)
+      for (const topic of value) wanted.add(topic)
+      if (value.length > 0) socket.write(framesOf([[]]))
+    })
   }
   const earlier = address === "" ? [] : address.split(",")
   for (const other of earlier) add(await connectSecured(other, secret))
   return {
     address: [...earlier, await listenSecured(secret, add)].join(),
+    subscribe: async (topic) => {
+      for (const socket of peers.keys()) socket.write(framesOf([[topic]]))
+      return () => {}
+    },
     publish: async (messages) => {
       for (const [room, some] of Map.groupBy(messages, (message) => message.room)) {
         const frames = framesOf(some)

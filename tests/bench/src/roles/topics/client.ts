@@ -23,6 +23,8 @@ export interface Publisher {
   readonly address: string
   /** Publishes the messages one by one, and waits whenever the library asks for it. */
   readonly publish: (messages: ReadonlyArray<Message>) => Promise<unknown>
+  /** Lets a member subscribe to a further topic, which has no messages. Returns a function that unsubscribes. */
+  readonly subscribe?: (topic: string) => Promise<() => unknown>
   /** Sends a message to the subscriber that answers calls, and returns its echo. */
   readonly call?: (message: Message) => Promise<Message>
 }

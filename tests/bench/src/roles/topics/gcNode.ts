@@ -20,6 +20,10 @@ const publisherOf = (cluster: Cluster, rooms: Topics<Message>): Publisher => ({
   address: cluster.self.addresses.join(),
   publish: async (messages) => {
     for (const message of messages) if (!rooms.publish(message.room, message)) await rooms.drain()
+  },
+  subscribe: async (topic) => {
+    const subscription = await rooms.subscribe(topic)
+    return () => subscription.close()
   }
 })
 

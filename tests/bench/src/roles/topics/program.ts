@@ -1,7 +1,7 @@
 /** The program of publishers and subscribers: `node program.ts <client> <number of publishers> <number of users>`. All times are those of `clock.ts`. */
 import { percentile } from "@gc/harness/statistics"
 import { once } from "node:events"
-import { type AddressInfo, createServer } from "node:net"
+import { type AddressInfo, createServer, Socket } from "node:net"
 import { setImmediate } from "node:timers/promises"
 import { now } from "../../clock.ts"
 import { type AnswersOf, type OrderOf, profileOrders, serveOrders } from "../../cluster/roles/orders.ts"
@@ -14,6 +14,7 @@ const rival = async (name: string): Promise<Client> =>
 
 const clients = {
   "gc-topics": async () => (await import("./gcNode.ts")).topicsWith({}),
+  "gc-sparse": async () => (await import("./gcNode.ts")).topicsWith({ sparse: true }),
   "gc-schema": async () =>
     (await import("./gcNode.ts")).topicsWith({ schema: (await import("./schema.ts")).standardSchema }),
   "gc-effect": async () => (await import("./gcEffect.ts")).topics,
@@ -27,40 +28,71 @@ export type ClientName = keyof typeof clients
 
 const client: Client = await clients[process.argv[2] as ClientName]()
 const allPublishers = Number(process.argv[3])
-/** Unless this is 0, each message is on the topic of one of this many users, to which only one node subscribes. */
+/** Unless this is 0, each message is on the topic of one of this many users, to which two nodes subscribe. */
 const users = Number(process.argv[4])
 
 const userOf = (number: number): number => (Math.imul(number, 0x9e37_79b1) >>> 8) % users
 const topicOf = (user: number): string => `u/${String(user).padStart(4, "0")}`
 
+/** The two nodes of a user. All pairs of nodes are about equally common. */
+const nodesOf = (user: number): ReadonlyArray<number> =>
+  [user, user + 1 + (Math.floor(user / allPublishers) % (allPublishers - 1))].map((node) => node % allPublishers)
+
+/** With users, a node also moves one subscription to a new topic after this many of its messages. */
+const messagesPerSubscribe = 100
+
+/** The number of writes to TCP and TLS sockets. They are only counted with users. */
+let writes = 0
+for (const method of users === 0 ? [] : (["_write", "_writev"] as const)) {
+  const write = Reflect.get(Socket.prototype, method) as (...args: Array<unknown>) => void
+  Socket.prototype[method] = function (this: Socket, ...args: Array<unknown>) {
+    if (this !== process.stdout) writes++
+    write.apply(this, args)
+  }
+}
+
 /** A question and its answer, which aren't counted. */
 const [question, answer] = [messageOf(-1), messageOf(-2)]
 
-/** The publisher of this process, if it has one, and its place among all publishers. */
+/** A publishing node of this process. */
+interface Sender {
+  readonly publisher: Publisher
+  published: number
+  /** Ends its changing subscription. */
+  unsubscribe?: Promise<() => unknown> | undefined
+}
+
+/** The publishing nodes, by their place among all publishers. */
+const senders = new Map<number, Sender>()
+/** The last of them, which makes the calls and asks or answers the questions. */
 let publisher: Publisher
-let place = 0
 let onAnswer: (() => void) | undefined
 const subscribers: Array<Receipts> = []
 /** While messages are timed, this has the time at which each of them reached its last subscriber in this process. */
 let timing: { readonly from: number; readonly times: Float64Array } | undefined
-let published = 0
 let publishing = Promise.resolve()
 
-/** Publishes the next messages that this process is responsible for. */
-const publish = (count: number): Promise<unknown> => {
+/** Publishes the next messages that a node is responsible for. */
+const publish = (place: number, count: number): Promise<unknown> => {
+  const sender = senders.get(place) as Sender
   const messages: Array<Message> = []
   while (messages.length < count) {
-    const number = place + allPublishers * published++
+    const number = place + allPublishers * sender.published++
     messages.push(messageOf(firstNumber + number, users === 0 ? topic : topicOf(userOf(number))))
+    // Each node has its own phase, so that the subscriptions are spread evenly.
+    const phase = Math.floor((messagesPerSubscribe * place) / allPublishers)
+    if (users === 0 || sender.published % messagesPerSubscribe !== phase) continue
+    void sender.unsubscribe?.then((unsubscribe) => unsubscribe())
+    sender.unsubscribe = sender.publisher.subscribe?.(`new/${number}`)
   }
-  return publisher.publish(messages)
+  return sender.publisher.publish(messages)
 }
 
 /** Publishes `perTurn` messages in each turn of the event loop, after those of earlier calls. */
-const publishInTurns = (count: number, perTurn: number): Promise<void> =>
+const publishInTurns = (place: number, count: number, perTurn: number): Promise<void> =>
   (publishing = publishing.then(async () => {
     for (let done = 0; done < count; done += perTurn) {
-      await publish(perTurn)
+      await publish(place, perTurn)
       await setImmediate()
     }
   }))
@@ -72,7 +104,8 @@ interface Joining {
 }
 
 const addSubscriber = ({ address, index }: Joining): Subscriber => {
-  const isHere = (user: number): boolean => user % allPublishers === index
+  const here = Array.from({ length: users }, (_, user) => nodesOf(user).includes(index))
+  const isHere = (user: number): boolean => here[user] === true
   const topics = [
     topic,
     ...Array.from({ length: users }, (_, user) => user)
@@ -93,6 +126,7 @@ const addSubscriber = ({ address, index }: Joining): Subscriber => {
 const orders = {
   bePublisher: async ({ broker, secret }: { broker: string; secret: string }) => {
     publisher = await client.publisher(secret, broker)
+    senders.set(0, { publisher, published: 0 })
     return publisher.address
   },
   beSubscriber: async (order: Joining) => {
@@ -102,27 +136,27 @@ const orders = {
   beMember: async (order: Joining) => {
     if (client.member === undefined) throw new Error("the subscribers of this client can't publish")
     publisher = await client.member(order.secret, addSubscriber(order))
-    place = order.index
+    senders.set(order.index, { publisher, published: 0 })
     return publisher.address
   },
   /**
    * Returns a port on which each byte is a request to publish one message. A single publisher handles each in a turn of
    * its own. If all nodes publish, each handles all waiting requests in one turn, as a web server does.
    */
-  acceptRequests: async () => {
-    const handle = (count: number) => (allPublishers === 1 ? publishInTurns(count, 1) : publish(count))
+  acceptRequests: async ({ place }: { place: number }) => {
+    const handle = (count: number) => (allPublishers === 1 ? publishInTurns(place, count, 1) : publish(place, count))
     const server = createServer((socket) => socket.on("data", ({ length }) => void handle(length)))
     await once(server.listen(0, "127.0.0.1"), "listening")
     return (server.address() as AddressInfo).port
   },
   /** Publishes messages that aren't counted, to find out whether the subscribers can be reached. */
   probe: async () => {
-    await publisher.publish([messageOf(place)])
+    for (const [place, sender] of senders) await sender.publisher.publish([messageOf(place)])
     return true
   },
   isProbed: async () => subscribers.every(({ isProbed }) => isProbed),
-  publish: async ({ count, perTurn }: { count: number; perTurn: number }) => {
-    await publishInTurns(count, perTurn)
+  publish: async ({ count, perTurn, place }: { count: number; perTurn: number; place: number }) => {
+    await publishInTurns(place, count, perTurn)
     return true
   },
   /** Publishes one message every `interval` milliseconds, and returns the time of each. */
@@ -131,7 +165,7 @@ const orders = {
       const times: Array<number> = []
       const timer = setInterval(() => {
         times.push(now())
-        void publish(1)
+        void publish(0, 1)
         if (times.length < count) return
         clearInterval(timer)
         resolve(times)
@@ -186,6 +220,7 @@ const orders = {
     const { system, user } = process.cpuUsage()
     return user + system
   },
+  writes: async () => writes,
   ...profileOrders
 }
 
