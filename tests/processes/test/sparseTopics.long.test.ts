@@ -39,6 +39,7 @@ it(
       for (const key of Object.keys(totals) as Array<keyof typeof totals>) totals[key] += counts[key]
     }
     assert.isAtLeast(totals.published, messages)
+    assert.isBelow(totals.gaps, totals.received / 10)
 
     const [subscriber, hung] = children as [Child, Child]
     hung.signal("SIGSTOP")
