@@ -17,7 +17,7 @@ const reasons = /\bwait|database|lock|No healthy runners/
 const overlap = (one: Omit<Span, "node">, other: Omit<Span, "node">) =>
   Math.min(one.to, other.to) - Math.max(one.from, other.from)
 
-export const judge = (situation: Situation, history: History) => {
+const judge = (situation: Situation, history: History) => {
   const { calls, config, entityOptions } = situation
   const { attempts, endedAt, log, runs } = history
   const violations: Array<string> = []

@@ -8,7 +8,7 @@ import * as Schema from "effect/Schema"
 export const unavailable: string | undefined =
   "int32" in SchemaBinary ? undefined : "the generated schemas need the Effect of @gc/rpc"
 
-export type Plain = Schema.Codec<unknown, unknown>
+type Plain = Schema.Codec<unknown, unknown>
 
 /** One direction between the two versions of a schema, with the values that the writer sends. */
 export interface Trial {

@@ -36,7 +36,7 @@ export const lookUpHost: LookupFunction = (host, { all, hints }, answer) =>
 export const addressesOfHost = (host: string): Effect.Effect<ReadonlyArray<string>, Error> =>
   Effect.tryPromise({
     try: async () => (await lookUp(host)).map(({ address }) => address),
-    catch: (error) => error as Error
+    catch: (error) => error as NodeJS.ErrnoException
   })
 
 /** Returns the IP address that `server.listen` would choose for a host, so that it doesn't look up the name by itself. */
