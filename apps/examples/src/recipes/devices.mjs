@@ -39,6 +39,7 @@ export function openDevices(cluster) {
         if (answer !== undefined) return answer
       } catch (error) {
         if (!(error instanceof CallError)) throw error
+        if (["unsendable", "unreadable"].includes(error.code)) throw error
         if (!error.retryable && !error.mayHaveRun) throw error
       }
     }
