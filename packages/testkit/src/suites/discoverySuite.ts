@@ -1,6 +1,7 @@
 import type { Discovery } from "@gc/core/Discovery"
 import { describe } from "@effect/vitest"
 import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
+import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 import type * as Scope from "effect/Scope"
@@ -69,11 +70,15 @@ export const discoverySuite = (
   const makeWorld = Effect.isEffect(world) ? world : Effect.succeed<DiscoveryWorld>({ layer: world })
   describe(`${name}: ${format(capabilities)}`, () => {
     for (const section of discoverySections) {
-      declareSection(section, capabilities, (run) =>
-        makeWorld.pipe(
-          Effect.flatMap((made) => makeSubject(made, capabilities)),
-          Effect.flatMap(run)
-        )
+      declareSection(
+        section,
+        capabilities,
+        (run) =>
+          makeWorld.pipe(
+            Effect.flatMap((made) => makeSubject(made, capabilities)),
+            Effect.flatMap(run)
+          ),
+        2 * Duration.toMillis(capabilities.lease ?? 0)
       )
     }
   })

@@ -17,7 +17,8 @@ export const declareSection = <Subject, Profile>(
   profile: Profile,
   withSubject: (
     run: (subject: Subject) => Effect.Effect<void, unknown, Scope.Scope>
-  ) => Effect.Effect<void, unknown, Scope.Scope>
+  ) => Effect.Effect<void, unknown, Scope.Scope>,
+  extraMillis = 0
 ): void => {
   const reason = section.skip?.(profile)
   if (reason !== undefined) {
@@ -45,7 +46,7 @@ export const declareSection = <Subject, Profile>(
           // logged as a defect.
           skip(why !== undefined, why)
         },
-        testTimeout
+        testTimeout + extraMillis
       )
     }
   })
