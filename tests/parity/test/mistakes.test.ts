@@ -1,4 +1,4 @@
-import { Channel, Cluster, Configuration, Discovery, Presence, Topics } from "@gc/core"
+import { Channel, Cluster, Configuration, Discovery, Plugin, Presence, Topics } from "@gc/core"
 import { logTo } from "@gc/harness/logs"
 import { procedure } from "@gc/node"
 import { testCluster } from "@gc/node/testing"
@@ -63,6 +63,11 @@ describe("an unknown option in the Effect API", () => {
       "lease",
       (more) => look(Discovery.registry({ name, open: () => Effect.succeed({ list: none }), ...more }))
     ],
+    [
+      "Plugin.resolver",
+      "options",
+      (more) => Plugin.resolver({ key: name, schema, layer: () => Layer.empty, ...more }).layer()
+    ],
     ["LivePage.fromCluster", "token", (more) => Cluster.Cluster.use((cluster) => LivePage.fromCluster(cluster, more))],
     ["SimulatedNetwork.layer", "latency", SimulatedNetwork.layer],
     ["TestDiscovery.make", "peers", TestDiscovery.make]
@@ -106,4 +111,10 @@ describe.each([
       expect(lines).toEqual(suggestion(event))
     }
   )
+})
+
+it("a listener for join is not advised to listen for down", async () => {
+  expect(await withNode((cluster) => void cluster.on("join", () => {}))).toEqual([
+    expect.not.stringContaining("did you mean")
+  ])
 })

@@ -12,7 +12,7 @@
  * @since 0.1.0
  */
 import type * as Effect from "effect/Effect"
-import type * as Layer from "effect/Layer"
+import * as Layer from "effect/Layer"
 import type * as Redacted from "effect/Redacted"
 import type * as Schema from "effect/Schema"
 import type { ConfigurationError, Problem } from "../errors/ConfigurationError.ts"
@@ -25,6 +25,7 @@ import {
 } from "../discovery/Discovery.ts"
 import type { Struct, StructOf } from "../options/Field.ts"
 import { schemaOf } from "../options/internal/describedSchema.ts"
+import { warnOfOptions } from "../options/internal/unknownNames.ts"
 import { isList, listOptionsOf, problemOf, registryOptionsOf } from "../discovery/internal/registryPluginOptions.ts"
 import type { SecurityMode, Transport } from "../transport/Transport.ts"
 
@@ -193,6 +194,12 @@ const described = <Settings>(entry: Entry<Settings>) => {
   }
 }
 
+/** Warns about the unknown keys of a plugin when a node uses it, because there is no log before that. */
+const layerWarnings = (plugin: { readonly key: string }, ...more: ReadonlyArray<string>): Layer.Layer<never> =>
+  Layer.effectDiscard(
+    warnOfOptions(`the plugin ${plugin.key}`, plugin, ["key", "kind", "options", "schema", "layer", ...more])
+  )
+
 /**
  * Creates a plugin for a discovery. Export it from your package as `plugin`.
  *
@@ -221,7 +228,7 @@ export const discovery = <Settings>(
     get schema() {
       return schema()
     },
-    layer: (settings, boot) => plugin.layer(settings as Settings, boot)
+    layer: (settings, boot) => Layer.provide(plugin.layer(settings as Settings, boot), layerWarnings(plugin))
   }
 }
 
@@ -266,7 +273,7 @@ export const transport = <Settings>(
     get schema() {
       return schema()
     },
-    layer: (settings, boot) => layer(settings as Settings, boot),
+    layer: (settings, boot) => Layer.provide(layer(settings as Settings, boot), layerWarnings(plugin, "check")),
     ...(check !== undefined && { check: (settings, boot, security) => check(settings as Settings, boot, security) })
   }
 }
@@ -291,6 +298,6 @@ export const resolver = <Settings>(
     get schema() {
       return schema()
     },
-    layer: (settings, boot) => plugin.layer(settings as Settings, boot)
+    layer: (settings, boot) => Layer.provide(plugin.layer(settings as Settings, boot), layerWarnings(plugin))
   }
 }

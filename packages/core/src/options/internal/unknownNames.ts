@@ -21,7 +21,11 @@ export const warnOfName = (problem: string, name: string, known: ReadonlyArray<s
     const shown = quoted(name)
     if (names.has(shown) || names.size >= maxReported) return Effect.void
     reported.set(loggers, problems.set(problem, names.add(shown)))
-    const meant = nearest(name, known)
+    // Two edits turn a short word into an unrelated one, such as "join" into "down".
+    const meant = nearest(
+      name,
+      known.filter((each) => name.length > 4 || each[0] === name[0] || each.includes(name))
+    )
     const question = meant === undefined ? "" : `; did you mean "${meant}"?`
     return Effect.logWarning(`${problem} ${shown}: expected one of ${known.join(", ")}${question}`)
   })
@@ -40,7 +44,7 @@ const unknownKeys = (given: unknown, known: ReadonlyArray<string>): ReadonlyArra
   }
 }
 
-/** Warns once about each key of `given` that the function called `owner` doesn't know. */
+/** Warns once about each key of `given` that the function called `owner` doesn't know. Without such a key, it is `Effect.void`. */
 export const warnOfOptions = (owner: string, given: unknown, known: ReadonlyArray<string>): Effect.Effect<void> => {
   const keys = unknownKeys(given, known)
   if (keys.length === 0) return Effect.void

@@ -188,7 +188,8 @@ export class ClusterCalls {
   /** The type of a procedure allows further fields, so they only count as mistakes if a schema is missing. */
   #checkProcedure(named: Named): void {
     if (typeof named === "string" || (named.input && (named.output ?? named.yields))) return
-    this.#runner.fork(warnOfOptions("a procedure", named, ["name", "input", "output", "yields"]))
+    const warning = warnOfOptions("a procedure", named, ["name", "input", "output", "yields"])
+    if (warning !== Effect.void) this.#runner.fork(warning)
   }
 
   get #caller(): Caller {
