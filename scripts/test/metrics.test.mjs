@@ -31,7 +31,7 @@ describe("gc's metrics", () => {
   })
 
   it("are listed as renamed exactly if they were, and no old name plus _total collides with a current one", () => {
-    const listed = [...page.matchAll(/^\| (`gc_[^|]*)\|.* → .*/gm)].flatMap(([row, prefixes]) =>
+    const listed = [...read("CHANGELOG.md").matchAll(/^\| (`gc_[^|]*)\|.* → .*/gm)].flatMap(([row, prefixes]) =>
       [...prefixes.matchAll(/gc_\w*/g)].flatMap(([prefix]) =>
         [...row.matchAll(/`(\w+)` → `(\w+)`/g)].map(([, old, name]) => ({
           name: prefix + name,
