@@ -6,5 +6,7 @@ import { currentVersion, releaseNotes, shortened, unwrapped } from "./versions.m
 const version = currentVersion()
 const note = releaseNotes().get(version)
 if (note === undefined) throw new Error(`CHANGELOG.md has no section for ${version}`)
-const changelog = `https://github.com/${repositoryOf(manifest)}/blob/v${version}/CHANGELOG.md#all-changes`
-process.stdout.write(`${unwrapped(shortened(note, changelog))}\n`)
+const changelog = `https://github.com/${repositoryOf(manifest)}/blob/v${version}/CHANGELOG.md`
+// The headings of a release on GitHub have no anchors, so links to them lead to the changelog.
+const text = shortened(note, "#fixes").replaceAll("](#", `](${changelog}#`)
+process.stdout.write(`${unwrapped(text)}\n`)

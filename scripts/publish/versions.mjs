@@ -31,24 +31,47 @@ export const nextVersion = (folder = root) => {
     .join(".")
 }
 
-const aboveList = "\n\n### All changes\n\n"
+/** The word with which an entry of a changeset starts, and the heading that it gets in the changelog. */
+const headings = {
+  Breaking: "Before you upgrade",
+  Added: "What's new",
+  Changed: "What you may notice",
+  Fixed: "Fixes"
+}
+const label = new RegExp(`^(${Object.keys(headings).join("|")}):\\s+`, "m")
 
-/** The note for the next version. It lists the changesets, below the text of `.changeset/summary.md` if there is one. */
+/** Starts a sentence with a capital, unless its first word is a name such as gc or socket.io. */
+const capitalised = (text) =>
+  text.replace(/^(?!(?:gc|gcluster|epmd|npm|pnpm)\b)[a-z](?=[a-z'-]*[\s,])/, (letter) => letter.toUpperCase())
+
+/** Splits a changeset into list items. Each line that starts with a label begins a new one. */
+const entriesOf = ({ name, text }) => {
+  const [before, ...parts] = text.split(label)
+  if (before !== "")
+    throw new Error(`.changeset/${name} has to start with one of "${Object.keys(headings).join(':", "')}:"`)
+  return parts.flatMap((kind, index) =>
+    index % 2 === 0 ? { kind, item: `- ${capitalised(parts[index + 1].trim()).replaceAll(/\n(?=.)/g, "\n  ")}` } : []
+  )
+}
+
+/** The note for the next version. It groups the changesets by kind, below the text of `.changeset/summary.md` if there is one. */
 export const nextNote = (folder = root) => {
   const changes = pendingChanges(folder).filter(({ text }) => text !== "")
   const summary = changes.find(({ name }) => name === "summary.md")
-  // Sorting groups the entries by their first word, such as "Added:" or "Fixed:".
-  const list = changes
-    .filter((change) => change !== summary)
-    .map(({ text }) => `- ${text.replaceAll(/\n(?=.)/g, "\n  ")}`)
-    .sort((a, b) => (a < b ? -1 : 1))
-    .join("\n")
-  return summary === undefined ? list : summary.text + aboveList + list
+  const entries = changes.filter((change) => change !== summary).flatMap(entriesOf)
+  const groups = Object.entries(headings).flatMap(([kind, heading]) => {
+    const items = entries.filter((entry) => entry.kind === kind).map(({ item }) => item)
+    return items.length === 0 ? [] : `### ${heading}\n\n${items.join("\n")}`
+  })
+  return (summary === undefined ? groups : [summary.text, ...groups]).join("\n\n")
 }
 
-/** Replaces the list below a summary with a link to the changelog, so that the note fits on one screen. */
+/** Replaces the list of fixes with a link to the changelog, unless the note starts with that list. */
 export const shortened = (note, changelog) =>
-  note.includes(aboveList) ? `${note.split(aboveList, 1)[0]}\n\nThe [changelog](${changelog}) lists all changes.` : note
+  note.replace(
+    new RegExp(`(?<=\n### ${headings.Fixed}\n\n).*?(?=\n\n### |$)`, "s"),
+    () => `The [changelog](${changelog}) lists all fixes.`
+  )
 
 /** The text under each version in CHANGELOG.md, starting with the newest. */
 export const releaseNotes = (folder = root) => {

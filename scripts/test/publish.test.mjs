@@ -32,14 +32,31 @@ describe("the next version", () => {
 })
 
 describe("the release notes", () => {
-  it("list the changesets by kind, below the summary if there is one", () => {
-    const changeset = (text) => `---\n"@gc/node": patch\n---\n\n${text}\n`
-    const changes = { ".changeset/a.md": changeset("Fixed: a\nb."), ".changeset/z.md": changeset("Added: c.") }
-    const list = "- Added: c.\n- Fixed: a\n  b."
-    expect(nextNote(checkoutWith(changes))).toBe(list)
+  const changeset = (text) => `---\n"@gc/node": patch\n---\n\n${text}\n`
+
+  it("group the entries of the changesets by kind, below the summary if there is one", () => {
+    const changes = {
+      ".changeset/a.md": changeset("Fixed: a call\nends.\n\nChanged: gc warns."),
+      ".changeset/b.md": changeset("Fixed: socket.io works.\n\n- It starts."),
+      ".changeset/y.md": changeset("Breaking: rename it."),
+      ".changeset/z.md": changeset("Added: `sparse` exists.")
+    }
+    const groups = [
+      "### Before you upgrade\n\n- Rename it.",
+      "### What's new\n\n- `sparse` exists.",
+      "### What you may notice\n\n- gc warns.",
+      "### Fixes\n\n- A call\n  ends.\n- socket.io works.\n\n  - It starts."
+    ].join("\n\n")
+    expect(nextNote(checkoutWith(changes))).toBe(groups)
     expect(nextNote(checkoutWith({ ...changes, ".changeset/summary.md": changeset("Read\nthis.") }))).toBe(
-      `Read\nthis.\n\n### All changes\n\n${list}`
+      `Read\nthis.\n\n${groups}`
     )
+  })
+
+  it("leave out empty groups, and reject a changeset that belongs to none", () => {
+    const noteOf = (text) => nextNote(checkoutWith({ ".changeset/a.md": changeset(text) }))
+    expect(noteOf("Fixed: It ends.")).toBe("### Fixes\n\n- It ends.")
+    expect(() => noteOf("Fix: It ends.")).toThrow(".changeset/a.md has to start with")
   })
 
   it("are the sections of the changelog, with their own headings", () => {
@@ -50,11 +67,12 @@ describe("the release notes", () => {
     ])
   })
 
-  it("link to the list on GitHub if they have a summary, and otherwise keep it", () => {
-    expect(shortened("Read this.\n\n### All changes\n\n- Fixed: a", "URL")).toBe(
-      "Read this.\n\nThe [changelog](URL) lists all changes."
-    )
-    expect(shortened("- Fixed: a", "URL")).toBe("- Fixed: a")
+  it("link to the fixes on GitHub, unless there is nothing else", () => {
+    for (const rest of ["", "\n\n### Steps\n\n- c"])
+      expect(shortened(`Read this.\n\n### Fixes\n\n- a\n- b${rest}`, "URL")).toBe(
+        `Read this.\n\n### Fixes\n\nThe [changelog](URL) lists all fixes.${rest}`
+      )
+    expect(shortened("### Fixes\n\n- a", "URL")).toBe("### Fixes\n\n- a")
   })
 
   it("have one line for each paragraph and list item on GitHub", () => {
