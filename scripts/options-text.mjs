@@ -58,7 +58,6 @@ export const rowsOf = (fields) =>
   flatten(fields).map(({ field, key }) => ({
     key: code(key),
     expected: field.expected === aDuration ? "a duration" : field.expected,
-    inPrograms: field.about.inPrograms,
     get type() {
       return field.kind._tag === "Duration" ? "duration" : code(typeOf(field).replace(/^\((\(.*)\)$/, "$1"))
     },

@@ -9,7 +9,7 @@ const read = (file) => readFileSync(join(root, file), "utf8")
 
 describe("gc's metadata keys", () => {
   it("are all listed in the manual, each with an example that gc recognises", () => {
-    const section = read("docs/reference/limits.md").split("## Metadata keys that gc uses")[1].split("\n## ")[0]
+    const section = read("docs/internals/mechanisms.md").split("## Metadata keys that gc uses")[1].split("\n## ")[0]
     const rows = Array.from(section.matchAll(/^\| `(.+?)` \| `(.+?)` \|/gm), ([, key, value]) => ({ key, value }))
     const kinds = Object.values(ownKeys)
     expect(rows.map(({ key }) => key.replace(/NAME$/, ""))).toEqual(kinds.map(({ key }) => key))
