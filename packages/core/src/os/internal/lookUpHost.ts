@@ -8,9 +8,12 @@ import { probeNames } from "./probeNames.ts"
 
 const key = Symbol.for("@gc/core/LookupQueue")
 
-/** The one function that looks up host names. All copies of this module share its queue, as they share Node's threads. */
+/** All copies of this module share one queue, as they share Node's threads. */
+export const lookupQueue = (): LookupQueue =>
+  ((globalThis as { [key]?: LookupQueue })[key] ??= new LookupQueue(probeNames))
+
+/** The one function that looks up host names. */
 const lookUp = (host: string, hints = 0): Promise<Addresses> => {
-  const queue = ((globalThis as { [key]?: LookupQueue })[key] ??= new LookupQueue(probeNames))
   // Apps and tracers replace `dns.lookup`, so it is read late, and called in the caller's async context.
   const run = (): Promise<Addresses> =>
     new Promise((resolve, reject) =>
@@ -19,7 +22,7 @@ const lookUp = (host: string, hints = 0): Promise<Addresses> => {
         else reject(error ?? Object.assign(new Error(`${host} has no address`), { code: "ENOTFOUND" }))
       })
     )
-  return queue.lookUp(host, hints, AsyncResource.bind(run))
+  return lookupQueue().lookUp(host, hints, AsyncResource.bind(run))
 }
 
 /**

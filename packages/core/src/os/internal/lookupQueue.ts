@@ -57,6 +57,9 @@ export class LookupQueue {
   /** The oldest first. */
   readonly #turns = new Map<string, Turn>()
   readonly #last = new Map<string, { readonly addresses: Addresses | undefined; readonly rank: number }>()
+  /** When a caller last got fresh addresses for each name, and when one last got remembered ones. */
+  readonly #freshAt = new Map<string, number>()
+  readonly #staleAt = new Map<string, number>()
   #running: Turn | undefined
   /** When the first lookup began since the queue was last empty. */
   #busySince = Infinity
@@ -86,6 +89,17 @@ export class LookupQueue {
     return this.#resultOf(turn)
   }
 
+  /** Whether a caller has been given the last addresses of a name instead of fresh ones since this `performance.now()`. */
+  wasStaleSince(host: string, since: number): boolean {
+    return (this.#staleAt.get(host) ?? -Infinity) >= since
+  }
+
+  /** Whether a name is in the queue, and no caller has been given addresses for it since this `performance.now()`. */
+  isUnansweredSince(host: string, since: number): boolean {
+    if (this.wasStaleSince(host, since) || (this.#freshAt.get(host) ?? -Infinity) >= since) return false
+    return [...this.#turns.values()].some((turn) => turn.host === host)
+  }
+
   #resultOf(turn: Turn): Promise<Addresses> {
     return new Promise((resolve) => {
       const settle = (result: Addresses | Promise<Addresses>): void => {
@@ -97,8 +111,10 @@ export class LookupQueue {
       const delay = Math.max(staleDelay, Math.min(slowTime, this.#busySince + slowTime - performance.now()))
       let timer = setTimeout(() => {
         const addresses = this.#last.get(turn.host)?.addresses
-        if (addresses !== undefined && turn !== this.#running) settle(addresses)
-        else timer = setTimeout(() => settle(Promise.reject(noTurn(turn.host))), turnTimeout).unref()
+        if (addresses !== undefined && turn !== this.#running) {
+          remember(this.#staleAt, turn.host, performance.now(), maxNames)
+          settle(addresses)
+        } else timer = setTimeout(() => settle(Promise.reject(noTurn(turn.host))), turnTimeout).unref()
       }, delay).unref()
       turn.callers.add(settle)
     })
@@ -156,6 +172,7 @@ export class LookupQueue {
     const isGone = code === "ENOTFOUND" && !isSlow
     const addresses = isGone ? undefined : (found ?? this.#last.get(turn.host)?.addresses)
     remember(this.#last, turn.host, { addresses, rank: isSlow ? ranks.slow : ranks.quick }, maxNames)
+    if (found !== undefined) remember(this.#freshAt, turn.host, performance.now(), maxNames)
     for (const settle of turn.callers) settle(result)
     return { isSlow, isFound: found !== undefined }
   }

@@ -14,6 +14,7 @@ import { type Identity, isObserver } from "../../../protocol/wire/identity.ts"
 import type { Connection } from "../../../transport/Transport.ts"
 import { ConnectTimeout, TransportError } from "../../../errors/TransportError.ts"
 import type { DialContext } from "../handshake/dialContext.ts"
+import { DialLookups } from "../handshake/dialLookups.ts"
 import { withOlderKeys } from "../handshake/dialWithKeys.ts"
 import { losesLargePackets } from "./largePackets.ts"
 import { probeOtherMode } from "./otherModes.ts"
@@ -96,12 +97,13 @@ const tryAddress = Effect.fnUntraced(function* (context: DialContext, address: A
       address: Address.format(address),
       reason: new ConnectTimeout({ millis: handshakeTimeout })
     })
+  const lookups = new DialLookups({ address: Address.format(address), name: undefined })
   const dialed = yield* Effect.exit(
     Effect.timeoutOrElse(transport.dial(address, security), {
       // The transport's own timeout should come first, because only it knows whether the connection was accepted.
       duration: handshakeTimeout + 500,
       orElse: () => Effect.fail(timeout())
-    })
+    }).pipe(Effect.mapError((error) => lookups.explain(error)))
   )
   if (Exit.isFailure(dialed)) {
     const steps = dialFailed(security.mode, address.protocol, dialed.cause)

@@ -17,6 +17,7 @@ import { endingWith } from "../../../safeguards/internal/logLines.ts"
 import { broken, brokenBy, dialFailed, refusalReason } from "../diagnosis/steps.ts"
 import { admitPeer } from "./admitPeer.ts"
 import { connect, type DialContext, dialFailure, describeTarget } from "../handshake/dialContext.ts"
+import { DialLookups } from "../handshake/dialLookups.ts"
 import { dialWithKeys } from "../handshake/dialWithKeys.ts"
 import { inTurn } from "./dialQueue.ts"
 import type { Engine } from "./engine.ts"
@@ -47,10 +48,12 @@ const spanOptions = (engine: Engine, output: DialOutput): Tracer.SpanOptions => 
 export const dial = (engine: Engine, output: DialOutput): Effect.Effect<void> =>
   Effect.scoped(
     Effect.gen(function* () {
+      const lookups = new DialLookups(output)
       const opened = yield* Effect.exit(
-        inTurn(engine, output.dial, describeTarget(output), () => openLink(engine, output))
+        inTurn(engine, output.dial, describeTarget(output), () => openLink(engine, output, lookups))
       )
-      if (Exit.isFailure(opened)) return onDialFailed(engine, output, opened.cause)
+      if (Exit.isFailure(opened))
+        return onDialFailed(engine, output, opened.cause, isStaleRedial(engine, output, lookups))
       const { handshake, link } = opened.value
       if (handshake._tag === "Open") return yield* runLink(engine, link, handshake.rest)
       onHandshakeRefused(engine, output, opened.value)
@@ -60,6 +63,13 @@ export const dial = (engine: Engine, output: DialOutput): Effect.Effect<void> =>
       Effect.sync(() => engine.dispatch({ _tag: "DialFailed", dial: output.dial, failure: "failed" }))
     )
   )
+
+/**
+ * Whether the result of a redial must not count as evidence of a crash. Other dials report what they find, so that a node that has
+ * restarted under a new name is still discovered.
+ */
+const isStaleRedial = (engine: Engine, output: DialOutput, lookups: DialLookups): boolean =>
+  engine.state.dials.get(output.dial)?.isRedial === true && lookups.isStale
 
 /** Classifies a failed dial: `refused`, `reset` before the handshake was complete, `starved` by a shortage of this machine, or `failed`. */
 const classifyFailure = ({ reason }: TransportError): DialFailure => {
@@ -78,7 +88,7 @@ const classifyFailure = ({ reason }: TransportError): DialFailure => {
   }
 }
 
-const onDialFailed = (engine: Engine, output: DialOutput, cause: Cause.Cause<unknown>): void => {
+const onDialFailed = (engine: Engine, output: DialOutput, cause: Cause.Cause<unknown>, isStale: boolean): void => {
   const error = Cause.squash(cause)
   // Describe the failure now instead of keeping the error, whose stack would keep the socket and the dial's fibers
   // alive.
@@ -94,7 +104,8 @@ const onDialFailed = (engine: Engine, output: DialOutput, cause: Cause.Cause<unk
   }
   const fields = { peer: describeTarget(output) }
   const detail = detailOf(cause)
-  const failure = known === undefined ? "failed" : classifyFailure(known)
+  const failure =
+    known === undefined || (isStale && known.reason._tag === "Refused") ? "failed" : classifyFailure(known)
   if (Cause.hasDies(cause)) {
     engine.log.warn(
       `dial ${describeTarget(output)}`,
@@ -106,7 +117,8 @@ const onDialFailed = (engine: Engine, output: DialOutput, cause: Cause.Cause<unk
   } else engine.log.write("Debug", `a connection attempt failed: ${detail}`, fields)
   // Any other failure of a lookup may be that of the name server.
   const isUnreachable =
-    known?.reason._tag === "Unreachable" || (known?.reason._tag === "HostUnknown" && known.reason.code === "ENOTFOUND")
+    (known?.reason._tag === "Unreachable" && !isStale) ||
+    (known?.reason._tag === "HostUnknown" && known.reason.code === "ENOTFOUND")
   engine.dispatch({ _tag: "DialFailed", dial: output.dial, failure, detail, isUnreachable })
 }
 
@@ -145,21 +157,32 @@ const onHandshakeRefused = (engine: Engine, output: DialOutput, { challenged, ha
   else reportRejection(engine, output, { code, retryAfterMs: 0 }, why, { detail: handshake.reason })
 }
 
-const openLink = (engine: Engine, output: DialOutput) =>
-  dialWithKeys(engine.dialContext, (context) => connectAndShakeHands(engine, context, output)).pipe(
+const openLink = (engine: Engine, output: DialOutput, lookups: DialLookups) =>
+  dialWithKeys(engine.dialContext, (context) => connectAndShakeHands(engine, context, output, lookups)).pipe(
     Effect.timeoutOrElse({
       duration: handshakeTimeout,
       orElse: () =>
         Effect.fail(dialFailure(engine.dialContext, output, new ConnectTimeout({ millis: handshakeTimeout })))
     }),
+    Effect.mapError((error) => lookups.explain(error)),
     Effect.withSpan("Cluster.dial", spanOptions(engine, output))
   )
 
-const connectAndShakeHands = Effect.fnUntraced(function* (engine: Engine, context: DialContext, output: DialOutput) {
+const connectAndShakeHands = Effect.fnUntraced(function* (
+  engine: Engine,
+  context: DialContext,
+  output: DialOutput,
+  lookups: DialLookups
+) {
   const connection = yield* connect(context, output)
   const link = engine.links.make(connection)
-  const onRefused = (peer: Identity, decision: number, retryAfterMs: number): void =>
-    engine.dispatch({ _tag: "Welcomed", dial: output.dial, link: link.id, peer, decision, retryAfterMs })
+  const onRefused = (peer: Identity, decision: number, retryAfterMs: number): void => {
+    const isOtherNode = decision === codes.name_mismatch || decision === codes.self_connect
+    if (isOtherNode && isStaleRedial(engine, output, lookups)) {
+      const detail = "another node has answered at the last known address of the host name; check your name server"
+      engine.dispatch({ _tag: "DialFailed", dial: output.dial, failure: "failed", detail })
+    } else engine.dispatch({ _tag: "Welcomed", dial: output.dial, link: link.id, peer, decision, retryAfterMs })
+  }
   let challenged = false
   const handshake = yield* initiate({
     connection,
