@@ -173,7 +173,8 @@ describe("the problems of a cluster", () => {
   })
 
   it.each([
-    [{ call: { failed: 9 } }, "handlerError"],
+    [{ call: { failed: 9 } }, "add a handlerError listener"],
+    [{ call: { failed: 9, name: "rpc.effect-cluster" } }, "while shards move"],
     [{ call: { failed: 9, name: "rpc.rooms" } }, "the servers' logs"],
     [{ call: { failed: 1, cancelled: 9 } }, "a longer timeout"],
     [{ call: { isServed: false, unserved: 9 } }, "Start a node that serves"],

@@ -31,6 +31,12 @@ const failureTexts = {
   unserved: "that this node made has reached no handler"
 }
 
+/** The name under which `@gc/effect-cluster` carries the calls to all entities. */
+export const entityCalls = "rpc.effect-cluster"
+
+/** Calls to entities fail whenever shards move, and are then repeated without their callers noticing. */
+export const failureLevelOf = (name: string): "Debug" | "Info" => (name === entityCalls ? "Debug" : "Info")
+
 /** The running totals of the calls to one name. */
 export class Tally {
   answered = 0
@@ -85,7 +91,7 @@ export class CallMetrics {
       log.warn(`mismatch ${name}`, text, tally.mismatch)
       tally.mismatch = undefined
     } else
-      log.writeLimited("Info", `${outcome} ${name}`, `a call to ${name} ${failureTexts[outcome]}`, {
+      log.writeLimited(failureLevelOf(name), `${outcome} ${name}`, `a call to ${name} ${failureTexts[outcome]}`, {
         total: tally[outcome]
       })
   }

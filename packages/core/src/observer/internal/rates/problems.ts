@@ -1,4 +1,5 @@
 /** The problems that the rows of a cluster reveal, with their conditions and their fixes. */
+import { entityCalls } from "../../../calls/internal/callMetrics.ts"
 import { describeRecurring, type Recurring, recurringOf } from "./faults.ts"
 import {
   type CallOnNode,
@@ -204,8 +205,10 @@ const percent = (share: number): string => `${Math.round(share * 100)}%`
 const fixOf = ({ cause, name }: Failing): string => {
   if (cause === "unserved") return "Start a node that serves this name. If there is one, check that it can keep up."
   if (cause === "cancelled") return "Speed up the handler, or give the callers a longer timeout."
+  if (name === entityCalls)
+    return "Calls to entities fail and are repeated while shards move. If this lasts, log the errors that the callers receive."
   if (name.startsWith("rpc.")) return "Find the error in the servers' logs. The callers have received it too."
-  return "Find the error in the callers' logs, or log handlerError events on the servers."
+  return "The callers have received the error. To see it on a server with @gc/node, add a handlerError listener that logs it."
 }
 
 const causes = { failed: "", cancelled: " Most were cancelled or timed out.", unserved: " Most reached no handler." }
