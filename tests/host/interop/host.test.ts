@@ -6,7 +6,7 @@ import { Child, node } from "@gc/harness/Child"
 import { folderOf, type Release, unpackReleased } from "@gc/harness/released"
 import { isFull } from "@gc/harness/size"
 import { textTable } from "@gc/harness/table"
-import { chmodSync, mkdtempSync, rmSync } from "node:fs"
+import { chmodSync, closeSync, mkdtempSync, openSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterAll, assert, describe, it, vi } from "vitest"
@@ -47,5 +47,15 @@ describe.concurrent("the app keeps working", () => {
     const remarks = [...notes, ...wrong.map((text: string) => `WRONG ${text.split("\n")[0]}`)]
     rows.push([name, api, ...columns.map((column) => `${figures[column] ?? "-"}`), remarks.join("; ")])
     assert(wrong.length === 0, [...wrong, "The end of the app's log:", log].join("\n"))
+  })
+
+  // The adapter has its own way to warn. This program always runs the current sources.
+  it("when the Socket.IO adapter warns twice, and stderr is on a full disk", async ({ onTestFinished }) => {
+    const disk = openSync("/dev/full", "w")
+    onTestFinished(() => closeSync(disk))
+    const server = new URL("../../../packages/socket.io-adapter/test/support/warning.mjs", import.meta.url)
+    const child = new Child(node(server), {}, ["ignore", "pipe", disk])
+    if ((await child.endWithin(400_000)).code !== 0) throw child.problem("has failed")
+    assert.lengthOf(child.stdout.match(/^log: ignored a message/gm) ?? [], 2)
   })
 })
