@@ -441,12 +441,7 @@ export class Engine {
         })
       case "Log": {
         const why = output.reason.startsWith("unreached") && "dial" in input && this.failures.get(input.dial)?.()
-        // Report a refused certificate as such, because the usual text would wrongly say that the peer can't be
-        // reached.
-        const text =
-          why && why.reason === "certificate_refused"
-            ? `cannot connect to a peer: ${Reason.inOneLine(why)}`
-            : Reason.sentence(output.reason)
+        const text = why ? unreachedText(output.reason, why) : Reason.sentence(output.reason)
         const reason = why ? why.reason : output.reason === "turned_away" ? "not_admitted" : undefined
         return this.log.write(severity[output.level], endingWith(text, reason), output.fields)
       }
@@ -493,6 +488,13 @@ export class Engine {
 }
 
 const severity = { debug: "Debug", info: "Info", warning: "Warn" } as const
+
+/** The usual text blames the peer or a firewall, which is wrong for a refused certificate and for a failed lookup. */
+const unreachedText = (reason: Reason.Reason, why: DiagnosisStep): string => {
+  if (why.reason === "certificate_refused") return `cannot connect to a peer: ${Reason.inOneLine(why)}`
+  if (why.reason === "host_unknown") return `${Reason.explain(reason).detail}; check its host name and your name server`
+  return Reason.sentence(reason)
+}
 
 /**
  * Waits for at least two turns of the event loop, so that all data that had arrived is read. Each yield is one `setImmediate`, the first one
