@@ -104,7 +104,7 @@ describe("the probe for lost large packets", () => {
 })
 
 describe("links that are cut again and again", () => {
-  it.effect("cause no warning about large packets", () =>
+  it.effect("cause one warning at each end that says so, and none about large packets", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
       const nodes = yield* world.startAll(["a", "b"])
@@ -113,8 +113,8 @@ describe("links that are cut again and again", () => {
         yield* world.network.cut("a", "b")
       }
       assert.deepStrictEqual(
-        nodes.flatMap(({ warnings }) => warnings),
-        []
+        nodes.flatMap(({ warnings }) => warnings.map((text) => text.includes("keeps breaking"))),
+        [true, true]
       )
     })
   )
