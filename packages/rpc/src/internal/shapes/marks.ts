@@ -16,9 +16,14 @@ export const idAt = (bytes: Uint8Array, at: number): string => {
   return String.fromCharCode(byte(0), byte(1), byte(2), byte(3), byte(4), byte(5), byte(6), byte(7))
 }
 
-/** Returns a value's frame of `SchemaBinary`, without copying it. */
-export const frameOf = (value: Uint8Array): Uint8Array =>
-  isMarkAt(marks.value, value, 0) ? value.subarray(markLength) : value
+/** V8 keeps arrays of up to this many bytes on its heap. A view moves them off it, which costs more than a copy. */
+const maxBytesOnHeap = 64
+
+/** Returns a value's frame of `SchemaBinary`, which may share its memory. */
+export const frameOf = (value: Uint8Array): Uint8Array => {
+  if (!isMarkAt(marks.value, value, 0)) return value
+  return value.length <= maxBytesOnHeap && value.byteOffset === 0 ? value.slice(markLength) : value.subarray(markLength)
+}
 
 /** Returns where the value that begins at `start` ends. Its frame begins with its length, as an unsigned LEB128 integer. */
 export const endOfValue = (bytes: Uint8Array, start: number): number => {
