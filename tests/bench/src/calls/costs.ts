@@ -37,14 +37,20 @@ const labels: Readonly<Record<Kind, string>> = {
 
 const cpuUnit = "µs of CPU"
 
-/** The CPU time of the warm-up for each kind of call, and that of a turn, in milliseconds. */
-const millis = { warmUp: 3_000, turn: 60 }
+/** The CPU time of a turn during the warm-up, and that of a measured one, in milliseconds. */
+const millis = { warmUp: 1_000, turn: 60 }
+
+/** The numbers of turns for each kind of call. */
+interface Turns {
+  readonly warmUp: number
+  readonly measured: number
+}
 
 const measure = async (
   context: RunContext,
   name: string,
   kinds: ReadonlyArray<Kind>,
-  turns: number
+  turns: Turns
 ): Promise<Samples> => {
   const { progress, published, quick, signal } = context
   const samples = new Samples(name)
@@ -55,10 +61,13 @@ const measure = async (
 
   const round = async (spawn: (program: string) => Worker<Order, Answers>): Promise<void> => {
     const all = chosen.map((subject) => [subject.name, spawn(programOf(subject))] as const)
-    for (const kind of kinds) {
-      await Promise.all(all.map(([, each]) => ask(each, { order: "turn", kind, millis: quick ? 0 : millis.warmUp })))
+    // The kinds alternate here too, because a new one makes V8 discard code that it has optimised for the others.
+    for (let turn = 1; turn <= (quick ? 1 : turns.warmUp); turn++) {
+      for (const kind of kinds) {
+        await Promise.all(all.map(([, each]) => ask(each, { order: "turn", kind, millis: quick ? 0 : millis.warmUp })))
+      }
     }
-    for (let turn = 1; turn <= (quick ? 1 : turns); turn++) {
+    for (let turn = 1; turn <= (quick ? 1 : turns.measured); turn++) {
       for (const kind of kinds) {
         for (const [subject, each] of orderOf(all, turn)) {
           const { bytes, cpu } = await ask(each, { order: "turn", kind, millis: millis.turn })
@@ -88,23 +97,24 @@ const toReleases = (samples: Samples, kinds: ReadonlyArray<Kind>): ReadonlyArray
   )
 
 const comparing =
-  (name: string, kinds: ReadonlyArray<Kind>, turns: number): RunSection =>
+  (name: string, kinds: ReadonlyArray<Kind>, turns: Turns): RunSection =>
   async (context) => {
     const samples = await measure(context, name, kinds, turns)
     return { name, measurements: samples.measurements, ratios: toReleases(samples, kinds) }
   }
 
-export const entities: RunSection = comparing("entities", ["localEntity", "remoteEntity"], 40)
+/** A remote call runs through so much code that it keeps getting faster for many seconds. */
+export const entities: RunSection = comparing("entities", ["localEntity", "remoteEntity"], { warmUp: 8, measured: 100 })
 
 export const schemas: RunSection = comparing(
   "schemas",
   ["smallCall", "smallRow", "largeCall", "largeRow", "sparseCall", "sparseRow"],
-  15
+  { warmUp: 3, measured: 15 }
 )
 
 export const changedSchemas: RunSection = async (context) => {
   const name = "changed-schemas"
-  const samples = await measure(context, name, ["oneVersion", "twoVersions"], 20)
+  const samples = await measure(context, name, ["oneVersion", "twoVersions"], { warmUp: 3, measured: 20 })
   const ratios = ratioOf(samples.of("gc", labels.twoVersions, cpuUnit), samples.of("gc", labels.oneVersion, cpuUnit), {
     what: "a call between two versions, vs. one within a version",
     likeForLike: "like for like: the same values",
