@@ -61,7 +61,13 @@ describe.each(extensions)("the recipe for connections in gateway.%s", (extension
         const cluster = yield* makeCluster
         const [servers, all] = [[], []]
         const { anyServer, ask, attach, counts, devices, sockets } = makeFleet(servers)
-        const wait = (what, condition) => until(what, condition, { interval: "50 millis", details: () => counts })
+        const failures = () => [
+          ...new Set(all.flatMap(resultsOf).flatMap(([, , outcome, why]) => (outcome === "failed" ? why : [])))
+        ]
+        const logs = () =>
+          all.map(({ child }) => (child.stdout + child.stderr).replaceAll(/^ask .*\n/gm, "").slice(-2_000))
+        const wait = (what, condition) =>
+          until(what, condition, { interval: "50 millis", details: () => [counts, failures(), logs()] })
         const startServer = Effect.gen(function* () {
           const { child } = yield* cluster.start(`../gateway/gateway.${extension}`)
           yield* Effect.addFinalizer(() => Effect.sync(() => servers.splice(0)))
@@ -76,6 +82,7 @@ describe.each(extensions)("the recipe for connections in gateway.%s", (extension
           )
           yield* wait("the abandoned connections are closed", () => sockets.size === devices.length)
           yield* wait("all commands have ended", () => all.every((server) => resultsOf(server).length === server.asked))
+          assert.deepStrictEqual(failures(), [], logs().join("\n"))
         })
         /** Leaves a command unanswered on each of these devices. */
         const occupy = Effect.fnUntraced(function* (some) {
