@@ -37,10 +37,13 @@ export const lookUpHost: LookupFunction = (host, { all, hints }, answer) =>
 
 /** Returns the IP addresses of a host name. */
 export const addressesOfHost = (host: string): Effect.Effect<ReadonlyArray<string>, Error> =>
-  Effect.tryPromise({
-    try: async () => (await lookUp(host)).map(({ address }) => address),
-    catch: (error) => error as NodeJS.ErrnoException
-  })
+  Effect.callback(
+    (resume) =>
+      void lookUp(host).then(
+        (found) => resume(Effect.succeed(found.map(({ address }) => address))),
+        (error: Error) => resume(Effect.fail(error))
+      )
+  )
 
 /** Returns the IP address that `server.listen` would choose for a host, so that it doesn't look up the name by itself. */
 export const listenAddressOf = (host: string): Effect.Effect<string, Error> =>
