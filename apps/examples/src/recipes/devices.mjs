@@ -31,7 +31,9 @@ export function openDevices(cluster) {
 
   async function command(device, text, signal = AbortSignal.timeout(15_000)) {
     const input = { device, id: randomUUID(), text }
-    for (; !signal.aborted; await sleep(100)) {
+    // Back off, so that many waiting commands don't keep the server busy.
+    const pause = (tries) => sleep(Math.min(100 * 2 ** tries, 1_000))
+    for (let tries = 0; !signal.aborted; await pause(tries++)) {
       const node = newest(device)?.node
       if (node === undefined) continue
       try {

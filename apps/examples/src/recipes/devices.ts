@@ -69,7 +69,11 @@ const make = Effect.gen(function* () {
       entry ? clients.to(entry.node).Command(input) : Effect.fail(new Away())
     )
     return yield* Effect.retry(attempt, {
-      schedule: Schedule.spaced("100 millis"),
+      // Back off, so that many waiting commands don't keep the server busy.
+      schedule: Schedule.min([
+        Schedule.exponential("100 millis"),
+        Schedule.spaced("1 second")
+      ]),
       while: (error) => ClusterRpc.failureOf(error)?.permanent !== true
     })
   }, Effect.timeout("15 seconds"))
