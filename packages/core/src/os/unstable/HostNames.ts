@@ -1,6 +1,6 @@
 /**
  * Looks up host names without delaying the app's own lookups. Only gc's own packages may use this module.
  *
- * @since 0.3.1
+ * @since 0.4.0
  */
 export { listenAddressOf, lookUpHost } from "../internal/lookUpHost.ts"
