@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { delayedPort } from "@gc/harness/delay"
 import { clientOf, postgres } from "@gc/harness/postgres"
+import { until } from "@gc/harness/until"
 import * as Context from "effect/Context"
 import * as Entity from "effect/cluster/Entity"
 import * as Sharding from "effect/cluster/Sharding"
@@ -49,7 +50,7 @@ describe("a handover with a slow connection to PostgreSQL", () => {
         const seen = yield* Effect.timeoutOption(places(client), "1 second")
         return Option.isSome(seen) && new Set(seen.value).size === 3
       })
-      while (!(yield* isOver)) yield* Effect.sleep("200 millis")
+      yield* until("the handover is over", () => isOver, { interval: "200 millis", timeout: "100 seconds" })
       assert.deepStrictEqual(runs.overlaps, [])
     })
   )

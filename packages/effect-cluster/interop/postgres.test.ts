@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { pgbouncer } from "@gc/harness/pgbouncer"
 import { freePort } from "@gc/harness/ports"
 import { clientOf, postgres } from "@gc/harness/postgres"
+import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import { SqlClient } from "effect/sql/SqlClient"
@@ -22,7 +23,8 @@ describe.concurrent("with PostgreSQL", () => {
         Effect.forEach(ids, (id) => clients[2]!(id).Where(), { concurrency: "unbounded" }),
         (all) => [...new Set(all)].toSorted()
       )
-      while ((yield* places).length < 3) yield* Effect.sleep("20 millis")
+      const isSpread = Effect.map(places, (all) => all.length === 3)
+      yield* until("every node runs a cart", () => isSpread, { interval: "20 millis", timeout: "100 seconds" })
       yield* a.stop
       assert.deepStrictEqual(yield* places, ["node@b", "node@c"])
       assert.deepStrictEqual(c.log, [])

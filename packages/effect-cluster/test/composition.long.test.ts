@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { until } from "@gc/harness/until"
 import * as ClusterRpc from "@gc/rpc"
 import * as MessageStorage from "effect/cluster/MessageStorage"
 import * as RunnerHealth from "effect/cluster/RunnerHealth"
@@ -42,7 +43,8 @@ describe("layerRunnerStorage and layerClientProtocol", () => {
         })
       )
       const places = Effect.forEach(ids, (id) => clients[0]!(id).Where())
-      while (new Set(yield* places).size < 2) yield* Effect.sleep("20 millis")
+      const isSpread = Effect.map(places, (all) => new Set(all).size === 2)
+      yield* until("every node runs a cart", () => isSpread, { interval: "20 millis", timeout: "100 seconds" })
       yield* b.stop
       assert.deepStrictEqual(new Set(yield* places), new Set(["node@a"]))
     })

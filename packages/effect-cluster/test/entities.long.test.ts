@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as EffectCluster from "../src/index.ts"
 import { clientIn, sell } from "./support/carts.ts"
@@ -13,10 +14,8 @@ describe("entities", () => {
       const clients = yield* Effect.forEach([a, b, c], (node) => sell(node))
       const places = (client: (typeof clients)[number]) =>
         Effect.forEach(ids, (id) => client(id).Where(), { concurrency: "unbounded" })
-      const settled = Effect.gen(function* () {
-        while (new Set(yield* places(clients[0]!)).size < 3) yield* Effect.sleep("20 millis")
-      })
-      yield* settled
+      const isSpread = Effect.map(places(clients[0]!), (all) => new Set(all).size === 3)
+      yield* until("every node runs a cart", () => isSpread, { interval: "20 millis", timeout: "100 seconds" })
       const [one, other] = yield* Effect.forEach(clients, places)
       assert.deepStrictEqual(one, other)
       yield* b.stop

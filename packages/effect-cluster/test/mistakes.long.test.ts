@@ -3,6 +3,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Cluster from "@gc/core/Cluster"
 import type { NodeName } from "@gc/core/NodeName"
 import { logTo } from "@gc/harness/logs"
+import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import { SqlClient } from "effect/sql/SqlClient"
@@ -14,10 +15,8 @@ import { checkedAddressOf } from "../src/internal/runners/runnerAddress.ts"
 import { sell } from "./support/carts.ts"
 import { database, makeNodes, type TestNode } from "./support/nodes.ts"
 
-const until = (holds: () => boolean) =>
-  Effect.gen(function* () {
-    while (!holds()) yield* Effect.sleep("10 millis")
-  })
+/** gc only logs some problems once they have lasted for a while. */
+const patience = { timeout: "100 seconds" } as const
 
 describe("EffectCluster.layer", () => {
   it.live("fails if the program provides no SQL client", () =>
@@ -91,7 +90,7 @@ describe("EffectCluster.layer", () => {
       yield* sell(b, {}, Layer.succeed(SqlClient, other))
       const hasLogged = ({ log }: TestNode, name: string) =>
         log.some((line) => line.startsWith(`Error ${name} runs entities but is not registered in this node's database`))
-      yield* until(() => hasLogged(a, "node@b") && hasLogged(b, "node@a"))
+      yield* until("both have logged", () => hasLogged(a, "node@b") && hasLogged(b, "node@a"), patience)
       assert.isFalse(hasLogged(a, "node@c"))
     })
   )
@@ -101,10 +100,13 @@ describe("EffectCluster.layer", () => {
       const { a, b, c, network } = yield* makeNodes("a", "b", "c")
       for (const node of [a, b, c]) yield* sell(node)
       yield* network.partition([["a", "c"], ["b"]])
-      yield* until(() =>
-        b.log.some((line) =>
-          /^Error this node is not running entities, .* \((node@a, node@c|node@c, node@a)\)/.test(line)
-        )
+      yield* until(
+        "b has logged",
+        () =>
+          b.log.some((line) =>
+            /^Error this node is not running entities, .* \((node@a, node@c|node@c, node@a)\)/.test(line)
+          ),
+        patience
       )
       for (const { log } of [a, c])
         assert.isFalse(log.some((line) => line.includes("this node is not running entities")))

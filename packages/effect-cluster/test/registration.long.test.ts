@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { until } from "@gc/harness/until"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import { sell } from "./support/carts.ts"
@@ -18,13 +19,13 @@ describe("a runner whose row is deleted", () => {
         END`
       yield* sql`DELETE FROM cluster_runners`
       const registrations = Effect.map(sql`SELECT * FROM registrations`, (rows) => rows.length)
-      while ((yield* registrations) === 0) yield* Effect.sleep("5 millis")
+      yield* until("it registers again", () => Effect.map(registrations, (count) => count > 0))
       const from = yield* Clock.currentTimeMillis
       const before = yield* registrations
-      while ((yield* registrations) < before + 10) yield* Effect.sleep("5 millis")
+      yield* until("it registers ten more times", () => Effect.map(registrations, (count) => count >= before + 10))
       assert.isAtLeast((yield* Clock.currentTimeMillis) - from, 900)
       yield* sql`DROP TRIGGER forget`
-      while ((yield* sql`SELECT * FROM cluster_runners`).length === 0) yield* Effect.sleep("5 millis")
+      yield* until("the row stays", () => Effect.map(sql`SELECT * FROM cluster_runners`, (rows) => rows.length > 0))
       assert.strictEqual(yield* carts("one").Where(), "node@a")
     })
   )

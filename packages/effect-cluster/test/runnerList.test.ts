@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { until } from "@gc/harness/until"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Runner from "effect/cluster/Runner"
@@ -23,9 +24,7 @@ const three = Effect.fnUntraced(function* (areLocksRows = false) {
       all.map(([{ address }, isHealthy]) => (isHealthy ? address.host : `(${address.host})`)).toSorted()
     )
     const awaitRunners = (expected: string) =>
-      Effect.gen(function* () {
-        while ((yield* names).join(" ") !== expected) yield* Effect.sleep("5 millis")
-      })
+      until(`the runners are ${expected}`, () => Effect.map(names, (all) => all.join(" ") === expected))
     return {
       ...list,
       names,

@@ -1,7 +1,8 @@
 import { Child, node } from "@gc/harness/Child"
 import { folderOf, unpackReleased } from "@gc/harness/released"
+import { eventually } from "@gc/harness/until"
 import { assert, describe, it, onTestFinished } from "vitest"
-import { balance, client, next, roundRobin, through, until, upgraded } from "./support/balancer.ts"
+import { balance, client, next, roundRobin, through, upgraded } from "./support/balancer.ts"
 import { Server } from "./support/servers.ts"
 
 interface State {
@@ -25,7 +26,7 @@ const start = async (name: string, ...seeds: ReadonlyArray<string>) => {
     child.type("")
     return JSON.parse(await child.until("it printed its state", () => child.lines[length])) as State
   }
-  const has = (key: keyof State, value: number) => until(async () => (await state())[key] === value)
+  const has = (key: keyof State, value: number) => eventually(async () => (await state())[key] === value)
   return { ...(await state()), child, has }
 }
 

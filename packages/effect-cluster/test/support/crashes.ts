@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
 import { freePorts } from "@gc/harness/ports"
 import { folder, start } from "@gc/harness/start"
+import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { existsSync, readFileSync } from "node:fs"
@@ -77,7 +78,7 @@ export const crashes = (database: string, url: Effect.Effect<string | undefined,
         yield* written("opens")
         const first = last()
         yield* kill(first)
-        while (last() === first) yield* Effect.sleep("10 millis")
+        yield* until("another node runs the singleton", () => last() !== first, { timeout: "100 seconds" })
       })
     )
   })

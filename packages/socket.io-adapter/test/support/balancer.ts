@@ -1,9 +1,10 @@
+import { eventually } from "@gc/harness/until"
 import { once } from "node:events"
 import { createServer, type IncomingMessage, request as send } from "node:http"
 import { type AddressInfo, connect } from "node:net"
 import { pipeline } from "node:stream"
 import { io, type Socket } from "socket.io-client"
-import { onTestFinished, vi } from "vitest"
+import { onTestFinished } from "vitest"
 
 type Choose = (request: IncomingMessage) => number
 
@@ -46,15 +47,11 @@ export const balance = async (choose: Choose) => {
   return balancer
 }
 
-/** Waits until a condition holds. */
-export const until = (condition: () => unknown): Promise<unknown> =>
-  vi.waitUntil(condition, { timeout: 25_000, interval: 10 })
-
 export const next = (socket: Socket, event: string): Promise<unknown> =>
   new Promise((resolve) => void socket.once(event, resolve))
 
 export const upgraded = (socket: Socket): Promise<unknown> =>
-  until(() => socket.connected && socket.io.engine.transport.name === "websocket")
+  eventually(() => socket.connected && socket.io.engine.transport.name === "websocket")
 
 /** Starts a client, which has the default options except these. */
 export const client = (port: number, options: Parameters<typeof io>[1] = {}): Socket => {
