@@ -11,6 +11,7 @@ export interface Process {
   state: "running" | "leaving" | "ended"
   isCandidate: boolean
   isQuiet: boolean
+  hasFiltered: boolean
   /** The peers that it has seen come, and not go. */
   readonly members: Set<Id>
   /** Its copy of the presence. */
@@ -159,6 +160,9 @@ export class Checker {
       case "gap":
         self.subscription?.onGap(fact.node)
         return this.#count("gaps")
+      case "filtered":
+        self.hasFiltered = true
+        return
       case "quiet":
         self.isQuiet = true
         return
@@ -215,6 +219,7 @@ export class Checker {
       state: "running",
       isCandidate: false,
       isQuiet: false,
+      hasFiltered: false,
       members: new Set(),
       entries: new Map(),
       announced: 0,

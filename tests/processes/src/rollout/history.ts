@@ -69,6 +69,8 @@ export type Deed =
   | { readonly is: "publishing"; readonly topic: string; readonly n: number }
   | { readonly is: "received"; readonly from: Id; readonly n: number }
   | { readonly is: "gap"; readonly node: string }
+  /** It has received a series of messages without any that it didn't want. */
+  | { readonly is: "filtered" }
   /** It has stopped calling and publishing. */
   | { readonly is: "quiet" }
   /** It sets its entry in the presence. */

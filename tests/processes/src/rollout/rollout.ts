@@ -38,6 +38,7 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
   const turns = (["old", "new", "old"] as const).flatMap((build) => slots.map((slot) => ({ build, slot })))
   /** The process of each turn, as far as they have been started. */
   const children: Array<Child> = []
+  const sparseIds = new Set<string>()
   yield* Effect.addFinalizer(() => Effect.promise(() => Promise.all(children.map((child) => child.kill()))))
   const apiOf = (slot: Slot): Api => apis[slots.indexOf(slot) % apis.length] as Api
 
@@ -48,6 +49,7 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     const [id, api] = [`n${slots.indexOf(slot) + 1}.${children.length + 1}`, apiOf(slot)]
     const seed = peerOf(slots[0] as Slot)
     const isSparse = build === "new" && slots.indexOf(slot) % 3 !== 2
+    if (isSparse) sparseIds.add(id)
     const role: Role = { ...slot, id, api, isSparse, nodes, seed, history, store: storeOf(api), database }
     // The bundles are new in each run, so a shared cache would only grow.
     const env = { NODE_COMPILE_CACHE: join(home, "cache") }
@@ -107,6 +109,13 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
   /** Waits until the builds have exchanged every kind of traffic that needs no node to leave. */
   const awaitMixed = awaitAll(() => checker.tooLittle.filter((each) => !/handovers|moved|leaving/.test(each)))
 
+  /** Waits until the filters of every sparse node have held back messages. */
+  const awaitFilters = awaitAll(() =>
+    checker.live
+      .filter(({ hasFiltered, id }) => sparseIds.has(id) && !hasFiltered)
+      .map(({ id }) => `${id} still gets messages that it doesn't want`)
+  )
+
   loadNext()
   for (const [index, { build, slot }] of turns.entries()) {
     const [previous, child] = [children[index - nodes], children[index] as Child]
@@ -124,7 +133,10 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Rele
     else yield* awaitAll(() => checker.unsettled)
     if (build === "new" && slot === slots[nodes >> 1]) yield* awaitMixed
     if (slot === slots.at(-1)) yield* awaitTraffic
-    if (build === "new" && slot === slots.at(-1)) yield* awaitAll(() => lacking("moved from old"))
+    if (build === "new" && slot === slots.at(-1)) {
+      yield* awaitAll(() => lacking("moved from old"))
+      yield* awaitFilters
+    }
   }
   for (const child of children) child.closeInput()
   yield* awaitAll(() => checker.live.filter(({ isQuiet }) => !isQuiet).map(({ id }) => `${id} still has a call`))

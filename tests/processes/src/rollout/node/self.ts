@@ -59,6 +59,8 @@ interface Traffic {
   readonly call: (question: Numbered) => Promise<number>
   readonly publish: (topic: string, message: Numbered) => unknown
   readonly announce: (n: number) => unknown
+  /** Reads `gc_topic_messages_total`. Only sparse nodes call it. */
+  readonly countMessages: (outcome: "received" | "unwanted") => number
   /** Stops any further traffic that only this API has, and waits for its last answers. */
   readonly stopRest?: () => Promise<unknown>
 }
@@ -66,8 +68,20 @@ interface Traffic {
 /** The number of calls after which a node updates its entry in the presence. */
 const callsPerUpdate = 24
 
+/** The counts of messages when the last unwanted one was noticed. */
+let atLastUnwanted = { received: 0, unwanted: 0 }
+
+/**
+ * Sparse nodes precede each message with one to a new topic, which no mute can stop. If more messages than there are nodes arrive
+ * without an unwanted one, filters must therefore have held those back.
+ */
+const checkFilters = (received: number, unwanted: number): void => {
+  if (unwanted > atLastUnwanted.unwanted) atLastUnwanted = { received, unwanted }
+  else if (unwanted > 0 && received - atLastUnwanted.received > role.nodes) record({ is: "filtered" })
+}
+
 /** Makes one call after the other, every second one with a message. Returns a function that stops this, and waits for the last answer. */
-export const startTraffic = ({ announce, call, publish, stopRest }: Traffic): (() => Promise<void>) => {
+export const startTraffic = ({ announce, call, countMessages, publish, stopRest }: Traffic): (() => Promise<void>) => {
   const stopping = new AbortController()
   const loop = async (): Promise<void> => {
     for (let n = 1; !stopping.signal.aborted; n++) {
@@ -76,6 +90,10 @@ export const startTraffic = ({ announce, call, publish, stopRest }: Traffic): ((
         await announce(n)
       }
       if (n % 2 === 1) {
+        if (role.isSparse) {
+          checkFilters(countMessages("received"), countMessages("unwanted"))
+          await publish(`${role.id}/${n}`, { by: role.id, n })
+        }
         const topic = topics[n % topics.length] as string
         record({ is: "publishing", topic, n })
         await publish(topic, { by: role.id, n })

@@ -9,6 +9,7 @@ import * as ClusterRpc from "@gc/rpc"
 import * as Tcp from "@gc/transport-tcp"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
+import * as Metric from "effect/Metric"
 import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
@@ -57,10 +58,17 @@ const program = Effect.gen(function* () {
 
   const entry = yield* presence.publish(role.id, 0)
   const clients = yield* ClusterRpc.makeClients("calls", Calls)
-  const run = Effect.runPromiseWith(yield* Effect.context<never>())
+  const context = yield* Effect.context<never>()
+  const run = Effect.runPromiseWith(context)
   const stopTraffic = startTraffic({
     call: (question) => run(clients.any.Echo(question)),
     publish: (topic, message) => run(topics.publish(topic, message)),
+    countMessages: (outcome) => {
+      const series = Metric.snapshotUnsafe(context).find(
+        ({ attributes, id }) => id === "gc_topic_messages_total" && attributes?.["outcome"] === outcome
+      )
+      return series?.type === "Counter" ? Number(series.state.count) : 0
+    },
     announce: (n) => run(entry.update(n)),
     stopRest: yield* startErrands
   })

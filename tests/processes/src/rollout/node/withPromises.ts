@@ -37,6 +37,10 @@ const entry = presence.publish(role.id, 0)
 const stopTraffic = startTraffic({
   call: (question) => cluster.call<number>("echo", question),
   publish: (topic, message) => topics.publish(topic, message),
+  countMessages: (outcome) =>
+    cluster
+      .metrics("json")
+      .find(({ labels, name }) => name === "gc_topic_messages_total" && labels["outcome"] === outcome)?.value ?? 0,
   announce: (n) => entry.update(n)
 })
 process.once("SIGTERM", () => void stopTraffic().then(() => cluster.leave()))
