@@ -17,7 +17,7 @@ describe.each(sized([latest], since("0.1.0")))(
       () =>
         Effect.gen(function* () {
           const { counts, violations } = yield* rollOut(nodes, release)
-          yield* Effect.log(counts)
+          process.stdout.write(`The rollout of ${nodes} nodes of ${release}: ${JSON.stringify(counts)}\n`)
           assert.deepStrictEqual(violations, [])
           assert.strictEqual(counts["processes"], 3 * nodes)
         }),

@@ -14,7 +14,7 @@ const { messages, nodes, old } = sized(
 it(
   `a sparse set delivers ${messages} messages in order or reports a gap, among ${nodes} nodes with ${old} of ${release}`,
   { timeout: 600_000 },
-  async ({ annotate }) => {
+  async () => {
     await unpackReleased(release)
     const children: Array<Child> = []
     onTestFinished(async () => void (await Promise.all(children.map((child) => child.kill()))))
@@ -45,7 +45,9 @@ it(
     hung.signal("SIGSTOP")
     subscriber.type("next")
     const [, longest] = await subscriber.matched(/^longest (\d+)\n/m)
-    await annotate(`${JSON.stringify(totals)}; the longest subscribe beside a hung member took ${longest} ms`)
+    process.stdout.write(
+      `Sparse topics: ${JSON.stringify(totals)}; the longest subscribe beside a hung member took ${longest} ms\n`
+    )
     // Only a node that has sent filters waits at all, so this shows that the run has used them.
     assert.isAtLeast(Number(longest), 200)
   }

@@ -8,9 +8,7 @@ import { seeded } from "../../protocol/random.ts"
 
 const { maxFrames, size } = sized({ size: 30, maxFrames: 3 }, { size: 300, maxFrames: 10 })
 
-it(`a sparse message among ${size} nodes needs at most ${maxFrames} frames, with a subscribe for 100 messages`, async ({
-  annotate
-}) => {
+it(`a sparse message among ${size} nodes needs at most ${maxFrames} frames, with a subscribe for 100 messages`, () => {
   const random = seeded(1)
   const tasks: Array<() => void> = []
   const soon = (action: () => void) => void tasks.push(action)
@@ -51,7 +49,7 @@ it(`a sparse message among ${size} nodes needs at most ${maxFrames} frames, with
     }
     publish(random.pick(nodes), `user/${random.int(2_999)}`)
   }
-  await annotate(`${(frames / messages).toFixed(2)} frames for a message`)
+  process.stdout.write(`Sparse topics: ${(frames / messages).toFixed(2)} frames for a message among ${size} nodes\n`)
   assert.strictEqual(received, 2 * messages)
   assert.isAtMost(frames / messages, maxFrames)
 })
