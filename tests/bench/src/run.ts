@@ -7,7 +7,7 @@ import { environment } from "./report/environment.ts"
 import { reportMarkdown } from "./report/markdown.ts"
 import { meetsRequired } from "./report/tables.ts"
 import type { Report } from "./report/report.ts"
-import { reportText, targetsText } from "./report/text.ts"
+import { reportText } from "./report/text.ts"
 import type { Ratio, RunContext, Section } from "./section.ts"
 import { sections } from "./sections.ts"
 
@@ -49,8 +49,8 @@ const measure = async (options: Options, signal: AbortSignal): Promise<boolean> 
   const ok = !failed && meetsRequired(machine)
   const report = { ok, seconds: seconds(), took, quick, rounds, environment: startEnvironment, machine, sections: done }
   process.stdout.write(formatReport(report, form))
-  // The Markdown usually goes into a pipe, and lists only the targets that were missed.
-  if (form === "markdown") process.stderr.write(targetsText(report))
+  // The Markdown usually goes into a pipe, and contains only the tables of the manual.
+  if (form === "markdown") process.stderr.write(reportText(report))
   return ok
 }
 

@@ -11,7 +11,7 @@ const aligned = ({ columns, rows }: Table): string =>
     .join("")
 
 /** The results of all targets that were measured, or an empty string if there are none. */
-export const targetsText = ({ machine }: Report): string =>
+const targetsText = ({ machine }: Report): string =>
   machine.length === 0 ? "" : `targets\n${aligned(goalTable(machine))}\n`
 
 export const reportText = (report: Report): string => {
