@@ -10,6 +10,7 @@ import { imports } from "./imports.ts"
 import { large, largeOne } from "./large/large.ts"
 import { links } from "./links/links.ts"
 import { memory } from "./links/memory.ts"
+import { operations } from "./operations.ts"
 import { presence } from "./presence.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
@@ -33,6 +34,11 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "entities", about: "the CPU time of local and remote entity calls, beside earlier releases", run: entities },
   { name: "schemas", about: "the same for calls and streamed rows with 3 and 200 fields", run: schemas },
   { name: "changed-schemas", about: "the same for calls between two versions of a large app", run: changedSchemas },
+  {
+    name: "operations",
+    about: "the same for every kind of operation, beside the other build; only with --against",
+    run: operations
+  },
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },
   {
     name: "lone-message",

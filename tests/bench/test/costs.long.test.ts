@@ -1,12 +1,16 @@
 import { sized } from "@gc/harness/size"
 import { describe, expect, it } from "vitest"
 import { changedSchemas, entities, schemas } from "../src/calls/costs.ts"
+import { operations } from "../src/operations.ts"
+import type { RunContext } from "../src/section.ts"
 
 describe("the benchmark's comparison with earlier releases", () => {
   const all = [
     ["entities", entities, 2],
     ["schemas", schemas, 6],
-    ["changed-schemas", changedSchemas, 1]
+    ["changed-schemas", changedSchemas, 1],
+    // Unless it is published, the other build runs these sources too.
+    ["operations", (context: RunContext) => operations({ ...context, against: "." }), 19]
   ] as const
 
   it.for(all.slice(0, sized(1, all.length)))(

@@ -1,5 +1,5 @@
 /**
- * Compares the CPU time of entity calls, and of calls and rows with several schemas, between builds of gc. The speed of a
+ * Compares the CPU time of operations, such as entity calls and streamed rows, between builds of gc. The speed of a
  * shared machine changes within a second, so the builds take short turns. Each round has new processes.
  */
 import { latest, unpackReleased } from "@gc/harness/released"
@@ -7,14 +7,21 @@ import type { Worker } from "@gc/harness/Worker"
 import { fileURLToPath } from "node:url"
 import { type Built, chosenOf, homeOf } from "../builds.ts"
 import { compiled } from "../cluster/compiled.ts"
-import type { Answers, Kind, Order } from "../cluster/roles/costs.ts"
+import type { Kind as EffectKind } from "../cluster/roles/costs.ts"
+import type { Kind as NodeKind } from "../cluster/roles/nodeCosts.ts"
+import type { Answers, Order } from "../cluster/roles/turns.ts"
 import { ask, withWorkers } from "../cluster/workers.ts"
 import { ratioOf } from "../report/statistics.ts"
 import { orderOf, roundsOf } from "../rounds.ts"
 import { Samples } from "../samples.ts"
 import { atMost, type Ratio, type RunContext, type RunSection } from "../section.ts"
 
-const source = fileURLToPath(new URL("../cluster/roles/costs.ts", import.meta.url))
+type Kind = EffectKind | NodeKind
+
+const sources = {
+  Effect: fileURLToPath(new URL("../cluster/roles/costs.ts", import.meta.url)),
+  "@gc/node": fileURLToPath(new URL("../cluster/roles/nodeCosts.ts", import.meta.url))
+}
 
 /** 0.2.0 is the last release whose values have no shapes. */
 export const subjects: ReadonlyArray<Built> = [
@@ -32,26 +39,43 @@ const labels: Readonly<Record<Kind, string>> = {
   sparseCall: "a call with 3 of 200 optional fields",
   sparseRow: "a row with 3 of 200 optional fields",
   oneVersion: "one of 200 large rpcs, within a version",
-  twoVersions: "one of 200 large rpcs, between two versions"
+  twoVersions: "one of 200 large rpcs, between two versions",
+  topicMessage: "a topic's message",
+  subscription: "a subscription",
+  channelMessage: "a channel's message",
+  presenceUpdate: "a presence update",
+  nodeTopicMessage: "a topic's message",
+  nodeSubscription: "a subscription",
+  nodeChannelMessage: "a channel's message",
+  nodePresenceUpdate: "a presence update",
+  nodeCall: "a call with 3 fields",
+  nodeRow: "a row with 3 fields",
+  emit: "socket.io's emit",
+  fetchSockets: "socket.io's fetchSockets"
 }
 
-const cpuUnit = "µs of CPU"
+export const cpuUnit = "µs of CPU"
 
 /** The CPU time of a turn during the warm-up, and that of a measured one, in milliseconds. */
 const millis = { warmUp: 1_000, turn: 60 }
 
-/** The numbers of turns for each kind of call. */
+/** The numbers of turns for each kind of operation. */
 interface Turns {
   readonly warmUp: number
   readonly measured: number
 }
 
-const measure = async (
+/** The operations that share a process. */
+export type Plan =
+  | { readonly api: "Effect"; readonly kinds: ReadonlyArray<EffectKind>; readonly turns: Turns }
+  | { readonly api: "@gc/node"; readonly kinds: ReadonlyArray<NodeKind>; readonly turns: Turns }
+
+export const measureCosts = async (
   context: RunContext,
   name: string,
-  kinds: ReadonlyArray<Kind>,
-  turns: Turns
+  { api, kinds, turns }: Plan
 ): Promise<Samples> => {
+  const source = sources[api]
   const { progress, published, quick, signal } = context
   const samples = new Samples(name)
   const chosen = chosenOf(subjects, context, ({ release }) => release === undefined)
@@ -59,7 +83,7 @@ const measure = async (
   const programOf = (subject: Built): string =>
     published || subject.release !== undefined ? compiled(source, homeOf(subject)) : source
 
-  const round = async (spawn: (program: string) => Worker<Order, Answers>): Promise<void> => {
+  const round = async (spawn: (program: string) => Worker<Order<Kind>, Answers>): Promise<void> => {
     const all = chosen.map((subject) => [subject.name, spawn(programOf(subject))] as const)
     // The kinds alternate here too, because a new one makes V8 discard code that it has optimised for the others.
     for (let turn = 1; turn <= (quick ? 1 : turns.warmUp); turn++) {
@@ -97,9 +121,9 @@ const toReleases = (samples: Samples, kinds: ReadonlyArray<Kind>): ReadonlyArray
   )
 
 const comparing =
-  (name: string, kinds: ReadonlyArray<Kind>, turns: Turns): RunSection =>
+  (name: string, kinds: ReadonlyArray<EffectKind>, turns: Turns): RunSection =>
   async (context) => {
-    const samples = await measure(context, name, kinds, turns)
+    const samples = await measureCosts(context, name, { api: "Effect", kinds, turns })
     return { name, measurements: samples.measurements, ratios: toReleases(samples, kinds) }
   }
 
@@ -114,7 +138,11 @@ export const schemas: RunSection = comparing(
 
 export const changedSchemas: RunSection = async (context) => {
   const name = "changed-schemas"
-  const samples = await measure(context, name, ["oneVersion", "twoVersions"], { warmUp: 3, measured: 20 })
+  const samples = await measureCosts(context, name, {
+    api: "Effect",
+    kinds: ["oneVersion", "twoVersions"],
+    turns: { warmUp: 3, measured: 20 }
+  })
   const ratios = ratioOf(samples.of("gc", labels.twoVersions, cpuUnit), samples.of("gc", labels.oneVersion, cpuUnit), {
     what: "a call between two versions, vs. one within a version",
     likeForLike: "like for like: the same values",

@@ -5,17 +5,18 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
-import { rivals } from "../builds.ts"
+import { type Built, chosenOf, homeOf, rivals } from "../builds.ts"
 import { compiled } from "../cluster/compiled.ts"
 import { ratioOf } from "../report/statistics.ts"
 import { schedule } from "../rounds.ts"
 import { Samples } from "../samples.ts"
-import type { RunSection } from "../section.ts"
+import type { RunContext, RunSection } from "../section.ts"
 
 const run = promisify(execFile)
 
 const root = fileURLToPath(new URL("../../../../", import.meta.url))
 const source = fileURLToPath(new URL("app.ts", import.meta.url))
+const sources = { Effect: source, "@gc/node": fileURLToPath(new URL("nodeApp.ts", import.meta.url)) }
 
 const measures = [
   ["CPU time until the first answer", "ms"],
@@ -34,6 +35,29 @@ const bundle = async (app: string, cwd: string, signal: AbortSignal): Promise<st
   return output
 }
 
+/** Runs an app, and returns its figures in the order of `measures`. */
+const start = async (file: string, cwd: string, signal: AbortSignal): Promise<readonly [number, number]> => {
+  // The empty environment keeps the process from using a compile cache.
+  const { stdout } = await run(process.execPath, [file], { cwd, env: {}, signal, timeout: 60_000 })
+  const values = /^started (\S+) (\S+)$/m.exec(stdout)
+  if (values === null) throw new Error(`${file} did not start: ${stdout}`)
+  return [Number(values[1]), Number(values[2])]
+}
+
+/** Measures the CPU time that an unbundled app needs to start, with each build in turn. */
+export const measureStarts = async (context: RunContext, api: keyof typeof sources): Promise<Samples> => {
+  const { progress, published, quick, rounds, signal } = context
+  const samples = new Samples("startup")
+  const builds = chosenOf<Built>([{ name: "gc" }], context, () => true)
+  const starts = quick ? 1 : 5 * rounds
+  progress(`the start of ${api}: ${starts} new processes each`)
+  for (const [, build] of schedule(builds, () => starts)) {
+    const [cpu] = await start(published ? compiled(sources[api], homeOf(build)) : sources[api], root, signal)
+    samples.add(build.name, "the start", "ms", cpu)
+  }
+  return samples
+}
+
 export const startup: RunSection = async ({ progress, published, quick, signal }) => {
   const cwd = mkdtempSync(join(tmpdir(), "gc-startup-"))
   const samples = new Samples("startup")
@@ -43,11 +67,8 @@ export const startup: RunSection = async ({ progress, published, quick, signal }
     const app = published ? compiled(source, rivals) : source
     const files = { unbundled: app, bundled: await bundle(app, cwd, signal) }
     for (const [, [name, file]] of schedule(Object.entries(files), () => rounds)) {
-      // The empty environment keeps the process from using a compile cache.
-      const { stdout } = await run(process.execPath, [file], { cwd, env: {}, signal, timeout: 60_000 })
-      const values = /^started (\S+) (\S+)$/m.exec(stdout)
-      if (values === null) throw new Error(`the ${name} app did not start: ${stdout}`)
-      for (const [index, [what, unit]] of measures.entries()) samples.add(name, what, unit, Number(values[index + 1]))
+      const values = await start(file, cwd, signal)
+      for (const [index, [what, unit]] of measures.entries()) samples.add(name, what, unit, values[index] ?? NaN)
     }
   } finally {
     rmSync(cwd, { recursive: true, force: true })

@@ -1,4 +1,4 @@
-/** A process with two nodes on TLS, which makes one kind of call at a time. It only uses what release 0.2.0 has. */
+/** A process with two nodes on TLS, which performs one kind of operation at a time. It only uses what release 0.2.0 has. */
 import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import * as Cluster from "@gc/core/Cluster"
 import * as Static from "@gc/discovery-static"
@@ -13,14 +13,9 @@ import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
-import { subscribe } from "node:diagnostics_channel"
-import type { Socket } from "node:net"
 import { order, type Sample, samples, shopOf } from "../../calls/costSchemas.ts"
-import { type AnswersOf, type OrderOf, serveOrders } from "./orders.ts"
-
-const sockets: Array<Socket> = []
-subscribe("net.server.socket", (message) => void sockets.push(Object(message).socket))
-const bytesSoFar = (): number => sockets.reduce((sum, { bytesRead, bytesWritten }) => sum + bytesRead + bytesWritten, 0)
+import { makeMessageBatches } from "./messageCosts.ts"
+import { type Batch as BatchOf, serveTurns } from "./turns.ts"
 
 const start = (name: string, peers: ReadonlyArray<string>) =>
   Layer.build(
@@ -32,8 +27,7 @@ const start = (name: string, peers: ReadonlyArray<string>) =>
     }).pipe(Layer.provide([Static.layer(peers), Tcp.layer({ host: "127.0.0.1", port: 0 })]))
   )
 
-/** Work that a turn repeats, and the number of calls or rows in it. */
-type Batch = readonly [count: number, work: Effect.Effect<unknown, unknown>]
+type Batch = BatchOf<Effect.Effect<unknown, unknown>>
 
 const repeated = (count: number, call: () => Effect.Effect<unknown, unknown>): Batch => [
   count,
@@ -41,9 +35,11 @@ const repeated = (count: number, call: () => Effect.Effect<unknown, unknown>): B
 ]
 
 const makeBatches = Effect.gen(function* () {
-  const onServer = Effect.provide(yield* start("server", []))
+  const server = yield* start("server", [])
+  const onServer = Effect.provide(server)
   const { self } = yield* onServer(Cluster.Cluster)
-  const onCaller = Effect.provide(yield* start("caller", [`127.0.0.1:${self.addresses[0]?.port}`]))
+  const caller = yield* start("caller", [`127.0.0.1:${self.addresses[0]?.port}`])
+  const onCaller = Effect.provide(caller)
   yield* (yield* onCaller(Cluster.Cluster)).awaitMembers(2)
 
   const echo = Effect.fnUntraced(function* (name: string, { schema, value }: Sample, count: number) {
@@ -81,6 +77,7 @@ const makeBatches = Effect.gen(function* () {
   const [largeCall, largeRow] = yield* echo("large", samples.large, 128)
   const [sparseCall, sparseRow] = yield* echo("sparse", samples.sparse, 320)
   return {
+    ...(yield* makeMessageBatches(caller, server)),
     localEntity: repeated(500, () => local.Echo(value)),
     remoteEntity: repeated(250, () => remote.Echo(value)),
     smallCall,
@@ -99,20 +96,7 @@ const batches = runtime.runPromise(Scope.provide(makeBatches, runtime.scope))
 
 export type Kind = keyof Awaited<typeof batches>
 
-const orders = {
-  /** Works for at least `millis` of CPU time. Returns the microseconds and the bytes of one call or row, for both ends together. */
-  turn: async ({ kind, millis }: { kind: Kind; millis: number }) => {
-    const [count, work] = (await batches)[kind]
-    const [cpu, bytes] = [process.cpuUsage(), bytesSoFar()]
-    for (let done = count; ; done += count) {
-      await runtime.runPromise(work)
-      const { system, user } = process.cpuUsage(cpu)
-      if (user + system >= 1_000 * millis) return { cpu: (user + system) / done, bytes: (bytesSoFar() - bytes) / done }
-    }
-  }
-}
-
-export type Order = OrderOf<typeof orders>
-export type Answers = AnswersOf<typeof orders>
-
-serveOrders(orders)
+serveTurns(async (kind: Kind) => {
+  const [count, work] = (await batches)[kind]
+  return [count, () => runtime.runPromise(work)]
+})

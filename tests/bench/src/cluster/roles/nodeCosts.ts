@@ -1,0 +1,122 @@
+/** A process with two nodes of `@gc/node` on TLS, which performs one kind of operation at a time. */
+import { type Cluster, join } from "@gc/node"
+import { createAdapter } from "@gc/socket.io-adapter"
+import { once } from "node:events"
+import { createServer } from "node:http"
+import type { AddressInfo } from "node:net"
+import { setTimeout } from "node:timers/promises"
+import { Server } from "socket.io"
+import { io } from "socket.io-client"
+import { Arrivals, type Batch, keys, serveTurns } from "./turns.ts"
+
+const host = "127.0.0.1"
+const value = { id: 7, name: "customer 7", cents: 250 }
+const arrivals = new Arrivals()
+
+const start = (name: string, nodes: ReadonlyArray<string>): Promise<Cluster> =>
+  join(
+    {
+      cluster: "bench",
+      node: `${name}@${host}`,
+      detector: "wan",
+      cookie: `hex:${"5a".repeat(32)}`,
+      transport: { tcp: { host, port: 0 } },
+      discovery: { static: { nodes } }
+    },
+    { environment: false, settle: 0, signals: false }
+  )
+
+/** A batch that performs an operation for each key. */
+const batch = (work: () => Promise<void>): Batch => [keys.length, work]
+
+/** A batch of calls, of which 32 are in flight. */
+const calling = (call: () => Promise<unknown>): Batch => {
+  const [callers, calls] = [32, 16]
+  const caller = async (): Promise<void> => {
+    for (let made = 0; made < calls; made++) await call()
+  }
+  return [callers * calls, () => Promise.all(Array.from({ length: callers }, caller))]
+}
+
+const messageBatches = async (sender: Cluster, receiver: Cluster) => {
+  const [publisher, subscriber] = [sender.topics("rooms"), receiver.topics("rooms")]
+  const lobby = await subscriber.subscribe("lobby")
+  lobby.on("message", () => arrivals.add(1))
+
+  const channel = sender.channel("notes")
+  receiver.channel("notes").on("message", () => arrivals.add(1))
+
+  receiver.presence("online").on("change", ({ length }) => arrivals.add(length))
+  const entries = keys.map((key) => sender.presence("online").publish(key, 0))
+  await arrivals.take(keys.length)
+  let updates = 0
+
+  return {
+    nodeTopicMessage: batch(async () => {
+      for (const _ of keys) publisher.publish("lobby", value)
+      await arrivals.take(keys.length)
+    }),
+    nodeSubscription: batch(async () => {
+      for (const subscription of await Promise.all(keys.map((key) => subscriber.subscribe(key)))) subscription.close()
+    }),
+    nodeChannelMessage: batch(async () => {
+      const { name } = receiver.self
+      for (const _ of keys) await channel.send(name, value)
+      await arrivals.take(keys.length)
+    }),
+    nodePresenceUpdate: batch(async () => {
+      for (const entry of entries) entry.update(++updates)
+      await arrivals.take(keys.length)
+    })
+  }
+}
+
+const callBatches = (caller: Cluster, server: Cluster) => {
+  server.serve("echo", (request) => request)
+  server.serve("rows", async function* () {
+    for (const _ of keys) yield value
+  })
+  return {
+    nodeCall: calling(() => caller.call("echo", value)),
+    nodeRow: batch(async () => {
+      for await (const _ of caller.stream("rows", null)) arrivals.add(1)
+      await arrivals.take(keys.length)
+    })
+  }
+}
+
+const socketIoBatches = async (sender: Cluster, receiver: Cluster) => {
+  const http = createServer()
+  const near = new Server(createServer(), { adapter: createAdapter(sender) })
+  const far = new Server(http, { adapter: createAdapter(receiver) })
+  await once(http.listen(0, host), "listening")
+  const { port } = http.address() as AddressInfo
+  io(`http://${host}:${port}`, { transports: ["websocket"] }).on("note", () => arrivals.add(1))
+  far.on("connection", (socket) => socket.join("lobby"))
+  while ((await near.in("lobby").fetchSockets()).length === 0) await setTimeout(20)
+  return {
+    // The client only gets the last broadcast of a batch, because its WebSocket would cost more than the adapter.
+    emit: batch(async () => {
+      for (const room of keys.with(-1, "lobby")) near.to(room).emit("note", value)
+      await arrivals.take(1)
+    }),
+    fetchSockets: calling(() => near.fetchSockets())
+  }
+}
+
+const makeBatches = async () => {
+  const receiver = await start("receiver", [])
+  const sender = await start("sender", receiver.self.addresses)
+  await Promise.all([sender.awaitMembers(2), receiver.awaitMembers(2)])
+  return {
+    ...callBatches(sender, receiver),
+    ...(await messageBatches(sender, receiver)),
+    ...(await socketIoBatches(sender, receiver))
+  }
+}
+
+const batches = makeBatches()
+
+export type Kind = keyof Awaited<typeof batches>
+
+serveTurns(async (kind: Kind) => (await batches)[kind])

@@ -1,0 +1,57 @@
+/** Lets a process with two nodes repeat one kind of operation for a short turn, and measures what that costs. */
+import { subscribe } from "node:diagnostics_channel"
+import type { Socket } from "node:net"
+import { serveOrders } from "./orders.ts"
+
+/** Work that a turn repeats, and the number of operations in it. */
+export type Batch<Work = () => Promise<unknown>> = readonly [count: number, work: Work]
+
+/** Asks a process to work for at least `millis` of CPU time. */
+export interface Order<Kind> {
+  readonly order: "turn"
+  readonly kind: Kind
+  readonly millis: number
+}
+
+export interface Answers {
+  /** The microseconds and the bytes of one operation, for both ends together. */
+  readonly turn: { readonly cpu: number; readonly bytes: number }
+}
+
+const sockets: Array<Socket> = []
+subscribe("net.server.socket", (message) => void sockets.push(Object(message).socket))
+const bytesSoFar = (): number => sockets.reduce((sum, { bytesRead, bytesWritten }) => sum + bytesRead + bytesWritten, 0)
+
+export const serveTurns = <Kind>(batchOf: (kind: Kind) => Promise<Batch>): void =>
+  serveOrders({
+    turn: async ({ kind, millis }: Order<Kind>): Promise<Answers["turn"]> => {
+      const [count, work] = await batchOf(kind)
+      const [cpu, bytes] = [process.cpuUsage(), bytesSoFar()]
+      for (let done = count; ; done += count) {
+        await work()
+        const { system, user } = process.cpuUsage(cpu)
+        if (user + system >= 1_000 * millis)
+          return { cpu: (user + system) / done, bytes: (bytesSoFar() - bytes) / done }
+      }
+    }
+  })
+
+/** Counts what the receiving node has got, so that a batch lasts until all of it has arrived. */
+export class Arrivals {
+  #missing = 0
+  #onComplete = (): void => {}
+
+  add(count: number): void {
+    this.#missing -= count
+    if (this.#missing <= 0) this.#onComplete()
+  }
+
+  /** Waits for `count` more arrivals than the earlier calls did. */
+  async take(count: number): Promise<void> {
+    this.#missing += count
+    if (this.#missing > 0) await new Promise<void>((resolve) => (this.#onComplete = resolve))
+  }
+}
+
+/** The names of the topics or entries in a batch. */
+export const keys: ReadonlyArray<string> = Array.from({ length: 2_000 }, (_, index) => `user:${index}`)
