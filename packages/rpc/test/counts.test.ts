@@ -1,4 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
+import { Cluster } from "@gc/core/Cluster"
+import { logTo } from "@gc/harness/logs"
 import { TestNodes } from "@gc/testkit"
 import { Cause, Effect, Exit, Layer, Metric, References, Schema, Scope, Stream } from "effect"
 import { Rpc, RpcGroup, RpcServer } from "effect/rpc"
@@ -103,6 +105,36 @@ describe("gc_calls_total", () => {
         yield* TestClock.adjust("10 seconds")
         assert.deepStrictEqual(yield* counts, ["node@a rpc.shop unserved 1", "node@b rpc.shop answered 1"])
       }).pipe(isolated)
+  )
+})
+
+describe("a call that gets no answer", () => {
+  it.effect.each([
+    ["the caller leaves", ({ a }) => a.stop],
+    ["the server crashes", ({ b }) => b.kill]
+  ])("is logged when %s, unless it is the notice of a client that closes", ([, end]) =>
+    Effect.forEach([true, false], (isNotice) => {
+      const lines = []
+      return Effect.gen(function* () {
+        const { network, nodes, run } = yield* TestNodes.make(["a", "b"])
+        yield* nodes.b.build(Layer.provide(ClusterRpc.layerServer("shop", Shop), handlers))
+        const scope = yield* Scope.fork(yield* Effect.scope)
+        const { any } = yield* ClusterRpc.makeClients("shop", Shop).pipe(
+          Effect.provideService(Cluster, nodes.a.cluster),
+          Scope.provide(scope)
+        )
+        yield* run(any.Act("succeed"))
+        yield* network.pause("b")
+        yield* Effect.forkChild(isNotice ? Scope.close(scope, Exit.void) : any.Act("succeed"))
+        yield* TestClock.adjust("10 millis")
+        yield* end(nodes)
+        yield* TestClock.adjust("30 seconds")
+        assert.lengthOf(
+          lines.filter((line) => line.includes("rpc.shop got no answer")),
+          isNotice ? 0 : 1
+        )
+      }).pipe(Effect.scoped, Effect.provide(logTo(lines)), Effect.provideService(References.MinimumLogLevel, "Debug"))
+    })
   )
 })
 

@@ -81,7 +81,7 @@ export abstract class Call {
   attempts: Attempts | undefined = undefined
   /** Set this in place of a body that is too large to be worth encoding. The call then fails with this text. @since 0.2.0 */
   tooLarge: string | undefined = undefined
-  /** Set this to `false` if the app hasn't made the call, so that it doesn't count as unserved. @since 0.2.0 */
+  /** Set this to `false` if the app hasn't made the call, so that its failure isn't counted or logged. @since 0.2.0 */
   declare isCounted?: boolean
 
   constructor(name: string, target: string | undefined, body: Body, isRepeatable: boolean) {
