@@ -55,7 +55,7 @@ const resultsOf = ({ child }) => [...child.stdout.matchAll(/^ask \S+ (\S+): (ans
 
 describe.each(extensions)("the recipe for connections in gateway.%s", (extension) => {
   it.live(
-    "answers every command to 600 devices through reconnects, a kill and a rolling deploy",
+    "delivers every command and message to 600 devices through reconnects, a kill and a rolling deploy",
     ({ annotate }) =>
       Effect.gen(function* () {
         const cluster = yield* makeCluster
@@ -85,21 +85,40 @@ describe.each(extensions)("the recipe for connections in gateway.%s", (extension
           assert.deepStrictEqual(failures(), [], logs().join("\n"))
         })
         /** Leaves a command unanswered on each of these devices. */
-        const occupy = Effect.fnUntraced(function* (some) {
-          for (const device of some) ask(Object.assign(device, { isSlow: true }))
+        const occupy = Effect.fnUntraced(function* (some, senders = servers) {
+          for (const [index, device] of some.entries()) {
+            ask(Object.assign(device, { isSlow: true }), senders[index % senders.length])
+          }
           yield* wait("the commands have arrived", () => counts.executed >= counts.sent)
+        })
+        let messages = 0
+        /** Sends each user a message, and waits until these devices have it. */
+        const tell = Effect.fnUntraced(function* (some) {
+          const number = messages++
+          for (const user of new Set(devices.map((device) => device.user))) {
+            anyServer().child.type(`tell ${user} ${user}/${number}`)
+          }
+          yield* wait(`message ${number} has arrived`, () =>
+            some.every(({ inbox, user }) => inbox.includes(`${user}/${number}`))
+          )
         })
         const replace = Effect.fnUntraced(function* (signal) {
           // Like a load balancer, the fleet gives no new work to a server that is about to stop.
           const old = servers.shift()
           const held = devices.filter(({ server }) => server === old)
           assert.isNotEmpty(held)
-          yield* occupy(held)
+          const staying = devices.filter(({ server }) => server !== old)
+          // A server that stops gracefully has to finish its own commands too.
+          yield* occupy(held, signal === "SIGTERM" ? [old, ...servers] : servers)
           old.child.signal(signal)
           for (const device of devices) ask(device)
+          // A device that moves may miss this message, which is why it is told to reload.
+          yield* tell(staying)
           const { code } = yield* Effect.promise(() => old.child.endWithin(30_000))
           if (signal === "SIGTERM") assert.include([0, 143], code)
           yield* startServer
+          // The answers show that the new server has met the others.
+          for (const [, [device]] of Map.groupBy(devices, ({ server }) => server)) ask(device, servers.at(-1))
           yield* settled
         })
 
@@ -117,12 +136,11 @@ describe.each(extensions)("the recipe for connections in gateway.%s", (extension
           for (const signal of ["SIGKILL", "SIGTERM", "SIGTERM", "SIGTERM"]) yield* replace(signal)
         }
 
-        // The answers show that the newest server has met the others.
-        for (const device of devices) ask(device, servers.at(-1))
-        yield* settled
-        for (const user of new Set(devices.map((device) => device.user))) anyServer().child.type(`tell ${user} ${user}`)
-        yield* wait("each device has a message", () => devices.every(({ inbox }) => inbox.length > 0))
-        for (const { inbox, user } of devices) assert.deepStrictEqual(inbox, [user])
+        yield* tell(devices)
+        for (const { inbox, user } of devices) {
+          const ownOnce = [...new Set(inbox)].filter((text) => text.startsWith(`${user}/`))
+          assert.deepStrictEqual(inbox, ownOnce)
+        }
 
         for (const [, text, outcome, answer] of all.flatMap(resultsOf)) {
           counts[outcome === "answered" && answer !== text ? "misdirected" : outcome]++

@@ -12,6 +12,7 @@ const cluster = await join({
 const users = cluster.topics("users")
 const devices = openDevices(cluster)
 const sockets = new Set()
+const requests = new Set()
 
 async function serve(socket, closed) {
   const send = (line) => socket.write(`${line}\n`)
@@ -64,14 +65,7 @@ const server = createServer((socket) => {
 })
 server.listen(process.env.PORT ?? 0, "127.0.0.1", () => console.log(`devices connect to port ${server.address().port}`))
 
-process.once("SIGTERM", async () => {
-  server.close()
-  for (const socket of sockets) socket.destroy()
-  await cluster.leave()
-  process.exit()
-})
-
-createInterface({ input: process.stdin }).on("line", async (line) => {
+async function obey(line) {
   const [, verb, name, text] = /^(tell|ask) (\S+) (.*)/.exec(line) ?? []
   try {
     if (verb === "tell") users.publish(`user/${name}`, text)
@@ -80,4 +74,19 @@ createInterface({ input: process.stdin }).on("line", async (line) => {
   } catch (error) {
     console.log(`${line}: failed ${error}`)
   }
+}
+
+const input = createInterface({ input: process.stdin }).on("line", (line) => {
+  const request = obey(line).finally(() => requests.delete(request))
+  requests.add(request)
+})
+
+process.once("SIGTERM", async () => {
+  server.close()
+  input.close()
+  for (const socket of sockets) socket.destroy()
+  // Leaving would end the commands that this server has sent.
+  await Promise.all(requests)
+  await cluster.leave()
+  process.exit()
 })

@@ -51,14 +51,17 @@ const obey = Effect.fn(
 )
 
 const program = Effect.gen(function* () {
-  // On shutdown, the server closes first, then the connections, and then the node leaves.
+  // On shutdown, the server closes first, and then the connections. The node leaves once its own commands have finished.
+  const requests = yield* FiberSet.make()
+  const forkRequest = yield* FiberSet.runtime(requests)<Users | Devices>()
+  yield* Effect.addFinalizer(() => FiberSet.awaitEmpty(requests))
   const fork = yield* FiberSet.makeRuntime<Users | Devices>()
   const server = createServer((socket) => {
     const fiber = fork(Effect.ignoreCause(serve(socket), { log: true }))
     fiber.addObserver(() => socket.destroy())
     socket.on("error", () => socket.destroy()).on("close", () => fiber.interruptUnsafe())
   })
-  const input = createInterface({ input: process.stdin }).on("line", (line) => fork(obey(line)))
+  const input = createInterface({ input: process.stdin }).on("line", (line) => forkRequest(obey(line)))
   yield* Effect.addFinalizer(() => Effect.sync(() => [server.close(), input.close()]))
   server.listen(Number(process.env["PORT"] ?? 0), "127.0.0.1", () =>
     fork(Console.log(`devices connect to port ${(server.address() as AddressInfo).port}`))
