@@ -3,9 +3,14 @@ import * as Address from "@gc/core/Address"
 import * as Discovery from "@gc/core/Discovery"
 import * as NodeName from "@gc/core/NodeName"
 import type { Peer } from "@gc/core/Peer"
+import { registryClient } from "@gc/registry-tests/registryClient"
 import { discoverySuite } from "@gc/testkit/suites"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
+import * as Redacted from "effect/Redacted"
+import { makeConnection } from "../src/internal/connection.ts"
+import { options } from "../src/internal/options.ts"
+import { registryOf } from "../src/internal/source.ts"
 import { redisServer, sourceAt } from "./redisServer.ts"
 
 const peerOf = (basename: string, port: number) => ({
@@ -54,6 +59,13 @@ const worldOf = (program: (typeof programs)[number], change: (source: Discovery.
     yield* set(peers)
     return {
       layer: Layer.effect(Discovery.Discovery, Effect.map(sourceAt(url, { timeout: "2 seconds" }), change)),
+      open: (lease: number) =>
+        registryClient(
+          Effect.fnUntraced(function* () {
+            const settings = { ...(yield* Discovery.readOptions("redis", options, { lease })), url: Redacted.make(url) }
+            return registryOf(settings, yield* makeConnection(settings))
+          })
+        ),
       set,
       hang: freeze,
       fail: use((client) => client.aclSetUser("node", ["-scan", "-getrange"])),
@@ -78,7 +90,7 @@ const listed = {
 }
 
 for (const program of programs) {
-  discoverySuite(`a node listed in ${program}`, worldOf(program, unchanged), listed)
+  discoverySuite(`a node listed in ${program}`, worldOf(program, unchanged), { ...listed, lease: "2 seconds" })
   const readOnly = { ...listed, announces: false, meets: false }
   discoverySuite(`a node that only reads from ${program}`, worldOf(program, withoutAnnouncing), readOnly)
 }
