@@ -196,7 +196,7 @@ describe("gcluster stats", () => {
       const figures = yield* measured([member("node-0fcb0b43", ["busy"], { instance: "0fcb0b43aa" })])
       for (const { lines, records } of [listStats(figures, nothing, 0), listByNode(figures, "chat")]) {
         for (const text of [lines.join(), JSON.stringify(records)]) {
-          assert.include(text, "a subscription on web-1:41 (node-0fcb0b43@web) isn't read")
+          assert.include(text, "a subscription on web-1 (pid 41, node-0fcb0b43@web) isn't read")
         }
       }
     })

@@ -354,6 +354,6 @@ describe("the label of a node with a generated name", () => {
     overview.onEvent("a@a", { _tag: "Down", member: first, reason: "closed" }, 0)
     join("3", "web", 8)
     join("4", "web", 7)
-    assert.deepStrictEqual(labels(), ["web", undefined, "web:8", "web:44444444"])
+    assert.deepStrictEqual(labels(), ["web", undefined, "web (pid 8)", "web (44444444)"])
   })
 })

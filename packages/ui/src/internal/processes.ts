@@ -45,11 +45,11 @@ export class Processes {
       if (entry.id === undefined || (!members.has(name) && entry.process.label !== undefined)) continue
       // Containers can share both their host name and their pid.
       const label =
-        labelsOf(entry.process).find((each) => counts.get(each) === 1) ?? `${entry.process.hostname}:${entry.id}`
+        labelsOf(entry.process).find((each) => counts.get(each) === 1) ?? `${entry.process.hostname} (${entry.id})`
       if (label !== entry.process.label) entry.process = { ...entry.process, label }
     }
     return [...this.#entries].map(([name, { process }]) => [name, process])
   }
 }
 
-const labelsOf = ({ hostname, pid }: Process): ReadonlyArray<string> => [hostname, `${hostname}:${pid}`]
+const labelsOf = ({ hostname, pid }: Process): ReadonlyArray<string> => [hostname, `${hostname} (pid ${pid})`]

@@ -67,7 +67,7 @@ const labelsOf = ({ figures, members }: Measured): Label => {
   const labels = new Map<string, string>()
   for (const [index, { name, process }] of figures.nodes.entries()) {
     const isGenerated = name.startsWith(`node-${members[index]?.instance.slice(0, 8)}@`)
-    if (isGenerated && process?.hostname) labels.set(name, `${process.hostname}:${process.pid} (${name})`)
+    if (isGenerated && process?.hostname) labels.set(name, `${process.hostname} (pid ${process.pid}, ${name})`)
   }
   return (node) => labels.get(node) ?? node
 }
