@@ -157,8 +157,8 @@ const rows = table({
     "mode_mismatch"
   ],
   no_fallback: [
-    "the peer accepts only pre-shared keys in TLS, which Bun and Deno lack, because it runs a release of gc before 0.1.0 or has turned pskFallback off",
-    "upgrade gc on every node that runs on Node.js, and remove the pskFallback option from their transports",
+    "the peer accepts only pre-shared keys in TLS, which Bun and Deno lack",
+    "remove the pskFallback option from the peer's transports; if it is not set there, upgrade gc on the peer",
     "mode_mismatch"
   ],
   certificate_missing: [
@@ -322,15 +322,15 @@ const rows = table({
   ],
   clock_ahead: [
     "refused a peer whose start time is more than 24 hours ahead of this machine's clock",
-    "correct whichever clock is wrong; if both are right, restart the peer, because older releases do not notice when the clock is changed"
+    "correct whichever clock is wrong; if both are right, restart the peer"
   ],
   clock_behind: [
     "a peer refused this node, because this node's start time is more than 24 hours ahead of the peer's clock",
-    "correct whichever clock is wrong; if both are right, restart the peer, because older releases do not notice when the machine sleeps or the clock is changed"
+    "correct whichever clock is wrong; if both are right, restart the peer"
   ],
   turned_away: [
     "this node and a peer did not admit each other, so gc will try again in 30 s",
-    "check the admit option and the names in the certificates; if this node was restored from a snapshot and its peers run older releases, restart it"
+    "check the admit option and the names in the certificates; if this node was restored from a snapshot, restart it"
   ],
   same_address: [
     "a peer's address points back to this node, either because discovery lists this node under a different name or because two machines share an address, for example behind NAT",

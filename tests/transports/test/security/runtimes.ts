@@ -279,7 +279,7 @@ export const runtimes = (subject: TransportUnderTest): void => {
     it("says so if its peer accepts only pre-shared keys, as earlier releases do", async () => {
       const { message, problem } = await dial(runtime, await listen("node", off))
       assert.strictEqual(problem, "no_fallback")
-      assert.match(message ?? "", /before 0\.1\.0 .*pskFallback.*upgrade gc/)
+      assert.match(message ?? "", /pskFallback.*upgrade gc/)
     })
 
     it("can neither listen nor dial if pskFallback is false", async () => {
