@@ -69,9 +69,12 @@ export const withoutPrefix = (key: string): string => key.slice(key.indexOf(".")
 export const asSentence = (text: string): string =>
   `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?!]$/.test(text) ? "" : "."}`
 
-/** The text, without its middle if it is long. */
-export const cut = (text: string, most = 22): string =>
-  text.length > most ? `${text.slice(0, most - 10)}…${text.slice(-9)}` : text
+/** The text, without its middle if it is long. A pid at the end of a label stays whole. */
+export const cut = (text: string, most = 22): string => {
+  if (text.length <= most) return text
+  const end = /\(pid \d{1,7}\)$/.exec(text)?.[0] ?? text.slice(-9)
+  return `${text.slice(0, most - 1 - end.length)}…${end}`
+}
 
 const baseOf = (name: string): string => name.split("@")[0] ?? ""
 const hostOf = (name: string): string => name.split("@").slice(1).join("@")

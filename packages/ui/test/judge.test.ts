@@ -2,7 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { judge, stateOf } from "../page/judge.ts"
 import { apply, type Known, unknown } from "../page/known.ts"
 import { summaryOf } from "../page/summary.ts"
-import { duration, figure, labeller, list, percent, plain, textOf as textWith } from "../page/words.ts"
+import { cut, duration, figure, labeller, list, percent, plain, textOf as textWith } from "../page/words.ts"
 import type { Absent, Difference, Figures, Node, Trouble, Update } from "../src/internal/update.ts"
 
 const node = (version = "1.0.0", startedAt = 1_000): Node => ({
@@ -242,5 +242,11 @@ describe("names on the page", () => {
 
   it("show invisible characters, and those that change the writing direction, as codes", () => {
     assert.strictEqual(plain("a\u202eb\u0000"), "a\\u202eb\\u0000")
+  })
+})
+
+describe("a long label", () => {
+  it("loses a part of its host, and keeps its pid", () => {
+    assert.strictEqual(cut("ip-10-0-12-34 (pid 15412)"), "ip-10-0-12…(pid 15412)")
   })
 })
