@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import { AsyncResource } from "node:async_hooks"
 import dns from "node:dns"
-import { isIP, type LookupFunction } from "node:net"
+import { isIP } from "node:net"
 import * as KeepAlive from "../KeepAlive.ts"
 import { type Addresses, LookupQueue } from "./lookupQueue.ts"
 import { probeNames } from "./probeNames.ts"
@@ -24,6 +24,13 @@ const lookUp = (host: string, hints = 0): Promise<Addresses> => {
     )
   return lookupQueue().lookUp(host, hints, AsyncResource.bind(run))
 }
+
+/** The `LookupFunction` of `node:net`. It is written out because the types of core have to compile without those of Node. */
+type LookupFunction = (
+  host: string,
+  options: { readonly all?: boolean | undefined; readonly hints?: number | undefined },
+  answer: (error: Error | null, found: string | Array<Addresses[number]>, family?: number) => void
+) => void
 
 /**
  * Pass this as the `lookup` option of every socket that may connect to a host name. It returns addresses of both families.
