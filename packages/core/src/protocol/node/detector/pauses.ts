@@ -6,7 +6,8 @@
  *
  * A node notices its own pause by a timer that is late. It then does three things:
  *
- * 1. It moves its deadlines by the length of the pause, so that the pause doesn't count as anybody's silence.
+ * 1. It moves its deadlines by the length of the pause, so that the pause doesn't count as anybody's silence. If a link has
+ *    broken meanwhile, the silence of its member starts again (`onLinkLost`).
  * 2. It asks the shell to read all waiting input (`DrainInput`), and runs no tick until that is done.
  * 3. After a pause longer than `suspectAfter`, it declares nobody down for another `suspectAfter`, and vouches for
  *    nobody. Its members may have closed their links, and need time to come back.
