@@ -34,7 +34,7 @@ const names: ReadonlyArray<Trouble> = [
     [true, false].map((isFromStart): Trouble => ({
       name: `five of six listed names time out ${isFromStart ? "from the start" : "later"}, with ${transport}`,
       hasFoundFault: transport === "tcp" && isFromStart,
-      ...(isFromStart && { logs: transport === "tcp" ? /host name has timed out/ : /name server.*from DNS/ }),
+      ...(isFromStart && { logs: transport === "tcp" ? /host name has timed out/ : /name server[^]*from DNS/ }),
       run: async (machine) => {
         // The peer lists nobody, so it is the app that has to connect.
         const peerAt = (host: string, role = "") =>
