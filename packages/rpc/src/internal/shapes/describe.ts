@@ -46,6 +46,9 @@ interface Annotated {
 const idOf = ({ annotations }: Annotated): string =>
   /^effect\/schema\/(\w+)$/.exec(Object(annotations?.["representation"]).id)?.[1] ?? ""
 
+/** Whether `SchemaBinary` has an encoding of its own for a declared type. */
+export const isNative = (ast: SchemaAST.Declaration): boolean => (kinds[idOf(ast)] ?? "json") !== "json"
+
 const setting = (of: Annotated | undefined, name: string): unknown =>
   of?.annotations?.[`~effect/encoding/SchemaBinary/${name}`]
 
