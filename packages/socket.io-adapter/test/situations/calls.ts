@@ -145,5 +145,6 @@ export const makeCall = (fixture: Fixture, host: Host, place: string, context: C
     serverSideEmitWithAck: () => request(namespace.serverSideEmitWithAck("event", payload))
   }
   actions[method]()
+  call.lastNested = fixture.calls.length - 1
   return call
 }

@@ -56,6 +56,8 @@ export interface Call {
   /** The IDs in a request's result. A reply to another call appears as a text that is no ID. */
   result?: ReadonlyArray<string>
   hasTimedOut?: boolean
+  /** The calls after this one, up to this number, were made by handlers that ran before it had returned. */
+  lastNested?: number
 }
 
 export interface Verdict {
@@ -96,11 +98,15 @@ export const judgeExcess = (calls: ReadonlyArray<Call>, receivers: ReadonlyArray
   for (const receiver of receivers) {
     for (const numbers of [receiver.applied, receiver.heard]) {
       const latest = new Map<string, number>()
-      for (const number of numbers) {
-        const { description, matches, server } = calls[number] as Call
+      for (const [index, number] of numbers.entries()) {
+        const { description, lastNested = number, matches, server } = calls[number] as Call
         if (!matches(receiver)) faults.push(`${description} wrongly reached ${receiver.id}`)
-        if (number <= (latest.get(server) ?? -1)) faults.push(`${description} reached ${receiver.id} twice or late`)
-        latest.set(server, number)
+        if (numbers.indexOf(number) < index) faults.push(`${description} reached ${receiver.id} twice`)
+        // socket.io's own loop over its clients runs their handlers, whose calls then reach the remaining clients first.
+        const highest = latest.get(server) ?? -1
+        if (highest > (receiver.server === server ? lastNested : number))
+          faults.push(`${description} reached ${receiver.id} late`)
+        latest.set(server, Math.max(highest, number))
       }
     }
   }
