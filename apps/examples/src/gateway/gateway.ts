@@ -61,7 +61,9 @@ const program = Effect.gen(function* () {
     fiber.addObserver(() => socket.destroy())
     socket.on("error", () => socket.destroy()).on("close", () => fiber.interruptUnsafe())
   })
-  const input = createInterface({ input: process.stdin }).on("line", (line) => forkRequest(obey(line)))
+  const input = createInterface({ input: process.stdin }).on("line", (line) =>
+    forkRequest(Effect.ignoreCause(obey(line), { log: true }))
+  )
   yield* Effect.addFinalizer(() => Effect.sync(() => [server.close(), input.close()]))
   server.listen(Number(process.env["PORT"] ?? 0), "127.0.0.1", () =>
     fork(Console.log(`devices connect to port ${(server.address() as AddressInfo).port}`))
