@@ -15,7 +15,6 @@ const plans: ReadonlyArray<Plan> = [
     api: "@gc/node",
     kinds: [
       "nodeTopicMessage",
-      "nodeSubscription",
       "nodeChannelMessage",
       "nodeCall",
       "nodeRow",
@@ -27,10 +26,12 @@ const plans: ReadonlyArray<Plan> = [
   },
   {
     api: "Effect",
-    kinds: ["topicMessage", "subscription", "channelMessage", "smallCall", "smallRow", "presenceUpdate"],
+    kinds: ["topicMessage", "channelMessage", "smallCall", "smallRow", "presenceUpdate"],
     turns: { warmUp: 2, measured: 12 }
   },
-  // The garbage of these large schemas would be collected during the turns of other operations.
+  // These three have their own processes, because their garbage would be collected during the turns of other operations.
+  { api: "@gc/node", kinds: ["nodeSubscription"], turns: { warmUp: 1, measured: 12 } },
+  { api: "Effect", kinds: ["subscription"], turns: { warmUp: 2, measured: 12 } },
   { api: "Effect", kinds: ["twoVersions"], turns: { warmUp: 2, measured: 6 } },
   { api: "Effect", kinds: ["localEntity", "remoteEntity"], turns: { warmUp: 4, measured: 12 } }
 ]
