@@ -2,9 +2,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
 import { start } from "@gc/harness/start"
-import { isFull, sized } from "@gc/harness/size"
+import { sized } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
-import { survives } from "../test/support/survives.ts"
+import { survives, survivesLoad } from "../test/support/survives.ts"
 
 /** Processes start slowly on a busy machine. */
 const timeout = 180_000
@@ -16,10 +16,9 @@ describe("entities that are stored in PostgreSQL", () => {
     timeout
   )
 
-  // The busy processes would starve the other tests, so this only runs at the full size.
-  it.live.runIf(isFull)(
+  it.live(
     "never run twice on a busy machine when a process is killed, gets SIGTERM or joins",
-    () => survives({ database: "postgres", busy: 4 }, "kill", "join", "term", "join"),
+    (context) => survivesLoad(context, "postgres"),
     timeout
   )
 

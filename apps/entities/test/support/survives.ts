@@ -1,5 +1,6 @@
 /** The assertions after each fault, for both databases. */
-import { assert } from "@effect/vitest"
+import { assert, type TestContext } from "@effect/vitest"
+import { isFull } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { type FaultName, faults, runFault } from "../../src/faults/faults.ts"
 import { overload } from "../../src/faults/overload.ts"
@@ -25,3 +26,9 @@ export const survives = Effect.fnUntraced(function* (
   assert.deepStrictEqual(yield* site.fleet.close, [])
   assert.deepStrictEqual(site.fleet.problems, [])
 })
+
+/** Does the same beside four processes that keep the CPUs busy. */
+export const survivesLoad = (context: TestContext, database: Plan["database"]) => {
+  context.skip(!isFull, "its busy processes would starve the other tests, so it only runs with TEST_FULL=1")
+  return survives({ database, busy: 4 }, "kill", "join", "term", "join")
+}
