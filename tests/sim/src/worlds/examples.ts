@@ -195,6 +195,17 @@ export const examples: Readonly<Record<string, Plan>> = {
       { kind: "split", at: 60_000, hosts: [0], lasts: 30_000 }
     )
   ),
+  "a lost link to a paused node, which a witness took for crashed at an earlier firewall": {
+    ...world(
+      130_000_607,
+      3,
+      balancer,
+      { kind: "rejecting-split", at: 35_854, hosts: [0], lasts: 2_000 },
+      { kind: "pause", at: 36_730, hosts: [2], lasts: 48_040 },
+      { kind: "balancer-restart", at: 49_155, hosts: [], lasts: 40_249 }
+    ),
+    detector: "wan"
+  },
   "a reset that witnesses of 0.1.0 behind a load balancer take for a crash": resetBesideOldWitnesses(12_300_001),
   "the same reset, if the load balancer answers while the member's own address is being dialed":
     resetBesideOldWitnesses(16)

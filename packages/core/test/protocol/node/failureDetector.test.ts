@@ -166,6 +166,26 @@ describe("witnesses", () => {
     expect(bench.node.events()).toEqual(["Down(closed) x@host"])
   })
 
+  it.each([
+    [1_000, ["Down(closed) x@host"]],
+    [1_001, []]
+  ])("that found a member's port closed %d ms before this node lost its link cause %j", (ageMs, events) => {
+    const { link, node, witnesses } = withWitnesses(1)
+    node.close(link)
+    node.answerDials("failed")
+    const { nonce } = node.sent(witnesses[0]!).find((frame) => frame._tag === "Check")!
+    node.frame(witnesses[0]!, { _tag: "Vouch", nonce, verdict: "closed", ageMs })
+    expect(node.events()).toEqual(events)
+  })
+
+  it("that answered closed while the link was open don't decide a later redial", () => {
+    const bench = withWitnesses(4)
+    witness(bench, 3_500, { verdict: "closed", ageMs: 0 })
+    bench.node.close(bench.link)
+    bench.node.answerDials("failed")
+    expect(bench.node.events()).toEqual(["Suspected x@host"])
+  })
+
   it("answer with their verdict: heard with its age, closed, left, or unknown", () => {
     const node = new Bench()
     const asker = node.accept(peer("a@host"))
