@@ -186,6 +186,16 @@ export const examples: Readonly<Record<string, Plan>> = {
   "a restart at the former address of another node": withoutExchange(
     world(107_098, 3, list(0, 1), { kind: "crash", at: 177_474, hosts: [0, 1], lasts: 6_000, back: "reused" })
   ),
+  "a reset after discovery has dropped an address that has changed hands": withoutExchange(
+    world(
+      130_000_945,
+      3,
+      { kind: "list", hosts: [0, 1, 2], follows: false, named: false },
+      { kind: "new-list", at: 46_178, hosts: [2] },
+      { kind: "crash", at: 51_543, hosts: [1, 0], lasts: 2_000, back: "reused" },
+      { kind: "reset", at: 138_872, hosts: [2] }
+    )
+  ),
   "a split from a node that has moved away from its listed address": withoutExchange(
     world(
       1,

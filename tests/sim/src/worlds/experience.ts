@@ -28,7 +28,8 @@ export class Experience {
   readonly #sources = new Map<string, Source>()
   readonly #resolved = new Map<string, ReadonlyArray<string>>()
   readonly #dialed = new Map<number, { readonly address: string | undefined; readonly isCheck: boolean }>()
-  readonly #listedMembers = new Set<string>()
+  /** The addresses at which a source last listed each member, unless another node has taken them over. */
+  readonly #listedMembers = new Map<string, Set<string>>()
   /** When each name last answered a dial. */
   readonly answeredAt = new Map<string, number>()
   /** When a source last began to list each address, or a node answered there that the dial may have taken for listed. */
@@ -68,6 +69,7 @@ export class Experience {
       else if (output._tag === "Event" && output.event._tag !== "NameConflict") {
         this.events.set(output.event.member.name, { ...output.event, at })
         this.#note(output.event.member.name, output.event.member.addresses)
+        if (output.event._tag === "Up") this.#takeOver(output.event.member.name, output.event.member.addresses)
       }
     }
   }
@@ -76,6 +78,14 @@ export class Experience {
     const known = this.#addresses.get(name) ?? new Set<string>()
     for (const address of addresses) known.add(address)
     this.#addresses.set(name, known)
+  }
+
+  /** A listed address without a name belongs to the node that is there now, so its removal drops no earlier owner. */
+  #takeOver(name: string, addresses: ReadonlyArray<string>): void {
+    for (const [member, listed] of this.#listedMembers) {
+      if (member === name || this.hasListed(member)) continue
+      for (const address of addresses) if (this.mayList(address)) listed.delete(address)
+    }
   }
 
   #onLookup(name: string, peers: ReadonlyArray<SeenPeer>, at: number): void {
@@ -91,10 +101,11 @@ export class Experience {
       }
     }
     for (const [member, last] of this.events) {
-      const isListed = peers.some(
+      const listed = peers.filter(
         (peer) => (peer.name ?? member) === member && last.member.addresses.includes(peer.address ?? "")
       )
-      if (isListed && isLive(last)) this.#listedMembers.add(member)
+      if (listed.length > 0 && isLive(last))
+        this.#listedMembers.set(member, new Set(listed.map(({ address = "" }) => address)))
     }
   }
 
@@ -130,9 +141,9 @@ export class Experience {
     )
   }
 
-  /** Whether a source has listed a member at its own address while it was one. */
+  /** Whether a source has listed a member at its own address while it was one, and no other node has taken that over. */
   wasListed(name: string): boolean {
-    return this.#listedMembers.has(name)
+    return (this.#listedMembers.get(name)?.size ?? 0) > 0
   }
 
   /** Whether discovery may have listed a name anew since some time. */
