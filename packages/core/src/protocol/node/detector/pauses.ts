@@ -7,7 +7,7 @@
  * A node notices its own pause by a timer that is late. It then does three things:
  *
  * 1. It moves its deadlines by the length of the pause, so that the pause doesn't count as anybody's silence. If a link has
- *    broken meanwhile, the silence of its member starts again (`onLinkLost`).
+ *    broken meanwhile (`onLinkLost`), or the pause has lasted `downAfter`, the member's silence starts again.
  * 2. It asks the shell to read all waiting input (`DrainInput`), and runs no tick until that is done.
  * 3. After a pause longer than `suspectAfter`, it declares nobody down for another `suspectAfter`, and vouches for
  *    nobody. Its members may have closed their links, and need time to come back.
@@ -68,7 +68,8 @@ const creditPause = (state: NodeState, pause: number, now: number): void => {
   creditKnockProbes(state, pause, now)
   for (const member of state.members.values()) {
     if (!isLive(member) || !isExcused(state, member) || isAwaitingProbe(state, member)) continue
-    member.heardAt = Math.min(now, member.heardAt + pause)
+    // After such a long pause, the member has given up the link, and needs all its time to answer on a new one.
+    member.heardAt = pause >= state.times.downAfter ? now : Math.min(now, member.heardAt + pause)
     if (member.replyDueSince !== undefined) member.replyDueSince += pause
     if (member.lostAt !== undefined) member.lostAt = Math.min(now, member.lostAt + pause)
     member.vouchedUntil += pause
