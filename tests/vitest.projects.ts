@@ -27,10 +27,13 @@ export const withoutEpmd = {
   ].join(delimiter)
 }
 
+/** vitest doesn't pass `--exclude=PATTERN` on to projects. `test:with` needs it for the packages that reject its version of Effect. */
+const excluded = process.argv.flatMap((argument) => /^--exclude=(.*)/.exec(argument)?.[1] ?? [])
+
 export const common: TestUserConfig = {
   ...shared,
   execArgv: [...(shared.execArgv ?? []), quickStart],
-  exclude: ["**/node_modules/**", "**/.released/**"],
+  exclude: ["**/node_modules/**", "**/.released/**", ...excluded],
   setupFiles: process.platform === "win32" ? ["tests/vitest.windows.ts"] : []
 }
 
