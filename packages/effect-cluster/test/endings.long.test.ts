@@ -5,13 +5,16 @@ import * as Effect from "effect/Effect"
 import { examine } from "./endings/judge.ts"
 import { generate } from "./endings/situation.ts"
 
+/** The seeds of rare situations. In 1310256, a node stops while its database hangs. */
+const rare = "1310256"
+
 describe("calls to entities and workflows keep their promise", () => {
   const excused: Record<string, number> = {}
   afterAll(() => {
     if (isFull) process.stdout.write(`How often each limit applied: ${JSON.stringify(excused, undefined, 2)}\n`)
   })
 
-  it.live.each(seeds(15, 200))("in the situation with the seed %i", (seed) =>
+  it.live.each(seeds(`1-15,${rare}`, `1-200,${rare}`))("in the situation with the seed %i", (seed) =>
     Effect.gen(function* () {
       const situation = generate(seed)
       const { excuses, history, violations } = yield* examine(situation)

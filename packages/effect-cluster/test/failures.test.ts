@@ -1,9 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
+import { TestNodes } from "@gc/testkit"
 import { PersistenceError } from "effect/cluster/ClusterError"
+import { RunnerStorage } from "effect/cluster/RunnerStorage"
+import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
+import * as Layer from "effect/Layer"
 import * as Logger from "effect/Logger"
 import * as TestClock from "effect/testing/TestClock"
+import { layerRunnerStorage, runnerAddressOf } from "../src/index.ts"
 import { warnOfFailures } from "../src/internal/checks/failures.ts"
 import { memoryStorage } from "./support/memoryStorage.ts"
 import { withStoppedDate } from "./support/stoppedDate.ts"
@@ -13,9 +18,11 @@ const warningsOf = (getRunners: Effect.Effect<never, PersistenceError>, times: n
   Effect.gen(function* () {
     const warnings: Array<string> = []
     const logger = Logger.layer([Logger.make(({ message }) => void warnings.push(String(message)))])
-    const storage = warnOfFailures({ ...memoryStorage().service, getRunners })
     const reading = yield* Effect.forkChild(
-      Effect.replicateEffect(Effect.delay(Effect.exit(storage.getRunners), pause), times).pipe(
+      warnOfFailures({ ...memoryStorage().service, getRunners }).pipe(
+        Effect.flatMap((storage) =>
+          Effect.replicateEffect(Effect.delay(Effect.exit(storage.getRunners), pause), times)
+        ),
         Effect.provide(logger),
         withStoppedDate
       )
@@ -38,6 +45,18 @@ describe("a warning about the database", () => {
   it.effect("is logged after 4 seconds without an answer", () =>
     Effect.gen(function* () {
       assert.lengthOf(yield* warningsOf(Effect.never, 1, 0), 1)
+    })
+  )
+
+  it.effect("reaches the layer's logger even if the fiber that stops the node doesn't have that logger", () =>
+    Effect.gen(function* () {
+      const warnings: Array<string> = []
+      const logger = Logger.layer([Logger.make(({ message }) => void warnings.push(String(message)))])
+      const { nodes, run } = yield* TestNodes.make(["a"])
+      const base = Layer.succeed(RunnerStorage, { ...memoryStorage().service, unregister: () => Effect.never })
+      const services = yield* nodes.a.build(Layer.provide(layerRunnerStorage(base), logger))
+      yield* run(Effect.exit(Context.get(services, RunnerStorage).unregister(runnerAddressOf(nodes.a.cluster.self))))
+      assert.match(warnings.join(), /^the database is failing or not responding/)
     })
   )
 })

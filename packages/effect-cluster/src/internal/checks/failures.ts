@@ -13,13 +13,15 @@ type Storage = RunnerStorage.RunnerStorage["Service"]
 const timeout = "4 seconds"
 
 /** Logs failures of a runner storage, once a minute. Sharding itself logs them at debug level only. */
-export const warnOfFailures = (base: Storage): Storage => {
+export const warnOfFailures = Effect.fnUntraced(function* (base: Storage): Effect.fn.Return<Storage> {
+  // `Sharding` makes its last queries in the fiber that closes its layer, which may not have the app's loggers.
+  const context = yield* Effect.context<never>()
   const warning = makeWarning()
   const warn = (error: PersistenceError) =>
     warning(
       "the database is failing or not responding; until you fix it, no shards can move, and entities will " +
         `stop after shardLockExpiration (${innermost(error)})`
-    )
+    ).pipe(Effect.setContext(context))
   const watched = <A>(effect: Effect.Effect<A, PersistenceError>): Effect.Effect<A, PersistenceError> =>
     Effect.tapError(effect, warn)
   const bounded = <A>(effect: Effect.Effect<A, PersistenceError>): Effect.Effect<A, PersistenceError> =>
@@ -39,4 +41,4 @@ export const warnOfFailures = (base: Storage): Storage => {
     release: (...given) => watched(base.release(...given)),
     releaseAll: (...given) => watched(base.releaseAll(...given))
   }
-}
+})
