@@ -87,6 +87,15 @@ const faults: ReadonlyArray<[file: string, fault: string, symptom: RegExp, situa
     { latency: 20, calls: [call("Rows", { timeout: 35 }), call("Ask", { at: 1_000 })] }
   ],
   [
+    "hiddenInterrupts",
+    "a reader that gives up during a partition blocks its entity",
+    /Ask 1 never ended/,
+    {
+      calls: [call("Rows", { takes: 3_000, timeout: 500 }), call("Ask", { at: 1_500, from: 1 })],
+      events: [{ at: 100, fault: "partition", on: 0, lasts: 20_000 }]
+    }
+  ],
+  [
     "missingTypes",
     "an old node rejects a persisted message",
     /not registered/,

@@ -5,8 +5,11 @@ import * as Effect from "effect/Effect"
 import { examine } from "./endings/judge.ts"
 import { generate } from "./endings/situation.ts"
 
-/** The seeds of rare situations. In 1310256, a node stops while its database hangs. */
-const rare = "1310256"
+/** The seeds of rare situations. */
+const rare = [
+  1_310_256, // A node stops while its database hangs.
+  1_420_428 // The reader of a persisted stream gives up while the entity moves.
+].join()
 
 describe("calls to entities and workflows keep their promise", () => {
   const excused: Record<string, number> = {}

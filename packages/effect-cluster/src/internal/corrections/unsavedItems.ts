@@ -15,7 +15,7 @@ import * as Fiber from "effect/Fiber"
 import * as Schedule from "effect/Schedule"
 import { innermost } from "../checks/innermost.ts"
 import { makeWarning } from "../checks/warning.ts"
-import { type Correction, type Incoming, type IncomingRequest, withRespond } from "./correction.ts"
+import { type Correction, type IncomingRequest, withResponders } from "./correction.ts"
 
 type Respond = IncomingRequest["respond"]
 
@@ -62,11 +62,6 @@ export const unsavedItems: Correction = ({ scope, withSharding }) => ({
       })
     }
 
-    const corrected = (messages: Array<Incoming>): Array<Incoming> =>
-      messages.map((each) => (each._tag === "IncomingRequest" ? withRespond(each, respondTo(each)) : each))
-    return {
-      unprocessedMessages: (...given) => Effect.map(base.unprocessedMessages(...given), corrected),
-      unprocessedMessagesById: (...given) => Effect.map(base.unprocessedMessagesById(...given), corrected)
-    }
+    return withResponders(base, respondTo)
   }
 })
