@@ -120,6 +120,27 @@ const faults: ReadonlyArray<[file: string, fault: string, symptom: RegExp, situa
     { calls: spread("Ask", { takes: 1_000, handler: "throws" }), events: [join] }
   ],
   [
+    "movedReaders",
+    "a join leaves the streams of handlers open",
+    /was left open/,
+    { calls: spread("Ask", { handler: "reads" }), events: [join] }
+  ],
+  [
+    "movedReaders",
+    "a stop leaves the streams of handlers open",
+    /was left open/,
+    { runners: 2, calls: spread("Ask", { handler: "reads", from: 0 }), events: [stop] }
+  ],
+  [
+    "movedReaders",
+    "a restart of an entity leaves the stream of its handler open",
+    /was left open/,
+    {
+      entityOptions: { concurrency: 2 },
+      calls: [call("Ask", { handler: "reads" }), call("Ask", { at: 500, handler: "throws" })]
+    }
+  ],
+  [
     "retries",
     "a stop interrupts the call to an entity that is loading",
     /was interrupted/,

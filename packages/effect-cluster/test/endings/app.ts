@@ -48,6 +48,9 @@ const Desk = Entity.make("Desk", [
 /** The entity that handlers call. */
 const Clerk = Entity.make("Clerk", [Rpc.make("Help")])
 
+/** The entity whose persisted streams handlers read. */
+const Archive = Entity.make("Archive", [Rpc.make("Read", { ...plain, stream: true }).annotate(Persisted, true)])
+
 /** The entity that the first runner lacks. */
 const Coupon = Entity.make("Coupon", [Rpc.make("Redeem", plain).annotate(Persisted, true)])
 
@@ -81,6 +84,7 @@ export const layerApp = (situation: Situation, { runs }: History, node: string, 
       const help = (yield* Clerk.client)(`clerk-${id % 2}`).Help()
       yield* Effect.ignore(Effect.catchTag(help, "EntityNotAssignedToRunner", () => Effect.die(new Error("no clerk"))))
     }
+    if (handler === "reads") yield* Effect.ignore(Stream.runDrain((yield* Archive.client)(`${id}`).Read({ id })))
     if (handler === "fails") return yield* Effect.fail(`failure ${id}`)
     if (handler === "throws" && runs.filter((run) => run.id === id).length === 1) throw new Error(`defect ${id}`)
     return id
@@ -121,10 +125,17 @@ export const layerApp = (situation: Situation, { runs }: History, node: string, 
       execute: Effect.scoped(ship)
     })
   })
+  const archive = Archive.of({
+    Read: ({ payload }) => {
+      const slowItems = Stream.tap(Stream.rechunk(Stream.fromIterable(items), 1), () => pause(1_000))
+      return Rpc.fork(Stream.unwrap(Effect.as(record(`archive-${payload.id}`), slowItems)))
+    }
+  })
   const feed = singleton === "runs" ? Effect.never : Effect.delay(Effect.fail("the feed is gone"), 100)
   return Layer.mergeAll(
     Desk.toLayer(Effect.as(pause(loadTime), desk), entityOptions),
     Clerk.toLayer({ Help: () => Effect.void }),
+    Archive.toLayer(archive),
     isOld ? Layer.empty : Coupon.toLayer({ Redeem: handle }, entityOptions),
     Order.toLayer(order),
     Singleton.make("Feed", Effect.andThen(record("Feed"), feed))

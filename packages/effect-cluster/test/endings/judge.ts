@@ -189,8 +189,18 @@ const judge = (situation: Situation, history: History) => {
     if (!hasRestarted) report(`${nameOf(id)} ran again without a reason`)
   }
 
+  /** Checks that a stream which a handler has read doesn't outlive that handler. */
+  const checkArchive = ({ id }: Attempt) => {
+    if (!runs.some(({ entity, to }) => entity === `archive-${id}` && to === Infinity)) return
+    report(`the stream that ${nameOf(id)} read was left open`, {
+      "a persisted stream waits for a lost reader": runsOf(id).some((reader) =>
+        met(["kill", "powerLoss", ...databaseFaults], { ...reader, to: reader.to + 1_000 }, reader.node)
+      )
+    })
+  }
+
   for (const attempt of attempts)
-    for (const check of [checkEnding, checkSilence, checkHandled, checkRepeats]) check(attempt)
+    for (const check of [checkEnding, checkSilence, checkHandled, checkRepeats, checkArchive]) check(attempt)
 
   for (const [index, one] of runs.entries()) {
     for (const other of runs.slice(index + 1)) {

@@ -19,8 +19,8 @@ export interface Call {
   readonly from: number
   readonly entity: string
   readonly takes: number
-  /** A handler only throws the first time. One that relays calls another entity. */
-  readonly handler?: "fails" | "throws" | "relays" | undefined
+  /** A handler only throws the first time. With `relays` it calls another entity, and with `reads` it opens a persisted stream. */
+  readonly handler?: "fails" | "throws" | "relays" | "reads" | undefined
   readonly discard?: boolean | undefined
   /** When the caller gives up. If the call has a key, the caller then tries again, and waits. */
   readonly timeout?: number | undefined
@@ -112,7 +112,7 @@ export const generate = (seed: number): Situation => {
       isForAll: chance(0.5)
     }
   }
-  return {
+  const situation: Situation = {
     seed,
     runners: isBurst ? 1 : 1 + below(4),
     hasClient: isBurst || chance(0.5),
@@ -133,5 +133,11 @@ export const generate = (seed: number): Situation => {
     singleton: chance(0.15) ? "fails" : "runs",
     calls,
     events: times(below(6), event)
+  }
+  // On a full node, handlers that wait for other entities could keep all places for ever.
+  if (situation.config.maxResidentEntities !== undefined || chance(0.5)) return situation
+  return {
+    ...situation,
+    calls: calls.map((call) => (call.handler === "relays" ? { ...call, handler: "reads" } : call))
   }
 }
