@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { mapOverhead, maxMessageBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
+import { isKey, mapOverhead, maxMessageBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
 import { encodeMessage } from "../../../src/presence/protocol/messages.ts"
 import { isPresenceName, metadataKeyOf } from "../../../src/presence/protocol/names.ts"
 import { Published, sendInterval } from "../../../src/presence/protocol/published.ts"
@@ -39,6 +39,13 @@ describe("the replica of a member's presence entries", () => {
     expect(change(2, { z: room + 1 })).toBe("the entries take up 1048577 bytes, but the limit is 1048576")
     expect(keys()).toEqual([])
   })
+
+  it("doesn't count the entries that a whole map replaces towards the size limit", () => {
+    const { change, keys } = makeReplica()
+    const large = Object.fromEntries(Array.from({ length: 200 }, (_, index) => [`k${index}`, 4_000]))
+    change(0, large)
+    expect([change(0, large), keys().length]).toEqual([undefined, 200])
+  })
 })
 
 describe("a presence", () => {
@@ -62,5 +69,9 @@ describe("a presence", () => {
     for (let count = 0; count < 3_000; count++)
       published.entries.set("a", measure("a", `${count}`, "") as Value<string>)
     expect(published.state).toBe(3_001)
+  })
+
+  it("accepts keys of 1 to 256 characters", () => {
+    expect([0, 1, 256, 257].map((length) => isKey("k".repeat(length)))).toEqual([false, true, true, false])
   })
 })

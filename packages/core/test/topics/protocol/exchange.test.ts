@@ -1,8 +1,14 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Exchange } from "../../../src/topics/protocol/exchange.ts"
-import { decodeFrame, encodeFrame, encodeMessage, encodeWish } from "../../../src/topics/protocol/frames.ts"
+import {
+  decodeFrame,
+  encodeFrame,
+  encodeMarks,
+  encodeMessage,
+  encodeWish
+} from "../../../src/topics/protocol/frames.ts"
 import { deliveryCost, type Limits, limits, topicTableBytes } from "../../../src/topics/protocol/limits.ts"
-import { makeBudgets } from "../../../src/topics/protocol/topicTable.ts"
+import { makeBudgets, TopicBudget, TopicTable } from "../../../src/topics/protocol/topicTable.ts"
 import { seeded } from "../../protocol/random.ts"
 import { runModel } from "./model.ts"
 
@@ -273,5 +279,32 @@ describe("a node's topic exchange with a peer", () => {
       flush()
       assert.isAtMost(exchange.queuedBytes, 1_000)
     }
+  })
+})
+
+describe("a node's record of unwanted topics", () => {
+  it("changes without a reply for a mute, and with one for an unmute", () => {
+    const { flush, receive } = withPeer()
+    receive([])
+    flush()
+    receive([encodeWish("mute", "x")])
+    assert.lengthOf(flush(), 0)
+    receive([encodeWish("unmute", "x")])
+    assert.lengthOf(flush(), 1)
+  })
+
+  it("takes room for a topic only once, however often it arrives", () => {
+    const table = new TopicTable(new TopicBudget(1_000))
+    table.add("rare")
+    for (let count = 0; count < 100; count++) table.add("frequent")
+    assert.deepStrictEqual([table.countOf("rare"), table.countOf("frequent")], [1, 100])
+  })
+
+  it("has room to replace a filter, even if a second one would not fit", () => {
+    const { exchange, receive } = withPeer({}, makeBudgets(300))
+    receive([encodeMarks("only", 0, "a"), encodeMarks("only", 0, "b")])
+    assert.strictEqual(exchange.droppedFilters, 0)
+    receive([encodeMarks("only", 1, "c")])
+    assert.strictEqual(exchange.droppedFilters, 1)
   })
 })
