@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest"
 import type { Layout } from "../../../src/protocol/channel/layouts.ts"
 import { maxObjects, ValueReader } from "../../../src/protocol/channel/valueReader.ts"
 import { compactCodec } from "../../../src/protocol/channel/compactCodec.ts"
+import { MalformedError } from "../../../src/protocol/wire/bytes.ts"
 
 describe("the compact binary format", () => {
   it("refuses to encode a value of the wrong type as a boolean or a literal", () => {
@@ -44,6 +45,11 @@ describe("the compact binary format", () => {
 
   it("refuses to encode a string in place of a struct", () => {
     expect(compactCodec({ _tag: "Struct", fields: [] }).encode("a")).toBeUndefined()
+  })
+
+  it("rejects an array with more items than bytes remain, before it reads any of them", () => {
+    expect(new ValueReader(Uint8Array.of(2, 0, 0), 0).count()).toBe(2)
+    expect(() => new ValueReader(Uint8Array.of(3, 0, 0), 0).count()).toThrow(MalformedError)
   })
 })
 

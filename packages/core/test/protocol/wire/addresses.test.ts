@@ -172,3 +172,9 @@ describe("an IPv6 literal", () => {
     )
   })
 })
+
+describe("a host in brackets", () => {
+  it("only counts as an IP address if it has both of them", () => {
+    assert.deepStrictEqual(["[::1]", "[::12", "1::1]"].map(isLoopback), [true, false, false])
+  })
+})

@@ -12,6 +12,7 @@ import {
   toHex,
   utf8
 } from "../../../src/protocol/wire/bytes.ts"
+import { hexBytes } from "../../../src/protocol/wire/fields.ts"
 
 describe("the codecs of bytes", () => {
   it("write and read big-endian integers and bytes", () => {
@@ -100,5 +101,11 @@ describe("isBytes", () => {
   it("accepts a Uint8Array of any realm, and nothing else", () => {
     const values = [Buffer.alloc(1), runInNewContext("new Uint8Array(1)"), new Int8Array(1), [1], "1", null]
     assert.deepStrictEqual(values.map(isBytes), [true, true, false, false, false, false])
+  })
+})
+
+describe("a hexadecimal field", () => {
+  it("rejects a value of the wrong length, and says how many digits it needs", () => {
+    assert.throws(() => hexBytes("abcd", 16), /\b32\b/)
   })
 })

@@ -28,6 +28,12 @@ describe("peeking at a frame", () => {
     expect(decoderOf([0, 0, 0, 11]).peek(max)).toEqual({ _tag: "TooLarge", length: 11, max })
     expect(decoderOf([1, 0, 0, 1, 7, 7]).peek(max)).toEqual({ _tag: "TooLarge", length: 2 ** 24 + 1, max })
   })
+
+  it("doesn't copy a frame that is complete in one chunk", () => {
+    const decoder = decoderOf([0, 0, 0, 2, 7, 8])
+    decoder.peek(max)
+    expect(decoder.next(max)).toHaveProperty("byteOffset", 4)
+  })
 })
 
 describe("iterating over the frames of a decoder", () => {
