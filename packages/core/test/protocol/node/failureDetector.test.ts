@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { Bench, peer } from "./bench.ts"
 import { withWitnesses, witness } from "./witnessing.ts"
+import { dialed, withMember } from "./steps.ts"
 
 describe("heartbeats", () => {
   it("are sent on links that were idle for a second, with the time since the last received byte", () => {
@@ -89,6 +90,13 @@ describe("a member's silence", () => {
     const { link } = node.welcome(node.take("Dial").at(-1)!.dial, peer("a@host"))
     node.frame(link, { _tag: "Meta", version: 1, metadata: {} })
     expect(node.events()).toEqual(["Up a@host", "Suspected a@host", "Recovered a@host"])
+  })
+
+  it("makes the node dial each of its addresses, beside the silent link", () => {
+    const addresses = ["tcp://x:1", "tcp://y:1", "tcp://z:1"]
+    const { node } = withMember({ addresses })
+    node.pass(5_000)
+    expect(dialed(node)).toEqual(addresses)
   })
 })
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest"
 import { addressOf, Bench, peer } from "./bench.ts"
+import { withWitnesses, witness } from "./witnessing.ts"
 
 describe("the redial after a lost link", () => {
   it("goes to every known address immediately, regardless of the backoff", () => {
@@ -103,5 +104,19 @@ describe("the redial after a lost link", () => {
     node.accept(peer("a@host", { attempt: 2 }))
     expect(node.take("CancelDial")).toEqual([{ _tag: "CancelDial", dial: probe!.dial }])
     expect(node.state.dials.size).toBe(0)
+  })
+
+  it("doesn't start while the node leaves, so the handshakes that end then cause no Down", () => {
+    const bench = withWitnesses(1)
+    const { link, node } = bench
+    witness(bench, 3_500, undefined)
+    const incoming = node.authenticate(peer("x@host", { attempt: 9 }))
+    const outgoing = node.welcome(node.take("Dial")[0]!.dial, peer("x@host"))
+    node.close(link)
+    witness(bench, 1_000, { verdict: "closed", ageMs: 0 })
+    node.feed({ _tag: "Leave" })
+    node.close(incoming.link)
+    node.close(outgoing.link)
+    expect(node.events()).toEqual(["Suspected x@host"])
   })
 })

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { codes } from "../../../src/protocol/handshake/decisions.ts"
 import { Bench, peer } from "./bench.ts"
+import { linkUp } from "./steps.ts"
 
 /** A node with a link that the peer has dialed, a few seconds old. */
 const linkedTo = (name: string) => {
@@ -70,5 +71,18 @@ describe("a link without free channel numbers", () => {
     }
     expect(node.state.current.get("a@host")?.id).toBe(link)
     expect(node.events()).toEqual([])
+  })
+
+  it("is followed by a dial if it is given up before a returning member has sent META", () => {
+    const { link, node } = linkedTo("a@host")
+    node.lookup([{ name: "a@host" }])
+    node.close(link)
+    node.answerDials("refused")
+    const next = linkUp(node, peer("a@host"))
+    node.feed(usedUp(next))
+    node.welcome(node.take("Dial")[0]!.dial, peer("a@host"), codes.already_connected)
+    node.pass(3_000)
+    node.feed(usedUp(next))
+    expect(node.take("Dial")).toHaveLength(1)
   })
 })
