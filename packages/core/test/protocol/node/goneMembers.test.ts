@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest"
+import { limits } from "../../../src/protocol/node/base/limits.ts"
 import { inRing } from "./inRing.ts"
+import { peer } from "./bench.ts"
+import { withMember } from "./steps.ts"
 
 /** A mesh in which the link to one member has just closed. */
 const afterLoss = (size: number, isListed = false) => {
@@ -35,5 +38,18 @@ describe("a member whose process has gone", () => {
     const mesh = afterLoss(20)
     Object.assign(mesh.node.state.options, { reconnect: { initial: 250, factor: 2, max: 1_000 } })
     expect(redials(mesh)).toEqual([true, true])
+  })
+})
+
+describe("a node with too many former members", () => {
+  it("removes the oldest of them, and keeps a live member that has lost its link", () => {
+    const { link, node } = withMember()
+    node.close(link)
+    for (let index = 0; index <= limits.members; index++) {
+      node.outputs = []
+      const gone = peer(`g${index}@host`)
+      node.frame(node.accept(gone), { _tag: "Leave", generation: gone.generation })
+    }
+    expect(node.events().at(-1)).toBe("Removed g0@host")
   })
 })

@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest"
 import { presets } from "../../../src/protocol/node/base/presets.ts"
+import { capabilities } from "../../../src/protocol/wire/identity.ts"
 import { Bench, peer, start } from "./bench.ts"
 import { inRing } from "./inRing.ts"
+import { linkUp, tagsOn } from "./steps.ts"
 
 /** The times of the next heartbeats on the first link, in milliseconds since `start`, while all peers keep sending theirs. */
 const heartbeatTimes = (node: Bench, links: ReadonlyArray<number>, count: number): ReadonlyArray<number> => {
@@ -24,6 +26,15 @@ describe("the heartbeats of a node in a small cluster", () => {
     const node = new Bench({ peerExchange: false })
     node.pass(linkedAt)
     expect(heartbeatTimes(node, [node.accept(peer("p@host"))], 4)).toEqual(times)
+  })
+
+  it("still go to all 15 members while a 16th link waits for META", () => {
+    const able = { capabilities: capabilities.ring }
+    const node = new Bench(able)
+    const links = Array.from({ length: 15 }, (_, index) => node.accept(peer(`p${index}@host`, able)))
+    linkUp(node, peer("late@host", able))
+    node.passHearing(3_000, ...links)
+    expect(links.filter((link) => tagsOn(node, link).includes("Heartbeat"))).toEqual(links)
   })
 })
 
