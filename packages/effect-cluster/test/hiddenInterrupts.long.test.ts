@@ -1,8 +1,9 @@
 /** Streams that run again after an interruption, which the generated situations don't contain. */
 import { assert, describe, it } from "@effect/vitest"
 import { TestNodes } from "@gc/testkit"
-import { Persisted, Uninterruptible } from "effect/cluster/ClusterSchema"
+import { Dynamic, Persisted, Uninterruptible } from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"
+import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
 import * as Layer from "effect/Layer"
@@ -17,11 +18,14 @@ const numbers = { success: Schema.Int, stream: true } as const
 const Report = Entity.make("Report", [
   Rpc.make("Rows", numbers).annotate(Persisted, true),
   Rpc.make("Export", numbers).annotate(Persisted, true).annotate(Uninterruptible, "server"),
+  Rpc.make("Print", numbers)
+    .annotate(Persisted, true)
+    .annotate(Dynamic, (annotations) => Context.add(annotations, Uninterruptible, "server")),
   Rpc.make("Throw")
 ])
 
 /** Opens a stream that takes two seconds to close, and gives it up during a partition, before its first item. */
-const giveUp = Effect.fnUntraced(function* (tag: "Rows" | "Export") {
+const giveUp = Effect.fnUntraced(function* (tag: "Rows" | "Export" | "Print") {
   const { network, nodes, run } = yield* TestNodes.make(["web", "worker"])
   const counts = { opened: 0, closed: 0 }
   const [opened, closing] = [Latch.makeUnsafe(), Latch.makeUnsafe()]
@@ -38,6 +42,7 @@ const giveUp = Effect.fnUntraced(function* (tag: "Rows" | "Export") {
   const ReportLive = Report.toLayer({
     Rows: stream,
     Export: stream,
+    Print: stream,
     Throw: () => Rpc.fork(throws++ === 0 ? Effect.die("a bug") : Effect.void)
   })
   const onWorker = yield* nodes.worker.build(Layer.provideMerge(ReportLive, EffectCluster.layer(settings())))
@@ -68,6 +73,18 @@ describe("a persisted stream whose reader has given up", () => {
         const { counts, run } = yield* giveUp("Export")
         yield* run(Effect.sleep("30 seconds"))
         assert.deepStrictEqual(counts, { opened: 1, closed: 0 })
+      })
+    )
+  )
+
+  it.effect("stops starting again if only its request is uninterruptible", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { counts, run } = yield* giveUp("Print")
+        yield* run(Effect.sleep("40 seconds"))
+        const { opened } = counts
+        yield* run(Effect.sleep("30 seconds"))
+        assert.strictEqual(counts.opened, opened)
       })
     )
   )
