@@ -20,7 +20,7 @@ export const warnOfFailures = Effect.fnUntraced(function* (base: Storage): Effec
   const warn = (error: PersistenceError) =>
     warning(
       "the database is failing or not responding; until you fix it, no shards can move, and entities will " +
-        `stop after shardLockExpiration (${innermost(error)})`
+        `stop within shardLockExpiration (${innermost(error)})`
     ).pipe(Effect.setContext(context))
   const watched = <A>(effect: Effect.Effect<A, PersistenceError>): Effect.Effect<A, PersistenceError> =>
     Effect.tapError(effect, warn)

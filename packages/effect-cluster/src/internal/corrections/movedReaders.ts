@@ -32,7 +32,7 @@ const needsItsReader = ({ annotations, envelope, rpc }: OutgoingRequest): boolea
   !PrimaryKey.isPrimaryKey(envelope.payload)
 
 const failureWarning = (type: string, error: unknown): string =>
-  `a persisted stream of ${type} may stay open, because its reader has stopped and couldn't tell it; return it with ` +
+  `a persisted stream of ${type} may stay open, because its reader has stopped and the cancellation wasn't confirmed; return it with ` +
   `Rpc.fork to keep its entity free for other calls (${innermost(error)})`
 
 export const movedReaders: Correction = ({ context, scope, withSharding }) => {
