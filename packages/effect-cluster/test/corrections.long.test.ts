@@ -210,6 +210,22 @@ describe.each(faults)("%s.ts: %s", (_file, _fault, symptom, situation) => {
   )
 })
 
+describe("lostAcks.ts: unsavedItems.ts lets a frozen owner resume a stream that has moved", () => {
+  const situation: Partial<Situation> = {
+    hasClient: false,
+    databaseLatency: 0,
+    calls: times(6, (n) => call("Rows", { entity: `desk-${n}`, takes: 1_000 })),
+    events: [
+      { at: 500, fault: "freeze", lasts: 45_000 },
+      { ...join, at: 3_000 }
+    ]
+  }
+
+  it.live("is corrected", () =>
+    Effect.map(examine({ ...calm, ...situation }), ({ violations }) => assert.deepStrictEqual(violations, []))
+  )
+})
+
 describe("firstMessages.ts: the first persisted call of a node waits for a poll", () => {
   const Desk = Entity.make("Desk", [Rpc.make("Store").annotate(ClusterSchema.Persisted, true)])
 

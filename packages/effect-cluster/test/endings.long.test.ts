@@ -8,7 +8,8 @@ import { generate } from "./endings/situation.ts"
 /** The seeds of rare situations. */
 const rare = [
   1_310_256, // A node stops while its database hangs.
-  1_420_428 // The reader of a persisted stream gives up while the entity moves.
+  1_420_428, // The reader of a persisted stream gives up while the entity moves.
+  1_600_633 // A frozen node resumes a persisted stream that has moved.
 ].join()
 
 describe("calls to entities and workflows keep their promise", () => {
