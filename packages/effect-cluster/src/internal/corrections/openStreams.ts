@@ -7,7 +7,6 @@ import * as Effect from "effect/Effect"
 import * as Equal from "effect/Equal"
 import { SafeIntegers } from "effect/sql/SqlClient"
 import type { SqlError } from "effect/sql/SqlError"
-import type { Statement } from "effect/sql/Statement"
 import { innermost } from "../checks/innermost.ts"
 import { makeWarning } from "../checks/warning.ts"
 import { type IncomingRequest, type Node, type Storage, withResponders } from "./correction.ts"
@@ -24,8 +23,10 @@ export interface Row {
   readonly request_id: string | bigint
 }
 
+type Rows = Effect.Effect<ReadonlyArray<Row>, SqlError>
+
 /** Runs a query with a list of IDs, which are too large for numbers. */
-export const rowsOf = <A extends Row>(query: Statement<A>): Effect.Effect<ReadonlyArray<A>, SqlError> =>
+export const rowsOf = (query: { readonly unprepared: Rows }): Rows =>
   query.unprepared.pipe(Effect.provideService(SafeIntegers, true), Effect.withTracerEnabled(false))
 
 /** Hands an acknowledgement or an interruption to its entity, unless that has left this node. */
@@ -48,7 +49,7 @@ export const withSearch = (base: Storage, { respondTo, search, streams }: Search
   const searchIfDue = Effect.flatMap(monotonicMillis, (now) => {
     if (streams.size === 0 || now - searchedAt < interval) return Effect.void
     searchedAt = now
-    return Effect.catch(search, (error) => warn(failureWarning(error)))
+    return Effect.catchTag(search, "SqlError", (error) => warn(failureWarning(error)))
   })
   return {
     ...reads,
