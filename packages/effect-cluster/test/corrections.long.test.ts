@@ -231,7 +231,7 @@ describe("firstMessages.ts: the first persisted call of a node waits for a poll"
 
   const millisOfFirstCall = Effect.fnUntraced(
     function* ({ layer, layerClientOnly }: Layers) {
-      const clientOf = yield* makeDatabase(2)
+      const { clientOf } = yield* makeDatabase(2)
       const database = Layer.effect(SqlClient, clientOf({ refuse: 0, hang: 0, loseAnswers: 0 }, Effect.void))
       const { nodes, run } = yield* TestNodes.make(["runner", "script"])
       yield* nodes.runner.build(

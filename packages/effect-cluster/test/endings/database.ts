@@ -29,7 +29,7 @@ export const makeDatabase = Effect.fnUntraced(function* (latency: number) {
   const travel = latency === 0 ? Effect.void : Effect.sleep(latency / 2)
 
   /** Returns a client for a node. `awake` waits while that node is frozen or dead. */
-  return (outages: Outages, awake: Effect.Effect<void>) => {
+  const clientOf = (outages: Outages, awake: Effect.Effect<void>) => {
     const run = (text: string, parameters: ReadonlyArray<unknown> = []) =>
       Effect.flatMap(SqlClient.SafeIntegers, (areSafe) =>
         Effect.try({
@@ -70,4 +70,10 @@ export const makeDatabase = Effect.fnUntraced(function* (latency: number) {
       Reactivity.layer
     )
   }
+
+  /** Counts the timers of workflows that have fired, which no handler of the app sees. */
+  const firedTimers = () =>
+    database.prepare("SELECT 1 FROM cluster_messages WHERE deliver_at IS NOT NULL AND processed").all().length
+
+  return { clientOf, firedTimers }
 })

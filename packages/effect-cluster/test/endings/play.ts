@@ -63,7 +63,7 @@ const playOut = Effect.fnUntraced(function* (
   const { calls, events, latency, seed } = situation
   yield* seedMachineIds(seed)
   yield* TestClock.setTime(Date.UTC(2030, 0))
-  const clientOf = yield* makeDatabase(situation.databaseLatency)
+  const { clientOf, firedTimers } = yield* makeDatabase(situation.databaseLatency)
   const hosts = [
     ...(situation.hasClient ? ["client"] : []),
     ...Array.from({ length: situation.runners }, (_, n) => `r${n}`)
@@ -226,14 +226,17 @@ const playOut = Effect.fnUntraced(function* (
 
   // A full node frees a place after up to two minutes, while a forgotten claim lasts ten.
   const { patience = situation.config.maxResidentEntities === undefined ? 100_000 : 200_000 } = limits
+  let timers = { fired: firedTimers(), at: 0 }
   const movedAt = () =>
     Math.max(
       healedAt,
+      timers.at,
       ...[...history.attempts, ...history.runs].flatMap(({ from, to }) => [from, to]).filter(Number.isFinite)
     )
   do {
     yield* TestClock.adjust("5 seconds")
     history.endedAt = now()
+    if (firedTimers() > timers.fired) timers = { fired: firedTimers(), at: now() }
   } while (!isSettled(history) && now() - movedAt() < patience && now() < 3_600_000)
 
   // Closing the nodes would change the history, so this returns a copy.
