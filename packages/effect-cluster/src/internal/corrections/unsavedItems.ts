@@ -28,7 +28,7 @@ export const unsavedItems: Correction = ({ scope, withSharding }) => ({
   storage: (base) => {
     const warn = makeWarning()
 
-    const respondTo = ({ envelope: { address, requestId }, respond }: IncomingRequest): Respond => {
+    const respondToStream = ({ envelope: { address, requestId }, respond }: IncomingRequest): Respond => {
       const isOwner = withSharding(({ hasShardId }) => Effect.succeed(hasShardId(address.shardId)))
       let saving: Fiber.Fiber<void, unknown> | undefined
 
@@ -60,6 +60,15 @@ export const unsavedItems: Correction = ({ scope, withSharding }) => ({
           Effect.flatMap(isOwner, (is) => (is ? Effect.void : Fiber.interrupt(fiber)))
         )
       })
+    }
+
+    /** Most requests aren't streams, so this only prepares for one at its first item. */
+    const respondTo = (request: IncomingRequest): Respond => {
+      let respond: Respond | undefined
+      return (item) => {
+        if (item.reply._tag === "Chunk") respond ??= respondToStream(request)
+        return (respond ?? request.respond)(item)
+      }
     }
 
     return withResponders(base, respondTo)
