@@ -120,6 +120,8 @@ export class Engine {
    * own, so that other apps don't contain that code.
    */
   readonly answerers = new Map<string | undefined, (question: string) => string>()
+  /** The hooks of `NodeHandle.beforeLink`. */
+  readonly beforeLink = new Set<() => void>()
   readonly counters: Counters = { calls: () => [], topics: [], discarded: new Map(), failingJobs: new Map() }
   readonly #memberLog: MemberLog
   readonly #faults: RecurringFaults
@@ -247,6 +249,7 @@ export class Engine {
   dispatch(input: Input): void {
     if (input._tag === "Lookup" || input._tag === "LookupFailed")
       this.#faults.onLookup(input.source, input._tag === "LookupFailed", this.now())
+    if (input._tag === "Welcomed" || input._tag === "Ready") for (const hook of this.beforeLink) hook()
     this.#inputs.push(input)
     if (this.#stepping) return
     this.#stepping = true
