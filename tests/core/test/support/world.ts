@@ -51,6 +51,8 @@ export interface Settings extends Partial<Cluster.Options> {
   /** The hosts that discovery lists, or another discovery. */
   readonly peers?: ReadonlyArray<string> | Discovery.Source
   readonly transport?: Transport["Service"]
+  /** Its timers and its monotonic time. Default: those of its host. */
+  readonly timers?: Clock.Clock
   /** Starts with the instance and the generation of this node, as a copy of its machine does. */
   readonly memoryOf?: TestNode
 }
@@ -75,7 +77,8 @@ export const makeWorld = Effect.fnUntraced(function* (options: Omit<SimulatedNet
   const wallOffsets = new Map<string, number>()
 
   const start = Effect.fnUntraced(function* (name: string, settings: Settings = {}) {
-    const { host = name, memoryOf, peers = [], transport = network.transport(host, { port }), ...cluster } = settings
+    const { host = name, memoryOf, peers = [], ...rest } = settings
+    const { transport = network.transport(host, { port }), timers = network.clock(host), ...cluster } = rest
     const incarnation = (incarnations.get(name) ?? 0) + 1
     incarnations.set(name, incarnation)
     const scope = yield* Scope.fork(yield* Effect.scope)
@@ -91,7 +94,7 @@ export const makeWorld = Effect.fnUntraced(function* (options: Omit<SimulatedNet
     const services = Context.make(Transport, transport).pipe(
       Context.add(
         Clock.Clock,
-        Object.assign(network.clock(host), {
+        Object.assign(timers, {
           currentTimeMillisUnsafe,
           currentTimeMillis: Effect.sync(currentTimeMillisUnsafe)
         })

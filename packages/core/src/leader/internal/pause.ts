@@ -16,7 +16,7 @@ export class Pause {
   /**
    * When the process resumed, on the node's clock. It is `undefined` if there has been no pause since `end` was called.
    */
-  #wokeAt: number | undefined
+  wokeAt: number | undefined
   /** How often `isOpen` has to be called so that the gaps between calls aren't taken for pauses, in milliseconds. */
   readonly interval: number
   /** The length of the pause in milliseconds. */
@@ -39,10 +39,10 @@ export class Pause {
     this.#monotonic = monotonic
     this.#wall = wall
     if (gap > this.#handle.suspectAfter) {
-      this.#wokeAt = this.#handle.now()
+      this.wokeAt = this.#handle.now()
       this.length += gap
     }
-    return this.#wokeAt !== undefined
+    return this.wokeAt !== undefined
   }
 
   /**
@@ -57,13 +57,13 @@ export class Pause {
    * once `settle` milliseconds have passed.
    */
   ask(members: ReadonlyArray<Member>, settle: number): boolean {
-    const wokeAt = this.#wokeAt ?? 0
+    const wokeAt = this.wokeAt ?? 0
     if (!members.some(canAnswer)) return this.#handle.now() - wokeAt >= settle
     return haveConfirmed(this.#handle, members, wokeAt)
   }
 
   end(): void {
-    this.#wokeAt = undefined
+    this.wokeAt = undefined
     this.length = 0
   }
 }
