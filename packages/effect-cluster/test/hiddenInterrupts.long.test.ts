@@ -77,14 +77,18 @@ describe("a persisted stream whose reader has given up", () => {
     )
   )
 
-  it.effect("stops starting again if only its request is uninterruptible", () =>
+  it.effect("stops starting again, with a warning, if only its request is uninterruptible", () =>
     withLog(
-      Effect.fnUntraced(function* () {
+      Effect.fnUntraced(function* (log) {
         const { counts, run } = yield* giveUp("Print")
         yield* run(Effect.sleep("40 seconds"))
         const { opened } = counts
         yield* run(Effect.sleep("30 seconds"))
         assert.strictEqual(counts.opened, opened)
+        assert.lengthOf(
+          log.filter((line) => line.includes("stream of Report stays open")),
+          1
+        )
       })
     )
   )

@@ -47,7 +47,10 @@ export const movedReaders: Correction = ({ context, scope, withSharding }) => {
         const envelope = new Interrupt({ id: yield* getSnowflake, address, requestId })
         yield* Effect.timeout(sendOutgoing(new OutgoingEnvelope({ envelope, rpc }), false), timeout)
       })
-    ).pipe(Effect.catch((error) => warn(failureWarning(address.entityType, error))))
+    ).pipe(
+      Effect.catchDefect(Effect.fail),
+      Effect.catch((error) => warn(failureWarning(address.entityType, error)))
+    )
 
   const cancelSoon = (request: OutgoingRequest): Effect.Effect<unknown> =>
     Effect.sleep(delay).pipe(
