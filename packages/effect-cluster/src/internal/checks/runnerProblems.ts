@@ -23,7 +23,7 @@ export const minorityWarning = (
   return (
     "this node is not running entities, because the database lists runners that are not among its members " +
     `(${names.slice(0, maxNames).join(", ")}${rest}). Check why this node cannot find them. If they have died, ` +
-    "entities will start here after shardLockExpiration"
+    "the remaining runners will take over their entities after shardLockExpiration"
   )
 }
 
