@@ -18,7 +18,9 @@ it("a leader does no work after SIGCONT if another node has taken over", async (
   const continuedAt = Date.now()
   child.signal("SIGCONT")
   const isBack = () => b.members.some(({ metadata, self }) => !self && metadata["oldest.report"]?.endsWith("idle"))
-  await vi.waitUntil(isBack, { timeout: 60_000 })
+  await vi.waitUntil(isBack, { timeout: 60_000 }).catch(() => {
+    throw child.problem(`did not give way to b, whose changes were [${changes.join()}]`)
+  })
   child.signal("SIGTERM")
   const { stdout } = await child.ended
   const worked = [...stdout.matchAll(/^works (\d+)$/gm)].map(([, at]) => Number(at))

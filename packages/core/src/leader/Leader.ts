@@ -52,7 +52,7 @@ export interface Leader {
   /**
    * Checks whether your node is the leader, and waits if that isn't known yet. A new node waits for `settle`, and if it
    * would become the first leader, it also checks with every member that it knows about all candidates. After a
-   * pause, a node waits until the members have answered.
+   * pause, a node waits until the members have answered, and for up to `settle` to meet those that joined meanwhile.
    */
   readonly isSelf: Effect.Effect<boolean>
   /** Checks whether your node is the leader, without waiting. It returns `false` as long as the answer isn't known. */

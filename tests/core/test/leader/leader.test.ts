@@ -392,6 +392,27 @@ describe("a leader whose process is paused", () => {
     })
   )
 
+  it.effect("keeps working without a successor, although it is declared down again and again", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      const [a] = yield* world.startAll(["a", "b"])
+      let runs = 0
+      const job = Effect.schedule(
+        Effect.sync(() => runs++),
+        Schedule.spaced(200)
+      )
+      yield* Effect.forkScoped(inside(world, a as TestNode, Leader.run("report", job)))
+      yield* TestClock.adjust("10 seconds")
+      const { pause, resume } = world.network
+      const round = Effect.all([pause("a"), TestClock.adjust(8_000), resume("a"), TestClock.adjust(1_500)])
+      for (let pair = 0; pair < 3; pair++) {
+        const before = runs
+        yield* Effect.andThen(round, round)
+        assert.isAbove(runs, before)
+      }
+    })
+  )
+
   it.effect("continues its job if the other members have died meanwhile", () =>
     Effect.gen(function* () {
       const { log, nodes, pause, world } = yield* reporting(2)

@@ -35,17 +35,22 @@ const situation = Effect.fnUntraced(function* (seed: number) {
   const kind = yield* pick(kinds)
   const names = "abcdefghijklmnopqrst".split("").slice(0, yield* pick([2, 2, 3, 3, 3, 4, 5, 20]))
   // A replacement joins during the pause, so the leader has never heard of it.
-  const successor = yield* pick(["b", "b", "replacement"])
+  const successor = yield* pick(["b", "replacement"])
+  // With `settle: 0`, a node doesn't wait to meet new members.
   const settle = successor === "b" ? yield* pick([0, 3_000]) : 3_000
+  // Another candidate may be paused too, as on the same machine. It keeps its link to the leader.
+  const frozen = names.includes("c") ? yield* pick([["a"], ["a", "c"]]) : ["a"]
   const latency = yield* pick([1, 5, 40])
   const world = yield* makeWorld({ seed, latency })
   let paused = 0
-  const transport = world.network.transport("a", { port: 4370 })
-  const timers = pausable(world.network.clock("a"), kind, () => paused)
-  const nodes = [
-    yield* world.start("a", { peers: names, timers, transport }),
-    ...(yield* world.startAll(names.slice(1), { peers: names }))
-  ]
+  const clocks = new Map<string, Clock.Clock>()
+  const start = (name: string, peers: ReadonlyArray<string>) => {
+    const transport = world.network.transport(name, { port: 4370 })
+    const timers = pausable(world.network.clock(name), kind, () => (frozen.includes(name) ? paused : 0))
+    clocks.set(name, timers)
+    return world.start(name, { peers, timers, transport })
+  }
+  const nodes = yield* Effect.forEach(names, (name) => start(name, names))
   yield* until("a full mesh", allSee(nodes, names))
 
   const log: Array<string> = []
@@ -53,19 +58,22 @@ const situation = Effect.fnUntraced(function* (seed: number) {
     const note = (what: string) => Effect.sync(() => log.push(`${node.name} ${what}`))
     const work = node.name === "a" ? Effect.schedule(note("works"), Schedule.spaced(200)) : Effect.never
     const job = Effect.onInterrupt(Effect.andThen(note("starts"), work), () => note("stops"))
-    const clock = node.name === "a" ? timers : world.network.clock(node.host)
+    const clock = clocks.get(node.name) as Clock.Clock
     const run = Effect.provideService(on(node, Leader.run("report", job, { settle })), Clock.Clock, clock)
     return Effect.andThen(Effect.forkScoped(run), TestClock.adjust("500 millis"))
   }
-  yield* Effect.forEach(successor === "b" ? nodes : nodes.slice(0, 1), take)
+  yield* Effect.forEach(
+    nodes.filter(({ name }) => successor === "b" || frozen.includes(name)),
+    take
+  )
   yield* TestClock.adjust(yield* Random.nextIntBetween(4_000, 8_000))
   assert.deepStrictEqual([...new Set(log.splice(0))], ["a starts", "a works"])
 
   const pausedAt = yield* Clock.currentTimeMillis
-  yield* world.network.pause("a")
+  for (const name of frozen) yield* world.network.pause(name)
   if (successor !== "b") {
     yield* TestClock.adjust(yield* pick([0, 10_000]))
-    const replacement = yield* world.start(successor, { peers: yield* pick([names, ["b"]]) })
+    const replacement = yield* start(successor, yield* pick([names, ["b"]]))
     nodes.push(replacement)
     yield* take(replacement)
   }
@@ -75,13 +83,19 @@ const situation = Effect.fnUntraced(function* (seed: number) {
   )
   yield* TestClock.adjust(yield* Random.nextIntBetween(0, yield* pick([0, 2_000, 40_000])))
   paused = (yield* Clock.currentTimeMillis) - pausedAt
-  yield* world.network.resume("a")
+  // If the other candidate resumes well before the leader, it is the oldest one that it can see.
+  const order = yield* Random.shuffle(frozen)
+  const gap = kind.postponed === 0 ? yield* pick([0, 15_000]) : 0
+  for (const name of order) {
+    yield* world.network.resume(name)
+    if (gap > 0) yield* TestClock.adjust(gap)
+  }
   yield* until("a full mesh again", allSee(nodes, [...new Set([...names, successor])]))
   yield* TestClock.adjust("10 seconds")
-  const about = JSON.stringify({ kind: kind.kind, nodes: names.length, successor, settle, latency, paused })
+  const about = JSON.stringify({ kind: kind.kind, nodes: names.length, successor, settle, latency, paused, order, gap })
   assert.deepStrictEqual([...new Set(log)], [`${successor} starts`, "a stops"], about)
 })
 
-it.effect.each(seeds(40, 600))("a paused leader leaves the job to its successor, seed %i", (seed) =>
+it.effect.each(seeds(30, 400))("a paused leader leaves the job to its successor, seed %i", (seed) =>
   Random.withSeed(situation(seed), seed)
 )

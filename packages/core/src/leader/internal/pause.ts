@@ -16,7 +16,11 @@ export class Pause {
   /**
    * When the process resumed, on the node's clock. It is `undefined` if there has been no pause since `end` was called.
    */
-  wokeAt: number | undefined
+  #wokeAt: number | undefined
+  /** The latest `#wokeAt` for which the members have answered, until `end` is called. */
+  #answeredFor: number | undefined
+  /** When the last long pause ended, and until when the node may wait for members that joined during it. */
+  #rejoin = { wokeAt: Infinity, until: -Infinity }
   /** How often `isOpen` has to be called so that the gaps between calls aren't taken for pauses, in milliseconds. */
   readonly interval: number
   /** The length of the pause in milliseconds. */
@@ -39,10 +43,10 @@ export class Pause {
     this.#monotonic = monotonic
     this.#wall = wall
     if (gap > this.#handle.suspectAfter) {
-      this.wokeAt = this.#handle.now()
+      this.#wokeAt = this.#handle.now()
       this.length += gap
     }
-    return this.wokeAt !== undefined
+    return this.#wokeAt !== undefined
   }
 
   /**
@@ -57,13 +61,30 @@ export class Pause {
    * once `settle` milliseconds have passed.
    */
   ask(members: ReadonlyArray<Member>, settle: number): boolean {
-    const wokeAt = this.wokeAt ?? 0
-    if (!members.some(canAnswer)) return this.#handle.now() - wokeAt >= settle
-    return haveConfirmed(this.#handle, members, wokeAt)
+    const wokeAt = this.#wokeAt ?? 0
+    const now = this.#handle.now()
+    const hasAnswers = members.some(canAnswer) ? haveConfirmed(this.#handle, members, wokeAt) : now - wokeAt >= settle
+    if (!hasAnswers) return false
+    // Further pauses don't extend the wait, or a process that is blocked again and again would never do its job.
+    if (this.isLong && this.#answeredFor === undefined) this.#rejoin = { wokeAt, until: now + settle }
+    this.#answeredFor = wokeAt
+    return true
   }
 
+  /**
+   * Whether the node is still meeting members that joined during a long pause. A new link gets `listTimeout` milliseconds
+   * to name them.
+   */
+  isRejoining(listTimeout: number): boolean {
+    const now = this.#handle.now()
+    return now < this.#rejoin.until && this.#handle.isJoining(now - listTimeout, this.#rejoin.wokeAt)
+  }
+
+  /** Forgets the pause, unless another one has come since the members answered. */
   end(): void {
-    this.wokeAt = undefined
+    if (this.#answeredFor !== this.#wokeAt) return
+    this.#answeredFor = undefined
+    this.#wokeAt = undefined
     this.length = 0
   }
 }
