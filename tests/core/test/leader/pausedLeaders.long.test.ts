@@ -96,6 +96,6 @@ const situation = Effect.fnUntraced(function* (seed: number) {
   assert.deepStrictEqual([...new Set(log)], [`${successor} starts`, "a stops"], about)
 })
 
-it.effect.each(seeds(30, 400))("a paused leader leaves the job to its successor, seed %i", (seed) =>
+it.effect.each(seeds("1-30,5625,5851", 400))("a paused leader leaves the job to its successor, seed %i", (seed) =>
   Random.withSeed(situation(seed), seed)
 )
