@@ -10,7 +10,8 @@ const rare = [
   1_310_256, // A node stops while its database hangs.
   1_420_428, // The reader of a persisted stream gives up while the entity moves.
   1_600_633, // A frozen node resumes a persisted stream that has moved.
-  1_630_094 // A full node does nothing but fire timers for four minutes.
+  1_630_094, // A full node does nothing but fire timers for four minutes.
+  1_900_004 // An entity is stopped while it reads a persisted stream.
 ].join()
 
 describe("calls to entities and workflows keep their promise", () => {
