@@ -31,11 +31,11 @@ const pausable = (clock: Clock.Clock, { isCounted, postponed }: Kind, paused: ()
   return Object.assign(Object.create(clock) as Clock.Clock, own)
 }
 
-const situation = Effect.fnUntraced(function* (seed: number) {
+const situation = Effect.fnUntraced(function* (seed: number, restarts: boolean) {
   const kind = yield* pick(kinds)
   const names = "abcdefghijklmnopqrst".split("").slice(0, yield* pick([2, 2, 3, 3, 3, 4, 5, 20]))
   // A replacement joins during the pause, so the leader has never heard of it.
-  const successor = yield* pick(["b", "replacement"])
+  const successor = restarts ? "replacement" : yield* pick(["b", "replacement"])
   // With `settle: 0`, a node doesn't wait to meet new members.
   const settle = successor === "b" ? yield* pick([0, 3_000]) : 3_000
   // Another candidate may be paused too, as on the same machine. It keeps its link to the leader.
@@ -73,6 +73,12 @@ const situation = Effect.fnUntraced(function* (seed: number) {
   for (const name of frozen) yield* world.network.pause(name)
   if (successor !== "b") {
     yield* TestClock.adjust(yield* pick([0, 10_000]))
+    if (restarts) {
+      const b = nodes[1] as TestNode
+      yield* Effect.forkScoped(b.stop)
+      yield* TestClock.adjust("8 seconds")
+      nodes[1] = yield* start("b", names)
+    }
     const replacement = yield* start(successor, yield* pick([names, ["b"]]))
     nodes.push(replacement)
     yield* take(replacement)
@@ -97,5 +103,9 @@ const situation = Effect.fnUntraced(function* (seed: number) {
 })
 
 it.effect.each(seeds("1-30,5625,5851", 400))("a paused leader leaves the job to its successor, seed %i", (seed) =>
-  Random.withSeed(situation(seed), seed)
+  Random.withSeed(situation(seed, false), seed)
+)
+
+it.effect.each(seeds("1-10,16,40", 200))("it does so too if its neighbour has restarted meanwhile, seed %i", (seed) =>
+  Random.withSeed(situation(seed, true), seed)
 )
