@@ -15,6 +15,7 @@ const situation = Effect.fnUntraced(function* (seed: number) {
   const paused = yield* Random.choice([3_500, 4_600, 8_000, 20_000])
   const awake = yield* Random.nextIntBetween(1_000, 4_000)
   const latency = yield* Random.choice([1, 5, 40])
+  const isAlone = (yield* Random.next) < 0.25
   const world = yield* makeWorld({ seed, latency })
   const nodes = yield* world.startAll("abcdefghijklmnopq".split("").slice(0, size))
   const [a, b, c] = nodes as [TestNode, TestNode, TestNode]
@@ -31,11 +32,11 @@ const situation = Effect.fnUntraced(function* (seed: number) {
   yield* take(a, role === "new candidate" ? 100 : 5_000)
   if (hasRival) yield* take(b, 100)
   yield* world.network.pause("a")
-  yield* world.kill(c)
+  yield* Effect.forEach(isAlone ? nodes.slice(1) : [c], world.kill)
 
   const { pause, resume } = world.network
   const round = Effect.all([pause("a"), TestClock.adjust(paused), resume("a"), TestClock.adjust(awake)])
-  const about = JSON.stringify({ size, role, hasRival, paused, awake, latency })
+  const about = JSON.stringify({ size, role, hasRival, paused, awake, latency, isAlone })
   // The candidate may not lead while a member that could have taken over hasn't answered and isn't known to be dead.
   yield* Effect.replicateEffect(round, 4)
   assert.notInclude(yield* seenBy(a), "c", about)

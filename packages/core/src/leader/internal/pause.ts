@@ -19,6 +19,8 @@ export class Pause {
   #wokeAt: number | undefined
   /** The latest `#wokeAt` for which the members have answered, until `end` is called. */
   #answeredFor: number | undefined
+  /** The first `#wokeAt` after which no member was reachable, until `end` is called. */
+  #aloneSince: number | undefined
   /** When the last long pause ended, and until when the node may wait for members that joined during it. */
   #rejoin = { wokeAt: Infinity, until: -Infinity }
   /** How often `isOpen` has to be called so that the gaps between calls aren't taken for pauses, in milliseconds. */
@@ -63,9 +65,13 @@ export class Pause {
   ask(members: ReadonlyArray<Member>, settle: number): boolean {
     const wokeAt = this.#wokeAt ?? 0
     const now = this.#handle.now()
-    const hasAnswers = members.some(canAnswer) ? haveConfirmed(this.#handle, members, wokeAt) : now - wokeAt >= settle
-    if (!hasAnswers) return false
-    // Further pauses don't extend the wait, or a process that is blocked again and again would never do its job.
+    // Further pauses extend neither wait for `settle`, or a process that is blocked again and again would never do its job.
+    if (members.some(canAnswer)) {
+      if (!haveConfirmed(this.#handle, members, wokeAt)) return false
+    } else {
+      this.#aloneSince ??= wokeAt
+      if (now - this.#aloneSince < settle) return false
+    }
     if (this.isLong && this.#answeredFor === undefined) this.#rejoin = { wokeAt, until: now + settle }
     this.#answeredFor = wokeAt
     return true
@@ -84,6 +90,7 @@ export class Pause {
   end(): void {
     if (this.#answeredFor !== this.#wokeAt) return
     this.#answeredFor = undefined
+    this.#aloneSince = undefined
     this.#wokeAt = undefined
     this.length = 0
   }
