@@ -106,6 +106,7 @@ it.effect.each(seeds("1-30,5625,5851", 400))("a paused leader leaves the job to 
   Random.withSeed(situation(seed, false), seed)
 )
 
-it.effect.each(seeds("1-10,16,40", 200))("it does so too if its neighbour has restarted meanwhile, seed %i", (seed) =>
-  Random.withSeed(situation(seed, true), seed)
+it.effect.each(seeds("1-10,16,40,253", 200))(
+  "it does so too if its neighbour has restarted meanwhile, seed %i",
+  (seed) => Random.withSeed(situation(seed, true), seed)
 )

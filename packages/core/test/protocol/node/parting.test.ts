@@ -62,6 +62,22 @@ describe("a peer that leaves", () => {
     expect(node.events()).toEqual(["Up a@host", "Left a@host"])
   })
 
+  it.each([
+    [0, 10_000],
+    [6_000, 4_000],
+    [30_000, 0]
+  ])("is dialed again if it stays listed: after a pause of %i ms, in %i ms", (paused, delay) => {
+    const node = new Bench()
+    const link = node.accept(peer("a@host"))
+    node.lookup([{ name: "a@host", address: addressOf("a@host") }])
+    node.pause(paused)
+    node.frame(link, { _tag: "Leave", generation: 1 })
+    node.feed({ _tag: "InputDrained", activity: [] })
+    let waited = 0
+    for (; node.take("Dial").length === 0 && waited < 20_000; waited += 100) node.pass(100)
+    expect(waited).toBeCloseTo(delay, -3)
+  })
+
   it("is Left after an authenticated shutting_down", () => {
     const node = new Bench()
     node.lookup([{ name: "z@host", address: addressOf("z@host") }])
