@@ -11,7 +11,8 @@ const rare = [
   1_420_428, // The reader of a persisted stream gives up while the entity moves.
   1_600_633, // A frozen node resumes a persisted stream that has moved.
   1_630_094, // A full node does nothing but fire timers for four minutes.
-  1_900_004 // An entity is stopped while it reads a persisted stream.
+  1_900_004, // An entity is stopped while it reads a persisted stream.
+  2_100_358 // A reply can't be stored while an entity works through more messages than its mailbox holds.
 ].join()
 
 describe("calls to entities and workflows keep their promise", () => {
