@@ -16,7 +16,7 @@
  * younger than `downAfter` when the pause began (`isExcused`). After a pause shorter than `downAfter`, a refused redial
  * also still counts (`declareDown`).
  *
- * This file owns `pausedFor`, `pausedAt`, `isDraining` and `noDownBefore`.
+ * This file owns `pausedFor`, `pausedAt`, `isCatchingUp` and `noDownBefore`.
  */
 import { count, emit } from "../base/emit.ts"
 import { isLive, type MemberRecord, type NodeState } from "../base/state.ts"
@@ -33,7 +33,7 @@ import { creditKnockProbes } from "./knocking.ts"
  * run.
  */
 export const onPause = (state: NodeState, isOver: boolean, now: number): void => {
-  const isRepeated = state.isDraining
+  const isRepeated = state.isCatchingUp
   creditPause(state, pauseLength(state, now), now)
   state.nextTick = now + state.times.tick
   state.plannedWakeAt = isOver ? state.nextTick : now
@@ -52,7 +52,7 @@ const pauseLength = ({ steppedAt, times, wakeAt }: NodeState, now: number): numb
 const creditPause = (state: NodeState, pause: number, now: number): void => {
   count(state, "stalls")
   state.pausedFor += pause
-  if (!state.isDraining) state.pausedAt = now - pause
+  if (!state.isCatchingUp) state.pausedAt = now - pause
   addLateness(state, pause, now)
   for (const link of state.links.values()) {
     link.heardAt = Math.min(now, link.heardAt + pause)
@@ -79,8 +79,8 @@ const creditPause = (state: NodeState, pause: number, now: number): void => {
     for (const entry of source.entries.values()) if (entry.absentSince !== undefined) entry.absentSince += pause
   }
   if (pause > state.times.pauseGrace) state.noDownBefore = now + state.times.pauseGrace
-  if (!state.isDraining) emit(state, { _tag: "DrainInput" })
-  state.isDraining = true
+  if (!state.isCatchingUp) emit(state, { _tag: "DrainInput" })
+  state.isCatchingUp = true
 }
 
 /**
