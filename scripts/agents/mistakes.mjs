@@ -1,5 +1,5 @@
 /** The mistakes that each package's AGENTS.md warns about. A row starts with a function that selects the packages it applies to. */
-import { isOneBuild } from "../sources.mjs"
+import { isOneBuild } from "../shared/sources.mjs"
 
 const named =
   (...names) =>

@@ -5,7 +5,7 @@
 import { readdirSync, rmSync } from "node:fs"
 import { dirname, isAbsolute, join, posix } from "node:path"
 import { rolldown } from "rolldown"
-import { entryPoints } from "../sources.mjs"
+import { entryPoints } from "../shared/sources.mjs"
 import { markEager } from "./eager.mjs"
 import { engineCheck } from "./engines.mjs"
 import { markPure } from "./pure.mjs"

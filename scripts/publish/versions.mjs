@@ -1,7 +1,7 @@
 /** Reads the versions of gc from the manifests, the changesets and the changelog. All packages share one version. */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import { root } from "../bootstrap.mjs"
+import { root } from "../shared/bootstrap.mjs"
 
 const read = (folder, file) => readFileSync(join(folder, file), "utf8")
 

@@ -10,8 +10,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
 import { parseArgs } from "node:util"
-import { root, say } from "../bootstrap.mjs"
-import { run } from "../spawn.mjs"
+import { root, say } from "../shared/bootstrap.mjs"
+import { run } from "../shared/spawn.mjs"
 
 const { positionals, values } = parseArgs({ allowPositionals: true, options: { wine: { type: "string" } } })
 if (positionals.length !== 1) {

@@ -5,8 +5,8 @@
 import { execFile } from "node:child_process"
 import { join } from "node:path"
 import { promisify } from "node:util"
-import { root } from "../bootstrap.mjs"
-import { wrap } from "../options-text.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { wrap } from "../generate/options-text.mjs"
 import { asSentence, code, fill, requireRegions, table } from "./regions.mjs"
 
 /** The sections of a command's help by their titles, without their indentation. */

@@ -1,8 +1,8 @@
 /** Fills `<!-- metrics -->` with the metrics that the packages define through `NodeMetric`. */
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { root } from "../bootstrap.mjs"
-import { packages, sourceFiles } from "../sources.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { packages, sourceFiles } from "../shared/sources.mjs"
 import { argumentsOf, asSentence, code, fill, table } from "./regions.mjs"
 import { parse } from "./syntax.mjs"
 

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { basename, dirname, join } from "node:path"
 import { promisify } from "node:util"
-import { root } from "../bootstrap.mjs"
+import { root } from "../shared/bootstrap.mjs"
 import { run } from "./bounded.mjs"
 
 /** The settings of the bundlers in the guide, as its readers copy them. */

@@ -1,7 +1,7 @@
 /** Runs the examples from the testing guide in Jest, whose modules get their own copies of globals such as `Error`. */
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { root } from "../bootstrap.mjs"
+import { root } from "../shared/bootstrap.mjs"
 import { run } from "./bounded.mjs"
 
 /** Runs them in a CommonJS project that has @gc/node installed. */

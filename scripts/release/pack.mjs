@@ -1,6 +1,6 @@
 import { join } from "node:path"
-import { root } from "../bootstrap.mjs"
-import { run } from "../spawn.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { run } from "../shared/spawn.mjs"
 
 export const tarballOf = ({ name, version }) => `${name.replace("@", "").replace("/", "-")}-${version}.tgz`
 

@@ -5,8 +5,8 @@
 import { registerHooks } from "node:module"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
-import { root } from "../bootstrap.mjs"
-import { isOneBuild, packages } from "../sources.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { isOneBuild, packages } from "../shared/sources.mjs"
 
 const targets = new Map(
   packages()

@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process"
 import { createHash } from "node:crypto"
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync } from "node:fs"
 import { dirname, join } from "node:path"
-import { root, workspaceFolders } from "../bootstrap.mjs"
-import { packages, readManifest } from "../sources.mjs"
+import { root, workspaceFolders } from "../shared/bootstrap.mjs"
+import { packages, readManifest } from "../shared/sources.mjs"
 import { run } from "./bounded.mjs"
 
 const read = (folder) => JSON.parse(readFileSync(join(folder, "package.json"), "utf8"))

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process"
 import { describe, expect, it } from "vitest"
 import { releases, since } from "../../tests/harness/src/released.ts"
-import { readManifest } from "../sources.mjs"
+import { readManifest } from "../shared/sources.mjs"
 import { admits } from "../versions/ranges.mjs"
 
 const template = readManifest("apps/third-party-discovery/template")

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, it } from "vitest"
-import { root } from "../bootstrap.mjs"
-import { catalog, importsOf, isOneBuild, packages, sourceFiles } from "../sources.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { catalog, importsOf, isOneBuild, packages, sourceFiles } from "../shared/sources.mjs"
 
 const read = (path) => readFileSync(join(root, path), "utf8")
 

@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { runInNewContext } from "node:vm"
 import { expect, it } from "vitest"
-import { root } from "../bootstrap.mjs"
+import { root } from "../shared/bootstrap.mjs"
 import { engineCheck } from "../build/engines.mjs"
-import { importsOf, readManifest } from "../sources.mjs"
+import { importsOf, readManifest } from "../shared/sources.mjs"
 
 const program = join(root, "packages/cli/src/bin.ts")
 

@@ -13,12 +13,12 @@ import {
 import { tmpdir } from "node:os"
 import { join, relative } from "node:path"
 import { afterAll, beforeAll, describe, expect, it } from "vitest"
-import { root } from "../bootstrap.mjs"
-import { copyCheckout } from "../checkout.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { copyCheckout } from "../shared/checkout.mjs"
 import { run } from "../release/bounded.mjs"
 import { threeNodes, tryTwice } from "../release/clusters.mjs"
 import { compile, install, installedEntries, writeTypeCheck } from "../release/projects.mjs"
-import { catalog, packages, readManifest } from "../sources.mjs"
+import { catalog, packages, readManifest } from "../shared/sources.mjs"
 
 /** The maximum size of all other packages than effect, in bytes. */
 const limit = 35e6

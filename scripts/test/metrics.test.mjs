@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, it } from "vitest"
-import { root } from "../bootstrap.mjs"
+import { root } from "../shared/bootstrap.mjs"
 import { readMetrics } from "../reference/metrics.mjs"
 
 const read = (file) => readFileSync(join(root, file), "utf8")

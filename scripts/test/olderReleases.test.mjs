@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, it } from "vitest"
 import { capabilities } from "../../packages/core/src/protocol/wire/identity.ts"
-import { root } from "../bootstrap.mjs"
+import { root } from "../shared/bootstrap.mjs"
 import { tablesIn } from "../measurements/tables.mjs"
 
 const read = (file) => readFileSync(join(root, file), "utf8")

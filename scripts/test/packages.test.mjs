@@ -3,8 +3,8 @@ import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { describe, expect, it } from "vitest"
 import { reference } from "../../packages/core/src/configuration/Configuration.ts"
-import { root } from "../bootstrap.mjs"
-import { isOneBuild, packages, readManifest } from "../sources.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { isOneBuild, packages, readManifest } from "../shared/sources.mjs"
 
 const read = (file) => readFileSync(join(root, file), "utf8")
 

@@ -1,9 +1,9 @@
 /** Finds versions in the npm registry. */
 import { execFile } from "node:child_process"
 import { promisify } from "node:util"
-import { root } from "../bootstrap.mjs"
-import { packages, readManifest } from "../sources.mjs"
-import { invocationOf } from "../spawn.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { packages, readManifest } from "../shared/sources.mjs"
+import { invocationOf } from "../shared/spawn.mjs"
 
 /** Runs a program, and returns its stdout: npm writes warnings to stderr. */
 export const outputOf = async (command, args, env = process.env) => {

@@ -21,7 +21,10 @@ const eventually = <A>(read: () => A) => expect.poll(read, { timeout: 25_000, in
 let folder = ""
 
 beforeAll(async () => {
-  const { ensureTools } = await load<{ ensureTools: (name: string) => Promise<string> }>(root, "scripts/install.mjs")
+  const { ensureTools } = await load<{ ensureTools: (name: string) => Promise<string> }>(
+    root,
+    "scripts/setup/install.mjs"
+  )
   const tools = await ensureTools("pubsub")
   folder = mkdtempSync(join(tmpdir(), "gc-pubsub-"))
   symlinkSync(join(tools, "node_modules"), join(folder, "node_modules"))

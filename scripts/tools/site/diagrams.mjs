@@ -3,7 +3,7 @@ import mermaid from "mermaid"
 import assert from "node:assert/strict"
 import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import { root } from "../../bootstrap.mjs"
+import { root } from "../../shared/bootstrap.mjs"
 
 const isOutput = (path) => /(?:^|\/)(?:node_modules|dist)$/.test(path)
 

@@ -1,7 +1,7 @@
 /** Completes the built site with the API reference and the files for language models, and checks its links. */
 import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { root } from "../../bootstrap.mjs"
+import { root } from "../../shared/bootstrap.mjs"
 import { linkOf } from "./markdown.mjs"
 import { pages, read, sections, site } from "./pages.mjs"
 

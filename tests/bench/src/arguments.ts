@@ -34,7 +34,7 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
   --only S          measure only these sections
   --rounds N        the number of rounds, from 1 to 50 (default: ${defaultRounds}, with --quick 1)
   --json            print one JSON object instead of tables
-  --markdown        print tables in Markdown, which scripts/measurements.mjs writes into the manual
+  --markdown        print tables in Markdown, which scripts/measurements/main.mjs writes into the manual
   --against DIR     alternate gc with the build of another checkout, after "npm run build" there; measure others
                     only if --contestants names them
   --contestants C   measure only these contestants

@@ -1,4 +1,4 @@
-/** PostgreSQL servers for tests and programs. Debian keeps `postgres` and `initdb` off the PATH: see scripts/interop.mjs. */
+/** PostgreSQL servers for tests and programs. Debian keeps `postgres` and `initdb` off the PATH: see scripts/interop/programs.mjs. */
 import * as PgClient from "@effect/sql-pg/PgClient"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"

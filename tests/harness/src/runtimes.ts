@@ -56,7 +56,7 @@ const lock = (): Promise<(() => void) | undefined> =>
  * run side by side take turns.
  */
 export const installRuntimes = async (): Promise<void> => {
-  const { ensureTools } = (await import(new URL("../../../scripts/install.mjs", import.meta.url).href)) as {
+  const { ensureTools } = (await import(new URL("../../../scripts/setup/install.mjs", import.meta.url).href)) as {
     readonly ensureTools: (name: string) => Promise<string>
   }
   let release = await lock()

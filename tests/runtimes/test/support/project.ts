@@ -43,7 +43,10 @@ const linkDependencies = (folder: string, key: "dependencies" | "devDependencies
 export const makeProject = async (): Promise<string> => {
   const project = realpathSync(mkdtempSync(join(tmpdir(), "gc-runtimes-")))
   const [tarballs, modules] = [join(project, "tarballs"), join(project, "node_modules")]
-  await Promise.all([installRuntimes(), runScript("build/packages.mjs").then(() => runScript("pack.mjs", tarballs))])
+  await Promise.all([
+    installRuntimes(),
+    runScript("build/packages.mjs").then(() => runScript("publish/pack.mjs", tarballs))
+  ])
   for (const tarball of readdirSync(tarballs)) {
     const name = tarball.replace(/^gc-|-\d+\.\d+\.\d+.*$/g, "")
     const folder = join(modules, "@gc", name)

@@ -1,5 +1,5 @@
 /**
- * Tests docs/recipes/nextjs.md with real Next.js servers: `pnpm exec node scripts/next-check.mjs`. It installs Next.js and the packed @gc/node in a temporary
+ * Tests docs/recipes/nextjs.md with real Next.js servers: `pnpm exec node scripts/release/next-check.mjs`. It installs Next.js and the packed @gc/node in a temporary
  * folder, and builds an app from the files that the manual shows. That takes too long for each push, so the nightly workflow runs it.
  */
 import assert from "node:assert/strict"
@@ -8,13 +8,13 @@ import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { after, afterEach, before, beforeEach, describe, it } from "node:test"
 import { setTimeout } from "node:timers/promises"
-import { Child, patience } from "../tests/harness/src/Child.ts"
-import { freePort } from "../tests/harness/src/ports.ts"
-import { root } from "./bootstrap.mjs"
-import "./build/packages.mjs"
-import { pack } from "./release/pack.mjs"
-import { packages } from "./sources.mjs"
-import { run } from "./spawn.mjs"
+import { Child, patience } from "../../tests/harness/src/Child.ts"
+import { freePort } from "../../tests/harness/src/ports.ts"
+import { root } from "../shared/bootstrap.mjs"
+import "../build/packages.mjs"
+import { pack } from "./pack.mjs"
+import { packages } from "../shared/sources.mjs"
+import { run } from "../shared/spawn.mjs"
 
 const recipe = readFileSync(join(root, "docs/recipes/nextjs.md"), "utf8")
 const frameworks = readFileSync(join(root, "docs/guides/frameworks.md"), "utf8")

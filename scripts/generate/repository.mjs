@@ -4,10 +4,10 @@
  */
 import { lstatSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { root } from "./bootstrap.mjs"
-import { checkoutFiles } from "./checkout.mjs"
-import { repositoryOf, strayRepositories, withRepository } from "./publish/address.mjs"
-import { readManifest, report } from "./sources.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { checkoutFiles } from "../shared/checkout.mjs"
+import { repositoryOf, strayRepositories, withRepository } from "../publish/address.mjs"
+import { readManifest, report } from "../shared/sources.mjs"
 
 const wanted = repositoryOf(readManifest("."))
 // Until this script has run, the packages still have the previous address.

@@ -3,21 +3,13 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, 
 import { tmpdir } from "node:os"
 import { delimiter, dirname, join } from "node:path"
 import { parseArgs } from "node:util"
-import { root, say } from "./bootstrap.mjs"
-import { copyCheckout } from "./checkout.mjs"
-import { packages } from "./sources.mjs"
-import { run } from "./spawn.mjs"
-import { failuresOf } from "./versions/failures.mjs"
-import { admits } from "./versions/ranges.mjs"
-import {
-  compare,
-  installedVersion,
-  libraries,
-  nodeOf,
-  outputOf,
-  versionOf,
-  withCompanions
-} from "./versions/registry.mjs"
+import { root, say } from "../shared/bootstrap.mjs"
+import { copyCheckout } from "../shared/checkout.mjs"
+import { packages } from "../shared/sources.mjs"
+import { run } from "../shared/spawn.mjs"
+import { failuresOf } from "./failures.mjs"
+import { admits } from "./ranges.mjs"
+import { compare, installedVersion, libraries, nodeOf, outputOf, versionOf, withCompanions } from "./registry.mjs"
 
 const usage = `Runs the tests with other versions, and says what breaks. With another library, they run in a copy of the checkout.
 
@@ -74,10 +66,14 @@ const copyWith = async (versions) => {
 /** Runs a task, and returns what breaks in it. */
 const failuresIn = async (task, args, node, options) => {
   if (task === "typecheck") {
-    const { code, output } = await run(node, ["node_modules/typescript/bin/tsc", "-b", "tests/tsconfig.checked.json"], {
-      ...options,
-      capture: true
-    })
+    const { code, output } = await run(
+      node,
+      ["node_modules/typescript/bin/tsc", "-b", "tests/config/tsconfig.checked.json"],
+      {
+        ...options,
+        capture: true
+      }
+    )
     const errors = output.split("\n").filter((line) => / error TS\d+/.test(line))
     return code === 0 ? [] : errors.length > 0 ? errors : [`typecheck failed: ${output}`]
   }

@@ -6,8 +6,8 @@
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { basename, dirname, join, posix } from "node:path"
-import { root } from "./bootstrap.mjs"
-import { entryPoints, importsOf, isUnstable, packages, report } from "./sources.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { entryPoints, importsOf, isUnstable, packages, report } from "../shared/sources.mjs"
 
 const check = process.argv.includes("--check")
 

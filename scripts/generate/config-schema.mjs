@@ -6,25 +6,25 @@
  * - the types of the configuration for programs, in packages/node;
  * - the AGENTS.md of each package;
  * - the members of the option interfaces in the sources;
- * - the marked regions of the manual (see reference/regions.mjs).
+ * - the marked regions of the manual (see ../reference/regions.mjs).
  */
 import { spawnSync } from "node:child_process"
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
-import { agentsPage } from "./agents/page.mjs"
-import { root } from "./bootstrap.mjs"
+import { agentsPage } from "../agents/page.mjs"
+import { root } from "../shared/bootstrap.mjs"
 import { configurationTypes } from "./configuration-types.mjs"
 import { fieldsIn, members } from "./options-text.mjs"
 import { filesWithOwnPlugins, withOwnPlugins } from "./ownPlugins.mjs"
-import { withKeys } from "./reference/configuration.mjs"
-import { withHelp } from "./reference/help.mjs"
-import { withMetrics } from "./reference/metrics.mjs"
-import { withModules } from "./reference/modules.mjs"
-import { withNodeApi } from "./reference/nodeApi.mjs"
-import { withReasons } from "./reference/reasons.mjs"
-import { replaceAsync } from "./reference/regions.mjs"
-import { packages, report } from "./sources.mjs"
-import { invocationOf, run } from "./spawn.mjs"
+import { withKeys } from "../reference/configuration.mjs"
+import { withHelp } from "../reference/help.mjs"
+import { withMetrics } from "../reference/metrics.mjs"
+import { withModules } from "../reference/modules.mjs"
+import { withNodeApi } from "../reference/nodeApi.mjs"
+import { withReasons } from "../reference/reasons.mjs"
+import { replaceAsync } from "../reference/regions.mjs"
+import { packages, report } from "../shared/sources.mjs"
+import { invocationOf, run } from "../shared/spawn.mjs"
 
 /** Replaces the members of the interfaces in a module whose first line names their descriptions. */
 const interfaces = (text, target) =>

@@ -7,7 +7,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node"
  * and size, and a long file that starts last runs alone.
  */
 export const beginningWith = (...files: ReadonlyArray<string>): typeof BaseSequencer => {
-  const paths = files.map((file) => join(import.meta.dirname, "..", file))
+  const paths = files.map((file) => join(import.meta.dirname, "../..", file))
   const missing = paths.find((path) => !existsSync(path))
   if (missing !== undefined)
     throw new Error(`${missing} does not exist: correct its path in the configuration of vitest`)

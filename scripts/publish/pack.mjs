@@ -1,9 +1,9 @@
 /** Packs the built packages into a folder: `npm run pack -- ~/gc-packages`. */
 import { mkdirSync } from "node:fs"
 import { resolve } from "node:path"
-import { say } from "./bootstrap.mjs"
-import { pack } from "./release/pack.mjs"
-import { packages } from "./sources.mjs"
+import { say } from "../shared/bootstrap.mjs"
+import { pack } from "../release/pack.mjs"
+import { packages } from "../shared/sources.mjs"
 
 const [folder, ...rest] = process.argv.slice(2)
 if (folder === undefined || rest.length > 0) {

@@ -1,5 +1,5 @@
 /** The discoveries, transports and resolvers of gc. "npm run generate" copies this list into the packages that load them by key. */
-import { packages } from "./sources.mjs"
+import { packages } from "../shared/sources.mjs"
 
 /** The keys of each kind, in the order in which the schema and the error messages list them. */
 const keys = {
@@ -23,14 +23,14 @@ const forms = {
 
 export const filesWithOwnPlugins = Object.keys(forms)
 
-const region = /^( *\/\/ From scripts\/ownPlugins\.mjs, written by "npm run generate"\n)[\s\S]*?^\}/m
+const region = /^( *\/\/ From scripts\/generate\/ownPlugins\.mjs, written by "npm run generate"\n)[\s\S]*?^\}/m
 
 /** Rewrites the list in one of those files. Fails if the list lacks a package of the workspace. */
 export const withOwnPlugins = (text, target) => {
   for (const { manifest } of packages()) {
     const [, kind, key] = /^@gc\/(discovery|transport)-(.+)$/.exec(manifest.name) ?? []
     if (kind !== undefined && !keys[kind].includes(key))
-      throw new Error(`add ${manifest.name} to scripts/ownPlugins.mjs`)
+      throw new Error(`add ${manifest.name} to scripts/generate/ownPlugins.mjs`)
   }
   if (!region.test(text)) throw new Error("the comment that marks the list of plugins is missing")
   const members = Object.keys(keys).map((kind) => `${kind}: ${forms[target](kind)}`)

@@ -3,7 +3,7 @@
  *
  * Other scripts call this one through `npm run`. If they called `node` themselves, their shell would keep using the old one.
  */
-import { root, say } from "./bootstrap.mjs"
+import { root, say } from "../shared/bootstrap.mjs"
 import { install } from "./install.mjs"
 
 try {

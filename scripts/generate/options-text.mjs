@@ -1,8 +1,8 @@
 /** Formats descriptions of options (packages/core/src/options/Field.ts) as rows of tables and as members of interfaces. */
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
-import { root } from "./bootstrap.mjs"
-import { code } from "./reference/regions.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { code } from "../reference/regions.mjs"
 
 const width = 120
 

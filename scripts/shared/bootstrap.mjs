@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
 
-export const root = dirname(dirname(fileURLToPath(import.meta.url)))
+export const root = join(dirname(fileURLToPath(import.meta.url)), "../..")
 
 /** Prints progress to stderr, since stdout belongs to the program that a task runs. */
 export const say = (line) => process.stderr.write(`${line}\n`)

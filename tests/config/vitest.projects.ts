@@ -1,11 +1,11 @@
 /** What the projects of vitest have in common. */
-import { quickStart } from "./harness/src/Child.ts"
+import { quickStart } from "../harness/src/Child.ts"
 import { shared } from "./vitest.shared.ts"
 import { existsSync } from "node:fs"
 import { delimiter, dirname, join, posix, relative } from "node:path"
 import type { TestUserConfig } from "vitest/config"
 
-export const root = dirname(import.meta.dirname)
+export const root = join(import.meta.dirname, "../..")
 
 /** In the folder of a package, only its own tests run. */
 export const folder = relative(root, process.cwd()).replaceAll("\\", "/") || "{packages/*,apps/*,tests/*,scripts}"
@@ -34,7 +34,7 @@ export const common: TestUserConfig = {
   ...shared,
   execArgv: [...(shared.execArgv ?? []), quickStart],
   exclude: ["**/node_modules/**", "**/.released/**", ...excluded],
-  setupFiles: process.platform === "win32" ? ["tests/vitest.windows.ts"] : []
+  setupFiles: process.platform === "win32" ? ["tests/config/vitest.windows.ts"] : []
 }
 
 export const within = (timeout: number) => ({ testTimeout: timeout, hookTimeout: timeout })

@@ -2,5 +2,5 @@
 await import("./repository.mjs")
 await import("./live-page.mjs")
 await import("./config-schema.mjs")
-await import("./build/packages.mjs")
+await import("../build/packages.mjs")
 await import("./api-report.mjs")

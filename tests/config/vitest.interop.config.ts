@@ -1,5 +1,5 @@
 /** The project `interop`. It has a file of its own, because only then can `--project interop` select both of its parts. */
-import { sized } from "./harness/src/size.ts"
+import { sized } from "../harness/src/size.ts"
 import { common, folder, inFolder, project, root, within } from "./vitest.projects.ts"
 import { join } from "node:path"
 import { defineConfig } from "vitest/config"
@@ -17,7 +17,7 @@ const alone = [
   )
 ]
 
-const globalSetup = join(root, "scripts/interop.mjs")
+const globalSetup = join(root, "scripts/interop/programs.mjs")
 
 export default defineConfig({
   root,

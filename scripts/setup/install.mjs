@@ -1,8 +1,8 @@
 /** Runs `pnpm install` on a machine that only has Node 20 and npm. */
 import { existsSync, readFileSync, rmSync } from "node:fs"
 import { join } from "node:path"
-import { root, say } from "./bootstrap.mjs"
-import { run } from "./spawn.mjs"
+import { root, say } from "../shared/bootstrap.mjs"
+import { run } from "../shared/spawn.mjs"
 
 const read = (file) => (existsSync(file) ? readFileSync(file, "utf8") : undefined)
 

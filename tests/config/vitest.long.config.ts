@@ -1,5 +1,5 @@
 /** The project `long`. It has a file of its own, because only then can `--project long` select all of its parts. */
-import { sized } from "./harness/src/size.ts"
+import { sized } from "../harness/src/size.ts"
 import { common, folder, inFolder, project, root, within, withoutEpmd } from "./vitest.projects.ts"
 import { defineConfig } from "vitest/config"
 

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { rolldown } from "rolldown"
-import { root } from "./bootstrap.mjs"
-import { report } from "./sources.mjs"
+import { root } from "../shared/bootstrap.mjs"
+import { report } from "../shared/sources.mjs"
 
 const folder = join(root, "packages/ui/page")
 const read = (name) => readFileSync(join(folder, name), "utf8")

@@ -7,8 +7,8 @@
 import { spawnSync } from "node:child_process"
 import { rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { root, workspaceFolders } from "./bootstrap.mjs"
-import { readManifest } from "./sources.mjs"
+import { root, workspaceFolders } from "../shared/bootstrap.mjs"
+import { readManifest } from "../shared/sources.mjs"
 
 /** npm sets this variable for the scripts of a clone. */
 const isClone = process.env._PACOTE_NO_PREPARE_ !== undefined

@@ -1,14 +1,14 @@
 /**
  * Writes the tables of a run into the pages that show them. It reads the run from standard input:
  *
- *     npm run -s bench -- --markdown | node scripts/measurements.mjs
- *     npm run -s processes -- --json | node scripts/measurements.mjs
+ *     npm run -s bench -- --markdown | node scripts/measurements/main.mjs
+ *     npm run -s processes -- --json | node scripts/measurements/main.mjs
  */
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { text } from "node:stream/consumers"
-import { root, say } from "./bootstrap.mjs"
-import { pages, withRun } from "./measurements/pages.mjs"
+import { root, say } from "../shared/bootstrap.mjs"
+import { pages, withRun } from "./pages.mjs"
 
 try {
   const output = await text(process.stdin)

@@ -11,15 +11,15 @@ import { mkdtempSync, realpathSync, rmSync, statSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
-import { root, say } from "./bootstrap.mjs"
-import { ensureTools } from "./install.mjs"
-import { requirePrograms } from "./interop.mjs"
-import { deadline, run } from "./release/bounded.mjs"
-import { bundleProgram } from "./release/bundlers.mjs"
-import { runEarlierPrograms, source as earlierPrograms } from "./release/earlier.mjs"
-import { internalsAreClosed, threeNodes, tryTwice } from "./release/clusters.mjs"
-import { runGuideInJest } from "./release/jest.mjs"
-import { attached, installByUrl } from "./release/managers.mjs"
+import { root, say } from "../shared/bootstrap.mjs"
+import { ensureTools } from "../setup/install.mjs"
+import { requirePrograms } from "../interop/programs.mjs"
+import { deadline, run } from "./bounded.mjs"
+import { bundleProgram } from "./bundlers.mjs"
+import { runEarlierPrograms, source as earlierPrograms } from "./earlier.mjs"
+import { internalsAreClosed, threeNodes, tryTwice } from "./clusters.mjs"
+import { runGuideInJest } from "./jest.mjs"
+import { attached, installByUrl } from "./managers.mjs"
 import {
   compareInstalled,
   compile,
@@ -28,14 +28,14 @@ import {
   installedEntries,
   writeNodeConfig,
   writeTypeCheck
-} from "./release/projects.mjs"
-import { startRegistry } from "./release/registry.mjs"
-import { tarballOf } from "./release/pack.mjs"
-import { oldNodeTypes, seed } from "./release/seeds.mjs"
-import { checkTarball, filesOf } from "./release/tarball.mjs"
-import { reportText } from "./release/text.mjs"
-import { upgradeInPlace } from "./release/upgrade.mjs"
-import { packages, readManifest } from "./sources.mjs"
+} from "./projects.mjs"
+import { startRegistry } from "./registry.mjs"
+import { tarballOf } from "./pack.mjs"
+import { oldNodeTypes, seed } from "./seeds.mjs"
+import { checkTarball, filesOf } from "./tarball.mjs"
+import { reportText } from "./text.mjs"
+import { upgradeInPlace } from "./upgrade.mjs"
+import { packages, readManifest } from "../shared/sources.mjs"
 
 const options = ["--json", "--keep"]
 const args = process.argv.slice(2)

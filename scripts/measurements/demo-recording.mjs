@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { stripVTControlCharacters } from "node:util"
-import { root, say } from "./bootstrap.mjs"
+import { root, say } from "../shared/bootstrap.mjs"
 
 const target = "docs/demo.svg"
 const columns = 80

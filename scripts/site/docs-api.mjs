@@ -1,10 +1,10 @@
 /** Writes the API reference of all packages to docs/api, as HTML. */
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
-import { root, say } from "./bootstrap.mjs"
-import { ensureTools } from "./install.mjs"
-import { run } from "./release/bounded.mjs"
-import { entryPoints, isUnstable, packages } from "./sources.mjs"
+import { root, say } from "../shared/bootstrap.mjs"
+import { ensureTools } from "../setup/install.mjs"
+import { run } from "../release/bounded.mjs"
+import { entryPoints, isUnstable, packages } from "../shared/sources.mjs"
 
 const target = "docs/api"
 /** Entry points that may change in any release. */
