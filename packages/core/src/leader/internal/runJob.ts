@@ -34,7 +34,7 @@ interface Stopping {
   readonly name: string
   readonly handle: NodeHandle | undefined
   readonly stopTimeout: Duration.Duration | undefined
-  /** The effects that stop the jobs of this candidate when its node leaves. */
+  /** The effects that stop the jobs of this candidate when its scope closes or its node leaves. */
   readonly stops: Set<Effect.Effect<void>>
 }
 
@@ -73,7 +73,11 @@ export const runJob = <A, E, R>(
         )
       }
       const leaving = Latch.makeUnsafe()
-      const stop = Effect.andThen(leaving.open, stopped("the next leader may start it while it is still running here"))
+      // A node that has left doesn't wait for the same job again when the candidate's scope closes.
+      const stop: Effect.Effect<void> = leaving.open.pipe(
+        Effect.andThen(stopped("the next leader may start it while it is still running here")),
+        Effect.map(() => void stops.delete(stop))
+      )
       // This finalizer is added first so that it runs last. A leaving node then also waits for a job that is being
       // interrupted.
       yield* Effect.addFinalizer(() => Effect.sync(() => stops.delete(stop)))
