@@ -52,7 +52,7 @@ export interface Leader {
   /**
    * Checks whether your node is the leader, and waits if that isn't known yet. A new node waits for `settle`, and if it
    * would become the first leader, it also checks with every member that it knows about all candidates. After a
-   * pause, a node waits until the members have answered, and for up to `settle` to meet those that joined meanwhile.
+   * pause, a node waits until the members have answered, and after a long one also for `settle`.
    */
   readonly isSelf: Effect.Effect<boolean>
   /** Checks whether your node is the leader, without waiting. It returns `false` as long as the answer isn't known. */
@@ -99,7 +99,8 @@ export const make = (
  *   job is interrupted on the other. After a partition, this happens as soon as they reconnect, which is at most 30
  *   seconds after the network is back.
  * - If your process was paused for longer than `suspectAfter`, it checks with the other members before any of the job's
- *   timers fire. If one of them has taken over, that member keeps the job, and it is interrupted on your node.
+ *   timers fire. If one of them has taken over, that member keeps the job, and it is interrupted on your node. After a
+ *   pause that can get it declared down, your node also waits for `settle`, and gives way to other leaders for a minute.
  * - Before a node becomes the first leader, it waits for `settle`, and checks with every member that it knows about
  *   all candidates. That check can take longer than `settle` if the cluster is busy or a member is paused.
  * - If nodes start and don't find each other within `settle`, each of them runs the job. In a cluster of three,

@@ -31,13 +31,31 @@ const pausable = (clock: Clock.Clock, { isCounted, postponed }: Kind, paused: ()
   return Object.assign(Object.create(clock) as Clock.Clock, own)
 }
 
-const situation = Effect.fnUntraced(function* (seed: number, restarts: boolean) {
+/** These keep the leader from meeting its successor before it continues, so both may run the job for a while. */
+const hindrances = [
+  "its network returns late",
+  "all its former members have gone",
+  "it pauses again before they meet",
+  "its successor has had a pause too",
+  "settle is 0",
+  "peer exchange is off"
+] as const
+type Twist = (typeof hindrances)[number] | "its neighbour restarts" | "none"
+
+const situation = Effect.fnUntraced(function* (seed: number, twist: Twist) {
+  const isHindered = hindrances.some((each) => each === twist)
+  const isLate = /late|again|too/.test(twist)
   const kind = yield* pick(kinds)
   const names = "abcdefghijklmnopqrst".split("").slice(0, yield* pick([2, 2, 3, 3, 3, 4, 5, 20]))
   // A replacement joins during the pause, so the leader has never heard of it.
-  const successor = restarts ? "replacement" : yield* pick(["b", "replacement"])
-  // With `settle: 0`, a node doesn't wait to meet new members.
-  const settle = successor === "b" ? yield* pick([0, 3_000]) : 3_000
+  const successor =
+    twist === "its successor has had a pause too"
+      ? "b"
+      : twist === "none" || isLate
+        ? yield* pick(["b", "replacement"])
+        : "replacement"
+  const settle = successor === "b" ? yield* pick([0, 3_000]) : twist === "settle is 0" ? 0 : 3_000
+  const peerExchange = twist !== "peer exchange is off"
   // Another candidate may be paused too, as on the same machine. It keeps its link to the leader.
   const frozen = names.includes("c") ? yield* pick([["a"], ["a", "c"]]) : ["a"]
   const latency = yield* pick([1, 5, 40])
@@ -48,7 +66,7 @@ const situation = Effect.fnUntraced(function* (seed: number, restarts: boolean) 
     const transport = world.network.transport(name, { port: 4370 })
     const timers = pausable(world.network.clock(name), kind, () => (frozen.includes(name) ? paused : 0))
     clocks.set(name, timers)
-    return world.start(name, { peers, timers, transport })
+    return world.start(name, { peerExchange, peers, timers, transport })
   }
   const nodes = yield* Effect.forEach(names, (name) => start(name, names))
   yield* until("a full mesh", allSee(nodes, names))
@@ -69,17 +87,27 @@ const situation = Effect.fnUntraced(function* (seed: number, restarts: boolean) 
   yield* TestClock.adjust(yield* Random.nextIntBetween(4_000, 8_000))
   assert.deepStrictEqual([...new Set(log.splice(0))], ["a starts", "a works"])
 
+  if (twist === "its successor has had a pause too") {
+    yield* world.network.pause("b")
+    yield* TestClock.adjust(yield* pick([5_000, 90_000]))
+    yield* world.network.resume("b")
+    yield* until("b is back", allSee(nodes, names))
+    yield* TestClock.adjust("5 seconds")
+    assert.deepStrictEqual([...new Set(log.splice(0))], ["a works"])
+  }
+
   const pausedAt = yield* Clock.currentTimeMillis
   for (const name of frozen) yield* world.network.pause(name)
   if (successor !== "b") {
     yield* TestClock.adjust(yield* pick([0, 10_000]))
-    if (restarts) {
+    if (twist === "its neighbour restarts") {
       const b = nodes[1] as TestNode
       yield* Effect.forkScoped(b.stop)
       yield* TestClock.adjust("8 seconds")
       nodes[1] = yield* start("b", names)
     }
-    const replacement = yield* start(successor, yield* pick([names, ["b"]]))
+    const mustList = !peerExchange || twist === "all its former members have gone"
+    const replacement = yield* start(successor, mustList ? names : yield* pick([names, ["b"]]))
     nodes.push(replacement)
     yield* take(replacement)
   }
@@ -87,6 +115,12 @@ const situation = Effect.fnUntraced(function* (seed: number, restarts: boolean) 
     "a successor",
     Effect.sync(() => log.length > 0)
   )
+  const gone = twist === "all its former members have gone" ? names.filter((name) => !frozen.includes(name)) : []
+  const staying = nodes.filter(({ name }) => !gone.includes(name))
+  for (const node of nodes) if (gone.includes(node.name)) yield* world.kill(node)
+  if (isLate) yield* world.network.partition([frozen])
+  // A newcomer that can't find the leader starts the job within moments. That is no takeover unless the pause is long.
+  if (isHindered) yield* TestClock.adjust(Math.max(0, pausedAt + 5_000 - (yield* Clock.currentTimeMillis)))
   yield* TestClock.adjust(yield* Random.nextIntBetween(0, yield* pick([0, 2_000, 40_000])))
   paused = (yield* Clock.currentTimeMillis) - pausedAt
   // If the other candidate resumes well before the leader, it is the oldest one that it can see.
@@ -96,17 +130,40 @@ const situation = Effect.fnUntraced(function* (seed: number, restarts: boolean) 
     yield* world.network.resume(name)
     if (gap > 0) yield* TestClock.adjust(gap)
   }
-  yield* until("a full mesh again", allSee(nodes, [...new Set([...names, successor])]))
+  if (twist === "it pauses again before they meet") {
+    yield* TestClock.adjust(yield* Random.nextIntBetween(0, 10_000))
+    const again = yield* pick([3_500, 10_000, 90_000])
+    for (const name of frozen) yield* world.network.pause(name)
+    yield* TestClock.adjust(again)
+    paused += again
+    for (const name of frozen) yield* world.network.resume(name)
+  }
+  if (isLate) {
+    yield* TestClock.adjust(yield* Random.nextIntBetween(1_000, 20_000))
+    yield* world.network.heal
+  }
+  const members = staying.map(({ name }) => name)
+  yield* until("a full mesh again", allSee(staying, members))
   yield* TestClock.adjust("10 seconds")
   const about = JSON.stringify({ kind: kind.kind, nodes: names.length, successor, settle, latency, paused, order, gap })
-  assert.deepStrictEqual([...new Set(log)], [`${successor} starts`, "a stops"], about)
+  if (!isHindered) return assert.deepStrictEqual([...new Set(log)], [`${successor} starts`, "a stops"], about)
+  const linesOf = (name: string) => log.filter((line) => line.startsWith(`${name} `))
+  assert.deepStrictEqual(linesOf(successor), [`${successor} starts`], about)
+  for (const name of frozen)
+    assert.oneOf(linesOf(name).at(-1), name === "a" ? ["a stops"] : ["c stops", undefined], about)
 })
 
 it.effect.each(seeds("1-30,5625,5851", 400))("a paused leader leaves the job to its successor, seed %i", (seed) =>
-  Random.withSeed(situation(seed, false), seed)
+  Random.withSeed(situation(seed, "none"), seed)
 )
 
 it.effect.each(seeds("1-10,16,40,253", 200))(
   "it does so too if its neighbour has restarted meanwhile, seed %i",
-  (seed) => Random.withSeed(situation(seed, true), seed)
+  (seed) => Random.withSeed(situation(seed, "its neighbour restarts"), seed)
 )
+
+for (const hindrance of hindrances) {
+  it.effect.each(seeds("1-4,9", 50))(`it gives way as soon as they meet if ${hindrance}, seed %i`, (seed) =>
+    Random.withSeed(situation(seed, hindrance), seed)
+  )
+}

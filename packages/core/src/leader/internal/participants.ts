@@ -49,6 +49,12 @@ export const reserveKey = (name: string, self: LocalNode): Effect.Effect<string,
  */
 export const sinceAfter = (pause: number): number => Math.min(9e12 + pause, 1e13 - 1)
 
+/**
+ * Returns the start time that a leader publishes once it has continued at this time. It loses to any rival that wasn't
+ * paused, or continued earlier, but wins against one that has yet to continue.
+ */
+export const sinceResuming = (at: number): number => Math.min(4e12 + at, 9e12 - 1)
+
 /** Returns the members that are candidates for the job with this metadata key. */
 export const participantsIn = (members: ReadonlyArray<Member>, key: string): ReadonlyArray<Participant> =>
   members.flatMap(({ metadata, name, self }) => {
