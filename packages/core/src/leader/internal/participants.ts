@@ -3,17 +3,12 @@ import type * as Scope from "effect/Scope"
 import { OptionInvalid } from "../../errors/ClusterError.ts"
 import type { LocalNode } from "../../nodes/LocalNode.ts"
 import type { Member } from "../../nodes/Member.ts"
-import { type JobEntry, jobPrefix, readEntry } from "../protocol/jobMetadata.ts"
+import type { Participant } from "../protocol/election.ts"
+import { jobPrefix, readEntry } from "../protocol/jobMetadata.ts"
 import { metadataProblem } from "../../protocol/wire/metadata.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import { clip } from "../../safeguards/internal/foreign.ts"
 import { show } from "../../options/internal/optionValues.ts"
-
-/** A member that is a candidate for a job. */
-export interface Participant extends JobEntry {
-  readonly name: string
-  readonly self: boolean
-}
 
 /**
  * The metadata keys that each node's jobs are using. We can't look them up in the metadata itself, because changes made
@@ -43,40 +38,12 @@ export const reserveKey = (name: string, self: LocalNode): Effect.Effect<string,
   return Effect.acquireRelease(reserve, () => Effect.sync(() => keys.delete(key)))
 }
 
-/**
- * Returns the start time that a leader publishes after a pause of this many milliseconds. It is far in the future, so
- * the leader loses to any rival that wasn't paused, or was paused for less time.
- */
-export const sinceAfter = (pause: number): number => Math.min(9e12 + pause, 1e13 - 1)
-
-/**
- * Returns the start time that a leader publishes once it has continued at this time. It loses to any rival that wasn't
- * paused, or continued earlier, but wins against one that has yet to continue.
- */
-export const sinceResuming = (at: number): number => Math.min(4e12 + at, 9e12 - 1)
-
-/** Returns the members that are candidates for the job with this metadata key. */
-export const participantsIn = (members: ReadonlyArray<Member>, key: string): ReadonlyArray<Participant> =>
+/** Returns the other members that are candidates for the job with this metadata key. */
+export const rivalsIn = (members: ReadonlyArray<Member>, key: string): ReadonlyArray<Participant> =>
   members.flatMap(({ metadata, name, self }) => {
-    const entry = readEntry(metadata[key])
-    return entry === undefined ? [] : [{ ...entry, name, self }]
+    const entry = self ? undefined : readEntry(metadata[key])
+    return entry === undefined ? [] : [{ ...entry, name }]
   })
-
-const isEarlier = (one: Participant, other: Participant): boolean =>
-  one.since < other.since || (one.since === other.since && one.name < other.name)
-
-/**
- * Returns the member that should run the job. That is the oldest candidate that is already running it, or else the
- * oldest of all, provided that there are at least `minMembers`.
- */
-export const choose = (all: ReadonlyArray<Participant>, minMembers: number): Participant | undefined => {
-  const running = all.filter(({ runs }) => runs)
-  const candidates = running.length > 0 ? running : all.length >= minMembers ? all : []
-  return candidates.reduce<Participant | undefined>(
-    (first, each) => (first === undefined || isEarlier(each, first) ? each : first),
-    undefined
-  )
-}
 
 /** Whether a member could answer a ping from this node, because it is another node and is reachable. */
 export const canAnswer = ({ self, state }: Member): boolean => !self && state !== "unreachable"

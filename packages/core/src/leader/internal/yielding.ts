@@ -4,7 +4,7 @@ import { Cluster } from "../../cluster/Cluster.ts"
 import { handles } from "../../cluster/internal/nodeHandle.ts"
 import { jobPrefix } from "../protocol/jobMetadata.ts"
 import type { Memory } from "./lastRun.ts"
-import { participantsIn } from "./participants.ts"
+import { rivalsIn } from "./participants.ts"
 
 /** How long a leader tries to read the last run before it lets another candidate try, in milliseconds. */
 const firstPatience = 60_000
@@ -32,7 +32,7 @@ export const yielding = <R>(
     const giveUp = Effect.gen(function* () {
       const text = `${memory.source} has not returned the last run for ${patience / 1_000} s`
       yield* Effect.sleep(patience)
-      while (participantsIn(yield* cluster.members, jobPrefix + name).every(({ self }) => self)) {
+      while (rivalsIn(yield* cluster.members, jobPrefix + name).length === 0) {
         yield* Effect.sleep(firstPatience)
       }
       patience = laterPatience

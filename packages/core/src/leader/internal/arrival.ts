@@ -1,0 +1,66 @@
+import type { Member } from "../../nodes/Member.ts"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import { haveConfirmed } from "./participants.ts"
+
+/** The longest time for which a new candidate waits for its node to connect to the other members, in milliseconds. */
+const joinTimeout = 30_000
+
+/**
+ * How long a candidate waits for a member to send its list of peers, in milliseconds. In a cluster of two, no list
+ * ever comes.
+ */
+const listTimeout = 2_000
+
+/**
+ * The waits of a new candidate, which last until it knows a leader. It waits for `settle`, for its node to connect to
+ * the members that it has heard of, and for the members to confirm their metadata.
+ */
+export class Arrival {
+  readonly #handle: NodeHandle | undefined
+  readonly #settle: number
+  readonly #startedAt: number
+  #isOver = false
+  /** The time as of which the members have to confirm their metadata, until they have all done so. */
+  #unsureSince: number | undefined
+  /** Whether `settle` has yet to pass. */
+  isSettling = true
+
+  constructor(handle: NodeHandle | undefined, settle: number) {
+    this.#handle = handle
+    this.#settle = settle
+    this.#startedAt = handle?.now() ?? -Infinity
+  }
+
+  get lacksAnswers(): boolean {
+    return this.#unsureSince !== undefined
+  }
+
+  /** Whether the node is still connecting to peers, one of which may be the leader. */
+  lacksPeers(): boolean {
+    if (this.#isOver || this.#settle <= 0 || this.#handle === undefined) return false
+    const now = this.#handle.now()
+    // Wait a limited time for a link's list of peers. A link from before this candidacy isn't waited for at all.
+    const since = Math.max(this.#startedAt, now - Math.min(this.#settle, listTimeout))
+    return now < this.#startedAt + joinTimeout && this.#handle.isJoining(since)
+  }
+
+  /**
+   * Demands that the members confirm their metadata, because in a busy cluster their entries can take longer than
+   * `settle` to arrive. Their answers usually cause no extra delay if they are asked halfway through.
+   */
+  onHalfway(): void {
+    if (!this.#isOver && this.#settle > 0) this.#unsureSince = this.#handle?.now()
+  }
+
+  /** Pings the members that have yet to confirm their metadata. */
+  ask(members: ReadonlyArray<Member>): void {
+    if (this.#handle === undefined || this.#unsureSince === undefined) return
+    if (haveConfirmed(this.#handle, members, this.#unsureSince)) this.#unsureSince = undefined
+  }
+
+  end(): void {
+    this.#isOver = true
+    this.#unsureSince = undefined
+    this.isSettling = false
+  }
+}
