@@ -7,6 +7,7 @@ import { Knowledge } from "./knowledge.ts"
 import { missingLinks } from "./links.ts"
 import { hasFault, type Plan } from "./plan.ts"
 import { type Breach, type Limit, promised } from "./promise.ts"
+import { Refusals } from "./refusals.ts"
 
 const nameOf = (node: SimNode): string => `node ${node.host}`
 
@@ -34,15 +35,19 @@ export class Judge {
     this.#world = world
     this.#knowledge = new Knowledge(plan, world, faults)
     this.#dials = new Dials(plan, world, this.#knowledge, faults)
+    const refusals = new Refusals(world)
     // This judge looks at every Down itself, whatever its reason.
     world.mayTimeOut = () => true
     world.onSteps.push((node, input, outputs) => {
-      this.#knowledge.of(node).record(input, outputs, world.now)
+      this.#knowledge.record(node, input, outputs)
+      refusals.record(node, input, outputs)
       if (input._tag === "Frame") this.#ghosts.onFrame(node, input.link)
       for (const output of outputs) {
         if (output._tag === "Event" && output.event._tag === "Down") {
-          const verdict = judgeDown(plan, world, this.#knowledge, node, { ...output.event, at: world.now })
-          const what = `declares ${output.event.member.name} down as ${output.event.reason}, which it can reach`
+          const { member, reason } = output.event
+          let verdict = judgeDown(plan, world, this.#knowledge, node, { ...output.event, at: world.now })
+          if (reason === "closed" && refusals.explains(node, member.name) && verdict === "wrong") verdict = "misled"
+          const what = `declares ${member.name} down as ${reason}, which it can reach`
           if (verdict === "wrong") this.report("false-down", `${nameOf(node)} ${what}`)
           else if (verdict !== "right") this.limits.add(verdict)
         } else if (output._tag === "Dial" && !this.#knowledge.isReleased(node)) {

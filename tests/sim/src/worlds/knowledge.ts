@@ -1,3 +1,4 @@
+import type { Input, Output } from "@gc/core/protocol"
 import type { SimNode } from "../node.ts"
 import { balancerAddress, type World } from "../world.ts"
 import { Experience, isLive, type Seen } from "./experience.ts"
@@ -11,6 +12,8 @@ const [handshakeTimeout, turns, slowestTurn] = [5_000, 4, 1_000]
 /** Which nodes of a world know each other in the sense of the promise, and which limit applies to those that don't. */
 export class Knowledge {
   readonly #experiences = new Map<SimNode, Experience>()
+  /** The members that each node of release 0.1.0 has disconnected by mistake, and hasn't met again. */
+  readonly #expelled = new Map<SimNode, Set<string>>()
   readonly #plan: Plan
   readonly #world: World
   readonly #faults: Faults
@@ -25,6 +28,20 @@ export class Knowledge {
     let experience = this.#experiences.get(node)
     if (experience === undefined) this.#experiences.set(node, (experience = new Experience(node.state.self.name)))
     return experience
+  }
+
+  record(node: SimNode, input: Input, outputs: ReadonlyArray<Output>): void {
+    this.of(node).record(input, outputs, this.#world.now)
+    if (this.#plan.options !== "disconnect" || input._tag === "Disconnect" || !this.isReleased(node)) return
+    const expelled = this.#expelled.get(node) ?? new Set()
+    this.#expelled.set(node, expelled)
+    for (const { event } of outputs.filter((output) => output._tag === "Event")) {
+      if (event._tag === "Up") expelled.delete(event.member.name)
+      if (event._tag !== "Down" || event.reason !== "disconnected") continue
+      const other = this.#world.nodeOf(event.member.instance) as SimNode
+      const isReused = this.#faults.addresses.some((all, host) => host !== other.host && all.has(other.address))
+      if (isReused && this.lists(node, other)) expelled.add(event.member.name)
+    }
   }
 
   /** The last event of a node about the name of another. */
@@ -70,6 +87,8 @@ export class Knowledge {
   obstacle(node: SimNode, other: SimNode): Limit | undefined {
     if (this.#plan.options === "infinity") return "infinity"
     if (this.#faults.parted(node.host, other.host)?.isMended === false) return "disconnected"
+    const hasExpelled = (one: SimNode, { state }: SimNode) => this.#expelled.get(one)?.has(state.self.name) === true
+    if (hasExpelled(node, other) || hasExpelled(other, node)) return "expelled"
     if (hasFault(this.#plan, "firewalled", other.host)) return "undialable"
     const isListed = this.of(node).listsNow(other.address, other.state.self.name)
     if (hasFault(this.#plan, "unadvertised", other.host) && !isListed) return "undialable"
