@@ -65,6 +65,16 @@ describe.concurrent("with PostgreSQL", () => {
       })
   )
 
+  it.live("a client with a single connection is accepted if its driver is PGlite, whose locks are rows", () =>
+    Effect.gen(function* () {
+      const client = Layer.fresh(clientOf((yield* postgres()).url, { maxConnections: 1 }))
+      const check = Effect.updateService(checkedClient(true), SqlClient, (sql) =>
+        Object.assign(sql, { driver: "pglite" })
+      )
+      assert.strictEqual((yield* Effect.provide(check, client)).driver, "pglite")
+    })
+  )
+
   it.live("a pooler is recognised every time while other clients keep it busy", () =>
     Effect.gen(function* () {
       const { url } = yield* pgbouncer((yield* postgres()).port)

@@ -30,7 +30,8 @@ export const checkedClient = (hasSessionLocks: boolean): Effect.Effect<SqlClient
     if (Option.isNone(found)) return yield* new SetupFailed({ reason: "client" })
     const sql = found.value
     const check = sql.onDialectOrElse({ pg: () => compareSessions(sql), orElse: () => Effect.void })
-    if (hasSessionLocks) yield* check
+    // PGlite only has one session, so Effect keeps its locks in rows.
+    if (hasSessionLocks && sql.driver !== "pglite") yield* check
     return sql
   })
 
