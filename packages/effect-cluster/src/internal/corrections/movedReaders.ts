@@ -87,9 +87,15 @@ export const movedReaders: Correction = ({ context, scope, withSharding }) => {
 
   return {
     storage: (base) => ({
-      // `Sharding` only saves a request itself while it stops, and then interrupts the caller.
+      // A `Sharding` that stops saves the request itself, and then interrupts the caller.
       saveRequest: (request, ...rest) =>
-        needsItsReader(request) ? Effect.succeed(SaveResult.Success()) : base.saveRequest(request, ...rest)
+        Effect.flatMap(
+          withSharding(({ isShutdown }) => isShutdown),
+          (isShutdown) =>
+            isShutdown && needsItsReader(request)
+              ? Effect.succeed(SaveResult.Success())
+              : base.saveRequest(request, ...rest)
+        )
     }),
     runners: (base) => ({ notify: watched(base.notify), notifyLocal: watched(base.notifyLocal) })
   }

@@ -35,7 +35,10 @@ const stopping = Exit.fail(
 const orStopping = (exit: unknown): unknown =>
   Exit.isExit(exit) && Exit.isFailure(exit) && Cause.hasInterruptsOnly(exit.cause) ? stopping : exit
 
-/** Translates interruptions while Effect decodes the results of the runners' own RPCs, so that no reply is decoded twice. */
+/**
+ * Translates interruptions while Effect decodes the results of the runners' own RPCs, so that no reply is decoded twice.
+ * It recognises them by their schema, so it only works for as long as `Rpc.exitSchema` returns the same object each time.
+ */
 const withoutInterruptions = (codecFor: CodecFor): CodecFor => {
   const results = new Set<Schema.Top>(Array.from(Runners.Rpcs.requests.values(), (rpc) => Rpc.exitSchema(rpc)))
   const translation = SchemaTransformation.transform({ decode: orStopping, encode: identity })
