@@ -29,9 +29,21 @@ type Rows = Effect.Effect<ReadonlyArray<Row>, SqlError>
 export const rowsOf = (query: { readonly unprepared: Rows }): Rows =>
   query.unprepared.pipe(Effect.provideService(SafeIntegers, true), Effect.withTracerEnabled(false))
 
-/** Hands an acknowledgement or an interruption to its entity, unless that has left this node. */
-export const deliver = ({ withSharding }: Node, envelope: IncomingEnvelope["envelope"]): Effect.Effect<void> =>
-  Effect.ignoreCause(withSharding((sharding) => sharding.send(new IncomingEnvelope({ envelope }))))
+/**
+ * Hands an acknowledgement or an interruption to its entity, unless that has left this node. It doesn't wait, and gives up
+ * after a second, because an entity only takes longer while it starts, and then has no handler that needs the message.
+ */
+export const deliver = (
+  { context, scope, withSharding }: Node,
+  envelope: IncomingEnvelope["envelope"]
+): Effect.Effect<void> =>
+  withSharding((sharding) => sharding.send(new IncomingEnvelope({ envelope }))).pipe(
+    Effect.timeout("1 second"),
+    Effect.ignoreCause,
+    Effect.setContext(context),
+    Effect.forkIn(scope, { startImmediately: true }),
+    Effect.asVoid
+  )
 
 interface Search {
   /** The streams to search for, by their request. Those of a shard that moves are removed. */
