@@ -47,4 +47,40 @@ describe("with PostgreSQL and three processes,", () => {
       yield* written(`posted for ${sender}`)
     })
   )
+
+  it.live("entities that can't start hold up no others, also after a move, and get their messages once they can", () =>
+    Effect.gen(function* () {
+      const { kill, tell, writersOf, written } = yield* makeThree((yield* postgres()).url, "setups")
+      yield* written("has posted", 3)
+      const credited = (...ids: ReadonlyArray<string>) =>
+        until(`credits for ${ids.join()}`, () => ids.every((id) => writersOf(`credited ${id}`).length >= 3))
+      yield* credited("slow", "calling")
+      yield* kill(writersOf("loads hanging").at(-1) ?? "")
+      tell("asks for a credit")
+      yield* until("the healthy entity answers", () => writersOf("got a credit").length === 2)
+      tell("repairs")
+      yield* credited("failing", "hanging", "throwing")
+    })
+  )
+
+  it.live("a call to an idle entity that is saving sees the saved state", () =>
+    Effect.gen(function* () {
+      const { writersOf } = yield* makeThree((yield* postgres()).url, "idle")
+      const counts = () => [1, 6].filter((count) => writersOf(`has ${count} items`).length > 0)
+      yield* until("the sixth call ends", () => counts().length > 0, { timeout: "100 seconds" })
+      assert.deepStrictEqual(counts(), [6])
+    })
+  )
+
+  it.live("a node that takes over a backlog handles the messages of other entities first", () =>
+    Effect.gen(function* () {
+      const { kill, tell, writersOf, written } = yield* makeThree((yield* postgres()).url, "backlog")
+      yield* written("has posted", 3)
+      yield* kill((yield* written("sends")).at(-1) ?? "")
+      tell("asks for a credit")
+      // With a poll between its batches, reading the backlog would take six minutes.
+      yield* until("the healthy entity answers", () => writersOf("got a credit").length === 2)
+      assert.isBelow(writersOf("sends").length, 200)
+    })
+  )
 })

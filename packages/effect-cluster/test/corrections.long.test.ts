@@ -17,7 +17,7 @@ import { makeDatabase } from "./endings/database.ts"
 import { effectLayers } from "./endings/effectLayers.ts"
 import { examine } from "./endings/judge.ts"
 import type { Layers } from "./endings/play.ts"
-import type { Call, Kind, Situation } from "./endings/situation.ts"
+import type { Call, Kind, Situation, Trouble } from "./endings/situation.ts"
 
 /** One runner, and a client that calls it. */
 const calm: Situation = {
@@ -29,6 +29,8 @@ const calm: Situation = {
   config: {},
   entityOptions: {},
   loadTime: 0,
+  saveTime: 0,
+  troubles: {},
   forksStreams: false,
   knowsSignals: true,
   singleton: "runs",
@@ -51,10 +53,29 @@ const times = (length: number, make: (index: number) => Call) => Array.from({ le
 const spread = (kind: Kind, more: Partial<Call>) =>
   times(12, (n) => call(kind, { entity: `desk-${n >> 1}`, from: n, ...more }))
 
+/** Two messages for an entity in trouble, which arrive in one batch, and a later one for a healthy entity. */
+const troubled = (kind: Trouble["kind"]): Partial<Situation> => ({
+  troubles: { desk: { kind, until: 25_000 } },
+  calls: [call("Store"), call("Store"), call("Store", { at: 5_000, entity: "other" })]
+})
+
 const join = { at: 100, fault: "join" } as const
 const stop = { at: 100, fault: "stop", on: 1 } as const
 
 const faults: ReadonlyArray<[file: string, fault: string, symptom: RegExp, situation: Partial<Situation>]> = [
+  [
+    "backlogs",
+    "a backlog delays the messages behind it",
+    /Store 30 was held up/,
+    {
+      config: { entityMailboxCapacity: 4, unprocessedMessageBatchSize: 2 },
+      calls: [
+        ...times(30, () => call("Store", { takes: 3_000, discard: true })),
+        call("Store", { at: 20_000, entity: "other" })
+      ],
+      events: [stop, join]
+    }
+  ],
   [
     "cancelledKeys",
     "a timeout spoils a key",
@@ -141,6 +162,18 @@ const faults: ReadonlyArray<[file: string, fault: string, symptom: RegExp, situa
     }
   ],
   [
+    "overlappingCopies",
+    "an idle entity starts again while it saves",
+    /had two copies/,
+    { entityOptions: { maxIdleTime: 1_000 }, saveTime: 4_000, calls: [call("Ask"), call("Ask", { at: 7_000 })] }
+  ],
+  [
+    "overlappingCopies",
+    "a failed setup keeps its finalizers",
+    /had two copies/,
+    { troubles: { desk: { kind: "fails", until: 100 } }, calls: [call("Ask")] }
+  ],
+  [
     "retries",
     "a stop interrupts the call to an entity that is loading",
     /was interrupted/,
@@ -162,6 +195,10 @@ const faults: ReadonlyArray<[file: string, fault: string, symptom: RegExp, situa
       events: [{ at: 100, fault: "hang", lasts: 45_000 }, join]
     }
   ],
+  ["startingEntities", "a setup that fails stops the others", /Store 2 was held up/, troubled("fails")],
+  ["startingEntities", "a setup that hangs stops the others", /Store 2 was held up/, troubled("hangs")],
+  ["startingEntities", "a setup awaits a persisted message", /Store 2 never ended/, troubled("stores")],
+  ["startingEntities", "a handler that always throws stops the others", /Store 2 was held up/, troubled("throws")],
   [
     "stoppedCallers",
     "a signal cancels a persisted message",
@@ -207,6 +244,104 @@ describe.each(faults)("%s.ts: %s", (_file, _fault, symptom, situation) => {
 
   it.live("is corrected", () =>
     Effect.map(examine({ ...calm, ...situation }), ({ violations }) => assert.deepStrictEqual(violations, []))
+  )
+})
+
+describe("startingEntities.ts", () => {
+  it.live.each([
+    ["fails", "its setup keeps failing (the row of desk is invalid)"],
+    ["hangs", "its setup, or a finalizer of its previous copy, hasn't finished"],
+    ["throws", "it restarts after a defect (defect 0)"]
+  ] as const)("logs the entity, the cause and the number of waiting messages if its code %s", ([kind, reason]) =>
+    Effect.gen(function* () {
+      const calls = times(4, (n) => call("Store", { at: n * 100 }))
+      const { history } = yield* examine({ ...calm, ...troubled(kind), calls })
+      const lines = history.log.filter(({ text }) => text.includes('Desk "desk"'))
+      assert.lengthOf(lines, 1)
+      // A message that makes its entity restart has been delivered.
+      assert.include(lines[0]!.text, `${kind === "throws" ? 3 : 4} persisted messages`)
+      assert.include(lines[0]!.text, reason)
+    })
+  )
+
+  it.live("starts the entities of a batch together, and logs only some of them by name", () =>
+    Effect.gen(function* () {
+      const calls = times(25, (n) => call("Store", { entity: `desk-${n}` }))
+      const { history, violations } = yield* examine({ ...calm, calls, loadTime: 20_000 })
+      assert.deepStrictEqual(violations, [])
+      assert.isBelow(Math.max(...history.attempts.map(({ to }) => to)), 21_000)
+      assert.lengthOf(history.log, 11)
+      assert.include(history.log.at(-1)!.text, "15 more entities")
+    })
+  )
+
+  it.live("lets a timeout cancel a message whose handler always throws", () =>
+    Effect.gen(function* () {
+      // The link is down, so the cancellation can only arrive through the database.
+      const { history } = yield* examine({
+        ...calm,
+        troubles: { desk: { kind: "throws", until: 60_000 } },
+        calls: [call("Store", { timeout: 3_000 }), call("Ask", { at: 61_000, entity: "other" })],
+        events: [{ at: 100, fault: "partition", on: 0, lasts: 4_000 }]
+      })
+      assert.isBelow(history.runs.findLast(({ id }) => id === 0)!.from, 20_000)
+    })
+  )
+})
+
+describe("fullNode.ts", () => {
+  it.live("tells a caller of its stored reply if an entity that is starting has just taken the last place", () =>
+    Effect.gen(function* () {
+      // The reader finds the later messages by itself, long before their caller's notice arrives.
+      const calls = [
+        call("Ask", { from: 1 }),
+        call("Store", { at: 1_000 }),
+        call("Store", { at: 1_005, from: 1 }),
+        call("Ask", { at: 1_023, from: 1, entity: "other" })
+      ]
+      const troubles = { other: { kind: "hangs", until: 5_000 } } as const
+      const { violations } = yield* examine({
+        ...calm,
+        latency: 20,
+        config: { maxResidentEntities: 2 },
+        troubles,
+        calls
+      })
+      assert.deepStrictEqual(violations, [])
+    })
+  )
+})
+
+describe("overlappingCopies.ts", () => {
+  it.live("sends a call to the next owner if its node stops during the finalizer of a failed setup", () =>
+    Effect.gen(function* () {
+      const troubles = { desk: { kind: "fails", until: 50 } } as const
+      const { violations } = yield* examine({
+        ...calm,
+        saveTime: 1_000,
+        troubles,
+        calls: [call("Ask")],
+        events: [stop]
+      })
+      assert.deepStrictEqual(violations, [])
+    })
+  )
+})
+
+describe("an unprocessedMessageBatchSize of 1", () => {
+  it.live("doesn't leave a message claimed after an outage at a full mailbox", () =>
+    Effect.gen(function* () {
+      const { violations } = yield* examine({
+        ...calm,
+        config: { unprocessedMessageBatchSize: 1, entityMailboxCapacity: 4, entityMessagePollInterval: 1_000 },
+        calls: [
+          ...times(15, (n) => call("Store", { at: n * 3, takes: 1_000 })),
+          call("Store", { at: 7_800, entity: "other" })
+        ],
+        events: [{ at: 6_900, fault: "refuse", lasts: 500 }]
+      })
+      assert.deepStrictEqual(violations, [])
+    })
   )
 })
 

@@ -1,11 +1,11 @@
-/** Checks in generated situations that every call ends, or that a log line says why it waits. */
+/** Checks in generated situations that every call ends or a log line says why it waits, and that no entity holds up another. */
 import { afterAll, assert, describe, it } from "@effect/vitest"
 import { isFull, seeds } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { examine } from "./endings/judge.ts"
-import { generate } from "./endings/situation.ts"
+import { generate, generateCalls } from "./endings/situation.ts"
 
-/** The seeds of rare situations. */
+/** The seeds of rare situations from `generateCalls`. */
 const rare = [
   1_310_256, // A node stops while its database hangs.
   1_420_428, // The reader of a persisted stream gives up while the entity moves.
@@ -13,7 +13,7 @@ const rare = [
   1_630_094, // A full node does nothing but fire timers for four minutes.
   1_900_004, // An entity is stopped while it reads a persisted stream.
   2_100_358 // A reply can't be stored while an entity works through more messages than its mailbox holds.
-].join()
+]
 
 describe("calls to entities and workflows keep their promise", () => {
   const excused: Record<string, number> = {}
@@ -21,9 +21,9 @@ describe("calls to entities and workflows keep their promise", () => {
     if (isFull) process.stdout.write(`How often each limit applied: ${JSON.stringify(excused, undefined, 2)}\n`)
   })
 
-  it.live.each(seeds(`1-15,${rare}`, `1-200,${rare}`))("in the situation with the seed %i", (seed) =>
+  it.live.each(seeds(`1-15,${rare.join()}`, `1-200,${rare.join()}`))("in the situation with the seed %i", (seed) =>
     Effect.gen(function* () {
-      const situation = generate(seed)
+      const situation = rare.includes(seed) ? generateCalls(seed) : generate(seed)
       const { excuses, history, violations } = yield* examine(situation)
       for (const limit of excuses) excused[limit] = (excused[limit] ?? 0) + 1
       assert.deepStrictEqual(violations, [], JSON.stringify({ ...situation, faults: history.faults }))

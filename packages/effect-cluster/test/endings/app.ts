@@ -14,7 +14,7 @@ import * as Activity from "effect/workflow/Activity"
 import * as DurableClock from "effect/workflow/DurableClock"
 import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
-import type { Attempt, History, Run } from "./history.ts"
+import type { Attempt, Copy, History, Run } from "./history.ts"
 import type { Call, Situation } from "./situation.ts"
 
 const plain = { payload: { id: Schema.Int }, success: Schema.Int, error: Schema.String }
@@ -45,8 +45,8 @@ const Desk = Entity.make("Desk", [
   Rpc.make("Rows", { ...plain, stream: true }).annotate(Persisted, true)
 ])
 
-/** The entity that handlers call. */
-const Clerk = Entity.make("Clerk", [Rpc.make("Help")])
+/** The entity that handlers and setups call. */
+const Clerk = Entity.make("Clerk", [Rpc.make("Help"), Rpc.make("File").annotate(Persisted, true)])
 
 /** The entity whose persisted streams handlers read. */
 const Archive = Entity.make("Archive", [Rpc.make("Read", { ...plain, stream: true }).annotate(Persisted, true)])
@@ -63,8 +63,14 @@ export const items = [0, 1, 2]
 export const entityOf = ({ entity, kind }: Call, id: number) =>
   kind === "Order" ? `order-${id}` : kind === "Redeem" ? `coupon-${entity}` : entity
 
-export const layerApp = (situation: Situation, { runs }: History, node: string, now: () => number, isOld: boolean) => {
-  const { calls, entityOptions, forksStreams, loadTime, singleton } = situation
+export const layerApp = (
+  situation: Situation,
+  { copies, runs }: History,
+  node: string,
+  now: () => number,
+  isOld: boolean
+) => {
+  const { calls, entityOptions, forksStreams, loadTime, saveTime, singleton, troubles } = situation
   const record = (entity: string, id?: number) =>
     Effect.acquireRelease(
       Effect.sync(() => {
@@ -78,8 +84,32 @@ export const layerApp = (situation: Situation, { runs }: History, node: string, 
         })
     )
   const pause = (millis: number) => (millis === 0 ? Effect.void : Effect.sleep(millis))
+  const troubleOf = (entity: string) => (now() < (troubles[entity]?.until ?? -Infinity) ? troubles[entity] : undefined)
+  const load = Effect.gen(function* () {
+    const { entityId: entity } = yield* Entity.CurrentAddress
+    const copy: Copy = { entity, node, from: now(), readyAt: Infinity, closingAt: Infinity, to: Infinity }
+    copies.push(copy)
+    yield* Effect.addFinalizer(
+      Effect.fnUntraced(function* () {
+        copy.closingAt = now()
+        yield* pause(saveTime)
+        copy.to = Math.min(copy.to, now())
+      })
+    )
+    yield* pause(loadTime)
+    const trouble = troubleOf(entity)
+    if (trouble?.kind === "slow") yield* pause(6_000)
+    if (trouble?.kind === "hangs") yield* pause(trouble.until - now())
+    if (trouble?.kind === "fails") throw new Error(`the row of ${entity} is invalid`)
+    if (trouble?.kind === "asks" || trouble?.kind === "stores") {
+      const clerk = (yield* Clerk.client)("clerk-0")
+      yield* Effect.ignore(trouble.kind === "asks" ? clerk.Help() : clerk.File())
+    }
+    copy.readyAt = now()
+  })
   const finish = Effect.fnUntraced(function* (id: number) {
     const { handler } = calls[id]!
+    if (troubleOf(entityOf(calls[id]!, id))?.kind === "throws") throw new Error(`defect ${id}`)
     if (handler === "relays") {
       const help = (yield* Clerk.client)(`clerk-${id % 2}`).Help()
       yield* Effect.ignore(Effect.catchTag(help, "EntityNotAssignedToRunner", () => Effect.die(new Error("no clerk"))))
@@ -133,8 +163,8 @@ export const layerApp = (situation: Situation, { runs }: History, node: string, 
   })
   const feed = singleton === "runs" ? Effect.never : Effect.delay(Effect.fail("the feed is gone"), 100)
   return Layer.mergeAll(
-    Desk.toLayer(Effect.as(pause(loadTime), desk), entityOptions),
-    Clerk.toLayer({ Help: () => Effect.void }),
+    Desk.toLayer(Effect.as(load, desk), entityOptions),
+    Clerk.toLayer({ Help: () => Effect.void, File: () => Effect.void }),
     Archive.toLayer(archive),
     isOld ? Layer.empty : Coupon.toLayer({ Redeem: handle }, entityOptions),
     Order.toLayer(order),

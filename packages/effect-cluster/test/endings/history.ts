@@ -17,6 +17,13 @@ export interface Run extends Span {
   isComplete: boolean
 }
 
+/** One copy of a desk, from the start of a setup to the end of its finalizer. */
+export interface Copy extends Span {
+  readonly entity: string
+  readyAt: number
+  closingAt: number
+}
+
 /** One call, as its caller saw it. */
 export interface Attempt extends Span {
   readonly id: number
@@ -29,6 +36,7 @@ export interface Attempt extends Span {
 export interface History {
   readonly attempts: Array<Attempt>
   readonly runs: Array<Run>
+  readonly copies: Array<Copy>
   readonly faults: Array<Span & Pick<Event, "fault">>
   /** The warnings and errors of Effect Cluster and of this package. */
   readonly log: Array<{ readonly at: number; readonly node: string; readonly text: string }>

@@ -11,15 +11,27 @@ import { databaseFaults, type Event, faults, isPersisted, isStream, type Situati
 /** How long a call may wait for the cluster without a warning, and for how long a warning counts, in milliseconds. */
 const [maxSilence, warningInterval] = [35_000, 60_000]
 
+/** How many milliseconds a call to a healthy entity may wait for anything but that entity, while nothing fails. */
+const maxDelay = 3_000
+
 /** Matches the log lines that say why calls wait. */
 const reasons = /\bwait|database|lock|No healthy runners/
 
 const overlap = (one: Omit<Span, "node">, other: Omit<Span, "node">) =>
   Math.min(one.to, other.to) - Math.max(one.from, other.from)
 
+/** Returns the first part of a span that is longer than `limit`, and that none of the `others` covers. */
+const firstGap = ({ from, to }: Omit<Span, "node">, others: ReadonlyArray<Omit<Span, "node">>, limit: number) => {
+  let since = from
+  for (const span of [...others, { from: to, to: Infinity }].toSorted((one, other) => one.from - other.from)) {
+    if (span.from - since > limit) return `from ${since} to ${span.from}`
+    since = Math.max(since, span.to)
+  }
+}
+
 const judge = (situation: Situation, history: History) => {
-  const { calls, config, entityOptions } = situation
-  const { attempts, endedAt, log, runs } = history
+  const { calls, config, entityOptions, saveTime, troubles } = situation
+  const { attempts, copies, endedAt, log, runs } = history
   const violations: Array<string> = []
   /** The name of a limit, for each time that it has excused something. */
   const excuses: Array<string> = []
@@ -30,6 +42,8 @@ const judge = (situation: Situation, history: History) => {
   }
   const nameOf = (id: number) => `${calls[id]!.kind} ${id}`
   const runsOf = (id: number) => runs.filter((run) => run.id === id)
+  const throws = (id: number) =>
+    calls[id]?.handler === "throws" || (id in calls && troubles[entityOf(calls[id]!, id)]?.kind === "throws")
   /** Whether such a fault happened during a span, or at most `before` milliseconds earlier. */
   const met = (kinds: ReadonlyArray<Event["fault"]>, { from, to }: Span, node?: string, before = 0) =>
     history.faults.some(
@@ -57,7 +71,10 @@ const judge = (situation: Situation, history: History) => {
     const entities = earlier.flatMap((call) => [
       entityOf(call, call.id),
       ...(call.kind === "Order" ? [`timer-${call.id}`] : []),
-      ...(call.handler === "relays" ? [`clerk-${call.id % 2}`] : [])
+      ...(call.handler === "relays" ? [`clerk-${call.id % 2}`] : []),
+      ...(troubles[call.entity]?.kind === "asks" ? ["clerk-0"] : []),
+      // A copy keeps its place until its finalizer has run.
+      ...(saveTime > 0 ? [`old-${call.entity}`] : [])
     ])
     return (
       entities.filter((entity) => entity === calls[id]!.entity).length > Number(config.entityMailboxCapacity) ||
@@ -105,7 +122,7 @@ const judge = (situation: Situation, history: History) => {
     const is = (tag: string) => Predicate.isTagged(error, tag)
     const hasLostDatabase = is("PersistenceError") && met(databaseFaults, attempt, node)
     if (Cause.hasDies(cause)) {
-      if (handler === "throws" && String(error).endsWith(`defect ${id}`)) return
+      if (throws(id) && String(error).endsWith(`defect ${id}`)) return
       return report(`${nameOf(id)} ended with the defect ${String(error)}`, {
         "a stopping node can't call entities":
           String(error).endsWith("no clerk") &&
@@ -147,13 +164,58 @@ const judge = (situation: Situation, history: History) => {
       ...runs.filter(({ entity }) => entity === entityOf(calls[id]!, id)),
       // A caller that is frozen isn't waiting.
       ...history.faults.filter((each) => each.fault === "freeze" && each.node === node),
-      ...log.filter(({ text }) => reasons.test(text)).map(({ at }) => ({ from: at, to: at + warningInterval })),
-      { from: Math.min(to, endedAt), to: Infinity }
+      ...log.filter(({ text }) => reasons.test(text)).map(({ at }) => ({ from: at, to: at + warningInterval }))
     ]
-    let since = from
-    for (const span of explained.toSorted((one, other) => one.from - other.from)) {
-      if (span.from - since > maxSilence) return report(`${nameOf(id)} waited in silence from ${since} to ${span.from}`)
-      since = Math.max(since, span.to)
+    const gap = firstGap({ from, to: Math.min(to, endedAt) }, explained, maxSilence)
+    if (gap !== undefined) report(`${nameOf(id)} waited in silence ${gap}`)
+  }
+
+  /** Checks that the handler of a healthy entity starts without waiting for the code or the backlog of another. */
+  const checkIndependence = (attempt: Attempt) => {
+    const { exit, from, id } = attempt
+    const { discard, kind } = calls[id]!
+    const entity = entityOf(calls[id]!, id)
+    const ownRuns = runs.filter((run) => run.entity === entity)
+    if (entity in troubles || kind === "Redeem" || ownRuns.some((run) => throws(run.id ?? -1))) return
+    const isPosted = discard === true && isPersisted(kind) && exit?._tag === "Success"
+    const startedAt = (kind === "Order" ? ownRuns : runsOf(id))[0]?.from ?? endedAt
+    const to = Math.min(startedAt, isPosted ? Infinity : attempt.to)
+    const explained = [
+      ...ownRuns,
+      ...copies
+        .filter((copy) => copy.entity === entity)
+        .flatMap((copy) => [
+          { from: copy.from, to: Math.min(copy.readyAt, copy.to) },
+          { from: copy.closingAt, to: copy.to }
+        ]),
+      // A shard only moves once all its entities have stopped, and a message may then have to wait for a poll.
+      ...history.faults.map((each) => ({
+        from: each.from,
+        to: each.to + saveTime + (["join", "stop", "kill"].includes(each.fault) ? 15_000 : 50_000)
+      })),
+      // Nobody releases the locks of a killed node that no running node has met.
+      ...log
+        .filter(({ text }) => text.includes("holds their locks"))
+        .map(({ at }) => ({ from: at - 15_000, to: at + maxSilence })),
+      // The last runner may have gone.
+      { from: 0, to: Math.max(0, ...history.faults.filter(({ fault }) => fault === "join").map((each) => each.to)) }
+    ]
+    const gap = firstGap({ from, to }, explained, maxDelay)
+    if (gap === undefined) return
+    report(`${nameOf(id)} was held up by another entity ${gap}`, {
+      "a full node or mailbox delays a call": mayBeFull({ ...attempt, to })
+    })
+  }
+
+  /** Checks that no stored message overtakes an older one for the same entity, while nothing fails. */
+  const checkOrder = ({ from, id }: Attempt) => {
+    const { entity, kind } = calls[id]!
+    const positionOf = (call: number) => runs.findIndex((run) => run.id === call)
+    if (kind !== "Store" || history.faults.length > 0 || positionOf(id) < 0) return
+    for (const older of attempts) {
+      const call = calls[older.id]!
+      if (call.kind !== kind || call.entity !== entity || older.from >= from) continue
+      if (positionOf(older.id) > positionOf(id)) report(`${nameOf(id)} overtook ${nameOf(older.id)}`)
     }
   }
 
@@ -168,7 +230,8 @@ const judge = (situation: Situation, history: History) => {
     if (exit?._tag !== "Success" && !(isPersisted(kind) && isStored)) return
     const queuedUntil = Math.max(
       span.to,
-      ...runs.filter(({ entity }) => entity === calls[id]!.entity).map(({ to }) => to)
+      ...runs.filter(({ entity }) => entity === calls[id]!.entity).map(({ to }) => to),
+      troubles[calls[id]!.entity]?.until ?? 0
     )
     const canBeCancelled = kind === "Store" || kind === "StoreOdd" || kind === "Redeem"
     report(`${nameOf(id)} was never handled to its end`, {
@@ -184,8 +247,7 @@ const judge = (situation: Situation, history: History) => {
     const last = runsOf(id).slice(1).at(-1)
     if (last === undefined || met(faults, { node, from, to: last.from }, undefined, 50_000)) return
     const hasRestarted =
-      !entityOptions.disableFatalDefects &&
-      runs.some((run) => run.entity === last.entity && calls[run.id ?? -1]?.handler === "throws")
+      !entityOptions.disableFatalDefects && runs.some((run) => run.entity === last.entity && throws(run.id ?? -1))
     if (!hasRestarted) report(`${nameOf(id)} ran again without a reason`)
   }
 
@@ -199,8 +261,13 @@ const judge = (situation: Situation, history: History) => {
     })
   }
 
-  for (const attempt of attempts)
-    for (const check of [checkEnding, checkSilence, checkHandled, checkRepeats, checkArchive]) check(attempt)
+  const checks = [checkEnding, checkSilence, checkIndependence, checkOrder, checkHandled, checkRepeats, checkArchive]
+  for (const attempt of attempts) for (const check of checks) check(attempt)
+
+  for (const [index, { entity, node, to }] of copies.entries()) {
+    const next = copies.slice(index + 1).find((copy) => copy.entity === entity && copy.node === node)
+    if (next !== undefined && next.from < to) report(`${entity} had two copies on ${node} at ${next.from}`)
+  }
 
   for (const [index, one] of runs.entries()) {
     for (const other of runs.slice(index + 1)) {

@@ -73,7 +73,7 @@ const playOut = Effect.fnUntraced(function* (
   const clock = yield* Clock.Clock
   const zero = clock.currentTimeMillisUnsafe() + warmUp
   const now = () => clock.currentTimeMillisUnsafe() - zero
-  const history: History = { attempts: [], runs: [], faults: [], log: [], endedAt: 0 }
+  const history: History = { attempts: [], runs: [], copies: [], faults: [], log: [], endedAt: 0 }
   const processes: Array<Process> = []
   const running = () => processes.filter(({ awake, state }) => state === "running" && awake.isOpen())
   const isRunner = ({ host }: Process) => host !== "client"
@@ -135,7 +135,9 @@ const playOut = Effect.fnUntraced(function* (
     process.state = "dead"
     process.awake.closeUnsafe()
     leave(process, "death")
-    for (const run of history.runs) if (run.node === process.host) run.to = Math.min(run.to, now())
+    for (const span of [...history.runs, ...history.copies]) {
+      if (span.node === process.host) span.to = Math.min(span.to, now())
+    }
   }
 
   const stop = Effect.fnUntraced(function* (process: Process) {
@@ -231,6 +233,7 @@ const playOut = Effect.fnUntraced(function* (
     Math.max(
       healedAt,
       timers.at,
+      ...Object.values(situation.troubles).map(({ until }) => until),
       ...[...history.attempts, ...history.runs].flatMap(({ from, to }) => [from, to]).filter(Number.isFinite)
     )
   do {
@@ -242,8 +245,15 @@ const playOut = Effect.fnUntraced(function* (
   // Closing the nodes would change the history, so this returns a copy.
   for (const { awake } of processes) awake.closeUnsafe()
   const copy = <A>(all: Array<A>) => all.map((each) => ({ ...each }))
-  const { attempts, endedAt, faults, log, runs } = history
-  return { attempts: copy(attempts), runs: copy(runs), faults: copy(faults), log: copy(log), endedAt } satisfies History
+  const { attempts, copies, endedAt, faults, log, runs } = history
+  return {
+    attempts: copy(attempts),
+    runs: copy(runs),
+    copies: copy(copies),
+    faults: copy(faults),
+    log: copy(log),
+    endedAt
+  } satisfies History
 })
 
 /** After the last fault, it waits until the history `isSettled`, or nothing has moved for a long time. */

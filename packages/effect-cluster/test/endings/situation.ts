@@ -50,6 +50,15 @@ export interface Event {
   readonly isForAll?: boolean | undefined
 }
 
+/**
+ * What goes wrong in an entity's own code, until a certain time. Its setup is slow, fails, hangs, or awaits an ordinary or a
+ * persisted call to another entity. With `throws`, all its handlers do that.
+ */
+export interface Trouble {
+  readonly kind: "slow" | "fails" | "hangs" | "asks" | "stores" | "throws"
+  readonly until: number
+}
+
 export interface Situation {
   readonly seed: number
   readonly runners: number
@@ -57,8 +66,15 @@ export interface Situation {
   readonly latency: number
   readonly databaseLatency: number
   readonly config: NonNullable<EffectCluster.Options["shardingConfig"]>
-  readonly entityOptions: { readonly concurrency?: number; readonly disableFatalDefects?: boolean }
+  readonly entityOptions: {
+    readonly concurrency?: number
+    readonly disableFatalDefects?: boolean
+    readonly maxIdleTime?: number
+  }
   readonly loadTime: number
+  /** How long the finalizer of a desk takes. */
+  readonly saveTime: number
+  readonly troubles: Readonly<Record<string, Trouble>>
   readonly forksStreams: boolean
   /** Whether the nodes know when a signal stops them, as they do with `Program.run`. */
   readonly knowsSignals: boolean
@@ -73,12 +89,19 @@ export const randomOf = (seed: string) => {
   return () => createHash("sha256").update(`${seed} ${count++}`).digest().readUInt32BE() / 2 ** 32
 }
 
-export const generate = (seed: number): Situation => {
-  const random = randomOf(`${seed}`)
+const diceOf = (seed: string) => {
+  const random = randomOf(seed)
   const below = (limit: number) => Math.floor(random() * limit)
   const chance = (probability: number) => random() < probability
   const pick = <const A>(values: ReadonlyArray<A>) => values[below(values.length)]!
-  const times = <A>(length: number, make: (index: number) => A) => Array.from({ length }, (_, index) => make(index))
+  return { below, chance, pick }
+}
+
+const times = <A>(length: number, make: (index: number) => A) => Array.from({ length }, (_, index) => make(index))
+
+/** Generates calls and faults, for entities whose own code behaves. */
+export const generateCalls = (seed: number): Situation => {
+  const { below, chance, pick } = diceOf(`${seed}`)
 
   // Faults need coincidences, which are more likely with only a few kinds of call and event.
   const ownKinds = times(1 + below(3), () => pick([...kinds, "Ask", "Book", "Order"]))
@@ -128,6 +151,8 @@ export const generate = (seed: number): Situation => {
     },
     entityOptions: { concurrency: pick([1, 1, 4]), disableFatalDefects: chance(0.4) },
     loadTime: pick([0, 0, 100, 1_500]),
+    saveTime: 0,
+    troubles: {},
     forksStreams: chance(0.5),
     knowsSignals: chance(0.7),
     singleton: chance(0.15) ? "fails" : "runs",
@@ -140,4 +165,48 @@ export const generate = (seed: number): Situation => {
     ...situation,
     calls: calls.map((call) => (call.handler === "relays" ? { ...call, handler: "reads" } : call))
   }
+}
+
+/** Also varies what the entities' own code does, and how much work is waiting for them. */
+export const generate = (seed: number): Situation => {
+  const base = generateCalls(seed)
+  const { below, chance, pick } = diceOf(`entities ${seed}`)
+  if (chance(0.25)) return base
+  const desks = [...new Set(base.calls.map(({ entity }) => entity))]
+  const [calls, config, entityOptions] = [[...base.calls], { ...base.config }, { ...base.entityOptions }]
+  // A fault excuses a wait for a while, so some situations have none.
+  const events = chance(0.3) ? [] : [...base.events]
+  const store = (at: number, entity: string, more?: Partial<Call>) =>
+    calls.push({ at, kind: "Store", from: below(60), entity, takes: 0, ...more })
+
+  const troubles: Record<string, Trouble> = {}
+  for (const entity of times(pick([0, 1, 1, 2]), () => pick(desks))) {
+    // On a full node, a setup could wait for ever for the place of the entity that it calls.
+    const stores = config.maxResidentEntities === undefined ? "stores" : "slow"
+    troubles[entity] = {
+      kind: pick(["slow", "fails", "hangs", "asks", stores, "throws"]),
+      until: pick([8_000, 25_000, 70_000])
+    }
+    const [at, gap] = [below(10_000), pick([0, 3, 700])]
+    times(1 + below(4), (n) => store(at + n * gap, entity))
+    times(2, () => store(at + below(15_000), `bystander-${below(2)}`))
+  }
+
+  const becomesIdle = chance(0.4)
+  if (becomesIdle) {
+    entityOptions.maxIdleTime = 1_000
+    times(6, () => store(below(35_000), pick(desks), { kind: pick(["Ask", "Store"]) }))
+  }
+
+  if (chance(0.25)) {
+    Object.assign(config, { entityMailboxCapacity: 4, unprocessedMessageBatchSize: pick([1, 2, 4]) })
+    const [at, entity] = [below(5_000), pick([...desks, "mailer"])]
+    times(30, (n) => store(at + n * 3, entity, { takes: 1_500, discard: true }))
+    // The next owner finds the whole backlog at once.
+    events.push({ at: at + 1_000, fault: pick(["stop", "kill"]) }, { at: at + 1_000, fault: "join" })
+    times(3, () => store(at + 5_000 + below(20_000), `bystander-${below(4)}`))
+  }
+
+  const saveTime = pick(becomesIdle ? [300, 4_000] : [0, 0, 300])
+  return { ...base, calls, config, entityOptions, events, saveTime, troubles }
 }

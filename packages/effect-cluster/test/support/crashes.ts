@@ -5,7 +5,7 @@ import { folder, start } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import { existsSync, readFileSync } from "node:fs"
+import { appendFileSync, existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 
 const program = new URL("shopProcess.ts", import.meta.url)
@@ -38,7 +38,9 @@ export const makeThree = Effect.fnUntraced(function* (database: string | undefin
     })
   const kill = (name: string) => Effect.promise(() => processes[names.indexOf(name)]!.child.kill())
   const terminate = (name: string) => processes[names.indexOf(name)]!.child.signal("SIGTERM")
-  return { kill, names, terminate, written, writersOf }
+  /** Writes a line for which the processes are waiting. */
+  const tell = (what: string) => appendFileSync(join(shop, "journal"), `- ${what}\n`)
+  return { kill, names, tell, terminate, written, writersOf }
 })
 
 /** Tests that work continues after its process is killed. `url` is `undefined` for a SQLite file. */

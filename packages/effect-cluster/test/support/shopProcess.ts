@@ -28,6 +28,8 @@ import * as EffectCluster from "../../src/index.ts"
 
 const [name = "", port = "", folder = "", ...ports] = process.argv.slice(2)
 
+const work = process.env["WORK"]
+
 const journal = join(folder, "journal")
 const note = (what: string) => Effect.sync(() => appendFileSync(journal, `${name} ${what}\n`))
 const countReady = (): number => readFileSync(journal, "utf8").split(" is ready\n").length - 1
@@ -78,6 +80,38 @@ const TillLive = Till.toLayer({
     Effect.andThen(note(`posts for ${sender}`), Effect.delay(note(`posted for ${sender}`), "1 second"))
 })
 
+/** An entity whose ID says what its setup does. All but `slow` only start once the journal says "repairs". */
+const Account = Entity.make("Account", [Rpc.make("Credit")]).annotateRpcs(ClusterSchema.Persisted, true)
+const isRepaired = (): boolean => readFileSync(journal, "utf8").includes(" repairs\n")
+const AccountLive = Account.toLayer(
+  Effect.gen(function* () {
+    const { entityId } = yield* Entity.CurrentAddress
+    yield* note(`loads ${entityId}`)
+    if (entityId === "slow") yield* Effect.sleep("2 seconds")
+    if (entityId === "failing" && !isRepaired()) throw new Error("the row is invalid")
+    while (entityId === "hanging" && !isRepaired()) yield* Effect.sleep("100 millis")
+    if (entityId === "calling") yield* Effect.orDie((yield* Account.client)("bank").Credit())
+    return Account.of({
+      Credit: () => (entityId === "throwing" && !isRepaired() ? Effect.die("a bug") : note(`credited ${entityId}`))
+    })
+  })
+)
+
+/** An entity that saves its state in a slow finalizer. */
+const Basket = Entity.make("Basket", [Rpc.make("Add", { success: Schema.Int })])
+const BasketLive = Basket.toLayer(
+  Effect.gen(function* () {
+    let items = Number([...readFileSync(journal, "utf8").matchAll(/ saved (\d+)/g)].at(-1)?.[1] ?? 0)
+    yield* Effect.addFinalizer(() => Effect.andThen(note("saves"), Effect.delay(note(`saved ${items}`), "2 seconds")))
+    return Basket.of({ Add: () => Effect.sync(() => ++items) })
+  }),
+  { maxIdleTime: "1 second" }
+)
+
+/** An entity that never catches up with its messages. */
+const Mailer = Entity.make("Mailer", [Rpc.make("Send")]).annotateRpcs(ClusterSchema.Persisted, true)
+const MailerLive = Mailer.toLayer({ Send: () => Effect.andThen(note("sends"), Effect.sleep("1 second")) })
+
 const Doorman = Singleton.make("Doorman", Effect.andThen(note("opens"), Effect.never))
 
 const ClusterLive = Cluster.layer({
@@ -91,19 +125,21 @@ const ClusterLive = Cluster.layer({
   ])
 )
 
-const work = process.env["WORK"]
 const url = process.env["DATABASE_URL"]
 const DatabaseLive: Layer.Layer<SqlClient, SqlError> =
   url === undefined ? SqliteClient.layer({ filename: join(folder, "shop.sqlite") }) : clientOf(url)
 
-const Live = Layer.mergeAll(OrderLive, LedgerLive, TillLive, Doorman).pipe(
-  Layer.provideMerge(ClusterWorkflowEngine.layer),
+const settings: Record<string, EffectCluster.Options["shardingConfig"]> = {
   // Locks in rows outlive an outage, so no move of the shards releases the claims of their messages.
-  Layer.provideMerge(
-    EffectCluster.layer({
-      shardingConfig: work === "outage" ? { shardLockDisableAdvisory: true, entityMessagePollInterval: "1 second" } : {}
-    })
-  ),
+  outage: { shardLockDisableAdvisory: true, entityMessagePollInterval: "1 second" },
+  // With one shard, all entities share a node.
+  setups: { shardsPerGroup: 1 },
+  backlog: { shardsPerGroup: 1, entityMailboxCapacity: 8, unprocessedMessageBatchSize: 8 }
+}
+
+const Live = Layer.mergeAll(OrderLive, LedgerLive, TillLive, AccountLive, BasketLive, MailerLive, Doorman).pipe(
+  Layer.provideMerge(ClusterWorkflowEngine.layer),
+  Layer.provideMerge(EffectCluster.layer({ shardingConfig: settings[work ?? ""] })),
   Layer.provide(DatabaseLive),
   Layer.provideMerge(ClusterLive)
 )
@@ -132,6 +168,30 @@ const program = Effect.gen(function* () {
     yield* Effect.timeoutOrElse(book, { duration: "1 second", orElse: () => Effect.andThen(note("gives up"), book) })
   if (work === "outage") yield* Effect.retry(book, Schedule.spaced("100 millis"))
   if (work === "post") yield* till.Post({ sender: name })
+  const account = yield* Account.client
+  const awaitLine = Effect.fnUntraced(function* (what: string) {
+    while (!readFileSync(journal, "utf8").includes(` ${what}\n`)) yield* Effect.sleep("10 millis")
+  })
+  if (work === "setups") {
+    for (const id of ["failing", "hanging", "throwing", "slow", "calling"]) {
+      yield* account(id).Credit(undefined, { discard: true })
+    }
+    yield* note("has posted")
+  }
+  if (work === "backlog") {
+    yield* Effect.replicateEffect((yield* Mailer.client)("main").Send(undefined, { discard: true }), 100)
+    yield* note("has posted")
+  }
+  if (work === "setups" || work === "backlog") {
+    yield* awaitLine("asks for a credit")
+    yield* Effect.andThen(account("healthy").Credit(), note("got a credit"))
+  }
+  if (work === "idle" && name === "a") {
+    const basket = (yield* Basket.client)("main")
+    yield* Effect.replicateEffect(basket.Add(), 5)
+    yield* awaitLine("saves")
+    yield* note(`has ${yield* basket.Add()} items`)
+  }
   return yield* Effect.never
 })
 
