@@ -33,7 +33,7 @@ const plans: ReadonlyArray<Plan> = [
   { api: "@gc/node", kinds: ["nodeSubscription"], turns: { warmUp: 1, measured: 12 } },
   { api: "Effect", kinds: ["subscription"], turns: { warmUp: 2, measured: 12 } },
   { api: "Effect", kinds: ["twoVersions"], turns: { warmUp: 2, measured: 6 } },
-  { api: "Effect", kinds: ["localEntity", "remoteEntity"], turns: { warmUp: 4, measured: 12 } }
+  { api: "Effect", kinds: ["localEntity", "remoteEntity", "persistedEntity"], turns: { warmUp: 4, measured: 12 } }
 ]
 
 /** Returns the median ratio of all turns. The range is that of the rounds, because single turns vary too much to tell anything. */

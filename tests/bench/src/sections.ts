@@ -31,7 +31,11 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "links", about: "messages one way, round trips, and a hundred requests at a time", run: links },
   { name: "calls", about: "calls one after another, and a hundred at a time", run: calls },
   { name: "streams", about: "streams in chunks and in single rows, on loopback and over a delay", run: streams },
-  { name: "entities", about: "the CPU time of local and remote entity calls, beside earlier releases", run: entities },
+  {
+    name: "entities",
+    about: "the CPU time of local, remote and persisted entity calls, beside earlier releases",
+    run: entities
+  },
   { name: "schemas", about: "the same for calls and streamed rows with 3 and 200 fields", run: schemas },
   { name: "changed-schemas", about: "the same for calls between two versions of a large app", run: changedSchemas },
   {

@@ -6,11 +6,11 @@ import type { RunContext } from "../src/section.ts"
 
 describe("the benchmark's comparison with earlier releases", () => {
   const all = [
-    ["entities", entities, 2],
+    ["entities", entities, 3],
     ["schemas", schemas, 6],
     ["changed-schemas", changedSchemas, 1],
     // Unless it is published, the other build runs these sources too.
-    ["operations", (context: RunContext) => operations({ ...context, against: "." }), 19]
+    ["operations", (context: RunContext) => operations({ ...context, against: "." }), 20]
   ] as const
 
   it.for(all.slice(0, sized(1, all.length)))(

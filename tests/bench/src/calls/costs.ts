@@ -32,6 +32,7 @@ export const subjects: ReadonlyArray<Built> = [
 const labels: Readonly<Record<Kind, string>> = {
   localEntity: "a call to a local entity",
   remoteEntity: "a call to a remote entity",
+  persistedEntity: "a persisted call to a remote entity",
   smallCall: "a call with 3 fields",
   smallRow: "a row with 3 fields",
   largeCall: "a call with 200 fields",
@@ -128,7 +129,10 @@ const comparing =
   }
 
 /** A remote call runs through so much code that it keeps getting faster for many seconds. */
-export const entities: RunSection = comparing("entities", ["localEntity", "remoteEntity"], { warmUp: 8, measured: 100 })
+export const entities: RunSection = comparing("entities", ["localEntity", "remoteEntity", "persistedEntity"], {
+  warmUp: 8,
+  measured: 100
+})
 
 export const schemas: RunSection = comparing(
   "schemas",

@@ -5,6 +5,7 @@ import * as Static from "@gc/discovery-static"
 import * as EffectCluster from "@gc/effect-cluster"
 import * as ClusterRpc from "@gc/rpc"
 import * as Tcp from "@gc/transport-tcp"
+import * as ClusterSchema from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -69,8 +70,15 @@ const makeBatches = Effect.gen(function* () {
   const onRunner = Effect.provide(yield* onServer(Layer.build(Layer.fresh(EffectCluster.layer(options)))))
   const onClient = Effect.provide(yield* onCaller(Layer.build(Layer.fresh(EffectCluster.layerClientOnly(options)))))
   const { schema, value } = samples.small
-  const entity = Entity.make("Mirror", [Rpc.make("Echo", { payload: schema, success: schema })])
-  yield* onRunner(Layer.build(entity.toLayer({ Echo: ({ payload }) => Effect.succeed(payload) })))
+  const entity = Entity.make("Mirror", [
+    Rpc.make("Echo", { payload: schema, success: schema }),
+    Rpc.make("Store", { payload: schema, success: schema }).annotate(ClusterSchema.Persisted, true)
+  ])
+  const mirror = entity.toLayer({
+    Echo: ({ payload }) => Effect.succeed(payload),
+    Store: ({ payload }) => Effect.succeed(payload)
+  })
+  yield* onRunner(Layer.build(mirror))
   const [local, remote] = [(yield* onRunner(entity.client))("one"), (yield* onClient(entity.client))("one")]
 
   const [smallCall, smallRow] = yield* echo("small", samples.small, 1_000)
@@ -80,6 +88,7 @@ const makeBatches = Effect.gen(function* () {
     ...(yield* makeMessageBatches(caller, server)),
     localEntity: repeated(500, () => local.Echo(value)),
     remoteEntity: repeated(250, () => remote.Echo(value)),
+    persistedEntity: repeated(32, () => remote.Store(value)),
     smallCall,
     smallRow,
     largeCall,
