@@ -195,7 +195,7 @@ const judge = (situation: Situation, history: History) => {
       })),
       // Nobody releases the locks of a killed node that no running node has met.
       ...log
-        .filter(({ text }) => text.includes("holds their locks"))
+        .filter(({ text }) => /holds their locks|is not running entities/.test(text))
         .map(({ at }) => ({ from: at - 15_000, to: at + maxSilence })),
       // The last runner may have gone.
       { from: 0, to: Math.max(0, ...history.faults.filter(({ fault }) => fault === "join").map((each) => each.to)) }
