@@ -2,36 +2,37 @@
  * Lets the lookups of host names take turns.
  *
  * Node.js runs two lookups at once for the whole process, and can't cancel one. A name that times out holds its thread for about 10
- * seconds, so gc only ever uses one of the two, and leaves the other to the app. Two rules keep gc's working names from waiting for all
- * of its dead ones:
+ * seconds, so gc only ever uses one of the two, and leaves the other to the app.
  *
- * - A caller that is held up by slow names gets the last addresses of its own. Its lookup stays in the queue, for the next caller.
- * - Names that promise a quick answer go first. If the past doesn't tell which those are, a probe that needs no thread finds out. The
- *   probe only decides the order, so every address comes from the system's resolver.
+ * The queue promises this: **every name is looked up within one round of the names that are waiting, and a name that a probe can see
+ * waits for one dead name at most.** The order is oldest first, with one exception. At the start and after each timeout, every name that
+ * seems to work may go ahead once. A name seems to work if a probe, which needs no thread, has found it, or else if its last lookup did.
+ * The probe only decides the order, so every address comes from the system's resolver.
  *
- * A new or changed address therefore waits for one dead name at most, provided that the probe can see it.
+ * A caller that would have to wait gets the last answer for its name, which may be that the name doesn't exist. Its lookup stays in the
+ * queue, for the next caller.
  */
 import { remember } from "../../protocol/node/base/emit.ts"
 
 export type Addresses = ReadonlyArray<{ readonly address: string; readonly family: number }>
 
-/** How long a caller waits for its turn before it gets the last addresses once the queue has been busy for `slowTime`, in milliseconds. */
+/** How long a caller waits for its turn before it gets the last answer once the queue has been busy for `slowTime`, in milliseconds. */
 const staleDelay = 50
 
-/** How long a caller without such addresses waits for its turn, in milliseconds. */
+/** How long a caller without such an answer waits for its turn, in milliseconds. */
 const turnTimeout = 60_000
 
-/** A lookup counts as slow from this many milliseconds. The result of a probe is valid for as long. */
+/** A lookup that fails after this many milliseconds has timed out, unless it says that the name doesn't exist. */
 const slowTime = 1_000
 
-/** The maximum number of names in one probe. */
-const maxProbed = 64
+/** With search domains, a timeout can also end in ENOTFOUND. That answer counts as a timeout from this many milliseconds. */
+const slowAbsenceTime = 4_000
+
+/** The maximum number of names in one probe, and in all probes between two lookups. */
+const maxProbed = { atOnce: 64, inARow: 512 }
 
 /** The maximum number of names whose last lookup is remembered. */
 const maxNames = 8_192
-
-/** The lowest rank goes first. A probe has seen a `found` name, while `quick` and `slow` describe the last lookup. */
-const ranks = { found: 0, quick: 1, unknown: 2, slow: 3 } as const
 
 /** A lookup that is waiting or running, with everyone who needs its result. */
 interface Turn {
@@ -39,10 +40,28 @@ interface Turn {
   readonly host: string
   readonly run: () => Promise<Addresses>
   readonly callers: Set<(result: Promise<Addresses>) => void>
-  rank: number
   askedAt: number
   probedAt: number
+  /** Whether the last probe has found the name. */
+  isSeen: boolean
 }
+
+/** How a lookup has ended. `failed` is any quick error other than that the name doesn't exist. */
+type Outcome = "found" | "absent" | "failed" | "timedOut"
+
+/** The last lookup of a name. Its addresses outlast a failure, which may be that of the name server. */
+interface Last {
+  readonly outcome: Outcome
+  readonly addresses: Addresses | undefined
+}
+
+const outcomeOf = (code: unknown, millis: number): Outcome => {
+  if (code === "ENOTFOUND") return millis < slowAbsenceTime ? "absent" : "timedOut"
+  return millis < slowTime ? "failed" : "timedOut"
+}
+
+const notFound = (host: string): Error =>
+  Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}`), { code: "ENOTFOUND" })
 
 const noTurn = (host: string): Error =>
   Object.assign(
@@ -56,11 +75,14 @@ export class LookupQueue {
   readonly #probe: (hosts: ReadonlyArray<string>) => Promise<ReadonlySet<string>>
   /** The oldest first. */
   readonly #turns = new Map<string, Turn>()
-  readonly #last = new Map<string, { readonly addresses: Addresses | undefined; readonly rank: number }>()
-  /** When a caller last got fresh addresses for each name, and when one last got remembered ones. */
+  readonly #last = new Map<string, Last>()
+  /** When a caller last got fresh addresses for each name, and when one last got a remembered answer. */
   readonly #freshAt = new Map<string, number>()
   readonly #staleAt = new Map<string, number>()
-  #running: Turn | undefined
+  /** The keys of the turns that have gone ahead since the start or the last timeout. */
+  readonly #wentAhead = new Set<string>()
+  /** When the resolver last answered in time. */
+  #answeredAt = -Infinity
   /** When the first lookup began since the queue was last empty. */
   #busySince = Infinity
   #isWorking = false
@@ -72,16 +94,16 @@ export class LookupQueue {
 
   /** Calls `run` when it is the turn of `host`. Callers with the same name and `hints` share one lookup. */
   lookUp(host: string, hints: number, run: () => Promise<Addresses>): Promise<Addresses> {
-    const key = `${hints} ${host}`
-    const rank = this.#last.get(host)?.rank ?? ranks.unknown
+    // No hint makes a name exist, so a name that doesn't takes one turn in a round, however it is asked for.
+    const key = `${this.#last.get(host)?.outcome === "absent" ? 0 : hints} ${host}`
     const turn: Turn = this.#turns.get(key) ?? {
       key,
       host,
       run,
-      rank,
       callers: new Set(),
       askedAt: 0,
-      probedAt: -slowTime
+      probedAt: -1,
+      isSeen: false
     }
     turn.askedAt = performance.now()
     this.#turns.set(key, turn)
@@ -89,7 +111,7 @@ export class LookupQueue {
     return this.#resultOf(turn)
   }
 
-  /** Whether a caller has been given the last addresses of a name instead of fresh ones since this `performance.now()`. */
+  /** Whether a caller has been given the last answer for a name instead of a fresh one since this `performance.now()`. */
   wasStaleSince(host: string, since: number): boolean {
     return (this.#staleAt.get(host) ?? -Infinity) >= since
   }
@@ -100,23 +122,32 @@ export class LookupQueue {
     return [...this.#turns.values()].some((turn) => turn.host === host)
   }
 
-  #resultOf(turn: Turn): Promise<Addresses> {
+  /**
+   * Returns how the last lookup of a name has ended, however long it had to wait. A name is `queued` if it hasn't had a turn yet, although
+   * the resolver keeps answering.
+   */
+  statusOf(host: string): Outcome | "queued" | undefined {
+    const isMoving = performance.now() - this.#answeredAt < slowAbsenceTime
+    return this.#last.get(host)?.outcome ?? (isMoving ? "queued" : undefined)
+  }
+
+  #resultOf({ callers, host }: Turn): Promise<Addresses> {
     return new Promise((resolve) => {
       const settle = (result: Addresses | Promise<Addresses>): void => {
         clearTimeout(timer)
-        turn.callers.delete(settle)
+        callers.delete(settle)
         resolve(result)
       }
-      // The last addresses may be out of date, so a short wait for fresh ones is better.
+      // The last answer may be out of date, so a short wait for a fresh one is better.
       const delay = Math.max(staleDelay, Math.min(slowTime, this.#busySince + slowTime - performance.now()))
       let timer = setTimeout(() => {
-        const addresses = this.#last.get(turn.host)?.addresses
-        if (addresses !== undefined && turn !== this.#running) {
-          remember(this.#staleAt, turn.host, performance.now(), maxNames)
-          settle(addresses)
-        } else timer = setTimeout(() => settle(Promise.reject(noTurn(turn.host))), turnTimeout).unref()
+        const { addresses, outcome } = this.#last.get(host) ?? {}
+        if (addresses !== undefined || outcome === "absent") {
+          remember(this.#staleAt, host, performance.now(), maxNames)
+          settle(addresses ?? Promise.reject(notFound(host)))
+        } else timer = setTimeout(() => settle(Promise.reject(noTurn(host))), turnTimeout).unref()
       }, delay).unref()
-      turn.callers.add(settle)
+      callers.add(settle)
     })
   }
 
@@ -124,57 +155,68 @@ export class LookupQueue {
     this.#isWorking = true
     // The names of a list arrive one by one, and the first may be a dead one.
     await new Promise((resolve) => setImmediate(resolve))
-    let previous = { isSlow: false, isFound: true }
+    const mayBeDead = ({ host }: Turn): boolean => (this.#last.get(host)?.outcome ?? "timedOut") === "timedOut"
+    if ([...this.#turns.values()].some(mayBeDead)) await this.#probeAll()
     while (this.#turns.size > 0) {
-      // If even working names are slow, the order can't help, and would only starve some of them.
-      const turn =
-        previous.isSlow && previous.isFound ? this.#turns.values().next().value! : await this.#choose(previous.isSlow)
-      previous = await this.#run(turn)
-      if (previous.isSlow) await this.#dropAbandoned()
+      const turn = this.#next()
+      if ((await this.#run(turn)) !== "timedOut") continue
+      await this.#dropAbandoned()
+      // A name that the probe sees, and that still times out, must not go ahead again and again.
+      if (!turn.isSeen) this.#wentAhead.clear()
+      // Names tend to fail together, so an answer in the past proves little now.
+      await this.#probeAll()
     }
+    this.#wentAhead.clear()
     this.#busySince = Infinity
     this.#isWorking = false
   }
 
-  /** Names tend to fail together, so after a timeout, a quick answer in the past proves nothing. */
-  async #choose(isAfterTimeout: boolean): Promise<Turn> {
-    const best = this.#best()
-    if (this.#turns.size === 1 || best.rank <= (isAfterTimeout ? ranks.found : ranks.quick)) return best
-    const now = performance.now()
-    const due = [...this.#turns.values()]
-      .filter(({ probedAt }) => now - probedAt >= slowTime)
-      .toSorted((one, other) => one.probedAt - other.probedAt || one.rank - other.rank)
-      .slice(0, maxProbed)
-    if (due.length === 0) return best
-    const found = await this.#probe([...new Set(due.map(({ host }) => host))]).catch(() => new Set<string>())
-    for (const turn of due) turn.probedAt = now
-    for (const turn of this.#turns.values()) if (found.has(turn.host)) turn.rank = ranks.found
-    return this.#best()
+  #next(): Turn {
+    const all = [...this.#turns.values()]
+    const allowed = all.filter(({ key }) => !this.#wentAhead.has(key))
+    const ahead =
+      allowed.find(({ isSeen }) => isSeen) ?? allowed.find(({ host }) => this.#last.get(host)?.outcome === "found")
+    if (ahead === undefined) return all[0] as Turn
+    if (this.#wentAhead.size >= maxNames) this.#wentAhead.clear()
+    this.#wentAhead.add(ahead.key)
+    return ahead
   }
 
-  #best(): Turn {
-    return [...this.#turns.values()].reduce((best, turn) => (turn.rank < best.rank ? turn : best))
+  /** Probes the waiting names, including the rest of a long list that is still arriving. It begins with those that were probed longest ago. */
+  async #probeAll(): Promise<void> {
+    const done = new Set<Turn>()
+    while (this.#turns.size > 1 && done.size < maxProbed.inARow) {
+      const some = [...this.#turns.values()]
+        .filter((turn) => !done.has(turn))
+        .toSorted((one, other) => one.probedAt - other.probedAt)
+        .slice(0, maxProbed.atOnce)
+      for (const turn of some) done.add(turn)
+      const found = await this.#probe([...new Set(some.map(({ host }) => host))]).catch(() => new Set<string>())
+      for (const turn of some) [turn.isSeen, turn.probedAt] = [found.has(turn.host), performance.now()]
+      // Otherwise, names that trickle in could keep the queue probing.
+      if (some.length < maxProbed.atOnce) return
+    }
   }
 
-  async #run(turn: Turn): Promise<{ readonly isSlow: boolean; readonly isFound: boolean }> {
+  async #run(turn: Turn): Promise<Outcome> {
     const startedAt = performance.now()
-    this.#running = turn
     this.#busySince = Math.min(this.#busySince, startedAt)
     const result = turn.run()
     const { code, found } = await result.then(
       (all) => ({ code: undefined, found: all }),
       (error?: { readonly code?: unknown }) => ({ code: error?.code, found: undefined })
     )
-    const isSlow = performance.now() - startedAt >= slowTime
-    this.#running = undefined
+    const now = performance.now()
+    const outcome = found === undefined ? outcomeOf(code, now - startedAt) : "found"
     this.#turns.delete(turn.key)
-    // With search domains, a timeout can also end in ENOTFOUND.
-    const isGone = code === "ENOTFOUND" && !isSlow
+    // A resolver with a short timeout may also be behind a slow ENOTFOUND.
+    const isGone = outcome === "absent" && now - startedAt < slowTime
     const addresses = isGone ? undefined : (found ?? this.#last.get(turn.host)?.addresses)
-    remember(this.#last, turn.host, { addresses, rank: isSlow ? ranks.slow : ranks.quick }, maxNames)
-    if (found !== undefined) remember(this.#freshAt, turn.host, performance.now(), maxNames)
+    remember(this.#last, turn.host, { outcome, addresses }, maxNames)
+    if (outcome !== "timedOut") this.#answeredAt = now
+    if (found !== undefined) remember(this.#freshAt, turn.host, now, maxNames)
     for (const settle of turn.callers) settle(result)
-    return { isSlow, isFound: found !== undefined }
+    return outcome
   }
 
   /** A socket can't withdraw its lookup. This lets the process exit if only the queue is left, and drops what nobody asks for any more. */

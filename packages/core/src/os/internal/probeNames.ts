@@ -5,14 +5,24 @@ import { readFile } from "node:fs/promises"
 /** How long a probe waits for the name server, in milliseconds. */
 const probeTimeout = 300
 
-/** Returns the words of each line of a file, in lower case and without comments. */
-const linesOf = async (path: string): Promise<ReadonlyArray<ReadonlyArray<string>>> => {
-  try {
-    const text = await readFile(path, "latin1")
-    return text.split("\n").map((line) => line.replace(/#.*/, "").trim().toLowerCase().split(/\s+/))
-  } catch {
-    return []
+/** Returns the text of a file in lower case, or an empty string if it can't be read. */
+const textOf = (path: string): Promise<string> =>
+  readFile(path, "latin1").then(
+    (text) => text.toLowerCase(),
+    () => ""
+  )
+
+/** Returns the words of a line, without its comment. */
+const wordsOf = (line: string): ReadonlyArray<string> => line.replace(/#.*/, "").trim().split(/\s+/)
+
+/** Whether a hosts file has a name. The file may have 100,000 lines, so only those that mention the name are split. */
+const hasName = (text: string, name: string): boolean => {
+  for (let at = text.indexOf(name); at >= 0;) {
+    const end = text.indexOf("\n", at + 1)
+    if (wordsOf(text.slice(text.lastIndexOf("\n", at) + 1, end < 0 ? undefined : end)).includes(name)) return true
+    at = end < 0 ? -1 : text.indexOf(name, end)
   }
+  return false
 }
 
 /**
@@ -20,10 +30,10 @@ const linesOf = async (path: string): Promise<ReadonlyArray<ReadonlyArray<string
  * thread and can be cancelled. It misses the system's other sources, such as mDNS.
  */
 export const probeNames = async (hosts: ReadonlyArray<string>): Promise<ReadonlySet<string>> => {
-  const local = new Set((await linesOf("/etc/hosts")).flat())
-  const found = new Set(hosts.filter((host) => local.has(host.toLowerCase())))
+  const local = await textOf("/etc/hosts")
+  const found = new Set(hosts.filter((host) => hasName(local, host.toLowerCase())))
   if (found.size === hosts.length) return found
-  const settings = await linesOf("/etc/resolv.conf")
+  const settings = (await textOf("/etc/resolv.conf")).split("\n").map(wordsOf)
   const domains = settings.findLast(([key]) => key === "search" || key === "domain")?.slice(1) ?? []
   try {
     const resolver = new dns.promises.Resolver({ tries: 1 })

@@ -74,6 +74,90 @@ describe("LookupQueue", () => {
     }
   )
 
+  it.each(seeds(25, 500))("looks up every name within one round, whatever the others are (seed %i)", async (seed) => {
+    let state = seed * 7_919
+    const below = (limit: number) => (state = (state * 48_271) % 2_147_483_647) % limit
+    const quick = [2, 30, 400][below(3)]!
+    const times = { working: quick, unseen: quick, slow: 1_000 + below(3_000), absent: quick, dead: 10_000 }
+    const most = {
+      working: 4_000 / Math.max(quick, 30),
+      unseen: 5,
+      slow: 5,
+      absent: 8_000 / Math.max(quick, 40),
+      dead: 4
+    }
+    const hosts = Object.entries(most).flatMap(([kind, limit]) =>
+      Array.from({ length: below(3) === 0 ? 0 : below(Math.ceil(limit)) }, (_, index) => `${kind}-${index}`)
+    )
+    hosts.push("working-last")
+    const kindOf = (host: string) => host.split("-")[0] as keyof typeof times
+    const timeOf = (...kinds: ReadonlyArray<string>) =>
+      hosts.reduce((sum, host) => sum + (kinds.includes(kindOf(host)) ? times[kindOf(host)] : 0), 0)
+    const queue = new LookupQueue(async (some) => {
+      await sleep(300)
+      return new Set(some.filter((host) => kindOf(host) === "working"))
+    })
+    const waitingSince = new Map<string, number>()
+    let longest = { any: 0, seen: 0 }
+    const noteWait = (host: string) => {
+      const waited = performance.now() - waitingSince.get(host)!
+      longest = {
+        any: Math.max(longest.any, waited),
+        seen: Math.max(longest.seen, kindOf(host) === "working" ? waited : 0)
+      }
+    }
+    const ask = (host: string) => {
+      if (!waitingSince.has(host)) waitingSince.set(host, performance.now())
+      const run = async () => {
+        noteWait(host)
+        await sleep(times[kindOf(host)])
+        waitingSince.delete(host)
+        if (kindOf(host) === "absent") throw Object.assign(new Error("absent"), { code: "ENOTFOUND" })
+        if (kindOf(host) === "dead") throw new Error("timed out")
+        return [{ address: "10.0.0.1", family: 4 }]
+      }
+      queue.lookUp(host, 0, run).catch(() => {})
+    }
+    // Most names are listed from the start, and the others later.
+    for (const host of hosts
+      .map((each) => [below(1_000), each] as const)
+      .toSorted(([a], [b]) => a - b)
+      .map(([, each]) => each))
+      setTimeout(() => (ask(host), setInterval(() => ask(host), 5_000)), below(4) === 0 ? below(30_000) : 0)
+    const probing = 300 * Math.ceil(hosts.length / 64) + 50
+    const found = timeOf("working", "unseen", "slow")
+    // In a round, every name has one turn, and those that work have another at the start and after each timeout.
+    const round = timeOf(...Object.keys(times)) + (1 + timeOf("dead") / times.dead) * (probing + found)
+    await pass(30_000 + 2 * round)
+    for (const host of waitingSince.keys()) noteWait(host)
+    expect(longest.any).toBeLessThanOrEqual(round)
+    expect(longest.seen).toBeLessThanOrEqual(
+      timeOf("absent") + 2 * (probing + found) + Math.min(timeOf("dead"), times.dead)
+    )
+  })
+
+  it("says that a name doesn't exist without a wait behind the others, and that a name is only queued", async () => {
+    const queue = new LookupQueue(async () => new Set())
+    const run = () => sleep(400).then(() => Promise.reject(Object.assign(new Error("absent"), { code: "ENOTFOUND" })))
+    for (const host of names(30)) queue.lookUp(host, 0, run).catch(() => {})
+    await pass(6_000)
+    const since = performance.now()
+    const code = queue.lookUp("web-0", 0, run).catch((error) => error.code)
+    await pass(60)
+    expect([await code, queue.wasStaleSince("web-0", since)]).toEqual(["ENOTFOUND", true])
+    expect(["web-0", "web-29"].map((host) => queue.statusOf(host))).toEqual(["absent", "queued"])
+  })
+
+  it("returns the last addresses of a single name whose own lookup is slow", async () => {
+    const { ask, zone } = fixture({ delay: 5_100 })
+    zone.set("seed", "10.0.0.1")
+    ask("seed")
+    await pass(6_000)
+    const asked = ask("seed")
+    await pass(1_100)
+    expect(asked.answer).toBe("10.0.0.1")
+  })
+
   it("starts a new list with its working name", async () => {
     const { ask, zone } = fixture()
     zone.set("web-5", "10.0.0.1")

@@ -17,7 +17,7 @@ import { endingWith } from "../../../safeguards/internal/logLines.ts"
 import { broken, brokenBy, dialFailed, refusalReason } from "../diagnosis/steps.ts"
 import { admitPeer } from "./admitPeer.ts"
 import { connect, type DialContext, dialFailure, describeTarget } from "../handshake/dialContext.ts"
-import { DialLookups } from "../handshake/dialLookups.ts"
+import { DialLookups, stillQueued } from "../handshake/dialLookups.ts"
 import { dialWithKeys } from "../handshake/dialWithKeys.ts"
 import { inTurn } from "./dialQueue.ts"
 import type { Engine } from "./engine.ts"
@@ -81,6 +81,8 @@ const classifyFailure = ({ reason }: TransportError): DialFailure => {
       return "reset"
     case "AddressUnavailable":
       return "starved"
+    case "HostUnknown":
+      return reason.code === stillQueued ? "starved" : "failed"
     case "TransportFailed":
       return Option.isSome(LocalMachine.shortage(reason.cause)) ? "starved" : "failed"
     default:
@@ -112,13 +114,14 @@ const onDialFailed = (engine: Engine, output: DialOutput, cause: Cause.Cause<unk
       `a connection attempt failed with an unexpected error: ${Cause.pretty(cause)}`,
       fields
     )
-  } else if (known !== undefined && failure === "starved") {
+  } else if (known !== undefined && failure === "starved" && known.reason._tag !== "HostUnknown") {
     engine.log.warn("dial starved", `cannot connect to peers: ${known.reason.message}; gc will keep trying`, fields)
   } else engine.log.write("Debug", `a connection attempt failed: ${detail}`, fields)
   // Any other failure of a lookup may be that of the name server.
   const isUnreachable =
-    (known?.reason._tag === "Unreachable" && !isStale) ||
-    (known?.reason._tag === "HostUnknown" && known.reason.code === "ENOTFOUND")
+    !isStale &&
+    (known?.reason._tag === "Unreachable" ||
+      (known?.reason._tag === "HostUnknown" && known.reason.code === "ENOTFOUND"))
   engine.dispatch({ _tag: "DialFailed", dial: output.dial, failure, detail, isUnreachable })
 }
 
