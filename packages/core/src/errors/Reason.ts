@@ -313,7 +313,7 @@ const rows = table({
 
   // The log lines of a node.
   unreached: [
-    "cannot reach a peer that discovery lists, but gc will keep trying",
+    "cannot reach a peer that discovery lists or a member reports",
     "check that the peer is running, that its address is correct, and that no firewall is in the way"
   ],
   unreached_request: [
@@ -411,6 +411,14 @@ const rows = table({
     "unreachable"
   ],
   server_failed: ["the DNS server reported an error", "check the DNS server's log"],
+  no_records: [
+    "DNS has no records for the domain, not even for this node",
+    "check the spelling of the domain, the search domains and the type option; on Kubernetes, check that the Service is headless and has ready pods"
+  ],
+  aaaa_failed: [
+    "the query for AAAA records fails or gets no answer, so only the A records are used",
+    'if your network has no IPv6, set the type option of the DNS discovery to "A"; otherwise, check the DNS server'
+  ],
   only_in_hosts_file: [
     "the name only exists in the hosts file, which DNS discovery does not read",
     'use the static discovery instead, as in { "nodes": ["web-1:4370"] }'
@@ -427,6 +435,10 @@ const rows = table({
   epmd_unreachable: [
     "epmd is not responding",
     "check that epmd is running and not only listening on 127.0.0.1, and check the firewall and the hosts and port options"
+  ],
+  not_registered: [
+    "epmd has other nodes of this cluster, but none of those in the nodes option",
+    "start those nodes, or spell their names in the nodes option exactly as they are registered, including the host"
   ],
   stale_name: [
     "epmd lists a name, but does not recognise it when asked for its port",

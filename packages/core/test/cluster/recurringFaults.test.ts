@@ -67,6 +67,31 @@ describe("the recurring faults of a node", () => {
     expect(causes()).toHaveLength(count)
   })
 
+  it("lack a server that starts on a host where scripts have run, also after one crash", () => {
+    const { causes, emit, pass, start } = fixture()
+    for (let scripts = 0; scripts < 8; scripts++) {
+      const script = start()
+      pass(2)
+      emit("Left", script)
+    }
+    const server = start()
+    pass(5)
+    expect(causes()).toEqual([])
+    emit("Down", server)
+    start()
+    expect(causes()).toEqual([])
+  })
+
+  it("have a registry that answers lookups, but has not listed the node for ten seconds", () => {
+    const { faults, pass } = fixture()
+    const seen = ["READONLY", "READONLY", "READONLY", undefined].map((problem) => {
+      faults.onAnnounced("redis", problem, pass(5))
+      faults.onLookup("redis", false, pass(0))
+      return faults.list(pass(0)).map(({ detail }) => detail)
+    })
+    expect(seen).toEqual([[], [], [expect.stringContaining("READONLY")], []])
+  })
+
   it("have a discovery source from ten seconds of failures until its next success", () => {
     const { causes, faults, pass } = fixture()
     const seen = [true, true, true, false, true].map((hasFailed) => {

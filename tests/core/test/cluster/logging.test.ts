@@ -148,7 +148,7 @@ describe("the log of a node", () => {
       const connecting = yield* Effect.forkChild(Effect.flip(a.cluster.connect(Peer.fromAddress(addressOf("z")))))
       yield* TestClock.adjust("10 seconds")
       yield* Fiber.join(connecting)
-      const text = `${Reason.explain("unreached_request").detail}; check its host name and your name server [host_unknown]`
+      const text = `${Reason.explain("unreached_request").detail}: ${Reason.sentence("host_unknown", "ENOTFOUND")} [host_unknown]`
       assert.deepStrictEqual(a.news(), [{ level: "Warn", text, detail: unknownHost }])
     })
   )

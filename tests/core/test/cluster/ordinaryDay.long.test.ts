@@ -139,7 +139,7 @@ describe("the log of a node that cannot connect to its peer", () => {
       afterHalfAMinute(({ world }) =>
         world.start("other", { transport: world.network.transport("other", { port: 4371 }) })
       ),
-      (log) => assert.strictEqual(log, `${Reason.sentence("unreached")} [refused]`)
+      (log) => assert.strictEqual(log, `${Reason.explain("unreached").detail}: ${Reason.sentence("refused")} [refused]`)
     )
   )
 
@@ -148,7 +148,11 @@ describe("the log of a node that cannot connect to its peer", () => {
       afterHalfAMinute(({ world }) =>
         Effect.andThen(world.start("other"), world.network.blackhole(["host-0", "other"]))
       ),
-      (log) => assert.strictEqual(log, `${Reason.sentence("unreached")} [no_answer]`)
+      (log) =>
+        assert.strictEqual(
+          log,
+          `${Reason.explain("unreached").detail}: ${Reason.sentence("no_answer", "no response within 5000 ms")} [no_answer]`
+        )
     )
   )
 

@@ -35,11 +35,12 @@ export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: n
 /** The warnings in the report of the node `name`. The peers that it can't reach are left to `checkMissed`, which knows why. */
 const warningsIn = (name: string, { contested = [], faults = [] }: Activity): ReadonlyArray<Finding> => [
   ...contested.map((each) => warning("running", each, "name_conflict")),
-  ...faults.flatMap(({ about, cause, count }) => {
+  ...faults.flatMap(({ about, cause, count, detail }) => {
     const times = `${count} times in the last 10 minutes`
     if (cause === "keeps_restarting") return warning("running", about, cause, times)
     if (cause === "link_keeps_breaking") return warning("running", [name, about].toSorted().join(" and "), cause, times)
-    return cause === "source_failed" ? warning("running", about, cause, `the log of ${name} has the error`) : []
+    const seen = detail === undefined ? `the log of ${name} has the error` : `${name} says: ${detail}`
+    return cause === "source_failed" ? warning("running", about, cause, seen) : []
   })
 ]
 

@@ -8,6 +8,7 @@ import { monotonicMillis } from "../../os/LocalMachine.ts"
 import type { LocalNode } from "../../nodes/LocalNode.ts"
 import { withTimeout } from "./poll.ts"
 import { ownEntry } from "./registryEntries.ts"
+import { RegistryReports } from "./registryReports.ts"
 import { asDiscoveryError } from "./source.ts"
 
 /** What the lookups need to know about this node's entry in a registry. */
@@ -42,8 +43,14 @@ const warningInterval = 60_000
 export const makeAnnouncer = Effect.fnUntraced(function* (
   registry: Registry<unknown>,
   self: LocalNode,
-  { lease, place, timeout }: { readonly place: string; readonly lease: number; readonly timeout: number }
+  {
+    lease,
+    name,
+    place,
+    timeout
+  }: { readonly name: string; readonly place: string; readonly lease: number; readonly timeout: number }
 ): Effect.fn.Return<Announcer, never, Scope.Scope> {
+  const { onAnnounced } = yield* RegistryReports
   const isDue = Latch.makeUnsafe()
   let hasAttempted = false
   let listedAddresses: string | undefined
@@ -58,10 +65,12 @@ export const makeAnnouncer = Effect.fnUntraced(function* (
     const result = yield* withTimeout(registry.announce(entry), timeout)
     if (result === "created" && listedAddresses !== undefined) lostAt = yield* monotonicMillis
     listedAddresses = entry.addresses.join(" ")
+    onAnnounced(name, undefined)
     if (warning !== undefined) yield* Effect.logInfo(`this node is now listed in ${place}`)
     warning = undefined
   })
   const onFailure = Effect.fnUntraced(function* (problem: string) {
+    onAnnounced(name, problem)
     lostAt = yield* monotonicMillis
     if (warning !== undefined && (warning.problem === problem || lostAt - warning.at < warningInterval)) return
     warning = { problem, at: lostAt }

@@ -11,6 +11,7 @@ import { kindOf } from "../../options/internal/optionValues.ts"
 import { type Announcer, makeAnnouncer } from "./announcer.ts"
 import { pollLookups } from "./poll.ts"
 import { maxEntries, peersByInstance } from "./registryEntries.ts"
+import { RegistryReports } from "./registryReports.ts"
 
 type Nodes = ReadonlyMap<string, ReadonlyArray<Peer>>
 
@@ -91,6 +92,13 @@ const makeLookup = (read: ReturnType<typeof makeEntryReader>, announcer: Announc
   })
 }
 
+/**
+ * Removes the name from the entries of other processes with the name of this node, which it would take for itself. It
+ * then dials their addresses, and the handshake shows whether two running nodes have the same name.
+ */
+const withNamesakes = (peers: ReadonlyArray<Peer>, self: LocalNode): ReadonlyArray<Peer> =>
+  peers.map((peer) => (peer.name === self.name && peer.address !== undefined ? { address: peer.address } : peer))
+
 /** Keeps this node listed in a registry while the stream runs, and looks up the other nodes. */
 export const registryLookups = (
   options: RegistryOptions<unknown>,
@@ -107,8 +115,14 @@ export const registryLookups = (
     const registry = yield* options.open(context)
     // Announce this node before the first lookup, so that of two nodes that start together, the later one finds the
     // other.
-    const announcer = announce === false ? undefined : yield* makeAnnouncer(registry, self, { place, lease, timeout })
-    const lookup = annotated(makeLookup(makeEntryReader(registry, self, place), announcer, lease))
+    const announcer =
+      announce === false ? undefined : yield* makeAnnouncer(registry, self, { name, place, lease, timeout })
+    const found = makeLookup(makeEntryReader(registry, self, place), announcer, lease)
+    const lookup = annotated(announcer === undefined ? found : Effect.map(found, (peers) => withNamesakes(peers, self)))
+    const refresh = millisOf(interval ?? (yield* refreshInterval))
+    const { onLease } = yield* RegistryReports
+    // It takes another lookup to see that an entry has expired, and the intervals vary.
+    onLease(name, lease + (Number.isFinite(refresh) ? 2 * refresh : 0))
     const lookups = pollLookups({ name, lookup: () => lookup, interval, timeout }, context, refreshInterval)
     // With an infinite interval, the lookups end, but the node has to stay listed.
     return announcer === undefined ? lookups : Stream.concat(lookups, Stream.never)

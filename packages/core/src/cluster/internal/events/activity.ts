@@ -56,7 +56,11 @@ const isListOf =
 const discardFields = [...each("cause channel", isText), ...each("count", isAmount)]
 const isDiscard: Check = (row) => pick(row, discardFields) !== undefined
 
-const faultFields = [...each("cause about", isText), ...each("count", optional(isAmount))]
+const faultFields = [
+  ...each("cause about", isText),
+  ...each("count", optional(isAmount)),
+  ...each("detail", optional(isText))
+]
 const isFault: Check = (row) => pick(row, faultFields) !== undefined
 
 const nodeFields = [

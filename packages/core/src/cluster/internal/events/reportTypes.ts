@@ -81,9 +81,15 @@ export interface Activity {
   /**
    * The faults that keep recurring, as this node sees them. `cause` is the reason `keeps_restarting`,
    * `link_keeps_breaking` or `unreached` if `about` is another node, or `source_failed` if it is a discovery source.
-   * The first two have a `count` for the last ten minutes. Nodes of release 0.3.0 and older don't report this.
+   * The first two have a `count` for the last ten minutes. If a source can read its registry but can't list the node
+   * there, `detail` has the error. Nodes of release 0.3.0 and older don't report this.
    */
-  readonly faults?: ReadonlyArray<{ readonly cause: string; readonly about: string; readonly count?: number }>
+  readonly faults?: ReadonlyArray<{
+    readonly cause: string
+    readonly about: string
+    readonly count?: number
+    readonly detail?: string
+  }>
 }
 
 export type Fault = NonNullable<Activity["faults"]>[number]

@@ -50,7 +50,7 @@ import { encodeReport } from "../events/reports.ts"
 import { Knocks } from "./knocks.ts"
 import { linksOf } from "./linkStatuses.ts"
 import { PathWatch } from "./pathWatch.ts"
-import { observedPeersOf } from "./peers.ts"
+import { causeOf, observedPeersOf } from "./peers.ts"
 import { RecurringFaults, unreachedPeers } from "./recurringFaults.ts"
 import { WakeTimer } from "./wakeTimer.ts"
 
@@ -124,7 +124,7 @@ export class Engine {
   readonly beforeLink = new Set<() => void>()
   readonly counters: Counters = { calls: () => [], topics: [], discarded: new Map(), failingJobs: new Map() }
   readonly #memberLog: MemberLog
-  readonly #faults: RecurringFaults
+  readonly faults: RecurringFaults
   /** The discovery sources that have answered at least once, with peers or a failure. */
   readonly answeredSources = new Set<string>()
   /**
@@ -159,7 +159,7 @@ export class Engine {
     this.metrics = new ClusterMetrics(context, self)
     this.log = new RateLimitedLog({ fields: { cluster: self.cluster, node: self.name }, now, fork })
     this.#memberLog = new MemberLog(this.log, Context.get(context, MemberLevel), now, fork)
-    this.#faults = new RecurringFaults(this.log)
+    this.faults = new RecurringFaults(this.log)
     this.hub = new EventHub(this.#membership)
     this.mailboxes = new Mailboxes(
       (channel, count) => {
@@ -199,7 +199,7 @@ export class Engine {
     )
     this.answerers.set(activityQuestion, () =>
       reportActivity(this.counters, now(), this.state.pausedFor, contestedNames(this.state, now()), [
-        ...this.#faults.list(now()),
+        ...this.faults.list(now()),
         ...unreachedPeers(this.state)
       ])
     )
@@ -212,7 +212,7 @@ export class Engine {
     const fields = { peer: member, since: new Date(gap.since).toISOString() }
     const text = `messages to or from ${member} may have been lost, because the link was interrupted`
     this.log.writeLimited("Info", `gap ${member}`, text, fields)
-    this.#faults.onGap(this.state.members.get(member)?.instance ?? "", this.now())
+    this.faults.onGap(this.state.members.get(member)?.instance ?? "", this.now())
     this.gaps.publish(member, gap)
   }
 
@@ -248,7 +248,7 @@ export class Engine {
 
   dispatch(input: Input): void {
     if (input._tag === "Lookup" || input._tag === "LookupFailed")
-      this.#faults.onLookup(input.source, input._tag === "LookupFailed", this.now())
+      this.faults.onLookup(input.source, input._tag === "LookupFailed", this.now())
     if (input._tag === "Welcomed" || input._tag === "Ready") for (const hook of this.beforeLink) hook()
     this.#inputs.push(input)
     if (this.#stepping) return
@@ -290,7 +290,7 @@ export class Engine {
       hasEvents = true
       this.hub.publish(output.event)
       this.#memberLog.log(output.event)
-      this.#faults.onEvent(output.event, this.now())
+      this.faults.onEvent(output.event, this.now())
     }
     return hasEvents
   }
@@ -442,13 +442,19 @@ export class Engine {
           reason: output.reason,
           why: "dial" in input ? this.failures.get(input.dial)?.() : undefined
         })
-      case "Log": {
-        const why = output.reason.startsWith("unreached") && "dial" in input && this.failures.get(input.dial)?.()
-        const text = why ? unreachedText(output.reason, why) : Reason.sentence(output.reason)
-        const reason = why ? why.reason : output.reason === "turned_away" ? "not_admitted" : undefined
-        return this.log.write(severity[output.level], endingWith(text, reason), output.fields)
-      }
+      case "Log":
+        return this.#log(output)
     }
+  }
+
+  #log({ about, fields, level, reason }: Extract<Output, { readonly _tag: "Log" }>): void {
+    const why = about && causeOf(this, about)
+    if (why === undefined) {
+      const text = endingWith(Reason.sentence(reason), reason === "turned_away" ? "not_admitted" : undefined)
+      return this.log.write(severity[level], text, fields)
+    }
+    const text = endingWith(`${Reason.explain(reason).detail}: ${Reason.inOneLine(why)}`, why.reason)
+    this.log.write(severity[level], text, fields, `${reason} ${why.reason}`)
   }
 
   #observe(id: number): void {
@@ -491,13 +497,6 @@ export class Engine {
 }
 
 const severity = { debug: "Debug", info: "Info", warning: "Warn" } as const
-
-/** The usual text blames the peer or a firewall, which is wrong for a refused certificate and for a failed lookup. */
-const unreachedText = (reason: Reason.Reason, why: DiagnosisStep): string => {
-  if (why.reason === "certificate_refused") return `cannot connect to a peer: ${Reason.inOneLine(why)}`
-  if (why.reason === "host_unknown") return `${Reason.explain(reason).detail}; check its host name and your name server`
-  return Reason.sentence(reason)
-}
 
 /**
  * Waits for at least two turns of the event loop, so that all data that had arrived is read. Each yield is one `setImmediate`, the first one

@@ -41,9 +41,9 @@ export class RateLimitedLog {
     this.#fork = options.fork
   }
 
-  /** Writes a log line. Warnings are of one kind if their texts only differ in what they have in parentheses. */
-  write(level: LogLevel.Severity, text: string, fields: Fields): void {
-    if (level === "Warn") this.#warnOf(text.replace(/\(.*\)/, ""), text, fields)
+  /** Writes a log line. By default, warnings are of one kind if their texts only differ in what they have in parentheses. */
+  write(level: LogLevel.Severity, text: string, fields: Fields, kind?: string): void {
+    if (level === "Warn") this.#warnOf(kind ?? text.replace(/\(.*\)/, ""), text, fields)
     else this.#fork(this.#line(level, text, fields))
   }
 

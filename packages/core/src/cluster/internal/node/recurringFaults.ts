@@ -9,13 +9,14 @@
  * names, on the same host. Each run inherits the restarts of only one other, so replacing all workers of a host counts
  * once for each. A run that says goodbye was usually stopped by a deploy, but an app that fails also does that. Such a
  * restart therefore only counts if the run was brief. Scripts look the same, so a run with a generated name is not
- * reported once it has left.
+ * reported once it has left, or has outlasted the runs that left before it.
  */
 import * as Reason from "../../../errors/Reason.ts"
 import { remember } from "../../../protocol/node/base/emit.ts"
 import type { MemberEvent, MemberView } from "../../../protocol/node/base/inputsAndOutputs.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"
 import type { NodeState } from "../../../protocol/node/base/state.ts"
+import { oneLine } from "../../../safeguards/internal/printable.ts"
 import type { Fault } from "../events/reportTypes.ts"
 import type { RateLimitedLog } from "./rateLimitedLog.ts"
 
@@ -31,6 +32,9 @@ const briefRun = 60_000
 /** The milliseconds for which a discovery source has to fail before that is reported. */
 const minOutage = 10_000
 
+/** The maximum length of the text of a fault. */
+const maxDetail = 300
+
 /** One run of a member's process, with the times of its faults. */
 interface Run {
   readonly name: string
@@ -40,6 +44,8 @@ interface Run {
   /** For how long it had been a member at its latest event. */
   lasted: number
   end: "Down" | "Left" | undefined
+  /** If it only follows runs that may have been scripts, for how long the longest of them was a member. */
+  scriptsLasted: number | undefined
   restarts: ReadonlyArray<number>
   breaks: ReadonlyArray<number>
 }
@@ -59,6 +65,8 @@ export class RecurringFaults {
   readonly #runs = new Map<string, Run>()
   /** When each failing discovery source began to fail. */
   readonly #outages = new Map<string, number>()
+  /** Since when and why each registry has failed to list this node. */
+  readonly #unlisted = new Map<string, { readonly since: number; readonly problem: string }>()
 
   constructor(log: Pick<RateLimitedLog, "writeLimited">) {
     this.#log = log
@@ -81,6 +89,7 @@ export class RecurringFaults {
       upAt: now,
       lasted: 0,
       end: undefined,
+      scriptsLasted: undefined,
       restarts: [],
       breaks: []
     }
@@ -92,7 +101,10 @@ export class RecurringFaults {
     const [instance, earlier] = before
     this.#runs.delete(instance)
     if (earlier.end === "Left" && earlier.lasted > briefRun) return run
-    run.restarts = withAnother(earlier.restarts, now)
+    const wasServer = earlier.end === "Down" && earlier.lasted > (earlier.scriptsLasted ?? Infinity)
+    run.restarts = withAnother(wasServer ? [] : earlier.restarts, now)
+    if (earlier.end === "Left" && name !== run.place)
+      run.scriptsLasted = Math.max(earlier.lasted, earlier.scriptsLasted ?? 0)
     // A developer who keeps restarting an app needs no warning.
     this.#write(earlier.end === "Left" ? "Info" : "Warn", "keeps_restarting", run, run.restarts)
     return run
@@ -111,6 +123,17 @@ export class RecurringFaults {
     else this.#outages.delete(source)
   }
 
+  /** For how many milliseconds the lookups of a source have been failing. */
+  failingFor(source: string, now: number): number {
+    return now - (this.#outages.get(source) ?? now)
+  }
+
+  /** Notes an attempt to list this node in a registry, which has failed if there is a `problem`. */
+  onAnnounced(source: string, problem: string | undefined, now: number): void {
+    if (problem === undefined) this.#unlisted.delete(source)
+    else this.#unlisted.set(source, { since: this.#unlisted.get(source)?.since ?? now, problem })
+  }
+
   #write(level: "Info" | "Warn", reason: Reason.Reason, { name, place }: Run, { length }: ReadonlyArray<number>): void {
     if (length >= minCount)
       this.#log.writeLimited(level, `${reason} ${level} ${place}`, Reason.sentence(reason), {
@@ -125,10 +148,16 @@ export class RecurringFaults {
       return count < minCount ? [] : [{ cause, about, count }]
     }
     const runs = [...this.#runs.values()].filter(({ end, name, place }) => end !== "Left" || name === place)
+    const mayBeLooping = ({ scriptsLasted = Infinity, upAt }: Run): boolean => now - upAt < scriptsLasted
     return [
-      ...runs.flatMap(({ name, restarts }) => recurring("keeps_restarting", name, restarts)),
+      ...runs.filter(mayBeLooping).flatMap(({ name, restarts }) => recurring("keeps_restarting", name, restarts)),
       ...runs.flatMap(({ breaks, end, name }) =>
         end === undefined ? recurring("link_keeps_breaking", name, breaks) : []
+      ),
+      ...[...this.#unlisted].flatMap(([about, { problem, since }]) =>
+        now - since < minOutage || this.#outages.has(about)
+          ? []
+          : { cause: "source_failed", about, detail: oneLine(`cannot list this node: ${problem}`).slice(0, maxDetail) }
       ),
       // These come last, because there may be more than fit into a report.
       ...[...this.#outages].flatMap(([about, since]) =>
