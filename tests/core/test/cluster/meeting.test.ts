@@ -1,0 +1,57 @@
+import { assert, describe, it } from "@effect/vitest"
+import * as Peer from "@gc/core/Peer"
+import { TestDiscovery } from "@gc/testkit"
+import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
+import * as TestClock from "effect/testing/TestClock"
+import { addressOf, allSee, makeWorld, seenBy, until } from "../support/world.ts"
+
+describe("a node that joins through one seed", () => {
+  for (const count of [3, 16, 20]) {
+    it.effect(`has met all of ${count} nodes when awaitDiscovery returns`, () =>
+      Effect.gen(function* () {
+        const world = yield* makeWorld({ latency: "5 millis" })
+        const names = Array.from({ length: count }, (_, index) => `n${index}`)
+        yield* until("a mesh", allSee(yield* world.startAll(names), names))
+        yield* TestClock.adjust("6 seconds")
+        const script = yield* world.start("script", { peers: ["n0"] })
+        const seen = yield* Effect.forkChild(Effect.andThen(script.cluster.awaitDiscovery(), seenBy(script)))
+        yield* TestClock.adjust("2 seconds")
+        assert.isDefined(seen.pollUnsafe())
+        assert.lengthOf(yield* Fiber.join(seen), count + 1)
+      })
+    )
+  }
+})
+
+describe("the log of a node", () => {
+  it.effect("names the node that answers in place of a listed one, as peers does", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      yield* world.start("b")
+      const listed = { ...Peer.fromAddress(addressOf("b")), name: "web@b" } as Peer.Peer
+      const a = yield* world.start("a", { peers: (yield* TestDiscovery.make({ peers: [listed] })).source })
+      yield* TestClock.adjust("22 seconds")
+      const [{ failure } = {}] = yield* a.cluster.peers
+      assert.include(failure?.detail, "(b@b)")
+      assert.lengthOf(a.warnings, 1)
+      assert.include(a.warnings[0], `${failure?.detail}; ${failure?.remedy} [another_node]`)
+    })
+  )
+
+  it.effect("has no warning if the node returns quickly after a power loss", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      const names = ["a", "b"]
+      const nodes = yield* world.startAll(names)
+      yield* until("a link", allSee(nodes, names))
+      // The old run stays silent on its connections, and the new one has another host.
+      yield* world.network.blackhole(["a", "b"])
+      yield* TestClock.adjust("200 millis")
+      const again = yield* world.start("b", { host: "b2", peers: ["a"] })
+      yield* until("the node is back", allSee([again], names))
+      yield* TestClock.adjust("10 seconds")
+      assert.deepStrictEqual(again.warnings, [])
+    })
+  )
+})
