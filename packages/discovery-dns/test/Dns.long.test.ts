@@ -123,7 +123,7 @@ describe("an empty set of peers", () => {
 
 describe("a lookup", () => {
   it.live.each([
-    ["type", (query: Parameters<Handler>[0]) => query.type === "AAAA", "cannot look up web.shop (AAAA): SERVFAIL"],
+    ["type", (query: Parameters<Handler>[0]) => query.type === "A", "cannot look up web.shop (A): SERVFAIL"],
     ["domain", (query: Parameters<Handler>[0]) => query.name === "b.shop", "cannot look up b.shop (A): SERVFAIL"]
   ] as const)("fails if one %s fails, and the error contains it", ([, fails, says]) =>
     Effect.gen(function* () {
@@ -138,6 +138,21 @@ describe("a lookup", () => {
       }
       const reason = lookup._tag === "Unknown" ? lookup.error.reason : undefined
       assert.isTrue(reason?._tag === "LookFailed" && reason.cause !== undefined)
+    })
+  )
+
+  it.live.each([
+    ["fail", failing(2)],
+    ["are refused", failing(5)],
+    ["are dropped", silent]
+  ] as const)("goes by the A records if the queries for AAAA records %s", ([, handler]) =>
+    Effect.gen(function* () {
+      const server = yield* dnsServer((query) => (query.type === "AAAA" ? handler : zone(pods))(query))
+      const options = { servers: [server.address], lookupTimeout: "2 seconds", search: ["other", "shop"] } as const
+      const expected = yield* findPeers({ ...options, domain: "web", type: "A" })
+      assert.isNotEmpty(expected)
+      assert.deepStrictEqual(yield* findPeers({ ...options, domain: "web" }), expected)
+      assert.deepStrictEqual(yield* findPeers({ ...options, domain: "wbe.shop." }), [])
     })
   )
 

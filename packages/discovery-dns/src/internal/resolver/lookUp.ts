@@ -1,4 +1,5 @@
 import { monotonicMillis } from "@gc/core/LocalMachine"
+import * as Deferred from "effect/Deferred"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
@@ -24,7 +25,14 @@ interface LookUp {
   readonly configuration: Effect.Effect<Configuration, ConfigurationUnreadable>
   readonly serverOrder: ServerOrder
   readonly timeout: Duration.Duration
+  readonly onAaaa?: OnAaaa | undefined
 }
+
+/** Makes AAAA records optional. It is called if such a lookup has found records, with the failure that it has ignored, if any. */
+export type OnAaaa = (ignored: ResolveError | undefined) => Effect.Effect<void>
+
+/** For how many milliseconds at most the query for AAAA records may go on once it isn't needed. One lost packet fits into it. */
+const maxAaaaDelay = 1_500
 
 type Answers = ReadonlyArray<Answer>
 
@@ -34,9 +42,12 @@ type Answers = ReadonlyArray<Answer>
  * A failure before that fails the lookup: the name that failed may have records, and those of a later name may belong
  * to somebody else. A refusal fails it only if no later name has records, because a server that does not serve a search
  * domain refuses every name in it.
+ *
+ * Some networks without IPv6 reject or drop all queries for AAAA records. With `onAaaa`, their failure is therefore ignored if the name
+ * has A records, or if the query for those says that the name doesn't exist.
  */
 export const lookUp = Effect.fnUntraced(function* (given: LookUp): Effect.fn.Return<Answers, ResolveError> {
-  const { name, serverOrder, types } = given
+  const { name, onAaaa, serverOrder, types } = given
   const refusal = refuseName(name)
   if (refusal !== undefined) {
     const start = name.slice(0, 300)
@@ -56,12 +67,16 @@ export const lookUp = Effect.fnUntraced(function* (given: LookUp): Effect.fn.Ret
     let empty: Answers | undefined
     for (const candidate of names) {
       current = queriedTypes.map((type) => ({ name: candidate, type, waiting: new Map(), ignored: 0 }))
-      const results = yield* queryTypes(current, configuration, serverOrder, deadline)
+      const results = yield* queryTypes(current, configuration, serverOrder, deadline, onAaaa !== undefined)
       const found = results.filter(Result.isSuccess).map(({ success }) => success)
-      const failures = results.filter(Result.isFailure).map(({ failure }) => failure)
+      const errors = results.filter(Result.isFailure).map(({ failure }) => failure)
       const hasRecords = found.some(({ outcome }) => outcome === "Found")
+      const aaaaFailure =
+        onAaaa !== undefined && found.some(settlesName) ? errors.find(({ type }) => type === "AAAA") : undefined
+      const failures = errors.filter((each) => each !== aaaaFailure)
       const failure = hasRecords ? failures[0] : failures.find((each) => !isRefused(each))
       if (failure !== undefined) return yield* names.length === 1 ? failure : searchedFor(name, failure)
+      if (hasRecords && onAaaa !== undefined && queriedTypes.includes("AAAA")) yield* onAaaa(aaaaFailure)
       if (hasRecords) return inOrder(types, found)
       // For a name without a dot, systemd-resolved has only the answers of the search domains.
       if (names.length === 1 || !failures.every(needsDomain)) firstRefusal ??= failures[0]
@@ -83,22 +98,37 @@ interface TypeQuery extends Progress {
   readonly type: RecordType
 }
 
+/** Whether an answer makes the AAAA records of its name dispensable. */
+const settlesName = ({ outcome, type }: Answer): boolean => type === "A" && outcome !== "NoData"
+
 const queryTypes = (
   queries: ReadonlyArray<TypeQuery>,
   configuration: Configuration,
   order: ServerOrder,
-  deadline: number
-) =>
-  Effect.forEach(
+  deadline: number,
+  isAaaaOptional: boolean
+) => {
+  const isSettled = Deferred.makeUnsafe<void>()
+  const ask = (query: TypeQuery) =>
+    followAliases(query, (question) => queryServers(configuration, order, question, query, deadline)).pipe(
+      Effect.map((resolved) => answerOf(query, resolved)),
+      Effect.tap((answer) => (settlesName(answer) ? Deferred.succeed(isSettled, undefined) : Effect.void)),
+      Effect.mapError((reason) => errorOf(query.name, [query.type], reason))
+    )
+  const giveUp = Effect.fnUntraced(function* (query: TypeQuery) {
+    yield* Deferred.await(isSettled)
+    // Further search domains and the targets of SRV records need time too.
+    const millis = Math.min(maxAaaaDelay, (deadline - (yield* monotonicMillis)) / 3)
+    yield* Effect.sleep(Math.max(0, millis))
+    return yield* timeoutError([query], millis, query.name)
+  })
+  return Effect.forEach(
     queries,
     (query) =>
-      followAliases(query, (question) => queryServers(configuration, order, question, query, deadline)).pipe(
-        Effect.map((resolved) => answerOf(query, resolved)),
-        Effect.mapError((reason) => errorOf(query.name, [query.type], reason)),
-        Effect.result
-      ),
+      Effect.result(isAaaaOptional && query.type === "AAAA" ? Effect.raceFirst(ask(query), giveUp(query)) : ask(query)),
     { concurrency: "unbounded" }
   )
+}
 
 /** Returns an answer for each type, in order. A type that was not queried has no records. */
 const inOrder = (types: ReadonlyArray<RecordType>, answers: Answers): Answers => {

@@ -2,11 +2,11 @@ import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import type { Answer, RecordType, Resolver } from "../../Resolver.ts"
-import { lookUp } from "./lookUp.ts"
+import { lookUp, type OnAaaa } from "./lookUp.ts"
 import { ServerOrder } from "./serverOrder.ts"
 import type { ResolverSettings } from "../settings.ts"
 
-export const makeResolver = ({ configuration, lookupTimeout }: ResolverSettings): Resolver => {
+export const makeResolver = ({ configuration, lookupTimeout }: ResolverSettings, onAaaa?: OnAaaa): Resolver => {
   const serverOrder = new ServerOrder()
   const resolveTypes: Resolver["resolveTypes"] = (name, types, options) =>
     Effect.andThen(
@@ -16,6 +16,7 @@ export const makeResolver = ({ configuration, lookupTimeout }: ResolverSettings)
         types,
         configuration,
         serverOrder,
+        onAaaa,
         timeout: Duration.fromInputUnsafe(options?.timeout ?? lookupTimeout)
       })
     )
