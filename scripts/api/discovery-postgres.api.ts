@@ -30,5 +30,12 @@ export declare const migration: (table?: string) => Effect.Effect<void, SqlError
 export declare const plugin: Plugin.DiscoveryPlugin<Entry>;
 export declare const pluginWith: <E>(client: Layer.Layer<SqlClient, E>) => Plugin.DiscoveryPlugin<Options>;
 
+// ---- @gc/discovery-postgres: doctor
+import { type DiscoveryError } from "@gc/core/Discovery";
+import type { Finding } from "@gc/core/Plugin";
+import * as Effect from "effect/Effect";
+import type { Entry } from "./Postgres.ts";
+export declare const compare: (options: Entry) => Effect.Effect<ReadonlyArray<Finding>, DiscoveryError>;
+
 // ---- @gc/discovery-postgres: index
 export * from "./Postgres.ts";

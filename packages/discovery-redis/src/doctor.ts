@@ -1,0 +1,27 @@
+/**
+ * What `gcluster doctor` says about Redis discovery. It has its own entry point, so that apps don't load it.
+ *
+ * @since 0.4.1
+ */
+import type { DiscoveryError } from "@gc/core/Discovery"
+import type { Finding } from "@gc/core/Plugin"
+import { ok } from "@gc/core/unstable/Findings"
+import * as Effect from "effect/Effect"
+import * as Redacted from "effect/Redacted"
+import { readSettings } from "./internal/settings.ts"
+import type { Options } from "./Redis.ts"
+
+/**
+ * Names the server, the database and the prefix, which all nodes have to share. The doctor prints this if it finds
+ * no other node.
+ *
+ * @category plugins
+ * @since 0.4.1
+ */
+export const compare = (options: Options): Effect.Effect<ReadonlyArray<Finding>, DiscoveryError> =>
+  Effect.map(readSettings(options), ({ prefix, url }) => {
+    const { hostname, pathname, port } = new URL(Redacted.value(url))
+    return [
+      ok("compare", "redis", `server ${hostname}:${port || 6379}, database ${pathname.slice(1) || 0}, prefix ${prefix}`)
+    ]
+  })
