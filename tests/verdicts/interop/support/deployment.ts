@@ -30,7 +30,7 @@ export const cookieOf = (byte: string): string => `hex:${byte.repeat(32)}`
 
 const port = Effect.promise(freePort)
 
-const program = new URL("../../../../packages/cli/src/bin.ts", import.meta.url)
+export const program = new URL("../../../../packages/cli/src/bin.ts", import.meta.url)
 
 const makeCertificates = Effect.map(folder, (cwd) => {
   const create = (name: string, more: string): void => {

@@ -10,7 +10,9 @@ import * as EpmdDoctor from "@gc/discovery-epmd/doctor"
 import * as Gossip from "@gc/discovery-gossip"
 import * as GossipDoctor from "@gc/discovery-gossip/doctor"
 import * as Postgres from "@gc/discovery-postgres"
+import * as PostgresDoctor from "@gc/discovery-postgres/doctor"
 import * as Redis from "@gc/discovery-redis"
+import * as RedisDoctor from "@gc/discovery-redis/doctor"
 import * as Static from "@gc/discovery-static"
 import * as Tcp from "@gc/transport-tcp"
 import * as Ws from "@gc/transport-ws"
@@ -20,6 +22,7 @@ import * as Option from "effect/Option"
 import { discoveriesOf } from "../../../../packages/cli/src/internal/cluster/discoveriesOf.ts"
 import { type Entrance, ownAddresses } from "../../../../packages/cli/src/internal/cluster/entrance.ts"
 import { examine } from "../../../../packages/cli/src/internal/doctor/examine.ts"
+import type { Finding } from "../../../../packages/cli/src/internal/doctor/finding.ts"
 import { prepare } from "../../../../packages/cli/src/internal/cluster/prepare.ts"
 import { snapshot } from "../../../../packages/cli/src/internal/cluster/watching.ts"
 import type { Module } from "../../../../packages/cli/src/internal/inside.ts"
@@ -31,7 +34,7 @@ import { apply, unknown } from "../../../../packages/ui/page/known.ts"
 import { textOf } from "../../../../packages/ui/page/words.ts"
 import { query } from "../../../../packages/ui/src/internal/query.ts"
 
-const plugins: Plugins = {
+export const plugins: Plugins = {
   discovery: [Static.plugin, Dns.plugin, Gossip.plugin, Epmd.plugin, Postgres.plugin, Redis.plugin],
   transport: [Tcp.plugin, Ws.plugin],
   resolver: [Epmd.resolverPlugin]
@@ -41,8 +44,8 @@ const checks: Readonly<Record<string, Module>> = {
   dns: DnsDoctor,
   epmd: EpmdDoctor,
   gossip: GossipDoctor,
-  postgres: Postgres,
-  redis: Redis
+  postgres: PostgresDoctor,
+  redis: RedisDoctor
 }
 
 export const read = (settings: object) => Effect.map(Configuration.read(settings, plugins), Option.getOrThrow)
@@ -55,18 +58,25 @@ const enter = Effect.fnUntraced(function* (settings: object) {
   return { ...prepared, observer, first, via: undefined } satisfies Entrance
 })
 
-/** The warnings and failures of the doctor, when it runs with the settings of a node. */
-export const doctor = Effect.fnUntraced(function* (settings: object) {
-  const complaints: Array<string> = []
+/** The findings of the doctor, when it runs with the settings of a node. */
+export const findings = Effect.fnUntraced(function* (settings: object) {
+  const all: Array<Finding> = []
   yield* examine(yield* read(settings), {
-    report: ({ about, detail, status }) =>
-      Effect.sync(() => void ((status === "warning" || status === "failed") && complaints.push(`${about}: ${detail}`))),
+    report: (finding) => Effect.sync(() => void all.push(finding)),
     progress: () => Effect.void,
     listenFor: Duration.seconds(4),
     loadExports: (key) => Effect.succeed(checks[key] ?? {})
   })
-  return complaints
+  return all
 })
+
+/** The warnings and failures among them. */
+export const doctor = (settings: object) =>
+  Effect.map(findings(settings), (all) =>
+    all
+      .filter(({ status }) => status === "warning" || status === "failed")
+      .map(({ about, detail }) => `${about}: ${detail}`)
+  )
 
 /**
  * The missing peers, problems and notes of `stats`. Here and on the page, overload is left out: all nodes share this
