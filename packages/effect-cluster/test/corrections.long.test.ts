@@ -292,18 +292,18 @@ describe("startingEntities.ts", () => {
 describe("fullNode.ts", () => {
   it.live("tells a caller of its stored reply if an entity that is starting has just taken the last place", () =>
     Effect.gen(function* () {
-      // The reader finds the later messages by itself, long before their caller's notice arrives.
+      // The client's message is answered before its notice arrives, which then finds a full batch for the other entity.
       const calls = [
         call("Ask", { from: 1 }),
         call("Store", { at: 1_000 }),
         call("Store", { at: 1_005, from: 1 }),
-        call("Ask", { at: 1_023, from: 1, entity: "other" })
+        ...times(2, () => call("Store", { at: 1_018, entity: "other" }))
       ]
       const troubles = { other: { kind: "hangs", until: 5_000 } } as const
       const { violations } = yield* examine({
         ...calm,
         latency: 20,
-        config: { maxResidentEntities: 2 },
+        config: { maxResidentEntities: 2, unprocessedMessageBatchSize: 2 },
         troubles,
         calls
       })
