@@ -97,16 +97,18 @@ export class Inbox {
     if (this.#peek() === true) return this.#takeFrames
     const end = this.#endReason()
     if (end !== undefined) return Effect.fail(this.#failure(end))
-    this.#socket.resume()
     return Effect.flatMap(this.#arrival, () => this.receive)
   })
 
   readonly #arrival = Effect.callback<void>((resume) => {
+    // The fiber may have yielded since its check.
+    if (this.#peek() === true || this.#endReason() !== undefined) return resume(Effect.void)
     const wake = (): void => {
       this.#waiting = undefined
       resume(Effect.void)
     }
     this.#waiting = wake
+    this.#socket.resume()
     return Effect.sync(() => {
       if (this.#waiting === wake) this.#waiting = undefined
     })
