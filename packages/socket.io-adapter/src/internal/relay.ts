@@ -6,7 +6,7 @@
 import { randomBytes } from "node:crypto"
 import type { IncomingMessage } from "node:http"
 import { clientOf, createAccept } from "./accept.ts"
-import { type ClusterOfServers, membersOf } from "./clusterOfServers.ts"
+import { asOwn, type ClusterOfServers, membersOf } from "./clusterOfServers.ts"
 import type { Engine, Handlers } from "./engine.ts"
 import { forwardRequest, forwardUpgrade } from "./forward.ts"
 import { Tunnels } from "./tunnels.ts"
@@ -93,6 +93,6 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
         "io.engine.generateId before you call relaySessions"
     )
   })
-  cluster.on("closed", stop)
+  cluster.on("closed", asOwn(stop))
   annotate(tag)
 }

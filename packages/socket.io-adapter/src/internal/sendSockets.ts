@@ -1,4 +1,4 @@
-import type { Outcome } from "./servers.ts"
+import type { Outcome } from "./backlog.ts"
 import { type SocketDetails, withoutUnencodable } from "./socketDetails.ts"
 import type { Warn } from "./warnings.ts"
 

@@ -10,6 +10,12 @@ const window = 64 * 1024
 const maxPiece = 16 * 1024 - 128
 
 /**
+ * Further writes wait while this many messages are waiting for the link, and then travel together. Each such message holds a
+ * few kilobytes, so `window` alone wouldn't bound the memory of short writes.
+ */
+const maxSending = 16
+
+/**
  * How many milliseconds a connection stays open after its other end has closed, so that the
  * remaining bytes can be read.
  */
@@ -25,11 +31,12 @@ export const ignore = (): void => {}
 
 /** A connection between two servers, for one HTTP request or one WebSocket. It ends in both directions at once. */
 export class Tunnel extends Duplex {
-  readonly #send: (signal: Signal) => void
+  readonly #send: (signal: Signal) => Promise<void>
   /** How many more bytes this end may send before it has to wait for an acknowledgement. */
   #credit = window
   /** The number of received bytes that have not been acknowledged yet. */
   #unconfirmed = 0
+  #sending = 0
   #unsent: Array<Uint8Array> = []
   #onWritten: (() => void) | undefined
   /**
@@ -41,7 +48,7 @@ export class Tunnel extends Duplex {
   /**
    * `send` passes a message to the other end. Its last call passes `null`, which closes that end.
    */
-  constructor(send: (signal: Signal) => void) {
+  constructor(send: (signal: Signal) => Promise<void>) {
     super()
     this.#send = send
     this.on("error", ignore)
@@ -78,23 +85,31 @@ export class Tunnel extends Duplex {
   override _destroy(error: Error | null, onDestroyed: (error: Error | null) => void): void {
     clearTimeout(this.#linger)
     this.#unsent = []
-    this.#send(null)
+    void this.#send(null)
     onDestroyed(error)
   }
 
   #confirm(): void {
     if (this.#unconfirmed < window / 2 || this.destroyed) return
-    this.#send(this.#unconfirmed)
+    void this.#send(this.#unconfirmed)
     this.#unconfirmed = 0
   }
 
   #flush(): void {
     if (this.#linger !== undefined) this.#unsent = []
-    while (this.#unsent.length > 0 && this.#credit > 0) this.#send(this.#takePiece())
+    while (this.#unsent.length > 0 && this.#credit > 0 && this.#sending < maxSending) {
+      this.#sending++
+      void this.#send(this.#takePiece()).then(this.#onSent)
+    }
     if (this.#unsent.length > 0) return
     const onWritten = this.#onWritten
     this.#onWritten = undefined
     onWritten?.()
+  }
+
+  readonly #onSent = (): void => {
+    this.#sending--
+    if (this.#unsent.length > 0) this.#flush()
   }
 
   /** Removes the bytes for one message from the unsent chunks, which are in reverse order. */

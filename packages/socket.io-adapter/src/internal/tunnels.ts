@@ -1,6 +1,6 @@
 import type { Channel, Member, Message } from "@gc/node"
 import { randomInt } from "node:crypto"
-import { type ClusterOfServers, countDiscarded } from "./clusterOfServers.ts"
+import { asOwn, type ClusterOfServers, countDiscarded } from "./clusterOfServers.ts"
 import { type Signal, Tunnel } from "./tunnel.ts"
 import { createWarn, type Warn } from "./warnings.ts"
 import { prepare, read, write } from "./wire.ts"
@@ -21,6 +21,9 @@ interface Entry {
 /** The cluster events that mean that messages from a member may have been lost. */
 const breaks = ["missed", "unreachable", "down", "left"] as const
 
+/** The maximum number of refusals that may wait for their links. */
+const maxRefusals = 10_000
+
 /** The tunnels between this server and the others, on one channel. */
 export class Tunnels {
   readonly #cluster: ClusterOfServers
@@ -31,6 +34,7 @@ export class Tunnels {
   readonly #warn: Warn
   /** The number of tunnels, including closed ones whose messages still wait for the link. */
   #count = 0
+  #refusals = 0
   /**
    * The ID for the next tunnel. It starts at a random number, so that IDs differ from those of
    * other servers and of earlier processes.
@@ -49,8 +53,8 @@ export class Tunnels {
     this.#warn = createWarn(channel)
     this.#maxCount = maxCount
     this.#onTunnel = onTunnel
-    channel.on("message", this.#onMessage)
-    for (const event of breaks) cluster.on(event, this.#onBreak)
+    channel.on("message", asOwn(this.#onMessage))
+    for (const event of breaks) cluster.on(event, asOwn(this.#onBreak))
   }
 
   /** Opens a tunnel to a server. Returns `undefined` if there are too many. */
@@ -77,6 +81,13 @@ export class Tunnels {
     return true
   }
 
+  /** Closes the other end of a tunnel. If too many refusals are waiting for their links, that end is left to its client's timeout. */
+  #refuse(server: string, id: number): void {
+    if (this.#refusals >= maxRefusals) return
+    this.#refusals++
+    void this.#send(server, [id, 0, null]).then(() => this.#refusals--)
+  }
+
   #add(server: string, id: number, sent: number, expected: number): Tunnel {
     const entries = this.#byServer.get(server) ?? new Map<number, Entry>()
     let position = sent
@@ -85,10 +96,10 @@ export class Tunnels {
         signal instanceof Uint8Array
           ? this.#send(server, [id, position++], signal)
           : this.#send(server, [id, position++, signal])
-      if (signal !== null) return
+      if (signal !== null) return sending
       entries.delete(id)
       if (entries.size === 0) this.#byServer.delete(server)
-      void sending.then(() => this.#count--)
+      return sending.then(() => void this.#count--)
     })
     this.#count++
     this.#byServer.set(server, entries.set(id, { tunnel, expected }))
@@ -125,7 +136,7 @@ export class Tunnels {
       if (entry !== undefined && entry.expected++ === position) entry.tunnel.onSignal(value)
       else entry?.tunnel.destroy()
     } else if (entry === undefined) {
-      if (this.#isFull()) void this.#send(from, [id, 0, null])
+      if (this.#isFull()) this.#refuse(from, id)
       else this.#onTunnel(this.#add(from, id, 0, 1), value, from)
     }
   }
