@@ -33,13 +33,13 @@ export class ClusterInsight {
   readonly #cluster: Service
   readonly #runner: Runner
   readonly #trying: Fiber.Fiber<void>
-  readonly #stopReporting: (() => void) | undefined
 
   constructor(cluster: Service, runner: Runner, { openTelemetry, settle }: InsightOptions) {
     this.#cluster = cluster
     this.#runner = runner
     this.#trying = runner.fork(NodeReadiness.tryFirstPeers(cluster, settle))
-    this.#stopReporting = openTelemetry && observe(openTelemetry, () => samplesOf(runner.context, cluster.self))
+    runner.own(this.#trying)
+    if (openTelemetry) runner.lifetime.onEnd(observe(openTelemetry, () => samplesOf(runner.context, cluster.self)))
   }
 
   get isReady(): boolean {
@@ -83,10 +83,5 @@ export class ClusterInsight {
       this.#cluster.diagnose(address === undefined ? given : { ...given, address })
     )
     return { ok, steps }
-  }
-
-  end(): void {
-    this.#trying.interruptUnsafe()
-    this.#stopReporting?.()
   }
 }

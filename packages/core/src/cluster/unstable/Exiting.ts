@@ -4,6 +4,7 @@
  *
  * @since 0.2.0
  */
+import * as Effect from "effect/Effect"
 import type { Service } from "../Cluster.ts"
 import { handles } from "../internal/nodeHandle.ts"
 
@@ -12,8 +13,16 @@ export { expectExit } from "../../os/internal/expectedExit.ts"
 export { IsStopping } from "../internal/stopping.ts"
 
 /**
- * Runs `action` when the process exits without leaving, just before the node tells its members. Whatever it sends or
- * publishes synchronously still reaches them.
+ * Runs `action` when the node begins to leave, or when the process exits without leaving. Whatever it sends or publishes
+ * synchronously still reaches the members. Returns a function that removes it.
  */
-export const beforeGoodbye = ({ self }: Service, action: () => void): void =>
-  void handles.get(self)?.atExit.first.add(action)
+export const beforeGoodbye = ({ self }: Service, action: () => void): (() => void) => {
+  const handle = handles.get(self)
+  const effect = Effect.sync(action)
+  handle?.beforeLeave.add(effect)
+  handle?.atExit.first.add(action)
+  return () => {
+    handle?.beforeLeave.delete(effect)
+    handle?.atExit.first.delete(action)
+  }
+}

@@ -106,6 +106,8 @@ class Invocation {
   #checking(input: StandardSchema<unknown>, message: unknown): unknown {
     const { handle, name } = this.#handling
     const proceed = (checked: Decoded<unknown>): unknown => {
+      // A call that has ended while its input was being checked doesn't start, because its server may have closed.
+      if (this.#isCancelled) this.signal.throwIfAborted()
       if ("value" in checked) return handle(checked.value as never, this.#context)
       this.#call.mismatch = checked.why
       throw inputInvalid(name, checked.why, checked.issues, checked.thrown)

@@ -53,6 +53,8 @@ const schemaOf = (named: Named, part: Part): StandardSchema<unknown> | undefined
   )
 }
 
+const serverOf = (close: Server["close"]): Server => ({ close, [Symbol.asyncDispose]: close })
+
 /**
  * Implements `serve`, `call`, `callAll` and `stream` with promises. Core's call engine only starts
  * when one of them is first used.
@@ -86,6 +88,8 @@ export class ClusterCalls {
     this.#checkProcedure(named)
     expectFunction(`the handler for "${name}"`, handle)
     if (this.#runner.ended) throw left()
+    // The wrapper from `@gc/node/effect` is closing. As on a node that is leaving, the new server is already closed.
+    if (this.#scope.state._tag === "Closed") return serverOf(async () => {})
     const { maxMessageSize, serve } = this.#caller.calls
     const handler = handlerOf({ name, handle, input, maxMessageSize, tracing: this.#tracing, onError: this.#onError })
     const scope = Scope.forkUnsafe(this.#scope)
@@ -95,8 +99,7 @@ export class ClusterCalls {
       Effect.mapError(({ reason }) => new GcError(reason._tag, `cannot serve "${name}": ${reason.message}`))
     )
     const closing = Effect.andThen(this.#runner.runSync(serving).close, closeScope)
-    const close = () => this.#runner.finish(closing)
-    return { close, [Symbol.asyncDispose]: close }
+    return serverOf(() => this.#runner.finish(closing))
   }
 
   call(named: Named, message: unknown, options: unknown): Promise<unknown> {

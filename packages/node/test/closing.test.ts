@@ -1,0 +1,106 @@
+import * as CoreCluster from "@gc/core/Cluster"
+import type { StandardSchema } from "@gc/node"
+import { make } from "@gc/node/effect"
+import * as Static from "@gc/discovery-static"
+import * as Tcp from "@gc/transport-tcp"
+import { Effect, Exit, Layer, Logger, ManagedRuntime, Scope } from "effect"
+import { once } from "node:events"
+import { setImmediate as turn } from "node:timers/promises"
+import { describe, expect, it, onTestFinished, vi } from "vitest"
+import { joinTest, settings } from "./support/nodes.ts"
+
+/** A schema that checks nothing until the test lets it. */
+const gated = () => {
+  const [started, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
+  const validate = (value: unknown) => (started.resolve(), gate.promise.then(() => ({ value })))
+  const schema: StandardSchema<unknown> = { "~standard": { version: 1, vendor: "tests", validate } }
+  return { schema, started: started.promise, open: gate.resolve }
+}
+
+const effectNode = async () => {
+  const errors: Array<string> = []
+  const logger = Logger.make(({ logLevel, message }) => logLevel === "Error" && errors.push(String(message)))
+  const runtime = ManagedRuntime.make(
+    CoreCluster.layer({ cluster: "tests", node: "a@127.0.0.1", cookie: settings("a").cookie }).pipe(
+      Layer.provide([Static.layer([]), Tcp.layer({ host: "127.0.0.1", port: 0 })]),
+      Layer.provideMerge(Logger.layer([logger]))
+    )
+  )
+  onTestFinished(() => runtime.dispose())
+  const scope = Scope.forkUnsafe(runtime.scope)
+  return {
+    errors,
+    core: await runtime.runPromise(CoreCluster.Cluster),
+    wrap: () => runtime.runPromise(Scope.provide(make, scope)),
+    close: () => runtime.runPromise(Scope.close(scope, Exit.void))
+  }
+}
+
+describe("a message that a schema is still checking", () => {
+  it("waits for the next listener if its own is removed", async () => {
+    const a = await joinTest(settings("a"))
+    const { open, schema, started } = gated()
+    const channel = a.channel("orders", { schema }).on("message", () => expect.unreachable())
+    await channel.send(a.self.name, "first")
+    await started
+    channel.removeAllListeners()
+    open()
+    await turn()
+    expect(await once(channel, "message")).toMatchObject([{ message: "first" }])
+  })
+
+  it("causes a warning if the node leaves before its listener has got it", async () => {
+    const a = await joinTest(settings("a"))
+    const { open, schema, started } = gated()
+    const listener = vi.fn<() => void>()
+    await a.channel("orders", { schema }).on("message", listener).send(a.self.name, "first")
+    await started
+    await a.leave()
+    open()
+    await turn()
+    expect(listener).not.toHaveBeenCalled()
+    expect(a.warnings).toEqual([expect.stringContaining("dropped 1 messages, because this node left")])
+  })
+})
+
+it("a handler doesn't start if its server has closed while a schema was checking the input", async () => {
+  const a = await joinTest({ ...settings("a"), drainTimeout: 1 })
+  const { open, schema, started } = gated()
+  const handler = vi.fn<() => void>()
+  const server = a.serve({ name: "order", input: schema, output: schema }, handler)
+  const call = a.call("order", 1).catch(({ code }) => code)
+  await started
+  await server.close()
+  open()
+  expect([await call, handler.mock.calls]).toEqual(["stopped", []])
+})
+
+describe("the wrapper of an Effect app", () => {
+  it("ends its subscriptions and removes its annotations when its scope closes", async () => {
+    const { close, core, wrap } = await effectNode()
+    const wrapper = await wrap()
+    await wrapper.annotate("role", "api")
+    const loop = Array.fromAsync(await wrapper.topics("feed").subscribe("news"))
+    await close()
+    expect(await loop).toEqual([])
+    expect(Effect.runSync(core.members)[0]?.metadata).not.toHaveProperty("role")
+  })
+
+  it("emits leaving in time for a message, even if the app leaves through Effect", async () => {
+    const { core, wrap } = await effectNode()
+    const wrapper = await wrap()
+    const b = await joinTest(settings("b", [wrapper]))
+    await wrapper.awaitMembers(2)
+    const heard = once(b.channel("news"), "message")
+    wrapper.on("leaving", () => void wrapper.channel("news").broadcast("goodbye"))
+    await Effect.runPromise(core.leave)
+    expect(await heard).toMatchObject([{ message: "goodbye" }])
+  })
+
+  it("logs an error if it listens to a channel that another wrapper is reading", async () => {
+    const { errors, wrap } = await effectNode()
+    for (const wrapper of [await wrap(), await wrap()]) wrapper.channel("news").on("message", () => {})
+    await turn()
+    expect(errors).toEqual([expect.stringMatching(/a listener gets no messages.*already open/)])
+  })
+})
