@@ -10,6 +10,8 @@ export interface MessageSource {
   readonly next: <A>(read: (message: Message<Uint8Array>) => A) => A | undefined
   /** Waits until there may be a message. */
   readonly arrival: Effect.Effect<void>
+  /** Whether the channel has closed. It never does if the app has wrapped the channel's `receive`. */
+  readonly isClosed: () => boolean
   /**
    * Wakes all readers that are waiting for `arrival`. It does nothing if the app has wrapped the channel's `receive`.
    */
@@ -48,6 +50,7 @@ const sourceOfReceive = (receive: ByteChannel["receive"]): MessageSource => {
       messages = [...messages.slice(taken), ...received]
       taken = 0
     }),
+    isClosed: () => false,
     wakeAll: () => {},
     setIdle: () => {}
   }

@@ -1,35 +1,93 @@
+/**
+ * The messages that a node sends to itself. They follow the rules of a link: they keep their order, and their senders wait
+ * while a channel's unread messages exceed the initial credit.
+ *
+ * A waiting sender only resumes in a later microtask. Credit returns while a reader is taking its messages, and a message
+ * that was delivered at that moment would overtake them.
+ */
 import * as Effect from "effect/Effect"
-import * as Latch from "effect/Latch"
-import { frameCost, initialWindow } from "../../../protocol/channel/sendWindow.ts"
-import type { SpanContext } from "../../../protocol/wire/linkFrames.ts"
-import type { Mailbox } from "./mailboxes.ts"
+import { initialWindow } from "../../../protocol/channel/sendWindow.ts"
+import { soon } from "../../../safeguards/internal/soon.ts"
 import type { CreditSource } from "../link/incomingChannels.ts"
 
-/** Delivers messages of this node to itself. The sender waits while the unread messages exceed the initial credit of a link. */
-export const makeSelfDelivery = (
-  mailbox: Pick<Mailbox, "push" | "wake">,
-  self: string
-): ((batch: ReadonlyArray<Uint8Array>, span: SpanContext | undefined) => Effect.Effect<void>) => {
-  const room = Latch.makeUnsafe(true)
-  let held = 0
-  const origin: CreditSource = {
-    release: (cost) => {
-      held -= cost
-      if (held < initialWindow) room.openUnsafe()
+/** Puts messages into the mailbox of their channel, and wakes its readers. */
+type Deliver = (origin: CreditSource) => void
+
+interface Waiting {
+  readonly cost: number
+  readonly deliver: Deliver
+  readonly resume: (result: Effect.Effect<void>) => void
+}
+
+/** The flow control of one channel, which all of its senders on this node share. */
+class Window implements CreditSource {
+  /** The cost of the unread messages, in bytes of credit. */
+  #held = 0
+  waiting: Set<Waiting> | undefined
+  readonly #onIdle: () => void
+
+  constructor(onIdle: () => void) {
+    this.#onIdle = onIdle
+  }
+
+  get hasRoom(): boolean {
+    return this.#held < initialWindow && this.waiting === undefined
+  }
+
+  deliver(cost: number, deliver: Deliver): void {
+    this.#held += cost
+    deliver(this)
+  }
+
+  release(cost: number): void {
+    this.#held -= cost
+    if (this.waiting !== undefined) soon(() => this.#resumeSenders())
+    else if (this.#held === 0) this.#onIdle()
+  }
+
+  #resumeSenders(): void {
+    const { waiting } = this
+    if (waiting === undefined) return
+    for (const each of waiting) {
+      if (this.#held >= initialWindow) return
+      waiting.delete(each)
+      this.deliver(each.cost, each.deliver)
+      each.resume(Effect.void)
     }
+    this.waiting = undefined
+    this.release(0)
   }
-  const push = (bytes: Uint8Array, span: SpanContext | undefined): void => {
-    held += bytes.length + frameCost
-    if (held >= initialWindow) room.closeUnsafe()
-    mailbox.push(self, bytes, origin, span)
+}
+
+export class SelfDelivery {
+  /** A channel only has a window while it has unread messages or waiting senders. */
+  readonly #windows = new Map<string, Window>()
+
+  /** Delivers messages now if there is room, and otherwise returns an effect that waits for it. */
+  send(channel: string, cost: number, deliver: Deliver): Effect.Effect<void> {
+    if (cost === 0) return Effect.void
+    const window = this.#windowOf(channel)
+    if (!window.hasRoom) return this.#wait(channel, cost, deliver)
+    window.deliver(cost, deliver)
+    return Effect.void
   }
-  const deliver = (batch: ReadonlyArray<Uint8Array>, span: SpanContext | undefined): Effect.Effect<void> =>
-    Effect.suspend(() => {
-      if (held >= initialWindow) return Effect.andThen(room.await, deliver(batch, span))
-      return Effect.sync(() => {
-        for (const bytes of batch) push(bytes, span)
-        mailbox.wake()
-      })
+
+  #wait(channel: string, cost: number, deliver: Deliver): Effect.Effect<void> {
+    return Effect.callback<void>((resume) => {
+      // The fiber may have yielded since its check.
+      const window = this.#windows.get(channel)
+      if (window?.hasRoom !== false) return resume(this.send(channel, cost, deliver))
+      const sender = { cost, deliver, resume }
+      const waiting = (window.waiting ??= new Set()).add(sender)
+      return Effect.sync(() => void waiting.delete(sender))
     })
-  return deliver
+  }
+
+  #windowOf(channel: string): Window {
+    const known = this.#windows.get(channel)
+    if (known !== undefined) return known
+    const window = new Window(() => void this.#windows.delete(channel))
+    this.#windows.set(channel, window)
+    return window
+  }
 }

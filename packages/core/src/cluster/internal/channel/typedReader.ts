@@ -1,5 +1,6 @@
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
+import type * as Pull from "effect/Pull"
 import * as Stream from "effect/Stream"
 import type { ByteChannel, Message } from "../../Channel.ts"
 import { textOf } from "../../../safeguards/internal/foreign.ts"
@@ -21,7 +22,7 @@ export const typedMessages = <A>(
     return reportSkipped(from, tooDeep(problem) ?? oneLine(textOf(problem).slice(0, 500)))
   }
   /** Reads a single message, so that a consumer that stops leaves all later messages for the next consumer. */
-  type Next = Effect.Effect<readonly [Message<A>]>
+  type Next = Pull.Pull<readonly [Message<A>]>
   /**
    * Messages whose consumer was interrupted while their asynchronous schema was decoding them. The next consumer
    * retries them.
@@ -50,13 +51,13 @@ export const typedMessages = <A>(
     )
     return again
   }
-  const { arrival, next: take, wakeAll } = messageSourceOf(channel)
+  const { arrival, isClosed, next: take, wakeAll } = messageSourceOf(channel)
   const next: Next = Effect.suspend(() => {
     for (const again of interrupted) {
       interrupted.delete(again)
       return again
     }
-    return take(decodeOne) ?? more
+    return take(decodeOne) ?? (isClosed() ? Cause.done() : more)
   })
   const more = Effect.flatMap(arrival, () => next)
   return Stream.fromPull(Effect.succeed(next))

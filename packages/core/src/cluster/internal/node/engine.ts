@@ -167,9 +167,10 @@ export class Engine {
         const text = "dropped incoming messages, because their channel is not open on this node"
         this.log.warn("unclaimed", text, { channel })
       },
-      (channel) => {
-        const text =
-          "nothing has read this open channel for 30 s, so its senders will have to wait; read its messages, or close it"
+      (channel, hasHadReader) => {
+        const text = hasHadReader
+          ? "the reader of this open channel has taken no message for 30 s, so its senders will have to wait; check whether it has stopped or is stuck, for example in a send on the same channel"
+          : "nothing has read this open channel for 30 s, so its senders will have to wait; read its messages, or close it"
         return this.log.warn("unread", text, { channel })
       }
     )
