@@ -34,6 +34,8 @@ export interface Net<Host extends string> {
   readonly kill: (host: Host) => Promise<void>
   /** Resets the connection between two hosts. */
   readonly cut: (a: Host, b: Host) => Promise<void>
+  /** Drops all packets between two hosts. */
+  readonly partition: (a: Host, b: Host) => Promise<void>
 }
 
 type Driver<Host extends string> = Omit<Net<Host>, "start">
@@ -55,7 +57,8 @@ const withNode = async <Host extends string>(hosts: ReadonlyArray<Host>): Promis
       return Math.round((net.now.getTime() - since) / 1_000)
     },
     kill: async (host) => net.kill(host),
-    cut: async (a, b) => net.cut(a, b)
+    cut: async (a, b) => net.cut(a, b),
+    partition: async (a, b) => net.partition([a], [b])
   }
 }
 
@@ -80,7 +83,8 @@ const withEffect = async <Host extends string>(hosts: ReadonlyArray<Host>): Prom
     sleep: (seconds) => perform(Effect.sleep(seconds * 1_000)),
     stop: async (host) => Math.round(Duration.toSeconds((await perform(Effect.timed(nodes[host].stop)))[0])),
     kill: (host) => perform(nodes[host].kill),
-    cut: (a, b) => perform(network.cut(a, b))
+    cut: (a, b) => perform(network.cut(a, b)),
+    partition: (a, b) => perform(network.partition([[a], [b]]))
   }
 }
 

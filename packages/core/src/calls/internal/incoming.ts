@@ -104,9 +104,9 @@ export class Incoming {
 
   /**
    * Tells each caller which of its requests was the last to arrive here, so that it can send the later ones to another
-   * server. Close all servers first. Returns the callers' names.
+   * server. Close all servers first.
    */
-  sayGoodbye(): ReadonlyArray<string> {
+  sayGoodbye(): void {
     for (const caller of this.#callers.values()) caller.send(toCaller.goodbye, caller.numbers.last, undefined, "")
     // A member's very first request may be on its way. A member that doesn't use calls would warn of the frame, though.
     const others = this.#members.withCalls.filter(({ name }) => !this.#callers.has(name))
@@ -114,7 +114,6 @@ export class Incoming {
       const last = this.#numbers.get(instance)?.last ?? 0
       this.port.send(name, frames.write(toCaller.goodbye, frames.incarnationOf(instance), last, undefined, ""))
     }
-    return [...this.#callers.keys(), ...others.map(({ name }) => name)]
   }
 
   #onFrame(from: string, frame: Uint8Array): string | void {

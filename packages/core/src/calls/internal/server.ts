@@ -1,6 +1,7 @@
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
+import { sleepByEitherClock } from "../../safeguards/internal/eitherClock.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Tally } from "./callMetrics.ts"
 import type { Served } from "./served.ts"
@@ -16,18 +17,9 @@ export type Handler = (call: Served, body: Uint8Array) => void
 
 type Times = Pick<NodeHandle, "clock" | "drainTimeout">
 
-/**
- * Waits for an effect for at most `drainTimeout`, by the node's clock or in real time, whichever passes first. A test's
- * virtual clock doesn't advance while the test closes its scope.
- */
-export const inAnswerTime = ({ clock, drainTimeout }: Times, effect: Effect.Effect<unknown>): Effect.Effect<void> => {
-  const realTime = Effect.callback<void>((resume) => {
-    const timer = setTimeout(() => resume(Effect.void), drainTimeout)
-    return Effect.sync(() => clearTimeout(timer))
-  })
-  const waits = [effect, clock.sleep(Duration.millis(drainTimeout)), realTime]
-  return Effect.asVoid(Effect.raceAllFirst(waits.map((wait) => Effect.interruptible(wait))))
-}
+/** Waits for an effect for at most `drainTimeout`. */
+export const inAnswerTime = ({ clock, drainTimeout }: Times, effect: Effect.Effect<unknown>): Effect.Effect<void> =>
+  Effect.raceFirst(Effect.interruptible(Effect.asVoid(effect)), sleepByEitherClock(clock, drainTimeout))
 
 /** A set of calls whose end can be awaited. */
 export class OpenCalls {

@@ -5,3 +5,6 @@ export const channels = { requests: "gc/calls", replies: "gc/calls/answers" } as
 
 /** The start of the names of all channels of presences. */
 export const presencePrefix = "gc/presence/"
+
+/** The start of the names of all channels of topics. */
+export const topicsPrefix = "gc/topics/"

@@ -1,3 +1,4 @@
+import { topicsPrefix } from "../../protocol/wire/ownChannels.ts"
 import { isWellFormed, utf8Length } from "../../protocol/wire/bytes.ts"
 import { ownKeys } from "../../protocol/wire/ownKeys.ts"
 
@@ -16,7 +17,7 @@ export const isTopic = (topic: unknown): topic is string =>
   typeof topic === "string" && topic !== "" && utf8Length(topic) <= maxTopicBytes && isWellFormed(topic)
 
 /** Returns the channel that carries the frames of the topics with this name. */
-export const channelOf = (name: string): string => `gc/topics/${name}`
+export const channelOf = (name: string): string => topicsPrefix + name
 
 /** Returns the metadata key by which a member announces that it has opened the topics with this name. */
 export const metadataKeyOf = (name: string): string => ownKeys.topics.key + name

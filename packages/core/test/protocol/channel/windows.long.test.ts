@@ -92,6 +92,7 @@ describe("the sending half of a channel", () => {
     window.cancel(gone)
     window.cancel(gone)
     assert.strictEqual(window.queued, before - 20 - frameCost)
+    assert.deepStrictEqual(window.unsent, [begun, kept])
     assert.deepStrictEqual(window.takeUnsent(), [begun, kept])
     assert.strictEqual(window.queued, 0)
     assert.isUndefined(window.next())
@@ -165,6 +166,10 @@ describe("messages that are sent together", () => {
       assert.lengthOf(drain(window), 5)
       if (isCancelled) window.cancel(batch)
       assert.strictEqual(window.queued, isCancelled ? 0 : 20_030 + 2 * frameCost)
+      assert.deepStrictEqual(
+        window.unsent.map(({ messages }) => messages),
+        isCancelled ? [] : [left]
+      )
       assert.deepStrictEqual(window.takeUnsent(), isCancelled ? [] : [batch])
       if (!isCancelled) assert.deepStrictEqual(batch.messages, left)
     }

@@ -168,6 +168,15 @@ export class OutgoingChannels {
     return { messages, bytes: cost - messages * frameCost }
   }
 
+  /** The channels that have unsent messages. `accepted` counts those whose senders have already carried on. */
+  get queues(): ReadonlyArray<{ readonly channel: string; readonly accepted: number }> {
+    const all = [...this.#byId.map(({ name, window }) => [name, window.unsent] as const), ...this.#waiting]
+    return all.flatMap(([channel, unsent]) => {
+      const accepted = unsent.reduce((sum, each) => sum + (each.settle === undefined ? each.messages.length : 0), 0)
+      return unsent.length === 0 ? [] : [{ channel, accepted }]
+    })
+  }
+
   /** Refuses the messages of channels without a number. */
   refuseWaiting(): void {
     const waiting = [...this.#waiting.values()].flat()

@@ -1,0 +1,155 @@
+import { Channel, Cluster, Leader } from "@gc/core"
+import { IsStopping } from "@gc/core/unstable/Exiting"
+import * as Procedures from "@gc/rpc/Procedures"
+import { Effect, Layer, Schema, Stream } from "effect"
+import { Rpc, RpcGroup } from "effect/rpc"
+import { once } from "node:events"
+import { describe } from "vitest"
+import { type Net, simulate } from "./support/simulated.ts"
+import { type Api, type Code, logged, same } from "./support/situations.ts"
+
+const row = "x".repeat(1_000)
+
+const rows = Channel.make("rows", Schema.String)
+
+/** Reads the channel, and pauses for `seconds` after every hundredth message. */
+const read = (net: Net<string>, seconds: number, onRow: () => void): Code<unknown> => {
+  let count = 0
+  const isPause = (): boolean => (onRow(), ++count % 100 === 0)
+  return {
+    node: async (cluster) => {
+      for await (const _ of cluster.channel("rows")) {
+        if (isPause()) await (seconds === Infinity ? new Promise(() => {}) : net.sleep(seconds))
+      }
+    },
+    effect: Effect.flatMap(rows, ({ messages }) =>
+      Stream.runForEach(messages, () => (isPause() ? Effect.sleep(seconds * 1_000) : Effect.void))
+    )
+  }
+}
+
+/** Sends rows one after another, until there are `count` or a send fails. */
+const send = (to: string, count: number, onAccepted: () => void) => ({
+  node: async (cluster) => {
+    for (let sent = 0; sent < count; sent++) await cluster.channel("rows").send(to, row).then(onAccepted)
+  },
+  effect: Effect.flatMap(Cluster.Cluster, (cluster) => cluster.openSender("rows")).pipe(
+    Effect.flatMap((sender) => {
+      let sent = 0
+      const one = Effect.map(sender.send(to, Buffer.from(JSON.stringify(row))), () => (sent++, onAccepted()))
+      return Effect.whileLoop({ while: () => sent < count, body: () => one, step: () => {} })
+    })
+  )
+})
+
+const leave: Code<void> = {
+  node: (cluster) => cluster.leave(),
+  effect: Cluster.Cluster.use((cluster) => cluster.leave)
+}
+
+const withReader = async (api: Api, seconds: number, reader: "a" | "b" = "b") => {
+  const net = await simulate(api, ["a", "b"])
+  const counts = { accepted: 0, read: 0 }
+  await net.start(
+    reader,
+    read(net, seconds, () => counts.read++)
+  )
+  return { net, counts, sending: (count: number) => send(`node@${reader}`, count, () => counts.accepted++) }
+}
+
+const unsentIn = (logs: ReadonlyArray<string>): number =>
+  Number(/dropped unsent messages \((\d+)/.exec(logs.join())?.[1])
+
+describe("a node that leaves", () => {
+  same("first sends a slow reader everything that it has accepted", { read: 900, logs: [] }, async (api) => {
+    const { counts, net, sending } = await withReader(api, 0.1)
+    await net.on("a", sending(900))
+    await net.stop("a")
+    await net.advance(2)
+    return { read: counts.read, logs: net.logs }
+  })
+
+  same(
+    "stops accepting messages, so that a busy sender loses none",
+    { lost: 0, isEarly: true, logs: [] },
+    async (api) => {
+      const { counts, net, sending } = await withReader(api, 0.1)
+      await net.start("a", sending(Infinity))
+      await net.advance(1)
+      const leaving = await net.start("a", leave)
+      await net.advance(2)
+      const isEarly = leaving.outcome !== "pending"
+      await net.advance(5)
+      return { lost: Math.max(0, counts.accepted - counts.read), isEarly, logs: net.logs }
+    }
+  )
+
+  same("gives up on its reader after drainTimeout, and says how many messages it has dropped", [3, 0], async (api) => {
+    const { counts, net, sending } = await withReader(api, 10)
+    await net.start("a", sending(Infinity))
+    await net.advance(1)
+    const seconds = await net.stop("a")
+    await net.advance(100)
+    return [seconds, counts.accepted - counts.read - unsentIn(net.logs)]
+  })
+
+  same("doesn't wait for a suspected member", [true, logged(/dropped unsent.*not responding/)], async (api) => {
+    const { net, sending } = await withReader(api, Infinity)
+    await net.start("a", sending(Infinity))
+    await net.advance(1)
+    await net.partition("a", "b")
+    await net.advance(4)
+    return [(await net.stop("a")) < 3, net.logs]
+  })
+
+  same("doesn't wait for its own reader", 0, async (api) => {
+    const { net, sending } = await withReader(api, Infinity, "a")
+    await net.start("a", sending(Infinity))
+    await net.advance(1)
+    return net.stop("a")
+  })
+
+  same("sends what a job sends while it stops", { read: 400, logs: [] }, async (api) => {
+    const { counts, net, sending } = await withReader(api, 0.1)
+    await net.start("a", {
+      node: (cluster) =>
+        cluster.leader("export").run(({ signal }) => once(signal, "abort").then(() => sending(400).node(cluster))),
+      effect: Leader.run("export", Effect.ensuring(Effect.never, Effect.orDie(sending(400).effect)))
+    })
+    await net.advance(5)
+    await net.on("a", leave)
+    await net.advance(2)
+    return { read: counts.read, logs: net.logs }
+  })
+
+  same("has one drainTimeout for a call that hangs and a reader that is stuck", 3, async (api) => {
+    const { net, sending } = await withReader(api, Infinity)
+    const group = RpcGroup.make(Rpc.make("hang"))
+    const server = Layer.provide(Procedures.layerServer(group), group.toLayer({ hang: () => Effect.never }))
+    await net.on<unknown>("a", {
+      node: (cluster) => cluster.serve("hang", () => new Promise(() => {})),
+      // `Program.run` provides this after a signal.
+      effect: Effect.provideService(Layer.build(server), IsStopping, () => true)
+    })
+    await net.start("b", {
+      node: (cluster) => cluster.call("hang"),
+      effect: Effect.flatMap(Procedures.makeClients(group), (clients) => clients.any.hang())
+    })
+    await net.start("a", sending(Infinity))
+    await net.advance(1)
+    return net.stop("a")
+  })
+})
+
+describe("the warning about a reader that is stuck", () => {
+  same(
+    "doesn't claim that the channel has none",
+    logged(/reader of this open channel has taken no message/),
+    async (api) => {
+      const { net, sending } = await withReader(api, Infinity)
+      await net.start("a", sending(Infinity))
+      await net.advance(65)
+      return net.logs
+    }
+  )
+})
