@@ -39,6 +39,7 @@ app.post(
 )
 
 app.get("/rooms/:room/:user", async ({ params }, response) => {
+  if (response.closed) return
   const entry = online.publish(params.user)
   const closed = new AbortController()
   const { signal } = closed

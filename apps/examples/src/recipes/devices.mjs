@@ -29,7 +29,7 @@ export function openDevices(cluster) {
     }
   }
 
-  async function command(device, text, signal = AbortSignal.timeout(15_000)) {
+  async function send(device, text, signal) {
     const input = { device, id: randomUUID(), text }
     // Back off, so that many waiting commands don't keep the server busy.
     const pause = (tries) => sleep(Math.min(100 * 2 ** tries, 1_000))
@@ -46,6 +46,17 @@ export function openDevices(cluster) {
       }
     }
     throw signal.reason
+  }
+
+  // Each command waits for the previous one, which it could otherwise overtake.
+  const latest = new Map()
+  function command(device, text, signal = AbortSignal.timeout(15_000)) {
+    const start = () => send(device, text, signal)
+    const answer = latest.get(device)?.then(start, start) ?? start()
+    latest.set(device, answer)
+    return answer.finally(() => {
+      if (latest.get(device) === answer) latest.delete(device)
+    })
   }
 
   return { hold, command }

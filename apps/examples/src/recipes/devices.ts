@@ -63,7 +63,22 @@ const make = Effect.gen(function* () {
     yield* closed.await
   }, Effect.scoped)
 
-  const command = Effect.fn(function* (device: string, text: string) {
+  // Each command waits for the earlier ones, which it could otherwise overtake.
+  const queues = new Map<string, Array<Latch.Latch>>()
+  const awaitTurn = Effect.fn(function* (device: string) {
+    const turn = yield* Effect.acquireRelease(Latch.make(), (own) => {
+      const rest = queues.get(device)?.filter((each) => each !== own) ?? []
+      if (rest.length > 0) queues.set(device, rest)
+      else queues.delete(device)
+      return rest[0]?.open ?? Effect.void
+    })
+    const earlier = queues.get(device) ?? []
+    queues.set(device, [...earlier, turn])
+    if (earlier.length > 0) yield* turn.await
+  })
+
+  const send = Effect.fn(function* (device: string, text: string) {
+    yield* awaitTurn(device)
     const input = { device, id: crypto.randomUUID(), text }
     const attempt = Effect.flatMap(newest(device), (entry) =>
       entry ? clients.to(entry.node).Command(input) : Effect.fail(new Away())
@@ -76,7 +91,9 @@ const make = Effect.gen(function* () {
       ]),
       while: (error) => ClusterRpc.failureOf(error)?.permanent !== true
     })
-  }, Effect.timeout("15 seconds"))
+  }, Effect.scoped)
+  const command = (device: string, text: string) =>
+    Effect.timeout(send(device, text), "15 seconds")
 
   return { hold, command }
 })
