@@ -1,9 +1,10 @@
 import { Channel, Cluster, Presence, Topics } from "@gc/core"
 import type { StandardSchema } from "@gc/node"
 import { Context, Effect, Layer, Schema, Stream } from "effect"
-import { describe, expect } from "vitest"
+import { describe, expect, it } from "vitest"
 import { type Net, simulate } from "./support/simulated.ts"
 import { type Api, type Code, differs, logged, same } from "./support/situations.ts"
+import { start } from "./support/sockets.ts"
 
 class Audit extends Channel.Service<Audit>()("Audit", { name: "audit", schema: Schema.String }) {}
 class Feed extends Topics.Service<Feed>()("Feed", { name: "feed", schema: Schema.String }) {}
@@ -38,6 +39,25 @@ const leave: Code<void> = {
   node: (cluster) => cluster.leave(),
   effect: Cluster.Cluster.use((cluster) => cluster.leave)
 }
+
+it("an Effect fiber that keeps sending to its own node lets the event loop turn, also after it has had to wait", async () => {
+  const app = await start("effect")
+  let [sent, sentInOneTurn] = [0, 0]
+  const effect = Effect.gen(function* () {
+    const channel = yield* Channel.bytes("own")
+    const one = Effect.map(channel.send(app.name, new Uint8Array(10_000)), () => sent++)
+    const sender = yield* Effect.forkChild(Effect.replicateEffect(one, 20_000, { discard: true }))
+    while (sent < 26) yield* Effect.yieldNow
+    yield* Effect.forkChild(Effect.forever(channel.receive))
+    while (sender.pollUnsafe() === undefined) {
+      const before = sent
+      yield* Effect.yieldNow
+      sentInOneTurn = Math.max(sentInOneTurn, sent - before)
+    }
+  })
+  await app.on({ node: () => {}, effect: Effect.scoped(effect) })
+  expect([sent, sentInOneTurn < 5_000]).toEqual([20_000, true])
+})
 
 describe("a channel", () => {
   /** Sends 4 MB to a node that has opened the channel, but doesn't read it. */

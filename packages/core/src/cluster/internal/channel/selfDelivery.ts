@@ -19,6 +19,9 @@ interface Waiting {
   readonly resume: (result: Effect.Effect<void>) => void
 }
 
+/** Up to this many channels keep their window while it is idle, which saves making one for each message. */
+const keptWindows = 16
+
 /** The flow control of one channel, which all of its senders on this node share. */
 class Window implements CreditSource {
   /** The cost of the unread messages, in bytes of credit. */
@@ -48,19 +51,21 @@ class Window implements CreditSource {
   #resumeSenders(): void {
     const { waiting } = this
     if (waiting === undefined) return
+    const served: Array<Waiting> = []
     for (const each of waiting) {
-      if (this.#held >= initialWindow) return
+      if (this.#held >= initialWindow) break
       waiting.delete(each)
+      served.push(each)
       this.deliver(each.cost, each.deliver)
-      each.resume(Effect.void)
     }
-    this.waiting = undefined
-    this.release(0)
+    if (waiting.size === 0) this.waiting = undefined
+    if (this.hasRoom) this.release(0)
+    // A sender continues synchronously. If it joined the queue while that is being served, it would never yield.
+    for (const { resume } of served) resume(Effect.void)
   }
 }
 
 export class SelfDelivery {
-  /** A channel only has a window while it has unread messages or waiting senders. */
   readonly #windows = new Map<string, Window>()
 
   /** Delivers messages now if there is room, and otherwise returns an effect that waits for it. */
@@ -86,7 +91,7 @@ export class SelfDelivery {
   #windowOf(channel: string): Window {
     const known = this.#windows.get(channel)
     if (known !== undefined) return known
-    const window = new Window(() => void this.#windows.delete(channel))
+    const window = new Window(() => void (this.#windows.size > keptWindows && this.#windows.delete(channel)))
     this.#windows.set(channel, window)
     return window
   }
