@@ -47,6 +47,16 @@ const leave: Code<void> = {
   effect: Cluster.Cluster.use((cluster) => cluster.leave)
 }
 
+const group = RpcGroup.make(Rpc.make("hang"))
+
+const serverOf = (handler: Effect.Effect<void>) =>
+  Layer.provide(Procedures.layerServer(group), group.toLayer({ hang: () => handler }))
+
+const callHang: Code<unknown> = {
+  node: (cluster) => cluster.call("hang"),
+  effect: Effect.flatMap(Procedures.makeClients(group), (clients) => clients.any.hang())
+}
+
 const withReader = async (api: Api, seconds: number, reader: "a" | "b" = "b") => {
   const net = await simulate(api, ["a", "b"])
   const counts = { accepted: 0, read: 0 }
@@ -93,6 +103,46 @@ describe("a node that leaves", () => {
     return [seconds, counts.accepted - counts.read - unsentIn(net.logs)]
   })
 
+  same("keeps its other channels working while it waits for a reader", ["sent", "pending"], async (api) => {
+    const { net, sending } = await withReader(api, Infinity)
+    await net.start("a", sending(Infinity))
+    await net.advance(1)
+    const leaving = await net.start("a", leave)
+    await net.advance(1)
+    const other = await net.start("a", {
+      node: (cluster) =>
+        cluster
+          .channel("other")
+          .send("node@b", row)
+          .then(() => "sent"),
+      effect: Effect.flatMap(Channel.make("other", Schema.String), ({ send }) => Effect.as(send("node@b", row), "sent"))
+    })
+    await net.advance(0.1)
+    return [other.outcome, leaving.outcome]
+  })
+
+  same("sends what a handler sends when its time is up", 400, async (api) => {
+    const { counts, net, sending } = await withReader(api, 0.01)
+    await net.on<unknown>("a", {
+      node: (cluster) =>
+        cluster.serve("hang", (_, { signal }) => {
+          signal.addEventListener("abort", () => {
+            for (let sent = 0; sent < 400; sent++) void cluster.channel("rows").send("node@b", row)
+          })
+          return new Promise(() => {})
+        }),
+      effect: Effect.flatMap(Cluster.Cluster, (cluster) => {
+        const last = Effect.orDie(Effect.provideService(sending(400).effect, Cluster.Cluster, cluster))
+        return Layer.build(serverOf(Effect.ensuring(Effect.never, last)))
+      })
+    })
+    await net.start("b", callHang)
+    await net.advance(1)
+    await net.on("a", leave)
+    await net.advance(1)
+    return counts.read
+  })
+
   same("doesn't wait for a suspected member", [true, logged(/dropped unsent.*not responding/)], async (api) => {
     const { net, sending } = await withReader(api, Infinity)
     await net.start("a", sending(Infinity))
@@ -124,17 +174,12 @@ describe("a node that leaves", () => {
 
   same("has one drainTimeout for a call that hangs and a reader that is stuck", 3, async (api) => {
     const { net, sending } = await withReader(api, Infinity)
-    const group = RpcGroup.make(Rpc.make("hang"))
-    const server = Layer.provide(Procedures.layerServer(group), group.toLayer({ hang: () => Effect.never }))
     await net.on<unknown>("a", {
       node: (cluster) => cluster.serve("hang", () => new Promise(() => {})),
       // `Program.run` provides this after a signal.
-      effect: Effect.provideService(Layer.build(server), IsStopping, () => true)
+      effect: Effect.provideService(Layer.build(serverOf(Effect.never)), IsStopping, () => true)
     })
-    await net.start("b", {
-      node: (cluster) => cluster.call("hang"),
-      effect: Effect.flatMap(Procedures.makeClients(group), (clients) => clients.any.hang())
-    })
+    await net.start("b", callHang)
     await net.start("a", sending(Infinity))
     await net.advance(1)
     return net.stop("a")

@@ -2,18 +2,23 @@
  * Lets a leaving node send the messages that it has accepted. Its LEAVE frame would otherwise overtake those that flow
  * control is holding back.
  *
- * Once the handlers and jobs have stopped, the app's channels accept nothing more, so the queues can only shrink. The node
- * waits until they are empty, for whatever the calls have left of `drainTimeout`, and then reports the rest. It doesn't wait
- * for a member that is suspected, nor for its own readers. Apart from the answers to calls, gc's own messages are left out,
- * because their features report a loss themselves.
+ * Once the handlers and jobs have stopped, the node waits until its queues are empty, for whatever the calls have left of
+ * `drainTimeout`, and then reports the rest. A queue that it has to wait for accepts nothing more, so that a busy sender gets an
+ * error instead of losing its last messages. All other channels keep working.
+ *
+ * The node doesn't wait for a member that is suspected, nor for its own readers. Apart from the answers to calls, gc's own
+ * messages are left out, because their features report a loss themselves.
  */
 import * as Effect from "effect/Effect"
 import { channels, presencePrefix, topicsPrefix } from "../../../protocol/wire/ownChannels.ts"
-import { sleepByEitherClock } from "../../../safeguards/internal/eitherClock.ts"
+import { sleepByEitherClock, stopwatch } from "../../../safeguards/internal/eitherClock.ts"
 import type { Engine } from "./engine.ts"
 
 /** The time between two checks of the queues, in milliseconds. */
 const checkInterval = 5
+
+/** The milliseconds that the messages get even if the handlers have used up the time, because those may send as they are stopped. */
+const leastTime = 400
 
 const isDrained = (channel: string): boolean =>
   channel !== channels.requests && !channel.startsWith(presencePrefix) && !channel.startsWith(topicsPrefix)
@@ -29,17 +34,18 @@ const unsentOf = ({ links, state }: Engine) => {
 }
 
 /**
- * Starts the time that a leaving node has for its messages, and returns the effect that waits for them. That effect doesn't
- * wait at all if nothing is queued.
+ * Returns an effect that waits for the queues, until the rest of `drainTimeout` is over, of which `used` milliseconds have
+ * passed. It doesn't wait at all if nothing is queued.
  */
-export const beginDrain = (engine: Engine, millis: number): Effect.Effect<void> => {
-  const [began, reallyBegan] = [engine.now(), performance.now()]
+export const beginDrain = (engine: Engine, drainTimeout: number, used: number): Effect.Effect<void> => {
+  const { closedQueues } = engine.links
+  const elapsed = stopwatch(engine.parts.clock)
+  const millis = Math.max(drainTimeout - used, Math.min(drainTimeout, leastTime))
   const sent: Effect.Effect<void> = Effect.suspend(() => {
-    const isWaiting = unsentOf(engine).some(({ isAlive }) => isAlive)
-    const hasTime = Math.max(engine.now() - began, performance.now() - reallyBegan) < millis
-    return isWaiting && hasTime
-      ? Effect.andThen(sleepByEitherClock(engine.parts.clock, checkInterval), sent)
-      : Effect.void
+    const unsent = unsentOf(engine)
+    for (const { channel, peer } of unsent) closedQueues.set(peer, (closedQueues.get(peer) ?? new Set()).add(channel))
+    const isOver = elapsed() >= millis || !unsent.some(({ isAlive }) => isAlive)
+    return isOver ? Effect.void : Effect.andThen(sleepByEitherClock(engine.parts.clock, checkInterval), sent)
   })
   return sent
 }
