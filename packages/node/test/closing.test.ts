@@ -49,6 +49,19 @@ describe("a message that a schema is still checking", () => {
     expect(await once(channel, "message")).toMatchObject([{ message: "first" }])
   })
 
+  it("doesn't keep other loops from having theirs checked", async () => {
+    const a = await joinTest(settings("a"))
+    const [checked, gate] = [new Set(), Promise.withResolvers<void>()]
+    const validate = (value: unknown) => {
+      if (checked.add(value).size === 3) gate.resolve()
+      return gate.promise.then(() => ({ value }))
+    }
+    const channel = a.channel("orders", { schema: { "~standard": { version: 1, vendor: "tests", validate } } })
+    for (const number of [1, 2, 3]) await channel.send(a.self.name, number)
+    const results = await Promise.all([1, 2, 3].map(() => channel[Symbol.asyncIterator]().next()))
+    expect(results.map(({ value }) => value?.message)).toEqual([1, 2, 3])
+  })
+
   it("causes a warning if the node leaves before its listener has got it", async () => {
     const a = await joinTest(settings("a"))
     const { open, schema, started } = gated()

@@ -8,6 +8,8 @@ import { asyncIteratorOf, done } from "./iterators.ts"
 import type { Lifetime } from "./lifetime.ts"
 import type { Runner } from "./runner.ts"
 
+type Received = CoreMessage<Uint8Array>
+
 interface Parts<T> {
   readonly name: string
   readonly cluster: Service
@@ -47,8 +49,8 @@ export class ChannelReader<T> {
   readonly #loops = new Set<object>()
   #waiting: Array<Waiting<T>> = []
   #isDelivering = false
-  /** The result of an asynchronous schema, for as long as its message is in the inbox. */
-  #checked: { readonly received: CoreMessage<Uint8Array>; readonly decoded: Decoded<T> } | undefined
+  /** What an asynchronous schema says about the messages that it has been given. */
+  #checks: WeakMap<Received, Decoded<T> | Promise<Decoded<T>>> | undefined
 
   constructor(parts: Parts<T>) {
     const { cluster, hasListeners, lifetime, name, runner } = parts
@@ -107,9 +109,8 @@ export class ChannelReader<T> {
       const received = this.#inbox.first()
       if (received === undefined) break
       this.#parts.reading()
-      const decoded =
-        this.#checked?.received === received ? this.#checked.decoded : this.#parts.decode(received.message)
-      if (decoded instanceof Promise) this.#checked = { received, decoded: await decoded }
+      const decoded = this.#checks?.get(received) ?? this.#parts.decode(received.message)
+      if (decoded instanceof Promise) await this.#check(received, decoded)
       // The schema, or a listener of the cluster, may have stopped the readers.
       else if (this.#isWanted) this.#pass(received.from, decoded)
     }
@@ -117,9 +118,17 @@ export class ChannelReader<T> {
     if (this.#parts.lifetime.isOver) for (const { loop } of this.#waiting) this.#endLoop(loop)
   }
 
-  #pass(from: CoreMessage<unknown>["from"], decoded: Decoded<T>): void {
+  /** Waits for the schema's result. Meanwhile, it checks one more message for each further loop that is waiting. */
+  async #check(first: Received, decoded: Promise<Decoded<T>>): Promise<void> {
+    const checks = (this.#checks ??= new WeakMap()).set(first, decoded)
+    for (const each of this.#inbox.peek(this.#waiting.length)) {
+      if (!checks.has(each)) checks.set(each, this.#parts.decode(each.message))
+    }
+    checks.set(first, await decoded)
+  }
+
+  #pass(from: Received["from"], decoded: Decoded<T>): void {
     this.#inbox.removeFirst()
-    this.#checked = undefined
     if ("why" in decoded) return void this.#parts.runner.fork(this.#reportSkipped(from, decoded.why.slice(0, 500)))
     const value = { from, message: decoded.value }
     const waiting = this.#waiting.shift()
