@@ -13,7 +13,7 @@ export type Outcome = "sent" | "refused" | "lost"
 export type OnOutcome = (outcome: Outcome, reason: string, server: string) => void
 
 /** What a batch costs beside its bytes, for each function that waits for its outcome. */
-const overhead = 1_024
+const overhead = 2_048
 
 interface Batch {
   parts: Array<Uint8Array>

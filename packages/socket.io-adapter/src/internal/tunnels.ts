@@ -83,7 +83,7 @@ export class Tunnels {
 
   /** Closes the other end of a tunnel. If too many refusals are waiting for their links, that end is left to its client's timeout. */
   #refuse(server: string, id: number): void {
-    if (this.#refusals >= maxRefusals) return
+    if (this.#refusals >= maxRefusals) return countDiscarded(this.#channel, "unsent")
     this.#refusals++
     void this.#send(server, [id, 0, null]).then(() => this.#refusals--)
   }
