@@ -15,6 +15,8 @@ describe("the recipe for devices keeps two commands in order while the device re
     const got: Array<string> = []
     // The recipe's own timers run in real time.
     const on = devices.command("lamp", "on")
+    const cancelled = devices.command("lamp", "dim", AbortSignal.abort("cancelled"))
+    assert.strictEqual(await cancelled.catch((reason: string) => reason), "cancelled")
     devices.hold("lamp", { close: () => {}, ask: (_id: string, text: string) => String(got.push(text)) })
     await Promise.all([on, devices.command("lamp", "off")])
     assert.deepStrictEqual(got, ["on", "off"])

@@ -1,6 +1,7 @@
 import { CallError } from "@gc/node"
 import { randomUUID } from "node:crypto"
 import { setTimeout as sleep } from "node:timers/promises"
+import { aborted } from "node:util"
 
 export function openDevices(cluster) {
   const holders = cluster.presence("devices")
@@ -51,12 +52,14 @@ export function openDevices(cluster) {
   // Each command waits for the previous one, which it could otherwise overtake.
   const latest = new Map()
   function command(device, text, signal = AbortSignal.timeout(15_000)) {
-    const start = () => send(device, text, signal)
-    const answer = latest.get(device)?.then(start, start) ?? start()
-    latest.set(device, answer)
-    return answer.finally(() => {
-      if (latest.get(device) === answer) latest.delete(device)
+    const previous = latest.get(device)
+    const turn = previous && Promise.race([previous, aborted(signal, previous)])
+    const answer = Promise.resolve(turn).then(() => send(device, text, signal))
+    const ended = Promise.allSettled([previous, answer]).then(() => {
+      if (latest.get(device) === ended) latest.delete(device)
     })
+    latest.set(device, ended)
+    return answer
   }
 
   return { hold, command }
