@@ -4,7 +4,20 @@ import { make as wrap } from "@gc/node/effect"
 import * as ClusterRpc from "@gc/rpc"
 import * as Procedures from "@gc/rpc/Procedures"
 import * as Tcp from "@gc/transport-tcp"
-import { Cause, Context, Effect, Exit, Fiber, Layer, Logger, Scheduler, Schema, Scope, Stream } from "effect"
+import {
+  Cause,
+  Context,
+  Effect,
+  Exit,
+  Fiber,
+  Layer,
+  Logger,
+  References,
+  Scheduler,
+  Schema,
+  Scope,
+  Stream
+} from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
 import type { App, Calling, Joining, OnMessage, Request, Thing, Work } from "./app.ts"
 import { everySecond, failure, isSparse, leaderOptions, settings, tcp } from "./app.ts"
@@ -58,9 +71,13 @@ const inTurn = () => {
 }
 
 const start = async ({ log, maxOps, name, seeds }: Joining) => {
-  const logger = Logger.make(({ cause, logLevel, message }) =>
-    log(logLevel.toLowerCase(), `${String(message)} ${cause.reasons.length > 0 ? Cause.pretty(cause) : ""}`)
-  )
+  const logger = Logger.make(({ cause, fiber, logLevel, message }) => {
+    const { channel } = fiber.getRef(References.CurrentLogAnnotations)
+    log(
+      logLevel.toLowerCase(),
+      `${String(message)} channel=${channel} ${cause.reasons.length > 0 ? Cause.pretty(cause) : ""}`
+    )
+  })
   const layer = Cluster.layer({ ...settings, node: name }).pipe(
     Layer.provide([Static.layer(seeds), Tcp.layer(tcp)]),
     Layer.provideMerge(Logger.layer([logger]))

@@ -13,8 +13,10 @@ interface Place {
   /** The numbers that have arrived from each sender, and those that each sender's `send` has accepted. */
   readonly arrived: Map<string, Array<number>>
   readonly accepted: Map<Run, Array<number>>
-  /** Messages up to this number may have been waiting when the channel was closed. */
+  /** Messages up to this number may have been waiting when the channel was closed, or had gone unread for too long. */
   closedAt: number
+  /** Since when it has had no reader. After five seconds, its messages may be dropped. */
+  unreadSince: number
   /** How many fibers were interrupted while reading. Each may have had one message in its hands. */
   interruptions: number
 }
@@ -30,7 +32,15 @@ export const channels = (scene: Scene): Feature => {
 
   const placeOf = (run: Run, name: string): Place => {
     const key = `${run.name} ${name}`
-    const fresh = { run, name, arrived: new Map(), accepted: new Map(), closedAt: 0, interruptions: 0 }
+    const fresh = {
+      run,
+      name,
+      arrived: new Map(),
+      accepted: new Map(),
+      closedAt: 0,
+      unreadSince: startedAt,
+      interruptions: 0
+    }
     return places.get(key) ?? places.set(key, fresh).get(key)
   }
 
@@ -49,6 +59,7 @@ export const channels = (scene: Scene): Feature => {
     if (isTwice) void held.close()
     const closing = held.close().then(() => (place.closedAt = lastNumber))
     place.closedAt = Infinity
+    place.unreadSince = Math.min(place.unreadSince, performance.now())
     if (reader !== undefined)
       void scene.settles(`the loop of a closed channel on ${place.run.name}`, () => reader.thing.ended)
     return closing
@@ -57,6 +68,7 @@ export const channels = (scene: Scene): Feature => {
   const unread = (place: Place): void => {
     if (place.run.api === "effect" && place.reader !== undefined) place.interruptions++
     void place.reader?.close()
+    place.unreadSince = Math.min(place.unreadSince, performance.now())
     place.reader = undefined
   }
 
@@ -82,10 +94,15 @@ export const channels = (scene: Scene): Feature => {
       return pace === "stuck" ? scene.stuck.promise : pace === "slow" && number % 8 === 0 ? turns(1) : undefined
     }
     unread(place)
+    const since = place.unreadSince
     const [reading, removal] = [pick(["listener", "once", "loop", "loop"]), pick(["off", "all", "allOfName"])] as const
     place.reader = scene.open(run, `a ${reading} of the channel ${name}`, () =>
       held.thing.read(reading, removal, onMessage)
     )
+    place.unreadSince = Infinity
+    void place.reader.thing.ready.then(() => {
+      if (performance.now() - since > 4_900) place.closedAt = Math.max(place.closedAt, lastNumber)
+    })
   }
 
   /** Sends to `receiver`, or without one, broadcasts. */
@@ -154,25 +171,21 @@ export const channels = (scene: Scene): Feature => {
         }
       }
       await scene.settled()
-      // A channel without a reader only keeps its messages for five seconds.
-      const mayHaveExpired = performance.now() - startedAt > 5_000
       for (const { accepted, arrived, closedAt, interruptions, name, run } of all) {
+        const isAbout = (line: string): boolean => line.includes(`channel=${name}`)
+        // The warning about a channel that isn't open has no count, and stands for all channels.
+        const counts = run.drops.map((line) =>
+          line.includes("is not open") ? Infinity : Number((isAbout(line) && /^dropped (\d+)/.exec(line)?.[1]) || 0)
+        )
+        let reported = counts.reduce((sum, count) => sum + count, 0)
         let excused = interruptions
         for (const [sender, numbers] of accepted) {
           const got = new Set(arrived.get(sender.name))
           scene.check(got.size === (arrived.get(sender.name)?.length ?? 0), `${run.name} got a message twice`)
-          const hasReported = run.drops.some((line) => !line.includes("unsent"))
-          const lost = numbers.filter(
-            (each) => !got.has(each) && !(hasReported && (each <= closedAt || mayHaveExpired))
-          )
-          const unsent = sender.drops.reduce(
-            (sum, line) => sum + Number(/unsent messages \((\d+)/.exec(line)?.[1] ?? 0),
-            0
-          )
-          scene.check(
-            unsent === 0 || !sender.hasLeft || sender.leftIn >= drainTimeout - 20,
-            `${sender.name} gave up early`
-          )
+          const lost = numbers.filter((each) => !got.has(each) && !(each <= closedAt && reported-- > 0))
+          const line = sender.drops.find((each) => isAbout(each) && each.includes(` for ${run.name})`))
+          const unsent = Number(/\((\d+) for/.exec(line ?? "")?.[1] ?? 0)
+          scene.check(unsent === 0 || sender.leftIn >= drainTimeout - 20, `${sender.name} gave up early`)
           excused -= Math.max(0, lost.length - unsent)
           scene.check(
             excused >= 0,
