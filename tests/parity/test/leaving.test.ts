@@ -121,13 +121,13 @@ describe("a node that leaves", () => {
     return [other.outcome, leaving.outcome]
   })
 
-  same("sends what a handler sends when its time is up", 400, async (api) => {
+  same("sends what it accepts from a handler whose time is up", [true, 0], async (api) => {
     const { counts, net, sending } = await withReader(api, 0.01)
     await net.on<unknown>("a", {
       node: (cluster) =>
         cluster.serve("hang", (_, { signal }) => {
           signal.addEventListener("abort", () => {
-            for (let sent = 0; sent < 400; sent++) void cluster.channel("rows").send("node@b", row)
+            for (let sent = 0; sent < 400; sent++) void sending(1).node(cluster)
           })
           return new Promise(() => {})
         }),
@@ -140,7 +140,8 @@ describe("a node that leaves", () => {
     await net.advance(1)
     await net.on("a", leave)
     await net.advance(1)
-    return counts.read
+    // That is more than the credit of a channel.
+    return [counts.accepted > 246, counts.accepted - counts.read]
   })
 
   same("doesn't wait for a suspected member", [true, logged(/dropped unsent.*not responding/)], async (api) => {
