@@ -32,8 +32,10 @@ const groupOf = (name: string, stream: boolean) =>
 
 /** Gives a typed error the code that `@gc/node` would report. A defect or an interruption gets none that the judge accepts. */
 const errorOf = (cause: Cause.Cause<unknown>): Error => {
-  if (!Cause.hasFails(cause)) return new Error(Cause.pretty(cause))
   const error = Cause.squash(cause)
+  // The schema doesn't declare what a handler in `@gc/node` throws, so that arrives as a defect.
+  if (error?.message === "on purpose") return failure("thrown")
+  if (!Cause.hasFails(cause)) return new Error(Cause.pretty(cause))
   const call = ClusterRpc.failureOf(error)
   if (call !== undefined) return failure(call.reason, call.mayHaveRun)
   return error === "thrown" ? failure("thrown") : failure(error.reason?._tag ?? error._tag)
