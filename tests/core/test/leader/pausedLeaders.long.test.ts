@@ -118,6 +118,8 @@ const situation = Effect.fnUntraced(function* (seed: number, twist: Twist) {
   const gone = twist === "all its former members have gone" ? names.filter((name) => !frozen.includes(name)) : []
   const staying = nodes.filter(({ name }) => !gone.includes(name))
   for (const node of nodes) if (gone.includes(node.name)) yield* world.kill(node)
+  // Only the successor can dial now, and after a minute of failures it does that rarely.
+  if (gone.length > 0) yield* TestClock.adjust(yield* Random.nextIntBetween(60_000, 90_000))
   if (isLate) yield* world.network.partition([frozen])
   // A newcomer that can't find the leader starts the job within moments. That is no takeover unless the pause is long.
   if (isHindered) yield* TestClock.adjust(Math.max(0, pausedAt + 5_000 - (yield* Clock.currentTimeMillis)))
