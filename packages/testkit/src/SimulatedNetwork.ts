@@ -67,11 +67,12 @@ export interface Options {
  * - After 15 failed retries, the connection is reset (`Reset`, `ETIMEDOUT`).
  * - A connection attempt is retried after 1 s, 2 s, 4 s and so on, and fails with `ConnectTimeout` after 127 s. It
  *   fails with `HostUnknown` if the host doesn't exist, and with `Refused` if nothing is listening on the port.
- * - `send` suspends while the connection holds `window` unread bytes. `Connection.proof` is always `Plain`.
+ * - `send` suspends while the connection holds `window` unread bytes. There is no TLS, so `Connection.proof` is
+ *   always `Plain`.
  * - Connections within one host are never affected by delays, loss or partitions.
  *
  * Every method takes effect immediately, but packets that are already in flight still arrive. Passing an unknown host
- * to a method is a defect.
+ * to a method is a defect, whose message lists the network's hosts.
  *
  * @category services
  * @since 0.1.0
