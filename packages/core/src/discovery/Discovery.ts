@@ -357,7 +357,9 @@ export interface RegistryOptions<E> {
  * - A failed announcement is logged and retried, and doesn't fail a lookup.
  * - Entries that don't describe a gc node are logged once and ignored. A lookup fails if there are more than 4,096
  *   entries.
- * - After a failure, or if the node's own entry was lost, the source keeps missing nodes for one more lease.
+ * - A registry that restarts may come back empty, and a running node is then missing until it next renews its entry. After a
+ *   failure, or if the node's own entry was lost, the source therefore keeps missing nodes for one more lease. It pauses that
+ *   countdown while the node's own announcements fail.
  * - When the node leaves, the source waits up to 2 seconds for `withdraw`.
  *
  * **Gotchas**
@@ -387,8 +389,12 @@ export const registry = <E>(options: RegistryOptions<E>): Source =>
  * @since 0.1.0
  */
 export interface RegistryOption {
-  /** A `secret` is a string that gc never prints. An `integer` can't be negative, and a `flag` is a boolean. */
+  /**
+   * A `secret` is a string that gc never prints, and removes from the errors that you throw. An `integer` can't be negative, and
+   * a `flag` is a boolean. A `text` is passed on unchanged, so a relative path in it starts at the working directory.
+   */
   readonly type: "text" | "secret" | "integer" | "flag"
+  /** A sentence for the user's editor and for `gcluster config reference`. */
   readonly description: string
   /** The value to use if the option is left out. A secret can't have one. */
   readonly default?: string | number | boolean | undefined
@@ -415,7 +421,31 @@ export interface RegistryClient {
 
 /**
  * A registry that is written with plain values and promises, so that its package needs no dependencies. Use it with
- * `layerRegistry`. `Cluster.layerFile`, `gcluster` and `@gc/node` accept it as it is.
+ * `layerRegistry`. `Cluster.layerFile`, `Cluster.layerEnvironment`, `gcluster` and `@gc/node` accept it as it is. If one of its
+ * properties is wrong, gc rejects it with an error that names the property.
+ *
+ * **Details**
+ *
+ * - gc announces the node, renews its entry and covers for lost data as {@link registry} describes. It writes nothing for tools
+ *   such as `gcluster doctor`, which only want to read the list.
+ * - If a function throws, takes longer than `timeout` or returns something unexpected, gc logs that and tries again. A failed
+ *   lookup leaves the last good list in place. An error such as "fetch failed" hides the real reason in its `cause`, so gc logs the
+ *   innermost cause too.
+ * - `announce` doesn't have to store the `name`. Unless it returns `"created"`, it returns `"renewed"` or nothing.
+ * - `list` doesn't have to validate its entries. gc ignores invalid ones, such as a server that has no address yet, and warns once.
+ *   In a registry, it also ignores an address without a protocol. The lookup of a `ListPlugin` fails if all its entries are invalid.
+ * - gc connects to new peers, and forgets a peer once several lookups in a row have left it out.
+ * - When the node leaves, gc gives an announcement in progress 1 second to finish before it calls `withdraw`, because that request
+ *   could otherwise list the node again. After 2 seconds in all, it gives up, and the entry expires with its lease.
+ *
+ * **In `gcluster`**
+ *
+ * - `gcluster` loads the export called `plugin`. Without a configuration file, a variable such as `GC_DISCOVERY_ETCD_PACKAGE` tells
+ *   it which package to load.
+ * - `gcluster doctor` also calls the export `examine`, with the options that `open` receives, or `layer` in a plugin that is written
+ *   with Effect. To keep those checks out of your users' bundles, export `examine` from a second entry point called `./doctor`.
+ * - If `examine` throws or takes more than a minute, the doctor reports it as skipped. Secret options are removed from whatever
+ *   the doctor prints.
  *
  * @category models
  * @since 0.1.0
@@ -617,7 +647,8 @@ const mergeLayers = (
   )
 
 /**
- * Uses the peers of `that` as a fallback for as long as `self` is failing.
+ * Uses the peers of `that` as a fallback for as long as `self` is failing. An empty result doesn't count as a failure. To fall
+ * back from DNS to a static list, for example, pass it the results of `Dns.make` and `Static.make`.
  *
  * **Details**
  *
