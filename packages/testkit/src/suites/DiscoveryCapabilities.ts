@@ -54,13 +54,19 @@ export interface DiscoveryCapabilities {
   readonly peers: NonEmptyReadonlyArray<Peer.Peer>
   /** Whether the stream of lookups ends once it has emitted a final list. */
   readonly ends: boolean
-  /** Whether the discovery picks up changes to the list. If so, your fixture must provide `set`. */
+  /**
+   * Whether the discovery picks up changes to the list. If so, your fixture must provide `set`, and every node must receive each
+   * change as a whole list, even an empty one.
+   */
   readonly changes: boolean
-  /** Whether a lookup can fail. If so, your fixture must provide `fail`. */
+  /**
+   * Whether a lookup can fail. If so, your fixture must provide `fail`. A failed lookup must then produce an error with your
+   * discovery's name instead of an empty list, and the discovery must keep running.
+   */
   readonly fails: boolean
   /**
    * Whether the discovery's server can stop responding. If so, your fixture must provide `hang`, and a lookup must then
-   * fail within `patience`. Default: `false`.
+   * fail within `patience`, and be interruptible. Default: `false`.
    */
   readonly hangs?: boolean | undefined
   /**
@@ -70,7 +76,7 @@ export interface DiscoveryCapabilities {
   readonly announces: boolean
   /**
    * Whether this discovery alone is enough for the announced nodes of a cluster to find each other at their current
-   * addresses. Default: `false`.
+   * addresses. They must find no nodes of other clusters. Default: `false`.
    */
   readonly meets?: boolean | undefined
   /**
@@ -82,6 +88,10 @@ export interface DiscoveryCapabilities {
   /**
    * The lease with which the suite checks that your registry's entries expire. A check waits for it, so choose a few
    * seconds. Your fixture must then provide `open`. By default, leases aren't checked.
+   *
+   * The suite announces a node once, and checks that the entry stays for at least half of this lease, and is gone after two leases
+   * plus `patience`. It also checks that two instances with the same name have separate entries. Choose more than twice your server's
+   * shortest lease. A server rounds a shorter lease up, which would hide the mistake if your code asked for too short a one.
    *
    * @since 0.4.0
    */

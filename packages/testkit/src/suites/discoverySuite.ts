@@ -19,6 +19,18 @@ import { makeSubject } from "./internal/discovery/subject.ts"
  * milliseconds. If tests can't change what your source finds, pass its layer instead of a fixture.
  *
  * Your capabilities decide which sections of the suite run. The others appear as skipped tests, along with the reason.
+ * The name of the suite includes a summary of the capabilities, which you can copy into your README.
+ *
+ * - The suite always checks that the first lookup returns `peers`, with or without the node's own address, even when several nodes
+ *   run the discovery at once. It also checks that interrupting the discovery leaves nothing open.
+ * - Its nodes `a`, `b` and `c` belong to the clusters `suite-a`, `suite-b` and `suite-c`, and `announced` has to count the nodes of
+ *   all three. The nodes in the checks for `meets` all belong to `suite-a`, and have the addresses `127.0.0.1:4997` to
+ *   `127.0.0.1:4999`.
+ * - The leak checks count all the sockets, timers and child processes of the process. Your discovery may keep a resource open for
+ *   all nodes to share, such as one connection to your registry. To allow for this, the suite runs your discovery once before it
+ *   starts counting, and whatever that run leaves open doesn't count as a leak.
+ * - The suite waits for a lookup for as long as `patience` allows. If it waits in vain, its error shows what the last lookup found.
+ *   If you combine several discoveries with `Discovery.merge`, give each one a timeout that is shorter than `patience`.
  *
  * **Example** (A fixed list)
  *
