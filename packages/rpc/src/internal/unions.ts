@@ -4,6 +4,10 @@
  * `SchemaBinary` tries such a member last. But once a schema has a check or a transformation anywhere, Effect also parses its
  * values, and takes the first member that accepts them. An unrelated field could thus turn `Some(1)` into `{ value: 1 }`.
  * The order of the members has no effect on the binary layout.
+ *
+ * This protects bytes, dates, options, collections and tagged structs or classes, while gc encodes and decodes them. It doesn't
+ * protect a type that travels as a string or a number, such as `URL` or `DateFromString`. Nor does it apply in Effect's
+ * constructors, such as the one that builds a payload, so users still have to put a record last.
  */
 import { memoize } from "effect/Function"
 import * as Schema from "effect/Schema"
