@@ -3,11 +3,13 @@ import * as Duration from "effect/Duration"
 import { readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 
-const guide = readFileSync(new URL("../../../docs/guides/entities.md", import.meta.url), "utf8")
+const tables = ["../../../docs/guides/entities.md", "../src/EffectCluster.ts"]
+  .map((path) => readFileSync(new URL(path, import.meta.url), "utf8").replaceAll(/^ +\* /gm, ""))
+  .join("\n")
 const documented = (key: string): string =>
-  new RegExp(`^\\| \`${key}\` \\| \`?(.*?)\`? \\|`, "m").exec(guide)?.[1] ?? ""
+  new RegExp(`^\\| \`${key}\` \\| \`?(.*?)\`? \\|`, "m").exec(tables)?.[1] ?? ""
 
-describe("the defaults on the page for entities", () => {
+describe("the documented defaults for entities", () => {
   it.each([
     "shardsPerGroup",
     "availableShardGroups",
