@@ -1,6 +1,62 @@
 /**
  * Runs a job on one member at a time. That member is the leader, and is whichever one has been a candidate the longest.
  *
+ * These rare cases also apply to the leaders and schedules of `@gc/node`.
+ *
+ * **The first election**
+ *
+ * A new candidate first waits for `settle`. If it has found no other node by then, it starts the job on its own.
+ * Otherwise, it also waits until it has tried to connect to each member that it has heard of. A member that doesn't
+ * answer, for example because of a firewall, therefore delays the first leader until the dial times out. This second wait
+ * ends at the latest 30 seconds after the node became a candidate, and `settle: 0` turns it off.
+ *
+ * With epmd, nodes can fail to find each other within `settle` while you pause a process in a debugger, because that
+ * process may be acting as the epmd server.
+ *
+ * **A leader that resumes after a pause**
+ *
+ * After a pause of more than `suspectAfter`, a candidate checks with its members who the leader is. If the pause was long
+ * enough to get it declared down, or no member is left, it also waits for `settle`, because a node that it has never met
+ * may have taken over. Scheduled runs, the timers of an Effect job and `leader.check()` wait too, but other code, such as
+ * a loop around a promise, continues until the job is told to stop.
+ *
+ * Further pauses don't extend the wait, so a process that is blocked again and again still makes progress. It can lose
+ * `settle` after each long pause, however, so lower that option if your process only runs for a few seconds in between.
+ *
+ * While it waits, and for a minute after waiting for `settle`, the node gives way to any other leader that it meets. If
+ * it meets its successor late, for example because its network needs time to return, both run the job until then. After
+ * that minute, the older candidate keeps the job, as after a partition. Each node measures its age with its own clock.
+ *
+ * **A broken link between two candidates**
+ *
+ * If only the link between the leader and another candidate is broken, the leader is `unreachable` for that candidate,
+ * and stays the only leader. The candidate can't find out if the leader then withdraws or its job fails. If that candidate
+ * is next in line, there is no leader until the link is back or the old leader's process exits.
+ *
+ * **How far a schedule has got**
+ *
+ * - The candidates keep track of the runs even if you store the last one, so they also know about runs that failed before
+ *   storing anything. If no last run is stored and no reachable candidate remembers one, the schedule begins when its
+ *   leader became a candidate, and doesn't catch up on earlier times.
+ * - The leader needs up to a second on a working network to tell its successor about a run. If it goes away before that,
+ *   the successor only has the stored run to go by. The same is true if the successor's clock is more than a minute behind.
+ * - The leader announces its progress in its metadata, so a schedule takes the space of two jobs. If that space is scarce,
+ *   your schedules take turns using it. If there is none, gc logs a warning, and the next leader may repeat or skip a run.
+ * - A rolling deploy can add or remove `lastRun`. If a leader with `lastRun` crashes during that deploy, a successor
+ *   without it can't know exactly how far the leader got. It repeats the runs that were due in the last 8 seconds or so,
+ *   and takes all earlier ones to be done.
+ *
+ * **Cron expressions**
+ *
+ * - A range has to ascend, so write `22-23,0-2` instead of `22-2`. The exception is a range that ends on Sunday, such as
+ *   `SAT-SUN`.
+ * - If you restrict both the day of the month and the day of the week, either may match. Cron has one exception, which gc
+ *   keeps: if one of the two fields begins with `*`, as a step can, both have to match.
+ * - `L`, `5L` and `1#2` have to be the whole field, and the other of the two fields for days has to be `*` or `?`.
+ * - There is no field for the year. In AWS's syntax, `0 12 * * ? *` means noon, but gc runs it every hour, and logs a
+ *   warning.
+ * - gc warns of an abbreviation in `timeZone`, such as `BST`, which means Bangladesh to JavaScript.
+ *
  * @since 0.1.0
  */
 import type * as Duration from "effect/Duration"
@@ -99,8 +155,8 @@ export const make = (
  *   job is interrupted on the other. After a partition, this happens as soon as they reconnect, which is at most 30
  *   seconds after the network is back.
  * - If your process was paused for longer than `suspectAfter`, it checks with the other members before any of the job's
- *   timers fire. If one of them has taken over, that member keeps the job, and it is interrupted on your node. After a
- *   pause that can get it declared down, your node also waits for `settle`, and gives way to other leaders for a minute.
+ *   timers fire. If one of them has taken over, that member keeps the job, and it is interrupted on your node. The
+ *   comment of this module has the details.
  * - Before a node becomes the first leader, it waits for `settle`, and checks with every member that it knows about
  *   all candidates. That check can take longer than `settle` if the cluster is busy or a member is paused.
  * - If nodes start and don't find each other within `settle`, each of them runs the job. In a cluster of three,
@@ -253,7 +309,7 @@ export type LayerScheduleOptions<R = never> = Omit<ScheduleOptions, "lastRun"> &
     | {
         /**
          * Where gc stores the time of each successful run, such as `KeyValueStore.KeyValueStore`. All nodes should share
-         * that store. The key is `gc/schedule/CLUSTER/NAME`, and the value is an ISO time.
+         * that store. The key is `gc/schedule/CLUSTER/NAME`, and the value is the ISO time at which the run was due.
          */
         readonly store?: Effect.Effect<Store, never, R> | undefined
         readonly lastRun?: undefined
@@ -272,9 +328,12 @@ export type LayerScheduleOptions<R = never> = Omit<ScheduleOptions, "lastRun"> &
  * **Details**
  *
  * - Without `store` or `lastRun`, the candidates remember the last run themselves. Runs that fall due while all of them
- *   are down are then skipped.
+ *   are down are then skipped. A successful run still counts as `stored` in `gc_schedule_runs_total`, and
+ *   `gcluster leaders` only shows a last run that the current leader has done itself.
  * - If `store` or `lastRun` fails, gc logs the error and tries again after 1 to 30 seconds. No run starts while the last
  *   run can't be read. After a minute of that, another candidate takes over, if there is one.
+ * - If a read takes more than 30 seconds, gc logs a warning and starts another. If `lastRun` returns something that isn't
+ *   a {@link LastRun}, gc logs an error, and your node withdraws for up to 30 seconds before it tries again.
  * - The runs continue while a write to `store` is being retried. If the stored value isn't an ISO time, gc logs an error
  *   and continues as if nothing were stored. The next successful run replaces the value.
  * - If there hasn't been a run yet, the schedule counts from the moment that the layer starts.
