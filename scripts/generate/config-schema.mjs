@@ -17,6 +17,7 @@ import { configurationTypes } from "./configuration-types.mjs"
 import { fieldsIn, members } from "./options-text.mjs"
 import { filesWithOwnPlugins, withOwnPlugins } from "./ownPlugins.mjs"
 import { withKeys } from "../reference/configuration.mjs"
+import { withEffectApi } from "../reference/effectApi.mjs"
 import { withHelp } from "../reference/help.mjs"
 import { withMetrics } from "../reference/metrics.mjs"
 import { withModules } from "../reference/modules.mjs"
@@ -112,7 +113,7 @@ const made = [
   [types, formatted(configurationTypes(schemaOfNode()), types)],
   await rewritten("docs/reference/configuration.md", withKeys),
   await rewritten("docs/reference/node.md", withNodeApi),
-  await rewritten("docs/reference/effect.md", withModules),
+  await rewritten("docs/reference/effect.md", async (page) => withEffectApi(await withModules(page))),
   await rewritten("docs/reference/errors.md", withReasons),
   await rewritten("docs/reference/cli.md", withHelp),
   await rewritten("docs/reference/metrics.md", withMetrics),

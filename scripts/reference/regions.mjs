@@ -66,3 +66,9 @@ export const table = (head, rows) =>
     "<!-- oxfmt-ignore -->",
     ...[head, head.map(() => "-"), ...rows].map((cells) => `| ${cells.map(cell).join(" | ")} |`)
   ].join("\n")
+
+/** A row of a table, with a name and the first sentence of its doc comment. */
+export const summaryRow = (entry, comment) => {
+  if (comment === undefined) throw new Error(`${entry} needs a doc comment`)
+  return [code(entry), comment.replace(/\{@link (\S+)\}/g, "`$1`").split(/(?<=\.) (?=[A-Z`*@]|gc )/)[0]]
+}

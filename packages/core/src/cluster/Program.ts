@@ -108,6 +108,7 @@ interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknow
  *   The problem is reported once, on stderr.
  * - `logger` is used for your app's logs and for its failure. The default is Effect's logger for terminals. For JSON
  *   logs, pass `Logger.layer([Logger.consoleJson])`.
+ * - The effect gets a `Scope`. To run a layer, such as a server, pass `Layer.launch(AppLive)`.
  * - If you forget to provide a layer, the TypeScript error names the missing service, as in `MissingLayers<Transport>`.
  *
  * You can use `NodeRuntime.runMain` from `@effect/platform-node` instead. It differs in that it also logs a stack

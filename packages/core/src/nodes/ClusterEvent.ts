@@ -7,9 +7,12 @@
  *
  * `Up (Suspected (Recovered | Unreachable Reachable))* [Suspected [Unreachable]] (Down | Left)`
  *
- * If the member reconnects after `Down`, the sequence starts again with `Up`. The final event is `Removed`, and no
- * other event can follow `Left`. You can get `Updated` at any point between `Up` and the end of the sequence, and
- * `NameConflict` at any time.
+ * If the member reconnects after `Down`, the sequence starts again with `Up`. The final event is `Removed`, which means
+ * that gc has forgotten the member, and no other event can follow `Left`. You can get `Updated` at any point between
+ * `Up` and the end of the sequence, and `NameConflict` at any time.
+ *
+ * A member's last messages can follow its `Down` or `Left`, so check that a sender is still a member before you store
+ * anything about it.
  *
  * @since 0.1.0
  */
