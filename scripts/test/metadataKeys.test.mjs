@@ -1,4 +1,4 @@
-/** Compares the table of gc's metadata keys with the manual, and with the one package that can't import it. */
+/** Compares the table of gc's metadata keys with the one in the comment of `Cluster`, and with the one package that can't import it. */
 import { globSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, it } from "vitest"
@@ -8,9 +8,9 @@ import { root } from "../shared/bootstrap.mjs"
 const read = (file) => readFileSync(join(root, file), "utf8")
 
 describe("gc's metadata keys", () => {
-  it("are all listed in the manual, each with an example that gc recognises", () => {
-    const section = read("docs/internals/mechanisms.md").split("## Metadata keys that gc uses")[1].split("\n## ")[0]
-    const rows = Array.from(section.matchAll(/^\| `(.+?)` \| `(.+?)` \|/gm), ([, key, value]) => ({ key, value }))
+  it("are all listed in the comment of the Cluster module, each with an example that gc recognises", () => {
+    const section = read("packages/core/src/cluster/Cluster.ts").split("*/")[0]
+    const rows = Array.from(section.matchAll(/^ \* \| `(.+?)` \| `(.+?)` \|/gm), ([, key, value]) => ({ key, value }))
     const kinds = Object.values(ownKeys)
     expect(rows.map(({ key }) => key.replace(/NAME$/, ""))).toEqual(kinds.map(({ key }) => key))
     expect(rows.filter(({ key, value }, index) => !isEntryOf(kinds[index], key, value))).toEqual([])

@@ -29,6 +29,11 @@ import type { Member } from "./Member.ts"
  * - `disconnected`: one of the two nodes called `disconnect`, or discovery dropped the member and the `onRemoved`
  *   option disconnected it.
  *
+ * If a load balancer or a port mapping refuses a connection, a node tries the addresses that the member advertises before
+ * it declares the member down. A crash can then take `downAfter` to notice if another program answers at such an address.
+ * It can take as long if one of them never answers, and is a host name, belongs to a custom transport without TCP probes,
+ * or belongs to a node that runs 0.0.2 or older.
+ *
  * @category models
  * @since 0.1.0
  */
