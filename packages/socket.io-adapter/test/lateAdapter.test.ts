@@ -44,11 +44,10 @@ describe("a client that connects before the adapter is set", () => {
   it.each(["connected", "in a middleware"])("keeps its rooms and gets all broadcasts if it was %s", async (state) => {
     const { io, other, port, setAdapter, warnings } = await start()
     const [entered, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
-    io.use(async (socket, next) => {
+    io.use((socket, next) => {
       void socket.join("lobby")
       entered.resolve()
-      await gate.promise
-      next()
+      void gate.promise.then(next.bind(undefined, undefined))
     })
     const left = vi.fn<() => void>()
     io.of("/").adapter.on("leave-room", left)
