@@ -77,7 +77,7 @@ const start = async ({ log, maxOps, name, seeds }: Joining) => {
     const { channel } = fiber.getRef(References.CurrentLogAnnotations)
     log(
       logLevel.toLowerCase(),
-      `${String(message)} channel=${channel} ${cause.reasons.length > 0 ? Cause.pretty(cause) : ""}`
+      `${String(message)} channel=${String(channel)} ${cause.reasons.length > 0 ? Cause.pretty(cause) : ""}`
     )
   })
   const layer = Cluster.layer({ ...settings, node: name }).pipe(
