@@ -2,7 +2,7 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Semaphore from "effect/Semaphore"
 
-/** The maximum number of connections to hosts that answer, and also to the others. */
+/** The maximum number of connections to hosts that answer, and also to the others. Further lookups take turns. */
 const maxConnections = 32
 
 /** The length of a query's first turn, in milliseconds. Each further turn is twice as long. */

@@ -10,6 +10,7 @@ export const listenFor = Flag.String("for").pipe(
   Flag.optional
 )
 
+/** The largest value that `--for` accepts. */
 const longest = Duration.hours(1)
 const units: Readonly<Record<string, string>> = { ms: "millis", s: "seconds", m: "minutes" }
 

@@ -1,6 +1,6 @@
 /**
- * How many bytes of a connection's received memory may be kept alive by messages that point into it. Beyond that,
- * messages are copied.
+ * How many bytes of a connection's received memory may be kept alive by messages that point into it, such as those
+ * that an app borrows with `consume`. Beyond that, messages are copied.
  */
 export const maxLent = 1024 * 1024
 

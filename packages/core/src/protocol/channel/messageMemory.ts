@@ -9,7 +9,10 @@ import { concat, uninitialized } from "../wire/bytes.ts"
 import { worthSending } from "./sendWindow.ts"
 import { dataHeadLength, maxPayload } from "../wire/frames.ts"
 
-/** The size of a slab, in bytes. A slab is a buffer that the small unread messages of a channel share. */
+/**
+ * The size of a slab, in bytes. A slab is a buffer that the small unread messages of a channel share, so an app that
+ * keeps one byte message holds on to its whole slab.
+ */
 const slabBytes = 8 * 1024
 
 /** The largest received message that is copied into a shared slab, in bytes. */

@@ -5,7 +5,7 @@ import { type Question, rcodes, type ResourceRecord } from "./message.ts"
 import { canonical } from "./names.ts"
 import type { ServerResponse } from "./queryServer.ts"
 
-/** The maximum number of aliases (CNAME) that are followed from one name. */
+/** The maximum number of aliases (CNAME) that are followed from one name. A longer chain fails the lookup. */
 const maxAliases = 16
 
 /** The records of one name and type. */

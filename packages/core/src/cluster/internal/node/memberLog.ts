@@ -4,7 +4,7 @@ import type { MemberEvent } from "../../../protocol/node/base/inputsAndOutputs.t
 import * as Reason from "../../../errors/Reason.ts"
 import type { RateLimitedLog } from "./rateLimitedLog.ts"
 
-/** The maximum number of lines about one member in a minute. */
+/** The maximum number of lines about one member in a minute. A summary replaces the remaining ones. */
 const maxLines = 10
 
 /** Describes the change of a member, if it is logged. */

@@ -93,9 +93,14 @@ export const limits = {
   shrinkLookups: 10,
   /**
    * A listed peer that cannot be reached, or a source that lacks half of its peers, causes a warning after this time.
+   * If another node answers at the address of a registry's entry, the warning waits until that entry could have expired.
    */
   warningDelay: 20_000,
-  /** The delay of that warning for a peer that has left: its successor may take a while to start. */
+  /**
+   * The delay of that warning for a peer that has left: its successor may take a while to start. A new node doesn't know
+   * who has left, so it can warn about a node that has shut down cleanly if a DNS cache keeps listing that node, as older
+   * CoreDNS setups do for half a minute.
+   */
   leftWarningDelay: 120_000,
 
   /** PEERS goes to each link at most once in this interval. */
