@@ -10,7 +10,11 @@
  * The probe only decides the order, so every address comes from the system's resolver.
  *
  * A caller that would have to wait gets the last answer for its name, which may be that the name doesn't exist. Its lookup stays in the
- * queue, for the next caller.
+ * queue, for the next caller. A member that restarts at the same address therefore doesn't wait for dead names. The name may have moved,
+ * so a refusal at such an address doesn't count as a crash, and noticing a real one can take until the failure detector's timeout.
+ *
+ * A new name or a changed address waits for one timeout at most, plus the next dial. If the probe misses it, it may wait for one timeout
+ * for each dead name. A probe runs in place of a lookup, so its reads of `/etc/hosts` and `/etc/resolv.conf` take no further thread.
  */
 import { remember } from "../../protocol/node/base/emit.ts"
 

@@ -27,7 +27,8 @@ const hasName = (text: string, name: string): boolean => {
 
 /**
  * Returns those of the names that the hosts file contains or the name server knows. Unlike a lookup, a query to the name server takes no
- * thread and can be cancelled. It misses the system's other sources, such as mDNS.
+ * thread and can be cancelled. It misses the system's other sources, such as mDNS. On Windows, it also misses the hosts file and search
+ * domains.
  */
 export const probeNames = async (hosts: ReadonlyArray<string>): Promise<ReadonlySet<string>> => {
   const local = await textOf("/etc/hosts")
