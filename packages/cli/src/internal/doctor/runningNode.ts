@@ -17,7 +17,10 @@ const maxNames = 10
 const listNames = (peers: ReadonlyArray<PeerStatus>): string =>
   [...peers.slice(0, maxNames).map(nameOf), ...(peers.length > maxNames ? ["…"] : [])].join(", ")
 
-/** Whether a peer is a member that the node has lost in the last hour, and that wasn't replaced. */
+/**
+ * Whether a peer is a member that the node has lost in the last hour, and that wasn't replaced. Each new node that has
+ * joined since a loss counts as the replacement of one member. The others share one warning, `members_lost`.
+ */
 export const isRecentlyLost = (peer: PeerStatus, now: number): boolean =>
   isLost(peer) && peer.isReplaced !== true && now - peer.since < warnFor
 

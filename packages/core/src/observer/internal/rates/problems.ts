@@ -1,4 +1,16 @@
-/** The problems that the rows of a cluster reveal, with their conditions and their fixes. */
+/**
+ * The problems that the rows of a cluster reveal, with their conditions and their fixes. `gcluster stats` and the live
+ * page both report them. The constants below say when a node is overloaded and when calls are failing, and
+ * `recurringFaults.ts` says when a fault is recurring. The other conditions are these:
+ *
+ * - Two nodes have the same name if a member has refused the second one in the last 10 seconds.
+ * - A member is not reporting if its reports are 10 seconds overdue, or if `stats` times out while connecting to it.
+ * - A job is failing if it has failed in the last minute. A schedule is also failing if its last run has failed, or if
+ *   its `lastRun` or store hasn't answered for 30 seconds.
+ * - Messages are being dropped if a node discards any, whether they belong to topics, a channel, a presence, a call or
+ *   the socket.io adapter. That includes an answer that its caller can't read, although the server counts the call as
+ *   answered. If several channels lose messages for the same reason, all are counted under the channel of the latest.
+ */
 import { entityCalls } from "../../../calls/internal/callMetrics.ts"
 import { describeRecurring, type Recurring, recurringOf } from "./faults.ts"
 import {
