@@ -310,6 +310,7 @@ const rows = table({
     "check the node's machine and the network, or watch a different node"
   ],
   watch_left: ["the node has left the cluster", "watch a different node"],
+  unseen: ["the node disappeared while no node was being watched", "check that node's log"],
 
   // The log lines of a node.
   unreached: [
@@ -516,7 +517,6 @@ const rows = table({
     "this machine cannot reach the address in the advertise option, which is normal behind NAT",
     "run gcluster doctor on another machine; if that cannot reach the address either, correct the option or the port mapping"
   ],
-  unseen: ["the node disappeared while no node was being watched", "check that node's log"],
   name_in_use: [
     "a node with this name is already running",
     "unless that is this very node, rename one of the two with the node option"
