@@ -3,6 +3,7 @@ import * as Address from "@gc/core/Address"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
+import * as Logger from "effect/Logger"
 import * as Option from "effect/Option"
 import * as Scope from "effect/Scope"
 import { openReason, streamReason } from "@gc/core/StreamTransport"
@@ -35,6 +36,36 @@ export const dialing = (subject: TransportUnderTest): void => {
         assert.strictEqual((yield* reasonOf(transport.dial(address, plain)))._tag, "Refused")
         const byName = { ...address, host: "localhost" }
         assert.strictEqual((yield* reasonOf(transport.dial(byName, plain)))._tag, "Refused")
+      })
+    )
+
+    it.live.each([
+      { connectTimeout: undefined, shown: undefined },
+      { connectTimeout: "2 seconds", shown: undefined },
+      { connectTimeout: "5 seconds", shown: undefined },
+      { connectTimeout: "5001 millis", shown: "5s 1ms" },
+      { connectTimeout: "20 seconds", shown: "20s" }
+    ] as const)("accepts a connectTimeout of $connectTimeout, and warns once if it exceeds 5 seconds", (row) =>
+      Effect.gen(function* () {
+        const logs: Array<string> = []
+        const logger = Logger.make(({ logLevel, message }) => void logs.push(`${logLevel} ${String(message)}`))
+        const logsOf = (effect: Effect.Effect<unknown, unknown, Scope.Scope>) =>
+          Effect.map(Effect.provide(effect, Logger.layer([logger])), () => logs.splice(0))
+        const options = { ...local, connectTimeout: row.connectTimeout }
+        const [node, observer] = [subject.make(options), subject.make(options)]
+        const { address } = yield* pair(subject)
+
+        for (const first of [node.listen(plain), observer.dial(address, plain)]) {
+          const lines = yield* logsOf(first)
+          assert.lengthOf(lines, row.shown === undefined ? 0 : 1)
+          for (const line of lines) {
+            assert.match(
+              line,
+              new RegExp(`^Warn option "connectTimeout" .* is ${row.shown}, .* after 5 seconds, because`)
+            )
+          }
+        }
+        for (const used of [node, observer]) assert.isEmpty(yield* logsOf(used.dial(address, plain)))
       })
     )
 
