@@ -3,7 +3,7 @@ import type { Activity } from "../../Observer.ts"
 import { type Problem, problemsOf } from "./problems.ts"
 import { type Rows, rowsOf, type Sample } from "./rows.ts"
 
-/** The milliseconds over which rates are measured. */
+/** The milliseconds over which rates are measured, once the reports go back that far. */
 const period = 30_000
 
 /** The age in milliseconds after which a report no longer says anything about its node. */
