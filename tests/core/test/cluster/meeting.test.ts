@@ -7,8 +7,14 @@ import * as TestClock from "effect/testing/TestClock"
 import { addressOf, allSee, makeWorld, seenBy, until } from "../support/world.ts"
 
 describe("a node that joins through one seed", () => {
-  for (const count of [3, 16, 20]) {
-    it.effect(`has met all of ${count} nodes when awaitDiscovery returns`, () =>
+  for (const [count, busyFor] of [
+    [3, 0],
+    [16, 0],
+    [20, 0],
+    [3, 300],
+    [16, 300]
+  ] as const) {
+    it.effect(`has met all of ${count} nodes when awaitDiscovery returns, if the seed pauses for ${busyFor} ms`, () =>
       Effect.gen(function* () {
         const world = yield* makeWorld({ latency: "5 millis" })
         const names = Array.from({ length: count }, (_, index) => `n${index}`)
@@ -16,6 +22,10 @@ describe("a node that joins through one seed", () => {
         yield* TestClock.adjust("6 seconds")
         const script = yield* world.start("script", { peers: ["n0"] })
         const seen = yield* Effect.forkChild(Effect.andThen(script.cluster.awaitDiscovery(), seenBy(script)))
+        yield* until("a link to the seed", allSee([script], ["n0", "script"]), 1_000, 5)
+        yield* world.network.pause("n0")
+        yield* TestClock.adjust(busyFor)
+        yield* world.network.resume("n0")
         yield* TestClock.adjust("2 seconds")
         assert.isDefined(seen.pollUnsafe())
         assert.lengthOf(yield* Fiber.join(seen), count + 1)
