@@ -1,13 +1,10 @@
-/** Writes the API reference of all packages to docs/api, as HTML. */
+/** Writes the API reference of all packages as pages of the site, in Markdown. */
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { root, say } from "../shared/bootstrap.mjs"
 import { ensureTools } from "../setup/install.mjs"
 import { run } from "../release/bounded.mjs"
 import { entryPoints, isUnstable, packages } from "../shared/sources.mjs"
-
-const target = "docs/api"
-/** Entry points that may change in any release. */
 
 /** The sources of the entry points of a package. The index of core is left out, because it only repeats its modules. */
 const sourcesOf = ({ folder, manifest }) =>
@@ -26,13 +23,11 @@ const output = await run(
     join(tools, "typedoc.json"),
     "--basePath",
     join(root, "packages"),
-    "--out",
-    join(root, target),
     "--sourceLinkTemplate",
     `${homepage.replace(/#.*/, "")}/blob/main/packages/{path}#L{line}`,
     ...all.flatMap((file) => ["--entryPoints", join(root, file)])
   ],
-  { cwd: root, env: process.env, seconds: 180 }
+  { cwd: root, env: process.env, seconds: 600 }
 )
 process.stderr.write(output)
-say(`wrote ${target}/index.html, with ${all.length} modules`)
+say(`wrote the API pages of ${all.length} modules`)

@@ -1,17 +1,16 @@
-/** Completes the built site with the API reference and the files for language models, and checks its links. */
-import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
+/** Completes the built site with the files for language models, and checks its links. */
+import { existsSync, globSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { root } from "../../shared/bootstrap.mjs"
 import { linkOf } from "./markdown.mjs"
 import { pages, read, sections, site } from "./pages.mjs"
 
 const absolute = (link) => (link.startsWith("/") ? `${site.href}${link.slice(1)}` : link)
 
-/** The Markdown of a page, with links that work from anywhere. The first alternative skips code. */
+/** The Markdown of a page, with links that work from anywhere. The first two alternatives skip code. */
 const markdownOf = (file) =>
   read(file)
     .replaceAll(/^<!--.*-->\n/gm, "")
-    .replaceAll(/^```.*?^```$|(?<=\]\(|^\[[^\]\n]+\]: )([^)\s]+)/gms, (code, link) =>
+    .replaceAll(/^```.*?^```$|`[^`\n]*`|(?<=\]\(|^\[[^\]\n]+\]: )([^)\s]+)/gms, (code, link) =>
       link === undefined ? code : absolute(linkOf(file, link))
     )
 
@@ -31,7 +30,7 @@ const writeForModels = (folder) => {
 /** VitePress only checks that a page exists. This also finds dead anchors, and dead links in the theme. */
 const deadLinks = (folder) => {
   const html = (path) => readFileSync(join(folder, path), "utf8")
-  const own = globSync("**/*.html", { cwd: folder, exclude: ["api/**", "404.html"] })
+  const own = globSync("**/*.html", { cwd: folder, exclude: ["404.html"] })
   const ids = new Map(own.map((path) => [path, new Set(html(path).match(/(?<= id=")[^"]+/g))]))
   const isAlive = ({ hash, pathname }) => {
     const path = pathname.slice(site.pathname.length)
@@ -47,7 +46,6 @@ const deadLinks = (folder) => {
 }
 
 export const finish = ({ outDir }) => {
-  cpSync(join(root, "docs/api"), join(outDir, "api"), { recursive: true })
   writeForModels(outDir)
   const dead = deadLinks(outDir)
   if (dead.length > 0) throw new Error(`the site has dead links:\n${dead.join("\n")}`)
