@@ -1,0 +1,26 @@
+/** Says why a job doesn't start while it has fewer candidates than `minMembers`. */
+import * as Duration from "effect/Duration"
+import * as Effect from "effect/Effect"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { Candidates } from "../protocol/election.ts"
+
+/** The milliseconds between two checks, and for which a job has to be held back. Nodes start a few seconds apart. */
+const [interval, warningDelay] = [5_000, 30_000]
+
+/** Warns once, and then ends. */
+export const warnIfHeldBack = Effect.fnUntraced(function* (
+  { clock, log }: NodeHandle,
+  job: string,
+  read: Effect.Effect<Candidates>
+) {
+  for (let heldFor = 0; ;) {
+    yield* clock.sleep(Duration.millis(interval))
+    const { minMembers, others, own } = yield* read
+    const candidates = others.length + 1
+    const isHeld = candidates < minMembers && ![own, ...others].some(({ runs }) => runs)
+    heldFor = isHeld ? heldFor + interval : 0
+    if (heldFor < warningDelay) continue
+    const text = `the job ${job} is not starting, because minMembers is ${minMembers} and only ${candidates} ${candidates === 1 ? "node is a candidate" : "nodes are candidates"}; start more nodes, or run gcluster doctor if they are running`
+    return void log.warn(`held back ${job}`, text, { job, candidates, minMembers })
+  }
+})
