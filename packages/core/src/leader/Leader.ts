@@ -20,8 +20,8 @@
  * may have taken over. Scheduled runs, the timers of an Effect job and `leader.check()` wait too, but other code, such as
  * a loop around a promise, continues until the job is told to stop.
  *
- * Further pauses don't extend the wait, so a process that is blocked again and again still makes progress. It can lose
- * `settle` after each long pause, however, so lower that option if your process only runs for a few seconds in between.
+ * A pause that begins during that wait, or within `settle` after it, causes no further wait. A process that is blocked
+ * again and again therefore has about half of the time in between for its job, or more if you lower `settle`.
  *
  * While it waits, and for a minute after waiting for `settle`, the node gives way to any other leader that it meets. If
  * it meets its successor late, for example because its network needs time to return, both run the job until then. After

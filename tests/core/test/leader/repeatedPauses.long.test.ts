@@ -51,3 +51,28 @@ const situation = Effect.fnUntraced(function* (seed: number) {
 it.effect.each(seeds(20, 200))("a job gets done although its oldest candidate keeps pausing, seed %i", (seed) =>
   Random.withSeed(situation(seed), seed)
 )
+
+/** A process that only runs for a little longer than `settle` could spend nearly all of that time waiting. */
+const rhythm = Effect.fnUntraced(function* (seed: number) {
+  const size = yield* Random.choice([2, 3])
+  const paused = yield* Random.choice([5_000, 10_000, 70_000])
+  const awake = yield* Random.nextIntBetween(2_800, seed % 2 === 0 ? 3_600 : 8_000)
+  const world = yield* makeWorld({ seed })
+  const [a] = (yield* world.startAll(["a", "b", "c"].slice(0, size))) as [TestNode]
+  const leader = yield* Effect.provideService(on(a, Leader.make("report")), Clock.Clock, world.network.clock(a.host))
+  yield* TestClock.adjust(5_000)
+
+  const samples: Array<boolean> = []
+  for (let round = 1; round <= 4; round++) {
+    yield* Effect.all([world.network.pause("a"), TestClock.adjust(paused), world.network.resume("a")])
+    for (let left = awake; left > 0; left -= 200) {
+      yield* TestClock.adjust(Math.min(left, 200))
+      samples.push(leader.isSelfUnsafe())
+    }
+  }
+  assert.isAbove(samples.filter(Boolean).length / samples.length, 0.45, JSON.stringify({ size, paused, awake }))
+})
+
+it.effect.each(seeds(4, 200))("a leader that keeps pausing leads for half of the time in between, seed %i", (seed) =>
+  Random.withSeed(rhythm(seed), seed)
+)
