@@ -7,7 +7,7 @@ import type { Candidates } from "../protocol/election.ts"
 /** The milliseconds between two checks, and for which a job has to be held back. Nodes start a few seconds apart. */
 const [interval, warningDelay] = [5_000, 30_000]
 
-/** Warns once, and then ends. */
+/** Warns once each time that the job is held back. */
 export const warnIfHeldBack = Effect.fnUntraced(function* (
   { clock, log }: NodeHandle,
   job: string,
@@ -19,8 +19,8 @@ export const warnIfHeldBack = Effect.fnUntraced(function* (
     const candidates = others.length + 1
     const isHeld = candidates < minMembers && ![own, ...others].some(({ runs }) => runs)
     heldFor = isHeld ? heldFor + interval : 0
-    if (heldFor < warningDelay) continue
+    if (heldFor !== warningDelay) continue
     const text = `the job ${job} is not starting, because minMembers is ${minMembers} and only ${candidates} ${candidates === 1 ? "node is a candidate" : "nodes are candidates"}; start more nodes, or run gcluster doctor if they are running`
-    return void log.warn(`held back ${job}`, text, { job, candidates, minMembers })
+    log.warn(`held back ${job}`, text, { job, candidates, minMembers })
   }
 })
