@@ -128,7 +128,7 @@ export interface Leader {
 /**
  * Makes your node a candidate for leader until the scope closes. The leader is chosen by the same rules as for
  * {@link run}. Closing the scope interrupts the jobs of `leader.run`, even those in fibers outside the scope, and waits
- * up to `stopTimeout` for them before another node takes over.
+ * up to `stopTimeout` for them before another node takes over. It doesn't wait for a job that closes the scope itself.
  *
  * **When to use**
  *

@@ -1,4 +1,5 @@
 import * as Clock from "effect/Clock"
+import * as Context from "effect/Context"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
@@ -28,6 +29,10 @@ const withLeaderCheckedTimers = <A, E, R>(leader: Leader, job: Effect.Effect<A, 
       Effect.flatMap(leader.isSelf, (leads) => Effect.andThen(clock.sleep(duration), leads ? confirm : Effect.void))
     return Effect.provideService(job, Clock.Clock, Object.assign(Object.create(clock) as Clock.Clock, { sleep }))
   })
+
+/** In the fibers of a job with this name, the job's own effect in `stops`. */
+export const ownStop = (name: string): Context.Reference<Effect.Effect<void>> =>
+  Context.Reference(`@gc/core/ownStop/${name}`, { defaultValue: () => Effect.void })
 
 /** The settings for stopping a job when its node leaves the cluster. */
 interface Stopping {
@@ -81,7 +86,9 @@ export const runJob = <A, E, R>(
       // This finalizer is added first so that it runs last. A leaving node then also waits for a job that is being
       // interrupted.
       yield* Effect.addFinalizer(() => Effect.sync(() => stops.delete(stop)))
-      const running: Fiber.Fiber<void, E> = yield* Effect.forkScoped(Effect.raceFirst(terms, leaving.await))
+      const running: Fiber.Fiber<void, E> = yield* Effect.forkScoped(
+        Effect.raceFirst(Effect.provideService(terms, ownStop(name), stop), leaving.await)
+      )
       // Warn if the job is slow to stop. Closing the scope waits for it without a limit, and the node stays the leader.
       yield* Effect.addFinalizer(() => Effect.sync(() => handle.fork(stopped("no other node can take it over yet"))))
       stops.add(stop)
