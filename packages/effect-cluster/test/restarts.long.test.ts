@@ -7,6 +7,7 @@ import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Rpc from "effect/rpc/Rpc"
+import type * as RpcGroup from "effect/rpc/RpcGroup"
 import * as RpcMiddleware from "effect/rpc/RpcMiddleware"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
@@ -15,6 +16,8 @@ import { settings, withLog } from "./support/virtualNodes.ts"
 
 class Passes extends RpcMiddleware.Service<Passes>()("Passes") {}
 class Recovers extends RpcMiddleware.Service<Recovers>()("Recovers") {}
+class Limits extends RpcMiddleware.Service<Limits>()("Limits") {}
+class Scopes extends RpcMiddleware.Service<Scopes>()("Scopes") {}
 
 const Desk = Entity.make("Desk", [
   Rpc.make("Dies"),
@@ -23,6 +26,9 @@ const Desk = Entity.make("Desk", [
   Rpc.make("Streams", { success: Schema.Int, stream: true }),
   Rpc.make("Guarded").middleware(Passes),
   Rpc.make("Recovered").middleware(Recovers),
+  Rpc.make("Limited").middleware(Limits),
+  Rpc.make("LimitedAndRecovered").middleware(Limits).middleware(Recovers),
+  Rpc.make("ScopedAndRecovered").middleware(Scopes).middleware(Recovers),
   Rpc.make("Relays"),
   Rpc.make("Store").annotate(ClusterSchema.Persisted, true)
 ])
@@ -40,6 +46,9 @@ const DeskLive = Desk.toLayer(
       Streams: () => Stream.fromEffect(bug),
       Guarded: () => bug,
       Recovered: () => bug,
+      Limited: () => bug,
+      LimitedAndRecovered: () => bug,
+      ScopedAndRecovered: () => bug,
       Relays: () => Rpc.fork(Effect.orDie(desk("broken").Dies())),
       Store: () => Effect.void
     })
@@ -47,12 +56,15 @@ const DeskLive = Desk.toLayer(
 ).pipe(
   Layer.provide([
     Layer.succeed(Passes, (handler) => handler),
+    // A timeout runs the handler in a fiber of its own.
+    Layer.succeed(Limits, (handler) => Effect.orDie(Effect.timeout(handler, "1 minute"))),
+    Layer.succeed(Scopes, (handler) => Effect.scoped(handler)),
     Layer.succeed(Recovers, (handler) => Effect.catchDefect(handler, () => Effect.succeed(undefined as never)))
   ])
 )
 
 /** Makes a call to the desk `broken`, and returns how many milliseconds a persisted call to the desk `id` then takes. */
-const millisAfter = (tag: "Dies" | "Throws" | "Forks" | "Streams" | "Guarded" | "Recovered" | "Relays", id: string) =>
+const millisAfter = (tag: Exclude<RpcGroup.Rpcs<typeof Desk.protocol>["_tag"], "Store">, id: string) =>
   withLog(
     Effect.fnUntraced(function* () {
       const { nodes, run } = yield* TestNodes.make(["a"])
@@ -68,13 +80,14 @@ const millisAfter = (tag: "Dies" | "Throws" | "Forks" | "Streams" | "Guarded" | 
   )
 
 describe("a persisted call doesn't wait", () => {
-  it.effect.each(["Dies", "Throws", "Forks", "Streams", "Guarded"] as const)(
+  it.effect.each(["Dies", "Throws", "Forks", "Streams", "Guarded", "Limited"] as const)(
     "for another entity that its handler %s keeps restarting",
     (tag) => Effect.map(millisAfter(tag, "healthy"), (millis) => assert.isBelow(millis, 100))
   )
 
-  it.effect("after a middleware has recovered from a defect of its entity", () =>
-    Effect.map(millisAfter("Recovered", "broken"), (millis) => assert.isBelow(millis, 100))
+  it.effect.each(["Recovered", "LimitedAndRecovered", "ScopedAndRecovered"] as const)(
+    "after a middleware has recovered from a defect of its entity's handler %s",
+    (tag) => Effect.map(millisAfter(tag, "broken"), (millis) => assert.isBelow(millis, 100))
   )
 
   it.effect("while its entity is calling one that keeps restarting", () =>

@@ -28,13 +28,20 @@ const watched = (handler: Handler, { middlewares }: Rpc.AnyWithProps, state: Ent
   const note = (cause: Cause.Cause<unknown>): void => {
     if (isFatal(cause)) Object.assign(state, { phase: "restarting", cause })
   }
-  const onFailure = (cause: Cause.Cause<unknown>): Effect.Effect<void> =>
-    Effect.withFiber((fiber) => {
-      // A middleware can still recover from the defect.
-      if (middlewares.size === 0) note(cause)
-      else if (isFatal(cause)) fiber.addObserver((exit) => exit._tag === "Failure" && note(exit.cause))
-      return Effect.void
-    })
+  /**
+   * A middleware can still recover from the defect, so this waits for the exit of the whole request. That ends both its fiber
+   * and its scope, and a middleware may have replaced one of those, for example with `Effect.timeout` or `Effect.scoped`.
+   */
+  const noteLater = Effect.withFiber((fiber) =>
+    Effect.addFinalizer((closed) =>
+      Effect.sync(() => {
+        if (closed._tag === "Success" || !isFatal(closed.cause)) return
+        fiber.addObserver((exit) => exit._tag === "Failure" && note(exit.cause))
+      })
+    )
+  )
+  const onFailure = (cause: Cause.Cause<unknown>): Effect.Effect<void, never, Scope.Scope> =>
+    middlewares.size > 0 && isFatal(cause) ? noteLater : Effect.sync(() => note(cause))
   const watch = (result: object): object =>
     Effect.isEffect(result)
       ? Effect.tapCause(result as Effect.Effect<unknown>, onFailure)
