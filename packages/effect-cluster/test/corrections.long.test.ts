@@ -275,6 +275,22 @@ describe("startingEntities.ts", () => {
     })
   )
 
+  it.live("logs the entity and the cause of a failed setup whose callers give up early", () =>
+    Effect.gen(function* () {
+      const { history } = yield* examine({ ...calm, ...troubled("fails"), calls: [call("Ask", { timeout: 3_000 })] })
+      const line = history.log.find(({ text }) => text.includes('Desk "desk"'))
+      assert.include(line?.text, "the row of desk is invalid")
+    })
+  )
+
+  it.live("logs nothing while many healthy entities start, one after the other", () =>
+    Effect.gen(function* () {
+      const calls = times(100, (n) => call("Ask", { at: n * 200, entity: `desk-${n}` }))
+      const { history } = yield* examine({ ...calm, calls, loadTime: 3_000 })
+      assert.deepStrictEqual(history.log, [])
+    })
+  )
+
   it.live("lets a timeout cancel a message whose handler always throws", () =>
     Effect.gen(function* () {
       // The link is down, so the cancellation can only arrive through the database.

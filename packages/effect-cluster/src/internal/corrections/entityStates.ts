@@ -5,6 +5,7 @@ import * as Effect from "effect/Effect"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
+import { innermost } from "../checks/innermost.ts"
 import { keyOf, type Sharding, withSetups } from "./correction.ts"
 
 export interface EntityState {
@@ -63,6 +64,11 @@ const allWatched = <Handlers>(handlers: Handlers, rpcs: ReadonlyMap<string, Rpc.
   return Object.fromEntries(entries)
 }
 
+/** An entity only keeps trying to start for as long as a call waits, which may be too short for any other warning. */
+const failureWarning = ({ entityId, entityType }: EntityAddress, cause: Cause.Cause<unknown>): string =>
+  `the setup of ${entityType} ${JSON.stringify(entityId)} has failed (${innermost(Cause.squash(cause))}); ` +
+  "it will run again for the entity's next call"
+
 /** Wraps `registerEntity`, so that it keeps `states` up to date, and runs `onReady` after each setup that succeeds. */
 export const withStates =
   (
@@ -76,7 +82,13 @@ export const withStates =
       const known = states.get(key)
       const state: EntityState = known?.scope === scope ? known : { address, scope, phase: "starting" }
       states.set(key, state)
-      const forget = Effect.sync(() => states.get(key) === state && states.delete(key))
+      const forget = Effect.suspend(() => {
+        if (states.get(key) === state) states.delete(key)
+        const { cause, phase } = state
+        return phase === "starting" && cause !== undefined
+          ? Effect.logWarning(failureWarning(address, cause))
+          : Effect.void
+      })
       return Effect.andThen(state === known ? Effect.void : Scope.addFinalizer(scope, forget), setup).pipe(
         Effect.tapCause((cause) => Effect.sync(() => (state.cause = cause))),
         Effect.flatMap((handlers) => {

@@ -29,8 +29,8 @@ import { deliver } from "./openStreams.ts"
 /** How long a read waits for its entities to start. That saves a second read for those with a quick setup. */
 const startTimeout = "50 millis"
 
-/** After how many milliseconds an entity that isn't ready is logged, and how often that is checked. */
-const [warningDelay, checkInterval] = [10_000, 5_000]
+/** Milliseconds between two checks. An entity is logged if three in a row find that it isn't ready. */
+const checkInterval = 5_000
 
 /** How many entities are logged by name. */
 const maxWarnings = 10
@@ -151,9 +151,13 @@ export const startingEntities: Correction = (node) => {
     return skippedMessage(envelope.address)
   }
 
-  const report = makeReporter(warningDelay)
+  const report = makeReporter(checkInterval)
+  /** The entities that weren't ready at the previous check. A busy node always has others that have only just begun to start. */
+  let unready = new Set<string>()
   const check = Effect.suspend(() => {
-    const waiting = [...states].filter(([, { phase }]) => phase !== "ready")
+    const current = [...states].filter(([, { phase }]) => phase !== "ready")
+    const waiting = current.filter(([key]) => unready.has(key))
+    unready = new Set(current.map(([key]) => key))
     const named = waiting
       .slice(0, maxWarnings)
       .map(([key, state]) => [key, waitingWarning(state, skipped.get(key)?.requests.size ?? 0)])
