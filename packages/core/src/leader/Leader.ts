@@ -42,6 +42,9 @@
  *   the successor only has the stored run to go by. The same is true if the successor's clock is more than a minute behind.
  * - The leader announces its progress in its metadata, so a schedule takes the space of two jobs. If that space is scarce,
  *   your schedules take turns using it. If there is none, gc logs a warning, and the next leader may repeat or skip a run.
+ * - If a deploy changes `cron` or `timeZone`, and the new leader only has the stored run to go by, it catches up on the times of the
+ *   new expression since that run, and logs a warning that the two don't match.
+ * - If a run blocks the event loop for so long that another node takes over, the blocked node names the cause in its log afterwards.
  * - A rolling deploy can add or remove `lastRun`. If a leader with `lastRun` crashes during that deploy, a successor
  *   without it can't know exactly how far the leader got. It repeats the runs that were due in the last 8 seconds or so,
  *   and takes all earlier ones to be done.
