@@ -298,6 +298,10 @@ export const merge = (...transports: NonEmptyReadonlyArray<Transport["Service"]>
  * Combines several transport layers into one, in the same way as `merge`. If they depend on the same layer, that layer
  * is built only once.
  *
+ * For example, pass `Tcp.layer({ port: 4370 })` for the nodes in the same network, and `Ws.layer({ port: 8370 })` for those
+ * behind a proxy. The node then has an address for each. It treats the results of DNS, and static entries without a protocol, as
+ * TCP addresses, unless you set the discovery's `protocol` option.
+ *
  * **Gotchas**
  *
  * Don't use `Layer.mergeAll` for this. It keeps only the last transport.
