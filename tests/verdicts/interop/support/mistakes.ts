@@ -346,11 +346,11 @@ const alsoHealthy: Readonly<Record<Discovery, ReadonlyArray<Row>>> = {
   redis: [twoApps]
 }
 
-/** The rows of each discovery. A crash needs a process, so the brief size only has those of the registries. */
+/** The rows of each discovery. A crash needs a process, so the brief size only has those of the sources that keep listing a crashed node. */
 export const rowsOf = (discovery: Discovery, isFull: boolean): ReadonlyArray<Row> => [
   ...common(discovery),
   ...particular[discovery],
   ...healthy,
   ...alsoHealthy[discovery],
-  ...(isFull || discovery === "postgres" || discovery === "redis" ? crashes : [])
+  ...(isFull || ["gossip", "postgres", "redis"].includes(discovery) ? crashes : [])
 ]

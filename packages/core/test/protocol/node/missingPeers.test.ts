@@ -85,6 +85,43 @@ describe.each(["name_mismatch", "self_connect"] as const)("an address whose answ
   })
 })
 
+describe("a member that has crashed, and whose successor answers at its address", () => {
+  const crash = () => {
+    const node = new Bench()
+    node.lookup([wanted], "gossip")
+    const { link } = node.welcome(node.take("Dial")[0]!.dial, peer("p@host"))
+    node.frame(link, { _tag: "Meta", version: 1, metadata: {} })
+    node.close(link)
+    return { node, refuse: (seconds: number) => refuseFor(node, seconds, codes.name_mismatch, peer("other@host")) }
+  }
+
+  it("causes no warning if a source without a lease lists it for another minute", () => {
+    const { node, refuse } = crash()
+    expect(refuse(60)).toEqual([])
+    node.lookup([], "gossip")
+    expect(refuse(200)).toEqual([])
+  })
+
+  it("causes a warning if it stays listed", () => {
+    expect(crash().refuse(130)).toHaveLength(1)
+  })
+})
+
+describe("an address that a registry lists without a name, as for an earlier run of this node", () => {
+  it("only causes a warning after the lease", () => {
+    const node = new Bench()
+    node.feed({ _tag: "Lookup", source: "redis", peers: [{ address: wanted.address }], lease: 70_000 })
+    const warningsIn = (seconds: number) => {
+      for (let second = 0; second < seconds; second++) {
+        node.answerDials("refused")
+        node.pass(1_000)
+      }
+      return node.take("Log").map(({ reason }) => reason)
+    }
+    expect([warningsIn(69), warningsIn(35)]).toEqual([[], ["unreached"]])
+  })
+})
+
 describe("a listed peer that is down", () => {
   it('causes a warning although reconnect is "never"', () => {
     const node = new Bench({ reconnect: "never" })

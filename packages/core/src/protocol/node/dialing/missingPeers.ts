@@ -8,8 +8,8 @@
  *
  * - A peer that has left gets two minutes, and no warning while its machine refuses the dials, because a static list
  *   keeps naming it.
- * - A registry lists a crashed node for one lease, while its successor may already answer at the address. An answer
- *   under another name therefore has to outlast that lease.
+ * - A source keeps listing a crashed node for a while, and its successor may already be running. What only looks like a
+ *   mistake for that reason has to outlast the entry (see `staleFor`).
  * - A refusal that is logged as soon as it happens, such as a wrong cookie, is not logged a second time.
  *
  * This file owns `target.missing`.
@@ -91,6 +91,21 @@ export const warnOfMissingPeers = (state: NodeState, now: number): void =>
     if (missing?.isFinal === true && now >= missing.warnAt) warnIfReported(state, target, missing, now)
   })
 
+/**
+ * For how long a target may only be the entry of a crashed node that has been replaced. That is possible if another name
+ * answers, or if a registry lists it without a name, as it does for an earlier run of this node. Only registries state
+ * their lease, so a former member gets as much time as one that has left.
+ */
+const staleFor = (
+  state: NodeState,
+  { key, name, trouble }: TargetRecord,
+  sources: ReadonlyArray<SourceRecord>
+): number => {
+  const isReplaced = trouble?.code === codes.name_mismatch || trouble?.code === codes.self_connect
+  if (!isReplaced && name !== undefined) return 0
+  return Math.max(state.members.has(key) ? limits.leftWarningDelay : 0, ...sources.map(({ lease }) => lease))
+}
+
 const warnIfReported = (
   state: NodeState,
   target: TargetRecord,
@@ -99,10 +114,8 @@ const warnIfReported = (
 ): void => {
   const { isOnHold, key, trouble } = target
   const sources = sourcesListing(state, key)
-  if (trouble?.code === codes.name_mismatch || trouble?.code === codes.self_connect) {
-    missing.warnAt = missing.since + Math.max(0, ...sources.map(({ lease }) => lease))
-    if (now < missing.warnAt) return
-  }
+  missing.warnAt = missing.since + staleFor(state, target, sources)
+  if (now < missing.warnAt) return
   missing.warnAt = now + Math.max(limits.logInterval, now - missing.since)
   const isReported = sources.length > 0 || isReportedByNeighbour(state, key)
   if (!isReported || isOnHold || state.current.has(key) || isOwnAddress(state, target, trouble)) return
