@@ -122,6 +122,15 @@ describe("an address that a registry lists without a name, as for an earlier run
   })
 })
 
+describe("a peer that refuses the name of this node", () => {
+  it('causes a warning at once if reconnect is "never", because no second refusal follows', () => {
+    const node = new Bench({ reconnect: "never" })
+    node.lookup([wanted])
+    expect(refuseFor(node, 60, codes.name_conflict, peer("p@host"))).toEqual([0])
+    expect(node.state.counters.get("dials_name_conflict")).toBe(1)
+  })
+})
+
 describe("a listed peer that is down", () => {
   it('causes a warning although reconnect is "never"', () => {
     const node = new Bench({ reconnect: "never" })
