@@ -32,6 +32,23 @@ describe("a node that joins through one seed", () => {
       })
     )
   }
+
+  it.effect.each([3, 16])("has met all of %i nodes when awaitDiscovery returns, if the seed is dialling", (count) =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld({ latency: "5 millis" })
+      const names = Array.from({ length: count }, (_, index) => `n${index}`)
+      const nodes = yield* world.startAll(names)
+      yield* until("a mesh", allSee(nodes, names))
+      yield* world.start("lost", { peers: [] })
+      yield* world.network.blackhole(["n0", "lost"])
+      yield* TestClock.adjust("6 seconds")
+      yield* Effect.forkChild(Effect.ignore(nodes[0]!.cluster.connect(Peer.fromAddress(addressOf("lost")))))
+      const script = yield* world.start("script", { peers: ["n0"] })
+      const seen = yield* Effect.forkChild(Effect.andThen(script.cluster.awaitDiscovery(), seenBy(script)))
+      yield* TestClock.adjust("2 seconds")
+      assert.lengthOf(yield* Fiber.join(seen), count + 1)
+    })
+  )
 })
 
 describe("the log of a node", () => {

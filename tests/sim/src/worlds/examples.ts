@@ -54,7 +54,7 @@ export const examples: Readonly<Record<string, Plan>> = {
     { kind: "crash", at: 14_081, hosts: [0], lasts: 0, back: "never" }
   ),
   "a split of two survivors that each remember 100 dead members": world(
-    5,
+    1,
     4,
     list(0),
     { kind: "crash-loop", at: 5_000, hosts: [3], lasts: 300_000 },
