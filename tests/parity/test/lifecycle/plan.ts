@@ -12,9 +12,9 @@ const verbs = {
   members: ["watch", "unwatch", "annotate", "awaitMembers", "leave", "join"]
 } as const
 
-export type Feature = keyof typeof verbs
+type Feature = keyof typeof verbs
 
-export const features = Object.keys(verbs) as Array<Feature>
+const features = Object.keys(verbs) as Array<Feature>
 
 /** `wrapped` is an Effect app that uses `@gc/node/effect`. */
 export type Api = "node" | "effect" | "wrapped"
