@@ -103,6 +103,22 @@ describe("a node that leaves", () => {
     return [seconds, counts.accepted - counts.read - unsentIn(net.logs)]
   })
 
+  same(
+    "only fails a sender once it has left, so that a crash from that error loses nothing",
+    ["pending", "failed"],
+    async (api) => {
+      const { net, sending } = await withReader(api, Infinity)
+      await net.start("a", sending(600))
+      await net.start("a", leave)
+      await net.advance(0.5)
+      const late = await net.start("a", sending(1))
+      await net.advance(0.5)
+      const before = late.outcome
+      await net.advance(5)
+      return [before, late.outcome instanceof Error && "failed"]
+    }
+  )
+
   same("keeps its other channels working while it waits for a reader", ["sent", "pending"], async (api) => {
     const { net, sending } = await withReader(api, Infinity)
     await net.start("a", sending(Infinity))

@@ -3,8 +3,8 @@
  * control is holding back.
  *
  * Once the handlers and jobs have stopped, the node waits until its queues are empty, for whatever the calls have left of
- * `drainTimeout`, and then reports the rest. A queue that it has to wait for accepts nothing more, so that a busy sender gets an
- * error instead of losing its last messages. All other channels keep working.
+ * `drainTimeout`, and then reports the rest. A queue that it has to wait for accepts nothing more, so that a busy sender waits,
+ * and then gets an error, instead of losing its last messages. All other channels keep working.
  *
  * The node doesn't wait for a member that is suspected, nor for its own readers. Apart from the answers to calls, gc's own
  * messages are left out, because their features report a loss themselves.
