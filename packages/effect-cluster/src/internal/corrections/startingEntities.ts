@@ -72,10 +72,8 @@ const waitingWarning = ({ address, cause, phase }: EntityState, count: number): 
     cause === undefined
       ? "its setup, or a finalizer of its previous copy, hasn't finished"
       : `${phase === "starting" ? "its setup keeps failing" : "it restarts after a defect"} (${innermost(Cause.squash(cause))})`
-  return (
-    `calls to ${address.entityType} ${JSON.stringify(address.entityId)} are waiting, including ${count} persisted ` +
-    `${count === 1 ? "message" : "messages"}, because ${reason}; other entities keep running`
-  )
+  const persisted = count === 0 ? "" : `, including ${count} persisted ${count === 1 ? "message" : "messages"}`
+  return `calls to ${address.entityType} ${JSON.stringify(address.entityId)} are waiting${persisted}, because ${reason}; other entities keep running`
 }
 
 export const startingEntities: Correction = (node) => {
