@@ -109,6 +109,7 @@ describe("a node that leaves", () => {
     async (api) => {
       const { net, sending } = await withReader(api, Infinity)
       await net.start("a", sending(600))
+      await net.advance(1)
       await net.start("a", leave)
       await net.advance(0.5)
       const late = await net.start("a", sending(1))
