@@ -132,7 +132,7 @@ const warn = (
   reason: "unreached" | "unreached_request",
   now: number
 ): void => {
-  const { address, failure } = trouble ?? {}
+  const [address, failure] = [trouble?.address, trouble?.failure]
   const details =
     failure === undefined
       ? address !== undefined && { address }
