@@ -205,14 +205,10 @@ describe("a node that leaves", () => {
 })
 
 describe("the warning about a reader that is stuck", () => {
-  same(
-    "doesn't claim that the channel has none",
-    logged(/reader of this open channel has taken no message/),
-    async (api) => {
-      const { net, sending } = await withReader(api, Infinity)
-      await net.start("a", sending(Infinity))
-      await net.advance(65)
-      return net.logs
-    }
-  )
+  same("doesn't claim that the channel has none", logged(/its reader has stopped or is stuck/), async (api) => {
+    const { net, sending } = await withReader(api, Infinity)
+    await net.start("a", sending(Infinity))
+    await net.advance(65)
+    return net.logs
+  })
 })

@@ -169,7 +169,7 @@ export class Engine {
       },
       (channel, hasHadReader) => {
         const text = hasHadReader
-          ? "the reader of this open channel has taken no message for 30 s, so its senders will have to wait; check whether it has stopped or is stuck, for example in a send on the same channel"
+          ? "nothing has read this open channel for 30 s, so its senders will have to wait; its reader has stopped or is stuck, for example in a send on the same channel"
           : "nothing has read this open channel for 30 s, so its senders will have to wait; read its messages, or close it"
         return this.log.warn("unread", text, { channel })
       }
