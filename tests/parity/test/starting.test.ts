@@ -113,6 +113,15 @@ describe("the environment", () => {
     meetsWithVariable(api, "GC_COOKIE_FILE", inHome("secret", cookie))
   )
 
+  same(
+    "a cookie that is a placeholder causes a warning",
+    logged(/cookie is easy to guess.*placeholder/),
+    async (api) => {
+      vi.stubEnv("GC_COOKIE", "${CLUSTER_COOKIE}")
+      return (await start(api, [], { options: {} })).logs
+    }
+  )
+
   same("an invalid GC_COOKIE is an error", expect.stringContaining('"GC_COOKIE"'), (api) => {
     vi.stubEnv("GC_COOKIE", "too short")
     return start(api, [], { options: {} }).catch(String)

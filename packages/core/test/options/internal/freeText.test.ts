@@ -116,6 +116,19 @@ describe("the text of a cookie", () => {
     assert.include(read.ok && read.value.warning, "may be easy to guess")
   })
 
+  it("is accepted with a warning if it is a placeholder, but not if it only contains such characters", () => {
+    const warningOf = (text: string) => {
+      const read = parseCookieText(text)
+      assert(read.ok)
+      return read.value.warning
+    }
+    const name = "ORDERS_CLUSTER_COOKIE"
+    for (const text of [`\${${name}}`, `"\${${name}:-}"\n`, `$${name}`, `%${name}%`, `$(cat ${name})`, `{{ ${name} }}`])
+      assert.include(warningOf(text), "placeholder", text)
+    for (const text of ["$k3Vq9zT0pLw7xYb2", "a${b}Vq9zT0pLw7xYb2", "%k3Vq9zT0(pLw7xYb2%", name])
+      assert.isUndefined(warningOf(text), text)
+  })
+
   it("is converted by a command that a shell can run unchanged", () => {
     assert.include(howToConvert("/etc/gc/cookie"), "UTF-8 /etc/gc/cookie > /etc/gc/cookie.utf8 && mv ")
     assert.include(howToConvert("/my files/it's"), String.raw`UTF-8 '/my files/it'\''s' > `)

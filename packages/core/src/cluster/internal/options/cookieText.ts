@@ -25,6 +25,12 @@ const paddedWarning =
 const lostLettersWarning =
   "the cookie may be easy to guess, because an encoding error has replaced some of its characters with U+FFFD; provide it as UTF-8, or replace it"
 
+/** The ways in which shells, templates and deployment tools refer to a variable. */
+const placeholder = /^(\$\{.+\}|\$\(.+\)|\{\{.+\}\}|\$[A-Z_][A-Z\d_]*|%\w+%)$/
+
+const placeholderWarning =
+  "the cookie is easy to guess, because it is a placeholder such as ${NAME} that nothing has expanded; gc doesn't expand variables, so pass the secret itself, for example in GC_COOKIE"
+
 /**
  * Trims and parses a cookie. If it is only long enough with its whitespace or quotes, they are kept, as in release
  * 0.0.1. `written` is the text that 0.0.1 reads from the same file, if that differs.
@@ -39,6 +45,7 @@ export const parseCookieText = (text: string, written = text): Parsed<CookieOfTe
   return parsed({
     cookie: cookie.value,
     ...(hasOther && { asWritten: asWritten.value }),
+    ...(placeholder.test(trimmed) && { warning: placeholderWarning }),
     ...(text.includes("\ufffd") && { warning: lostLettersWarning })
   })
 }
