@@ -62,6 +62,7 @@ describe("publishing an entry", () => {
       for (const key of ["", "k".repeat(257), undefined as never]) {
         assert.include(yield* messageOf(texts.publish(key, "")), "the key must be a string of 1 to 256 characters")
       }
+      assert.include(yield* messageOf(texts.publish(42 as never, "")), "is of type number")
       const entry = yield* held(texts.publish("k", "x".repeat(4_090)))
       assert.strictEqual(
         yield* messageOf(entry.it.update("x".repeat(4_091))),

@@ -16,7 +16,10 @@ export const valueCodec = <A, I>(schema: Schema.Codec<A, I>): ValueCodec<A> => {
   return {
     decode,
     encode: (key, given) => {
-      if (!isKey(key)) return `the key must be a string of 1 to ${maxKeyLength} characters`
+      if (!isKey(key)) {
+        const type = typeof key === "string" ? "" : `, but is of type ${typeof key}`
+        return `the key must be a string of 1 to ${maxKeyLength} characters${type}`
+      }
       const json = stringify(given, maxMessageBytes)
       if (json instanceof Oversize)
         return `the value is at least ${json.bytes} characters long as JSON, but the limit is ${maxEntryLength}`
