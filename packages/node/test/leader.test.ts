@@ -90,6 +90,8 @@ describe("leader", () => {
     const a = await joinTest(settings("a"))
     assert.throws(() => a.leader("the report"), /option "name" is "the report"/)
     assert.throws(() => a.leader("report", { minMembers: 0 }), /option "minMembers" is 0/)
+    assert.throws(() => a.leader("report", (() => {}) as never), /is a function.*leader\(name\)\.run\(job\)/)
+    assert.throws(() => a.schedule("report", "@daily" as never, () => {}), /is "@daily".*\{ cron \}/)
     const options = { cron: "* * * * *", lastRun: () => undefined }
     assert.throws(() => a.schedule("report", { ...options, cron: "often" }, () => {}), /option "cron" is "often"/)
     assert.throws(
