@@ -99,6 +99,20 @@ describe("the wrapper of an Effect app", () => {
     expect(Effect.runSync(core.members)[0]?.metadata).not.toHaveProperty("role")
   })
 
+  it("leaves the subscriptions of another wrapper open when its scope closes", async () => {
+    const { close, core, wrap } = await effectNode()
+    const topics = (await wrap()).topics("feed")
+    await topics.subscribe("news")
+    const scope = Scope.makeUnsafe()
+    const other = await Effect.runPromise(Scope.provide(Effect.provideService(make, CoreCluster.Cluster, core), scope))
+    const heard = once(await other.topics("feed").subscribe("news"), "message")
+    await close()
+    await expect(topics.subscribe("news")).rejects.toMatchObject({ code: "Left" })
+    other.topics("feed").publish("news", 1)
+    expect(await heard).toMatchObject([{ message: 1 }])
+    await Effect.runPromise(Scope.close(scope, Exit.void))
+  })
+
   it("emits leaving in time for a message, even if the app leaves through Effect", async () => {
     const { core, wrap } = await effectNode()
     const wrapper = await wrap()

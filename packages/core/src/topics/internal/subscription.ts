@@ -5,6 +5,8 @@ import { limits } from "../protocol/limits.ts"
 
 /** Turns what a subscription has received into the events of an API. */
 export interface Reader<Event> {
+  /** Identifies the subscriptions that the engine's `closeGroup` closes together. */
+  readonly group?: object
   /**
    * Returns the event for a message, or the reason why the message is invalid. A byte payload is a copy, and may be
    * kept.
@@ -31,7 +33,7 @@ export interface Owner {
   readonly onGap: (from: string, invalid: string | undefined) => void
   /** Called when unread messages are discarded, because the reader is too slow. */
   readonly onOverflow: (count: number) => void
-  readonly onClosed: (subscription: Pick<Subscription<never>, "close">) => void
+  readonly onClosed: (subscription: Pick<Subscription<never>, "close" | "group">) => void
 }
 
 /** A subscription to one topic, with the events that it has not read yet. */
@@ -51,6 +53,10 @@ export class Subscription<Event extends object> {
       onMessage: (from, payload, isShared) => this.#push({ from, payload, isShared }),
       onGap: (from) => this.#push({ from, payload: undefined })
     })
+  }
+
+  get group(): object | undefined {
+    return this.#reader.group
   }
 
   /** Whether nothing more will arrive. `take` still returns what arrived before. */
