@@ -91,7 +91,7 @@ it("a Server on a second make throws while the first Server is open, and takes i
     yield* Cluster.Cluster.use((node) => node.awaitMembers(3))
     const first = new Server(createServer(), { adapter: createAdapter(yield* make) })
     const adapter = createAdapter(yield* make)
-    expect(() => new Server({ adapter })).toThrow("two socket.io servers")
+    expect(() => new Server({ adapter })).toThrow(/two socket.io servers.*await io.close\(\)/)
     yield* Effect.promise(async () => {
       await first.close()
       expect(await new Server({ adapter }).fetchSockets()).toHaveLength(2)
