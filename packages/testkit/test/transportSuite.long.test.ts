@@ -199,3 +199,16 @@ describe("the socket-leak checks of transportSuite", () => {
     it.live(`fails for a transport that ${mutant.name}`, () => notices(mutant))
   }
 })
+
+it.live("the check of a dial that is interrupted before it starts doesn't start that dial itself", () =>
+  Effect.gen(function* () {
+    // A transport that reaches its listener at once, as one over a MessagePort does, would fail the check otherwise.
+    let started = 0
+    const counting = (memory: Service): Service => ({
+      ...memory,
+      dial: (address, security) => Effect.suspend(() => (started++, memory.dial(address, security)))
+    })
+    const exit = yield* outcome("a dial that is interrupted before it starts opens nothing", "plain", counting)
+    assert.deepStrictEqual([Exit.isSuccess(exit), started], [true, 1])
+  })
+)
