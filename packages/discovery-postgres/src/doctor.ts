@@ -24,10 +24,9 @@ const describe = (text: string): string => {
  * Names the server, the database and the table, which all nodes have to share. The doctor prints this if it finds
  * no other node.
  *
- * @category plugins
- * @since 0.4.1
+ * @internal
  */
-export const compare = (options: Entry): Effect.Effect<ReadonlyArray<Finding>, DiscoveryError> =>
+export const unstableCompare = (options: Entry): Effect.Effect<ReadonlyArray<Finding>, DiscoveryError> =>
   Effect.gen(function* () {
     const settings = yield* readOptions("postgres", entry, options)
     // If there is no URL, the lookup fails and says so.

@@ -15,10 +15,9 @@ import type { Options } from "./Redis.ts"
  * Names the server, the database and the prefix, which all nodes have to share. The doctor prints this if it finds
  * no other node.
  *
- * @category plugins
- * @since 0.4.1
+ * @internal
  */
-export const compare = (options: Options): Effect.Effect<ReadonlyArray<Finding>, DiscoveryError> =>
+export const unstableCompare = (options: Options): Effect.Effect<ReadonlyArray<Finding>, DiscoveryError> =>
   Effect.map(readSettings(options), ({ prefix, url }) => {
     const { hostname, pathname, port } = new URL(Redacted.value(url))
     return [

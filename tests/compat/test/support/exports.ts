@@ -67,7 +67,9 @@ const addPackage = async (name: string): Promise<void> => {
     if (target === null || mayChange(entry)) continue
     const module = await load(entry)
     const lists = (entries[entry] ??= {})
-    add(lists, "", Object.keys(module))
+    // A name that begins with "unstable" is only meant for gc's own packages.
+    const names = Object.keys(module).filter((each) => !each.startsWith("unstable"))
+    add(lists, "", names)
     if (entry.endsWith(".json")) continue
     for (const [owner, value] of Object.entries(module)) if (isNamespace(value)) add(lists, owner, Object.keys(value))
   }
