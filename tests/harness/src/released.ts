@@ -12,7 +12,8 @@ export const releases = {
   "0.0.3": { commit: "7130eaee8a442cf226800d417047f0c5a8432718", program: "main3" },
   "0.1.0": { commit: "f3360b39c85808ac5db01439ad4d7a96394b2c2f", program: "main4" },
   "0.2.0": { commit: "4b90bb2b86f76837df70824d99ebdc2914d946f6", program: "main5" },
-  "0.3.0": { commit: "7203f5456c2ef652bf33d3f7d07c0fd1dea43090", program: "main6" }
+  "0.3.0": { commit: "7203f5456c2ef652bf33d3f7d07c0fd1dea43090", program: "main6" },
+  "0.4.0": { commit: "245cd3c93256f5a5b53505caac92471c9695f2e7", program: "main7" }
 } as const
 
 /** The version of a release. */

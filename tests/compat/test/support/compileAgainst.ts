@@ -21,6 +21,7 @@ try {
     composite: false,
     incremental: false,
     noEmit: true,
+    noUnusedLocals: false,
     rootDir: "..",
     tsBuildInfoFile: null,
     lib: ["es2024"]
