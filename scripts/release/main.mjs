@@ -18,11 +18,13 @@ import { deadline, run } from "./bounded.mjs"
 import { bundleProgram } from "./bundlers.mjs"
 import { runEarlierPrograms, source as earlierPrograms } from "./earlier.mjs"
 import { internalsAreClosed, threeNodes, tryTwice } from "./clusters.mjs"
+import { installGlobally } from "./global.mjs"
 import { runGuideInJest } from "./jest.mjs"
 import { attached, installByUrl } from "./managers.mjs"
 import {
   compareInstalled,
   compile,
+  compilersOf,
   compileWithOtherModules,
   install,
   installedEntries,
@@ -33,6 +35,7 @@ import { startRegistry } from "./registry.mjs"
 import { tarballOf } from "./pack.mjs"
 import { oldNodeTypes, seed } from "./seeds.mjs"
 import { checkTarball, filesOf } from "./tarball.mjs"
+import { useTemplateFromCommonJs } from "./template.mjs"
 import { reportText } from "./text.mjs"
 import { upgradeInPlace } from "./upgrade.mjs"
 import { packages, readManifest } from "../shared/sources.mjs"
@@ -120,9 +123,6 @@ const testBuild = () =>
     })
   })
 
-/** TypeScript 5.9 and 7. */
-const compilersOf = (tools) => [tools, root].map((folder) => join(folder, "node_modules", "typescript", "bin", "tsc"))
-
 /** Installs packages in projects for Effect, compiles them, and runs clusters there. */
 const useWithEffect = async ({ external, folder, idOf, oldestEffect, own, registry, tools }) => {
   const { env } = registry
@@ -141,7 +141,8 @@ const useWithEffect = async ({ external, folder, idOf, oldestEffect, own, regist
     const entries = entriesOf(at, names).filter((entry) => !needVitest.has(entry))
     writeTypeCheck(at, entries)
     outcome.types = { entries: entries.length, compilers: [] }
-    for (const compiler of compilers) outcome.types.compilers.push(await compile(at, compiler, env))
+    for (const compiler of [compilers.oldestForEffect, compilers.newest])
+      outcome.types.compilers.push(await compile(at, compiler, env))
   }
 
   const newest = await step(`install ${minimal.join(", ")} in a new project`, () =>
@@ -182,7 +183,7 @@ const useWithEffect = async ({ external, folder, idOf, oldestEffect, own, regist
     const { dependencies } = readManifest(earlierPrograms)
     const more = Object.keys(dependencies).filter((name) => !own.has(name) && name !== "effect")
     await run("npm", ["install", ...more], { cwd: everything.at, env, seconds: 120 })
-    await runEarlierPrograms(everything.at, compilers.at(-1), env)
+    await runEarlierPrograms(everything.at, compilers.newest, env)
   })
 }
 
@@ -196,10 +197,13 @@ const useWithPromises = async ({ folder, registry, release, tools }) => {
       const types = installed.filter((id) => id.startsWith("@types/node@"))
       assertNone(types.length === 1 ? [] : [`expected one copy of @types/node, but found ${installed.join(", ")}`])
       writeNodeConfig(at, { include: ["*.ts"], types: [] })
-      await compile(at, compilersOf(tools).at(-1), env)
+      await compile(at, compilersOf(tools).newest, env)
       if (own.length === 0) await compileWithOtherModules(at, compilersOf(tools), env)
     }
   })
+  await step("use a discovery from the template in a CommonJS TypeScript app", () =>
+    useTemplateFromCommonJs({ compilers: compilersOf(tools), env: registry.env, folder: join(folder, "commonjs") })
+  )
   const managers = join(folder, "managers")
   await step(`install ${attached.join(" and ")} by their URLs with five package managers`, async () => {
     const tarballs = attached.map((name) => release.packed.find((one) => one.name === name).tarball)
@@ -239,6 +243,9 @@ const check = async (folder) => {
     )
     await step("upgrade an app with @gc/cli from the previous release, with npm and pnpm", () =>
       upgradeInPlace({ ...registry, ...release, folder: join(folder, "upgrade"), outside: env })
+    )
+    await step("run gcluster from a global installation, with npm and pnpm", () =>
+      installGlobally({ ...registry, folder: join(folder, "global"), names: program, outside: env })
     )
   } finally {
     await registry.stop()

@@ -2,6 +2,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { fileURLToPath } from "node:url"
+import { root } from "../shared/bootstrap.mjs"
 import { run } from "./bounded.mjs"
 
 const templates = join(dirname(fileURLToPath(import.meta.url)), "projects")
@@ -9,10 +10,10 @@ const templates = join(dirname(fileURLToPath(import.meta.url)), "projects")
 const writeJson = (file, value) => writeFileSync(file, `${JSON.stringify(value, undefined, 2)}\n`)
 
 /** Creates a project from an optional template, installs packages by name, and returns all installed ones. */
-export const install = async ({ folder, template, names, env, seconds = 120 }) => {
+export const install = async ({ folder, template, type = "module", names, env, seconds = 120 }) => {
   mkdirSync(folder, { recursive: true })
   if (template !== undefined) cpSync(join(templates, template), folder, { recursive: true })
-  writeJson(join(folder, "package.json"), { name: "project", version: "1.0.0", private: true, type: "module" })
+  writeJson(join(folder, "package.json"), { name: "project", version: "1.0.0", private: true, type })
   await run("npm", ["install", ...names], { cwd: folder, env, seconds })
   return installed(folder)
 }
@@ -78,19 +79,27 @@ export const writeNodeConfig = (folder, { include, ...options }) =>
     include
   })
 
+/** The compilers of TypeScript. The two in the `tools` folder are the first releases of the oldest versions that docs/install.md allows. */
+export const compilersOf = (tools) => ({
+  oldest: join(tools, "node_modules", "typescript-oldest", "bin", "tsc"),
+  oldestForEffect: join(tools, "node_modules", "typescript", "bin", "tsc"),
+  newest: join(root, "node_modules", "typescript", "bin", "tsc")
+})
+
 /** Compiles the project with a compiler outside of it, and returns the version of the compiler. */
 export const compile = async (folder, compiler, env) => {
   await run("node", [compiler, "-p", "."], { cwd: folder, env, seconds: 120 })
   return (await run("node", [compiler, "--version"], { cwd: folder, env, seconds: 30 })).trim().split(" ").at(-1)
 }
 
-/** Compiles the project with the oldest `lib` and the other module settings of docs/guides/frameworks.md. attw checks `node16`. */
-export const compileWithOtherModules = async (folder, [older, newer], env) => {
+/** Compiles the project with the oldest TypeScript, the oldest `lib` and the other module settings of docs/guides/frameworks.md. attw checks `node16`. */
+export const compileWithOtherModules = async (folder, { newest, oldest }, env) => {
   const cases = [
+    [oldest, { module: "nodenext" }],
     // With this setting, TypeScript 5 ignores `exports`. It would need seconds to check the libraries again.
-    [older, { module: "commonjs", skipLibCheck: true }],
-    [newer, { module: "commonjs" }],
-    [newer, { module: "esnext", moduleResolution: "bundler" }]
+    [oldest, { module: "commonjs", skipLibCheck: true }],
+    [newest, { module: "commonjs" }],
+    [newest, { module: "esnext", moduleResolution: "bundler" }]
   ]
   for (const [compiler, options] of cases) {
     writeNodeConfig(folder, { include: ["*.ts"], target: "es2022", lib: ["es2022"], types: [], ...options })
