@@ -9,7 +9,7 @@ import { seeds } from "@gc/harness/size"
 import { afterAll, assert, describe, expect, it } from "vitest"
 import { type Plan, planOf } from "./lifecycle/plan.ts"
 
-const chosen = seeds("1-40,122,303,1252,1342", 500)
+const chosen = seeds("1-40,122,303,1252,1342,920457", 500)
 
 /** The processes that are waiting for a plan. */
 const idle: Array<Child> = []
