@@ -6,8 +6,11 @@ import { logEnd } from "./logEnd.ts"
 import type { Engine } from "./engine.ts"
 import type { Link } from "../link/link.ts"
 
-/** The maximum time for which a stopped link waits until the peer closes it, and the last frames are written. */
-const grace = Effect.sleep("1 second")
+/**
+ * The maximum time for which a stopped link waits until the peer closes it, and the last frames are written. This second passes in
+ * steps, so that an app that blocks the event loop only uses up one of them.
+ */
+const grace = Effect.replicateEffect(Effect.sleep("200 millis"), 5, { discard: true })
 
 /**
  * Writes until the link has stopped and its last frames are written, or `grace` is over. If a write fails, the link is
