@@ -12,6 +12,15 @@ describe("Topics.bytes", () => {
     expectTypeOf<Effect.Success<typeof all>[number]>().toEqualTypeOf<Topics.Topics<Uint8Array>>()
   })
 
+  it("can be wrapped by a function that adds options", () => {
+    const wrappers: ReadonlyArray<typeof Topics.bytes> = [
+      (name, options = {}) => Topics.bytes(name, options),
+      (name, options) => Topics.bytes(name, options ?? { sparse: true }),
+      (name, options) => Topics.bytes(name, typeof options === "number" ? options : { ...options, sparse: true })
+    ]
+    expectTypeOf(wrappers).items.returns.toEqualTypeOf<Opening>()
+  })
+
   it("can be replaced by a double that only knows options and an index", () => {
     const double: typeof Topics.bytes = (name: string, options?: Topics.Options | number) => Topics.bytes(name, options)
     const inferred: typeof Topics.bytes = (name, options) =>
