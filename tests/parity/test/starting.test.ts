@@ -115,7 +115,7 @@ describe("the environment", () => {
 
   same(
     "a cookie that is a placeholder causes a warning",
-    logged(/cookie is easy to guess.*placeholder/),
+    [expect.stringMatching(/cookie is easy to guess.*placeholder/)],
     async (api) => {
       vi.stubEnv("GC_COOKIE", "${CLUSTER_COOKIE}")
       return (await start(api, [], { options: {} })).logs

@@ -125,6 +125,8 @@ describe("the text of a cookie", () => {
     const name = "ORDERS_CLUSTER_COOKIE"
     for (const text of [`\${${name}}`, `"\${${name}:-}"\n`, `$${name}`, `%${name}%`, `$(cat ${name})`, `{{ ${name} }}`])
       assert.include(warningOf(text), "placeholder", text)
+    for (const text of ["$orders_cluster_cookie", "$env:CLUSTER_COOKIE", "<%= ENV['COOKIE'] %>", '"$CLUSTER_COOKIE"'])
+      assert.include(warningOf(text), "placeholder", text)
     for (const text of ["$k3Vq9zT0pLw7xYb2", "a${b}Vq9zT0pLw7xYb2", "%k3Vq9zT0(pLw7xYb2%", name])
       assert.isUndefined(warningOf(text), text)
   })

@@ -26,9 +26,9 @@ const lostLettersWarning =
   "the cookie may be easy to guess, because an encoding error has replaced some of its characters with U+FFFD; provide it as UTF-8, or replace it"
 
 /** The ways in which shells, templates and deployment tools refer to a variable. */
-const placeholder = /^(\$\{.+\}|\$\(.+\)|\{\{.+\}\}|\$[A-Z_][A-Z\d_]*|%\w+%)$/
+const placeholder = /^(\$\{.+\}|\$\(.+\)|\{\{.+\}\}|<%.+%>|\$(env:)?([A-Z_][A-Z\d_]*|[a-z_]+)|%\w+%)$/
 
-const placeholderWarning =
+export const placeholderWarning =
   "the cookie is easy to guess, because it is a placeholder such as ${NAME} that nothing has expanded; gc doesn't expand variables, so pass the secret itself, for example in GC_COOKIE"
 
 /**
@@ -40,12 +40,14 @@ export const parseCookieText = (text: string, written = text): Parsed<CookieOfTe
   if (/^[\s"']*$/.test(trimmed)) return refused("it contains nothing but whitespace and quotes")
   const cookie = parseCookie(trimmed)
   const asWritten = parseCookie(written)
-  if (!cookie.ok) return asWritten.ok ? parsed({ cookie: asWritten.value, warning: paddedWarning }) : cookie
+  const ofPlaceholder = placeholder.test(trimmed) && { warning: placeholderWarning }
+  if (!cookie.ok)
+    return asWritten.ok ? parsed({ cookie: asWritten.value, warning: paddedWarning, ...ofPlaceholder }) : cookie
   const hasOther = asWritten.ok && !isSameCookie(cookie.value, asWritten.value)
   return parsed({
     cookie: cookie.value,
     ...(hasOther && { asWritten: asWritten.value }),
-    ...(placeholder.test(trimmed) && { warning: placeholderWarning }),
+    ...ofPlaceholder,
     ...(text.includes("\ufffd") && { warning: lostLettersWarning })
   })
 }
