@@ -52,10 +52,10 @@ const play = (ids, finalizer) => {
 }
 
 describe.each(["Ask", "Store"])("a finalizer that awaits %s", (tag) => {
-  it.effect("of its own entity gets its answer after 15 seconds, with a warning", () =>
+  it.effect("of its own entity gets its answer after 30 seconds, with a warning", () =>
     Effect.gen(function* () {
       const outcome = yield* play(["one"], (desk, id) => desk(id)[tag]())
-      assert.deepStrictEqual(outcome, { waits: [16], ended: ["one"], warnings: 1 })
+      assert.deepStrictEqual(outcome, { waits: [30], ended: ["one"], warnings: 1 })
     })
   )
 
@@ -68,18 +68,18 @@ describe.each(["Ask", "Store"])("a finalizer that awaits %s", (tag) => {
       assert.isAbove(warnings, 0)
     })
   )
-
-  it.effect("of an independent entity still ends before the next copy starts", () =>
-    Effect.gen(function* () {
-      const outcome = yield* play(["one"], (desk) => Effect.andThen(desk("other")[tag](), Effect.sleep("4 seconds")))
-      assert.deepStrictEqual(outcome, { waits: [5], ended: ["one"], warnings: 0 })
-    })
-  )
 })
 
-it.effect("a finalizer that calls no entity holds back the next copy for as long as it takes", () =>
+it.effect("a finalizer that awaits its own entity through a promise gets its answer too", () =>
   Effect.gen(function* () {
-    const outcome = yield* play(["one"], () => Effect.sleep("59 seconds"))
-    assert.deepStrictEqual(outcome, { waits: [60], ended: ["one"], warnings: 0 })
+    const outcome = yield* play(["one"], (desk, id) => Effect.promise(() => Effect.runPromise(desk(id).Ask())))
+    assert.deepStrictEqual(outcome, { waits: [30], ended: ["one"], warnings: 1 })
+  })
+)
+
+it.effect("a slow finalizer that doesn't need its own entity ends before the next copy starts", () =>
+  Effect.gen(function* () {
+    const outcome = yield* play(["one"], (desk) => Effect.andThen(desk("other").Store(), Effect.sleep("27 seconds")))
+    assert.deepStrictEqual(outcome, { waits: [28], ended: ["one"], warnings: 0 })
   })
 )
