@@ -9,7 +9,7 @@ import { WebSocketStream } from "./webSocketStream.ts"
 
 /**
  * The options of `ws` at both ends. `ws` itself limits the number of unsent pongs, and disconnects a peer that sends
- * pings but does not read.
+ * pings but does not read. It needs no `closeTimeout`, because `Wire` limits how long closing takes.
  *
  * @internal
  */
@@ -19,8 +19,6 @@ export const webSocketOptions = {
   // A message may arrive in fragments, each of which takes memory.
   maxFragments: 128,
   maxBufferedChunks: 4096,
-  // The timeout for the answer to a Close frame, in milliseconds.
-  closeTimeout: 1000,
   skipUTF8Validation: true
 } as const
 

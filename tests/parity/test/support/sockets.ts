@@ -8,6 +8,7 @@ import * as Plugin from "@gc/core/Plugin"
 import * as Static from "@gc/discovery-static"
 import { type Configuration, join, type JoinOptions } from "@gc/node"
 import * as Tcp from "@gc/transport-tcp"
+import * as Ws from "@gc/transport-ws"
 import * as ConfigProvider from "effect/ConfigProvider"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -73,6 +74,7 @@ export const plugins: Plugin.Plugins = { discovery: [Static.plugin], transport: 
 interface Settings extends Pick<JoinOptions, "admit" | "replace" | "settle"> {
   readonly options?: { readonly cluster?: string; readonly cookie?: string; readonly node?: string }
   readonly port?: number
+  readonly transport?: "tcp" | "ws"
   readonly discovery?: ReturnType<typeof discoveryOf>
 }
 
@@ -80,17 +82,20 @@ interface Settings extends Pick<JoinOptions, "admit" | "replace" | "settle"> {
 export const start = (
   api: Api,
   seeds: ReadonlyArray<Pick<App, "addresses">> = [],
-  { discovery, options = { cookie }, port = 0, ...joinOptions }: Settings = {}
+  { discovery, options = { cookie }, port = 0, transport = "tcp", ...joinOptions }: Settings = {}
 ): Promise<App> => {
   const { layer, plugin } = discovery ?? discoveryOf(async () => seeds.flatMap(({ addresses }) => addresses))
-  const [shared, tcp] = [
+  const [shared, listen] = [
     { cluster: "parity", ...options },
     { host: "127.0.0.1", port }
   ]
-  const configuration = { ...shared, transport: { tcp }, discovery: { own: {} } } as Configuration
+  const configuration = { ...shared, transport: { [transport]: listen }, discovery: { own: {} } } as Configuration
   return launch(api, {
     node: [configuration, { plugins: [plugin], ...joinOptions }],
-    effect: Layer.provide(Cluster.layer({ ...shared, admit: joinOptions.admit }), [layer, Tcp.layer(tcp)])
+    effect: Layer.provide(Cluster.layer({ ...shared, admit: joinOptions.admit }), [
+      layer,
+      { tcp: Tcp, ws: Ws }[transport].layer(listen)
+    ])
   })
 }
 

@@ -2,15 +2,13 @@ import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import type * as Fiber from "effect/Fiber"
 import type { TransportError, TransportReason } from "../../../errors/TransportError.ts"
+import { sleepWhileRunning } from "../../../safeguards/internal/whileRunning.ts"
 import { logEnd } from "./logEnd.ts"
 import type { Engine } from "./engine.ts"
 import type { Link } from "../link/link.ts"
 
-/**
- * The maximum time for which a stopped link waits until the peer closes it, and the last frames are written. This second passes in
- * steps, so that an app that blocks the event loop only uses up one of them.
- */
-const grace = Effect.replicateEffect(Effect.sleep("200 millis"), 5, { discard: true })
+/** The maximum time for which a stopped link waits until the peer closes it, and the last frames are written. */
+const grace = sleepWhileRunning(1_000)
 
 /**
  * Writes until the link has stopped and its last frames are written, or `grace` is over. If a write fails, the link is
