@@ -113,6 +113,7 @@ const run = Effect.fnUntraced(function* (seed: number) {
   assert.isNotEmpty(subscriptions.flatMap(({ record }) => record.entries))
 }, quietly)
 
-it.effect.each(seeds(30))("topics deliver each message or report a gap on a network with faults, seed %i", (seed) =>
-  run(seed)
+it.effect.each(seeds("1-30,930751"))(
+  "topics deliver each message or report a gap on a network with faults, seed %i",
+  (seed) => run(seed)
 )

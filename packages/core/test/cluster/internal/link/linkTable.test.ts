@@ -1,15 +1,17 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
+import * as Queue from "effect/Queue"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
+import { setImmediate as turn } from "node:timers/promises"
 import type { Link } from "../../../../src/cluster/internal/link/link.ts"
 import { LinkTable } from "../../../../src/cluster/internal/link/linkTable.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
 import type { Outbound, Outcome } from "../../../../src/cluster/internal/link/outgoingChannels.ts"
 import type { Identity } from "../../../../src/protocol/wire/identity.ts"
 import { decodeLinkFrame, type LinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
-import type { Connection } from "../../../../src/transport/Transport.ts"
+import { type Connection, piecesOf } from "../../../../src/transport/Transport.ts"
 
 const connection: Connection = {
   remote: "memory://peer:1",
@@ -41,12 +43,12 @@ const makeMessage = () => {
 /** A table without links, and the names in its reports of breaks and gaps. */
 const emptyTable = Effect.gen(function* () {
   const context = yield* Effect.context<never>()
-  const [breaks, gaps]: [Array<string>, Array<string>] = [[], []]
+  const [breaks, gaps, messages]: [Array<string>, Array<string>, Array<number>] = [[], [], []]
   const table = new LinkTable(
     {
       now: () => 0,
       onControl: nothing,
-      onMessage: nothing,
+      onMessage: (_channel, _from, bytes) => messages.push(bytes.length),
       onDelivered: nothing,
       onViolation: nothing,
       onChanged: nothing
@@ -60,7 +62,7 @@ const emptyTable = Effect.gen(function* () {
     Stream.runForEach(table.breaks.stream, (name) => Effect.sync(() => breaks.push(name))),
     { startImmediately: true }
   )
-  return { breaks, gaps, table }
+  return { breaks, gaps, messages, table }
 })
 
 /** A current link, and a function that opens the next one. */
@@ -264,5 +266,49 @@ describe("three changes of metadata in one turn of the event loop", () => {
       })
       assert.deepStrictEqual(written, [1, "HeartbeatAck", 3, "Channel", "Data"])
     })
+  )
+})
+
+describe("a link to one run of a peer, when a link to another run becomes current", () => {
+  /** Returns the lengths of the messages that arrive over the first link. It sends one before the second link, if `isEarly`, and one after. */
+  const arrivals = Effect.fnUntraced(function* (isEarly: boolean) {
+    const [near, far] = [yield* emptyTable, yield* emptyTable]
+    const frames = yield* Queue.unbounded<Uint8Array>()
+    const link = near.table.make({ ...connection, receive: Queue.takeAll(frames) })
+    near.table.admit(link.id, peer)
+    yield* Effect.forkChild(link.reader([]), { startImmediately: true })
+    const send: Connection["send"] = (batch) =>
+      Effect.asVoid(
+        Queue.offerAll(
+          frames,
+          batch.flatMap(piecesOf).map((pieces) => Buffer.concat(pieces))
+        )
+      )
+    const sender = far.table.make({ ...connection, send })
+    yield* Effect.forkChild(sender.writer, { startImmediately: true })
+    const greetAndSend = (length: number) => {
+      near.table.makeCurrent(link.id)
+      sender.sendControl({ _tag: "Meta", version: 1, metadata: {} })
+      return sendOne(length)
+    }
+    const sendOne = (length: number) => {
+      sender.send("orders", { ...makeMessage().message, messages: [new Uint8Array(length)], cost: length + frameCost })
+      return Effect.replicateEffect(
+        Effect.promise(() => turn()),
+        10
+      )
+    }
+    if (isEarly) yield* greetAndSend(1)
+    const other = near.table.make(connection)
+    near.table.admit(other.id, { ...peer, instance: "second" })
+    near.table.makeCurrent(other.id)
+    yield* isEarly ? sendOne(2) : greetAndSend(2)
+    return near.messages
+  })
+
+  it.effect("drops its further messages", () => Effect.map(arrivals(true), (got) => assert.deepStrictEqual(got, [1])))
+
+  it.effect("delivers its messages if it was still in its handshake, and then becomes current itself", () =>
+    Effect.map(arrivals(false), (got) => assert.deepStrictEqual(got, [2]))
   )
 })
