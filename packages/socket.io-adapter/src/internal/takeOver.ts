@@ -19,9 +19,9 @@ const key = Symbol.for("@gc/socket.io-adapter/holders")
 
 export const rivalError = (channel: string): Error =>
   new Error(
-    `two socket.io servers in this process use the channel "${channel}"; if the first one is finished, as in ` +
-      "a test, await io.close() before you create the next; otherwise give one of them a different channel, for " +
-      'example with createAdapter(cluster, { channel: "admin" }), or share one Server if both are for the same clients'
+    `two socket.io servers in this process use the channel "${channel}"; give one of them a different ` +
+      'channel, for example with createAdapter(cluster, { channel: "admin" }), or share one Server if both are for ' +
+      "the same clients; if you are done with the first one, as between two tests, await io.close() before you create the next"
   )
 
 /** Retires the hub that holds a channel, and creates its successor. Throws if the channel can't be read. */
