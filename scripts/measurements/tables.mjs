@@ -15,6 +15,12 @@ export const tablesIn = (text) =>
       )
   )
 
+/** Rounds each number in a cell to two significant digits, because another run wouldn't confirm a third. */
+export const rounded = (cell) =>
+  cell.replaceAll(/\d+(?:[,.]\d+)*/g, (number) =>
+    Number(number.replaceAll(",", "")).toLocaleString("en-US", { maximumSignificantDigits: 2 })
+  )
+
 /** Formats a table. The first `labels` columns are aligned left, and the figures right. */
 export const markdown = ([titles, ...rows], labels = 1) =>
   [

@@ -60,7 +60,7 @@ contestants of entities, schemas and changed-schemas:
   ${builds.map(({ name }) => name).join(", ")}
 
 contestants of the sections about topics (fan-out measures gc-topics, redis and nats unless you name others):
-${publishers.map(({ about, name }) => `  ${name.padEnd(16)}  ${about}`).join("\n")}
+${publishers.map(({ about, name }) => `  ${name.padEnd(17)}  ${about}`).join("\n")}
 
 contestants of formation, detection and growth:
   ${clusters.map(({ name }) => name).join(", ")}

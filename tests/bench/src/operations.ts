@@ -26,13 +26,22 @@ const plans: ReadonlyArray<Plan> = [
   },
   {
     api: "Effect",
-    kinds: ["topicMessage", "channelMessage", "smallCall", "smallRow", "presenceUpdate"],
+    kinds: [
+      "topicMessage",
+      "channelMessage",
+      "topicHandler",
+      "channelHandler",
+      "smallCall",
+      "smallRow",
+      "presenceUpdate"
+    ],
     turns: { warmUp: 2, measured: 12 }
   },
-  // These three have their own processes, because their garbage would be collected during the turns of other operations.
+  // These four have their own processes, because their garbage would be collected during the turns of other operations.
   { api: "@gc/node", kinds: ["nodeSubscription"], turns: { warmUp: 1, measured: 12 } },
   { api: "Effect", kinds: ["subscription"], turns: { warmUp: 2, measured: 12 } },
   { api: "Effect", kinds: ["twoVersions"], turns: { warmUp: 2, measured: 6 } },
+  { api: "Effect", kinds: ["workflow"], turns: { warmUp: 4, measured: 12 } },
   { api: "Effect", kinds: ["localEntity", "remoteEntity", "persistedEntity"], turns: { warmUp: 4, measured: 12 } }
 ]
 

@@ -10,7 +10,7 @@ describe("the benchmark's comparison with earlier releases", () => {
     ["schemas", schemas, 6],
     ["changed-schemas", changedSchemas, 1],
     // Unless it is published, the other build runs these sources too.
-    ["operations", (context: RunContext) => operations({ ...context, against: "." }), 20]
+    ["operations", (context: RunContext) => operations({ ...context, against: "." }), 23]
   ] as const
 
   it.for(all.slice(0, sized(1, all.length)))(

@@ -10,7 +10,10 @@ import { topics } from "../src/topics/topics.ts"
 describe("the benchmark's section about topics", () => {
   it("measures the messages and calls of gc and of bare TLS", async () => {
     const { signal } = new AbortController()
-    const publishers = sized(["gc-topics", "bare-tls"], ["gc-topics", "gc-topics-effect", "gc-channel", "bare-tls"])
+    const publishers = sized(
+      ["gc-topics", "bare-tls"],
+      ["gc-topics", "gc-topics-effect", "gc-channel", "gc-channel-effect", "bare-tls"]
+    )
     const subjects = [...publishers, "gc-call"]
     const { measurements } = await topics({
       published: false,

@@ -27,7 +27,7 @@ const labels = {
 const warmUp = { calls: 60_000, millis: 6_000 }
 
 /** The subjects whose first calls are measured, each time in new processes. */
-const cold = new Set(["gc-rpc", "gc-node", "released-rpc", "moleculer"])
+const cold = new Set(["gc-rpc", "gc-node", "moleculer"])
 
 /** Makes calls, 100 at a time. Returns the CPU time of both processes for one, in microseconds. */
 const cpuOfCalls = async (pair: LinkPair, { name, variant = name }: Subject, count: number): Promise<number> => {
@@ -100,7 +100,6 @@ const stepsOf = (context: RunContext, of: ReadonlyArray<Subject>, sampler: Sampl
 const alike = "like for like: the same group and serialization over plain TCP; gc also has membership"
 const moleculer = "not alike: Moleculer serializes JSON, and neither encrypts"
 const alikeJson = "like for like: promises and JSON over plain TCP"
-const released = "like for like: the same program"
 const libp2p = "not alike: libp2p encrypts (noise), and the benchmark builds its calls from messages"
 
 /** The ratios, those with targets first. */
@@ -117,8 +116,6 @@ const callRatios = (measurements: ReadonlyArray<Measurement>): ReadonlyArray<Rat
     ...ratio("many", "moleculer", alikeJson, atLeast(2), "gc-node"),
     ...ratio("one", "moleculer", moleculer, atMost(1.9)),
     ...ratio("one", "moleculer", alikeJson, atMost(1.7), "gc-node"),
-    ...ratio("first", "rpc-0.0.2", released, atMost(0.5)),
-    ...ratio("cpu", "rpc-0.0.2", released),
     ...ratio("cpu", "moleculer", moleculer),
     ...ratio("cpu", "moleculer", alikeJson, undefined, "gc-node"),
     ...ratio("one", "libp2p", libp2p),

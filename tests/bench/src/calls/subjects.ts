@@ -8,14 +8,6 @@ export const subjects: ReadonlyArray<Subject> = [
   { name: "gc-rpc-psk", pair: "gc-rpc-psk", about: "the same with the default security, TLS", calls: true },
   { name: "gc-node", pair: "gc-node", about: "@gc/node over plain TCP: promises and JSON", calls: true },
   { name: "gc-node-psk", pair: "gc-node-psk", about: "the same with the default security, TLS", calls: true },
-  {
-    name: "rpc-0.0.2",
-    pair: "released-rpc",
-    about: "@gc/rpc of that release",
-    calls: true,
-    rival: true,
-    release: "0.0.2"
-  },
   { name: "moleculer", pair: "moleculer", about: "Moleculer's TCP transporter: actions", calls: true, rival: true },
   { name: "libp2p", pair: "libp2p", about: "js-libp2p: tcp, noise, yamux, one stream", calls: true, rival: true }
 ]

@@ -1,6 +1,5 @@
 /** The two processes of a link. */
 import { node } from "@gc/harness/Child"
-import { unpackReleased } from "@gc/harness/released"
 import { Worker } from "@gc/harness/Worker"
 import { randomBytes } from "node:crypto"
 import { hooksOf } from "../builds.ts"
@@ -46,7 +45,6 @@ export class LinkPair {
     subject: Subject,
     via = async (address: string): Promise<string> => address
   ): Promise<LinkPair> {
-    if (subject.release !== undefined) await unpackReleased(subject.release)
     const secret = randomBytes(32).toString("hex")
     const pair = new LinkPair(start(context, subject, "listener"), start(context, subject, "dialer"))
     try {

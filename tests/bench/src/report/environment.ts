@@ -4,6 +4,7 @@ import { versionOf } from "../prepare.ts"
 
 export interface Environment {
   readonly at: string
+  readonly gc: string
   readonly node: string
   readonly system: string
   readonly cpus: number
@@ -26,6 +27,7 @@ const measured = [
 
 export const environment = (): Environment => ({
   at: new Date().toISOString(),
+  gc: versionOf("@gc/core"),
   node: process.version,
   system: `${process.platform} ${release()}`,
   cpus: availableParallelism(),
@@ -35,9 +37,9 @@ export const environment = (): Environment => ({
   versions: Object.fromEntries(measured.map((name) => [name, versionOf(name)]))
 })
 
-export const environmentText = ({ cpu, cpus, load, memoryGiB, node, system, versions }: Environment): string =>
+export const environmentText = ({ cpu, cpus, gc, load, memoryGiB, node, system, versions }: Environment): string =>
   [
-    `Node ${node} on ${system}, ${cpus} CPUs (${cpu}), ${memoryGiB} GiB`,
+    `Measured with gc ${gc} and Node ${node} on ${system}, ${cpus} CPUs (${cpu}), ${memoryGiB} GiB`,
     `load ${load} at the start${load > cpus ? ": the machine was busy, and the measurements are unreliable" : ""}`,
     Object.entries(versions)
       .map(([name, version]) => `${name} ${version}`)

@@ -20,7 +20,6 @@ const pairs: Record<string, () => Promise<Pair>> = {
   "gc-ws": async () => (await import("./gc.ts")).ws,
   "gc-rpc": async () => (await import("./gcRpc.ts")).tcp,
   "gc-rpc-psk": async () => (await import("./gcRpc.ts")).psk,
-  "released-rpc": async () => (await import("./gcRpc.ts")).tcp,
   "gc-node": async () => (await import("./gcNode.ts")).tcp,
   "gc-node-psk": async () => (await import("./gcNode.ts")).psk,
   "effect-rpc": async () => (await import("./rpc.ts")).rpc,

@@ -42,12 +42,19 @@ export const subjects: ReadonlyArray<Subject> = [
   },
   {
     name: "gc-topics-effect",
-    about: "@gc/core/Topics, with that schema",
+    about: "@gc/core/Topics, with that schema and layerHandler",
     client: "gc-effect",
     measures: ["messages"],
     needsTopics: true
   },
   { name: "gc-channel", about: "broadcasts on a channel of @gc/node", client: "gc-channel", measures: ["messages"] },
+  {
+    name: "gc-channel-effect",
+    about: "@gc/core/Channel, with the schema and layerHandler",
+    client: "gc-channel-effect",
+    measures: ["messages"],
+    needsTopics: true
+  },
   { name: "gc-call", about: "calls of @gc/node", client: "gc-channel", measures: ["calls"] },
   {
     name: "redis",
@@ -57,10 +64,25 @@ export const subjects: ReadonlyArray<Subject> = [
     broker: redis
   },
   {
+    name: "redis-schema",
+    about: "the same with the schema",
+    client: "redis-schema",
+    measures: ["messages"],
+    broker: redis
+  },
+  {
     name: "nats",
     about: "NATS publish/subscribe and request/reply, unencrypted",
     client: "nats",
     measures: ["messages", "calls", "members"],
+    broker: nats,
+    rival: true
+  },
+  {
+    name: "nats-schema",
+    about: "its publish/subscribe with the schema",
+    client: "nats-schema",
+    measures: ["messages"],
     broker: nats,
     rival: true
   },

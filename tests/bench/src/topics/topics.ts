@@ -2,9 +2,11 @@
  * Compares gc's topics, channels and calls with Redis pub/sub, NATS and bare TLS. One process publishes 100 bytes of JSON, and two others
  * parse them. All processes share the CPUs, so the cost of a message is the CPU time of all of them, including the broker.
  */
+import { oldName } from "../builds.ts"
 import { topicLabels, topicUnits } from "../labels.ts"
+import { ratioOf } from "../report/statistics.ts"
 import { Samples } from "../samples.ts"
-import type { RunSection } from "../section.ts"
+import type { Ratio, RunSection } from "../section.ts"
 import { available, measureTeams } from "./measure.ts"
 import { calls, flood, trickle, type Trial } from "./trials.ts"
 
@@ -39,8 +41,21 @@ const trials: ReadonlyArray<Trial> = [
   trialOf(topicLabels.call, "calls", 400, 1_000, calls(1))
 ]
 
+/** Compares the CPU time of each `layerHandler` with that of the other build and of the brokers. */
+const handlerRatios = (samples: Samples): ReadonlyArray<Ratio> =>
+  [topicLabels.burst, topicLabels.trickle].flatMap((what) =>
+    ["gc-topics-effect", "gc-channel-effect"].flatMap((of) =>
+      [oldName(of), "redis-schema", "nats-schema"].flatMap((to) =>
+        ratioOf(samples.of(of, what, topicUnits.cpu), samples.of(to, what, topicUnits.cpu), {
+          what: `CPU time in ${what}`,
+          likeForLike: to === oldName(of) ? "the same program" : "the same schema; only gc encrypts, and runs an effect"
+        })
+      )
+    )
+  )
+
 export const topics: RunSection = async (context) => {
   const samples = new Samples("topics")
   await measureTeams(context, { title: "topics", subjects: available(context), shape, trials }, samples)
-  return { name: "topics", measurements: samples.measurements, ratios: [] }
+  return { name: "topics", measurements: samples.measurements, ratios: handlerRatios(samples) }
 }

@@ -6,14 +6,18 @@ import * as EffectCluster from "@gc/effect-cluster"
 import * as ClusterRpc from "@gc/rpc"
 import * as Tcp from "@gc/transport-tcp"
 import * as ClusterSchema from "effect/cluster/ClusterSchema"
+import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
 import * as Entity from "effect/cluster/Entity"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as ManagedRuntime from "effect/ManagedRuntime"
 import * as Rpc from "effect/rpc/Rpc"
 import * as RpcGroup from "effect/rpc/RpcGroup"
+import * as Schema from "effect/Schema"
 import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
+import * as Activity from "effect/workflow/Activity"
+import * as Workflow from "effect/workflow/Workflow"
 import { order, type Sample, samples, shopOf } from "../../calls/costSchemas.ts"
 import { makeMessageBatches } from "./messageCosts.ts"
 import { type Batch as BatchOf, serveTurns } from "./turns.ts"
@@ -81,6 +85,12 @@ const makeBatches = Effect.gen(function* () {
   yield* onRunner(Layer.build(mirror))
   const [local, remote] = [(yield* onRunner(entity.client))("one"), (yield* onClient(entity.client))("one")]
 
+  const workflow = Workflow.make("Order", { payload: { id: Schema.Int }, idempotencyKey: ({ id }) => `${id}` })
+  const activity = (name: string) => Activity.make({ name, success: schema, execute: Effect.succeed(value) })
+  const steps = workflow.toLayer(() => Effect.forEach(["Pay", "Pack", "Ship"], activity, { discard: true }))
+  const onEngine = Effect.provide(yield* onRunner(Layer.build(Layer.provideMerge(steps, ClusterWorkflowEngine.layer))))
+  let orders = 0
+
   const [smallCall, smallRow] = yield* echo("small", samples.small, 1_000)
   const [largeCall, largeRow] = yield* echo("large", samples.large, 128)
   const [sparseCall, sparseRow] = yield* echo("sparse", samples.sparse, 320)
@@ -89,6 +99,7 @@ const makeBatches = Effect.gen(function* () {
     localEntity: repeated(500, () => local.Echo(value)),
     remoteEntity: repeated(250, () => remote.Echo(value)),
     persistedEntity: repeated(32, () => remote.Store(value)),
+    workflow: repeated(8, () => onEngine(workflow.execute({ id: orders++ }))),
     smallCall,
     smallRow,
     largeCall,

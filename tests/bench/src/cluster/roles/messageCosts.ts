@@ -5,6 +5,7 @@ import * as Presence from "@gc/core/Presence"
 import * as Topics from "@gc/core/Topics"
 import type * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
+import * as Layer from "effect/Layer"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import { samples } from "../../calls/costSchemas.ts"
@@ -13,10 +14,14 @@ import { Arrivals, type Batch, keys } from "./turns.ts"
 type Node = Context.Context<Cluster.Cluster>
 type Work = Effect.Effect<unknown, unknown>
 
+const { schema, value } = samples.small
+
+class Events extends Topics.Service<Events>()("bench/Events", { name: "events", schema }) {}
+class Jobs extends Channel.Service<Jobs>()("bench/Jobs", { name: "jobs", schema }) {}
+
 export const makeMessageBatches = Effect.fnUntraced(function* (sender: Node, receiver: Node) {
   const [onSender, onReceiver] = [Effect.provide(sender), Effect.provide(receiver)]
   const { self } = yield* onReceiver(Cluster.Cluster)
-  const { schema, value } = samples.small
   const arrivals = new Arrivals()
   const allArrived = Effect.promise(() => arrivals.take(keys.length))
   const read = (stream: Stream.Stream<unknown, unknown>) =>
@@ -37,6 +42,12 @@ export const makeMessageBatches = Effect.fnUntraced(function* (sender: Node, rec
   const channel = yield* onSender(Channel.make("notes", schema))
   yield* read((yield* onReceiver(Channel.make("notes", schema))).messages)
 
+  const events = yield* onSender(Topics.make("events", schema))
+  const jobs = yield* onSender(Channel.make("jobs", schema))
+  const handler = () => Effect.sync(() => arrivals.add(1))
+  const handlers = Layer.merge(Events.layerHandler("lobby", handler), Jobs.layerHandler(handler))
+  yield* onReceiver(Layer.build(Layer.provide(handlers, [Events.layer, Jobs.layer])))
+
   const online = yield* onSender(Presence.make("online", Schema.Int))
   yield* read((yield* onReceiver(Presence.make("online", Schema.Int))).changes)
   const entries = yield* Effect.forEach(keys, (key) => online.publish(key, 0))
@@ -47,6 +58,8 @@ export const makeMessageBatches = Effect.fnUntraced(function* (sender: Node, rec
     topicMessage: sending(keys, () => publisher.publish("lobby", value)),
     subscription,
     channelMessage: sending(keys, () => channel.send(self.name, value)),
+    topicHandler: sending(keys, () => events.publish("lobby", value)),
+    channelHandler: sending(keys, () => jobs.send(self.name, value)),
     presenceUpdate: sending(entries, (entry) => entry.update(++updates))
   }
 })

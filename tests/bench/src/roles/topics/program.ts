@@ -19,8 +19,11 @@ const clients = {
     (await import("./gcNode.ts")).topicsWith({ schema: (await import("./schema.ts")).standardSchema }),
   "gc-effect": async () => (await import("./gcEffect.ts")).topics,
   "gc-channel": async () => (await import("./gcNode.ts")).channel,
+  "gc-channel-effect": async () => (await import("./gcEffect.ts")).channel,
   redis: async () => (await import("./redis.ts")).client,
+  "redis-schema": async () => (await import("./schema.ts")).withSchema((await import("./redis.ts")).client),
   nats: () => rival("natsTopics"),
+  "nats-schema": async () => (await import("./schema.ts")).withSchema(await rival("natsTopics")),
   "bare-tls": async () => (await import("./bareTls.ts")).client
 }
 
