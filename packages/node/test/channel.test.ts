@@ -2,6 +2,7 @@ import type { Channel, Message, StandardSchema } from "@gc/node"
 import { EventEmitter, once } from "node:events"
 import { assert, describe, it } from "vitest"
 import { failureOf, joinPair, joinTest, settings } from "./support/nodes.ts"
+import { simulate } from "./support/simulated.ts"
 
 const codeOf = async (promise: Promise<unknown>): Promise<string> => (await failureOf(promise)).code
 
@@ -248,11 +249,12 @@ describe("a channel", () => {
   })
 
   it("ends waiting sends when the receiver leaves without reading", async () => {
-    const a = await joinTest(settings("a"))
-    const self = a.bytes("self")
-    const full = Array.from({ length: 64 }, () => self.send("a@127.0.0.1", new Uint8Array(1 << 20)))
-    const settled = Promise.allSettled(full)
-    await a.leave()
+    // In real time, a slow machine could take so long to send that gc discards the unread messages first.
+    const net = await simulate(["a"])
+    const { a } = net.nodes
+    const [self, message] = [a.bytes("self"), new Uint8Array(1 << 20)]
+    const settled = Promise.allSettled(Array.from({ length: 40 }, () => self.send(a.self.name, message)))
+    await net.run(a.leave())
     assert.include(
       (await settled).map((each) => (each.status === "rejected" ? (each.reason as { code: string }).code : "")),
       "Left"

@@ -25,7 +25,7 @@ const moment = schemaOf<Date | number>((value) =>
 const failure = (code: string, text: string) =>
   expect.objectContaining({ name: "GcError", code, message: expect.stringContaining(text) }) as Error
 
-describe("a presence", { timeout: 60_000 }, () => {
+describe("a presence", () => {
   it("shows an entry to all members until it ends", async () => {
     const { a, b } = await joinPair()
     const [here, there] = [record(a.presence("online")), record(b.presence("online"))]
@@ -165,7 +165,7 @@ describe("a presence", { timeout: 60_000 }, () => {
   })
 })
 
-describe("the schema of a presence", { timeout: 60_000 }, () => {
+describe("the schema of a presence", () => {
   it("converts the values of all members, and skips those that do not match", async () => {
     const { a, b } = await joinPair()
     const checked = b.presence("seen", { schema: moment })

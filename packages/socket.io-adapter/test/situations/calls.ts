@@ -40,7 +40,7 @@ const unheardOf = ({ hosts, settings }: Fixture, caller: Host, cause: Call | und
     const member = caller.node.cluster.members.find(({ instance }) => instance === node.cluster.self.instance)
     // The metadata of a second server can't be told from that of the first, whose end may still be on its way.
     if (isNew) return isSecond || member?.metadata["socket.io"] === undefined
-    return caller.isNew && !settings.listsAll && member === undefined
+    return caller.isNew && (!settings.listsAll || caller.node.hasJoinedSlowly) && member === undefined
   })
 
 export const makeCall = (fixture: Fixture, host: Host, place: string, context: Context = {}): Call | undefined => {

@@ -25,6 +25,8 @@ export interface Libraries {
 export interface Node {
   readonly cluster: Cluster
   readonly proxy: Awaited<ReturnType<typeof startProxy>>
+  /** Whether `join()` took so long that a first dial may have timed out, after which it no longer waits for that peer. */
+  readonly hasJoinedSlowly: boolean
   leftAt: number
 }
 
@@ -113,6 +115,7 @@ export class Fixture {
     const port = await freePort()
     const proxy = await startProxy(port, this.settings.delay, this.#wires)
     const listed = this.#members.slice(0, this.settings.listsAll ? undefined : 1)
+    const startedAt = performance.now()
     const cluster = await join(
       {
         cluster: this.#name,
@@ -124,7 +127,7 @@ export class Fixture {
       },
       { environment: false, signals: false, settle: "20 seconds", log: () => {} }
     )
-    const node = { cluster, proxy, leftAt: Infinity }
+    const node = { cluster, proxy, hasJoinedSlowly: performance.now() - startedAt >= 5_000, leftAt: Infinity }
     this.nodes.push(node)
     return node
   }

@@ -28,7 +28,11 @@ const finishStep = async (fixture: Fixture, firstCall: number) => {
     await Promise.all(fixture.pending.splice(0))
     await fixture.settle()
     const limit = clock.ticks + 200
-    await eventually(() => judge().faults.length === 0 || clock.ticks > limit)
+    // A starved process can run out of time before it has counted the ticks.
+    await eventually(() => judge().faults.length === 0 || clock.ticks > limit).catch((error: unknown) => {
+      fixture.faults.push(...judge().faults)
+      throw error
+    })
   } while (seen < fixture.calls.length || fixture.pending.length > 0)
   return judge()
 }

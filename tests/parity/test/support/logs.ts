@@ -10,8 +10,9 @@ export const makeLog = (): {
   readonly layer: Layer.Layer<never>
 } => {
   const lines: Array<string> = []
-  // A busy machine can pause any test.
-  const add = (line: string): void => void (line.startsWith("the event loop") || lines.push(line))
+  // A busy machine can pause any test, which both gc and Effect's test clock warn about.
+  const aboutPause = /^(the event loop|A fiber woken by the test clock|A test is using time)/
+  const add = (line: string): void => void (aboutPause.test(line) || lines.push(line))
   const logger = Logger.make(({ cause, logLevel, message }) => {
     if (logLevel === "Warn" || logLevel === "Error") add(`${String(message)} ${Cause.pretty(cause)}`)
   })

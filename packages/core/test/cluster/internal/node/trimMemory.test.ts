@@ -28,7 +28,7 @@ const run = async (before: string, ...flags: ReadonlyArray<string>): Promise<str
   return (await promisify(execFile)(process.execPath, args, { cwd })).stdout
 }
 
-describe("trimMemory", { timeout: 60_000 }, () => {
+describe("trimMemory", () => {
   it("collects garbage once per process, after the number of members has stopped changing", async () => {
     assert.strictEqual(await run(""), "15\ncollected\n")
   })
