@@ -102,6 +102,26 @@ describe("the log of a node", () => {
     })
   )
 
+  it.effect.each([
+    { own: "127.0.0.1", peer: "b", blamesHost: true },
+    { own: "127.0.0.1", peer: "127.0.0.2", blamesHost: false },
+    { own: "a", peer: "b", blamesHost: false }
+  ])(
+    "blames the host option only if another machine refuses a node on loopback: $own to $peer",
+    ({ blamesHost, own, peer }) =>
+      Effect.gen(function* () {
+        const { start } = yield* makeNodes
+        yield* Effect.scoped(start(peer, (yield* TestDiscovery.make({ peers: [] })).source))
+        const node = yield* start(own, (yield* TestDiscovery.make({ peers: peersOf([peer]) })).source)
+        yield* TestClock.adjust("30 seconds")
+        const refusals = node.news().filter(({ text }) => text.endsWith("[refused]"))
+        assert.deepStrictEqual(
+          refusals.map(({ text }) => text.includes("host option")),
+          [blamesHost]
+        )
+      })
+  )
+
   it.effect("repeats the causes of failed dials and lookups at growing intervals", () =>
     Effect.gen(function* () {
       const { start } = yield* makeNodes
