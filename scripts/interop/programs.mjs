@@ -17,7 +17,8 @@ const programs = {
   prometheus: "prometheus",
   promtool: "prometheus",
   "redis-server": "redis-server",
-  "systemd-analyze": "systemd"
+  "systemd-analyze": "systemd",
+  zsh: "zsh"
 }
 
 /** Programs from conda-forge, with their packages. Debian 12 has none of them but etcd. */

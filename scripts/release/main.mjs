@@ -3,9 +3,11 @@
  * installs the result in new projects outside of the repository, and runs clusters there, with the oldest and the newest effect that the
  * packages allow. These two, the types of Node 18 and its tools come from the npm registry.
  *
- *     npm run release:check                      # prints a report
- *     npm run -s release:check -- --json         # prints a JSON object
- *     npm run release:check -- --keep            # keeps the projects, and prints their folder
+ * It prints a report, or with `--json` a JSON object. `--keep` keeps the projects, and prints their folder.
+ *
+ *     npm run release:check
+ *     npm run -s release:check -- --json
+ *     npm run release:check -- --keep
  */
 import { mkdtempSync, realpathSync, rmSync, statSync } from "node:fs"
 import { tmpdir } from "node:os"

@@ -1,8 +1,10 @@
 /**
  * These nodes find each other through SRV records, which contain both their addresses and their ports.
  *
- *     node apps/examples/src/dns.ts a 4370 _gc._tcp.web.example.org                  # queries the servers of /etc/resolv.conf
- *     node apps/examples/src/dns.ts b 4371 _gc._tcp.web.example.org 127.0.0.1:5353   # queries this server
+ * The first command queries the servers of /etc/resolv.conf, and the second the server that it names:
+ *
+ *     node apps/examples/src/dns.ts a 4370 _gc._tcp.web.example.org
+ *     node apps/examples/src/dns.ts b 4371 _gc._tcp.web.example.org 127.0.0.1:5353
  *
  * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster. On Kubernetes, a headless Service
  * provides such records, as apps/k8s shows.

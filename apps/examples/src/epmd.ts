@@ -2,8 +2,10 @@
  * These nodes find each other as Erlang nodes do. Each one registers with this machine's port mapper, epmd, on port
  * 4369 or ERL_EPMD_PORT. If no epmd is running, the first node acts as one.
  *
- *     node apps/examples/src/epmd.ts a    # in one terminal
- *     node apps/examples/src/epmd.ts b    # in another
+ * Run each command in its own terminal:
+ *
+ *     node apps/examples/src/epmd.ts a
+ *     node apps/examples/src/epmd.ts b
  *
  * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster.
  */

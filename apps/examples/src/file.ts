@@ -2,7 +2,9 @@
  * This node reads a configuration file, in which you can also select the custom discovery from shared-folder.ts. If the
  * file doesn't exist, the node logs a warning and runs on its own.
  *
- *     node apps/examples/src/file.ts a.json    # {"cluster": "orders", "node": "a@127.0.0.1", "discovery": {"static": …}}
+ * Pass it a file such as {"cluster": "orders", "node": "a@127.0.0.1", "discovery": {"static": …}}:
+ *
+ *     node apps/examples/src/file.ts a.json
  *
  * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster.
  */

@@ -2,8 +2,10 @@
  * These nodes find each other by UDP multicast, without any configuration. In this example, the packets never leave
  * your machine.
  *
- *     node apps/examples/src/gossip.ts a    # in one terminal
- *     node apps/examples/src/gossip.ts b    # in another; a second argument replaces the group 230.1.1.251
+ * Run each command in its own terminal. A second argument replaces the group 230.1.1.251.
+ *
+ *     node apps/examples/src/gossip.ts a
+ *     node apps/examples/src/gossip.ts b
  *
  * Each node logs when another joins or leaves. Press Ctrl-C to leave the cluster.
  */

@@ -1,8 +1,10 @@
 /**
  * This Effect program joins a cluster when it starts, greets the first node that it meets, and leaves when it is done.
  *
- *     node apps/examples/src/layer.ts a                         # prints its address
- *     node apps/examples/src/layer.ts b tls://127.0.0.1:41234   # in another terminal
+ * Run each command in its own terminal, with an address that the first one prints:
+ *
+ *     node apps/examples/src/layer.ts a
+ *     node apps/examples/src/layer.ts b tls://127.0.0.1:41234
  *
  * Each process prints the other's greeting and then exits. The nodes read their shared cookie from GC_COOKIE, or else
  * from ~/.gc.cookie, which the first node creates.

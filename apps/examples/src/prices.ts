@@ -1,7 +1,9 @@
 /**
  * Every node answers questions about prices, and asks one of the nodes for a price every two seconds.
  *
- *     node apps/examples/src/prices.ts    # in two terminals or more
+ * Run this in two terminals or more:
+ *
+ *     node apps/examples/src/prices.ts
  *
  * Each node logs the calls that it receives and the answers that it gets. Press Ctrl-C to leave the cluster.
  */

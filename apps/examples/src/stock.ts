@@ -1,7 +1,9 @@
 /**
  * Every node has some apples, and asks all the nodes how many they have, once every two seconds.
  *
- *     node apps/examples/src/stock.ts    # in two terminals or more
+ * Run this in two terminals or more:
+ *
+ *     node apps/examples/src/stock.ts
  *
  * Each node logs the total, followed by the answer from each node. Press Ctrl-C to leave the cluster.
  */

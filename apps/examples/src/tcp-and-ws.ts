@@ -1,8 +1,10 @@
 /**
  * This cluster uses both TCP and WebSocket. Each node chooses which of them it listens on, and can connect over either.
  *
- *     node apps/examples/src/tcp-and-ws.ts a tcp ws             # prints its addresses
- *     node apps/examples/src/tcp-and-ws.ts b tcp tls://…        # in other terminals, with an address of a
+ * Run each command in its own terminal, with an address that the first one prints:
+ *
+ *     node apps/examples/src/tcp-and-ws.ts a tcp ws
+ *     node apps/examples/src/tcp-and-ws.ts b tcp tls://…
  *     node apps/examples/src/tcp-and-ws.ts c ws wss://…
  *
  * A node leaves once it has seen three members, or when it receives SIGTERM. The nodes read their shared cookie from

@@ -1,7 +1,9 @@
 /**
  * This program joins two clusters, each with its own service key, name, cookie and port.
  *
- *     node apps/examples/src/two-clusters.ts    # prints the members of both, and exits
+ * It prints the members of both, and exits:
+ *
+ *     node apps/examples/src/two-clusters.ts
  */
 import { Channel, Cluster, Program } from "@gc/core"
 import * as Static from "@gc/discovery-static"

@@ -2,9 +2,11 @@
  * This node shares a port with your app's HTTP server, and accepts connections on one of its paths. The example assumes
  * that a proxy in front of it adds TLS, so it turns off gc's own encryption with `security: "plain"`.
  *
- *     node apps/examples/src/ws-mounted.ts a                                  # prints its address
- *     node apps/examples/src/ws-mounted.ts b ws://127.0.0.1:41234/cluster     # in another terminal
- *     curl http://127.0.0.1:41234/                                            # prints the members
+ * Run each command in its own terminal, with the port that the first one prints. The last one lists the members:
+ *
+ *     node apps/examples/src/ws-mounted.ts a
+ *     node apps/examples/src/ws-mounted.ts b ws://127.0.0.1:41234/cluster
+ *     curl http://127.0.0.1:41234/
  */
 import { Address, Cluster, Program } from "@gc/core"
 import * as Static from "@gc/discovery-static"

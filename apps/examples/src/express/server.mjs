@@ -1,7 +1,9 @@
 /**
  * Each server lists the members of the cluster on GET, and publishes a message to all servers on POST.
  *
- *     PORT=3001 node server.mjs    # and with PORT=3002 in another terminal
+ * Start one server like this and another with PORT=3002, and send the requests from a third terminal:
+ *
+ *     PORT=3001 node server.mjs
  *     curl localhost:3001
  *     curl -X POST localhost:3002/hello
  */
