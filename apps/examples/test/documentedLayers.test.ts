@@ -2,15 +2,18 @@
 import * as NodeFileSystem from "@effect/platform-node/NodeFileSystem"
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import { afterAll, assert, describe, it } from "@effect/vitest"
-import type { Cluster, Presence } from "@gc/core"
+import { Cluster, type Presence } from "@gc/core"
+import * as Static from "@gc/discovery-static"
 import { logTo } from "@gc/harness/logs"
 import { freePort } from "@gc/harness/ports"
 import { folder } from "@gc/harness/start"
 import { TestNodes } from "@gc/testkit"
-import { ConfigProvider, Context, Effect, Layer, Queue, Stream } from "effect"
+import * as Ws from "@gc/transport-ws"
+import { ConfigProvider, Context, type Duration, Effect, Layer, Queue, Redacted, References, Stream } from "effect"
 import { HttpClient, HttpRouter } from "effect/http"
 import { randomBytes } from "node:crypto"
-import { mkdirSync, rmSync, writeFileSync } from "node:fs"
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { createServer, type Server as HttpServer } from "node:http"
 import { join } from "node:path"
 import type { Server } from "socket.io"
 import { codeOf } from "./support/snippets.ts"
@@ -29,7 +32,7 @@ const load = <Exports>(page: string, name: keyof Exports & string, edit = (code:
   Effect.promise(() => {
     const code = codeOf(`docs/${page}`, "ts").find((one) => new RegExp(`^export \\w+ ${name}\\b`, "m").test(one))
     assert(code !== undefined, `no example in ${page} exports ${name}`)
-    const file = new URL(`${name}.ts`, place)
+    const file = new URL(`${name}-${randomBytes(4).toString("hex")}.ts`, place)
     mkdirSync(place, { recursive: true })
     writeFileSync(file, edit(code))
     return import(file.href) as Promise<Exports>
@@ -163,4 +166,68 @@ describe("the servers of the recipes for Effect", () => {
       assert.isFalse(io.httpServer.listening)
     })
   )
+})
+
+describe("an app that shares its HTTP server with gc, and has accepted a link", () => {
+  const nodeOf = (name: string, peers: ReadonlyArray<string>, transport: Ws.Options) =>
+    Cluster.layer({
+      cluster: "shared",
+      node: `${name}@127.0.0.1`,
+      cookie: Redacted.make(`hex:${"5a".repeat(32)}`),
+      security: "plain",
+      allowPlaintext: true,
+      detector: "wan"
+    }).pipe(Layer.provide([Static.layer(peers), Ws.layer(transport)]))
+
+  /** Starts an app and then a peer that dials it, and stops the app first. */
+  const assertQuietStop = Effect.fnUntraced(function* (server: HttpServer, appAt: (port: number) => App) {
+    const port = yield* Effect.promise(freePort)
+    const advertise = `ws://127.0.0.1:${port}/gc`
+    const warnings: Array<string> = []
+    const outer = yield* Effect.scope
+    const peer = Layer.buildWithScope(nodeOf("peer", [advertise], { host: "127.0.0.1", port: 0 }), outer)
+    yield* Effect.andThen(
+      peer,
+      Cluster.Cluster.use((cluster) => cluster.awaitMembers(2))
+    ).pipe(
+      // Plain mode has its own warning at the start.
+      Effect.tap(() => Effect.sync(() => warnings.splice(0))),
+      Effect.provide(
+        appAt(port).pipe(
+          Layer.provideMerge(nodeOf("app", [], { server, advertise })),
+          Layer.provideMerge(logTo(warnings))
+        )
+      ),
+      Effect.provideService(References.MinimumLogLevel, "Warn")
+    )
+    assert.isFalse(server.listening)
+    assert.deepStrictEqual(warnings, [])
+  })
+
+  it.live("stops without a warning with the guide's finalizer for socket.io", () =>
+    Effect.gen(function* () {
+      type Exports = { Sockets: Service; shared: HttpServer }
+      const { shared, Sockets } = yield* load<Exports>(
+        "guides/websockets.md",
+        "Sockets",
+        (code) => `${code.replace("createServer()", "shared")}\nexport const shared = createServer()`
+      )
+      yield* assertQuietStop(shared, (PORT) =>
+        Layer.provide(Sockets.layer, ConfigProvider.layer(ConfigProvider.fromUnknown({ PORT })))
+      )
+    })
+  )
+
+  it.live("stops without a warning with the guide's timeout for Effect's server", () => {
+    const guide = readFileSync(new URL("../../../docs/guides/effect-app.md", import.meta.url), "utf8")
+    const [, timeout] = /gracefulShutdownTimeout: "(.*)"/.exec(guide) ?? []
+    const options = { host: "127.0.0.1", gracefulShutdownTimeout: timeout as Duration.Input }
+    const server = createServer()
+    return assertQuietStop(server, (port) =>
+      Layer.provide(
+        HttpRouter.serve(Layer.empty),
+        NodeHttpServer.layer(() => server, { ...options, port })
+      )
+    )
+  })
 })
