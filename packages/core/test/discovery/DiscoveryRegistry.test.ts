@@ -123,6 +123,7 @@ describe("a node in a registry", () => {
 
   it.effect.each([
     ["fail", Effect.fail("read-only"), "read-only"],
+    ["fail with control characters", Effect.fail("read\nonly\u001b[2J"), "read only\\u001b[2J"],
     ["die", Effect.die(new Error("a bug")), "a bug"],
     ["hang", Effect.never, "no answer within 5000 ms"],
     ["interrupt themselves", Effect.interrupt, "it interrupted itself"]

@@ -100,7 +100,8 @@ export const layerApp = (
     const trouble = troubleOf(entity)
     if (trouble?.kind === "slow") yield* pause(6_000)
     if (trouble?.kind === "hangs") yield* pause(trouble.until - now())
-    if (trouble?.kind === "fails") throw new Error(`the row of ${entity} is invalid`)
+    // The warnings that quote this error have to join its lines.
+    if (trouble?.kind === "fails") throw new Error(`the row of ${entity}\nis invalid`)
     if (trouble?.kind === "asks" || trouble?.kind === "stores") {
       const clerk = (yield* Clerk.client)("clerk-0")
       yield* Effect.ignore(trouble.kind === "asks" ? clerk.Help() : clerk.File())
