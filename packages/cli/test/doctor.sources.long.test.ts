@@ -1,6 +1,7 @@
 import * as Effect from "effect/Effect"
 import { assert, describe, it } from "vitest"
 import { blackhole } from "@gc/harness/blackhole"
+import { a, dnsServer, failing, zone } from "@gc/harness/dnsServer"
 import { fakeEpmd, nameServer, silentServer, webServer } from "./doctor/fakes.ts"
 import { examined, freePort, isWell, reports, node, onlyIn, portOf, run } from "./doctor/setUp.ts"
 
@@ -45,6 +46,19 @@ describe("doctor, checking discovery by DNS,", () => {
       })
     )
   )
+
+  it("names the failing one of two domains, and checks the peers of the other", () =>
+    run(
+      Effect.gen(function* () {
+        const b = yield* node("b@127.0.0.1")
+        const web = zone([a("web.test", "127.0.0.1")])
+        const { address } = yield* dnsServer((query) => (query.name === "web.test" ? web : failing(2))(query))
+        const dns = { domain: ["web.test.", "worker.test."], servers: [address], port: portOf(b) }
+        const examination = yield* examined({ discovery: { dns } })
+        assert.include(reports(examination, "discovery", "servfail").detail, "worker.test")
+        assert.isTrue(examination.findings.some(({ status, step }) => step === "peer" && status === "ok"))
+      })
+    ))
 
   it("reports the broken one of two servers, although lookups succeed", () =>
     run(

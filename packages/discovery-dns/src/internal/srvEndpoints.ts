@@ -48,7 +48,9 @@ export const srvEndpoints = Effect.fnUntraced(function* (
   })
   const hostsOf = new Map(resolved.map(({ hosts, target }) => [target, hosts]))
   return {
-    endpoints: services.flatMap(({ port, target }) => (hostsOf.get(target) ?? []).map((host) => ({ host, port }))),
+    endpoints: services.flatMap(({ port, target }) =>
+      (hostsOf.get(target) ?? []).map((host) => ({ host, port, via: `${target}.` }))
+    ),
     ttl: lowestTtl([{ ttl }, ...additional.filter(({ name }) => targets.has(name)), ...resolved])
   }
 })
