@@ -198,6 +198,24 @@ describe("a link that ends during its handshake", () => {
     })
   )
 
+  it.effect("keeps the message gap of the peer's next run", () =>
+    Effect.gen(function* () {
+      const { gaps, table } = yield* emptyTable
+      const toNextRun = (): Link => {
+        const link = table.make(connection)
+        table.admit(link.id, { ...peer, instance: "second" })
+        table.makeCurrent(link.id)
+        table.onReady(link)
+        return link
+      }
+      const toDeadRun = handshaking(table)
+      table.drop(toNextRun())
+      table.drop(toDeadRun)
+      toNextRun()
+      assert.deepStrictEqual(gaps, [peer.name])
+    })
+  )
+
   it.effect.each(["before", "after"])("reports a message gap if it began %s the previous link closed cleanly", (when) =>
     Effect.gen(function* () {
       const { gaps, next, old, table } = yield* linkInUse
