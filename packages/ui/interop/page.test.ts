@@ -51,6 +51,15 @@ describe("the page", () => {
     await says(page, names, /^web-10\nweb-100$/)
   })
 
+  it("loads again when an address with another secret is opened in its tab", async () => {
+    const page = await openWith(3)
+    const asked = page.waitForRequest((request) =>
+      JSON.stringify([request.url(), request.headers()]).includes("another-secret")
+    )
+    await page.evaluate('location.hash = "another-secret"')
+    expect((await asked).isNavigationRequest()).toBe(false)
+  })
+
   it("keeps the order of the rows, the focus and a selection while the figures change", async () => {
     const page = await openWith(13)
     const first = page.locator(names).first()
