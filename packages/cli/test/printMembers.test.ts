@@ -18,3 +18,7 @@ it("gcluster members summarises gc's own metadata and shows the app's version, a
   expect(tableOf([member])[1]).toMatch(/ zone=a \(app 2\.0, 2 names, 1 presence\)$/)
   expect(recordOfMember(member)).toMatchObject({ metadata: member.metadata, appVersion: "2.0" })
 })
+
+it("gcluster members cuts nothing off in a terminal that reports a width of 0", () => {
+  expect(tableOf([member], 0)).toEqual(tableOf([member], 1_000))
+})

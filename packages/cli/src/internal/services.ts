@@ -13,8 +13,8 @@ import { ChildProcessSpawner, make as makeSpawner } from "effect/process/ChildPr
 const unused = Effect.die(new Error("gcluster does not support prompts or child processes"))
 
 const terminal = Terminal.make({
-  columns: Effect.sync(() => process.stdout.columns ?? 80),
-  rows: Effect.sync(() => process.stdout.rows ?? 24),
+  columns: Effect.sync(() => process.stdout.columns || 80),
+  rows: Effect.sync(() => process.stdout.rows || 24),
   size: unused,
   readInput: unused,
   readLine: unused,

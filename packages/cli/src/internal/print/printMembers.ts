@@ -36,14 +36,14 @@ const cells = (member: Member): ReadonlyArray<string> => [
   metadataText(member.metadata, member.appVersion)
 ]
 
-/** The members as a table, sorted by name. Metadata is cut at `columns`, the width of the terminal. */
-export const tableOf = (members: ReadonlyArray<Member>, columns = Infinity): ReadonlyArray<string> => {
+/** The members as a table, sorted by name. Metadata is cut at `columns`, the width of the terminal, which is 0 if it is unknown. */
+export const tableOf = (members: ReadonlyArray<Member>, columns = 0): ReadonlyArray<string> => {
   const rows = members.toSorted((one, other) => (one.name < other.name ? -1 : 1))
   const texts = [titles, ...rows.map(cells)]
   const before = widthsOf(texts)
     .slice(0, -1)
     .reduce((sum, width) => sum + width + 2, 0)
-  const rest = Math.max(titles[5].length, columns - before)
+  const rest = columns === 0 ? Infinity : Math.max(titles[5].length, columns - before)
   return aligned(texts, (cell, row, column) => {
     const member = rows[row - 1]
     if (member === undefined) return paint.dim(cell)
