@@ -425,8 +425,8 @@ const rows = table({
     'use the static discovery instead, as in { "nodes": ["web-1:4370"] }'
   ],
   epmd_not_running: [
-    "no epmd is running there, because nothing is listening on its port",
-    'start a node on that host with "daemon": { "host": "0.0.0.0" }, run epmd -daemon there, or correct the hosts and port options'
+    "no epmd is running there, or it only listens on another address",
+    'start a node on that host, or correct the hosts and port options; if the host is another machine, its epmd has to listen on more than loopback, so set "daemon": { "host": "0.0.0.0" } there, or check ERL_EPMD_ADDRESS and the systemd unit epmd.socket if it has Erlang'
   ],
   epmd_not_yet: [
     "no epmd is running on this host yet, so the first node to start will act as one",
