@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } f
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
+import { isFull } from "./size.ts"
 
 /** Every release that this commit has to work with, oldest first. `program` names its program in `tests/compat/src`. */
 export const releases = {
@@ -13,7 +14,8 @@ export const releases = {
   "0.1.0": { commit: "f3360b39c85808ac5db01439ad4d7a96394b2c2f", program: "main4" },
   "0.2.0": { commit: "4b90bb2b86f76837df70824d99ebdc2914d946f6", program: "main5" },
   "0.3.0": { commit: "7203f5456c2ef652bf33d3f7d07c0fd1dea43090", program: "main6" },
-  "0.4.0": { commit: "245cd3c93256f5a5b53505caac92471c9695f2e7", program: "main7" }
+  "0.4.0": { commit: "245cd3c93256f5a5b53505caac92471c9695f2e7", program: "main7" },
+  "0.4.1": { commit: "51ea1c3889f8c43b3246f4acd7b920e2cdb1d391", program: "main8" }
 } as const
 
 /** The version of a release. */
@@ -23,8 +25,15 @@ export const allReleases = Object.keys(releases) as ReadonlyArray<Release>
 
 export const latest = allReleases.at(-1) as Release
 
-/** Returns this release and all later ones, oldest first. */
-export const since = (first: Release): ReadonlyArray<Release> => allReleases.slice(allReleases.indexOf(first))
+/** The releases that a later one only repairs, and whose nodes are therefore left to the full size. */
+const superseded: ReadonlySet<Release> = new Set(["0.4.0"])
+
+/** The releases whose nodes take part in the tests at the size of this run, oldest first. */
+export const testedReleases: ReadonlyArray<Release> = allReleases.filter((each) => isFull || !superseded.has(each))
+
+/** Returns the tested releases from this one onwards. */
+export const since = (first: Release): ReadonlyArray<Release> =>
+  testedReleases.filter((each) => allReleases.indexOf(each) >= allReleases.indexOf(first))
 
 /** The releases that have no presence, and therefore let a program open its channels. */
 export const releasesWithoutPresence: ReadonlyArray<Release> = ["0.0.1", "0.0.2"]

@@ -4,7 +4,7 @@
  */
 import { assert, describe, it } from "@effect/vitest"
 import { unavailable } from "@gc/harness/network"
-import { allReleases, latest } from "@gc/harness/released"
+import { testedReleases, latest } from "@gc/harness/released"
 import { sized } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { pairs } from "../src/harness/histories.ts"
@@ -13,7 +13,7 @@ import { upgradeAll, upgradeBySeed } from "../src/scenarios/upgrade.ts"
 import { assertHistories } from "./assertions.ts"
 
 /** When half of them are upgraded, the rest still include a node of each release. */
-const nodes = 2 * allReleases.length
+const nodes = 2 * testedReleases.length
 
 describe("a cluster of released nodes and nodes of this commit", () => {
   it.live("is upgraded node by node without a lost link, broadcast or false event", () =>
@@ -40,7 +40,7 @@ describe("a cluster of released nodes and nodes of this commit", () => {
         const reason = yield* unavailable
         if (reason !== undefined) return context.skip(reason)
         // Two nodes run this commit, so that one can announce an address to the other.
-        const { among, took } = yield* renumberOne(allReleases.length + 2, which, () => {})
+        const { among, took } = yield* renumberOne(testedReleases.length + 2, which, () => {})
         assert.lengthOf(took, 1)
         assertHistories(among, /^Up$/)
       })

@@ -1,6 +1,6 @@
 import { now } from "@gc/harness/clock"
 import { makeNetwork } from "@gc/harness/network"
-import { allReleases, type Release } from "@gc/harness/released"
+import { testedReleases, type Release } from "@gc/harness/released"
 import type { Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { makeFleet } from "../harness/fleet.ts"
@@ -16,7 +16,7 @@ const unused = ({ host }: Slot, step: number): string =>
   host.replace(/\d+$/, (last) => String(Number(last) + 50 * step))
 
 /** The nodes whose address can change: one of this commit (`upgraded`), or one of a release. */
-export const movable = ["upgraded", ...allReleases] as const
+export const movable = ["upgraded", ...testedReleases] as const
 
 /**
  * Changes the address of one node, in a cluster where half of the nodes, and at least one for each release, are released ones. A node of this commit first gets a second
@@ -28,14 +28,14 @@ export const renumberOne = Effect.fnUntraced(function* (
   which: "upgraded" | Release,
   progress: (text: string) => void
 ) {
-  const network = yield* makeNetwork(Math.max(nodes, allReleases.length + 1))
+  const network = yield* makeNetwork(Math.max(nodes, testedReleases.length + 1))
   const fleet = yield* makeFleet(network.slots.map((each): Slot => ({ ...each, everywhere: true })))
-  const half = Math.max(allReleases.length, Math.floor(nodes / 2))
+  const half = Math.max(testedReleases.length, Math.floor(nodes / 2))
   yield* startReleased(fleet, fleet.slots.slice(0, half))
   yield* fleet.startAt(fleet.slots.slice(half))
   yield* fleet.mesh
   const { live } = fleet
-  const moved = live[which === "upgraded" ? half : allReleases.indexOf(which)] as NodeProcess
+  const moved = live[which === "upgraded" ? half : testedReleases.indexOf(which)] as NodeProcess
   const slot = slotOf(fleet, moved)
   if (which === "upgraded") {
     progress(`a second address for ${moved.name}`)

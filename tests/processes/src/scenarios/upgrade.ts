@@ -1,4 +1,4 @@
-import { allReleases, type Release, since, unpackReleased } from "@gc/harness/released"
+import { testedReleases, type Release, since, unpackReleased } from "@gc/harness/released"
 import { HarnessError, loopbackSlots, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { type NodeFleet, makeFleet } from "../harness/fleet.ts"
@@ -19,7 +19,7 @@ const digits = "482915730264"
 const settleMillis = 6_000
 
 /** Starts released nodes at these slots, of each release in turn. */
-export const startReleased = (fleet: NodeFleet, slots: ReadonlyArray<Slot>, releases = allReleases) =>
+export const startReleased = (fleet: NodeFleet, slots: ReadonlyArray<Slot>, releases = testedReleases) =>
   Effect.forEach(
     releases,
     (release, first) => {
@@ -93,7 +93,7 @@ export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: 
 /** Upgrades a running cluster from the releases to this commit. */
 export const upgrade: Scenario = {
   name: "upgrade",
-  about: `restarts nodes of ${allReleases.join(", ")} one after the other as nodes of this commit, under broadcasts of all`,
+  about: `restarts nodes of ${testedReleases.join(", ")} one after the other as nodes of this commit, under broadcasts of all`,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
     const { fleet, lost, next, old, ups } = yield* upgradeAll(nodes, progress)
     return [
