@@ -4,7 +4,7 @@ import * as Procedures from "@gc/rpc/Procedures"
 import { Effect, Layer, Schema, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
 import { once } from "node:events"
-import { describe } from "vitest"
+import { beforeEach, describe, vi } from "vitest"
 import { type Net, simulate } from "./support/simulated.ts"
 import { type Api, type Code, logged, same } from "./support/situations.ts"
 
@@ -69,6 +69,12 @@ const withReader = async (api: Api, seconds: number, reader: "a" | "b" = "b") =>
 
 const unsentIn = (logs: ReadonlyArray<string>): number =>
   Number(/dropped unsent messages \((\d+)/.exec(logs.join())?.[1])
+
+// A node also gives up once `drainTimeout` has passed in real time, which a busy machine can need for a few virtual seconds.
+beforeEach(() => {
+  const now = vi.spyOn(performance, "now").mockReturnValue(performance.now())
+  return () => now.mockRestore()
+})
 
 describe("a node that leaves", () => {
   same("first sends a slow reader everything that it has accepted", { read: 900, logs: [] }, async (api) => {
@@ -161,14 +167,34 @@ describe("a node that leaves", () => {
     return [counts.accepted > 246, counts.accepted - counts.read]
   })
 
-  same("doesn't wait for a suspected member", [true, logged(/dropped unsent.*not responding/)], async (api) => {
-    const { net, sending } = await withReader(api, Infinity)
-    await net.start("a", sending(Infinity))
-    await net.advance(1)
-    await net.partition("a", "b")
+  same("sends the rest to a suspected member that comes back", { read: 900, logs: [] }, async (api) => {
+    const { counts, net, sending } = await withReader(api, 0.1)
+    await net.on("a", sending(900))
+    await net.freeze("b")
     await net.advance(4)
-    return [(await net.stop("a")) < 3, net.logs]
+    await net.start("a", leave)
+    await net.advance(0.5)
+    await net.resume("b")
+    await net.advance(3)
+    return { read: counts.read, logs: net.logs.filter((line) => line.startsWith("dropped")) }
   })
+
+  for (const fate of ["stays silent", "is killed", "leaves too"]) {
+    const logs = fate === "leaves too" ? [] : logged(/dropped unsent.*not responding/)
+    same(`stops waiting for a member that ${fate}`, { hasLeft: true, logs }, async (api) => {
+      const { net, sending } = await withReader(api, Infinity)
+      await net.start("a", sending(Infinity))
+      await net.advance(1)
+      if (fate === "stays silent") await net.partition("a", "b")
+      await net.advance(5)
+      const leaving = await net.start("a", leave)
+      await net.advance(0.1)
+      if (fate === "is killed") await net.kill("b")
+      if (fate === "leaves too") await net.start("b", leave)
+      await net.advance(2.4)
+      return { hasLeft: leaving.outcome !== "pending", logs: net.logs.filter((line) => line.includes("unsent")) }
+    })
+  }
 
   same("doesn't wait for its own reader", 0, async (api) => {
     const { net, sending } = await withReader(api, Infinity, "a")

@@ -32,6 +32,8 @@ export interface Net<Host extends string> {
   /** Shuts a node down, and returns how many whole seconds that has taken. */
   readonly stop: (host: Host) => Promise<number>
   readonly kill: (host: Host) => Promise<void>
+  readonly freeze: (host: Host) => Promise<void>
+  readonly resume: (host: Host) => Promise<void>
   /** Resets the connection between two hosts. */
   readonly cut: (a: Host, b: Host) => Promise<void>
   /** Drops all packets between two hosts. */
@@ -57,6 +59,8 @@ const withNode = async <Host extends string>(hosts: ReadonlyArray<Host>): Promis
       return Math.round((net.now.getTime() - since) / 1_000)
     },
     kill: async (host) => net.kill(host),
+    freeze: async (host) => net.freeze(host),
+    resume: async (host) => net.resume(host),
     cut: async (a, b) => net.cut(a, b),
     partition: async (a, b) => net.partition([a], [b])
   }
@@ -83,6 +87,8 @@ const withEffect = async <Host extends string>(hosts: ReadonlyArray<Host>): Prom
     sleep: (seconds) => perform(Effect.sleep(seconds * 1_000)),
     stop: async (host) => Math.round(Duration.toSeconds((await perform(Effect.timed(nodes[host].stop)))[0])),
     kill: (host) => perform(nodes[host].kill),
+    freeze: (host) => perform(network.pause(host)),
+    resume: (host) => perform(network.resume(host)),
     cut: (a, b) => perform(network.cut(a, b)),
     partition: (a, b) => perform(network.partition([[a], [b]]))
   }
