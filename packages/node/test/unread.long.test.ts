@@ -41,7 +41,10 @@ describe("messages that no loop reads", () => {
       assert.strictEqual((await a.bytes("files").broadcast(new Uint8Array(size))).length, 3)
     }
     assert.deepStrictEqual(await Promise.all([heardByC, heardByD]), [size, messages])
-    assert.match(b.warnings.join("\n"), /dropped incoming messages, because their channel is not open on this node/)
+    assert.match(
+      b.warnings.join("\n"),
+      /dropped incoming messages, because nothing is reading their channel on this node/
+    )
     assert.match(c.warnings.join("\n"), /dropped \d+ messages, because nothing read them within 5 s/)
   })
 })

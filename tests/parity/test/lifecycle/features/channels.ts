@@ -80,7 +80,7 @@ export const channels = (scene: Scene): Feature => {
     let left = 1 + below(30)
     const latest = orders.get(held) ?? orders.set(held, new Map()).get(held)
     const onMessage = (from: string, number: number, isLoop: boolean) => {
-      if (!isLoop) held.onCallback()
+      scene.check(isLoop || !(held.isClosing || run.hasLeft), `a listener on ${run.name} got a message after its end`)
       const arrived = place.arrived.get(from) ?? place.arrived.set(from, []).get(from)
       const last = latest.get(from) ?? 0
       scene.check(number > last, `on ${run.name}, message ${number} from ${from} came after ${last}`)
@@ -173,9 +173,11 @@ export const channels = (scene: Scene): Feature => {
       await scene.settled()
       for (const { accepted, arrived, closedAt, interruptions, name, run } of all) {
         const isAbout = (line: string): boolean => line.includes(`channel=${name}`)
-        // The warning about a channel that isn't open has no count, and stands for all channels.
+        // The line about a channel without a reader has no count, and stands for all channels.
         const counts = run.drops.map((line) =>
-          line.includes("is not open") ? Infinity : Number((isAbout(line) && /^dropped (\d+)/.exec(line)?.[1]) || 0)
+          line.startsWith("dropped incoming")
+            ? Infinity
+            : Number((isAbout(line) && /^dropped (\d+)/.exec(line)?.[1]) || 0)
         )
         let reported = counts.reduce((sum, count) => sum + count, 0)
         let excused = interruptions

@@ -18,6 +18,10 @@ export interface MessageSource {
   readonly wakeAll: () => void
   /** Marks the channel as having no reader for now. Its senders then get their credit back without waiting for one. */
   readonly setIdle: (isIdle: boolean) => void
+  /** Records whether messages are waiting now. Every read does so, and a reader calls this when it stops. */
+  noteBacklog(): void
+  /** Whether no message was waiting at that time, so that any unread ones have come too late for the reader. */
+  hasKeptUp(): boolean
 }
 
 /**
@@ -52,6 +56,8 @@ const sourceOfReceive = (receive: ByteChannel["receive"]): MessageSource => {
     }),
     isClosed: () => false,
     wakeAll: () => {},
-    setIdle: () => {}
+    setIdle: () => {},
+    noteBacklog: () => {},
+    hasKeptUp: () => false
   }
 }

@@ -25,7 +25,8 @@ const passes = async (count: number): Promise<void> => {
 const opened = () => {
   const mailboxes = new Mailboxes(
     () => {},
-    () => true
+    () => true,
+    () => false
   )
   const mailbox = mailboxes.open("chat")
   if (mailbox === undefined) throw new Error("the channel is open already")

@@ -42,7 +42,8 @@ const encoded = (schema: AnySchema, message: unknown, compact: boolean): Uint8Ar
 const opened = (schema: AnySchema) => {
   const mailboxes = new Mailboxes(
     () => {},
-    () => true
+    () => true,
+    () => false
   )
   const mailbox = mailboxes.open("typed")
   if (mailbox === undefined) throw new Error("the channel is open already")
