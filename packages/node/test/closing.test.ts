@@ -76,6 +76,16 @@ describe("a message that a schema is still checking", () => {
   })
 })
 
+it("a listener that keeps sending to its own node doesn't keep the app from closing the channel", async () => {
+  const a = await joinTest(settings("a"))
+  let count = 0
+  const channel = a.channel("ticks").on("message", () => void (++count < 1_000 && channel.send(a.self.name, count)))
+  await channel.send(a.self.name, 0)
+  await once(channel, "message")
+  await channel.close()
+  expect([count < 1_000, a.warnings]).toEqual([true, []])
+})
+
 it("a handler doesn't start if its server has closed while a schema was checking the input", async () => {
   const a = await joinTest({ ...settings("a"), drainTimeout: 1 })
   const { open, schema, started } = gated()
