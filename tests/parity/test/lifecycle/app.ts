@@ -1,4 +1,5 @@
 /** What a plan can do with a node, in a form that fits both APIs. `nodeApp.ts` and `effectApp.ts` implement it. */
+import type { Cluster } from "@gc/node"
 
 /** Something that the app has opened. */
 export interface Thing {
@@ -56,6 +57,8 @@ export interface Presence extends Thing {
 }
 
 export interface App {
+  /** The cluster of an app that uses `@gc/node`, for the promises that only that API makes. */
+  readonly cluster?: Cluster
   readonly name: string
   readonly addresses: ReadonlyArray<string>
   readonly members: () => Promise<ReadonlyArray<{ readonly name: string; readonly metadata: Record<string, string> }>>

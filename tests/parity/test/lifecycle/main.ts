@@ -7,9 +7,12 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { callsOrStreams } from "./features/calls.ts"
 import { channels } from "./features/channels.ts"
 import { jobs } from "./features/jobs.ts"
+import { lastWords } from "./features/lastWords.ts"
 import { members } from "./features/members.ts"
 import { presence } from "./features/presence.ts"
+import { stops } from "./features/stops.ts"
 import { topics } from "./features/topics.ts"
+import { transfers } from "./features/transfers.ts"
 import { chooser, type Plan, type Step } from "./plan.ts"
 import { Scene, turns } from "./scene.ts"
 
@@ -20,7 +23,10 @@ const makers = {
   calls: callsOrStreams(false),
   streams: callsOrStreams(true),
   presence,
-  jobs
+  jobs,
+  transfers,
+  lastWords,
+  stops
 }
 
 /** Performs the steps. Each one is started by the pause before it, so that a callback isn't replaced by a promise. */
@@ -66,7 +72,7 @@ const examine = async (scene: Scene): Promise<void> => {
   for (const feature of Object.values(features)) feature.calm?.()
   await scene.settled()
   await scene.agree()
-  for (const feature of Object.values(features)) await feature.atRest()
+  for (const feature of Object.values(features)) await feature.atRest?.()
   for (const run of scene.running) void scene.leave(run, () => run.leave(scene.plan.seed % 3 === 0))
   await scene.until("the nodes to leave", haveLeft)
   await scene.settled()

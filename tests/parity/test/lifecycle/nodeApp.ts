@@ -24,7 +24,7 @@ const schema = <T>() => ({
   }
 })
 
-const slowSchema = schema<Numbered>()
+export const slowSchema = schema<Numbered>()
 
 type Received = Message<Numbered> | { readonly from: string; readonly message?: undefined }
 
@@ -64,6 +64,7 @@ const asThrown = (error: Error): never => {
 }
 
 export const appOf = (cluster: Cluster, leave: App["leave"]): App => ({
+  cluster,
   name: cluster.self.name,
   addresses: cluster.self.addresses,
   leave,

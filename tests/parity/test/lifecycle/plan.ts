@@ -1,4 +1,4 @@
-/** Makes a careless program from a seed. A plan is plain data, and it still makes sense if any of its steps is deleted. */
+/** Makes a program from a seed. A plan is plain data, and it still makes sense if any of its steps is deleted. */
 import { makeRandom } from "@gc/core/protocol"
 
 /** The verbs of each feature. One that is listed several times is chosen more often. */
@@ -16,11 +16,18 @@ type Feature = keyof typeof verbs
 
 const features = Object.keys(verbs) as Array<Feature>
 
+/** The verbs of correct programs, to which gc promises more. Each is a whole piece of work. */
+const correctVerbs = {
+  transfers: ["transfer", "transfer", "transfer", "transferAndLeave"],
+  lastWords: ["stepDown"],
+  stops: ["stop"]
+} as const
+
 /** `wrapped` is an Effect app that uses `@gc/node/effect`. */
 export type Api = "node" | "effect" | "wrapped"
 
 export interface Step {
-  readonly feature: Feature
+  readonly feature: Feature | keyof typeof correctVerbs
   readonly verb: string
   /** The indexes of the acting node, and of the receiver. */
   readonly on: number
@@ -77,4 +84,22 @@ export const planOf = (seed: number): Plan => {
     if (below(12) === 0) steps.push({ ...step, feature: "members", verb: "join", on: below(apis.length) })
   }
   return { seed, apis, maxOps: below(4) === 0 ? 2_048 : 8 + below(63), steps }
+}
+
+/** Makes a correct program. Its fibers yield as rarely as they do by default, so that its readers keep up. */
+export const correctPlanOf = (feature: keyof typeof correctVerbs, seed: number): Plan => {
+  const { below, pick } = chooser(seed)
+  const others = Array.from({ length: 1 + below(2) }, () => pick(["node", "effect", "effect", "wrapped"]))
+  const apis = [pick(["node", "wrapped"]), ...others]
+  const steps = Array.from({ length: feature === "transfers" ? 8 : 3 }, (_, index): Step => ({
+    feature,
+    verb: pick(correctVerbs[feature]),
+    on: index % apis.length,
+    to: below(apis.length),
+    name: "x",
+    count: 1,
+    style: below(2 ** 30),
+    after: pick(["microtask", "callback"])
+  }))
+  return { seed, apis, maxOps: 2_048, steps }
 }

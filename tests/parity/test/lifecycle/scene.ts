@@ -13,6 +13,7 @@ export interface Run extends App {
   readonly api: Api
   /** The lines of its log that report a loss. */
   readonly drops: Array<string>
+  readonly warnings: Array<string>
   isLeaving: boolean
   hasLeft: boolean
   /** The milliseconds that leaving has taken. */
@@ -38,7 +39,7 @@ export interface Feature {
   /** Removes whatever would keep the feature's work from ending, once the steps are over. */
   readonly calm?: () => void
   /** Checks the feature once all work has ended. */
-  readonly atRest: () => Promise<void>
+  readonly atRest?: () => Promise<void>
   /** Checks it once all nodes have left. */
   readonly atEnd?: () => void
 }
@@ -143,6 +144,7 @@ export class Scene {
     const api = this.plan.apis[place]
     const name = `n${place}-${++this.#joins}@127.0.0.1`
     const drops: Array<string> = []
+    const warnings: Array<string> = []
     const app = await { node: joinWithNode, effect: joinWithEffect, wrapped: joinWrapped }[api]({
       name,
       signal,
@@ -153,9 +155,10 @@ export class Scene {
       log: (level, text) => {
         this.check(level !== "error" && level !== "fatal", `${name} logged an error: ${text}`)
         if (text.startsWith("dropped")) drops.push(text)
+        if (level === "warn") warnings.push(text)
       }
     })
-    const run: Run = { ...app, api, drops, isLeaving: false, hasLeft: false, leftIn: 0 }
+    const run: Run = { ...app, api, drops, warnings, isLeaving: false, hasLeft: false, leftIn: 0 }
     this.runs.push(run)
     await this.agree()
     this.places[place] = run
