@@ -9,13 +9,16 @@ import * as Scope from "effect/Scope"
 /** Whether a member has announced that it is registered as a runner. */
 export const isAnnounced = ({ metadata }: Member): boolean => ownValue(metadata, ownKeys.runner) !== undefined
 
-/** Announces to all members whether this node is registered as a runner. They read the list of runners again after each change. */
+/** Announces a machine ID to all members, in one entry of this node's metadata. */
 export interface Announcement {
   readonly announce: (machine: MachineId) => Effect.Effect<void>
   readonly withdraw: Effect.Effect<void>
 }
 
-export const makeAnnouncement = (cluster: Cluster.Service): Effect.Effect<Announcement, never, Scope.Scope> =>
+export const makeAnnouncement = (
+  cluster: Cluster.Service,
+  key: string
+): Effect.Effect<Announcement, never, Scope.Scope> =>
   Effect.gen(function* () {
     const scope = yield* Effect.scope
     let current: Scope.Closeable | undefined
@@ -30,11 +33,9 @@ export const makeAnnouncement = (cluster: Cluster.Service): Effect.Effect<Announ
         Effect.gen(function* () {
           yield* withdraw
           current = yield* Scope.fork(scope)
-          // A failure is only logged: without the announcement, the other nodes just find this
-          // runner a little later.
-          yield* cluster
-            .annotate(ownKeys.runner.key, `${machine}`)
-            .pipe(Scope.provide(current), Effect.ignore({ log: "Warn" }))
+          // A failure is only logged: without the announcement, the other nodes just find a
+          // runner a little later, and this node still avoids their machine IDs.
+          yield* cluster.annotate(key, `${machine}`).pipe(Scope.provide(current), Effect.ignore({ log: "Warn" }))
         })
     }
   })
