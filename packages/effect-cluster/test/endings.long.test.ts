@@ -3,7 +3,8 @@ import { afterAll, assert, describe, it } from "@effect/vitest"
 import { isFull, seeds } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { examine } from "./endings/judge.ts"
-import { generate, generateCalls } from "./endings/situation.ts"
+import { generateWorkflows } from "./endings/plans.ts"
+import { generate, generateCalls, type Situation } from "./endings/situation.ts"
 
 /** The seeds of rare situations from `generateCalls`. */
 const rare = [
@@ -21,12 +22,17 @@ describe("calls to entities and workflows keep their promise", () => {
     if (isFull) process.stdout.write(`How often each limit applied: ${JSON.stringify(excused, undefined, 2)}\n`)
   })
 
+  const check = Effect.fnUntraced(function* (situation: Situation) {
+    const { excuses, history, violations } = yield* examine(situation)
+    for (const limit of excuses) excused[limit] = (excused[limit] ?? 0) + 1
+    assert.deepStrictEqual(violations, [], JSON.stringify({ ...situation, faults: history.faults }))
+  })
+
   it.live.each(seeds(`1-15,${rare.join()}`, `1-200,${rare.join()}`))("in the situation with the seed %i", (seed) =>
-    Effect.gen(function* () {
-      const situation = rare.includes(seed) ? generateCalls(seed) : generate(seed)
-      const { excuses, history, violations } = yield* examine(situation)
-      for (const limit of excuses) excused[limit] = (excused[limit] ?? 0) + 1
-      assert.deepStrictEqual(violations, [], JSON.stringify({ ...situation, faults: history.faults }))
-    })
+    check(rare.includes(seed) ? generateCalls(seed) : generate(seed))
+  )
+
+  it.live.each(seeds(10, 200))("with the compensations and cancellations of the seed %i", (seed) =>
+    check(generateWorkflows(seed))
   )
 })

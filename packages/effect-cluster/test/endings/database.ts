@@ -16,6 +16,19 @@ export type Outages = Record<(typeof databaseFaults)[number], number>
 
 const failure = (cause: unknown) => new SqlError({ reason: new ConnectionError({ cause }) })
 
+interface StoredExit {
+  readonly value?: { readonly exit?: StoredExit }
+  readonly cause?: ReadonlyArray<{ readonly error?: string; readonly defect?: unknown }>
+}
+
+/** Describes the reply of a workflow or an activity as "pending", "succeeded" or "interrupted", or by its errors and defects. */
+const resultOf = (reply: StoredExit | null) => {
+  const exit = reply?.cause === undefined ? reply?.value?.exit : reply
+  if (exit === undefined) return "pending"
+  const reasons = exit.cause?.map(({ defect, error }) => error ?? JSON.stringify(defect) ?? "interrupted")
+  return reasons === undefined ? "succeeded" : [...new Set(reasons)].join(" and ")
+}
+
 export const makeDatabase = Effect.fnUntraced(function* (latency: number) {
   const clock = yield* Clock.Clock
   const now = () => clock.currentTimeMillisUnsafe()
@@ -75,5 +88,13 @@ export const makeDatabase = Effect.fnUntraced(function* (latency: number) {
   const firedTimers = () =>
     database.prepare("SELECT 1 FROM cluster_messages WHERE deliver_at IS NOT NULL AND processed").all().length
 
-  return { clientOf, firedTimers }
+  const storedResults = () => {
+    const rows = database.prepare(`
+      SELECT entity_id || coalesce(' ' || iif(tag = 'activity', m.payload ->> 'name', NULL), '') AS name, r.payload AS reply
+      FROM cluster_messages m LEFT JOIN cluster_replies r ON r.request_id = m.id
+      WHERE tag IN ('run', 'activity') AND deliver_at IS NULL`)
+    return Object.fromEntries(rows.all().map(({ name, reply }) => [String(name), resultOf(JSON.parse(String(reply)))]))
+  }
+
+  return { clientOf, firedTimers, storedResults }
 })

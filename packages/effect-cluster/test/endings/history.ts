@@ -33,12 +33,45 @@ export interface Attempt extends Span {
   left?: "timeout" | "stop" | "death"
 }
 
+/**
+ * Something that has happened to the workflow of a plan. A `suspension` is any interruption of its body, including one by a move.
+ * A `takeover` accompanies the first replay on another node.
+ */
+export interface Moment {
+  /** The index of its plan in the situation. */
+  readonly plan: number
+  readonly what:
+    | "play"
+    | "replay"
+    | "takeover"
+    | "start"
+    | "finish"
+    | "suspension"
+    | "cancellation"
+    | "end"
+    | "undoing"
+    | "undone"
+    | "finalizer"
+  /** The name of the step, or for a finalizer the tag of the exit that it was given. */
+  readonly step?: string | undefined
+  readonly node: string
+  readonly at: number
+}
+
 export interface History {
+  readonly moments: Array<Moment>
+  /** What the database says about each execution, and about its activities under the keys `EXECUTION NAME`. */
+  results: Readonly<Record<string, string>>
   readonly attempts: Array<Attempt>
   readonly runs: Array<Run>
   readonly copies: Array<Copy>
   readonly faults: Array<Span & Pick<Event, "fault">>
   /** The warnings and errors of Effect Cluster and of this package. */
-  readonly log: Array<{ readonly at: number; readonly node: string; readonly text: string }>
+  readonly log: Array<{
+    readonly at: number
+    readonly node: string
+    readonly text: string
+    readonly fields: Readonly<Record<string, unknown>>
+  }>
   endedAt: number
 }

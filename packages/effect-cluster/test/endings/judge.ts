@@ -5,6 +5,7 @@ import * as Exit from "effect/Exit"
 import * as Predicate from "effect/Predicate"
 import { entityOf, items } from "./app.ts"
 import type { Attempt, History, Run, Span } from "./history.ts"
+import { isBeyondRepair, judgePlans } from "./judgePlans.ts"
 import { type Options, play } from "./play.ts"
 import { databaseFaults, type Event, faults, isPersisted, isStream, type Situation } from "./situation.ts"
 
@@ -290,13 +291,17 @@ const judge = (situation: Situation, history: History) => {
     report("the singleton has stopped in silence")
   }
   for (const { node, to } of history.faults) if (to === Infinity) report(`${node} never stopped`)
+  judgePlans(situation.plans ?? [], history, report)
   return { violations, excuses }
 }
 
-/** Plays a situation, and judges it. It ends early once every call and handler has ended, and nothing is wrong. */
+/** Plays a situation, and judges it. It ends early once every call and handler has ended, and waiting can't change the verdict. */
 export const examine = (situation: Situation, options?: Options) => {
-  const isSettled = (history: History) =>
-    [...history.attempts, ...history.runs.filter(({ entity }) => entity !== "Feed")].every(({ to }) => to < Infinity) &&
-    judge(situation, history).violations.length === 0
+  const isSettled = (history: History) => {
+    const spans = [...history.attempts, ...history.runs.filter(({ entity }) => entity !== "Feed")]
+    if (spans.some(({ to }) => to === Infinity)) return false
+    const { violations } = judge(situation, history)
+    return violations.length === 0 || violations.some(isBeyondRepair)
+  }
   return Effect.map(play(situation, isSettled, options), (history) => ({ history, ...judge(situation, history) }))
 }

@@ -5,6 +5,7 @@ import { TestNodes } from "@gc/testkit"
 import * as Clock from "effect/Clock"
 import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
 import type * as Context from "effect/Context"
+import * as Deferred from "effect/Deferred"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Latch from "effect/Latch"
@@ -12,7 +13,7 @@ import * as Layer from "effect/Layer"
 import * as Logger from "effect/Logger"
 import * as Metric from "effect/Metric"
 import * as Random from "effect/Random"
-import { MinimumLogLevel } from "effect/References"
+import { CurrentLogAnnotations, MinimumLogLevel } from "effect/References"
 import * as Scope from "effect/Scope"
 import { SqlClient } from "effect/sql/SqlClient"
 import * as TestClock from "effect/testing/TestClock"
@@ -20,7 +21,9 @@ import * as EffectCluster from "../../src/index.ts"
 import { layerApp, send } from "./app.ts"
 import { makeDatabase, type Outages } from "./database.ts"
 import type { Attempt, History } from "./history.ts"
-import { type Call, type Event, randomOf, type Situation } from "./situation.ts"
+import { drive, layerPlanned, type Note } from "./plannedApp.ts"
+import type { Aim, Plan } from "./plans.ts"
+import type { Call, Event, Situation } from "./situation.ts"
 
 export type Layers = Pick<typeof EffectCluster, "layer" | "layerClientOnly">
 
@@ -44,26 +47,14 @@ interface Process {
   services?: Context.Context<Effect.Services<ReturnType<typeof send>>>
 }
 
-/** Effect draws a client's machine ID with `Math.random`. This makes it repeatable, and unlike the low IDs of the runners. */
-const seedMachineIds = (seed: number) =>
-  Effect.acquireRelease(
-    Effect.sync(() => {
-      const [original, random] = [Math.random, randomOf(`machines ${seed}`)]
-      Math.random = () => 0.1 + 0.9 * random()
-      return original
-    }),
-    (original) => Effect.sync(() => (Math.random = original))
-  )
-
 const playOut = Effect.fnUntraced(function* (
   situation: Situation,
   { layers = EffectCluster, ...limits }: Options,
   isSettled: (history: History) => boolean
 ) {
-  const { calls, events, latency, seed } = situation
-  yield* seedMachineIds(seed)
+  const { calls, events, latency, plans = [], seed } = situation
   yield* TestClock.setTime(Date.UTC(2030, 0))
-  const { clientOf, firedTimers } = yield* makeDatabase(situation.databaseLatency)
+  const { clientOf, firedTimers, storedResults } = yield* makeDatabase(situation.databaseLatency)
   const hosts = [
     ...(situation.hasClient ? ["client"] : []),
     ...Array.from({ length: situation.runners }, (_, n) => `r${n}`)
@@ -73,12 +64,37 @@ const playOut = Effect.fnUntraced(function* (
   const clock = yield* Clock.Clock
   const zero = clock.currentTimeMillisUnsafe() + warmUp
   const now = () => clock.currentTimeMillisUnsafe() - zero
-  const history: History = { attempts: [], runs: [], copies: [], faults: [], log: [], endedAt: 0 }
+  const history: History = {
+    attempts: [],
+    runs: [],
+    copies: [],
+    faults: [],
+    log: [],
+    moments: [],
+    results: {},
+    endedAt: 0
+  }
   const processes: Array<Process> = []
   const running = () => processes.filter(({ awake, state }) => state === "running" && awake.isOpen())
   const isRunner = ({ host }: Process) => host !== "client"
   const isOld = ({ host }: Process) => host === "r0" && calls.some(({ kind }) => kind === "Redeem")
   const fork = <A, E>(effect: Effect.Effect<A, E>) => Effect.forkDetach(effect, { startImmediately: true })
+
+  const aims: Array<Aim & { readonly plan: number; readonly reached: Deferred.Deferred<void> }> = []
+  const reach = (plan: number, aim: Aim) => {
+    const reached = Deferred.makeUnsafe<void>()
+    aims.push({ ...aim, plan, reached })
+    return Deferred.await(reached)
+  }
+  const noteOn =
+    (process: Process): Note =>
+    (plan, what, step) =>
+      Effect.suspend(() => {
+        if (process.state === "dead") return Effect.void
+        history.moments.push({ plan, what, step, node: process.host, at: now() })
+        const hits = aims.filter((aim) => aim.plan === plan && aim.what === what && (aim.step ?? step) === step)
+        return Effect.forEach(hits, ({ reached }) => Deferred.succeed(reached, undefined), { discard: true })
+      })
 
   const launch = Effect.fnUntraced(function* (host: string, node: TestNodes.TestNode) {
     const process: Process = {
@@ -91,16 +107,19 @@ const playOut = Effect.fnUntraced(function* (
       state: "starting"
     }
     processes.push(process)
-    const logger = Logger.make(({ message }) => {
-      if (process.state !== "dead") history.log.push({ at: now(), node: host, text: String(message) })
+    const logger = Logger.make(({ fiber, message }) => {
+      const fields = fiber.getRef(CurrentLogAnnotations)
+      if (process.state !== "dead") history.log.push({ at: now(), node: host, text: String(message), fields })
     })
     const ownClock = Object.assign(Object.create(network.clock(host)) as Clock.Clock, {
       sleep: (...given: Parameters<typeof clock.sleep>) => Effect.andThen(clock.sleep(...given), process.awake.await)
     })
     const options = { shardingConfig: { shardsPerGroup: 8, ...situation.config } }
     const app = isRunner(process) ? layerApp(situation, history, host, now, isOld(process)) : Layer.empty
+    const planned = isRunner(process) && plans.length > 0 ? layerPlanned(plans, history, noteOn(process)) : Layer.empty
     const build = Effect.gen(function* () {
-      process.services = yield* app.pipe(
+      process.services = yield* planned.pipe(
+        Layer.provideMerge(app),
         Layer.provideMerge(ClusterWorkflowEngine.layer),
         Layer.provideMerge(isRunner(process) ? layers.layer(options) : layers.layerClientOnly(options)),
         Layer.provideMerge([
@@ -120,7 +139,7 @@ const playOut = Effect.fnUntraced(function* (
   })
 
   const join = Effect.suspend(() => {
-    const host = `r${processes.filter(isRunner).length}`
+    const host = `r${situation.runners + history.faults.filter(({ fault }) => fault === "join").length}`
     history.faults.push({ fault: "join", node: host, from: now(), to: now() })
     return Effect.flatMap(Effect.orDie(start(host)), (node) => launch(host, node))
   })
@@ -210,16 +229,39 @@ const playOut = Effect.fnUntraced(function* (
     }
   })
 
+  const startPlan = Effect.fnUntraced(function* (plan: Plan, id: number) {
+    const strike = Effect.fnUntraced(function* (event: Aim & Event) {
+      yield* reach(id, event)
+      if (event.at > 0) yield* Effect.sleep(event.at)
+      const owner = history.moments.findLast((moment) => moment.plan === id && moment.node !== "client")!.node
+      const on = running().findIndex(({ host }) => host === owner)
+      // An owner that is already stopping can still lose its database, but the client has to stay.
+      if (on >= 0) yield* inject({ ...event, on })
+      else if (event.fault !== "stop" && event.fault !== "kill") yield* inject({ ...event, on: 0, isForAll: true })
+    })
+    for (const event of plan.events ?? []) yield* fork(strike(event))
+    const client = processes[0]!
+    yield* fork(
+      Effect.provideContext(
+        drive(id, plan, noteOn(client), (aim) => reach(id, aim)),
+        client.services!
+      )
+    )
+  })
+
+  const keepOneRunner = Effect.suspend(() => (running().some(isRunner) ? Effect.void : join))
+
   for (const host of hosts) yield* launch(host, nodes[host]!)
   const healedAt = Math.max(0, ...calls.map(({ at }) => at), ...events.map(({ at, lasts = 0 }) => at + lasts))
   const steps = [
     ...calls.map((call, id) => ({ at: call.at, run: makeCall(call, id) })),
+    ...plans.map((plan, id) => ({ at: 0, run: startPlan(plan, id) })),
     ...events.map((event) => ({ at: event.at, run: inject(event) })),
     {
       at: healedAt + 1_000,
       run: Effect.suspend(() => Effect.forEach(running().filter(isOld), stop, { discard: true }))
     },
-    { at: healedAt + 1_000, run: Effect.suspend(() => (running().some(isRunner) ? Effect.void : join)) }
+    { at: healedAt + 1_000, run: keepOneRunner }
   ]
   for (const { at, run } of steps.toSorted((one, other) => one.at - other.at)) {
     if (at > now()) yield* TestClock.adjust(at - now())
@@ -233,11 +275,14 @@ const playOut = Effect.fnUntraced(function* (
     Math.max(
       healedAt,
       timers.at,
+      history.moments.at(-1)?.at ?? 0,
       ...Object.values(situation.troubles).map(({ until }) => until),
       ...[...history.attempts, ...history.runs].flatMap(({ from, to }) => [from, to]).filter(Number.isFinite)
     )
   do {
     yield* TestClock.adjust("5 seconds")
+    if (plans.length > 0) yield* keepOneRunner
+    history.results = storedResults()
     history.endedAt = now()
     if (firedTimers() > timers.fired) timers = { fired: firedTimers(), at: now() }
   } while (!isSettled(history) && now() - movedAt() < patience && now() < 3_600_000)
@@ -245,13 +290,15 @@ const playOut = Effect.fnUntraced(function* (
   // Closing the nodes would change the history, so this returns a copy.
   for (const { awake } of processes) awake.closeUnsafe()
   const copy = <A>(all: Array<A>) => all.map((each) => ({ ...each }))
-  const { attempts, copies, endedAt, faults, log, runs } = history
+  const { attempts, copies, endedAt, faults, log, moments, results, runs } = history
   return {
     attempts: copy(attempts),
     runs: copy(runs),
     copies: copy(copies),
     faults: copy(faults),
     log: copy(log),
+    moments: copy(moments),
+    results,
     endedAt
   } satisfies History
 })

@@ -1,6 +1,7 @@
 /** Generates a situation from a seed: some nodes, the calls that they make, and what goes wrong meanwhile. */
 import { createHash } from "node:crypto"
 import type * as EffectCluster from "../../src/index.ts"
+import type { Plan } from "./plans.ts"
 
 /** The kinds of call. `app.ts` describes each. */
 const kinds = ["Ask", "AskOdd", "Watch", "Store", "StoreOdd", "Insist", "Book", "Rows", "Redeem", "Order"] as const
@@ -81,15 +82,36 @@ export interface Situation {
   readonly singleton: "runs" | "fails"
   readonly calls: ReadonlyArray<Call>
   readonly events: ReadonlyArray<Event>
+  /** Workflows with steps of their own, which the client starts at the time 0. */
+  readonly plans?: ReadonlyArray<Plan>
+}
+
+/** One runner, and a client that calls it. */
+export const calm: Situation = {
+  seed: 0,
+  runners: 1,
+  hasClient: true,
+  latency: 1,
+  databaseLatency: 2,
+  config: {},
+  entityOptions: {},
+  loadTime: 0,
+  saveTime: 0,
+  troubles: {},
+  forksStreams: false,
+  knowsSignals: true,
+  singleton: "runs",
+  calls: [],
+  events: []
 }
 
 /** Returns a generator of numbers from 0 up to 1. */
-export const randomOf = (seed: string) => {
+const randomOf = (seed: string) => {
   let count = 0
   return () => createHash("sha256").update(`${seed} ${count++}`).digest().readUInt32BE() / 2 ** 32
 }
 
-const diceOf = (seed: string) => {
+export const diceOf = (seed: string) => {
   const random = randomOf(seed)
   const below = (limit: number) => Math.floor(random() * limit)
   const chance = (probability: number) => random() < probability
@@ -97,7 +119,8 @@ const diceOf = (seed: string) => {
   return { below, chance, pick }
 }
 
-const times = <A>(length: number, make: (index: number) => A) => Array.from({ length }, (_, index) => make(index))
+export const times = <A>(length: number, make: (index: number) => A) =>
+  Array.from({ length }, (_, index) => make(index))
 
 /** Generates calls and faults, for entities whose own code behaves. */
 export const generateCalls = (seed: number): Situation => {

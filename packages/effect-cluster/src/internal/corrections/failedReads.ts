@@ -1,0 +1,80 @@
+/**
+ * The workflow engine gives up on two of its own reads after four attempts, and treats the outage as a defect of the workflow.
+ * It runs the compensations, and then either stores that defect or plays the workflow again. This only steps in at that point.
+ *
+ * - Before it repeats an activity that has moved or suspended, the engine reads its old reply. The activity is now requested
+ *   again, which waits for the database or for a move, like any other activity.
+ * - When a run suspends or moves, the engine looks for a cancellation. That can't be interrupted, so it must not wait. It finds
+ *   nothing instead, which is safe because a cancellation wakes its workflow with a message of its own.
+ */
+import { PersistenceError } from "effect/cluster/ClusterError"
+import type { Snowflake } from "effect/cluster/Snowflake"
+import * as Context from "effect/Context"
+import * as Effect from "effect/Effect"
+import * as Option from "effect/Option"
+import type * as Scope from "effect/Scope"
+import type { Correction } from "./correction.ts"
+import { type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
+
+/** The key of the message that cancels a workflow, and how often the engine tries to read it. */
+const signal = "Workflow/InterruptSignal"
+const maxAttempts = 4
+
+/** One run's lookup of its cancellation, which takes several statements if it finds a request. */
+interface Lookup {
+  readonly handlers: Scope.Scope
+  failures: number
+  requestId?: Snowflake | undefined
+}
+
+const CurrentLookup = Context.Reference<Lookup | undefined>("@gc/effect-cluster/CurrentLookup", {
+  defaultValue: () => undefined
+})
+
+/** The defect does no harm once the handlers have closed, and going on would then delay the stop. */
+const orNothing = <A, E>(lookup: Lookup, read: Effect.Effect<A, E>, nothing: A): Effect.Effect<A, E> =>
+  read.pipe(
+    Effect.catch((error) =>
+      ++lookup.failures < maxAttempts || isClosed(lookup.handlers) ? Effect.fail(error) : Effect.succeed(nothing)
+    )
+  )
+
+const readRows = <A, E>(
+  ids: Iterable<Snowflake>,
+  read: (ids: Array<Snowflake>) => Effect.Effect<Array<A>, E>
+): Effect.Effect<Array<A>, E> =>
+  CurrentLookup.use((lookup) => {
+    const all = [...ids]
+    return lookup?.requestId !== undefined && all.includes(lookup.requestId)
+      ? orNothing(lookup, read(all), [])
+      : read(all)
+  })
+
+const repeatActivities = (base: Engine): Partial<Engine> => {
+  // A defect of the activity's own code doesn't arrive here, because it is part of the result.
+  const activityExecute: Engine["activityExecute"] = (...given) =>
+    Effect.catchCauseIf(
+      base.activityExecute(...given),
+      ({ reasons }) => reasons.every((reason) => reason._tag === "Die" && reason.defect instanceof PersistenceError),
+      () => activityExecute(...given)
+    )
+  return { activityExecute }
+}
+
+export const failedReads: Correction = () => ({
+  sharding: withRuns((run, handlers) =>
+    Effect.provideService(withEngine(run, repeatActivities), CurrentLookup, { handlers, failures: 0 })
+  ),
+  engineStorage: (base) => ({
+    requestIdForPrimaryKey: (key, ...rest) =>
+      CurrentLookup.use((lookup) => {
+        const read = base.requestIdForPrimaryKey(key, ...rest)
+        if (lookup === undefined || key.id !== signal) return read
+        return Effect.tap(orNothing(lookup, read, Option.none()), (id) =>
+          Effect.sync(() => (lookup.requestId = Option.getOrUndefined(id)))
+        )
+      }),
+    repliesForUnfiltered: (ids, ...rest) => readRows(ids, (all) => base.repliesForUnfiltered(all, ...rest)),
+    unprocessedMessagesById: (ids, ...rest) => readRows(ids, (all) => base.unprocessedMessagesById(all, ...rest))
+  })
+})

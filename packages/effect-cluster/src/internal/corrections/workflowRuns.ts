@@ -1,0 +1,52 @@
+/**
+ * Lets a correction wrap each run of a workflow, which is one play of its body together with its finalizers.
+ *
+ * The app builds the workflow engine itself, so gc can't replace it. However, the engine registers each workflow as an entity with
+ * a `run` handler, and the workflow's code finds the engine in the context of that handler.
+ */
+import * as Cause from "effect/Cause"
+import { Abandon } from "effect/cluster/ClusterSchema"
+import * as Context from "effect/Context"
+import * as Effect from "effect/Effect"
+import type * as Scope from "effect/Scope"
+import type * as Workflow from "effect/workflow/Workflow"
+import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
+import { type Sharding, withSetups } from "./correction.ts"
+
+export type Engine = WorkflowEngine["Service"]
+type Run = Effect.Effect<Workflow.Result<unknown, unknown>>
+
+/** The interruption by which Effect leaves a run to its next owner. */
+export const abandon: Effect.Effect<never> = Effect.failCause(Cause.annotate(Cause.interrupt(), Abandon.annotation))
+
+export const isClosed = (scope: Scope.Scope): boolean => scope.state._tag === "Closed"
+
+/**
+ * Replaces `registerEntity`, so that each run goes through `around`. The scope of the `handlers` closes when Effect stops waiting
+ * for them, as it does after `entityTerminationTimeout`. The result of an unfinished run is then dropped, and it is played again.
+ */
+export const withRuns =
+  (around: (run: Run, handlers: Scope.Scope) => Run) =>
+  (base: Sharding): Pick<Sharding, "registerEntity"> => {
+    const registerWorkflow = withSetups(base, (setup, _address, scope) =>
+      Effect.map(setup, (handlers) => {
+        const { run } = handlers as { readonly run: (...given: ReadonlyArray<unknown>) => Run }
+        return { ...handlers, run: (...given: ReadonlyArray<unknown>) => around(run(...given), scope) }
+      })
+    )
+    return {
+      registerEntity: (entity, ...rest) => {
+        const { protocol, type } = entity
+        const isWorkflow =
+          type.startsWith("Workflow/") && protocol.requests.has("run") && protocol.requests.has("activity")
+        return (isWorkflow ? registerWorkflow : base.registerEntity)(entity, ...rest)
+      }
+    }
+  }
+
+/** Replaces some methods of the engine for the workflow's own code. The engine's calls to itself don't change. */
+export const withEngine = (run: Run, replace: (base: Engine) => Partial<Engine>): Run =>
+  Effect.updateContext(run, (context: Context.Context<never>) => {
+    const base = Context.getOrUndefined(context, WorkflowEngine)
+    return base === undefined ? context : Context.add(context, WorkflowEngine, { ...base, ...replace(base) })
+  })

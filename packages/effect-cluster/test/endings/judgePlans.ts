@@ -1,0 +1,114 @@
+/** Holds the workflows that follow plans to the promises in the guide to workflows. */
+import type { History, Moment } from "./history.ts"
+import { executionOf, maxPlays } from "./plannedApp.ts"
+import { namedStages, type Plan } from "./plans.ts"
+import { databaseFaults, type Event } from "./situation.ts"
+
+/** Reports a violation, unless one of the named limits applies. */
+type Report = (violation: string, limits?: Record<string, boolean>) => void
+
+/** How many milliseconds a node may take to stop while its database refuses. */
+const maxStopTime = 30_000
+
+export const isBeyondRepair = (violation: string) =>
+  /without end|was compensated|ended as .*PersistenceError/.test(violation)
+
+const judgePlan = (id: number, plan: Plan, { faults, log, moments, results }: History, report: Report) => {
+  const execution = executionOf(id)
+  const own = moments.filter((moment) => moment.plan === id)
+  const all = (what: Moment["what"], step?: string) =>
+    own.filter((moment) => moment.what === what && (step === undefined || moment.step === step))
+  const has = (what: Moment["what"], step?: string) => all(what, step).length > 0
+  if (all("replay").length >= maxPlays) return report(`${execution} was played without end`)
+  const result = results[execution] ?? "pending"
+  if (result === "pending") return report(`${execution} never ended`)
+
+  const steps = namedStages(plan).flat()
+  const cancelledAt = all("cancellation")[0]?.at ?? Infinity
+  const isInterrupted = plan.cancel?.by === "interrupt" && has("cancellation")
+  /** Whether such a fault began before the workflow's last moment, or just after it. */
+  const met = (kinds: ReadonlyArray<Event["fault"]>) =>
+    faults.some(({ fault, from }) => kinds.includes(fault) && from <= own.at(-1)!.at + 1_000)
+  const isDisturbed = isInterrupted && met(["join", "stop", "kill", ...databaseFaults])
+  const isWarnedOf = log.some(
+    ({ fields, text }) =>
+      text.includes("compensation") && fields["workflow"] === "Planned" && fields["executionId"] === execution
+  )
+  if (isWarnedOf && !isDisturbed) report(`${execution} got a warning without a reason`)
+
+  /** Whether the workflow has had to interrupt another one during an outage, and has stored that defect. */
+  const couldNotInterrupt = ({ kind, name }: (typeof steps)[number]) =>
+    result.includes("PersistenceError") &&
+    met(databaseFaults) &&
+    (kind === "subscription" ? has("undoing", name) : isInterrupted && executionOf(id, name, kind) in results)
+
+  /** Whether a timer or a deferred in the stage of this step has been answered, which interrupts that whole stage. */
+  const isBesideAnAnswer = (name: string) =>
+    namedStages(plan)
+      .find((stage) => stage.some((step) => step.name === name))!
+      .some((step) => {
+        const dueAt = (all("start", step.name)[0]?.at ?? Infinity) + step.takes
+        return (
+          ["timer", "deferred"].includes(step.kind) &&
+          all("suspension").some(({ at }) => at >= Math.max(dueAt, cancelledAt))
+        )
+      })
+
+  const ownEnding = plan.fails ? "failed" : "succeeded"
+  if (result !== ownEnding && !(has("cancellation") && result === (isInterrupted ? "interrupted" : "cancelled"))) {
+    report(`${execution} ended as ${result}`, {
+      "interrupt ends with a defect if the database fails": steps.some(couldNotInterrupt),
+      "a cancelled workflow that is played again sees its cancelled child as a defect":
+        isInterrupted && has("replay") && result.includes("was interrupted")
+    })
+  }
+  if (result === ownEnding && cancelledAt + 1_000 < (all("start", "last")[0]?.at ?? 0) && faults.length === 0) {
+    report(`${execution} ignored its cancellation`)
+  }
+  if (plan.finalizer !== undefined && !has("finalizer", result === "succeeded" ? "Success" : "Failure")) {
+    report(`${execution} didn't run its finalizer`)
+  }
+  if (result === "succeeded") {
+    const undoneAt = all("undoing")[0]?.at
+    if (undoneAt !== undefined) {
+      report(`${execution} succeeded, and was compensated`, {
+        "a move lets an interrupted workflow succeed, with a warning": isDisturbed && isWarnedOf,
+        "the next owner sees an interrupt too late, and runs a further step":
+          isDisturbed && cancelledAt <= undoneAt && all("start", "last").some(({ at }) => at > undoneAt)
+      })
+    }
+    for (const { name } of steps) if (!has("finish", name)) report(`${execution} succeeded without step ${name}`)
+    return
+  }
+
+  for (const step of steps) {
+    const { kind, name, undo } = step
+    const outage = { "interrupt ends with a defect if the database fails": couldNotInterrupt(step) }
+    if (undo !== undefined && has("finish", name) && !has("undone", name)) {
+      const isStored = kind !== "activity" || results[`${execution} ${name}`] === "succeeded"
+      report(`${execution} didn't compensate the ${isStored ? "stored" : "unstored"} step ${name}`, {
+        "interrupt skips a compensation during a move, with a warning": isDisturbed && isWarnedOf,
+        "interrupt skips the compensation of a step that wasn't stored": isDisturbed && !isStored,
+        "interrupt skips the compensation of a step that an answer has cut short":
+          isInterrupted && isBesideAnAnswer(name),
+        ...(kind === "subscription" && outage)
+      })
+    }
+    if (results[executionOf(id, name, kind)] === "pending") {
+      report(`${execution} was outlived by its child ${name}`, {
+        "interrupt misses a child during a move or an outage": isDisturbed,
+        ...outage
+      })
+    }
+  }
+}
+
+export const judgePlans = (plans: ReadonlyArray<Plan>, history: History, report: Report) => {
+  for (const [id, plan] of plans.entries()) judgePlan(id, plan, history, report)
+  for (const { fault, from, node, to } of plans.length > 0 ? history.faults : []) {
+    if (fault !== "stop" || to - from <= maxStopTime || to === Infinity) continue
+    report(`${node} took ${to - from} ms to stop`, {
+      "a statement that hangs delays a stop": history.faults.some((each) => each.fault === "hang" && each.node === node)
+    })
+  }
+}
