@@ -15,12 +15,12 @@ export const makeThree = Effect.fnUntraced(function* (database: string | undefin
   const shop = yield* folder
   const names = ["a", "b", "c"]
   const ports = yield* Effect.promise(() => freePorts(3))
-  const processes = yield* Effect.forEach(names, (name, index) =>
+  const launch = (name: string, index: number) =>
     start(node(program, name, `${ports[index]}`, shop, ...ports.map(String)), {
       name,
       env: { DATABASE_URL: database, WORK: work }
     })
-  )
+  const processes = yield* Effect.forEach(names, launch)
   const journal = () => (existsSync(join(shop, "journal")) ? readFileSync(join(shop, "journal"), "utf8") : "")
   /** The processes that wrote this line, in order. */
   const writersOf = (what: string) =>
@@ -38,9 +38,17 @@ export const makeThree = Effect.fnUntraced(function* (database: string | undefin
     })
   const kill = (name: string) => Effect.promise(() => processes[names.indexOf(name)]!.child.kill())
   const terminate = (name: string) => processes[names.indexOf(name)]!.child.signal("SIGTERM")
+  /** Stops a process as a deploy does, and waits until its successor is ready. */
+  const replace = Effect.fnUntraced(function* (name: string) {
+    const [index, ready] = [names.indexOf(name), writersOf("is ready").length]
+    terminate(name)
+    yield* until(`${name} has stopped`, () => processes[index]!.child.outcome !== undefined)
+    processes[index] = yield* launch(name, index)
+    yield* written("is ready", ready + 1)
+  })
   /** Writes a line for which the processes are waiting. */
   const tell = (what: string) => appendFileSync(join(shop, "journal"), `- ${what}\n`)
-  return { kill, names, tell, terminate, written, writersOf }
+  return { kill, names, replace, tell, terminate, written, writersOf }
 })
 
 /** Tests that work continues after its process is killed. `url` is `undefined` for a SQLite file. */

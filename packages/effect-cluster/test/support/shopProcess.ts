@@ -8,12 +8,14 @@ import * as Program from "@gc/core/Program"
 import * as Static from "@gc/discovery-static"
 import { clientOf } from "@gc/harness/postgres"
 import * as Tcp from "@gc/transport-tcp"
+import * as Cause from "effect/Cause"
 import * as ClusterSchema from "effect/cluster/ClusterSchema"
 import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
 import * as Entity from "effect/cluster/Entity"
 import * as Singleton from "effect/cluster/Singleton"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
+import * as Option from "effect/Option"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Schedule from "effect/Schedule"
 import * as Schema from "effect/Schema"
@@ -25,6 +27,7 @@ import * as Workflow from "effect/workflow/Workflow"
 import { appendFileSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import * as EffectCluster from "../../src/index.ts"
+import { Checkout, layerCheckout } from "./checkout.ts"
 
 const [name = "", port = "", folder = "", ...ports] = process.argv.slice(2)
 
@@ -132,17 +135,38 @@ const DatabaseLive: Layer.Layer<SqlClient, SqlError> =
 const settings: Record<string, EffectCluster.Options["shardingConfig"]> = {
   // Locks in rows outlive an outage, so no move of the shards releases the claims of their messages.
   outage: { shardLockDisableAdvisory: true, entityMessagePollInterval: "1 second" },
+  // These intervals only shorten the waits for timers, and for the locks after the outage.
+  orders: { shardsPerGroup: 30, entityMessagePollInterval: "1 second", shardLockRefreshInterval: "3 seconds" },
   // With one shard, all entities share a node.
   setups: { shardsPerGroup: 1 },
   backlog: { shardsPerGroup: 1, entityMailboxCapacity: 8, unprocessedMessageBatchSize: 8 }
 }
 
 const Live = Layer.mergeAll(OrderLive, LedgerLive, TillLive, AccountLive, BasketLive, MailerLive, Doorman).pipe(
+  Layer.merge(layerCheckout(note)),
   Layer.provideMerge(ClusterWorkflowEngine.layer),
   Layer.provideMerge(EffectCluster.layer({ shardingConfig: settings[work ?? ""] })),
   Layer.provide(DatabaseLive),
   Layer.provideMerge(ClusterLive)
 )
+
+/** Places orders until the journal says "has enough", and then notes the stored result of each. */
+const placeOrders = Effect.gen(function* () {
+  const insist = <A, R>(effect: Effect.Effect<A, never, R>) =>
+    Effect.retry(Effect.sandbox(effect), Schedule.spaced(200))
+  const executions: Array<string> = []
+  while (!readFileSync(journal, "utf8").includes(" has enough\n")) {
+    executions.push(yield* insist(Checkout.execute({ id: executions.length }, { discard: true })))
+    yield* Effect.andThen(note("has ordered"), Effect.sleep("300 millis"))
+  }
+  for (const [id, execution] of executions.entries()) {
+    const poll = Effect.map(insist(Checkout.poll(execution)), Option.getOrUndefined)
+    let result = yield* poll
+    while (result?._tag !== "Complete") result = yield* Effect.delay(poll, "100 millis")
+    yield* note(`${result.exit._tag === "Success" ? "succeeded" : String(Cause.squash(result.exit.cause))} ${id}`)
+  }
+  yield* note("has all results")
+})
 
 const program = Effect.gen(function* () {
   const cluster = yield* Cluster.Cluster
@@ -167,6 +191,7 @@ const program = Effect.gen(function* () {
   if (work === "retry")
     yield* Effect.timeoutOrElse(book, { duration: "1 second", orElse: () => Effect.andThen(note("gives up"), book) })
   if (work === "outage") yield* Effect.retry(book, Schedule.spaced("100 millis"))
+  if (work === "orders" && name === "a") yield* placeOrders
   if (work === "post") yield* till.Post({ sender: name })
   const account = yield* Account.client
   const awaitLine = Effect.fnUntraced(function* (what: string) {
