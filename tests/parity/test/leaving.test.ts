@@ -181,7 +181,7 @@ describe("a node that leaves", () => {
 
   for (const fate of ["stays silent", "is killed", "leaves too"]) {
     const logs = fate === "leaves too" ? [] : logged(/dropped unsent.*not responding/)
-    same(`stops waiting for a member that ${fate}`, { hasLeft: true, logs }, async (api) => {
+    same(`stops waiting for a member that ${fate}`, { before: "pending", hasLeft: true, logs }, async (api) => {
       const { net, sending } = await withReader(api, Infinity)
       await net.start("a", sending(Infinity))
       await net.advance(1)
@@ -189,10 +189,15 @@ describe("a node that leaves", () => {
       await net.advance(5)
       const leaving = await net.start("a", leave)
       await net.advance(0.1)
+      const before = leaving.outcome
       if (fate === "is killed") await net.kill("b")
       if (fate === "leaves too") await net.start("b", leave)
       await net.advance(2.4)
-      return { hasLeft: leaving.outcome !== "pending", logs: net.logs.filter((line) => line.includes("unsent")) }
+      return {
+        before,
+        hasLeft: leaving.outcome !== "pending",
+        logs: net.logs.filter((line) => line.includes("unsent"))
+      }
     })
   }
 
