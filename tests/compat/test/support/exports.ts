@@ -2,9 +2,8 @@
  * Checks that the packages still have every command, entry point and runtime name that `exports.json` lists, including the members of
  * namespaces and plain objects. It prints `compat ok`, or else what is missing. It also runs in a project that has installed the packages.
  *
- *     node exports.ts                   # checks everything
- *     node exports.ts --except ENTRY    # leaves out an entry point that this project cannot load
- *     node exports.ts --add             # for a release: adds the new names, and removes none
+ * `node exports.ts` checks everything, and `--except ENTRY` leaves out an entry point that this project cannot load. For a release,
+ * `--add` adds the new names, and removes none.
  */
 import { readFileSync, writeFileSync } from "node:fs"
 import { parseArgs } from "node:util"

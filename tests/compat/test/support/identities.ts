@@ -3,8 +3,7 @@
  * error, that a class with several names stays one class, and the published import paths. `identities.txt` has a line of words for each.
  * It prints `compat ok`, or else what was lost. It also runs in a project that has installed the packages.
  *
- *     node identities.ts          # checks everything
- *     node identities.ts --add    # for a release, and after exports.ts: adds the new words, and removes none
+ * `node identities.ts` checks everything. For a release, and after `exports.ts`, `--add` adds the new words, and removes none.
  */
 import { isKey } from "effect/Context"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
