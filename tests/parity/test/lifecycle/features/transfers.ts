@@ -82,7 +82,8 @@ export const transfers = (scene: Scene): Feature => {
       const fault = `${run.name} (${run.api}) got ${got} of ${count} rows from ${sender.name} before the ${ending}`
       scene.check(got + reported === count, `${fault}, and warned of ${reported}`)
     }
-    const onNews = isAwaited ? () => queueMicrotask(close) : close
+    // Handlers and the listeners of topics run while the node reads, so gc only makes its promise for after an `await`.
+    const onNews = isAwaited || ending === "topic" || ending === "request" ? () => queueMicrotask(close) : close
     const start = await endings[ending]({ id, cluster: run.cluster, sender, sendRows, onNews, close })
     return () => start().then(() => scene.until(`the ${ending} of a transfer`, () => isClosed))
   }
