@@ -3,7 +3,7 @@ import * as Schedule from "effect/Schedule"
 import * as Stream from "effect/Stream"
 import type { DiscoveryContext, Lookup, Source } from "../Discovery.ts"
 import { backoff } from "../../safeguards/internal/backoff.ts"
-import { leaf } from "./source.ts"
+import { leaf, lookupsOf } from "./source.ts"
 
 /**
  * Restarts a source when it fails, and reports the failure as a failed lookup. The delay grows until a lookup succeeds.
@@ -16,7 +16,7 @@ export const supervise = (source: Source, context: DiscoveryContext): Stream.Str
       let hasEnded = false
       let hasSucceeded = false
 
-      const run = leaf(source, source.looks)
+      const run = leaf(source, () => lookupsOf(source, context))
         .looks(context)
         .pipe(
           Stream.tap((lookup) =>
