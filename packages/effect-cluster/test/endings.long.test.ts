@@ -16,6 +16,9 @@ const rare = [
   2_100_358 // A reply can't be stored while an entity works through more messages than its mailbox holds.
 ]
 
+/** Seeds of `generateWorkflows`, each of which fails without one of the corrections to workflows. */
+const telling = [1_003, 1_015, 1_034, 1_112, 1_264]
+
 describe("calls to entities and workflows keep their promise", () => {
   const excused: Record<string, number> = {}
   afterAll(() => {
@@ -32,7 +35,8 @@ describe("calls to entities and workflows keep their promise", () => {
     check(rare.includes(seed) ? generateCalls(seed) : generate(seed))
   )
 
-  it.live.each(seeds(10, 200))("with the compensations and cancellations of the seed %i", (seed) =>
-    check(generateWorkflows(seed))
+  it.live.each(seeds(`1-5,${telling.join()}`, `1-200,${telling.join()}`))(
+    "with the compensations and cancellations of the seed %i",
+    (seed) => check(generateWorkflows(seed))
   )
 })
