@@ -10,6 +10,7 @@
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
+import type * as Latch from "effect/Latch"
 import * as Schedule from "effect/Schedule"
 import type * as Scope from "effect/Scope"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
@@ -18,6 +19,9 @@ import { abandon, type Engine, isClosed, withEngine, withRuns } from "./workflow
 
 /** Milliseconds between two checks of a suspended child, and of the parent's handlers. */
 const interval = 1_000
+
+/** Opens when the entity has to move. Effect doesn't export this service, so a test notices if its key changes. */
+const Retired = Context.Service<Latch.Latch>("effect/cluster/internal/CurrentRetirementLatch")
 
 const awaitChild = Effect.fnUntraced(function* <A, E, R>(
   execute: Effect.Effect<A, E, R>,
@@ -35,7 +39,8 @@ const awaitChild = Effect.fnUntraced(function* <A, E, R>(
     )
     if (!standIn.suspended || !Exit.hasInterrupts(exit)) return yield* exit
     if (isDropped()) return yield* abandon
-    yield* Effect.sleep(interval)
+    const retired = Context.getOrUndefined(yield* Effect.context<never>(), Retired)?.await ?? Effect.never
+    yield* Effect.raceFirst(Effect.sleep(interval), Effect.andThen(retired, abandon))
   }
 })
 
