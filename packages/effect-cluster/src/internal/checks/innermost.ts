@@ -1,8 +1,9 @@
 import { isError } from "@gc/core/LocalMachine"
+import { oneLine } from "@gc/core/unstable/Printable"
 
-/** The message of an error's innermost cause. Database clients wrap the message of the database in errors of their own. */
+/** The message of an error's innermost cause, escaped for the log. Database clients wrap the message of the database in errors of their own. */
 export const innermost = (error: unknown): string => {
   let text = String(error)
   for (let cause = error; isError(cause); cause = cause.cause) text = cause.message || text
-  return text
+  return oneLine(text)
 }

@@ -1,6 +1,5 @@
 /** Keeps track of which entities on a node can take a message without waiting for their own code. */
 import type { EntityAddress } from "effect/cluster/EntityAddress"
-import { oneLine } from "@gc/core/unstable/Printable"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Rpc from "effect/rpc/Rpc"
@@ -67,7 +66,7 @@ const allWatched = <Handlers>(handlers: Handlers, rpcs: ReadonlyMap<string, Rpc.
 
 /** An entity only keeps trying to start for as long as a call waits, which may be too short for any other warning. */
 const failureWarning = ({ entityId, entityType }: EntityAddress, cause: Cause.Cause<unknown>): string =>
-  `the setup of ${entityType} ${JSON.stringify(entityId)} has failed (${oneLine(innermost(Cause.squash(cause)))}); ` +
+  `the setup of ${entityType} ${JSON.stringify(entityId)} has failed (${innermost(Cause.squash(cause))}); ` +
   "it will run again for the entity's next call"
 
 /** Wraps `registerEntity`, so that it keeps `states` up to date, and runs `onReady` after each setup that succeeds. */
