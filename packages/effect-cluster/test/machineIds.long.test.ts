@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { TestNodes } from "@gc/testkit"
+import * as MachineId from "effect/cluster/MachineId"
 import { Sharding } from "effect/cluster/Sharding"
 import * as Snowflake from "effect/cluster/Snowflake"
 import * as Context from "effect/Context"
@@ -79,18 +80,27 @@ describe("machine IDs", () => {
     })
   )
 
-  it.effect(
-    "come from one generator for all the layers of a node, including those of Effect's runners and storage",
-    () =>
-      withLog(
-        Effect.fnUntraced(function* () {
-          const { nodes, start } = yield* makeNodes()
-          const client = yield* nodes.a.build(Layer.provideMerge(Snowflake.layerGenerator, layerClientOnly(settings())))
-          const runner = yield* start("a", layer)
-          const first = yield* nextId(runner)
-          const others = [yield* nextId(client), Context.get(client, Snowflake.Generator).nextUnsafe()]
-          assert.deepStrictEqual<ReadonlyArray<bigint>>(others, [first + 1n, first + 2n])
-        })
-      )
+  it.effect("come from one generator for all the layers of a node", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { start } = yield* makeNodes()
+        const [client, runner] = [yield* start("a", layerClientOnly), yield* start("a", layer)]
+        const first = yield* nextId(runner)
+        assert.strictEqual<bigint>(yield* nextId(client), first + 1n)
+      })
+    )
+  )
+
+  it.effect("are independent of a generator that the app uses for its own IDs", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { nodes } = yield* makeNodes()
+        const app = yield* nodes.a.build(Layer.provideMerge(layer(settings()), Snowflake.layerGenerator))
+        yield* TestClock.adjust(500)
+        const own = Context.get(app, Snowflake.Generator)
+        yield* own.setMachineId(MachineId.make(77))
+        assert.deepStrictEqual([yield* machineOf(app), Snowflake.machineId(own.nextUnsafe())], [1, 77])
+      })
+    )
   )
 })
