@@ -1,7 +1,8 @@
 /**
- * Each server lists the members of the cluster on GET, and publishes a message to all servers on POST.
+ * Each server lists the members of the cluster on GET, and publishes a message to all servers on POST. Start a second
+ * server with PORT=3002 in another terminal.
  *
- *     PORT=3001 node server.cjs    # and with PORT=3002 in another terminal
+ *     PORT=3001 node server.cjs
  *     curl localhost:3001
  *     curl -X POST localhost:3002/hello
  */
