@@ -84,7 +84,9 @@ export const stops = (scene: Scene): Feature => {
     }
     await scene.leave(run, () => run.leave(below(2) === 0))
     await scene.settled()
-    const warnings = scene.runs.flatMap((each) => each.warnings.splice(0))
+    // The static lists still name the nodes that have stopped earlier, which gc rightly reports after a while.
+    const isOfOldList = (line: string): boolean => line.startsWith("cannot reach a peer that discovery lists")
+    const warnings = scene.runs.flatMap((each) => each.warnings.splice(0)).filter((line) => !isOfOldList(line))
     // A channel that goes unread for five seconds deserves its warning, even if a slow machine is the cause.
     if (performance.now() - since < 5_000) {
       const needless = warnings.filter((line) => !line.includes("channel=mistake"))
