@@ -5,60 +5,68 @@
  *   left, both wait for ever. The parent now stops waiting once Effect has dropped its run, and its next play waits again.
  * - If a cancelled parent is played again, it cancels the child that was meant to undo its work. The child therefore gets a stand-in
  *   for its parent's state, which is never marked as interrupted.
- * - If the child suspends, the parent can't, and is played again in a tight loop. It now stays in memory, and keeps asking.
+ * - If the child suspends, the parent can't, and is played again in a tight loop. It now stays in memory and keeps asking,
+ *   but gives up as soon as a move begins.
  */
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
-import type * as Latch from "effect/Latch"
+import * as Fiber from "effect/Fiber"
 import * as Schedule from "effect/Schedule"
 import type * as Scope from "effect/Scope"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
 import type { Correction } from "./correction.ts"
 import { abandon, type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 
-/** Milliseconds between two checks of a suspended child, and of the parent's handlers. */
-const interval = 1_000
+/** Milliseconds between two requests to a suspended child, and between two checks of whether its parent has to give up. */
+const askInterval = 1_000
+const checkInterval = 100
 
-/** Opens when the entity has to move. Effect doesn't export this service, so a test notices if its key changes. */
-const Retired = Context.Service<Latch.Latch>("effect/cluster/internal/CurrentRetirementLatch")
-
-const awaitChild = Effect.fnUntraced(function* <A, E, R>(
+const awaitChild = <A, E, R>(
   execute: Effect.Effect<A, E, R>,
   { executionId, workflow }: WorkflowInstance["Service"],
-  isDropped: () => boolean
-) {
-  const dropped = Effect.repeat(Effect.void, { until: isDropped, schedule: Schedule.spaced(interval) })
-  while (true) {
-    const standIn = WorkflowInstance.initial(workflow, executionId)
-    // A suspension only interrupts the fiber that the race forks.
-    const exit = yield* execute.pipe(
-      Effect.provideService(WorkflowInstance, standIn),
-      Effect.raceFirst(Effect.andThen(dropped, abandon)),
-      Effect.exit
-    )
-    if (!standIn.suspended || !Exit.hasInterrupts(exit)) return yield* exit
-    if (isDropped()) return yield* abandon
-    const retired = Context.getOrUndefined(yield* Effect.context<never>(), Retired)?.await ?? Effect.never
-    yield* Effect.raceFirst(Effect.sleep(interval), Effect.andThen(retired, abandon))
-  }
-})
+  mustGiveUp: (hasSuspended: boolean) => boolean
+): Effect.Effect<A, E, R> => {
+  let hasSuspended = false
+  const ask = Effect.gen(function* () {
+    while (true) {
+      const standIn = WorkflowInstance.initial(workflow, executionId)
+      // A suspension interrupts the fiber that has asked.
+      const fiber = yield* Effect.forkChild(Effect.provideService(execute, WorkflowInstance, standIn), {
+        startImmediately: true
+      })
+      const exit = yield* Fiber.await(fiber)
+      if (!standIn.suspended || !Exit.hasInterrupts(exit)) return yield* exit
+      hasSuspended = true
+      yield* Effect.sleep(askInterval)
+    }
+  })
+  const watch = Effect.repeat(Effect.void, {
+    until: () => mustGiveUp(hasSuspended),
+    schedule: Schedule.spaced(checkInterval)
+  })
+  return Effect.raceFirst(ask, Effect.andThen(watch, abandon))
+}
 
 export const lateChildren: Correction = () => {
   /** The handlers that have a run in progress. A fiber that outlives its workflow holds no shard, so it is left alone. */
   const busy = new WeakSet<Scope.Scope>()
-  const awaitChildren = (base: Engine, handlers: Scope.Scope): Partial<Engine> => ({
+  const awaitChildren = (base: Engine, handlers: Scope.Scope, isMoving: () => boolean): Partial<Engine> => ({
     execute: (...given) =>
       Effect.withFiber((fiber) => {
         const [parent, execute] = [Context.getOrUndefined(fiber.context, WorkflowInstance), base.execute(...given)]
         if (parent === undefined || !isClosed(parent.scope) || !busy.has(handlers)) return execute
-        return awaitChild(execute, parent, () => busy.has(handlers) && isClosed(handlers))
+        return awaitChild(
+          execute,
+          parent,
+          (hasSuspended) => busy.has(handlers) && (isClosed(handlers) || (hasSuspended && isMoving()))
+        )
       })
   })
   return {
-    sharding: withRuns((run, handlers) =>
+    sharding: withRuns((run, handlers, isMoving) =>
       Effect.sync(() => busy.add(handlers)).pipe(
-        Effect.andThen(withEngine(run, (base) => awaitChildren(base, handlers))),
+        Effect.andThen(withEngine(run, (base) => awaitChildren(base, handlers, isMoving))),
         Effect.ensuring(Effect.sync(() => busy.delete(handlers))),
         // Effect skips the remaining compensations of a dropped run, so it must get no result even if the app catches the interruption.
         Effect.tap(() => (isClosed(handlers) ? abandon : Effect.void))

@@ -24,14 +24,18 @@ export const isClosed = (scope: Scope.Scope): boolean => scope.state._tag === "C
 /**
  * Replaces `registerEntity`, so that each run goes through `around`. The scope of the `handlers` closes when Effect stops waiting
  * for them, as it does after `entityTerminationTimeout`. The result of an unfinished run is then dropped, and it is played again.
+ * `isMoving` is already true while Effect is still waiting.
  */
 export const withRuns =
-  (around: (run: Run, handlers: Scope.Scope) => Run) =>
+  (around: (run: Run, handlers: Scope.Scope, isMoving: () => boolean) => Run) =>
   (base: Sharding): Pick<Sharding, "registerEntity"> => {
-    const registerWorkflow = withSetups(base, (setup, _address, scope) =>
+    const registerWorkflow = withSetups(base, (setup, { shardId }, scope) =>
       Effect.map(setup, (handlers) => {
         const { run } = handlers as { readonly run: (...given: ReadonlyArray<unknown>) => Run }
-        return { ...handlers, run: (...given: ReadonlyArray<unknown>) => around(run(...given), scope) }
+        return {
+          ...handlers,
+          run: (...given: ReadonlyArray<unknown>) => around(run(...given), scope, () => !base.hasShardId(shardId))
+        }
       })
     )
     return {
