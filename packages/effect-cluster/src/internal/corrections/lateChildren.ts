@@ -51,16 +51,18 @@ const awaitChild = <A, E, R>(
 export const lateChildren: Correction = () => {
   /** The handlers that have a run in progress. A fiber that outlives its workflow holds no shard, so it is left alone. */
   const busy = new WeakSet<Scope.Scope>()
+  /** The handlers whose run has stopped waiting for a child. */
+  const gaveUp = new WeakSet<Scope.Scope>()
   const awaitChildren = (base: Engine, handlers: Scope.Scope, isMoving: () => boolean): Partial<Engine> => ({
     execute: (...given) =>
       Effect.withFiber((fiber) => {
         const [parent, execute] = [Context.getOrUndefined(fiber.context, WorkflowInstance), base.execute(...given)]
         if (parent === undefined || !isClosed(parent.scope) || !busy.has(handlers)) return execute
-        return awaitChild(
-          execute,
-          parent,
-          (hasSuspended) => busy.has(handlers) && (isClosed(handlers) || (hasSuspended && isMoving()))
-        )
+        return awaitChild(execute, parent, (hasSuspended) => {
+          const mustGiveUp = busy.has(handlers) && (isClosed(handlers) || (hasSuspended && isMoving()))
+          if (mustGiveUp) gaveUp.add(handlers)
+          return mustGiveUp
+        })
       })
   })
   return {
@@ -69,7 +71,7 @@ export const lateChildren: Correction = () => {
         Effect.andThen(withEngine(run, (base) => awaitChildren(base, handlers, isMoving))),
         Effect.ensuring(Effect.sync(() => busy.delete(handlers))),
         // Effect skips the remaining compensations of a dropped run, so it must get no result even if the app catches the interruption.
-        Effect.tap(() => (isClosed(handlers) ? abandon : Effect.void))
+        Effect.tap(() => (gaveUp.delete(handlers) || isClosed(handlers) ? abandon : Effect.void))
       )
     )
   }
