@@ -8,6 +8,7 @@
  * - If the child suspends, the parent can't, and is played again in a tight loop. It now stays in memory and keeps asking,
  *   but gives up as soon as a move begins.
  */
+import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -51,18 +52,19 @@ const awaitChild = <A, E, R>(
 export const lateChildren: Correction = () => {
   /** The handlers that have a run in progress. A fiber that outlives its workflow holds no shard, so it is left alone. */
   const busy = new WeakSet<Scope.Scope>()
-  /** The handlers whose run has stopped waiting for a child. */
+  /** The handlers whose wait for a child was ended by a move. */
   const gaveUp = new WeakSet<Scope.Scope>()
   const awaitChildren = (base: Engine, handlers: Scope.Scope, isMoving: () => boolean): Partial<Engine> => ({
     execute: (...given) =>
       Effect.withFiber((fiber) => {
         const [parent, execute] = [Context.getOrUndefined(fiber.context, WorkflowInstance), base.execute(...given)]
         if (parent === undefined || !isClosed(parent.scope) || !busy.has(handlers)) return execute
-        return awaitChild(execute, parent, (hasSuspended) => {
-          const mustGiveUp = busy.has(handlers) && (isClosed(handlers) || (hasSuspended && isMoving()))
-          if (mustGiveUp) gaveUp.add(handlers)
-          return mustGiveUp
-        })
+        const mustGiveUp = (hasSuspended: boolean): boolean =>
+          busy.has(handlers) && (isClosed(handlers) || (hasSuspended && isMoving()))
+        // On a stopping node, Effect can also abandon the request by itself.
+        return Effect.tapCause(awaitChild(execute, parent, mustGiveUp), (cause) =>
+          Effect.sync(() => Cause.hasInterruptsOnly(cause) && isMoving() && gaveUp.add(handlers))
+        )
       })
   })
   return {
