@@ -54,12 +54,12 @@ const judgePlan = (id: number, plan: Plan, { faults, log, moments, results }: Hi
         )
       })
 
+  const hasMetCancelledChild = isInterrupted && has("replay") && result.includes("was interrupted")
   const ownEnding = plan.fails ? "failed" : "succeeded"
   if (result !== ownEnding && !(has("cancellation") && result === (isInterrupted ? "interrupted" : "cancelled"))) {
     report(`${execution} ended as ${result}`, {
       "interrupt ends with a defect if the database fails": steps.some(couldNotInterrupt),
-      "a cancelled workflow that is played again sees its cancelled child as a defect":
-        isInterrupted && has("replay") && result.includes("was interrupted")
+      "a cancelled workflow that is played again sees its cancelled child as a defect": hasMetCancelledChild
     })
   }
   if (result === ownEnding && cancelledAt + 1_000 < (all("start", "last")[0]?.at ?? 0) && faults.length === 0) {
@@ -91,6 +91,10 @@ const judgePlan = (id: number, plan: Plan, { faults, log, moments, results }: Hi
         "interrupt skips the compensation of a step that wasn't stored": isDisturbed && !isStored,
         "interrupt skips the compensation of a step that an answer has cut short":
           isInterrupted && isBesideAnAnswer(name),
+        "the defect of a cancelled child ends the next owner's play before it reaches a step":
+          hasMetCancelledChild &&
+          has("takeover") &&
+          all("finish", name).every(({ at }) => at < all("takeover").at(-1)!.at),
         ...(kind === "subscription" && outage)
       })
     }
