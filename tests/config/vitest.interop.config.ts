@@ -7,6 +7,8 @@ import { defineConfig } from "vitest/config"
 /** These keep every core busy, so that the tests beside them would time out. */
 const alone = [
   "tests/processes/interop/nemesis.test.ts",
+  "packages/discovery-postgres/interop/many.test.ts",
+  "packages/discovery-redis/interop/many.test.ts",
   ...sized(
     [],
     [

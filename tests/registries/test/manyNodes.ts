@@ -28,4 +28,4 @@ const program = Effect.gen(function* () {
   return yield* Effect.never
 })
 
-Effect.runFork(Effect.scoped(program))
+await Effect.runPromise(Effect.scoped(program))
