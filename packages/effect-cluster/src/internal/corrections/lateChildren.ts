@@ -50,8 +50,8 @@ const awaitChild = <A, E, R>(
 }
 
 export const lateChildren: Correction = () => {
-  /** The handlers that have a run in progress. A fiber that outlives its workflow holds no shard, so it is left alone. */
-  const busy = new WeakSet<Scope.Scope>()
+  /** The fiber of each run in progress. A fiber that outlives its workflow holds no shard, so it is left alone. */
+  const busy = new WeakMap<Scope.Scope, number>()
   /** The handlers whose wait for a child was ended by a move. */
   const gaveUp = new WeakSet<Scope.Scope>()
   const awaitChildren = (base: Engine, handlers: Scope.Scope, isMoving: () => boolean): Partial<Engine> => ({
@@ -61,15 +61,18 @@ export const lateChildren: Correction = () => {
         if (parent === undefined || !isClosed(parent.scope) || !busy.has(handlers)) return execute
         const mustGiveUp = (hasSuspended: boolean): boolean =>
           busy.has(handlers) && (isClosed(handlers) || (hasSuspended && isMoving()))
+        const wait = awaitChild(execute, parent, mustGiveUp)
+        // A compensation may never join a fiber that it has forked, and playing it again would then only repeat its work.
+        if (busy.get(handlers) !== fiber.id) return wait
         // On a stopping node, Effect can also abandon the request by itself.
-        return Effect.tapCause(awaitChild(execute, parent, mustGiveUp), (cause) =>
+        return Effect.tapCause(wait, (cause) =>
           Effect.sync(() => Cause.hasInterruptsOnly(cause) && isMoving() && gaveUp.add(handlers))
         )
       })
   })
   return {
     sharding: withRuns((run, handlers, isMoving) =>
-      Effect.sync(() => busy.add(handlers)).pipe(
+      Effect.map(Effect.fiberId, (id) => busy.set(handlers, id)).pipe(
         Effect.andThen(withEngine(run, (base) => awaitChildren(base, handlers, isMoving))),
         Effect.ensuring(Effect.sync(() => busy.delete(handlers))),
         // Effect skips the remaining compensations of a dropped run, so it must get no result even if the app catches the interruption.
