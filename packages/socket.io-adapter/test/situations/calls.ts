@@ -1,6 +1,6 @@
 /** Makes random calls of socket.io, and tells the judge which of the guide's limits apply to each. */
 import type { Socket } from "socket.io"
-import type { Fixture, Host } from "./fixture.ts"
+import type { Fixture, Host, Node } from "./fixture.ts"
 import { type Call, type Limit, type Method, methods, type Receiver } from "./judge.ts"
 
 export const dynamicNamespaces = ["/doc-1", "/doc-2"]
@@ -81,6 +81,11 @@ export const makeCall = (fixture: Fixture, host: Host, place: string, context: C
   const hostOf = ({ server }: Receiver) => fixture.hosts.find(({ name }) => name === server) as Host
   let endedAt = Infinity
   let blocked: Limit | undefined
+  const [began, { ticks }] = [performance.now(), clock]
+  const hasGap = ({ stalls }: Node, { cluster }: Node) =>
+    stalls.some((gap) => gap.instance === cluster.self.instance && Math.abs(gap.ticks - ticks) < 20)
+  const ifStalled = ({ node }: Host): Limit | undefined =>
+    hasGap(host.node, node) || hasGap(node, host.node) ? "a stall while a link was replaced" : undefined
 
   const call: Call = {
     number,
@@ -104,19 +109,19 @@ export const makeCall = (fixture: Fixture, host: Host, place: string, context: C
         if (trouble.kind === "long pause" && what === "reply" && call.hasTimedOut) return "a paused server"
       }
       if (host.node.leftAt < (what === "call" ? call.at : endedAt)) return "the caller's node has left"
-      return unheard.includes(other) ? "a new server" : ifBlocked
+      return unheard.includes(other) ? "a new server" : (ifBlocked ?? ifStalled(other))
     },
     mayTimeOut: () => {
       if (isLocal && !isForServers) return blocked
       if (method === "emitWithAck" && host.node.leftAt < endedAt) return "the caller's node has left"
       if (trouble?.kind === "long pause") return "a paused server"
       // A server that has crashed is no reason to wait.
-      return trouble?.kind === "reset" && isTroubled ? "a crash or a broken link" : blocked
+      if (trouble?.kind === "reset" && isTroubled) return "a crash or a broken link"
+      return blocked ?? fixture.hosts.map(ifStalled).find((limit) => limit !== undefined)
     }
   }
   fixture.calls.push(call)
 
-  const [began, { ticks }] = [performance.now(), clock]
   // A round trip takes far fewer than 20 turns of the event loop, after the time for which the reply is held back.
   const neededTicks = 20 + (method === "fetchSockets" ? 0 : { now: 0, "after the event": 50, late: 110 }[replyTime])
   const onReplies = (replies: Replies) => {

@@ -10,7 +10,16 @@ import { setTimeout as sleep } from "node:timers/promises"
 import type { Namespace, Server, Socket } from "socket.io"
 import { io as connect, type Socket as ClientSocket } from "socket.io-client"
 import { randomOf } from "../support/random.ts"
-import { bytesOf, dynamicNamespaces, makeCall, namespaces, type Payload, requestsTimeout, rooms } from "./calls.ts"
+import {
+  bytesOf,
+  clock,
+  dynamicNamespaces,
+  makeCall,
+  namespaces,
+  type Payload,
+  requestsTimeout,
+  rooms
+} from "./calls.ts"
 import { type Call, isSteady, type Receiver } from "./judge.ts"
 import { startProxy, type Wire } from "./proxy.ts"
 
@@ -27,7 +36,23 @@ export interface Node {
   readonly proxy: Awaited<ReturnType<typeof startProxy>>
   /** Whether `join()` took so long that a first dial may have timed out, after which it no longer waits for that peer. */
   readonly hasJoinedSlowly: boolean
+  /** The gaps that `watchStalls` has seen, with the other node's instance and the time by `clock`. */
+  readonly stalls: Array<{ readonly instance: string; readonly ticks: number }>
   leftAt: number
+}
+
+/**
+ * If two nodes dial each other at once, one link replaces the other, which is then read for a second. This notes the gaps for
+ * which that second has run out just after the nodes met, because the event loop hardly turned.
+ */
+const watchStalls = ({ cluster, stalls }: Node) => {
+  const meetings = new Map<string, { readonly time: number; readonly ticks: number }>()
+  cluster.on("up", ({ instance }) => meetings.set(instance, { time: performance.now(), ticks: clock.ticks }))
+  cluster.on("missed", ({ instance }) => {
+    const met = meetings.get(instance)
+    if (met !== undefined && performance.now() - met.time >= 1_000 && clock.ticks - met.ticks < 50)
+      stalls.push({ instance, ticks: clock.ticks })
+  })
 }
 
 /** A fault of the network in this step. */
@@ -127,7 +152,13 @@ export class Fixture {
       },
       { environment: false, signals: false, settle: "20 seconds", log: () => {} }
     )
-    const node = { cluster, proxy, hasJoinedSlowly: performance.now() - startedAt >= 5_000, leftAt: Infinity }
+    const node = {
+      cluster,
+      proxy,
+      stalls: [],
+      hasJoinedSlowly: performance.now() - startedAt >= 5_000,
+      leftAt: Infinity
+    }
     this.nodes.push(node)
     return node
   }
@@ -144,6 +175,7 @@ export class Fixture {
     const isSecond = this.hosts.some((each) => each.node === node)
     const host: Host = { name, node, io, http, isNew: true, isSecond, isOpen: true, lastFetches: [] }
     this.hosts.push(host)
+    if (!isSecond) watchStalls(node)
     if (!hasPort) return host
     for (const namespace of namespaces) {
       // A dynamic namespace only has to hear `serverSideEmit` while it has a client, which `#onConnection` records.

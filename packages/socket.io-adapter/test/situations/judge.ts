@@ -36,6 +36,7 @@ export type Method = (typeof methods)[number]
 
 export type Limit =
   | "a crash or a broken link"
+  | "a stall while a link was replaced"
   | "a paused server"
   | "a new server"
   | "a client went before it acknowledged"
