@@ -64,8 +64,9 @@ export const upgradeAll = Effect.fnUntraced(function* (nodes: number, progress: 
   }
   progress(`broadcasts on ${channels} channels`)
   yield* fleet.openChannels(channels)
-  yield* fleet.broadcast("hello")
-  yield* fleet.broadcast("again")
+  // One upgraded and one released node send at a time. All at once would starve a node on two cores until it is rightly suspected.
+  const turns = upgraded.map((node, index) => [node, ...released.slice(index, index + 1)])
+  for (const word of ["hello", "again"]) for (const senders of turns) yield* fleet.broadcast(word, senders)
   progress(`${numbered.name} joins`)
   const [newcomer] = (yield* fleet.prepare([numbered])) as [NodeProcess]
   fleet.join(newcomer, numbered)
