@@ -1,4 +1,4 @@
-import { assert, describe, it } from "vitest"
+import { assert, describe, expect, it } from "vitest"
 import { behaveAsOne } from "./support/behaviour.ts"
 import { Server, three } from "./support/servers.ts"
 
@@ -103,30 +103,41 @@ describe("three servers of socket.io over gc", () => {
     assert.deepStrictEqual(await c.call("asked"), ["this"])
   })
 
-  it("return the answers of the others when a hung server has not replied within the timeout", async () => {
-    // The slow "erlang" detector keeps the hung server from being suspected before the requests
-    // time out.
-    const { clients, servers } = await three("gc", "", "3000", JSON.stringify("erlang"))
-    const [a, b, c] = servers
-    c.child.signal("SIGSTOP")
-    const asked = a.call<Array<string>>("ask", { values: ["question"], timeout: 3_000 })
-    const askedServers = b.call<Record<string, unknown>>("askServers", { values: ["this"] })
-    const sockets = await a.call<ReadonlyArray<{ at: string }>>("fetch")
-    assert.sameMembers(
-      sockets.map(({ at }) => at),
-      ["a", "b"]
-    )
-    assert.match(a.warnings.join("\n"), /fetchSockets finished without a reply from c@127\.0\.0\.1/)
-    const { error, missing, responses } = await askedServers
-    assert.strictEqual(error, "timeout reached: only 1 responses received out of 2")
-    assert.deepStrictEqual(missing, ["c@127.0.0.1"])
-    assert.deepStrictEqual(responses, ["a heard this"])
-    assert.sameMembers(
-      await asked,
-      clients.slice(0, 2).map(({ socket }) => socket.id ?? "")
-    )
-    assert.match(a.warnings.join("\n"), /emitWithAck finished without a reply from c@127\.0\.0\.1/)
-  })
+  it.for([0, 20])(
+    "return the others' answers if a hung server times out, after a stall of %i ms",
+    async (blockedFor) => {
+      // The slow "erlang" detector keeps the hung server from being suspected before the requests
+      // time out.
+      const { clients, servers } = await three("gc", "", "3000", JSON.stringify("erlang"))
+      const [a, b, c] = servers
+      c.child.signal("SIGSTOP")
+      const asked = a.call<{ outcome: Array<string> | { responses: Array<string> }; timersTook: number }>(
+        "askAndTime",
+        { values: ["question"], timeout: 3_000, blockedFor }
+      )
+      const askedServers = b.call<Record<string, unknown>>("askServers", { values: ["this"] })
+      const sockets = await a.call<ReadonlyArray<{ at: string }>>("fetch")
+      assert.sameMembers(
+        sockets.map(({ at }) => at),
+        ["a", "b"]
+      )
+      assert.match(a.warnings.join("\n"), /fetchSockets finished without a reply from c@127\.0\.0\.1/)
+      const { error, missing, responses } = await askedServers
+      assert.strictEqual(error, "timeout reached: only 1 responses received out of 2")
+      assert.deepStrictEqual(missing, ["c@127.0.0.1"])
+      assert.deepStrictEqual(responses, ["a heard this"])
+      const { outcome, timersTook } = await asked
+      // The call may only fail if a stall has used up the adapter's lead of 10 ms (`beforeTimeout`). Timers round to whole milliseconds.
+      if (timersTook < 8) assert.isArray(outcome)
+      assert.sameMembers(
+        Array.isArray(outcome) ? outcome : outcome.responses,
+        clients.slice(0, 2).map(({ socket }) => socket.id ?? "")
+      )
+      await expect
+        .poll(() => a.warnings.join("\n"), { timeout: 20_000 })
+        .toMatch(/emitWithAck finished without a reply from c@127\.0\.0\.1/)
+    }
+  )
 
   it("fetch all sockets even if the caller's event loop is blocked for longer than the timeout", async () => {
     const { servers } = await three("gc", "", "1000")
