@@ -24,8 +24,9 @@ describe("the guide to discovery packages", () => {
   })
 
   it("shows the same cloud discovery that is tested with the conformance suite", () => {
-    const bodyOf = (text: string) => bare(/^ {2}key: "cloud",.*?^ {2}\}\)$/ms.exec(text)?.[0] ?? "")
-    const tested = read("packages/testkit/test/cloud.suite.long.test.ts").replace(/\((await .*)\) as .*/, "$1")
+    const bodyOf = (text: string) =>
+      bare(/^ {2}key: "cloud",.*?^ {2}\}\)$/ms.exec(text)?.[0].replace(/\) as .*/, ")") ?? "")
+    const tested = read("packages/testkit/test/cloud.suite.long.test.ts")
     assert.include(bodyOf(tested), "announces:false")
     assert.strictEqual(bodyOf(read("docs/guides/write-a-discovery.md")), bodyOf(tested))
   })
