@@ -14,7 +14,7 @@ export interface Snippet {
   readonly after: string
 }
 
-const documents = globSync(["README.md", "docs/**/*.md", "packages/*/{README,AGENTS}.md"], { cwd: root })
+export const documents = globSync(["README.md", "docs/**/*.md", "packages/*/{README,AGENTS}.md"], { cwd: root })
 
 /** The blocks of all documents whose fence names this language. */
 export const snippetsIn = (language: string): ReadonlyArray<Snippet> =>
