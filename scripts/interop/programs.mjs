@@ -9,6 +9,7 @@ const programs = {
   epmd: "erlang-base",
   erl: "erlang-base",
   elixir: "elixir",
+  haproxy: "haproxy",
   ip: "iproute2",
   iptables: "iptables",
   nginx: "nginx-light",
