@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import { pipe } from "effect/Function"
+import * as Logger from "effect/Logger"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import * as Discovery from "../../src/discovery/Discovery.ts"
@@ -187,3 +188,35 @@ describe("Discovery.orElse", () => {
 })
 
 const failure = new Discovery.DiscoveryError({ source: "a", reason: new Discovery.LookupFailed({ detail: "no" }) })
+
+describe("the log of Discovery.orElse", () => {
+  const works: Step = [1_000, []]
+  const fails: Step = [1_000, "failed"]
+  const repeat = (count: number, ...steps: ReadonlyArray<Step>) => Array.from({ length: count }, () => steps).flat()
+
+  it.effect.each([
+    { rule: "leaves the first outage to the node", steps: repeat(100, fails), seconds: [] },
+    { rule: "has one warning for a later outage", steps: [fails, works, ...repeat(100, fails)], seconds: [3] },
+    { rule: "has one warning a minute while a source flaps", steps: repeat(70, fails, works), seconds: [3, 63, 123] },
+    {
+      rule: "catches up on a lasting outage that began soon after a warning",
+      steps: [...repeat(2, fails, works), ...repeat(150, fails)],
+      seconds: [3, 63]
+    }
+  ])("$rule", ({ seconds, steps }) =>
+    Effect.gen(function* () {
+      const warnings: Array<{ second: number; text: string }> = []
+      const logger = Logger.make(({ date, logLevel, message }) => {
+        if (logLevel === "Warn") warnings.push({ second: Math.round(date.getTime() / 1_000), text: String(message) })
+      })
+      const source = Discovery.orElse(scripted("a", [...steps, forever]), scripted("b", [[0, []], forever]))
+      yield* Effect.provide(record(source), Logger.layer([logger]))
+      yield* TestClock.adjust("5 minutes")
+      assert.deepStrictEqual(
+        warnings.map(({ second }) => second),
+        seconds
+      )
+      for (const { text } of warnings) assert.include(text, "no answer")
+    })
+  )
+})
