@@ -69,7 +69,7 @@ describe("Address", () => {
     ["tcp://rosa:70000", `"tcp://rosa:70000" has an invalid port: expected an integer from 0 to 65535`],
     [
       "tcp://b@rosa:4370",
-      `"tcp://b@rosa:4370" contains a user name, but an address must have the form protocol://host:port`
+      `"tcp://<redacted>@rosa:4370" contains a user name, but an address must have the form protocol://host:port`
     ],
     ["tcp://rosa:4370/path", `"tcp://rosa:4370/path" has a path, but a tcp address must end with its port`]
   ])("parse fails for %s with the reason", (text, reason) => {

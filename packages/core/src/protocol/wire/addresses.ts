@@ -1,4 +1,5 @@
 import { type Parsed, parsed, refused } from "./bytes.ts"
+import { hideCredentials } from "./credentials.ts"
 import { bracketed, isUnspecified, parseHost } from "./hosts.ts"
 
 export { isLoopback, isUnspecified } from "./hosts.ts"
@@ -21,6 +22,8 @@ export interface AddressParts {
 const shape = /^([a-z][a-z0-9+.-]*):\/\/(\[[^\]/]*\]|[^:/?#[\]]*)(?::([^/?#]*))?([/?#].*)?$/i
 const pathless: ReadonlySet<string> = new Set(["tcp", "tls", "memory"])
 
+const quote = (text: string): string => `"${hideCredentials(text)}"`
+
 /**
  * Parses `protocol://host:port`: at most 255 bytes of printable ASCII, IPv6 literals in brackets. `ws`, `wss` and
  * unknown protocols may have a path. Unknown protocols are accepted, so that third parties can add transports.
@@ -32,19 +35,20 @@ export const parseAddress = (text: string): Parsed<AddressParts> => {
     return refused("an address can only contain printable ASCII characters, and no spaces")
   const match = shape.exec(text)
   if (match === null)
-    return refused(`"${text}" does not have the form protocol://host:port (put an IPv6 host in brackets)`)
+    return refused(`${quote(text)} does not have the form protocol://host:port (put an IPv6 host in brackets)`)
   const [, scheme = "", hostText = "", portText = "", path = ""] = match
-  if (hostText.includes("@"))
-    return refused(`"${text}" contains a user name, but an address must have the form protocol://host:port`)
+  if (hostText.includes("@") || portText.includes("@"))
+    return refused(`${quote(text)} contains a user name, but an address must have the form protocol://host:port`)
   const host = parseHost(hostText)
-  if (!host.ok) return refused(`"${text}": ${host.reason}`)
-  if (portText === "") return refused(`"${text}" is missing a port`)
+  if (!host.ok) return refused(`${quote(text)}: ${host.reason}`)
+  if (portText === "") return refused(`${quote(text)} is missing a port`)
   if (!/^[0-9]{1,5}$/.test(portText) || Number(portText) > 65535)
-    return refused(`"${text}" has an invalid port: expected an integer from 0 to 65535`)
+    return refused(`${quote(text)} has an invalid port: expected an integer from 0 to 65535`)
   const protocol = scheme.toLowerCase()
   if (path !== "" && pathless.has(protocol))
-    return refused(`"${text}" has a path, but a ${protocol} address must end with its port`)
-  if (path !== "" && (!path.startsWith("/") || path.includes("#"))) return refused(`"${text}" has a malformed path`)
+    return refused(`${quote(text)} has a path, but a ${protocol} address must end with its port`)
+  if (path !== "" && (!path.startsWith("/") || path.includes("#")))
+    return refused(`${quote(text)} has a malformed path`)
   return parsed({ protocol, host: host.value, port: Number(portText), path })
 }
 

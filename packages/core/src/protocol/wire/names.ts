@@ -1,5 +1,6 @@
 import { isWellFormed, type Parsed, parsed, refused, utf8 } from "./bytes.ts"
 import { bracketed, parseHost, relative, unbracketed } from "./hosts.ts"
+import { hideCredentials } from "./credentials.ts"
 
 /** The longest node name, in bytes (GC/1 section 1). */
 export const maxNodeNameBytes = 255
@@ -29,10 +30,10 @@ export const parseNodeName = (text: string): Parsed<NodeNameParts> => {
   if (!printable.test(text)) return refused("a node name can only contain printable ASCII characters, and no spaces")
   const [basename = "", hostText, ...rest] = text.split("@")
   if (hostText === undefined || rest.length > 0)
-    return refused(`"${text}" must have the form basename@host, with exactly one "@"`)
+    return refused(`"${hideCredentials(text)}" must have the form basename@host, with exactly one "@"`)
   if (basename === "") return refused(`"${text}" is missing the basename before the "@"`)
   const host = parseHost(hostText)
-  if (!host.ok) return refused(`"${text}": ${host.reason}`)
+  if (!host.ok) return refused(`"${hideCredentials(text)}": ${host.reason}`)
   const name = `${basename}@${bracketed(relative(host.value))}`
   if (name.length > maxNodeNameBytes)
     return refused(`a node name can be at most ${maxNodeNameBytes} bytes long, but this one has ${name.length}`)
