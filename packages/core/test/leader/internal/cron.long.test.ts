@@ -1,18 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Cron from "effect/Cron"
 import * as Result from "effect/Result"
 import { readCron } from "../../../src/leader/internal/cron.ts"
 import { latest } from "../../../src/leader/internal/timeZones.ts"
-import { seeded } from "../../protocol/random.ts"
 import { dailyExpressions, hour, minute, nightsOf, runsIn, sequence, zones } from "./cronModel.ts"
+import { releasedExpressions, releasedIn } from "./released/times.ts"
 
 const nextOf = (expression: string, zone: string) => Result.getOrThrow(readCron(expression, zone))
-
-/** The calculation of release 0.0.3. */
-const releasedOf = (expression: string, zone: string) => {
-  const cron = Cron.parseUnsafe(expression, zone)
-  return (after: number) => Cron.next(cron, after).getTime()
-}
 
 describe.each(zones)("a schedule in %s, on both nights when the clocks change", (zone) => {
   const nights = nightsOf(zone, 2027)
@@ -33,8 +26,8 @@ describe.each(zones)("a schedule in %s, on both nights when the clocks change", 
       }
       if (expected[0] !== undefined) assert.strictEqual(latest(next, expected[0], to), expected.at(-1))
 
-      // While a deploy is under way, the two calculations may take turns.
-      const both = [next, releasedOf(expression, zone)] as const
+      // While a deploy is under way, this calculation and that of release 0.0.3 may take turns.
+      const both = [next, releasedIn(expression, night)] as const
       const counts = both.map((each) => sequence(each, from, to).length)
       for (let turn of [0, 1]) {
         const { length } = sequence((after) => both[turn++ % 2]!(after), from, to)
@@ -45,32 +38,13 @@ describe.each(zones)("a schedule in %s, on both nights when the clocks change", 
 })
 
 it("1,000 random expressions that release 0.0.3 accepts keep their times", () => {
-  const random = seeded(1)
-  const field = (low: number, high: number) => {
-    const [a, b] = [random.int(high - low) + low, random.int(high - low) + low].toSorted((x, y) => x - y)
-    const step = 2 + random.int(4)
-    return random.pick([
-      "*",
-      "*",
-      "*",
-      `*/${step}`,
-      `${a}`,
-      `${a}`,
-      `${a},${b}`,
-      `${a}-${b}`,
-      `${a}-${b}/${step}`,
-      `${a}/${step}`
-    ])
-  }
-  const firstTimes = (next: (after: number) => number) => {
+  assert.lengthOf(releasedExpressions, 1_000)
+  for (const { expression, gaps } of releasedExpressions) {
+    const next = nextOf(expression, "UTC")
     let at = Date.UTC(2027, 0, 1)
-    return Array.from({ length: 8 }, () => (at = next(at)))
-  }
-  for (let accepted = 0; accepted < 1_000;) {
-    const expression = [field(0, 59), field(0, 23), field(1, 31), field(1, 12), field(0, 7)].join(" ")
-    const released = Result.try(() => firstTimes(releasedOf(expression, "UTC")))
-    if (Result.isFailure(released)) continue
-    accepted++
-    assert.deepStrictEqual(firstTimes(nextOf(expression, "UTC")), released.success, expression)
+    for (const gap of gaps) {
+      assert.strictEqual(next(at), at + gap * minute, expression)
+      at += gap * minute
+    }
   }
 })
