@@ -10,6 +10,7 @@ import { SqlClient } from "effect/sql/SqlClient"
 import * as TestClock from "effect/testing/TestClock"
 import * as EffectCluster from "../src/index.ts"
 import { effectLayers } from "./endings/effectLayers.ts"
+import { assertFault } from "./support/effectFaults.ts"
 import { settings, withLog } from "./support/virtualNodes.ts"
 
 const nextId = (services: Context.Context<Sharding>) => Context.get(services, Sharding).getSnowflake
@@ -30,22 +31,31 @@ const makeNodes = Effect.fnUntraced(function* (seed = 0) {
 
 const { layer, layerClientOnly } = EffectCluster
 
+/** Starts two runners to which the database gives the same number, and returns their machine IDs. */
+const afterWrapAround = (first: typeof layer, second: typeof layer) =>
+  withLog(
+    Effect.fnUntraced(function* () {
+      const { start, wrapAroundTo } = yield* makeNodes()
+      const a = yield* start("a", first)
+      yield* wrapAroundTo(yield* machineOf(a))
+      const b = yield* start("b", second)
+      return yield* Effect.forEach([a, b], machineOf)
+    })
+  )
+
 describe("machine IDs", () => {
-  it.effect.each([
-    ["are still shared on Effect's own layers", effectLayers.layer, effectLayers.layer, 1],
-    ["differ", layer, layer, 2],
-    ["differ if the first runner never moves", effectLayers.layer, layer, 2],
-    ["differ if the second runner never moves", layer, effectLayers.layer, 2]
-  ] as const)("after the numbers of the database have wrapped around, %s", ([, first, second, count]) =>
-    withLog(
-      Effect.fnUntraced(function* () {
-        const { start, wrapAroundTo } = yield* makeNodes()
-        const a = yield* start("a", first)
-        yield* wrapAroundTo(yield* machineOf(a))
-        const b = yield* start("b", second)
-        assert.strictEqual(new Set(yield* Effect.forEach([a, b], machineOf)).size, count)
-      })
+  it.effect("are shared on Effect's own layers until Effect fixes that", (context) =>
+    Effect.map(afterWrapAround(effectLayers.layer, effectLayers.layer), ([a, b]) =>
+      assertFault(context, { hasShown: a === b, detail: `${a} and ${b}` })
     )
+  )
+
+  it.effect.each([
+    ["differ", layer, layer],
+    ["differ if the first runner never moves", effectLayers.layer, layer],
+    ["differ if the second runner never moves", layer, effectLayers.layer]
+  ] as const)("after the numbers of the database have wrapped around, %s", ([, first, second]) =>
+    Effect.map(afterWrapAround(first, second), ([a, b]) => assert.notStrictEqual(a, b))
   )
 
   it.effect("come from the database for runners, to which a client gives way without a warning", () =>
