@@ -1,5 +1,5 @@
 import { Child, node } from "@gc/harness/Child"
-import { allReleases, releases } from "@gc/harness/released"
+import { releases, releasesWithProgram } from "@gc/harness/released"
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -9,7 +9,7 @@ import { command, timeout } from "./support/command.ts"
 const passed = { code: 0, signal: null, stdout: "compat ok\n", stderr: "" }
 
 // The program of 0.0.2 needs servers, so interop/programs.test.ts runs it.
-const withoutServers = allReleases.filter((release) => release !== "0.0.2")
+const withoutServers = releasesWithProgram.filter((release) => release !== "0.0.2")
 
 it.for(withoutServers)("a program written against %s runs", { timeout }, async (release, { onTestFinished }) => {
   const { program } = releases[release]

@@ -6,7 +6,10 @@ import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { isFull } from "./size.ts"
 
-/** Every release that this commit has to work with, oldest first. `program` names its program in `tests/compat/src`. */
+/**
+ * Every release that this commit has to work with, oldest first. `program` names its program in `tests/compat/src`. A release that
+ * added no public name shares the program of the previous one.
+ */
 export const releases = {
   "0.0.1": { commit: "2452f11bf385e61ac61a08cb89bd6300d999b236", program: "main" },
   "0.0.2": { commit: "cf2a4879d977537b6adc6369db008f2c68671786", program: "main2" },
@@ -15,7 +18,8 @@ export const releases = {
   "0.2.0": { commit: "4b90bb2b86f76837df70824d99ebdc2914d946f6", program: "main5" },
   "0.3.0": { commit: "7203f5456c2ef652bf33d3f7d07c0fd1dea43090", program: "main6" },
   "0.4.0": { commit: "245cd3c93256f5a5b53505caac92471c9695f2e7", program: "main7" },
-  "0.4.1": { commit: "51ea1c3889f8c43b3246f4acd7b920e2cdb1d391", program: "main8" }
+  "0.4.1": { commit: "51ea1c3889f8c43b3246f4acd7b920e2cdb1d391", program: "main8" },
+  "0.4.2": { commit: "77d7fbeff68c147582fe0bf140aaaea8a4f8cb8c", program: "main8" }
 } as const
 
 /** The version of a release. */
@@ -23,10 +27,15 @@ export type Release = keyof typeof releases
 
 export const allReleases = Object.keys(releases) as ReadonlyArray<Release>
 
+/** The releases that have a program of their own. */
+export const releasesWithProgram: ReadonlyArray<Release> = allReleases.filter(
+  (release) => release === allReleases.find((each) => releases[each].program === releases[release].program)
+)
+
 export const latest = allReleases.at(-1) as Release
 
 /** The releases that a later one only repairs, and whose nodes are therefore left to the full size. */
-const superseded: ReadonlySet<Release> = new Set(["0.4.0"])
+const superseded: ReadonlySet<Release> = new Set(["0.4.0", "0.4.1"])
 
 /** The releases whose nodes take part in the tests at the size of this run, oldest first. */
 export const testedReleases: ReadonlyArray<Release> = allReleases.filter((each) => isFull || !superseded.has(each))
