@@ -140,7 +140,11 @@ const testWith = async (args, env) => {
   await outputOf(node, ["--input-type=module", "--eval", adopting])
   await install(root)
   // An installation keeps the locked version of a library whose range has not changed.
-  await outputOf("pnpm", ["update", "--recursive", "--no-save", ...newer.map((name) => `${name}@${tried[name]}`)], env)
+  const updates = newer.map((name) => `${name}@${tried[name]}`)
+  await outputOf("pnpm", ["update", "--recursive", "--no-save", "--lockfile-only", ...updates], env)
+  // `pnpm update` drops the tools that `packageExtensions` adds to the root, including pnpm itself. It may therefore only change the
+  // lockfile, and this installation puts them back.
+  await install(root)
   // The benchmark compares gc with effect/rpc of the same version, from a lockfile of its own.
   await outputOf("pnpm", ["--dir", "tests/bench/rivals", "install", "--lockfile-only", "--no-frozen-lockfile"], env)
   say("The manifests and the lockfiles have these versions now. Commit what has changed.")
