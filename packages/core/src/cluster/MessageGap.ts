@@ -15,7 +15,8 @@ export interface MessageGap {
   readonly member: NodeName
   /**
    * When the gap began, in milliseconds since 1970. Every message from before this time has arrived. The value can be
-   * up to a second too early.
+   * up to a second too early. It goes by the time at which the last bytes arrived, so if the network had held those up, it
+   * can be too late by their delay.
    */
   readonly since: number
 }
