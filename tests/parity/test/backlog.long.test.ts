@@ -1,0 +1,185 @@
+/** What holds when a backlog of calls makes a server take a break, and the manual's advice for a backlog of messages. */
+import { Channel, Cluster } from "@gc/core"
+import { Child, node } from "@gc/harness/Child"
+import * as Procedures from "@gc/rpc/Procedures"
+import { Effect, Exit, Layer, Schema, Scope, Stream } from "effect"
+import { Rpc, RpcGroup } from "effect/rpc"
+import { setImmediate } from "node:timers/promises"
+import { describe, expect, it, onTestFinished, vi } from "vitest"
+import { simulate } from "./support/simulated.ts"
+import { type Api, type Code, same } from "./support/situations.ts"
+import { cookie, start } from "./support/sockets.ts"
+
+const block = (millis: number) => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, millis)
+const range = (length: number) => Array.from({ length }, (_, index) => index)
+
+const group = RpcGroup.make(Rpc.make("render", { payload: { id: Schema.Int }, success: Schema.Int }))
+
+/** Serves `render`, and returns a function that closes the server. */
+const serve = (handle: (id: number) => void): Code<() => Promise<void>> => ({
+  node: (cluster) => {
+    const server = cluster.serve("render", ({ id }) => (handle(id), id))
+    return () => server.close()
+  },
+  effect: Effect.gen(function* () {
+    const scope = yield* Scope.fork(yield* Effect.scope)
+    const handlers = group.toLayer({ render: ({ id }) => Effect.sync(() => (handle(id), id)) })
+    yield* Layer.buildWithScope(Layer.provide(Procedures.layerServer(group), handlers), scope)
+    return () => Effect.runPromise(Scope.close(scope, Exit.void))
+  })
+})
+
+const onDeparture = (note: (event: string) => void): Code<unknown> => ({
+  node: (cluster) => cluster.on("left", () => note("Left")).on("down", () => note("Down")),
+  effect: Cluster.Cluster.use(({ events }) =>
+    Stream.filter(events, ({ _tag }) => _tag === "Left" || _tag === "Down").pipe(
+      Stream.runForEach(({ _tag }) => Effect.sync(() => note(_tag))),
+      Effect.forkScoped
+    )
+  )
+})
+
+const callerOf = async (server) => {
+  const cluster = await (await start("node", [server])).on({ node: (cluster) => cluster })
+  await cluster.awaitMembers(2)
+  return cluster
+}
+
+/** A server whose first two calls use up its budget. The first sets a timer. `hooks` run after the step of their name. */
+const busy = async (api: Api, millis = 1_800) => {
+  const seen: Array<number | string> = []
+  const hooks: Record<string, () => unknown> = {}
+  const note = (step: number | string) => (seen.push(step), void hooks[step]?.())
+  const server = await start(api)
+  const close = await server.on(
+    serve((id) => {
+      if (id < 0) return
+      if (id === 0) setTimeout(note, 0, "timer")
+      if (id < 2) block(millis)
+      note(id)
+    })
+  )
+  await server.on(onDeparture(note))
+  const caller = await callerOf(server)
+  const call = (id: number) =>
+    caller.call("render", { id }, { node: server.name, timeout: 60_000 }).catch(({ code }) => code)
+  await call(-1)
+  const run = async () => ({ answers: await Promise.all(range(5).map((id) => call(id))), seen })
+  return { caller, close, hooks, run, seen, server }
+}
+
+const withBreak = { answers: range(5), seen: [0, 1, "timer", 2, 3, 4] }
+
+describe("a server with a backlog of calls", () => {
+  same("takes no break below its budget", range(5), async (api) => {
+    const { seen } = await (await busy(api, 600)).run()
+    return seen.slice(0, 5)
+  })
+
+  same("lets timers run once its budget is spent, and keeps the order", withBreak, async (api) =>
+    (await busy(api)).run()
+  )
+
+  same("answers the waiting calls if it closes during a break", withBreak, async (api) => {
+    const { close, hooks, run } = await busy(api)
+    hooks.timer = close
+    return run()
+  })
+
+  same("refuses the later calls if a handler closes it", [0, 1, "notServed", "notServed", "notServed"], async (api) => {
+    const { close, hooks, run } = await busy(api)
+    hooks[1] = close
+    return (await run()).answers
+  })
+
+  same("runs the calls of a caller that leaves before it reports that", [...range(5), "Left"], async (api) => {
+    const { caller, run, seen } = await busy(api)
+    await Promise.all([run(), caller.leave()])
+    await vi.waitUntil(() => seen.includes("Left"), 20_000)
+    return seen.filter((step) => step !== "timer")
+  })
+
+  it("runs the calls of a caller that an Effect app disconnects during a break", async () => {
+    const { caller, hooks, run, seen, server } = await busy("effect")
+    hooks.timer = () => server.on({ effect: Cluster.Cluster.use((own) => own.disconnect(caller.self.name)) })
+    await run()
+    await vi.waitUntil(() => seen.includes("Down"), 20_000)
+    expect(seen).toEqual([...withBreak.seen, "Down"])
+  })
+
+  same("takes no break in virtual time", range(5), async (api) => {
+    const net = await simulate(api, ["web", "worker"])
+    const seen: Array<number | string> = []
+    const handle = (id: number) => {
+      if (id === 0) void setImmediate().then(() => seen.push("turn"))
+      if (id < 2) block(1_600)
+      seen.push(id)
+    }
+    await net.on("worker", serve(handle))
+    await net.advance(1)
+    await net.on("web", {
+      node: (cluster) => Promise.all(range(5).map((id) => cluster.call("render", { id }))),
+      effect: Effect.flatMap(Procedures.makeClients(group), ({ any }) =>
+        Effect.forEach(range(5), (id) => any.render({ id }), { concurrency: "unbounded" })
+      )
+    })
+    return seen.slice(0, 5)
+  })
+})
+
+describe("a process with a backlog of calls of 40 ms", () => {
+  const outcomeOf = async (api: Api, count: number, twist: string) => {
+    const program = node(new URL("programs/busy.mjs", import.meta.url), api, twist)
+    const child = new Child(program, { name: api, env: { GC_COOKIE: cookie } })
+    onTestFinished(async () => void (await child.kill()))
+    const address = await child.until("its address", () => /^listening at (\S+)\n/m.exec(child.stdout)?.[1])
+    const caller = await callerOf({ addresses: [address] })
+    let downs = 0
+    caller.on("down", () => downs++)
+    const calls = range(count).map((id) => caller.call("render", { id }, { timeout: 60_000 }).catch(({ code }) => code))
+    return { answers: await Promise.all(calls), downs }
+  }
+  const answered = (count: number) => ({ answers: range(count), downs: 0 })
+
+  same("stays a member", answered(250), (api) => outcomeOf(api, 250, "none"))
+  same("answers them all after a SIGTERM during a break", answered(90), (api) => outcomeOf(api, 90, "signal"))
+
+  it.each(["imported", "called"])("ends its break if gc was %s under fake timers", async (twist) =>
+    expect(await outcomeOf("node", 90, twist)).toEqual(answered(90))
+  )
+})
+
+describe("a reader that yields after each message of a backlog", () => {
+  class Jobs extends Channel.Service<Jobs>()("Jobs", { name: "jobs", schema: Schema.Int }) {}
+  const yielding = (work: () => void) => () => Effect.andThen(Effect.sync(work), Effect.yieldNow)
+  const readers = {
+    "a loop": (work) => async (cluster) => {
+      for await (const _ of cluster.channel("jobs")) {
+        work()
+        await setImmediate()
+      }
+    },
+    "a stream": (work) => Jobs.use(({ messages }) => Stream.runForEach(messages, yielding(work))),
+    "a layerHandler": (work) => Layer.launch(Jobs.layerHandler(yielding(work)))
+  }
+
+  it.each(Object.keys(readers))("lets timers run in between, in %s", async (kind) => {
+    const counts = { done: 0, inARow: 0, most: 0 }
+    const timer = setInterval(() => (counts.inARow = 0), 1)
+    onTestFinished(() => clearInterval(timer))
+    const reader = readers[kind](() => {
+      block(3)
+      counts.done++
+      counts.most = Math.max(counts.most, ++counts.inARow)
+    })
+    const worker = await start(kind === "a loop" ? "node" : "effect")
+    await worker.on({
+      node: (cluster) => void reader(cluster),
+      effect: Effect.suspend(() => Effect.forkScoped(Effect.provide(reader, Jobs.layer)))
+    })
+    const jobs = (await callerOf(worker)).channel("jobs")
+    await Promise.all(range(100).map((id) => jobs.send(worker.name, id)))
+    await vi.waitUntil(() => counts.done === 100, 20_000)
+    expect(counts.most).toBeLessThanOrEqual(2)
+  })
+})
