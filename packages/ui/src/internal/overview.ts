@@ -420,49 +420,74 @@ export class Overview {
   #absent(found: ReadonlyMap<string, Member>, at: number, expires: (time: number) => boolean): State["absent"] {
     const sources = this.#sources()
     const absent: Record<string, Absent> = Object.create(null)
-    // A node that has vanished without anyone reporting it counts as down, because the page's link to it has closed.
+    this.#markVanished(found, at)
+    for (const [key, gone] of this.#gone) {
+      const listedBy = sources.get(key) ?? []
+      const isOver = listedBy.length === 0 && isOutdated(gone, found.size, expires)
+      if (found.has(key)) this.#gone.delete(key)
+      else if (isOver) this.#dropGone(key)
+      else absent[key] = this.#absentOf(key, gone, listedBy, expires)
+    }
+    for (const [source, rejected] of this.#rejected) absent[`a node that ${source} hears`] = rejected
+    this.#limitGone()
+    this.#dropDifferencesOfAbsent(found)
+    return absent
+  }
+
+  /** Counts a node that has vanished without anyone reporting it as down, because the page's link to it has closed. */
+  #markVanished(found: ReadonlyMap<string, Member>, at: number): void {
     for (const [name, member] of this.#known) {
       if (!found.has(name) && !this.#gone.has(name)) this.#markGone(member, "down", at, "closed")
     }
-    for (const [key, gone] of this.#gone) {
-      const by = sources.get(key) ?? []
-      const { addresses, among = Infinity, cause, since, was } = gone
-      // A crashed node has been replaced once the cluster has its earlier size again.
-      const isReplaced = was === "down" && found.size >= among
-      const isOver =
-        by.length === 0 && (was === "never" || isReplaced || expires(since + (was === "left" ? leftFor : downFor)))
-      if (found.has(key) || isOver) {
-        this.#gone.delete(key)
-        if (!found.has(key)) this.#forget(key)
-      } else {
-        const isStale = was === "left" && by.length > 0 && expires(since + noticeTime)
-        const why = isStale ? "it left the cluster, but a discovery source still lists it." : cause.why
-        const nextTryAt = was === "left" ? undefined : this.#nextTryOf(key, expires)
-        const version = was === "never" ? undefined : this.#known.get(key)?.appVersion
-        absent[key] = {
-          was,
-          since,
-          ...cause,
-          why,
-          sources: was === "left" && !isStale ? [] : by,
-          addresses,
-          ...(nextTryAt !== undefined && { nextTryAt }),
-          ...(version !== undefined && { version })
-        }
-      }
+  }
+
+  /** What the page shows about a node that is not a member. */
+  #absentOf(key: string, gone: Gone, listedBy: ReadonlyArray<string>, expires: (time: number) => boolean): Absent {
+    const { addresses, cause, since, was } = gone
+    const isStale = was === "left" && listedBy.length > 0 && expires(since + noticeTime)
+    const why = isStale ? "it left the cluster, but a discovery source still lists it." : cause.why
+    const nextTryAt = was === "left" ? undefined : this.#nextTryOf(key, expires)
+    const version = was === "never" ? undefined : this.#known.get(key)?.appVersion
+    return {
+      was,
+      since,
+      ...cause,
+      why,
+      sources: was === "left" && !isStale ? [] : listedBy,
+      addresses,
+      ...(nextTryAt !== undefined && { nextTryAt }),
+      ...(version !== undefined && { version })
     }
-    for (const [source, rejected] of this.#rejected) absent[`a node that ${source} hears`] = rejected
+  }
+
+  #dropGone(key: string): void {
+    this.#gone.delete(key)
+    this.#forget(key)
+  }
+
+  /** Drops the oldest absent nodes beyond `maxNodes`. */
+  #limitGone(): void {
     for (const key of this.#gone.keys()) {
       if (this.#gone.size <= maxNodes) break
-      this.#gone.delete(key)
-      this.#forget(key)
+      this.#dropGone(key)
     }
+  }
+
+  #dropDifferencesOfAbsent(found: ReadonlyMap<string, Member>): void {
     for (const pair of this.#differing.keys()) {
       const [from = "", to = ""] = pair.split("\n")
       if (!found.has(from) || !found.has(to)) this.#differing.delete(pair)
     }
-    return absent
   }
+}
+
+/** Whether an absent node that no source lists is no longer worth showing. */
+const isOutdated = (gone: Gone, memberCount: number, expires: (time: number) => boolean): boolean => {
+  const { among = Infinity, since, was } = gone
+  if (was === "never") return true
+  if (was === "left") return expires(since + leftFor)
+  // A crashed node has been replaced once the cluster has its earlier size again.
+  return memberCount >= among || expires(since + downFor)
 }
 
 const appEntriesOf = (metadata: Member["metadata"]): ReadonlyArray<readonly [string, string]> =>
