@@ -124,14 +124,14 @@ const literal = (expected: unknown): ValueCodec => ({
 
 const array = (item: ValueCodec): ValueCodec => ({
   write: (writer, value) => {
-    if (!Array.isArray(value) || !writer.begins(value.length)) return false
+    if (!Array.isArray(value) || !writer.countObject(value.length)) return false
     const { length } = value
     writer.varint(length)
     for (let index = 0; index < length; index++) if (!item.write(writer, value[index])) return false
     return true
   },
   read: (reader) => {
-    reader.begins()
+    reader.countObject()
     const items: Array<unknown> = []
     for (let left = reader.count(); left > 0; left--) items.push(item.read(reader))
     return items
@@ -149,7 +149,7 @@ const struct = (fields: ReadonlyArray<Field>): ValueCodec => {
       if (typeof value !== "object" || value === null || Array.isArray(value)) return false
       const given = value as Record<string, unknown>
       for (const tag of tags) if (given[tag.name] !== tag.value) return false
-      if (!writer.begins()) return false
+      if (!writer.countObject()) return false
       for (const { isOptional, name, takesUndefined, write } of codecs) {
         const field = given[name]
         if (isOptional) {
@@ -162,7 +162,7 @@ const struct = (fields: ReadonlyArray<Field>): ValueCodec => {
       return true
     },
     read: (reader) => {
-      reader.begins()
+      reader.countObject()
       const value: Record<string, unknown> = {}
       for (const { isOptional, name, read } of codecs) {
         if (!isOptional || reader.flag()) value[name] = read(reader)

@@ -39,7 +39,7 @@ export class ValueReader {
   }
 
   /** Counts the start of an array or a struct. Throws if the message has more than `maxObjects` of them. */
-  begins(): void {
+  countObject(): void {
     if (++this.#objects > maxObjects)
       throw new MalformedError(`the message contains more than ${maxObjects} arrays and structs`)
   }

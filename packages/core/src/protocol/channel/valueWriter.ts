@@ -46,7 +46,7 @@ export class ValueWriter {
    * Counts the start of an array or a struct. Returns `false` if the message would have more of them than a reader
    * accepts, or if `items` more bytes would exceed its size limit.
    */
-  begins(items = 0): boolean {
+  countObject(items = 0): boolean {
     return ++this.#objects <= maxObjects && this.length + items <= this.#limit
   }
 

@@ -64,7 +64,7 @@ describe("a compact message with too many arrays and structs", () => {
 
   it("makes the decoder throw", () => {
     const reader = new ValueReader(new Uint8Array(0), 0)
-    for (let count = 0; count < maxObjects; count++) reader.begins()
-    expect(() => reader.begins()).toThrow(`the message contains more than ${maxObjects} arrays and structs`)
+    for (let count = 0; count < maxObjects; count++) reader.countObject()
+    expect(() => reader.countObject()).toThrow(`the message contains more than ${maxObjects} arrays and structs`)
   })
 })

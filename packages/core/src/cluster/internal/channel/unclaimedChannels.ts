@@ -2,7 +2,7 @@ import { frameCost } from "../../../protocol/channel/sendWindow.ts"
 import { remember } from "../../../protocol/node/base/emit.ts"
 import type { SpanContext } from "../../../protocol/wire/linkFrames.ts"
 import type { CreditSource } from "../link/incomingChannels.ts"
-import { type Advance, UnreadMessages } from "./unreadMessages.ts"
+import { type CreditAdvance, UnreadMessages } from "./unreadMessages.ts"
 
 /**
  * How long messages wait for a reader, in milliseconds. This applies both before the app opens their channel, and after
@@ -30,17 +30,17 @@ interface Unclaimed {
 /**
  * The messages for channels that aren't open on this node (GC/1 section 4.4). They are kept for a few seconds, because
  * an app opens its channels after it has joined. Their senders get the credit back immediately, as long as the node's
- * `Advance` has room.
+ * `CreditAdvance` has room.
  */
 export class UnclaimedChannels {
-  readonly #advance: Advance
+  readonly #advance: CreditAdvance
   readonly #dropped: (channel: string, count: number) => void
   readonly #waiting = new Map<string, Unclaimed>()
   /** The channels that weren't opened in time. Their messages are dropped on arrival until the app opens them. */
   readonly #expired = new Map<string, true>()
   readonly #holding = new Set<string>()
 
-  constructor(advance: Advance, dropped: (channel: string, count: number) => void) {
+  constructor(advance: CreditAdvance, dropped: (channel: string, count: number) => void) {
     this.#advance = advance
     this.#dropped = dropped
   }

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { UnclaimedChannels } from "../../../../src/cluster/internal/channel/unclaimedChannels.ts"
-import { Advance } from "../../../../src/cluster/internal/channel/unreadMessages.ts"
+import { CreditAdvance } from "../../../../src/cluster/internal/channel/unreadMessages.ts"
 import { IncomingChannels, type Origin } from "../../../../src/cluster/internal/link/incomingChannels.ts"
 import { LentMemory, minFreedBytes } from "../../../../src/protocol/channel/lentMemory.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
@@ -144,7 +144,7 @@ describe("incoming channels", () => {
 
   it("get their credit and their chunk back from a channel that has been closed since it borrowed a message", () => {
     const nothing = () => {}
-    const unclaimed = new UnclaimedChannels(new Advance(), nothing)
+    const unclaimed = new UnclaimedChannels(new CreditAdvance(), nothing)
     let isOpen = true
     const channels = new IncomingChannels(1_000, true, nothing, nothing, (origin, message) =>
       isOpen ? origin.release(size + frameCost, true) : unclaimed.add("bytes", "a@host", message, origin, undefined, 0)
