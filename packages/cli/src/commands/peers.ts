@@ -47,9 +47,9 @@ export const peers = Command.make("peers", { config, ...flags, watch, json }).pi
         const { failedAt: _failed, nextTryAt: _next, ...rest } = recordOfPeer(peer, undefined)
         // A lost member briefly shows as `dialing` each time the node retries it. That isn't worth printing as a
         // change.
-        const sign = JSON.stringify("searchingBecause" in rest ? { ...rest, state: "waiting" } : rest)
-        if (printed.get(nameOf(peer)) === sign) return Effect.void
-        printed.set(nameOf(peer), sign)
+        const fingerprint = JSON.stringify("searchingBecause" in rest ? { ...rest, state: "waiting" } : rest)
+        if (printed.get(nameOf(peer)) === fingerprint) return Effect.void
+        printed.set(nameOf(peer), fingerprint)
         return given.json ? printJson(recordOfPeer(peer, link)) : print(linesOfPeer(peer, link))
       }
       const querying = Effect.gen(function* () {
