@@ -9,7 +9,7 @@ import type { PeerStatus } from "@gc/core/PeerStatus"
 import * as OwnMetadata from "@gc/core/unstable/OwnMetadata"
 import { Incidents } from "./incidents.ts"
 import { Processes } from "./processes.ts"
-import { type Cause, causeOf, findFailedStep, obstacleOf } from "./reasons.ts"
+import { type DetailedObstacle, causeOf, findFailedStep, obstacleOf } from "./reasons.ts"
 import type { Absent, Difference, Kind, Node, Obstacle, State, View } from "./update.ts"
 
 /**
@@ -48,7 +48,7 @@ interface Gone {
   readonly was: Absent["was"]
   readonly since: number
   readonly addresses: ReadonlyArray<string>
-  cause: Cause
+  cause: DetailedObstacle
   /** The number of members before it, and the others that are still missing, went down. */
   readonly among?: number
 }

@@ -4,7 +4,7 @@ import * as Reason from "@gc/core/Reason"
 import type { Obstacle } from "./update.ts"
 
 /** Why a peer cannot be reached: an obstacle, with the details of the step that failed. */
-export interface Cause extends Obstacle {
+export interface DetailedObstacle extends Obstacle {
   readonly detail?: string
 }
 
@@ -12,7 +12,7 @@ export interface Cause extends Obstacle {
  * Converts a reason code to the text that the page shows. For an unknown code from a newer node, it uses that node's
  * own text.
  */
-export const causeOf = (reason: string | undefined, { detail = "", remedy = "" } = {}): Cause => {
+export const causeOf = (reason: string | undefined, { detail = "", remedy = "" } = {}): DetailedObstacle => {
   const known = reason !== undefined && Reason.isReason(reason) ? Reason.explain(reason) : { detail, remedy }
   const advice = remedy || known.remedy
   return { why: `${known.detail}.`, ...(advice !== "" && { remedy: advice }) }
@@ -43,7 +43,7 @@ export const obstacleOf = ({ failure, heldBecause }: PeerStatus): Obstacle | und
 
 /** The result of a diagnosis that failed. */
 interface Found {
-  readonly cause: Cause
+  readonly cause: DetailedObstacle
   readonly reason: DiagnosisReason | undefined
   /** Whether a node is running at the diagnosed address, but cannot join. */
   readonly isShutOut: boolean
