@@ -1,16 +1,18 @@
 import * as Effect from "effect/Effect"
-import { expect, it, vi } from "vitest"
+import { expect, it } from "vitest"
 import { Port } from "../../src/calls/internal/port.ts"
 import { Mailboxes } from "../../src/cluster/internal/channel/mailboxes.ts"
 import { frameCost } from "../../src/protocol/channel/sendWindow.ts"
 
+const ignore = () => {}
+
 it("a port starts requests synchronously, and keeps the credit of those that wait during a break", async () => {
   const size = 100_000
-  const mailboxes = new Mailboxes(vi.fn(), vi.fn(), () => false)
+  const mailboxes = new Mailboxes(ignore, ignore, () => false)
   const started: Array<number> = []
   // Each handler takes two seconds.
   const now = () => 2_000 * started.length
-  const node = { self: { name: "worker" }, mailboxes, now, loggedPause: 3_000, fork: Effect.runFork, senderOf: vi.fn() }
+  const node = { self: { name: "worker" }, mailboxes, now, loggedPause: 3_000, fork: Effect.runFork, senderOf: ignore }
   const port = Port.open(node, "requests", "replies")!
   port.listenWithBreaks((_, frame) => void started.push(frame[0]))
   let released = 0
