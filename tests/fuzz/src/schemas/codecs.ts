@@ -3,8 +3,18 @@ import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import { setImmediate } from "node:timers/promises"
 import { messageCodec, rpcCodecs } from "../internals.ts"
+import { mixedPairOf } from "./mixedUnions.ts"
 import { grownPairOf, pairOf, type Trial } from "./pairs.ts"
-import { type Arrival, arrivalOf, hasInfinity, judge, noResults, type Results, strictVerdictOf } from "./verdicts.ts"
+import {
+  type Arrival,
+  arrivalOf,
+  hasInfinity,
+  judge,
+  noResults,
+  type Results,
+  show,
+  strictVerdictOf
+} from "./verdicts.ts"
 
 const throughCall = ({ reader, writer }: Trial, value: unknown): unknown =>
   Schema.decodeUnknownSync(rpcCodecs.codecFor(reader.schema))(
@@ -21,11 +31,27 @@ const throughChannel = ({ reader, writer }: Trial, value: unknown): unknown => {
 
 const codecs = { calls: throughCall, channels: throughChannel }
 
+const tryMixedUnion = (results: Results, seed: number): void => {
+  let strayRuns = 0
+  for (const trial of mixedPairOf(seed, () => strayRuns++)) {
+    for (const [name, through] of Object.entries(codecs)) {
+      for (const value of trial.values) {
+        const before = strayRuns
+        const arrival = arrivalOf(() => through(trial, value))
+        // A channel sends such a union as JSON, so it gets the usual verdict.
+        const verdict = name === "calls" ? strictVerdictOf(arrival, [show(value)]) : undefined
+        judge(results, `mixed union in ${name}`, trial, value, arrival, strayRuns > before ? "stray" : verdict)
+      }
+    }
+  }
+}
+
 export const tryCodecs = async (firstSeed: number, pairs: number): Promise<Results> => {
   const results = noResults()
   for (let seed = firstSeed; seed < firstSeed + pairs; seed++) {
     // The translations of earlier pairs can only be collected between turns of the event loop.
     await setImmediate()
+    tryMixedUnion(results, seed)
     const [edited, grown] = [pairOf(seed), grownPairOf(seed)]
     for (const [name, through] of Object.entries(codecs)) {
       const send = (trial: Trial, value: unknown): Arrival => arrivalOf(() => through(trial, value))

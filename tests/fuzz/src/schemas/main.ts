@@ -9,7 +9,8 @@ import { countsOf, noResults, verdicts } from "./verdicts.ts"
 const codecPairs = 5_000
 const carrierPairs = 4 * editCount
 
-const help = `Edits random schemas, and sends values between the two versions. Exits with 1 after a wrong value or a needless error.
+const help = `Edits random schemas, and sends values between the two versions. Exits with 1 after a wrong value, a needless error,
+or a stray run of a union's member that wasn't sent.
 Each round tries ${codecPairs} pairs of schemas with the codecs alone, and the first ${carrierPairs} of them between two processes.
 
   --minutes N   the duration. Default: 0, which is one round

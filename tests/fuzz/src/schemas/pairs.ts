@@ -3,12 +3,13 @@ import * as Effect from "effect/Effect"
 import * as SchemaBinary from "effect/encoding/SchemaBinary"
 import * as Option from "effect/Option"
 import * as Schema from "effect/Schema"
+import { Dice } from "./dice.ts"
 
 /** Why there are no pairs, if the tests run with an Effect that core accepts but `@gc/rpc` doesn't. */
 export const unavailable: string | undefined =
   "int32" in SchemaBinary ? undefined : "the generated schemas need the Effect of @gc/rpc"
 
-type Plain = Schema.Codec<unknown, unknown>
+export type Plain = Schema.Codec<unknown, unknown>
 
 /** One direction between the two versions of a schema, with the values that the writer sends. */
 export interface Trial {
@@ -61,27 +62,6 @@ interface Part {
 }
 
 const part = (kind: Part["kind"], of: ReadonlyArray<Part> = [], more?: Partial<Part>): Part => ({ kind, of, ...more })
-
-class Dice {
-  #state: number
-
-  constructor(seed: number) {
-    this.#state = Math.imul(seed, 0x9e3779b1)
-  }
-
-  below(count: number): number {
-    this.#state = (Math.imul(this.#state, 1_664_525) + 1_013_904_223) | 0
-    return (Math.imul(this.#state ^ (this.#state >>> 15), 0x85ebca6b) >>> 8) % count
-  }
-
-  pick<const A>(list: ReadonlyArray<A>): A {
-    return list[this.below(list.length)] as A
-  }
-
-  some<A>(min: number, max: number, make: (index: number) => A): ReadonlyArray<A> {
-    return Array.from({ length: min + this.below(max - min + 1) }, (_, index) => make(index))
-  }
-}
 
 const leaf = (dice: Dice): Part =>
   part(
@@ -144,12 +124,14 @@ const change =
   (before, dice) =>
     before.kind === kind && { ...before, ...changes(before, dice) }
 
-/**
- * Such a member comes last in a union. Otherwise it would take the dates of the other member, and the manual excludes from its promise
- * what `Unknown` does to those.
- */
 const takesAnything = ({ kind, of }: Part): boolean =>
   kind === "Unknown" || (kind === "NullOr" && of.some(takesAnything))
+
+/** The manual tells users to put `Unknown` behind these types, because it would take their values. */
+const transformed: ReadonlySet<Part["kind"]> = new Set(["DateFromString", "DateFromMillis", "FiniteFromString", "URL"])
+
+const unionOf = (one: Part, other: Part): Part =>
+  part("Union", takesAnything(one) && transformed.has(other.kind) ? [other, one] : [one, other])
 
 const edits: Readonly<Record<string, Edit>> = {
   none: (before) => before,
@@ -160,8 +142,7 @@ const edits: Readonly<Record<string, Edit>> = {
   nullable: wrap("NullOr"),
   Option: wrap("Option", "OptionFromNullOr"),
   array: wrap("Array"),
-  union: (before, dice) =>
-    before.kind !== "field" && part("Union", takesAnything(before) ? [leaf(dice), before] : [before, leaf(dice)]),
+  union: (before, dice) => before.kind !== "field" && unionOf(before, leaf(dice)),
   // The binary format always rejects this union.
   "untagged members added": (before) =>
     before.kind === "Struct" &&
@@ -321,7 +302,7 @@ const looseUnion = (dice: Dice, depth: number): Part => {
     dice.pick([
       () => part("Record", [part(dice.pick(["Unknown", "Int"]))]),
       () => part("Struct", [field("a", leaf(dice), "optionalKey")]),
-      () => part(dice.pick(["Date", "Uint8Array"])),
+      () => part(dice.pick(["Date", "Uint8Array", "Unknown"])),
       () => part(dice.pick(["Option", "Array"]), [leaf(dice)]),
       () => struct(dice, 1, dice.pick(["A", "B"])),
       () => part(dice.pick(["NullOr", "suspend"]), [depth > 0 ? looseUnion(dice, depth - 1) : member()]),

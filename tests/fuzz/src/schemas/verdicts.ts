@@ -42,8 +42,11 @@ const throughJson = ({ reader, writer }: Trial, value: unknown): Arrival =>
 /** Whether a value has a number that JSON lacks. The manual excludes those from the promise for channels. */
 export const hasInfinity = (value: unknown): boolean => show(value).includes("Infinity")
 
-/** An error is `needless` if the JSON codecs would have delivered a value. */
-export const verdicts = ["right", "error", "needless", "wrong"] as const
+/**
+ * An error is `needless` if the JSON codecs would have delivered a value. An arrival is `stray` if it has run a transformation or a
+ * check of a union's member that wasn't sent.
+ */
+export const verdicts = ["right", "error", "needless", "wrong", "stray"] as const
 
 type Verdict = (typeof verdicts)[number]
 
@@ -95,14 +98,14 @@ export const strictVerdictOf = (arrival: Arrival, withinVersions: ReadonlyArray<
 
 export interface Results {
   readonly counts: Record<string, Record<Verdict, number>>
-  /** A description of each wrong value and each needless error. */
+  /** A description of each wrong value, needless error and stray arrival. */
   readonly faults: Array<string>
 }
 
 export const noResults = (): Results => ({ counts: {}, faults: [] })
 
 export const countsOf = ({ counts }: Results, carrier: string): Record<Verdict, number> =>
-  (counts[carrier] ??= { right: 0, error: 0, needless: 0, wrong: 0 })
+  (counts[carrier] ??= { right: 0, error: 0, needless: 0, wrong: 0, stray: 0 })
 
 /** Counts an arrival, and describes it if it is a fault. */
 export const judge = (
