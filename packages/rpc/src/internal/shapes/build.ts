@@ -76,14 +76,21 @@ const sharedList = (values: ReadonlyArray<unknown>): Plain => {
   return list
 }
 
+interface Options {
+  /** Encoding passes each nested value through this function. */
+  readonly onNested?: (bytes: Uint8Array) => Uint8Array
+  /** With `"declared"`, JSON stays ahead of a later struct without tags in its union, which would drop its other fields. */
+  readonly jsonOrder?: "last" | "declared"
+}
+
 /**
- * Returns a schema without the app's checks and transformations. Encoding passes each nested value through `onNested`.
+ * Returns a schema without the app's checks and transformations.
  * The rules of index signatures that only have names are looked up in `keyRules`.
  */
 export const build = (
   types: ReadonlyArray<Type>,
   keyRules: Description["keyRules"],
-  onNested = (bytes: Uint8Array): Uint8Array => bytes
+  { jsonOrder = "last", onNested = (bytes) => bytes }: Options = {}
 ): Plain => {
   const built: Array<Plain> = []
   const at = (index = -1): Plain => (built[index] ??= make(types[index] ?? reject("refers to a missing type")))
@@ -93,7 +100,8 @@ export const build = (
   /** Returns when `SchemaBinary` tries a member of a union: those with tags first, and those that accept any object last. */
   const rankOf = (index: number): number => {
     const [kind, parts = []] = types[index] ?? []
-    if (kind !== "struct") return kind === "json" ? 3 : 1
+    if (kind === "json") return jsonOrder === "last" ? 3 : 2
+    if (kind !== "struct") return 1
     return parts.some((part) => /literal$/i.test(types[part]?.[0] ?? "")) ? 0 : 2
   }
 
@@ -102,18 +110,19 @@ export const build = (
    * so a struct without tags could otherwise turn bytes, a date or another struct into one of its own values.
    */
   const union = (parts: ReadonlyArray<number>): Plain => {
-    const members: Array<readonly [rank: number, Plain]> = []
+    const members: Array<number> = []
     const seen = new Set<number>()
-    const add = (index: number, isLazy: boolean): void => {
+    const add = (index: number): void => {
       if (seen.has(index)) return
       seen.add(index)
       const [kind, inner = []] = types[index] ?? []
-      if (kind === "lazy" || (kind === "union" && !isList(inner)))
-        for (const part of inner) add(part, isLazy || kind === "lazy")
-      else members.push([rankOf(index), isLazy ? Schema.suspend(() => at(index)) : at(index)])
+      if (kind === "lazy" || (kind === "union" && !isList(inner))) inner.forEach(add)
+      else members.push(index)
     }
-    for (const part of parts) add(part, false)
-    return Schema.Union(members.toSorted(([one], [other]) => one - other).map(([, member]) => member))
+    parts.forEach(add)
+    const ordered = (): Plain => Schema.Union(members.toSorted((one, other) => rankOf(one) - rankOf(other)).map(at))
+    // The members become lazy together. Making each one lazy would hide its tag, so that Schema had to try them all.
+    return [...seen].some((index) => types[index]?.[0] === "lazy") ? Schema.Union([Schema.suspend(ordered)]) : ordered()
   }
 
   const struct = (parts: ReadonlyArray<number>, fields: ReadonlyArray<string>): Plain => {

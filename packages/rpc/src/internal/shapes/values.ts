@@ -66,7 +66,7 @@ export const bare: Convert = (value) => {
   const id = idAt(value, 0)
   if (keptShape(id)?.hasNested !== true) return frameOf(value)
   const convert = conversionOf(id, toBare, [], (types) => {
-    const codec = binary(build(types, new Map(), bare))
+    const codec = binary(build(types, new Map(), { onNested: bare }))
     const [decode, encode] = [Schema.decodeSync(codec), Schema.encodeSync(codec)]
     return (frame) => encode(decode(frame))
   })
@@ -85,7 +85,8 @@ const translation = (types: Types, own: Description): Convert => {
   // Decoding would register any symbol that a member names, and those are never freed.
   if (hasSymbols(types) && !hasSymbols(own.types)) reject("has symbols")
   const sharedRules = new Map([...own.keyRules].filter(([name]) => !name.includes(unnamedCheck)))
-  const [theirs, ours] = [build(types, sharedRules), build(own.types, own.keyRules)]
+  const theirs = build(types, sharedRules, { jsonOrder: "declared" })
+  const ours = build(own.types, own.keyRules, { jsonOrder: "declared" })
   const [decode, encode] = [Schema.decodeSync(binary(theirs)), Schema.encodeSync(binary(ours))]
   // Most changes never need the JSON codecs, so compile them on first use.
   let throughJson: ((value: unknown) => unknown) | undefined
@@ -95,7 +96,11 @@ const translation = (types: Types, own: Description): Convert => {
     checkSize(value, frame)
     const fitted = fit(value)
     if (Exit.isSuccess(fitted)) return encode(fitted.value)
-    throughJson ??= flow(Schema.encodeSync(Schema.toCodecJson(theirs)), Schema.decodeSync(Schema.toCodecJson(ours)))
+    // Every value is JSON on this path, so a union has to try JSON last, or no struct would get its dates back.
+    throughJson ??= flow(
+      Schema.encodeSync(Schema.toCodecJson(theirs)),
+      Schema.decodeSync(Schema.toCodecJson(build(own.types, own.keyRules)))
+    )
     return encode(throughJson(value))
   }
 }
