@@ -12,7 +12,8 @@
  * - A shape can't describe the function of a `Schema.makeFilter`. If a struct has several index signatures, and you edit a filter
  *   that selects their keys, a key that moves to another signature can get a wrong value.
  * - Two kinds of value change even between equal schemas. Half of a surrogate pair in a string becomes U+FFFD, and `Schema.Unknown`
- *   or `Schema.Any` delivers what `JSON.stringify` writes, such as `null` for `NaN`.
+ *   or `Schema.Any` delivers what `JSON.stringify` writes, such as `null` for `NaN`. In a union, these two can also take the values
+ *   of later members, as `../unions.ts` explains.
  *
  * Two rare schemas cause an error after a change that is otherwise safe. One is a `TupleWithRest` whose first and repeated elements
  * are equal structs that were defined separately, so use `NonEmptyArray` instead. The other is a schema that gains its first
@@ -67,6 +68,9 @@ const idOf = ({ annotations }: Annotated): string =>
 
 /** Whether `SchemaBinary` has an encoding of its own for a declared type. */
 export const isNative = (ast: SchemaAST.Declaration): boolean => (kinds[idOf(ast)] ?? "json") !== "json"
+
+/** Whether a declared type is one of Effect's types for any JSON. */
+export const isJson = (ast: SchemaAST.Declaration): boolean => kinds[idOf(ast)] === "json"
 
 const setting = (of: Annotated | undefined, name: string): unknown =>
   of?.annotations?.[`~effect/encoding/SchemaBinary/${name}`]
