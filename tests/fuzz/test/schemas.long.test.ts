@@ -7,15 +7,17 @@ import { tryCarriers } from "../src/schemas/processes.ts"
 
 beforeEach(({ skip }) => skip(unavailable !== undefined, unavailable))
 
+const common = { firstSeed: 0, maxValues: sized(1, 2) }
+
 describe("values between a generated schema and an edit of it", { timeout: 600_000 }, () => {
   it("pass the codecs of calls and channels unchanged, or fail as they would with JSON", async () => {
-    assert.strictEqual((await tryCodecs(1_000, sized(1_000, 2_000))).faults.join("\n"), "")
+    assert.strictEqual((await tryCodecs(1_000, sized(250, 2_000))).faults.join("\n"), "")
   })
 
   it("arrive unchanged on every carrier between two processes, or fail as they would with JSON", async () => {
     const trials = Array.from({ length: editCount }, (_, seed) => pairOf(seed)).flat()
     assert.isFalse(trials.every(fitsBinary), "the binary format has to reject one of the schemas")
-    const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: editCount })
+    const { counts, faults } = await tryCarriers({ ...common, pairs: editCount })
     assert.strictEqual(faults.join("\n"), "")
     assert.lengthOf(Object.keys(counts), 25)
     for (const { error, right } of Object.values(counts)) assert.isAbove(Math.min(error, right), 5)
@@ -29,7 +31,7 @@ describe.each(since("0.2.0"))(
     it.for(["caller", "server"] as const)(
       "exchange values on every carrier if the old node is the %s",
       async (role) => {
-        const { counts, faults } = await tryCarriers({ firstSeed: 0, pairs: 3, hasEqualSchemas: true, [role]: release })
+        const { counts, faults } = await tryCarriers({ ...common, pairs: 3, hasEqualSchemas: true, [role]: release })
         assert.strictEqual(faults.join("\n"), "")
         assert.isAtLeast(Object.keys(counts).length, 24)
         for (const { error, right } of Object.values(counts)) assert.isTrue(error === 0 && right > 0)

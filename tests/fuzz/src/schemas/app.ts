@@ -34,7 +34,9 @@ import { pairOf, type Trial } from "./pairs.ts"
 import type { Job } from "./processes.ts"
 import { type Arrival, hasInfinity, judge, mustArrive, noResults, show } from "./verdicts.ts"
 
-const { address, database, firstSeed, hasEqualSchemas, pairs, skipped }: Job = JSON.parse(process.argv[2] ?? "")
+const { address, database, firstSeed, hasEqualSchemas, maxValues, pairs, skipped }: Job = JSON.parse(
+  process.argv[2] ?? ""
+)
 const server = "server@127.0.0.1"
 
 const trials = Array.from({ length: pairs }, (_, index) => pairOf(firstSeed + index))
@@ -156,7 +158,7 @@ const measure = Effect.fnUntraced(function* <R>(
 ) {
   if (skipped.includes(carrier)) return
   for (const [index, trial] of trials.entries()) {
-    for (const [n, value] of trial.values.entries()) {
+    for (const [n, value] of trial.values.slice(0, maxValues).entries()) {
       if (carrier === "channel" && hasInfinity(value)) continue
       const sent = Effect.catchCause(Effect.scoped(Effect.suspend(() => send(index, n, trial))), () =>
         Effect.succeed(null)

@@ -9,6 +9,8 @@ import type { Results } from "./verdicts.ts"
 export interface Options {
   readonly firstSeed: number
   readonly pairs: number
+  /** How many values each direction of a pair sends on each carrier. Default: all. */
+  readonly maxValues?: number
   /** The releases of the two nodes. Default: this commit. */
   readonly caller?: Release | undefined
   readonly server?: Release | undefined
