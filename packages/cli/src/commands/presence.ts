@@ -36,7 +36,8 @@ export const presence = Command.make("presence", { ...parameters, config, ...fla
       const { listParticipants, listPresences, printListing } = yield* Effect.promise(
         () => import("../internal/listings.ts")
       )
-      const [name, key] = [Option.getOrUndefined(given.name), Option.getOrUndefined(given.key)]
+      const name = Option.getOrUndefined(given.name)
+      const key = Option.getOrUndefined(given.key)
       const listing = yield* Effect.gen(function* () {
         const entrance = yield* enter(given)
         const { by, view } = yield* snapshot(entrance)

@@ -58,7 +58,8 @@ const body = (tag: number, rest = ""): Buffer => Buffer.concat([Buffer.of(tag), 
 
 /** `port 2 · type 1 · protocol 1 · highest 2 · lowest 2 · name 2+n · extra 2+n` */
 const encodeEntry = (entry: Entry): Buffer => {
-  const [name, extra] = [latin1(entry.name), latin1(entry.extra)]
+  const name = latin1(entry.name)
+  const extra = latin1(entry.extra)
   const bytes = Buffer.alloc(12 + name.length + extra.length)
   bytes.writeUInt16BE(entry.port, 0)
   bytes.writeUInt8(entry.type, 2)

@@ -20,7 +20,8 @@ export interface InsightOptions {
 
 const peerOf = (text: unknown): Peer.Peer => {
   if (typeof text === "string") {
-    const [address, name] = [Address.parse(text), NodeName.parse(text)]
+    const address = Address.parse(text)
+    const name = NodeName.parse(text)
     if (Result.isSuccess(address)) return Peer.fromAddress(address.success)
     if (Result.isSuccess(name)) return { name: name.success }
   }

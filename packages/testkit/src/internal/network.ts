@@ -128,7 +128,8 @@ export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
   ): Effect.Effect<void> =>
     Effect.sync(() => {
       for (const [from, to] of pairs(route)) {
-        const [here, there] = [machines.known(from).name, machines.known(to).name]
+        const here = machines.known(from).name
+        const there = machines.known(to).name
         change(here, there)
         note(event, here, there)
       }
@@ -190,7 +191,8 @@ export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
     },
     cut: (a, b) =>
       Effect.sync(() => {
-        const [first, second] = [machines.known(a), machines.known(b)]
+        const first = machines.known(a)
+        const second = machines.known(b)
         note("cut", first.name, second.name)
         for (const endpoint of [...endpointsOf(first), ...endpointsOf(second)]) endpoint.cutBetween(first, second)
       }),

@@ -14,8 +14,11 @@ import type { EventEmitter } from "node:events"
 import type { Socket } from "node:net"
 import type { HttpServer } from "../Ws.ts"
 
-/** The time between two checks in milliseconds, and how many in a row have to find the server waiting. */
-const [checkInterval, checksForWarning] = [1_000, 9]
+/** The time between two checks, in milliseconds. */
+const checkInterval = 1_000
+
+/** How many checks in a row have to find the server waiting. */
+const checksForWarning = 9
 
 const warning =
   "your HTTP server cannot finish closing until this node has left, because it shares its port with gc's connections; " +

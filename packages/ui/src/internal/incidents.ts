@@ -23,8 +23,11 @@ const maxReportDelay = 15_000
 /** The same change of several nodes is one line if it happens within this many milliseconds. */
 const mergeWithin = 2_000
 
-/** The number of lines with start times, and the maximum number of nodes whose start is remembered. */
-const [shownStarts, maxStarts] = [5, 1_024]
+/** The number of lines with start times. */
+const shownStarts = 5
+
+/** The maximum number of nodes whose start is remembered. */
+const maxStarts = 1_024
 
 /**
  * The history of events in the cluster. Many nodes report the same event, and their reports are merged into one entry.

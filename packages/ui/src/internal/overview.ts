@@ -361,7 +361,8 @@ export class Overview {
         return [name, { leaders, waiting: waiting.length, candidates: waiting, ...(schedule && { schedule }) }]
       })
     )
-    const [happened, starts] = [this.#incidents.happenings(), this.#incidents.starts()]
+    const happened = this.#incidents.happenings()
+    const starts = this.#incidents.starts()
     const mentioned = new Set([
       ...[...happened, ...starts].flatMap((line) => line.nodes),
       ...happened.map(({ from }) => from)
@@ -495,7 +496,8 @@ const appEntriesOf = (metadata: Member["metadata"]): ReadonlyArray<readonly [str
 
 /** Checks whether the app's entries in the metadata are the same as before. */
 const hasSameEntries = (now: Member, before: Member | undefined): boolean => {
-  const [entries, earlier] = [appEntriesOf(now.metadata), new Map(appEntriesOf(before?.metadata ?? {}))]
+  const entries = appEntriesOf(now.metadata)
+  const earlier = new Map(appEntriesOf(before?.metadata ?? {}))
   return entries.length === earlier.size && entries.every(([key, value]) => earlier.get(key) === value)
 }
 

@@ -6,8 +6,11 @@ import * as Effect from "effect/Effect"
 import * as Semaphore from "effect/Semaphore"
 import type { Presences } from "./update.ts"
 
-/** The number of answers that are cached, and for how many milliseconds all open pages share a cached answer. */
-const [capacity, timeToLive] = [64, 1_000]
+/** The number of answers that are cached. */
+const capacity = 64
+
+/** For how many milliseconds all open pages share a cached answer. */
+const timeToLive = 1_000
 
 /** The maximum number of queries at once. Each takes one of the 16 places that a node has for observers. */
 const maxQueries = 2

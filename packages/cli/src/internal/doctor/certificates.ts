@@ -43,7 +43,8 @@ const isFinding = (value: ReadonlyArray<X509Certificate> | Finding): value is Fi
 const date = (text: string): string => new Date(text).toISOString().slice(0, 10)
 
 const endsSoon = (path: string, what: string, certificate: X509Certificate, now: number): Finding | undefined => {
-  const [from, to] = [Date.parse(certificate.validFrom), Date.parse(certificate.validTo)]
+  const from = Date.parse(certificate.validFrom)
+  const to = Date.parse(certificate.validTo)
   if (to < now || to > now + Math.min(soon, (to - from) / 4)) return undefined
   return warning("tls", path, "certificate_ends_soon", `${what}, on ${date(certificate.validTo)}`)
 }

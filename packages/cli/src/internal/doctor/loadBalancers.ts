@@ -14,8 +14,11 @@ import { type Examined, addressKey } from "./peers.ts"
  */
 const maxDials = 8
 
-/** The maximum numbers of addresses to check for one host name, and of peers to check at once. */
-const [maxAddresses, concurrency] = [4, 8]
+/** The maximum number of addresses to check for one host name. */
+const maxAddresses = 4
+
+/** How many peers are checked at once. */
+const concurrency = 8
 
 /** After this time, a peer's check ends without a finding. */
 const timeout = "10 seconds"

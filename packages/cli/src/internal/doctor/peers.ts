@@ -6,8 +6,11 @@ import * as Effect from "effect/Effect"
 import { failed, type Finding, ok, skipped, warning } from "./finding.ts"
 import type { Seen } from "../cluster/sources.ts"
 
-/** The maximum numbers of peers to check, and to check at once. */
-const [maxPeers, concurrency] = [32, 8]
+/** The maximum number of peers to check. */
+const maxPeers = 32
+
+/** How many peers are checked at once. */
+const concurrency = 8
 
 /** A peer, with the sources that list it. */
 export interface Listed {

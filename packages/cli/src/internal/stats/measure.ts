@@ -44,7 +44,8 @@ export const measure = Effect.fnUntraced(function* (
   reached: ReadonlyMap<string, Peer>
 ): Effect.fn.Return<Measured> {
   // All reports count as current, however long the slowest node takes.
-  const [history, now] = [new History(), 0]
+  const history = new History()
+  const now = 0
   const startedAt = yield* Clock.currentTimeMillis
   const dials = yield* Semaphore.make(maxDials)
   const open = Effect.fnUntraced(function* (peer: Peer) {
@@ -93,7 +94,8 @@ export const measure = Effect.fnUntraced(function* (
 
   const all = yield* Effect.forEach(members, watch, { concurrency: "unbounded" })
   const waited = (yield* Clock.currentTimeMillis) - startedAt
-  const [reasons, overdue] = [new Map<string, string>(), new Map<string, number>()]
+  const reasons = new Map<string, string>()
+  const overdue = new Map<string, number>()
   for (const [index, { name, period }] of history.figuresOf(members, now).nodes.entries()) {
     if (period !== undefined) continue
     const reason = all[index] ?? ""

@@ -58,7 +58,8 @@ const bracketedAddress = /^\[[\da-f]*:[\da-f:.]*(?:%[^\]]+)?\]/i
 
 /** Returns the number or the flag that a string stands for, if the option accepts one. */
 export const scalarOf = (kinds: ReadonlySet<Kind>, text: string): boolean | number | undefined => {
-  const [flag, number] = [asFlag(text), asNumber(text)]
+  const flag = asFlag(text)
+  const number = asNumber(text)
   if (kinds.has("flag") && typeof flag === "boolean") return flag
   return kinds.has("number") && typeof number === "number" ? number : undefined
 }

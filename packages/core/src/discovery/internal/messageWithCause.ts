@@ -16,6 +16,7 @@ export const messageWithCause = (given: unknown): string => {
   for (let depth = 0; depth < maxDepth && isError(innermost) && isError(peek(innermost, "cause")); depth++) {
     innermost = peek(innermost, "cause")
   }
-  const [message, reason] = [errorMessage(error), errorMessage(innermost)]
+  const message = errorMessage(error)
+  const reason = errorMessage(innermost)
   return message.includes(reason) ? message : `${message}: ${reason}`
 }

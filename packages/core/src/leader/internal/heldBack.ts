@@ -4,8 +4,11 @@ import * as Effect from "effect/Effect"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Candidates } from "../protocol/election.ts"
 
-/** The milliseconds between two checks, and for which a job has to be held back. Nodes start a few seconds apart. */
-const [interval, warningDelay] = [5_000, 30_000]
+/** The milliseconds between two checks. */
+const interval = 5_000
+
+/** The milliseconds for which a job has to be held back before gc warns. Nodes start a few seconds apart. */
+const warningDelay = 30_000
 
 /** Warns once each time that the job is held back. */
 export const warnIfHeldBack = Effect.fnUntraced(function* (

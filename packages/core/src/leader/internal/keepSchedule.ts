@@ -71,7 +71,8 @@ export const keepSchedule = <A, E, R, R2 = never>(
     const handle = handles.get((yield* Cluster).self)
     const perform = (due: Date): Effect.Effect<void, never, R> => {
       // Read the date now, because the app's function may mutate it.
-      const [time, iso] = [due.getTime(), due.toISOString()]
+      const time = due.getTime()
+      const iso = due.toISOString()
       return logFailure(`the scheduled run of ${name} that was due at ${iso} failed`, () =>
         isolated(Effect.suspend(() => run(due))).pipe(
           Effect.scoped,

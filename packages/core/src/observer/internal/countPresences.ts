@@ -12,8 +12,11 @@ import { type Counts, decodeCounts, type Question } from "../../presence/interna
 import { type Inquiry, waysToReach } from "./askNode.ts"
 import { participantsByName } from "./participants.ts"
 
-/** How many nodes are asked at most when counting presences, and after how many failed requests the counting stops. */
-const [maxQueried, maxFailed] = [16, 3]
+/** How many nodes are asked at most when counting presences. */
+const maxQueried = 16
+
+/** The counting stops after this many failed requests. */
+const maxFailed = 3
 
 /** Counts the entries of presences. Queries one participant after another until each presence is counted. */
 export const countPresences = Effect.fnUntraced(function* (

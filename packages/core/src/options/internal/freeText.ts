@@ -32,6 +32,7 @@ const quoted = (path: string): string =>
 export const howToConvert = (path: string, platform: string = process.platform): string => {
   if (platform === "win32")
     return `it is not encoded as UTF-8; open ${path} in Notepad, and save it with the encoding UTF-8`
-  const [from, to] = [quoted(path), quoted(`${path}.utf8`)]
+  const from = quoted(path)
+  const to = quoted(`${path}.utf8`)
   return `it is not encoded as UTF-8; to convert it, run (umask 077; iconv -f WINDOWS-1252 -t UTF-8 ${from} > ${to} && mv ${to} ${from}), replacing WINDOWS-1252 with the file's actual encoding`
 }

@@ -16,6 +16,7 @@ export const sleepByEitherClock = (clock: Clock.Clock, millis: number): Effect.E
 
 /** Returns a function that tells how many milliseconds have passed, by whichever of those two clocks has advanced further. */
 export const stopwatch = (clock: Clock.Clock): (() => number) => {
-  const [began, reallyBegan] = [clock.monotonicTimeNanosUnsafe(), performance.now()]
+  const began = clock.monotonicTimeNanosUnsafe()
+  const reallyBegan = performance.now()
   return () => Math.max(Number(clock.monotonicTimeNanosUnsafe() - began) / 1e6, performance.now() - reallyBegan)
 }

@@ -19,8 +19,11 @@ const der = (tag: number, ...parts: ReadonlyArray<Uint8Array | string>): Buffer 
 /** Creates a self-signed certificate (RFC 5280) for a new P-256 key. `node:crypto` can read certificates only. */
 const create = (): FallbackCertificate => {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "prime256v1" })
-  const [version3, serial1, ecdsaWithSha256] = ["a003020102", "020101", "300a06082a8648ce3d040302"]
-  const [commonName, subjectAltName] = ["0603550403", "0603551d11"]
+  const version3 = "a003020102"
+  const serial1 = "020101"
+  const ecdsaWithSha256 = "300a06082a8648ce3d040302"
+  const commonName = "0603550403"
+  const subjectAltName = "0603551d11"
   const host = Buffer.from(fallbackName)
   const name = der(0x30, der(0x31, der(0x30, commonName, der(0x0c, host))))
   const always = der(0x30, der(0x17, Buffer.from("700101000000Z")), der(0x18, Buffer.from("99991231235959Z")))

@@ -72,7 +72,9 @@ export class TopicMetrics {
 
   report(): Figures {
     const { context } = this.#handle
-    const [name, before, now] = [this.#name, this.#reported, this.#read()]
+    const name = this.#name
+    const before = this.#reported
+    const now = this.#read()
     this.#reported = now
     for (const outcome of outcomes) messages.add(context, now[outcome] - (before?.[outcome] ?? 0), { name, outcome })
     gaps.add(context, now.gaps - (before?.gaps ?? 0), { name })

@@ -40,7 +40,8 @@ export const reverseName = (address: string): string => {
   if (isIPv4(address)) return `${address.split(".").toReversed().join(".")}.in-addr.arpa`
   const [head = "", tail] = address.split("%", 1)[0]!.split("::")
   const groups = (text: string): ReadonlyArray<string> => (text === "" ? [] : text.split(":").flatMap(quadToGroups))
-  const [left, right] = [groups(head), tail === undefined ? [] : groups(tail)]
+  const left = groups(head)
+  const right = tail === undefined ? [] : groups(tail)
   const zeros = Array.from({ length: 8 - left.length - right.length }, () => "0")
   const digits = [...left, ...zeros, ...right].map((group) => group.padStart(4, "0").toLowerCase()).join("")
   return `${digits.split("").toReversed().join(".")}.ip6.arpa`

@@ -57,7 +57,8 @@ export const lateChildren: Correction = () => {
   const awaitChildren = (base: Engine, handlers: Scope.Scope, isMoving: () => boolean): Partial<Engine> => ({
     execute: (...given) =>
       Effect.withFiber((fiber) => {
-        const [parent, execute] = [Context.getOrUndefined(fiber.context, WorkflowInstance), base.execute(...given)]
+        const parent = Context.getOrUndefined(fiber.context, WorkflowInstance)
+        const execute = base.execute(...given)
         if (parent === undefined || !isClosed(parent.scope) || !busy.has(handlers)) return execute
         const mustGiveUp = (hasSuspended: boolean): boolean =>
           busy.has(handlers) && (isClosed(handlers) || (hasSuspended && isMoving()))

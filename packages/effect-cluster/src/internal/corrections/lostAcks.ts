@@ -30,7 +30,8 @@ export const lostAcks: Correction = (node) => {
     // Every database converts this literal to its own type for booleans.
     const query = sql<Row>`SELECT id, request_id FROM cluster_replies WHERE acked = '1' AND id IN (${ids})`
     for (const row of yield* rowsOf(query)) {
-      const [id, requestId] = [Snowflake(row.id), Snowflake(row.request_id)]
+      const id = Snowflake(row.id)
+      const requestId = Snowflake(row.request_id)
       const last = streams.get(requestId)
       if (last?.id !== id) continue
       streams.delete(requestId)

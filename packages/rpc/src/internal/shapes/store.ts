@@ -49,7 +49,8 @@ export const addOwnShape = (shape: Shape): string => {
 /** Adds a copy of a shape that a member has sent, unless the ID is wrong. */
 export const addMemberShape = (id: string, deflated: Uint8Array): void => {
   if (findShape(id) !== undefined || idOf(deflated) !== id) return
-  const [shape, bytes] = [{ deflated: new Uint8Array(deflated), hasNested: false }, deflated.length + overhead]
+  const shape = { deflated: new Uint8Array(deflated), hasNested: false }
+  const bytes = deflated.length + overhead
   if (store.keptBytes + bytes <= maxBytes) {
     store.keptBytes += bytes
     return void store.kept.set(id, shape)

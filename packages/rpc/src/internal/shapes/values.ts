@@ -67,7 +67,8 @@ export const bare: Convert = (value) => {
   if (keptShape(id)?.hasNested !== true) return frameOf(value)
   const convert = conversionOf(id, toBare, [], (types) => {
     const codec = binary(build(types, new Map(), { onNested: bare }))
-    const [decode, encode] = [Schema.decodeSync(codec), Schema.encodeSync(codec)]
+    const decode = Schema.decodeSync(codec)
+    const encode = Schema.encodeSync(codec)
     return (frame) => encode(decode(frame))
   })
   return convert(frameOf(value))
@@ -87,7 +88,8 @@ const translation = (types: Types, own: Description): Convert => {
   const sharedRules = new Map([...own.keyRules].filter(([name]) => !name.includes(unnamedCheck)))
   const theirs = build(types, sharedRules, { jsonOrder: "declared" })
   const ours = build(own.types, own.keyRules, { jsonOrder: "declared" })
-  const [decode, encode] = [Schema.decodeSync(binary(theirs)), Schema.encodeSync(binary(ours))]
+  const decode = Schema.decodeSync(binary(theirs))
+  const encode = Schema.encodeSync(binary(ours))
   // Most changes never need the JSON codecs, so compile them on first use.
   let throughJson: ((value: unknown) => unknown) | undefined
   const fit = Schema.decodeExit(ours)

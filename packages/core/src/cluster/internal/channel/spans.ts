@@ -10,7 +10,8 @@ const defaultTracer = Context.get(Context.empty(), Tracer.Tracer)
 
 const isTraced = (fiber: Fiber.Fiber<unknown, unknown>): boolean => fiber.getRef(Tracer.Tracer) !== defaultTracer
 
-const [traceDigits, spanDigits] = [/^[\da-f]{32}$/, /^[\da-f]{16}$/]
+const traceDigits = /^[\da-f]{32}$/
+const spanDigits = /^[\da-f]{16}$/
 
 const recordedSpan = (fiber: Fiber.Fiber<unknown, unknown>): SpanContext | undefined => {
   const span = Context.getOrUndefined(fiber.context, Tracer.ParentSpan)

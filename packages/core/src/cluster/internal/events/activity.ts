@@ -5,11 +5,11 @@ import { fitting, parseReport } from "./reports.ts"
 
 export const activityQuestion = '{"about":"activity"}'
 
-/**
- * The most rows and bytes that each list in a report may have. In practice the row limit is reached first, so every
- * report leaves out the same rows.
- */
-const [maxRows, maxBytes] = [129, 30_000]
+/** The most rows that each list in a report may have. */
+const maxRows = 129
+
+/** The most bytes of each list. In practice the row limit is reached first, so every report leaves out the same rows. */
+const maxBytes = 30_000
 
 const fitted = <A>(rows: ReadonlyArray<A>, bytes: number = maxBytes): ReadonlyArray<A> =>
   rows.slice(0, fitting(rows.slice(0, maxRows), bytes).count)
@@ -21,10 +21,8 @@ export const encodeActivity = (activity: Omit<Activity, "_tag">): string => {
   )
   const faults = activity.faults && fitted(activity.faults, 2_000)
   // The frame has no room to spare, so the faults take theirs from the calls.
-  const [calls, topics] = [
-    fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(faults ?? []))),
-    fitted(activity.topics)
-  ]
+  const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(faults ?? [])))
+  const topics = fitted(activity.topics)
   const discarded = activity.discarded?.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
   const failingJobs = activity.failingJobs && fitted(activity.failingJobs, 1_000)
   const contested = activity.contested && fitted(activity.contested, 600)

@@ -79,12 +79,10 @@ const decodeFailure = (value: unknown): PeerFailure | undefined => {
 
 const decodePeer = (value: unknown): ReadonlyArray<PeerStatus> => {
   if (!isReadonlyObject(value) || !states.has(value["state"])) return []
-  const [name, failure, nextTryAt, heldBecause] = [
-    textAt(value, "name"),
-    decodeFailure(value["failure"]),
-    numberAt(value, "nextTryAt"),
-    textAt(value, "heldBecause")
-  ]
+  const name = textAt(value, "name")
+  const failure = decodeFailure(value["failure"])
+  const nextTryAt = numberAt(value, "nextTryAt")
+  const heldBecause = textAt(value, "heldBecause")
   return [
     {
       ...(name !== undefined && { name: name as NodeName }),

@@ -13,10 +13,11 @@ import type { Engine } from "./engine.ts"
  */
 const linksInRow = 3
 
-/**
- * How long to wait before testing the path to a peer again, in milliseconds: after a good result, and after a warning.
- */
-const [testInterval, warningInterval] = [15_000, 600_000]
+/** How long to wait before testing the path to a peer again after a good result, in milliseconds. */
+const testInterval = 15_000
+
+/** How long to wait before testing it again after a warning, in milliseconds. */
+const warningInterval = 600_000
 
 interface Path {
   readonly instance: string

@@ -20,8 +20,11 @@ import { oneLine } from "../../../safeguards/internal/printable.ts"
 import type { Fault } from "../events/reportTypes.ts"
 import type { RateLimitedLog } from "./rateLimitedLog.ts"
 
-/** A fault is recurring if it has happened `minCount` times in `period` milliseconds. */
-const [minCount, period] = [3, 600_000]
+/** A fault is recurring if it has happened this many times within `period`. */
+const minCount = 3
+
+/** The time over which faults are counted, in milliseconds. */
+const period = 600_000
 
 /** Faults within this many milliseconds count as one, which also bounds the times that are kept. */
 const minInterval = 1_000

@@ -171,7 +171,8 @@ const discardedOn = ({ first, last, member }: Sample) => {
 
 const discardingOf = (samples: ReadonlyArray<Sample>, period: number): ReadonlyArray<Discarding> =>
   [...regroup(samples.map(discardedOn)).values()].flatMap((rows) => {
-    const [lost = 0, worst] = [sum(rows.map((row) => row.lost)), descending(rows, (row) => row.lost)]
+    const lost = sum(rows.map((row) => row.lost)) ?? 0
+    const worst = descending(rows, (row) => row.lost)
     const nodes = worst.map(({ node }) => node)
     return worst.slice(0, 1).map(({ cause, name }) => ({ kind: "discarding", name, period, lost, cause, nodes }))
   })

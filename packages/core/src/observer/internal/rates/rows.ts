@@ -151,13 +151,15 @@ const failingOf = (failures: Figure, answered: Figure): Figure =>
 const endedOf = ({ answered, cancelled, failed }: CallFigures): Figure => sum([answered, failed, cancelled])
 
 const callsOn = (sample: Sample): ReadonlyMap<string, CallOnNode> => {
-  const [before, now] = [byName(sample.first?.calls), byName(sample.last?.calls)]
+  const before = byName(sample.first?.calls)
+  const now = byName(sample.last?.calls)
   const announced = new Set(keysOf(sample, ownKeys.procedure, ownKeys.group))
   const rows = new Map<string, CallOnNode>()
   for (const name of new Set([...announced, ...now.keys()])) {
     const counts = now.get(name)
     const { count, rate } = measure<Exclude<keyof CallCounts, "name" | "isServed">>(sample, before.get(name), counts)
-    const [ended, failures] = [count("answered", "failed", "cancelled"), count("failed", "cancelled", "unserved")]
+    const ended = count("answered", "failed", "cancelled")
+    const failures = count("failed", "cancelled", "unserved")
     const isServer = announced.has(name) || counts?.isServed === true
     // Skip a name that the node doesn't serve and that had no activity. Nodes keep reporting every name that they have
     // used.
@@ -212,7 +214,8 @@ const callRowOf = (name: string, rows: ReadonlyArray<CallOnNode>): CallRow => {
 }
 
 const topicsOn = (sample: Sample): ReadonlyMap<string, TopicsOnNode> => {
-  const [before, now] = [byName(sample.first?.topics), byName(sample.last?.topics)]
+  const before = byName(sample.first?.topics)
+  const now = byName(sample.last?.topics)
   const announced = keysOf(sample, ownKeys.topics).map((key) => key.slice(ownKeys.topics.key.length))
   const rows = new Map<string, TopicsOnNode>()
   for (const name of new Set([...announced, ...now.keys()])) {

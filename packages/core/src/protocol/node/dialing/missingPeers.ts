@@ -132,7 +132,8 @@ const warn = (
   reason: "unreached" | "unreached_request",
   now: number
 ): void => {
-  const [address, failure] = [trouble?.address, trouble?.failure]
+  const address = trouble?.address
+  const failure = trouble?.failure
   const details =
     failure === undefined
       ? address !== undefined && { address }

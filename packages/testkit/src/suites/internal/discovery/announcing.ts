@@ -49,7 +49,8 @@ export const announcing: DiscoverySection = {
     {
       name: "announces and withdraws each node separately",
       run: Effect.fnUntraced(function* (subject) {
-        const [first, second] = [yield* run(subject, contextOf("a")), yield* run(subject, contextOf("b"))]
+        const first = yield* run(subject, contextOf("a"))
+        const second = yield* run(subject, contextOf("b"))
         yield* awaitAnnounced(subject, 2)
         yield* first.stop
         yield* awaitAnnounced(subject, 1)

@@ -70,7 +70,8 @@ export const leasing: DiscoverySection = {
     {
       name: "keeps a separate entry for each instance of a name",
       run: Effect.fnUntraced(function* (subject) {
-        const [earlier, later] = [yield* openRun(subject, 1, longLease), yield* openRun(subject, 2, longLease)]
+        const earlier = yield* openRun(subject, 1, longLease)
+        const later = yield* openRun(subject, 2, longLease)
         const fix = "store each entry under its instance, because a restarted node can have the same name and address"
         yield* earlier.announce
         yield* later.announce

@@ -117,7 +117,8 @@ export const lookingUp: DiscoverySection = {
     {
       name: "can run for two nodes at once, which end separately",
       run: Effect.fnUntraced(function* (subject) {
-        const [first, second] = [yield* run(subject, contextOf("a")), yield* run(subject, contextOf("b"))]
+        const first = yield* run(subject, contextOf("a"))
+        const second = yield* run(subject, contextOf("b"))
         yield* awaitSet(subject, first, subject.capabilities.peers)
         yield* awaitSet(subject, second, subject.capabilities.peers)
         yield* first.stop

@@ -52,7 +52,8 @@ export const meeting: DiscoverySection = {
     {
       name: "lets announced nodes of one cluster find each other until they stop",
       run: Effect.fnUntraced(function* (subject) {
-        const [a, b] = [member("a", 4_999), member("b", 4_998)]
+        const a = member("a", 4_999)
+        const b = member("b", 4_998)
         const first = yield* run(subject, a)
         const second = yield* run(subject, b)
         yield* Effect.all([finds(subject, first, b, 4_998), finds(subject, second, a, 4_999)], { concurrency: 2 })
@@ -63,7 +64,8 @@ export const meeting: DiscoverySection = {
     {
       name: "finds no node of another cluster",
       run: Effect.fnUntraced(function* (subject) {
-        const [a, b] = [member("a", 4_999), contextOf("b", [at(4_998)])]
+        const a = member("a", 4_999)
+        const b = contextOf("b", [at(4_998)])
         const first = yield* run(subject, a)
         const second = yield* run(subject, b)
         for (const running of [first, second]) {

@@ -27,7 +27,9 @@ export const frames: TransportSection = {
       name: "a head with several bodies becomes one frame for each body",
       run: Effect.fnUntraced(function* (subject) {
         const { far, near } = yield* connect(subject)
-        const [head, body, nothing] = [new Uint8Array([32, 1]), new Uint8Array([2, 3, 4]), new Uint8Array(0)]
+        const head = new Uint8Array([32, 1])
+        const body = new Uint8Array([2, 3, 4])
+        const nothing = new Uint8Array(0)
         yield* subject.soon("send", near.send([[head, body], [head, nothing], body, [nothing, body]]))
         yield* subject.soon("send", near.send([[head, body, nothing, body], body]))
         const expected = [
@@ -75,7 +77,8 @@ export const frames: TransportSection = {
         )
         const last = new Map(senders.map((sender) => [sender, -1]))
         for (let index = 0; index < received.length; index += 4) {
-          const [sender, batch] = [numberIn(received[index]!, 0), numberIn(received[index]!, 1)]
+          const sender = numberIn(received[index]!, 0)
+          const batch = numberIn(received[index]!, 1)
           assert.strictEqual(batch, last.get(sender)! + 1, "batches from one sender must keep their order")
           last.set(sender, batch)
           for (let part = 0; part < 4; part++) {

@@ -36,7 +36,8 @@ export const listening: TransportSection = {
     {
       name: "port 0 picks a free port, which is advertised",
       run: Effect.fnUntraced(function* (subject) {
-        const [first, second] = [yield* listen(subject), yield* listen(subject)]
+        const first = yield* listen(subject)
+        const second = yield* listen(subject)
         for (const listener of [first, second]) {
           assert.isAbove(listener.addresses.length, 0)
           for (const address of listener.addresses) {

@@ -74,7 +74,8 @@ export const proofs: TransportSection = {
       name: "each connection has its own channel binding, which both ends know",
       run: Effect.fnUntraced(function* (subject) {
         const listener = yield* listen(subject)
-        const [first, second] = [yield* join(subject, listener), yield* join(subject, listener)]
+        const first = yield* join(subject, listener)
+        const second = yield* join(subject, listener)
         assert.strictEqual(bindingOf(first.near.proof), bindingOf(first.far.proof))
         assert.strictEqual(bindingOf(second.near.proof), bindingOf(second.far.proof))
         if (subject.mode !== "plain") assert.notStrictEqual(bindingOf(first.near.proof), bindingOf(second.near.proof))
