@@ -83,10 +83,20 @@ export class ChannelUnavailable extends TaggedError<ChannelUnavailable>("@gc/cor
   }
 }
 
-/** The schema of all the reasons that a `ChannelError` can have. @category errors @since 0.1.0 */
+/**
+ * The schema of all the reasons that a `ChannelError` can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export const ChannelReason = Schema.Union([NotConnected, LinkLost, MessageTooLarge, EncodeFailed, ChannelUnavailable])
 
-/** Any of the reasons that a `ChannelError` can have. @category errors @since 0.1.0 */
+/**
+ * Any of the reasons that a `ChannelError` can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export type ChannelReason = typeof ChannelReason.Type
 
 /**

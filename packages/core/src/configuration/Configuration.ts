@@ -48,17 +48,31 @@ export interface ConfiguredTransport {
   readonly layer: Layer.Layer<Transport, ConfigurationError>
 }
 
-/** A discovery that the configuration sets up. @category models @since 0.1.0 */
+/**
+ * A discovery that the configuration sets up.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface ConfiguredDiscovery {
   readonly key: string
   /** The options from this entry of the configuration, as decoded by the plugin. */
   readonly settings: unknown
   readonly layer: Layer.Layer<Discovery, DiscoveryError | ConfigurationError>
-  /** What the plugin is told about the configuration when it builds the layer. @since 0.2.0 */
+  /**
+   * What the plugin is told about the configuration when it builds the layer.
+   *
+   * @since 0.2.0
+   */
   readonly boot?: Boot | undefined
 }
 
-/** The `NameResolver` that the configuration sets up. @category models @since 0.1.0 */
+/**
+ * The `NameResolver` that the configuration sets up.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface ConfiguredResolver {
   readonly key: string
   /** The options from this entry of the configuration, as decoded by the plugin. */
@@ -95,14 +109,24 @@ export interface Configuration {
   readonly warnings: ReadonlyArray<string>
 }
 
-/** A plugin that a configuration refers to. @category models @since 0.1.0 */
+/**
+ * A plugin that a configuration refers to.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface NamedPlugin {
   readonly key: string
   /** The package to load the plugin from, if the configuration names one. */
   readonly package?: string | undefined
 }
 
-/** All the plugins that a configuration refers to, by kind. @category models @since 0.1.0 */
+/**
+ * All the plugins that a configuration refers to, by kind.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Named {
   readonly discovery: ReadonlyArray<NamedPlugin>
   /** If the configuration doesn't name a transport, this list contains `tcp`. */

@@ -10,7 +10,12 @@ import * as Reason from "./Reason.ts"
 import { TaggedError } from "./TaggedError.ts"
 import { TransportError } from "./TransportError.ts"
 
-/** An option has an invalid value. @category errors @since 0.1.0 */
+/**
+ * An option has an invalid value.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class OptionInvalid extends TaggedError<OptionInvalid>("@gc/core/OptionInvalid")("OptionInvalid", {
   key: Schema.String,
   value: Schema.String,
@@ -21,7 +26,12 @@ export class OptionInvalid extends TaggedError<OptionInvalid>("@gc/core/OptionIn
   }
 }
 
-/** The cookie file can't be read, or doesn't exist and can't be created. @category errors @since 0.1.0 */
+/**
+ * The cookie file can't be read, or doesn't exist and can't be created.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class CookieUnreadable extends TaggedError<CookieUnreadable>("@gc/core/CookieUnreadable")("CookieUnreadable", {
   path: Schema.String,
   detail: Schema.String
@@ -31,7 +41,12 @@ export class CookieUnreadable extends TaggedError<CookieUnreadable>("@gc/core/Co
   }
 }
 
-/** The permissions of the cookie file let other users of the machine read it. @category errors @since 0.1.0 */
+/**
+ * The permissions of the cookie file let other users of the machine read it.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class CookieExposed extends TaggedError<CookieExposed>("@gc/core/CookieExposed")("CookieExposed", {
   path: Schema.String,
   mode: Schema.String
@@ -49,7 +64,11 @@ export class CookieExposed extends TaggedError<CookieExposed>("@gc/core/CookieEx
  */
 export class ListenFailed extends TaggedError<ListenFailed>("@gc/core/ListenFailed")("ListenFailed", {
   error: TransportError,
-  /** The cause, if gc knows more about it than the transport does. @since 0.2.0 */
+  /**
+   * The cause, if gc knows more about it than the transport does.
+   *
+   * @since 0.2.0
+   */
   detail: Schema.optionalKey(Schema.String)
 }) {
   override get message(): string {
@@ -58,10 +77,20 @@ export class ListenFailed extends TaggedError<ListenFailed>("@gc/core/ListenFail
   }
 }
 
-/** The schema of all the reasons that a `ClusterError` can have. @category errors @since 0.1.0 */
+/**
+ * The schema of all the reasons that a `ClusterError` can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export const ClusterReason = Schema.Union([OptionInvalid, CookieUnreadable, CookieExposed, ListenFailed])
 
-/** Any of the reasons that a `ClusterError` can have. @category errors @since 0.1.0 */
+/**
+ * Any of the reasons that a `ClusterError` can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export type ClusterReason = typeof ClusterReason.Type
 
 /**

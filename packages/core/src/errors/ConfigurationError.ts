@@ -8,7 +8,12 @@ import * as Schema from "effect/Schema"
 import { optionSentence } from "../options/internal/optionSentence.ts"
 import { TaggedError } from "./TaggedError.ts"
 
-/** The configuration file can't be read, or a file that it refers to can't be read. @category errors @since 0.1.0 */
+/**
+ * The configuration file can't be read, or a file that it refers to can't be read.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class FileUnreadable extends TaggedError<FileUnreadable>("@gc/core/FileUnreadable")("FileUnreadable", {
   path: Schema.String,
   detail: Schema.String,
@@ -45,7 +50,12 @@ export class FileMalformed extends TaggedError<FileMalformed>("@gc/core/FileMalf
  */
 export const Problem = Schema.Struct({ key: Schema.String, value: Schema.String, expected: Schema.String })
 
-/** An invalid option, with its key, its value and what was expected instead. @category errors @since 0.1.0 */
+/**
+ * An invalid option, with its key, its value and what was expected instead.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export type Problem = typeof Problem.Type
 
 /**
@@ -73,10 +83,20 @@ export class ValuesInvalid extends TaggedError<ValuesInvalid>("@gc/core/ValuesIn
   }
 }
 
-/** The schema of all the reasons that a `ConfigurationError` can have. @category errors @since 0.1.0 */
+/**
+ * The schema of all the reasons that a `ConfigurationError` can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export const ConfigurationReason = Schema.Union([FileUnreadable, FileMalformed, ValuesInvalid])
 
-/** Any of the reasons that a `ConfigurationError` can have. @category errors @since 0.1.0 */
+/**
+ * Any of the reasons that a `ConfigurationError` can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export type ConfigurationReason = typeof ConfigurationReason.Type
 
 /**

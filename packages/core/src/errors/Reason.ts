@@ -555,7 +555,12 @@ const rows = table({
  */
 export type Reason = keyof typeof rows
 
-/** Checks whether a string is one of the reasons that `explain` knows. @category guards @since 0.1.0 */
+/**
+ * Checks whether a string is one of the reasons that `explain` knows.
+ *
+ * @category guards
+ * @since 0.1.0
+ */
 export const isReason = (word: string): word is Reason => Object.hasOwn(rows, word)
 
 const rowOf = (reason: Reason): Exclude<Row, string> => {
@@ -600,7 +605,12 @@ export const explain = (reason: Reason, seen?: string): Explanation => {
 export const inOneLine = ({ detail, remedy = "" }: { readonly detail: string; readonly remedy?: string }): string =>
   remedy === "" ? detail : `${detail}; ${remedy}`
 
-/** Returns the meaning of a reason and how to fix it, as a single line. @category conversions @since 0.1.0 */
+/**
+ * Returns the meaning of a reason and how to fix it, as a single line.
+ *
+ * @category conversions
+ * @since 0.1.0
+ */
 export const sentence = (reason: Reason, seen?: string): string => inOneLine(explain(reason, seen))
 
 /**

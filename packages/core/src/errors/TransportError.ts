@@ -50,7 +50,12 @@ export class Refused extends TaggedError<Refused>("@gc/core/Refused")("Refused",
   }
 }
 
-/** The host can't be reached, because there is no route to it or the network is down. @category errors @since 0.1.0 */
+/**
+ * The host can't be reached, because there is no route to it or the network is down.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class Unreachable extends TaggedError<Unreachable>("@gc/core/TransportUnreachable")("Unreachable", {
   code: Schema.String
 }) {
@@ -59,7 +64,12 @@ export class Unreachable extends TaggedError<Unreachable>("@gc/core/TransportUnr
   }
 }
 
-/** The host name can't be resolved to an address. @category errors @since 0.1.0 */
+/**
+ * The host name can't be resolved to an address.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class HostUnknown extends TaggedError<HostUnknown>("@gc/core/HostUnknown")("HostUnknown", {
   code: Schema.String
 }) {
@@ -97,14 +107,24 @@ export class Closed extends TaggedError<Closed>("@gc/core/Closed")("Closed", {})
   }
 }
 
-/** The connection was reset, by the peer or by something on the way to it. @category errors @since 0.1.0 */
+/**
+ * The connection was reset, by the peer or by something on the way to it.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class Reset extends TaggedError<Reset>("@gc/core/Reset")("Reset", { code: Schema.String }) {
   override get message(): string {
     return `the connection was reset (${this.code}), because the peer's process exited or a firewall or proxy closed the connection`
   }
 }
 
-/** The peer announced a frame that is longer than the limit. The frame was discarded. @category errors @since 0.1.0 */
+/**
+ * The peer announced a frame that is longer than the limit. The frame was discarded.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class FrameTooLarge extends TaggedError<FrameTooLarge>("@gc/core/FrameTooLarge")("FrameTooLarge", {
   declared: Schema.Finite,
   limit: Schema.Finite
@@ -114,7 +134,12 @@ export class FrameTooLarge extends TaggedError<FrameTooLarge>("@gc/core/FrameToo
   }
 }
 
-/** The peer sent bytes that don't form a valid frame. @category errors @since 0.1.0 */
+/**
+ * The peer sent bytes that don't form a valid frame.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class FrameMalformed extends TaggedError<FrameMalformed>("@gc/core/FrameMalformed")("FrameMalformed", {
   detail: Schema.String
 }) {
@@ -123,7 +148,12 @@ export class FrameMalformed extends TaggedError<FrameMalformed>("@gc/core/FrameM
   }
 }
 
-/** You called `receive` while another call to it was still waiting. @category errors @since 0.1.0 */
+/**
+ * You called `receive` while another call to it was still waiting.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class ConcurrentReceive extends TaggedError<ConcurrentReceive>("@gc/core/ConcurrentReceive")(
   "ConcurrentReceive",
   {}
@@ -186,7 +216,12 @@ export const SecurityProblem = Schema.Literals([
   "no_fallback"
 ])
 
-/** A code that says why a TLS handshake failed. @category errors @since 0.1.0 */
+/**
+ * A code that says why a TLS handshake failed.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export type SecurityProblem = typeof SecurityProblem.Type
 
 /**
@@ -214,7 +249,12 @@ const answers: ReadonlyArray<readonly [statuses: (status: number) => boolean, re
   [(status) => status === 502 || status === 503 || status === 504, "http_gateway"]
 ]
 
-/** The server answered the WebSocket request with an HTTP status other than 101. @category errors @since 0.1.0 */
+/**
+ * The server answered the WebSocket request with an HTTP status other than 101.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class UpgradeRefused extends TaggedError<UpgradeRefused>("@gc/core/UpgradeRefused")("UpgradeRefused", {
   status: Schema.Int
 }) {
@@ -232,7 +272,12 @@ export class UpgradeRefused extends TaggedError<UpgradeRefused>("@gc/core/Upgrad
   }
 }
 
-/** None of this node's transports supports the protocol of the address. @category errors @since 0.1.0 */
+/**
+ * None of this node's transports supports the protocol of the address.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class ProtocolUnsupported extends TaggedError<ProtocolUnsupported>("@gc/core/ProtocolUnsupported")(
   "ProtocolUnsupported",
   {
@@ -261,7 +306,12 @@ export class TransportFailed extends TaggedError<TransportFailed>("@gc/core/Tran
   }
 }
 
-/** The schema of all the reasons that a `TransportError` can have. @category errors @since 0.1.0 */
+/**
+ * The schema of all the reasons that a `TransportError` can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export const TransportReason = Schema.Union([
   AddressInUse,
   AddressUnavailable,
@@ -281,7 +331,12 @@ export const TransportReason = Schema.Union([
   TransportFailed
 ])
 
-/** Any of the reasons that a `TransportError` can have. @category errors @since 0.1.0 */
+/**
+ * Any of the reasons that a `TransportError` can have.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export type TransportReason = typeof TransportReason.Type
 
 /**

@@ -300,13 +300,23 @@ export const layer = <A, E, R>(
     )
   ) as Layer.Layer<never, OptionInvalid, Cluster | Exclude<R, Scope.Scope>>
 
-/** The part of Effect's `KeyValueStore` that a schedule uses. @category models @since 0.2.0 */
+/**
+ * The part of Effect's `KeyValueStore` that a schedule uses.
+ *
+ * @category models
+ * @since 0.2.0
+ */
 export interface Store {
   readonly get: (key: string) => Effect.Effect<string | undefined, unknown>
   readonly set: (key: string, value: string) => Effect.Effect<void, unknown>
 }
 
-/** The options that you can pass to {@link layerSchedule}. @category models @since 0.2.0 */
+/**
+ * The options that you can pass to {@link layerSchedule}.
+ *
+ * @category models
+ * @since 0.2.0
+ */
 export type LayerScheduleOptions<R = never> = Omit<ScheduleOptions, "lastRun"> &
   (
     | {

@@ -11,10 +11,20 @@ import * as Context from "effect/Context"
 import * as Metric from "effect/Metric"
 import { type Declared, declared, MetricNode, type Series } from "./internal/metricNode.ts"
 
-/** The attributes that identify one series of a metric. @category models @since 0.1.0 */
+/**
+ * The attributes that identify one series of a metric.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type Attributes = Readonly<Record<string, string>>
 
-/** Describes a metric. Pass it to `counter` or `gauge`. @category models @since 0.1.0 */
+/**
+ * Describes a metric. Pass it to `counter` or `gauge`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Row<Name extends string = string> {
   readonly name: Name
   /**
@@ -31,7 +41,12 @@ export interface Row<Name extends string = string> {
   readonly formerly?: readonly [name: string, description: string]
 }
 
-/** A counter or gauge that belongs to a node. @category models @since 0.1.0 */
+/**
+ * A counter or gauge that belongs to a node.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface NodeMetric {
   /**
    * Creates all the known series with a value of 0. Call it early, because Prometheus doesn't count the first value of
@@ -41,7 +56,12 @@ export interface NodeMetric {
   readonly add: (context: Context.Context<never>, amount: number, attributes?: Attributes) => void
 }
 
-/** A metric whose value can go down as well as up. @category models @since 0.1.0 */
+/**
+ * A metric whose value can go down as well as up.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Gauge extends NodeMetric {
   readonly set: (context: Context.Context<never>, value: number, attributes?: Attributes) => void
 }
@@ -86,9 +106,19 @@ const make = (row: Row, type: Declared["type"], create: (name: string, descripti
   return { start, add: writer("modifyUnsafe", former), set: writer("updateUnsafe", former) }
 }
 
-/** Creates a counter, whose value only goes up. Its name must end in `_total`. @category constructors @since 0.1.0 */
+/**
+ * Creates a counter, whose value only goes up. Its name must end in `_total`.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const counter = (row: Row<`${string}_total`>): NodeMetric =>
   make(row, "counter", (name, description) => Metric.counter(name, { description, incremental: true }))
 
-/** Creates a gauge, whose value you can set freely. @category constructors @since 0.1.0 */
+/**
+ * Creates a gauge, whose value you can set freely.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const gauge = (row: Row): Gauge => make(row, "gauge", (name, description) => Metric.gauge(name, { description }))

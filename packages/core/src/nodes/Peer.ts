@@ -23,10 +23,20 @@ export type Peer =
   | { readonly address: Address.Address; readonly name?: NodeName | undefined; readonly source?: string | undefined }
   | { readonly address?: Address.Address | undefined; readonly name: NodeName; readonly source?: string | undefined }
 
-/** Creates a peer for which you only know the address. @category constructors @since 0.1.0 */
+/**
+ * Creates a peer for which you only know the address.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const fromAddress = (address: Address.Address): Peer => ({ address })
 
-/** Creates a peer for which you only know the node name. @category constructors @since 0.1.0 */
+/**
+ * Creates a peer for which you only know the node name.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const fromName = (name: NodeName): Peer => ({ name })
 
 /**

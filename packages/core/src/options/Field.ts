@@ -78,7 +78,12 @@ export interface About<out Given = unknown> {
   readonly type?: string
 }
 
-/** Says what was expected instead of an invalid value. @category models @since 0.1.0 */
+/**
+ * Says what was expected instead of an invalid value.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Instead {
   /** Names the part of the value that is invalid or, in a rule about several options, the option to blame. */
   readonly key?: string
@@ -104,7 +109,12 @@ export type Refusal = string | Instead
  */
 export type Read<in Given, out Value> = (given: Given) => Result.Result<Value, Refusal>
 
-/** Describes an invalid option. Pass it to `sentence` to get an error message. @category models @since 0.1.0 */
+/**
+ * Describes an invalid option. Pass it to `sentence` to get an error message.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Wrong {
   /** The name of the option, such as `reconnect.initial`. It is `options` if the whole object is invalid. */
   readonly key: string
@@ -115,13 +125,23 @@ export interface Wrong {
   readonly why: string
 }
 
-/** The inclusive limits for a number, or for the length of a list. @category models @since 0.1.0 */
+/**
+ * The inclusive limits for a number, or for the length of a list.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Bounds {
   readonly minimum: number
   readonly maximum: number
 }
 
-/** Says what kind of value an option holds, including any limits and nested options. @category models @since 0.1.0 */
+/**
+ * Says what kind of value an option holds, including any limits and nested options.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type Kind =
   | { readonly _tag: "Text"; readonly read: Read<string, unknown> | undefined }
   | { readonly _tag: "Secret"; readonly read: Read<Redacted.Redacted, unknown> | undefined }
@@ -154,14 +174,24 @@ export interface Field<out Given = unknown, out Value = unknown> {
   readonly Given?: Given
 }
 
-/** A set of options, keyed by name. @category models @since 0.1.0 */
+/**
+ * A set of options, keyed by name.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type Fields = Readonly<Record<string, Field>>
 
 type GivenOf<F> = F extends Field<infer Given> ? Given : never
 
 type Optional<F extends Fields> = { [K in keyof F]: undefined extends GivenOf<F[K]> ? K : never }[keyof F]
 
-/** The type of the options object that an app passes. @category models @since 0.1.0 */
+/**
+ * The type of the options object that an app passes.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type Given<F extends Fields> = { readonly [K in Exclude<keyof F, Optional<F>>]: GivenOf<F[K]> } & {
   readonly [K in Optional<F>]?: GivenOf<F[K]>
 }
@@ -176,7 +206,12 @@ export type Values<F extends Fields> = {
   readonly [K in keyof F]: F[K] extends Field<unknown, infer Value> ? Value : never
 }
 
-/** Describes an object of options. Create one with `struct`. @category models @since 0.1.0 */
+/**
+ * Describes an object of options. Create one with `struct`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Struct<F extends Fields = Fields> {
   readonly fields: F
   /** Checks that involve several options. They only apply once each option is valid on its own. */
@@ -190,14 +225,24 @@ export interface Struct<F extends Fields = Fields> {
   readonly Given?: Given<F>
 }
 
-/** A `Struct` that describes options of type `Given`. @category models @since 0.1.0 */
+/**
+ * A `Struct` that describes options of type `Given`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type StructOf<Given> = Struct & { readonly Given?: Given }
 
 type MayLack<A> = A extends { readonly default: unknown } | { readonly otherwise: unknown } ? undefined : never
 
 type MayBeUnset<A> = A extends { readonly default: unknown } ? never : MayLack<A>
 
-/** The type of the `Field` that a constructor returns for the description `A`. @category models @since 0.1.0 */
+/**
+ * The type of the `Field` that a constructor returns for the description `A`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type Of<A, Given, Value = Given> = Field<Given | MayLack<A>, Value | MayBeUnset<A>>
 
 /**
@@ -210,7 +255,12 @@ export type ReadBy<A, Right> = A extends { readonly read: (given: never) => Resu
   ? Value
   : Right
 
-/** The union of the `words` in `A`. @category models @since 0.1.0 */
+/**
+ * The union of the `words` in `A`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type WordOf<A> = A extends { readonly words: ReadonlyArray<infer Word> } ? Word : never
 
 type Refuse = (refusal: Refusal) => Result.Result<never, Wrong>
@@ -354,7 +404,12 @@ export const positiveDuration = <
   return duration({ expected: 'a positive duration such as "5 seconds"', ...about, read })
 }
 
-/** Describes an option that is either `true` or `false`. @category constructors @since 0.1.0 */
+/**
+ * Describes an option that is either `true` or `false`.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const flag = <A extends About<boolean>>(about: A): Of<A, boolean> =>
   field(about, { _tag: "Flag" }, "true or false", (given, refuse) => {
     if (typeof given === "boolean") return Result.succeed(given)
@@ -368,7 +423,12 @@ export const flag = <A extends About<boolean>>(about: A): Of<A, boolean> =>
 const whyNoNumber = (given: unknown): string =>
   Object.is(asNumber(given), given) ? "" : "this is a string; convert it with Number()"
 
-/** Describes a number between `minimum` and `maximum` inclusive. @category constructors @since 0.1.0 */
+/**
+ * Describes a number between `minimum` and `maximum` inclusive.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const number = <A extends About<number> & Bounds>(about: A): Of<A, number> => {
   const { maximum, minimum } = about
   return field(about, { _tag: "Number", maximum, minimum }, `a number from ${minimum} to ${maximum}`, (given, refuse) =>
@@ -378,7 +438,12 @@ export const number = <A extends About<number> & Bounds>(about: A): Of<A, number
   )
 }
 
-/** Describes an integer between `minimum` and `maximum` inclusive. @category constructors @since 0.1.0 */
+/**
+ * Describes an integer between `minimum` and `maximum` inclusive.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const integer = <A extends About<number> & { readonly minimum: number; readonly maximum?: number }>(
   about: A
 ): Of<A, number> => {
@@ -393,7 +458,12 @@ export const integer = <A extends About<number> & { readonly minimum: number; re
   )
 }
 
-/** Describes a port to connect to, from 1 to 65535. @category constructors @since 0.1.0 */
+/**
+ * Describes a port to connect to, from 1 to 65535.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const port = <A extends About<number>>(about: A): Of<A, number> =>
   integer({ minimum: 1, maximum: 65_535, expected: "an integer from 1 to 65535", ...about })
 
@@ -406,7 +476,12 @@ export const port = <A extends About<number>>(about: A): Of<A, number> =>
 export const bindPort = <A extends About<number>>(about: A): Of<A, number> =>
   integer({ minimum: 0, maximum: 65_535, expected: "an integer from 0 to 65535", ...about })
 
-/** Describes an option that accepts one of a fixed list of strings. @category constructors @since 0.1.0 */
+/**
+ * Describes an option that accepts one of a fixed list of strings.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const oneOf = <const Word extends string, A extends About<Word>>(
   words: ReadonlyArray<Word>,
   about: A

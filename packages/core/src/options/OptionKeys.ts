@@ -4,7 +4,12 @@
  * @since 0.1.0
  */
 
-/** Describes an unknown option, so that you can report it in an error. @category models @since 0.1.0 */
+/**
+ * Describes an unknown option, so that you can report it in an error.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface UnknownKey {
   /**
    * The unknown key, including its prefix. Its value is left out, because it could be a secret under a misspelt name.

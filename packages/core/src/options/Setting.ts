@@ -10,7 +10,13 @@ import * as Schema from "effect/Schema"
 import { trimText } from "./internal/freeText.ts"
 import * as schemas from "./internal/optionSchemas.ts"
 
-/** Describes an option. @deprecated Use `Field.About`. @category models @since 0.1.0 */
+/**
+ * Describes an option.
+ *
+ * @deprecated Use `Field.About`.
+ * @category models
+ * @since 0.1.0
+ */
 export interface About {
   /** One or two sentences that say what the option is for, what it affects and what its unit is. */
   readonly description: string
@@ -69,7 +75,13 @@ export const of: <S extends Schema.Top>(schema: S, about: About & { readonly exp
  */
 export type Text = Schema.decodeTo<Schema.String, Schema.String>
 
-/** Creates the schema of a non-empty string. @deprecated Use `Field.text`. @category constructors @since 0.1.0 */
+/**
+ * Creates the schema of a non-empty string.
+ *
+ * @deprecated Use `Field.text`.
+ * @category constructors
+ * @since 0.1.0
+ */
 export const text: (about: About) => Text = schemas.text
 
 /**

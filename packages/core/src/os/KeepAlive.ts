@@ -44,7 +44,12 @@ export const track = <H extends object>(handle: H): H => {
   return handle
 }
 
-/** Unregisters a handle that you have closed. @category combinators @since 0.1.0 */
+/**
+ * Unregisters a handle that you have closed.
+ *
+ * @category combinators
+ * @since 0.1.0
+ */
 export const untrack = (handle: object): void => void shared.handles.delete(handle as Handle)
 
 /**

@@ -46,7 +46,12 @@ export interface Files {
   readonly readSecret: (key: string, path: string) => Effect.Effect<Redacted.Redacted<Uint8Array>, ConfigurationError>
 }
 
-/** Tells a plugin about the configuration that its layer is being built for. @category models @since 0.1.0 */
+/**
+ * Tells a plugin about the configuration that its layer is being built for.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Boot {
   /** The full key of the plugin's entry, such as `"discovery.redis"`. Use it in error messages. */
   readonly path: string
@@ -85,7 +90,12 @@ export type Entry<Settings> =
       readonly schema: Schema.Decoder<Settings>
     }
 
-/** A plugin that makes a discovery available in configuration files. @category models @since 0.1.0 */
+/**
+ * A plugin that makes a discovery available in configuration files.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface DiscoveryPlugin<out Settings = unknown> {
   readonly kind: "discovery"
   /** The key of the plugin's entry in the file. No other discovery in the app may use the same key. */
@@ -164,7 +174,12 @@ export interface TransportPlugin<out Settings = unknown> {
   check?(settings: unknown, boot: Boot, security: SecurityMode): Effect.Effect<Checked>
 }
 
-/** A plugin that makes a `NameResolver` available in configuration files. @category models @since 0.1.0 */
+/**
+ * A plugin that makes a `NameResolver` available in configuration files.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface ResolverPlugin<out Settings = unknown> {
   readonly kind: "resolver"
   readonly key: string
@@ -173,14 +188,24 @@ export interface ResolverPlugin<out Settings = unknown> {
   layer(settings: unknown, boot: Boot): Layer.Layer<never, DiscoveryError | ConfigurationError>
 }
 
-/** The plugins that a configuration is allowed to use, by kind. @category models @since 0.1.0 */
+/**
+ * The plugins that a configuration is allowed to use, by kind.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Plugins {
   readonly discovery?: ReadonlyArray<DiscoveryPlugin> | undefined
   readonly transport?: ReadonlyArray<TransportPlugin> | undefined
   readonly resolver?: ReadonlyArray<ResolverPlugin> | undefined
 }
 
-/** `Plugins`, whose discoveries may also be written without Effect. @category models @since 0.2.0 */
+/**
+ * `Plugins`, whose discoveries may also be written without Effect.
+ *
+ * @category models
+ * @since 0.2.0
+ */
 export interface AnyPlugins extends Omit<Plugins, "discovery"> {
   readonly discovery?: ReadonlyArray<DiscoveryPlugin | RegistryPlugin | ListPlugin> | undefined
 }
@@ -256,7 +281,12 @@ const registryOrList = (plugin: RegistryPlugin | ListPlugin): DiscoveryPlugin =>
   })
 }
 
-/** Creates a plugin for a transport. Export it from your package as `plugin`. @category constructors @since 0.1.0 */
+/**
+ * Creates a plugin for a transport. Export it from your package as `plugin`.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const transport = <Settings>(
   plugin: Entry<Settings> & {
     readonly key: string

@@ -8,7 +8,12 @@ import { maxKeyLength } from "./protocol/entries.ts"
 import { TaggedError } from "../errors/TaggedError.ts"
 import { printable } from "../safeguards/internal/printable.ts"
 
-/** The key is invalid, the value is too long, or the value doesn't match the schema. @category errors @since 0.1.0 */
+/**
+ * The key is invalid, the value is too long, or the value doesn't match the schema.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/EntryInvalid")("EntryInvalid", {
   detail: Schema.String
 }) {
@@ -17,7 +22,12 @@ export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/E
   }
 }
 
-/** The entry would take this node's entries over the limit of 1 MiB. @category errors @since 0.1.0 */
+/**
+ * The entry would take this node's entries over the limit of 1 MiB.
+ *
+ * @category errors
+ * @since 0.1.0
+ */
 export class PresenceFull extends TaggedError<PresenceFull>("@gc/core/PresenceFull")("PresenceFull", {
   bytes: Schema.Finite,
   limit: Schema.Finite

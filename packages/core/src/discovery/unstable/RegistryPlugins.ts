@@ -19,7 +19,12 @@ export {
   problemOf
 } from "../internal/registryPluginOptions.ts"
 
-/** Checks whether a value is meant to be a `RegistryPlugin`. It may still have problems. @category guards @since 0.1.0 */
+/**
+ * Checks whether a value is meant to be a `RegistryPlugin`. It may still have problems.
+ *
+ * @category guards
+ * @since 0.1.0
+ */
 export const isRegistry = (value: unknown): value is RegistryPlugin =>
   (value as Partial<RegistryPlugin> | null | undefined)?.plain === 2
 

@@ -6,5 +6,10 @@
  */
 import { type Declared, declared } from "../internal/metricNode.ts"
 
-/** Returns the counters and gauges of all modules that have been loaded. @category getters @since 0.2.0 */
+/**
+ * Returns the counters and gauges of all modules that have been loaded.
+ *
+ * @category getters
+ * @since 0.2.0
+ */
 export const list = (): ReadonlyArray<Declared> => [...declared.values()]

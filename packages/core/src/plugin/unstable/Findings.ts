@@ -6,7 +6,12 @@
 import type { Finding } from "../Plugin.ts"
 import * as Reason from "../../errors/Reason.ts"
 
-/** A finding that names its step. @category models @since 0.2.0 */
+/**
+ * A finding that names its step.
+ *
+ * @category models
+ * @since 0.2.0
+ */
 export type StepFinding = Finding & { readonly step: string }
 
 type Problem = (step: string, about: string, reason: Reason.Reason, seen?: string) => StepFinding
@@ -26,7 +31,12 @@ const problem =
     }
   }
 
-/** Creates a finding for a check that has passed. @category constructors @since 0.2.0 */
+/**
+ * Creates a finding for a check that has passed.
+ *
+ * @category constructors
+ * @since 0.2.0
+ */
 export const ok = (step: string, about: string, detail: string): StepFinding => ({ step, about, status: "ok", detail })
 
 /**
@@ -37,10 +47,20 @@ export const ok = (step: string, about: string, detail: string): StepFinding => 
  */
 export const failed: Problem = problem("failed")
 
-/** Creates a finding for a problem that doesn't keep the node from working. @category constructors @since 0.2.0 */
+/**
+ * Creates a finding for a problem that doesn't keep the node from working.
+ *
+ * @category constructors
+ * @since 0.2.0
+ */
 export const warning: Problem = problem("warning")
 
-/** Creates a finding for a check that couldn't run. @category constructors @since 0.2.0 */
+/**
+ * Creates a finding for a check that couldn't run.
+ *
+ * @category constructors
+ * @since 0.2.0
+ */
 export const skipped = (step: string, about: string, detail: string): StepFinding => ({
   step,
   about,

@@ -91,7 +91,12 @@ export const loopbackWarning = (
     : undefined
 }
 
-/** Returns just the first of the addresses from `advertising`. @category options @since 0.1.0 */
+/**
+ * Returns just the first of the addresses from `advertising`.
+ *
+ * @category options
+ * @since 0.1.0
+ */
 export const advertised = (
   settings: { readonly advertise: Advertise | undefined },
   protocol: string,

@@ -10,7 +10,12 @@ import type { Wire } from "./wire.ts"
  */
 const leastHello = 128
 
-/** The properties that a `Backlog` needs from an incoming socket. @category models @since 0.1.0 */
+/**
+ * The properties that a `Backlog` needs from an incoming socket.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Incoming {
   readonly remoteAddress?: string | undefined
   readonly bytesRead: number

@@ -29,7 +29,12 @@ export interface ByteStream {
   once(event: "close", listener: () => void): unknown
 }
 
-/** Identifies the other end of a socket, for use in errors, logs and limits. @category models @since 0.1.0 */
+/**
+ * Identifies the other end of a socket, for use in errors, logs and limits.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Remote {
   /** The transport's name, as it appears in errors. */
   readonly transport: string
@@ -40,7 +45,12 @@ export interface Remote {
 
 const unmapped = (host: string): string => host.replace(/^::ffff:(?=\d+\.\d+\.\d+\.\d+$)/i, "")
 
-/** Describes the other end of a connected socket. @category constructors @since 0.1.0 */
+/**
+ * Describes the other end of a connected socket.
+ *
+ * @category constructors
+ * @since 0.1.0
+ */
 export const remoteOf = (
   transport: string,
   protocol: string,

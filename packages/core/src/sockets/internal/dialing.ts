@@ -6,7 +6,12 @@ import { ConnectTimeout } from "../../errors/TransportError.ts"
 import { openReason } from "./errors.ts"
 import type { Wire } from "./wire.ts"
 
-/** The properties that `dialed` needs from an outgoing socket. @category models @since 0.1.0 */
+/**
+ * The properties that `dialed` needs from an outgoing socket.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface DialedSocket {
   readonly connecting: boolean
   readonly closed: boolean

@@ -9,7 +9,12 @@ import { failure, networkDenied, openReason } from "./errors.ts"
 import type { Notices } from "./notices.ts"
 import type { Wire } from "./wire.ts"
 
-/** The methods that `bind` needs from a `node:net` or `node:tls` server. @category models @since 0.1.0 */
+/**
+ * The methods that `bind` needs from a `node:net` or `node:tls` server.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface StreamServer {
   once(event: "error", listener: (error: Error) => void): unknown
   once(event: "listening", listener: () => void): unknown
@@ -72,7 +77,12 @@ const bindAddress: typeof bind = (server, host, port) =>
     return Effect.sync(() => server.once("listening", () => server.close()))
   })
 
-/** The properties that `gather` needs from an incoming socket. @category models @since 0.1.0 */
+/**
+ * The properties that `gather` needs from an incoming socket.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface IncomingSocket extends Incoming {
   readonly remotePort?: number | undefined
   readonly localAddress?: string | undefined
@@ -81,7 +91,12 @@ export interface IncomingSocket extends Incoming {
   once(event: "close", listener: () => void): unknown
 }
 
-/** The options that you pass to `gather`. @category models @since 0.1.0 */
+/**
+ * The options that you pass to `gather`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface Gathering<Socket extends IncomingSocket> {
   readonly server: {
     on(event: "connection" | "secureConnection", listener: (socket: Socket) => void): unknown

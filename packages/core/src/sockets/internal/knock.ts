@@ -5,7 +5,12 @@ import type { Knock, KnockResult } from "../../transport/Transport.ts"
 import { noKnock } from "../../transport/internal/noKnock.ts"
 import { knockResult } from "./errors.ts"
 
-/** The methods that a TCP probe needs from a `node:net` socket. @category models @since 0.1.0 */
+/**
+ * The methods that a TCP probe needs from a `node:net` socket.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export interface KnockingSocket {
   on(event: "error", listener: (error: Error) => void): unknown
   once(event: "connect", listener: () => void): unknown
@@ -13,7 +18,12 @@ export interface KnockingSocket {
   resetAndDestroy(): unknown
 }
 
-/** A function that opens a TCP connection without TLS, such as `net.connect`. @category models @since 0.1.0 */
+/**
+ * A function that opens a TCP connection without TLS, such as `net.connect`.
+ *
+ * @category models
+ * @since 0.1.0
+ */
 export type ConnectTcp = (options: { readonly host: string; readonly port: number }) => KnockingSocket
 
 /**
