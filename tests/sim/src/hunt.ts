@@ -36,6 +36,32 @@ const worldTrial =
     )
   }
 
+/** The seeds that are known to catch these mutants, and are tried first. If one is out of date, the search only takes longer. */
+const likelySeeds: Readonly<Record<string, number>> = {
+  hearsay: 57,
+  "no-cap": 57,
+  "conflict-for-ever": 12,
+  "no-grace": 13,
+  "search-without-exchange": 6,
+  "dropped-for-good": 3,
+  "dropped-and-redialed": 4,
+  "infinity-reconnects": 23,
+  "pauses-excuse-all": 5,
+  "pause-as-slowness": 8,
+  "hold-on-one-side": 21,
+  "address-for-ever": 25,
+  "moved-and-unlisted": 27,
+  "one-node-an-address": 11,
+  "redial-alone": 20,
+  "no-cross-check": 17,
+  "infinity-redials": 23,
+  "checks-for-ever": 9,
+  "checks-end-a-hold": 22
+}
+
+/** Whether the real protocol has passed a run, by its scenario, size and seed. Several mutants are caught in the same run. */
+const realResults = new Map<string, boolean>()
+
 /** Runs a mutant with one seed after the other, until it breaks a rule that the real protocol keeps. */
 export const hunt = async (mutant: Mutant, seeds: number): Promise<Catch | undefined> => {
   const mutated = mutate(mutant)
@@ -43,11 +69,15 @@ export const hunt = async (mutant: Mutant, seeds: number): Promise<Catch | undef
     const protocol = await loadProtocol(mutated.module)
     const real = await loadProtocol(undefined)
     const trial = mutant.scenario === "worlds" ? worldTrial(mutant, await loadReleased()) : scenarioTrial(mutant)
-    for (let seed = 1; seed <= seeds; seed++) {
+    const allSeeds = Array.from({ length: seeds }, (_, index) => index + 1)
+    for (const seed of new Set([likelySeeds[mutant.name] ?? 1, ...allSeeds])) {
       const found = trial(protocol, seed)
       if (found === undefined) continue
       if (found.shows.includes("ReferenceError")) throw new Error(`mutant ${mutant.name} is no program: ${found.shows}`)
-      if (trial(real, seed) === undefined) return found
+      const run = `${mutant.scenario} ${mutant.size} ${seed}`
+      const hasRealPassed = realResults.get(run) ?? trial(real, seed) === undefined
+      realResults.set(run, hasRealPassed)
+      if (hasRealPassed) return found
     }
     return undefined
   } finally {
