@@ -39,6 +39,8 @@ const commit = async (folder) => {
   await git("init", "--quiet", "--initial-branch=main", ".")
   await git("add", "--all")
   await git("-c", "user.name=gc", "-c", "user.email=gc@localhost", "commit", "--quiet", "--message=All")
+  // npm clones the repository three times, and git would compress its files again for each clone.
+  await git("repack", "--quiet", "-ad", "--window=0")
 }
 
 const nextMinor = catalog().effect.replace(/(\d+)\.\d+$/, (_, minor) => `${Number(minor) + 1}.0`)
@@ -46,7 +48,11 @@ const nextMinor = catalog().effect.replace(/(\d+)\.\d+$/, (_, minor) => `${Numbe
 /** Packs the installed effect under the number of the next minor version, and returns the tarball. */
 const nextEffect = async () => {
   const folder = join(place, "package")
-  cpSync(realpathSync(join(root, "node_modules/effect")), folder, { recursive: true })
+  // Most of effect's files are sources and source maps, which neither Node nor the compiler reads.
+  cpSync(join(root, "node_modules/effect/dist"), join(folder, "dist"), {
+    recursive: true,
+    filter: (path) => !path.endsWith(".map")
+  })
   const manifest = { ...readManifest("node_modules/effect"), version: nextMinor }
   writeFileSync(join(folder, "package.json"), JSON.stringify(manifest))
   await run("tar", ["-cf", "effect.tar", "package"], { cwd: place, env, seconds: 60 })
