@@ -1,8 +1,9 @@
 /** What holds when a backlog of calls makes a server take a break, and the manual's advice for a backlog of messages. */
-import { Channel, Cluster } from "@gc/core"
+import { Address, Channel, Cluster, Observer, Peer } from "@gc/core"
 import { Child, node } from "@gc/harness/Child"
 import * as Procedures from "@gc/rpc/Procedures"
-import { Effect, Exit, Layer, Schema, Scope, Stream } from "effect"
+import * as Tcp from "@gc/transport-tcp"
+import { Effect, Exit, Fiber, Layer, Schema, Scope, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
 import { setImmediate } from "node:timers/promises"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
@@ -127,6 +128,17 @@ describe("a server with a backlog of calls", () => {
   })
 })
 
+/** Watches a node as `gcluster watch` does, and returns a function that disconnects. */
+const observe = async (address: string) => {
+  const { promise, resolve } = Promise.withResolvers()
+  const peer = Peer.fromAddress(Address.parseUnsafe(address))
+  const watching = Effect.flatMap(Observer.make({ cluster: "parity", cookie }), (observer) =>
+    Stream.runForEach(observer.observe(peer), (event) => Effect.sync(() => resolve(event)))
+  ).pipe(Effect.scoped, Effect.provide(Tcp.layer()), Effect.runFork)
+  await promise
+  return () => Effect.runPromise(Fiber.interrupt(watching))
+}
+
 describe("a process with a backlog of calls of 40 ms", () => {
   const outcomeOf = async (api: Api, count: number, twist: string) => {
     const program = node(new URL("programs/busy.mjs", import.meta.url), api, twist)
@@ -134,14 +146,16 @@ describe("a process with a backlog of calls of 40 ms", () => {
     onTestFinished(async () => void (await child.kill()))
     const address = await child.until("its address", () => /^listening at (\S+)\n/m.exec(child.stdout)?.[1])
     const caller = await callerOf({ addresses: [address] })
+    const stopObserving = twist === "observer" ? await observe(address) : undefined
     let downs = 0
     caller.on("down", () => downs++)
     const calls = range(count).map((id) => caller.call("render", { id }, { timeout: 60_000 }).catch(({ code }) => code))
+    await calls[0].then(stopObserving)
     return { answers: await Promise.all(calls), downs }
   }
   const answered = (count: number) => ({ answers: range(count), downs: 0 })
 
-  same("stays a member", answered(250), (api) => outcomeOf(api, 250, "none"))
+  same("stays a member, even if an observer disconnects", answered(400), (api) => outcomeOf(api, 400, "observer"))
   same("answers them all after a SIGTERM during a break", answered(90), (api) => outcomeOf(api, 90, "signal"))
 
   it.each(["imported", "called"])("ends its break if gc was %s under fake timers", async (twist) =>
