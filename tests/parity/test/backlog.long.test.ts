@@ -151,7 +151,9 @@ describe("a process with a backlog of calls of 40 ms", () => {
     caller.on("down", () => downs++)
     const calls = range(count).map((id) => caller.call("render", { id }, { timeout: 60_000 }).catch(({ code }) => code))
     await calls[0].then(stopObserving)
-    return { answers: await Promise.all(calls), downs }
+    const answers = await Promise.all(calls)
+    await child.until("its warning", () => /event loop .* blocked/.exec(child.stdout + child.stderr)?.[0])
+    return { answers, downs }
   }
   const answered = (count: number) => ({ answers: range(count), downs: 0 })
 
