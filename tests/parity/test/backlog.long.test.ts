@@ -5,7 +5,7 @@ import * as Procedures from "@gc/rpc/Procedures"
 import * as Tcp from "@gc/transport-tcp"
 import { Effect, Exit, Fiber, Layer, Schema, Scope, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
-import { setImmediate } from "node:timers/promises"
+import { setImmediate, setTimeout as sleep } from "node:timers/promises"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
 import { simulate } from "./support/simulated.ts"
 import { type Api, type Code, same } from "./support/situations.ts"
@@ -85,6 +85,22 @@ describe("a server with a backlog of calls", () => {
     const { close, hooks, run } = await busy(api)
     hooks.timer = close
     return run()
+  })
+
+  it("keeps its time for unsent messages if it leaves during a break", async () => {
+    const { caller, hooks, run, server } = await busy("node")
+    const rows = await server.on({ node: (cluster) => cluster.bytes("rows") })
+    let received = 0
+    void (async () => {
+      for await (const _ of caller.bytes("rows")) await sleep(++received === 1 ? 1_000 : 0)
+    })()
+    hooks.timer = server.stop
+    hooks[4] = () => {
+      block(5_000)
+      for (const _ of range(100)) rows.send(caller.self.name, new Uint8Array(60_000)).catch(() => {})
+    }
+    await run()
+    await expect.poll(() => received, { timeout: 20_000 }).toBe(100)
   })
 
   same("refuses the later calls if a handler closes it", [0, 1, "notServed", "notServed", "notServed"], async (api) => {
