@@ -6,6 +6,7 @@
 import * as Schema from "effect/Schema"
 import { maxChannelNameBytes } from "../protocol/wire/linkFrames.ts"
 import { TaggedError } from "../errors/TaggedError.ts"
+import { hideCredentials } from "../protocol/wire/credentials.ts"
 import { clip } from "../safeguards/internal/foreign.ts"
 import { printable } from "../safeguards/internal/printable.ts"
 
@@ -114,7 +115,7 @@ export class ChannelError extends TaggedError<ChannelError>("@gc/core/ChannelErr
   override get message(): string {
     const channel =
       Buffer.byteLength(this.channel) > maxChannelNameBytes ? `${this.channel.slice(0, 40)}…` : this.channel
-    const to = this.node === "" ? "" : ` to ${clip(this.node, 300)}`
+    const to = this.node === "" ? "" : ` to ${clip(hideCredentials(this.node), 300)}`
     return `channel ${printable(channel + to)}: ${this.reason.message}`
   }
 }

@@ -10,6 +10,8 @@ const maxLength = 4_096
 /**
  * Hides the user name and password in a string that was given as an address, so that a message can quote it. The string
  * needn't be a valid URL, because people rarely escape their passwords. Call this before you shorten the string.
+ *
+ * A password that starts with digits and then a comma, slash or space looks like a port, and isn't recognised.
  */
 export const hideCredentials = (text: string): string =>
   text.slice(0, maxLength).replace(inUrl, "<redacted>").replace(beforeHost, "<redacted>")
