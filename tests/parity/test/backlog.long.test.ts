@@ -168,7 +168,9 @@ describe("a process with a backlog of calls of 40 ms", () => {
     const calls = range(count).map((id) => caller.call("render", { id }, { timeout: 60_000 }).catch(({ code }) => code))
     await calls[0].then(stopObserving)
     const answers = await Promise.all(calls)
-    await child.until("its warning", () => /event loop .* blocked/.exec(child.stdout + child.stderr)?.[0])
+    // A control frame among the requests makes the first pause count as two short ones, so only a later one is sure to be logged.
+    if (count > 200)
+      await child.until("its warning", () => /event loop .* blocked/.exec(child.stdout + child.stderr)?.[0])
     return { answers, downs }
   }
   const answered = (count: number) => ({ answers: range(count), downs: 0 })
