@@ -1,5 +1,6 @@
 import { join } from "@gc/node"
 import { createAdapter, relaySessions } from "@gc/socket.io-adapter"
+import { EventEmitter } from "node:events"
 import { createServer } from "node:http"
 import { Server } from "socket.io"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
@@ -41,6 +42,14 @@ describe("a dozen closed servers with their own channels", () => {
     expect(emitWarning).not.toHaveBeenCalled()
     cluster.on("down", () => {})
     expect(emitWarning.mock.calls).toMatchObject([[{ name: "MaxListenersExceededWarning" }]])
+  })
+
+  it("let the app raise the default limit afterwards", async () => {
+    const { cluster } = await start()
+    const before = EventEmitter.defaultMaxListeners
+    onTestFinished(() => void (EventEmitter.defaultMaxListeners = before))
+    EventEmitter.defaultMaxListeners = 50
+    expect(cluster.getMaxListeners()).toBe(50)
   })
 
   it("can still emit to a server that joins later", async () => {
