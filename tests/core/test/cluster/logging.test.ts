@@ -98,7 +98,7 @@ describe("the log of a node", () => {
       assert.match(lines.join("\n"), /b@b is .*; its state has changed \d+ times since it was last logged/)
       yield* TestClock.adjust("2 minutes")
       const [last] = [...lines, ...a.news().map(({ text }) => text)].slice(-1)
-      assert.match(last ?? "", /^b@b is (up|back)/)
+      assert.match(last ?? "", /^b@b is (up|responding again)/)
     })
   )
 
