@@ -3,7 +3,7 @@ import { Address, Channel, Cluster, Observer, Peer } from "@gc/core"
 import { Child, node } from "@gc/harness/Child"
 import * as Procedures from "@gc/rpc/Procedures"
 import * as Tcp from "@gc/transport-tcp"
-import { Effect, Exit, Fiber, Layer, Schema, Scope, Stream } from "effect"
+import { Effect, Exit, Fiber, Layer, Schema, Scope, Semaphore, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
 import { setImmediate, setTimeout as sleep } from "node:timers/promises"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
@@ -183,6 +183,33 @@ describe("a process with a backlog of calls of 40 ms", () => {
   )
 })
 
+/** A short job, and the most jobs that have run without a timer in between. */
+const countedWork = () => {
+  const counts = { done: 0, inARow: 0, most: 0 }
+  const timer = setInterval(() => (counts.inARow = 0), 1)
+  onTestFinished(() => clearInterval(timer))
+  const work = () => {
+    block(3)
+    counts.most = Math.max(counts.most, ++counts.inARow)
+    return ++counts.done
+  }
+  return { counts, work }
+}
+
+same("handlers of calls that take turns let timers run in between", { done: 100, most: 1 }, async (api) => {
+  const { counts, work } = countedWork()
+  let last = Promise.resolve()
+  const inTurn = Semaphore.makeUnsafe(1).withPermit(Effect.map(Effect.yieldNow, work))
+  const server = await start(api)
+  await server.on({
+    node: (cluster) => cluster.serve("render", () => (last = last.then(() => setImmediate())).then(work)),
+    effect: Layer.build(Layer.provide(Procedures.layerServer(group), group.toLayer({ render: () => inTurn })))
+  })
+  const caller = await callerOf(server)
+  await Promise.all(range(100).map((id) => caller.call("render", { id }, { timeout: 60_000 })))
+  return { done: counts.done, most: counts.most }
+})
+
 describe("a reader that yields after each message of a backlog", () => {
   class Jobs extends Channel.Service<Jobs>()("Jobs", { name: "jobs", schema: Schema.Int }) {}
   const yielding = (work: () => void) => () => Effect.andThen(Effect.sync(work), Effect.yieldNow)
@@ -198,14 +225,8 @@ describe("a reader that yields after each message of a backlog", () => {
   }
 
   it.each(Object.keys(readers))("lets timers run in between, in %s", async (kind) => {
-    const counts = { done: 0, inARow: 0, most: 0 }
-    const timer = setInterval(() => (counts.inARow = 0), 1)
-    onTestFinished(() => clearInterval(timer))
-    const reader = readers[kind](() => {
-      block(3)
-      counts.done++
-      counts.most = Math.max(counts.most, ++counts.inARow)
-    })
+    const { counts, work } = countedWork()
+    const reader = readers[kind](work)
     const worker = await start(kind === "a loop" ? "node" : "effect")
     await worker.on({
       node: (cluster) => void reader(cluster),
