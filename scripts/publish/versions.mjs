@@ -54,6 +54,9 @@ const entriesOf = ({ name, text }) => {
   )
 }
 
+const packageOf = (item) => /^- `(@gc\/[^`]+)`/.exec(item)?.[1] ?? ""
+const byPackage = (one, other) => packageOf(one).localeCompare(packageOf(other), "en")
+
 /** The note for the next version. It groups the changesets by kind, below the text of `.changeset/summary.md` if there is one. */
 export const nextNote = (folder = root) => {
   const changes = pendingChanges(folder).filter(({ text }) => text !== "")
@@ -61,7 +64,7 @@ export const nextNote = (folder = root) => {
   const entries = changes.filter((change) => change !== summary).flatMap(entriesOf)
   const groups = Object.entries(headings).flatMap(([kind, heading]) => {
     const items = entries.filter((entry) => entry.kind === kind).map(({ item }) => item)
-    return items.length === 0 ? [] : `### ${heading}\n\n${items.join("\n")}`
+    return items.length === 0 ? [] : `### ${heading}\n\n${items.toSorted(byPackage).join("\n")}`
   })
   return (summary === undefined ? groups : [summary.text, ...groups]).join("\n\n")
 }

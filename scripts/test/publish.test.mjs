@@ -53,6 +53,13 @@ describe("the release notes", () => {
     )
   })
 
+  it("keep the entries of a package together, in their own order", () => {
+    const text = "Fixed: `@gc/rpc`: Unions.\n\nFixed: `@gc/core`: Links.\n\nFixed: `@gc/rpc`: Bytes."
+    expect(nextNote(checkoutWith({ ".changeset/a.md": changeset(text) }))).toBe(
+      "### Fixes\n\n- `@gc/core`: Links.\n- `@gc/rpc`: Unions.\n- `@gc/rpc`: Bytes."
+    )
+  })
+
   it("leave out empty groups, and reject a changeset that belongs to none", () => {
     const noteOf = (text) => nextNote(checkoutWith({ ".changeset/a.md": changeset(text) }))
     expect(noteOf("Fixed: It ends.")).toBe("### Fixes\n\n- It ends.")
