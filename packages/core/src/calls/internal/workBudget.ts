@@ -25,15 +25,16 @@ const catchUp = Effect.replicateEffect(Effect.yieldNow, 4, { discard: true })
 
 /** The time that handlers may take before timers have to run. */
 export class WorkBudget {
-  readonly #node: Pick<NodeHandle, "fork" | "loggedPause">
+  readonly #node: Pick<NodeHandle, "fork" | "loggedPause" | "now">
   readonly #resume: () => void
   /** The milliseconds that handlers have taken. Up to `unwatchedTime` of them can be from earlier turns. */
   #spent = 0
+  #startedAt = 0
   #hasTimer = false
   #endedBreaks = 0
 
   /** `resume` is called at the end of each break. */
-  constructor(node: Pick<NodeHandle, "fork" | "loggedPause">, resume: () => void) {
+  constructor(node: Pick<NodeHandle, "fork" | "loggedPause" | "now">, resume: () => void) {
     this.#node = node
     this.#resume = resume
   }
@@ -42,8 +43,16 @@ export class WorkBudget {
     return this.#spent >= this.#node.loggedPause + unwatchedTime
   }
 
-  spend(millis: number): void {
-    this.#spent += millis
+  /** Starts to time a handler. */
+  start(): void {
+    this.#startedAt = this.#node.now()
+  }
+
+  /** Adds the time of a handler, and starts to time the next. They share one reading of the clock, which is slow next to a small call. */
+  spend(): void {
+    const now = this.#node.now()
+    this.#spent += now - this.#startedAt
+    this.#startedAt = now
     if (this.#hasTimer || this.#spent < unwatchedTime) return
     this.#hasTimer = true
     setTimeout(this.onTimer, 0)
