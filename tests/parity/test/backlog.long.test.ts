@@ -103,6 +103,23 @@ describe("a server with a backlog of calls", () => {
     await expect.poll(() => received, { timeout: 20_000 }).toBe(100)
   })
 
+  it("lets a waiting handler's leave() wait for the one that began during the break", async () => {
+    const { hooks, run, server } = await busy("node")
+    const cluster = await server.on({ node: (own) => own })
+    const leaves: Array<Promise<unknown>> = []
+    let hasLeft = false
+    hooks.timer = () => cluster.leave().then(() => (hasLeft = true))
+    hooks[3] = () =>
+      leaves.push(
+        cluster
+          .leave()
+          .then(() => setImmediate())
+          .then(() => hasLeft)
+      )
+    expect((await run()).answers).toEqual(range(5))
+    expect(await Promise.all(leaves)).toEqual([true])
+  })
+
   same("refuses the later calls if a handler closes it", [0, 1, "notServed", "notServed", "notServed"], async (api) => {
     const { close, hooks, run } = await busy(api)
     hooks[1] = close
