@@ -36,25 +36,37 @@ describe.each([psk, mtls])("the server name of a dial in $mode mode", (security)
   )
 })
 
-describe("an https server that shows a web site's certificate for the dialled name", () => {
+describe("an https server that treats the dialled name as that of a web site", () => {
   const pemsOf = (name: string) => ({ cert: fixture(`${name}.pem`), key: fixture(`${name}.key`) })
-  const dial = Effect.fnUntraced(function* (otherwise: string) {
+  const showing = (name: string) => (_, done) => done(null, tls.createSecureContext(pemsOf(name)))
+  const sites = {
+    "has another authority": showing("foreign"),
+    "has an expired certificate": showing("expired"),
+    "has the same authority, but trusts no client": showing("node-a"),
+    "doesn't exist": (_, done) => done(new Error("unknown site"))
+  }
+  const dial = Effect.fnUntraced(function* (SNICallback, otherwise = "node-a", path = "/gc") {
     yield* resolveToLoopback
-    const server = yield* serving(
-      https.createServer({ ...pemsOf(otherwise), ca: fixture("ca.pem"), requestCert: true })
-    )
-    server.addContext("a.test", pemsOf("foreign"))
-    yield* Ws.make({ server, tls: material("node-a") }).listen(mtls)
-    return yield* Ws.make(node("node-b")).dial(Address.make("wss", "a.test", portOf(server)), mtls)
+    const options = { ca: fixture("ca.pem"), requestCert: true, rejectUnauthorized: false, SNICallback }
+    const server = yield* serving(https.createServer({ ...pemsOf(otherwise), ...options }))
+    server.on("request", (_, response) => response.writeHead(404).end())
+    yield* Ws.make({ server, path: "/gc", tls: material("node-a") }).listen(mtls)
+    return yield* Ws.make({ ...node("node-b"), path }).dial(Address.make("wss", "a.test", portOf(server)), mtls)
   })
 
-  it.live("is reached without the name in mtls mode", () =>
-    Effect.map(dial("node-a"), ({ proof }) => assert.deepStrictEqual(proof.names.dns, ["a.test", "localhost"]))
+  it.live.each(Object.keys(sites))("is reached without the name in mtls mode if the site %s", (site) =>
+    Effect.map(dial(sites[site]), ({ proof }) => assert.deepStrictEqual(proof.names.dns, ["a.test", "localhost"]))
   )
 
   it.live("is rejected if its other certificate isn't trusted either", () =>
-    Effect.map(Effect.flip(dial("foreign")), ({ reason }) =>
+    Effect.map(Effect.flip(dial(showing("foreign"), "foreign")), ({ reason }) =>
       assert.strictEqual(reason.problem, "certificate_untrusted")
+    )
+  )
+
+  it.live("doesn't get its certificate blamed for a wrong path", () =>
+    Effect.map(Effect.flip(dial(showing("foreign"), "node-a", "/wrong")), ({ reason }) =>
+      assert.strictEqual(reason._tag, "UpgradeRefused")
     )
   )
 })
