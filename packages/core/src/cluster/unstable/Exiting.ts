@@ -5,6 +5,7 @@
  * @since 0.2.0
  */
 import * as Effect from "effect/Effect"
+import { channels } from "../../protocol/wire/ownChannels.ts"
 import type { Service } from "../Cluster.ts"
 import { handles } from "../internal/nodeHandle.ts"
 
@@ -26,3 +27,7 @@ export const beforeGoodbye = ({ self }: Service, action: () => void): (() => voi
     handle?.atExit.first.delete(action)
   }
 }
+
+/** Starts the calls that are waiting during a break. Servers do that as they stop, so only handlers that stop before their server need this. */
+export const startWaitingCalls = ({ self }: Service): void =>
+  handles.get(self)?.mailboxes.finishChannel(channels.requests)
