@@ -64,9 +64,10 @@ describe("an https server that treats the dialled name as that of a web site", (
     )
   )
 
-  it.live("doesn't get its certificate blamed for a wrong path", () =>
-    Effect.map(Effect.flip(dial(showing("foreign"), "node-a", "/wrong")), ({ reason }) =>
-      assert.strictEqual(reason._tag, "UpgradeRefused")
-    )
+  it.live("gets both reasons reported if they differ, instead of a failed authentication", () =>
+    Effect.map(Effect.flip(dial(showing("foreign"), "node-a", "/wrong")), ({ reason }) => {
+      assert.strictEqual(reason._tag, "TransportFailed")
+      assert.match(reason.message, /certificate.*404/)
+    })
   )
 })
