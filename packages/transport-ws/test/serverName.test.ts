@@ -64,6 +64,12 @@ describe("an https server that treats the dialled name as that of a web site", (
     )
   )
 
+  it.live("has a reset reported as a possible rejection of the dialler's certificate", () =>
+    Effect.map(Effect.flip(dial(sites["doesn't exist"], "expired")), ({ reason }) =>
+      assert.match(reason.message, /this node's certificate.*CERT_HAS_EXPIRED/)
+    )
+  )
+
   it.live("gets both reasons reported if they differ, instead of a failed authentication", () =>
     Effect.map(Effect.flip(dial(showing("foreign"), "node-a", "/wrong")), ({ reason }) => {
       assert.strictEqual(reason._tag, "TransportFailed")
