@@ -252,6 +252,29 @@ export const observerDiagnoses = (subject: TransportUnderTest): void => {
       )
     })
 
+    for (const [certificate, reason] of [
+      ["foreign", "certificate_refused"],
+      ["server-only", "certificate_refused"],
+      ["expired", "certificate_expired"],
+      ["future", "certificate_not_yet_valid"]
+    ] as const) {
+      it.live(`makes a node log ${reason} when it rejects the observer's ${certificate} certificate`, () => {
+        const logs: Array<string> = []
+        const logger = Logger.make(({ message }) => void logs.push(String(message)))
+        return Effect.gen(function* () {
+          const there = yield* join(subject, { ...mtls, node: "n@127.0.0.1" }, tls("node-a"))
+          yield* (yield* observer(subject, mtls, tls(certificate))).diagnose(at(there.self))
+        }).pipe(
+          Effect.scoped,
+          Effect.map(() => {
+            const refusal = logs.find((line) => line.includes("refused a connection"))
+            assert.include(refusal, `[${reason}]`)
+          }),
+          Effect.provide(Logger.layer([logger]))
+        )
+      })
+    }
+
     it.live("names a closed port, a silent server, and another service", () =>
       Effect.gen(function* () {
         const closed = yield* refusingPort

@@ -15,7 +15,7 @@ import { insecure } from "./errors.ts"
 import { securityProblem } from "../../errors/internal/tlsCodes.ts"
 import { fallbackCertificate } from "./fallbackCertificate.ts"
 import type { StreamMakers, Streams } from "./streams.ts"
-import { type Proof, secured, type TlsMode, type TlsStream } from "./tlsModes.ts"
+import { problemOfProof, type Proof, secured, type TlsMode, type TlsStream } from "./tlsModes.ts"
 import { hasPsk, hybridGroup } from "../../os/internal/tlsRuntime.ts"
 
 /** The result of authenticating a connection. With `"again"`, the dialler has to open another one. */
@@ -24,17 +24,14 @@ type Confirmed = Result.Result<LinkProof, SecurityFailed> | "again"
 /** Authenticates a connection whose TLS handshake has finished. `done` isn't called if the connection closes first. */
 export type Confirm<Socket> = (socket: Socket, done: (confirmed: Confirmed) => void) => void
 
-/**
- * The error for a peer that completed the TLS handshake but didn't authenticate, and so presumably speaks another
- * protocol.
- */
-const otherProtocol = (detail: string): SecurityFailed => insecure(detail, "other_protocol")
+/** The error for a peer that completed the TLS handshake but didn't authenticate. */
+const unproven = (detail: string): SecurityFailed => insecure(detail, problemOfProof(detail))
 
 /** Adapts an authentication that needs nothing beyond the TLS handshake to the callback style of `Confirm`. */
 export const atOnce =
   <Socket>(prove: (socket: Socket) => Proof): Confirm<Socket> =>
   (socket, done) =>
-    done(Result.mapError(prove(socket), otherProtocol))
+    done(Result.mapError(prove(socket), unproven))
 
 /** The part of a `tls.TLSSocket` that the fallback uses. */
 interface FallbackSocket extends TlsStream {
@@ -155,7 +152,7 @@ export const withFallback = <Protocol extends string, Server, Socket, Context>(
       // TLS reports a pre-shared key as a resumed session.
       if (stream === undefined || (isNative && stream.isSessionReused())) return atOnce(prove)(socket, done)
       const checked = secured(stream, alpn)
-      if (Result.isFailure(checked)) done(Result.fail(otherProtocol(checked.failure)))
+      if (Result.isFailure(checked)) done(Result.fail(unproven(checked.failure)))
       else exchange(stream as FallbackSocket, done)
     }
 

@@ -236,6 +236,18 @@ export const certificateNames = (text: string): CertificateNames => {
   return names
 }
 
+const certificateRejected = "this node rejected the peer's certificate"
+
+/**
+ * Returns the problem behind a failed `Proof`, whose public type only has room for a sentence. Unless its certificate was
+ * rejected, a peer that completes the TLS handshake without authenticating presumably speaks another protocol.
+ */
+export const problemOfProof = (failure: string): SecurityProblem => {
+  if (!failure.startsWith(certificateRejected)) return "other_protocol"
+  const [, code = ""] = failure.split(/[()]/)
+  return problemOfCode(code) ?? "certificate_invalid"
+}
+
 const proveMtls = (socket: TlsStream, alpn: string): Proof =>
   Result.flatMap(secured(socket, alpn), (stream): Proof => {
     const certificate = stream.getPeerX509Certificate()
@@ -244,7 +256,7 @@ const proveMtls = (socket: TlsStream, alpn: string): Proof =>
       const code = String(stream.authorizationError)
       const problem = code === "INVALID_PURPOSE" ? "certificate_usage" : problemOfCode(code)
       const why = problem === undefined || problem === "certificate_invalid" ? "" : `: ${Reason.sentence(problem)}`
-      return Result.fail(`this node rejected the peer's certificate (${code})${why}`)
+      return Result.fail(`${certificateRejected} (${code})${why}`)
     }
     return Result.succeed({
       _tag: "Mtls",
