@@ -529,7 +529,7 @@ const rows = table({
   certificate_ends_soon: ["the certificate will expire soon", renew],
   certificate_foreign: [
     "the certificate was not issued by any of the root certificates in caFile",
-    "add the root certificate of its authority to caFile, and any intermediate certificates to certFile"
+    "use a certificate from your cluster's authority, and add any intermediate certificates to certFile; if the authority is the right one, add its root certificate to the caFile of every node"
   ],
   certificate_usage: [
     "the certificate is not valid for both outgoing and incoming connections",
