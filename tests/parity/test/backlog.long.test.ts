@@ -173,12 +173,15 @@ const observe = async (address: string) => {
 }
 
 describe("a process with a backlog of calls of 40 ms", () => {
-  const outcomeOf = async (api: Api, count: number, twist: string) => {
+  const startBusy = async (api: Api, twist: string) => {
     const program = node(new URL("programs/busy.mjs", import.meta.url), api, twist)
     const child = new Child(program, { name: api, env: { GC_COOKIE: cookie } })
     onTestFinished(async () => void (await child.kill()))
     const address = await child.until("its address", () => /^listening at (\S+)\n/m.exec(child.stdout)?.[1])
-    const caller = await callerOf({ addresses: [address] })
+    return { address, caller: await callerOf({ addresses: [address] }), child }
+  }
+  const outcomeOf = async (api: Api, count: number, twist: string) => {
+    const { address, caller, child } = await startBusy(api, twist)
     const stopObserving = twist === "observer" ? await observe(address) : undefined
     let downs = 0
     caller.on("down", () => downs++)
@@ -194,6 +197,20 @@ describe("a process with a backlog of calls of 40 ms", () => {
 
   same("stays a member, even if an observer disconnects", answered(400), (api) => outcomeOf(api, 400, "observer"))
   same("answers them all after a SIGTERM during a break", answered(90), (api) => outcomeOf(api, 90, "signal"))
+
+  it.each(["node", "effect"] as const)("starts no waiting call if it exits during a break, with %s", async (api) => {
+    const { caller, child } = await startBusy(api, "exit")
+    const answers = await Promise.all(
+      range(150).map((id) => caller.call("render", { id }, { timeout: 30_000 }).catch(({ code }) => code))
+    )
+    await child.endWithin(30_000)
+    const [before, after] = child.stdout.split("exiting\n")
+    expect(before).not.toContain("ran 149")
+    expect(after).not.toMatch(/^ran /m)
+    // A caller sends such a call to another server if there is one.
+    const unserved = range(150).filter((id) => answers[id] === "notServed")
+    expect(unserved.filter((id) => child.lines.includes(`ran ${id}`))).toEqual([])
+  })
 
   it.each(["imported", "called"])("ends its break if gc was %s under fake timers", async (twist) =>
     expect(await outcomeOf("node", 90, twist)).toEqual(answered(90))

@@ -1,6 +1,7 @@
 /** Serves `render`, which blocks for 40 ms. Its arguments are the API, and what else happens to the process. */
 import { Effect, Layer, Schema } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
+import { writeSync } from "node:fs"
 import { mock } from "node:test"
 
 const [api, twist] = process.argv.slice(2)
@@ -14,8 +15,12 @@ const Procedures = await import("@gc/rpc/Procedures")
 const Tcp = await import("@gc/transport-tcp")
 mock.timers.reset()
 
+if (twist === "exit") process.on("exit", () => writeSync(1, "exiting\n"))
+
 const render = ({ id }) => {
   if (twist === "signal" && id === 50) process.kill(process.pid, "SIGTERM")
+  if (twist === "exit" && id === 50) setTimeout(() => process.exit())
+  if (twist === "exit") writeSync(1, `ran ${id}\n`)
   if (twist === "called" && id === 1) fakeTimers()
   if (twist === "called" && id === 5) mock.timers.reset()
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 40)
