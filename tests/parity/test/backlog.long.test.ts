@@ -201,14 +201,14 @@ describe("a process with a backlog of calls of 40 ms", () => {
   it.each(["node", "effect"] as const)("starts no waiting call if it exits during a break, with %s", async (api) => {
     const { caller, child } = await startBusy(api, "exit")
     const answers = await Promise.all(
-      range(150).map((id) => caller.call("render", { id }, { timeout: 30_000 }).catch(({ code }) => code))
+      range(400).map((id) => caller.call("render", { id }, { timeout: 30_000 }).catch(({ code }) => code))
     )
     await child.endWithin(30_000)
     const [before, after] = child.stdout.split("exiting\n")
-    expect(before).not.toContain("ran 149")
+    expect(before).not.toContain("ran 399")
     expect(after).not.toMatch(/^ran /m)
     // A caller sends such a call to another server if there is one.
-    const unserved = range(150).filter((id) => answers[id] === "notServed")
+    const unserved = range(400).filter((id) => answers[id] === "notServed")
     expect(unserved.filter((id) => child.lines.includes(`ran ${id}`))).toEqual([])
   })
 

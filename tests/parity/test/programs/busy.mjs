@@ -17,9 +17,14 @@ mock.timers.reset()
 
 if (twist === "exit") process.on("exit", () => writeSync(1, "exiting\n"))
 
+const exitInFirstBreak = () => {
+  const since = performance.now()
+  setTimeout(() => (performance.now() - since > 3_000 ? process.exit() : exitInFirstBreak()))
+}
+
 const render = ({ id }) => {
   if (twist === "signal" && id === 50) process.kill(process.pid, "SIGTERM")
-  if (twist === "exit" && id === 50) setTimeout(() => process.exit())
+  if (twist === "exit" && id === 0) exitInFirstBreak()
   if (twist === "exit") writeSync(1, `ran ${id}\n`)
   if (twist === "called" && id === 1) fakeTimers()
   if (twist === "called" && id === 5) mock.timers.reset()
