@@ -41,6 +41,7 @@ describe("with PostgreSQL and three processes,", () => {
     Effect.gen(function* () {
       const { names, terminate, writersOf, written } = yield* makeThree((yield* postgres()).url, "post")
       const remoteSender = () => names.find((name) => writersOf(`posts for ${name}`).some((owner) => owner !== name))
+      yield* written("is ready", 3)
       yield* until(() => remoteSender() !== undefined)
       const sender = remoteSender() ?? ""
       terminate(sender)
