@@ -21,6 +21,15 @@ export const abandon: Effect.Effect<never> = Effect.failCause(Cause.annotate(Cau
 
 export const isClosed = (scope: Scope.Scope): boolean => scope.state._tag === "Closed"
 
+/** Whether the workflow engine has made this entity. */
+export const isWorkflow = ({
+  protocol,
+  type
+}: {
+  readonly protocol: { readonly requests: ReadonlyMap<string, unknown> }
+  readonly type: string
+}): boolean => type.startsWith("Workflow/") && protocol.requests.has("run") && protocol.requests.has("activity")
+
 /**
  * Replaces `registerEntity`, so that each run goes through `around`. The scope of the `handlers` closes when Effect stops waiting
  * for them, as it does after `entityTerminationTimeout`. The result of an unfinished run is then dropped, and it is played again.
@@ -39,12 +48,8 @@ export const withRuns =
       })
     )
     return {
-      registerEntity: (entity, ...rest) => {
-        const { protocol, type } = entity
-        const isWorkflow =
-          type.startsWith("Workflow/") && protocol.requests.has("run") && protocol.requests.has("activity")
-        return (isWorkflow ? registerWorkflow : base.registerEntity)(entity, ...rest)
-      }
+      registerEntity: (entity, ...rest) =>
+        (isWorkflow(entity) ? registerWorkflow : base.registerEntity)(entity, ...rest)
     }
   }
 
