@@ -22,6 +22,22 @@ const readKey = (pem: string): KeyObject | undefined => {
 
 const names = ["certFile", "keyFile", "caFile"] as const
 
+const unusedWarning = (key: string, security: SecurityMode): string =>
+  `${key} has no effect, because security is "${security}"; remove it, or set security to "mtls"`
+
+/** The certificates that come from a configuration, for which `checkTls` reports whether they are used. */
+const configured = new WeakSet<TlsMaterial>()
+
+/** Warns that a listener ignores the certificates that an app has passed in code, and so accepts peers without one. */
+export const warnOfUnusedTls = (
+  transport: string,
+  tls: TlsMaterial | undefined,
+  security: SecurityMode
+): Effect.Effect<void> =>
+  tls === undefined || configured.has(tls)
+    ? Effect.void
+    : Effect.logWarning(unusedWarning(`option "tls" of the ${transport} transport`, security))
+
 /**
  * Checks that the TLS files exist, that only the owner of the key file can read it, and that the security mode actually
  * uses the files. Their contents are checked later by `readTls`, when the transport starts.
@@ -47,8 +63,7 @@ export const checkTls = Effect.fnUntraced(function* (
     })
     if (reason?._tag === "ValuesInvalid") problems.push(...reason.problems)
   }
-  const unused = `${key} has no effect, because security is "${security}"; remove it, or set security to "mtls"`
-  return { problems, warnings: users.includes(security) ? [] : [unused] }
+  return { problems, warnings: users.includes(security) ? [] : [unusedWarning(key, security)] }
 })
 
 /** Reads the files, and fails with every problem of their contents. */
@@ -119,5 +134,6 @@ export const readTls = Effect.fnUntraced(function* (
     dateProblems(material, yield* Clock.currentTimeMillis),
     (part) => `${key}.${part}File (${boot.files.resolve(tls[`${part}File`])})`
   )
+  configured.add(material)
   return material
 })
