@@ -273,3 +273,21 @@ describe("a discovery that hangs while it closes", () => {
     (api) => stopWith((discovery) => start(api, [], { discovery }))
   )
 })
+
+describe("a configuration file beside environment variables", () => {
+  const logsWith = async (api: Api, path: string | undefined) => {
+    vi.stubEnv("GC_CLUSTER", "parity")
+    vi.stubEnv("GC_TRANSPORT_TCP", '{ "host": "127.0.0.1", "port": 0 }')
+    vi.stubEnv("GC_DISCOVERY_STATIC", '{ "nodes": [] }')
+    const effect = path === undefined ? Cluster.layerEnvironment(plugins) : Cluster.layerFile(path, plugins)
+    return (await launch(api, { node: [path], effect })).logs
+  }
+
+  same("causes one warning if it is missing", [expect.stringMatching(/gc\.json.*join\(\).*layerEnvironment/)], (api) =>
+    logsWith(api, join(home, "gc.json"))
+  )
+
+  same("causes no warning if it is blank", [], (api) => logsWith(api, inHome("gc.json", " \n")))
+
+  same("isn't missed if the app names none", [], (api) => logsWith(api, undefined))
+})

@@ -23,6 +23,8 @@ export interface Source {
   readonly name: string
   readonly tree: Tree
   readonly problems: ReadonlyArray<Problem>
+  /** What to warn about if a node starts from this source. */
+  readonly warnings: ReadonlyArray<string>
   /** The directory for relative paths. `undefined` is the working directory. */
   readonly directory: string | undefined
   /** The mode of the file, if other users can read it. */
@@ -45,11 +47,21 @@ const theEnvironment: Source = {
   name: "the environment",
   tree: emptyTree,
   problems: [],
+  warnings: [],
   directory: undefined,
   exposedMode: undefined,
   isEnvironment: true,
   whyEmpty: "no configuration file was specified"
 }
+
+/** A missing file isn't an error, because some apps only have theirs in development. It may have restricted access, though. */
+const missingFile = (path: string): Source => ({
+  ...theEnvironment,
+  whyEmpty: `${path} does not exist`,
+  warnings: [
+    `${path} does not exist, so this node only uses environment variables and defaults; add the file, or if your app doesn't need one, call join() without a path or use Cluster.layerEnvironment`
+  ]
+})
 
 export const isTree = (value: unknown): value is Tree =>
   typeof value === "object" && value !== null && !Array.isArray(value)
@@ -110,7 +122,7 @@ export const readSource = (given: Input): Effect.Effect<Source, ConfigurationErr
       Effect.fail(new ConfigurationError({ reason: new FileMalformed({ path, line, column, detail }) }))
     const from = { ...theEnvironment, name: path, directory: directoryOf(path) }
     const file = readBounded(path)
-    if (file._tag === "Missing") return Effect.succeed({ ...theEnvironment, whyEmpty: `${path} does not exist` })
+    if (file._tag === "Missing") return Effect.succeed(missingFile(path))
     if (file._tag === "Failed")
       return fail(file.detail, "use a file of at most 1 MiB that this process is allowed to read")
     const text = decodeText(file.bytes)

@@ -1,0 +1,91 @@
+/**
+ * Checks the cookies of a configuration, so that their problems are reported with all the others, and `gcluster` sees
+ * them without starting a node. The node reads its cookies again when it starts.
+ */
+import * as Result from "effect/Result"
+import { cookiesIn, defaultCookieFile, type Labelled, readCookies } from "../../cluster/internal/options/cookies.ts"
+import {
+  aCookie,
+  type CookieOfText,
+  isAboutMistake,
+  parseCookieFile
+} from "../../cluster/internal/options/cookieText.ts"
+import { howToConvert, trimText } from "../../options/internal/freeText.ts"
+import { absolute, readBounded, readSecret } from "../../os/internal/files.ts"
+import type { SecurityMode } from "../../transport/Transport.ts"
+import type { Source, Tree } from "./fileSource.ts"
+import type { Findings } from "./problems.ts"
+import { exposed, modeText, unreadable } from "./settingFiles.ts"
+
+/** The cookies in one place. There are none if that place is unusable. */
+type Cookies = ReadonlyArray<Labelled>
+
+/** Reads the `cookie` option, whose problems the schema reports. */
+const inOption = (tree: Tree): Cookies => Result.getOrElse(readCookies(tree["cookie"]), () => [])
+
+const inText = (text: CookieOfText, path: string, { locate, problems }: Findings): Cookies =>
+  Result.getOrElse(cookiesIn(text), ({ expected }) => {
+    const value = `${JSON.stringify(path)}, which contains an invalid list of cookies`
+    problems.push({ key: locate(["cookieFile"]), value, expected })
+    return []
+  })
+
+const inNamedFile = (given: unknown, source: Source, findings: Findings): Cookies => {
+  if (typeof given !== "string" || trimText(given) === "") return []
+  const { locate, problems } = findings
+  const key = locate(["cookieFile"])
+  const path = absolute(trimText(given), source.directory)
+  const file = readBounded(path)
+  if (file._tag === "Missing") problems.push(unreadable(key, path, "it does not exist"))
+  if (file._tag === "Failed") problems.push(unreadable(key, path, file.detail))
+  if (file._tag !== "Read") return []
+  if (file.isExposed) problems.push(exposed(key, path, file.mode))
+  const text = parseCookieFile(file.bytes)
+  if (text?.ok) return inText(text.value, path, findings)
+  if (text === undefined) {
+    problems.push(unreadable(key, path, howToConvert(path)))
+  } else {
+    const expected = `a file that contains ${aCookie}`
+    problems.push({ key, value: `${JSON.stringify(path)}, which does not contain a valid cookie`, expected })
+  }
+  return []
+}
+
+/** Only reports an invalid list. The node creates this file if it is missing, and has its own errors for an unusable one. */
+const inDefaultFile = (findings: Findings): Cookies => {
+  const path = absolute(defaultCookieFile)
+  const file = readSecret(path)
+  const text = file._tag === "Read" ? parseCookieFile(file.bytes) : undefined
+  return text?.ok ? inText(text.value, path, findings) : []
+}
+
+/** Returns the cookies that the node will use, and adds the problems of their file to `findings`. */
+export const checkCookies = (tree: Tree, mode: SecurityMode, source: Source, findings: Findings): Cookies => {
+  if (tree["cookieFile"] !== undefined) return inNamedFile(tree["cookieFile"], source, findings)
+  return tree["cookie"] !== undefined || mode === "mtls" ? inOption(tree) : inDefaultFile(findings)
+}
+
+const exposureWarnings = ({ exposedMode, name, tree }: Source): ReadonlyArray<string> =>
+  tree["cookie"] !== undefined && exposedMode !== undefined
+    ? [
+        `${name} contains a cookie, but other users can read it (mode ${modeText(exposedMode)}); run chmod 600 ${name}, or move the cookie to a separate file and set cookieFile`
+      ]
+    : []
+
+const labelsOf = (cookies: Cookies): string => cookies.map(({ label }) => label).join(" ")
+
+/** A variable often overrides a developer's single cookie, but a list is there for a rotation, which would do nothing. */
+const overrideWarnings = ({ name, tree }: Source, used: Cookies, variable: string): ReadonlyArray<string> => {
+  const overridden = inOption(tree)
+  const isList = Array.isArray(tree["cookie"]) || overridden[0]?.wholeText !== undefined
+  if (!isList || labelsOf(overridden) === labelsOf(used)) return []
+  return [
+    `${variable} overrides the list of cookies in ${name}, so that list has no effect; remove it, and if you meant to rotate the cookie, start again with the lists in place of the cookie that ${variable} supplies`
+  ]
+}
+
+/** Returns the warnings about the cookies in use. `variable` is the environment variable that supplied them, if one did. */
+export const cookieWarnings = (source: Source, used: Cookies, variable: string | undefined): ReadonlyArray<string> => [
+  ...(variable === undefined ? exposureWarnings(source) : overrideWarnings(source, used, variable)),
+  ...new Set(used.flatMap(({ warning }) => warning ?? []).filter(isAboutMistake))
+]
