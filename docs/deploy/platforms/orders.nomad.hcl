@@ -38,7 +38,7 @@ job "orders" {
       }
 
       template {
-        data        = "GC_COOKIE={{ with nomadVar \"nomad/jobs/orders\" }}{{ .cookie }}{{ end }}"
+        data        = "GC_COOKIE='{{ with nomadVar \"nomad/jobs/orders\" }}{{ .cookie }}{{ end }}'"
         destination = "${NOMAD_SECRETS_DIR}/gc.env"
         env         = true
       }

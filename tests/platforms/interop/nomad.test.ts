@@ -94,7 +94,9 @@ describe("Nomad and Consul", () => {
         .replace(/config \{.*?\n {6}\}/s, `config {\n command = "${executable}"\n args = ${JSON.stringify(args)}\n }`)
         // This Nomad requires a newer Consul than conda-forge has, so the services are registered below.
         .replace('"consul"', '"nomad"')
-      yield* run(machine, "nomad", "var", "put", "nomad/jobs/orders", `cookie=${cookie}`)
+      // The template has to pass on the list of a rotation with its quotes, or the nodes warn about their cookie.
+      const list = JSON.stringify([{ label: "k1", cookie }])
+      yield* run(machine, "nomad", "var", "put", "nomad/jobs/orders", `cookie=${list}`)
       yield* run(machine, "nomad", "job", "run", "-detach", write("orders.nomad.hcl", job))
       const allocations = yield* untilHolds(
         Effect.map(run(machine, "nomad", "alloc", "status", "-json"), (text) => JSON.parse(text) as Array<Allocation>),
@@ -114,6 +116,7 @@ describe("Nomad and Consul", () => {
       )
       const up = yield* untilHolds(logs, (all) => (all.join("\n").match(/ is up/g)?.length ?? 0) >= 6)
       assert.include(up.join(), `@${address} is up`)
+      assert.notInclude(up.join(), "cookie")
 
       // These records do not fit in a datagram.
       for (let each = 0; each < 30; each++) yield* register("many", `many${each}`, "10.20.0.99", 10_000 + each)
