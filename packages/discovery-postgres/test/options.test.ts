@@ -118,13 +118,17 @@ describe("a configuration file", () => {
   it.effect.each([
     "postgres://u:hidden@rosa:5432,hugo:5432/orders",
     "postgres://u:hidden@rosa,hugo/orders",
+    "postgres://u:hidden/1@web-1/orders",
     "postgres:///orders?host=rosa,hugo&password=hidden",
     "postgres://u:hidden@/orders?host=/var/run/postgresql"
   ])("refuses %s with the reason, also in DATABASE_URL", (url) =>
     Effect.gen(function* () {
       const { message } = yield* Effect.flip(sourceOf({ GC_DISCOVERY_POSTGRES: "{}", DATABASE_URL: url }))
       for (const text of [message, (yield* problemsOf({ url })).join()]) {
-        assert.include(text, "with exactly one host; for a Unix socket, use postgres://user@localhost/")
+        assert.include(
+          text,
+          "percent-encoded password and exactly one host; for a Unix socket, use postgres://user@localhost/"
+        )
         assert.notInclude(text, "hidden")
       }
     })
