@@ -178,7 +178,7 @@ const rows = table({
   ],
   other_protocol: [
     "the peer uses TLS, but is not a gc node",
-    "check that the host and port are correct, and that the address starts with wss:// if the node uses WebSocket",
+    "check that the host and port are correct, and that the address starts with wss:// if the node uses WebSocket; if the address is right, look in this process for a library that intercepts sockets, such as nock or msw",
     "no_gc_node"
   ],
   tls_failed: [
