@@ -1,4 +1,5 @@
-import { patience } from "@gc/harness/Child"
+import { Child, patience } from "@gc/harness/Child"
+import { inRuntime, installRuntimes, offline } from "@gc/harness/runtimes"
 import { chmodSync, chownSync, existsSync, mkdirSync, readdirSync, statSync, symlinkSync } from "node:fs"
 import { join } from "node:path"
 import { afterEach, assert, beforeEach, describe, it, vi } from "vitest"
@@ -85,5 +86,19 @@ describe("the compile cache of gcluster", { timeout: 2 * patience }, () => {
     await vi.waitFor(() => assert.isNotEmpty(filesIn(cache)), patience)
     await program.kill()
     assert.strictEqual((await program.ended).signal, "SIGKILL")
+  })
+
+  it("is only written on exit on Bun, where writing it would block a running command", async () => {
+    await installRuntimes()
+    const source = new URL("../src/internal/", import.meta.url)
+    const filesAfter = async (ending: string) => {
+      const text = `(await import("${source}compileCache.ts")).enableCache(); await import("${source}failure.ts"); ${ending}`
+      const env = { ...offline, TMPDIR: temporary, NODE_COMPILE_CACHE: undefined }
+      await new Child(inRuntime("bun", place.write("main.mjs", text)), { env }).ended
+      return filesIn(cache)
+    }
+    // Timers fire in order, so this one comes after the one that writes the cache on Node.js.
+    assert.isEmpty(await filesAfter('setTimeout(() => process.kill(process.pid, "SIGKILL"), 3_500)'))
+    assert.isNotEmpty(await filesAfter(""))
   })
 })
