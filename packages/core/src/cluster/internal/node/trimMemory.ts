@@ -31,11 +31,16 @@ export const trimMemory = Effect.fnUntraced(function* (countMembers: () => numbe
     before = countMembers()
     yield* Effect.sleep(settleTime)
   } while (countMembers() !== before)
-  if (isTrimmed || process.memoryUsage().heapUsed > maxHeap) return
-  isTrimmed = true
-  yield* Effect.try(collect).pipe(
+  yield* Effect.try(() => {
+    // On a Linux without /proc, even measuring the heap throws.
+    if (isTrimmed || process.memoryUsage().heapUsed > maxHeap) return
+    isTrimmed = true
+    collect()
+  }).pipe(
     Effect.catch(({ cause }) =>
-      Effect.logInfo(`option "trimMemory" has no effect, because node:inspector is not available: ${String(cause)}`)
+      Effect.logInfo(
+        `option "trimMemory" has no effect, because this process cannot inspect its heap: ${String(cause)}`
+      )
     )
   )
 })

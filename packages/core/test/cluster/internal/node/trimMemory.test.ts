@@ -39,6 +39,11 @@ describe("trimMemory", () => {
 
   it("logs the cause if the process may not use the inspector", async () => {
     const output = await run("", "--permission", "--allow-fs-read=*")
-    assert.match(output, /option "trimMemory" has no effect, because node:inspector is not available: .*restricted/)
+    assert.match(output, /option "trimMemory" has no effect.*restricted/)
+  })
+
+  it("logs the cause if the process cannot measure its memory", async () => {
+    const output = await run('process.memoryUsage = () => { throw new Error("ENOENT: uv_resident_set_memory") }')
+    assert.match(output, /INFO.*"trimMemory".*ENOENT/)
   })
 })
