@@ -25,7 +25,8 @@ const isCutOff = (pem: string): boolean => pem.lastIndexOf("-----BEGIN") > pem.l
  *   symbolic link is noticed too.
  * - A change only takes effect once two reads in a row agree, because a renewal writes the files one after another.
  * - If the new files can't be used, the object stays as it is and the reason is logged once.
- * - Only the first read is synchronous. If a later one hangs, the object stays as it is and a warning is logged.
+ * - Only the first read is synchronous. If a later one hangs, the object stays as it is and a warning is logged
+ *   after 10 seconds. No other certificate files are read until that read has finished.
  *
  * @category utils
  * @since 0.1.0
