@@ -1,0 +1,29 @@
+import { node } from "@gc/harness/Child"
+import { folder, start } from "@gc/harness/start"
+import * as Effect from "effect/Effect"
+import { symlinkSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { root } from "./snippets.ts"
+
+/** The environment variable that lets the apps of several projects connect. */
+export const sharedCookie = { GC_COOKIE: `hex:${"5a".repeat(32)}` }
+
+/** Saves the files as a reader's project, and runs its `main.ts`. The project is also the home folder, as on a machine of its own. */
+export const startProject = Effect.fnUntraced(function* (
+  files: Readonly<Record<string, string>>,
+  env: Readonly<Record<string, string>> = {}
+) {
+  const cwd = yield* folder
+  symlinkSync(join(root, "apps/examples/node_modules"), join(cwd, "node_modules"))
+  for (const [name, text] of Object.entries({ "package.json": '{ "type": "module" }', ...files }))
+    writeFileSync(join(cwd, name), text, { mode: 0o600 })
+  return yield* start(node("main.ts"), { cwd, env: { HOME: cwd, ...env } })
+})
+
+/** A `main.ts` that runs the `ClusterLive` of `cluster.ts`, and prints `met` once another node has joined. */
+export const meetWithLayers = `
+  import { Cluster, Program } from "@gc/core"
+  import { Console, Effect } from "effect"
+  import { ClusterLive } from "./cluster.ts"
+  const meet = Cluster.Cluster.use((cluster) => Effect.andThen(cluster.awaitMembers(2), Console.log("met")))
+  Program.run(meet.pipe(Effect.andThen(Effect.never), Effect.provide(ClusterLive)))`
