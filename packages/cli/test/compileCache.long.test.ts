@@ -91,14 +91,18 @@ describe("the compile cache of gcluster", { timeout: 2 * patience }, () => {
   it("is only written on exit on Bun, where writing it would block a running command", async () => {
     await installRuntimes()
     const source = new URL("../src/internal/", import.meta.url)
-    const filesAfter = async (ending: string) => {
-      const text = `(await import("${source}compileCache.ts")).enableCache(); await import("${source}failure.ts"); ${ending}`
-      const env = { ...offline, TMPDIR: temporary, NODE_COMPILE_CACHE: undefined }
-      await new Child(inRuntime("bun", place.write("main.mjs", text)), { env }).ended
-      return filesIn(cache)
-    }
     // Timers fire in order, so this one comes after the one that writes the cache on Node.js.
-    assert.isEmpty(await filesAfter('setTimeout(() => process.kill(process.pid, "SIGKILL"), 3_500)'))
-    assert.isNotEmpty(await filesAfter(""))
+    const text = `(await import("${source}compileCache.ts")).enableCache()
+      await import("${source}failure.ts")
+      setTimeout(() => console.log("running"), 3_500)
+      process.stdin.resume()`
+    const env = { ...offline, TMPDIR: temporary, NODE_COMPILE_CACHE: undefined }
+    const child = new Child(inRuntime("bun", place.write("main.mjs", text)), { env })
+    await child.said("running")
+    const whileRunning = filesIn(cache)
+    child.closeInput()
+    await child.ended
+    assert.isEmpty(whileRunning)
+    assert.isNotEmpty(filesIn(cache))
   })
 })
