@@ -17,10 +17,11 @@ online.on("change", () => io.local.emit("online", online.entries))
 
 io.on("connection", (socket) => {
   const name = String(socket.handshake.query.name || "guest").slice(0, 20)
-  const entry = online.publish(name, server.address().port)
+  const { port } = io.httpServer.address()
+  const entry = online.publish(name, port)
   socket.on("disconnect", () => entry.end())
   socket.emit("online", online.entries)
-  socket.on("say", (text) => io.emit("said", name, text, server.address().port))
+  socket.on("say", (text) => io.emit("said", name, text, port))
 })
 
 server.listen(process.env["PORT"], () => console.log(`http://localhost:${server.address().port}`))
