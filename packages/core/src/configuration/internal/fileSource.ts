@@ -9,10 +9,11 @@ import {
 } from "../../errors/ConfigurationError.ts"
 import { absolute, directoryOf, readBounded } from "../../os/internal/files.ts"
 import { decodeText, trimText } from "../../options/internal/freeText.ts"
+import { wrappedWarning } from "../../options/internal/wrappedOptions.ts"
 import { type Environment, type Variable, scalarOf } from "./environment.ts"
 import { kindsOf } from "./schemaFacts.ts"
 import { maxDepth, readJsonc } from "./jsonc.ts"
-import { kindOf, type Path } from "./problems.ts"
+import { kindOf, type Locate, type Path, valueAt } from "./problems.ts"
 
 /** An object of the configuration file, with any keys. */
 export type Tree = Readonly<Record<string, unknown>>
@@ -91,6 +92,7 @@ const sourceOfObject = (given: object): Effect.Effect<Source, ConfigurationError
     return Effect.fail(new ConfigurationError({ reason }))
   }
   const problems: Array<Problem> = []
+  const warnings: Array<string> = []
   let room = maxObjectSize
   const copy = (value: unknown, path: ReadonlyArray<string>): unknown => {
     const refuse = (value: string, expected: string): undefined => {
@@ -101,13 +103,22 @@ const sourceOfObject = (given: object): Effect.Effect<Source, ConfigurationError
     if (path.length > maxDepth)
       return refuse(`nested more than ${maxDepth} levels deep`, "an object without circular references")
     if (Array.isArray(value)) return value.map((each, index) => copy(each, [...path, String(index)]))
+    warnings.push(...wrappedWarning(path.join(".") || name, value))
     const entries = Object.entries(value).filter(([, each]) => each !== undefined)
     const tree: Record<string, unknown> = Object.create(null)
     for (const [key, each] of entries) tree[key] = copy(each, [...path, key])
     return tree
   }
   const tree = copy(given, []) as Tree
-  return Effect.succeed({ ...theEnvironment, name, tree, problems, isEnvironment: false, whyEmpty: undefined })
+  return Effect.succeed({
+    ...theEnvironment,
+    name,
+    tree,
+    problems,
+    warnings,
+    isEnvironment: false,
+    whyEmpty: undefined
+  })
 }
 
 /** Reads a file or an object. A missing file is an empty source. */
@@ -192,6 +203,22 @@ export const overlay = (
     }
   }
 }
+
+/** The options of a transport whose defaults may let more peers in. */
+const restrictions = ["host", "security", "pskFallback", "caFile"]
+
+/** Warns if a variable that sets a transport's whole entry, such as `GC_TRANSPORT_TCP`, drops a restriction of the file. */
+export const droppedRestrictions = (source: Source, merged: Tree, locate: Locate): ReadonlyArray<string> =>
+  Object.keys(Object(merged["transport"]) as Tree).flatMap((key) => {
+    const path = ["transport", key]
+    const isIn = (tree: Tree, option: string): boolean => valueAt(tree, [...path, option]) !== undefined
+    return restrictions
+      .filter((option) => isIn(source.tree, option) && !isIn(merged, option))
+      .map(
+        (option) =>
+          `transport.${key}.${option} in ${source.name} has no effect, because ${locate(path)} replaces the whole entry; add "${option}" to that variable, or use a separate variable for each option`
+      )
+  })
 
 /**
  * Converts quoted numbers and booleans, as `process.env` and templates produce them, for options that can't be strings.
