@@ -11,6 +11,7 @@ import { readCertificates } from "./certificates.ts"
 import { followFiles } from "./followFiles.ts"
 import { pemText } from "./pem.ts"
 import type { TlsFiles, TlsMaterial } from "./tlsModes.ts"
+import { configured, unusedWarning } from "./unusedTls.ts"
 
 const readKey = (pem: string): KeyObject | undefined => {
   try {
@@ -21,22 +22,6 @@ const readKey = (pem: string): KeyObject | undefined => {
 }
 
 const names = ["certFile", "keyFile", "caFile"] as const
-
-const unusedWarning = (key: string, security: SecurityMode): string =>
-  `${key} has no effect, because security is "${security}"; remove it, or set security to "mtls"`
-
-/** The certificates that come from a configuration, for which `checkTls` reports whether they are used. */
-const configured = new WeakSet<TlsMaterial>()
-
-/** Warns that a listener ignores the certificates that an app has passed in code, and so accepts peers without one. */
-export const warnOfUnusedTls = (
-  transport: string,
-  tls: TlsMaterial | undefined,
-  security: SecurityMode
-): Effect.Effect<void> =>
-  tls === undefined || configured.has(tls)
-    ? Effect.void
-    : Effect.logWarning(unusedWarning(`option "tls" of the ${transport} transport`, security))
 
 /**
  * Checks that the TLS files exist, that only the owner of the key file can read it, and that the security mode actually
