@@ -90,7 +90,7 @@ describe("the compile cache of gcluster", { timeout: 2 * patience }, () => {
 
   it("is only written on exit on Bun, where writing it would block a running command", async () => {
     await installRuntimes()
-    const source = new URL("../src/internal/", import.meta.url)
+    const source = new URL("../src/internal/", import.meta.url).href
     // Timers fire in order, so this one comes after the one that writes the cache on Node.js.
     const text = `(await import("${source}compileCache.ts")).enableCache()
       await import("${source}failure.ts")

@@ -82,8 +82,8 @@ describe.each(["node", "effect"] as const)("with the %s API", (api) => {
   it.each(Object.entries(invalidLists))("a list with %s stops the start, and isn't quoted", async (_, list) => {
     for (const place of places) {
       const error = await startWith(api, { [place]: JSON.stringify(list) }).catch((error) => error)
-      expect(error.message, place).toMatch(/cookie/i)
-      expect(inspect(error, { depth: 9 }), place).not.toMatch(secrets)
+      expect(error.message).toMatch(/cookie/i)
+      expect(inspect(error, { depth: 9 })).not.toMatch(secrets)
     }
   })
 
