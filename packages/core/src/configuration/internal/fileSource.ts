@@ -13,7 +13,7 @@ import { wrappedWarning } from "../../options/internal/wrappedOptions.ts"
 import { type Environment, type Variable, scalarOf } from "./environment.ts"
 import { kindsOf } from "./schemaFacts.ts"
 import { maxDepth, readJsonc } from "./jsonc.ts"
-import { kindOf, type Locate, type Path, valueAt } from "./problems.ts"
+import { kindOf, type Path } from "./problems.ts"
 
 /** An object of the configuration file, with any keys. */
 export type Tree = Readonly<Record<string, unknown>>
@@ -203,22 +203,6 @@ export const overlay = (
     }
   }
 }
-
-/** The options of a transport whose defaults may let more peers in. */
-const restrictions = ["host", "security", "pskFallback", "caFile"]
-
-/** Warns if a variable that sets a transport's whole entry, such as `GC_TRANSPORT_TCP`, drops a restriction of the file. */
-export const droppedRestrictions = (source: Source, merged: Tree, locate: Locate): ReadonlyArray<string> =>
-  Object.keys(Object(merged["transport"]) as Tree).flatMap((key) => {
-    const path = ["transport", key]
-    const isIn = (tree: Tree, option: string): boolean => valueAt(tree, [...path, option]) !== undefined
-    return restrictions
-      .filter((option) => isIn(source.tree, option) && !isIn(merged, option))
-      .map(
-        (option) =>
-          `transport.${key}.${option} in ${source.name} has no effect, because ${locate(path)} replaces the whole entry; add "${option}" to that variable, or use a separate variable for each option`
-      )
-  })
 
 /**
  * Converts quoted numbers and booleans, as `process.env` and templates produce them, for options that can't be strings.
