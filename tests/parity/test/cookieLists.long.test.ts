@@ -100,6 +100,8 @@ describe.each(["node", "effect"] as const)("with the %s API", (api) => {
     ["is in double quotes", "GC_COOKIE_FILE", `"${last}"`],
     ["was encoded twice", "cookie", JSON.stringify(last)],
     ["was expanded by a shell", "GC_COOKIE", `[cookie:${newCookie}]`],
+    ["follows a comment", "cookieFile", `# rotated in May\n${last}`],
+    ["has a misspelt first key", "cookieFile", last.replace("label", "lable")],
     ["is cut short", "cookieFile", last.slice(0, -9)],
     ["has a trailing comma", "home", last.replace("}]", "},]")]
   ])("a list that %s causes one warning", async (_, place, text) => {
@@ -158,22 +160,32 @@ describe("Cluster.layer", () => {
 })
 
 describe("a process of 0.4.3", () => {
+  const startOlder = async (given: Places) => {
+    await unpackReleased("0.4.3")
+    const older = new Child(node(new URL("programs/app.mjs", import.meta.url), "0.4.3"), { env: arrange(given).env })
+    onTestFinished(async () => void (await older.kill()))
+    return { addresses: (await older.matched(/listening at (\S+)\n/)).slice(1) }
+  }
+
   it.each([
     ["a single cookie", { GC_COOKIE: oldCookie }],
     ["a list in GC_COOKIE", { GC_COOKIE: first }],
     ["the first list in a file", { GC_COOKIE_FILE: `${first}\n` }],
     ["the last list in a file", { GC_COOKIE_FILE: `${last}\n` }]
   ])("can be joined and diagnosed if all nodes have %s", async (_, given) => {
-    await unpackReleased("0.4.3")
-    const older = new Child(node(new URL("programs/app.mjs", import.meta.url), "0.4.3"), { env: arrange(given).env })
-    onTestFinished(async () => void (await older.kill()))
-    const seed = { addresses: (await older.matched(/listening at (\S+)\n/)).slice(1) }
+    const seed = await startOlder(given)
     for (const api of ["node", "effect"] as const) {
       const app = await startWith(api, given, [seed])
       expect([await app.on(membersAfterDiscovery), app.logs]).toEqual([2, []])
       await app.stop()
     }
     expect(await diagnose(given, seed)).toBe(true)
+  })
+
+  it("can be joined by a layer if the same list is in ~/.gc.cookie and in GC_COOKIE", async () => {
+    const given = { home: last, GC_COOKIE: last }
+    const app = await startWith("effect", given, [await startOlder(given)])
+    expect(await app.on(membersAfterDiscovery)).toBe(2)
   })
 })
 
