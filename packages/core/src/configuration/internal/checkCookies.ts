@@ -23,9 +23,10 @@ type Cookies = ReadonlyArray<Labelled>
 /** Reads the `cookie` option, whose problems the schema reports. */
 const inOption = (tree: Tree): Cookies => Result.getOrElse(readCookies(tree["cookie"]), () => [])
 
-const inText = (text: CookieOfText, path: string, { locate, problems }: Findings): Cookies =>
+/** Reads the text of a cookie file. `setting` describes the value of `cookieFile`, for the error. */
+const inText = (text: CookieOfText, setting: string, { locate, problems }: Findings): Cookies =>
   Result.getOrElse(cookiesIn(text), ({ expected }) => {
-    const value = `${JSON.stringify(path)}, which contains an invalid list of cookies`
+    const value = `${setting}, which contains an invalid list of cookies`
     problems.push({ key: locate(["cookieFile"]), value, expected })
     return []
   })
@@ -41,7 +42,7 @@ const inNamedFile = (given: unknown, source: Source, findings: Findings): Cookie
   if (file._tag !== "Read") return []
   if (file.isExposed) problems.push(exposed(key, path, file.mode))
   const text = parseCookieFile(file.bytes)
-  if (text?.ok) return inText(text.value, path, findings)
+  if (text?.ok) return inText(text.value, JSON.stringify(path), findings)
   if (text === undefined) {
     problems.push(unreadable(key, path, howToConvert(path)))
   } else {
@@ -56,7 +57,7 @@ const inDefaultFile = (findings: Findings): Cookies => {
   const path = absolute(defaultCookieFile)
   const file = readSecret(path)
   const text = file._tag === "Read" ? parseCookieFile(file.bytes) : undefined
-  return text?.ok ? inText(text.value, path, findings) : []
+  return text?.ok ? inText(text.value, `not set, so gc reads ${path}`, findings) : []
 }
 
 /** Returns the cookies that the node will use, and adds the problems of their file to `findings`. */
@@ -80,7 +81,7 @@ const overrideWarnings = ({ name, tree }: Source, used: Cookies, variable: strin
   const isList = Array.isArray(tree["cookie"]) || overridden[0]?.wholeText !== undefined
   if (!isList || labelsOf(overridden) === labelsOf(used)) return []
   return [
-    `${variable} overrides the list of cookies in ${name}, so that list has no effect; remove it, and if you meant to rotate the cookie, start again with the lists in place of the cookie that ${variable} supplies`
+    `${variable} overrides the list of cookies in ${name}; if your nodes run with this variable, that list has no effect, so remove it, and rotate the cookie in the variable or its file`
   ]
 }
 

@@ -8,7 +8,7 @@ import * as Redacted from "effect/Redacted"
 
 /** Returns a warning if the options of `owner` are still inside a promise or a `Redacted`. */
 export const wrappedWarning = (owner: string, given: unknown): ReadonlyArray<string> => {
-  const ignored = `the options of ${owner} are ignored, because they are`
+  const ignored = `ignoring what was passed for ${owner}, because it is`
   if (Predicate.isPromise(given)) return [`${ignored} a promise; await it`]
   return Redacted.isRedacted(given) ? [`${ignored} a Redacted value; pass a plain object of options`] : []
 }
