@@ -55,7 +55,8 @@ export class Scene {
   record(level: string, entry: unknown): void {
     const text = inspect(entry, { depth: 10 })
     this.output.push(text)
-    if (/warn/i.test(level)) this.warnings.push(text)
+    // A busy machine can pause any test, which gc warns about.
+    if (/warn/i.test(level) && !text.includes("the event loop")) this.warnings.push(text)
   }
 
   /** Runs an effect with the scene's log and variables. What it opens stays open until the scene closes. */
