@@ -31,11 +31,20 @@ export interface RawStream {
  * @since 0.1.0
  */
 export interface TransportCapabilities {
-  /** The protocols that `dial` accepts in an address, and that your listeners advertise. */
+  /**
+   * The protocols that `dial` accepts in an address, and that your listeners advertise. For every transport, the suite
+   * checks listening on port 0, advertised addresses, frame sizes, ordering, backpressure, interruption and closing.
+   */
   readonly protocols: NonEmptyReadonlyArray<string>
-  /** The `LinkSecurity` modes that your transport supports. The suite runs once for each. */
+  /**
+   * The `LinkSecurity` modes that your transport supports. The suite runs once for each. It checks the keys and the
+   * channel binding of each mode, and that two different modes can't connect.
+   */
   readonly modes: NonEmptyReadonlyArray<SecurityMode>
-  /** Whether connecting to a closed port on this machine fails with `Refused`. */
+  /**
+   * Whether connecting to a closed port on this machine fails with `Refused`. If so, the suite also checks that an
+   * interrupted `listen` leaves no server behind.
+   */
   readonly refusal: boolean
   /**
    * The `remoteHost` that your transport reports for a connection from this machine, or `false` if it doesn't report
@@ -47,13 +56,16 @@ export interface TransportCapabilities {
   /** How long the suite waits for things that should happen immediately. Default: 5 seconds. */
   readonly patience?: Duration.Input | undefined
   /**
-   * Provides an address on this machine that accepts connections but never sends anything. The suite uses it to test
-   * interrupting a `dial` that is waiting.
+   * Provides an address on this machine that accepts connections but never sends anything. The suite checks that an
+   * interrupted `dial` to it ends immediately, and leaves no socket behind.
    */
   readonly silent?: Effect.Effect<Address, unknown, Scope.Scope> | undefined
-  /** The same transport, but with credentials that no other node accepts. The suite uses it in `mtls` mode. */
+  /** The same transport, but with credentials that no other node accepts. It must fail to connect in `mtls` mode. */
   readonly stranger?: Layer.Layer<Transport, unknown> | undefined
-  /** Opens a connection that bypasses the transport. The suite uses it to test silent peers and invalid bytes. */
+  /**
+   * Opens a connection that bypasses the transport. The suite checks that your listener copes with a hundred half-open
+   * connections, and with invalid bytes.
+   */
   readonly raw?: ((address: Address) => Effect.Effect<RawStream, unknown, Scope.Scope>) | undefined
 }
 
