@@ -1,7 +1,6 @@
+import { collectGarbage } from "@gc/harness/survivors"
 import { createReadStream } from "node:fs"
 import { Readable } from "node:stream"
-import { setFlagsFromString } from "node:v8"
-import { runInNewContext } from "node:vm"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
 import { simulate } from "./support/simulated.ts"
 
@@ -60,9 +59,6 @@ describe("the stream that a handler returns", () => {
   })
 
   it("ends once the caller has dropped its iterator, but not while the caller holds it", async () => {
-    setFlagsFromString("--expose-gc")
-    onTestFinished(() => setFlagsFromString("--no-expose-gc"))
-    const collectGarbage = runInNewContext("gc") as () => void
     const { a, b, net } = await start()
     const ended: Array<string> = []
     b.serve("endless", async function* (name: string) {

@@ -4,16 +4,12 @@ import * as Cluster from "@gc/core/Cluster"
 import * as Discovery from "@gc/core/Discovery"
 import * as Peer from "@gc/core/Peer"
 import { Transport } from "@gc/core/Transport"
+import { survivors } from "@gc/harness/survivors"
 import * as Effect from "effect/Effect"
 import * as References from "effect/References"
 import { once } from "node:events"
 import { type AddressInfo, createServer } from "node:net"
-import { setFlagsFromString } from "node:v8"
-import { runInNewContext } from "node:vm"
 import * as Tcp from "../src/index.ts"
-
-setFlagsFromString("--expose-gc")
-const collectGarbage = runInNewContext("gc") as () => void
 
 const dials = 30
 
@@ -36,10 +32,7 @@ describe("a node whose dials fail", () => {
       yield* Effect.promise(() => once(server, "listening"))
       const peer = Peer.fromAddress(Address.parseUnsafe(`tcp://127.0.0.1:${(server.address() as AddressInfo).port}`))
       while (errors.length < dials) yield* Effect.flip(cluster.connect(peer))
-      // A WeakRef keeps its target until this turn ends.
-      yield* Effect.promise(() => new Promise((resolve) => setImmediate(resolve)))
-      collectGarbage()
-      assert.isBelow(errors.filter((error) => error.deref() !== undefined).length, dials / 2)
+      assert.isBelow(yield* Effect.promise(() => survivors(errors)), dials / 2)
     })
   )
 })

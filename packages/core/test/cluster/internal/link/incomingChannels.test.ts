@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { survivors } from "@gc/harness/survivors"
 import { UnclaimedChannels } from "../../../../src/cluster/internal/channel/unclaimedChannels.ts"
 import { CreditAdvance } from "../../../../src/cluster/internal/channel/unreadMessages.ts"
 import { IncomingChannels, type Origin } from "../../../../src/cluster/internal/link/incomingChannels.ts"
@@ -8,11 +9,6 @@ import { concat, u32At } from "../../../../src/protocol/wire/bytes.ts"
 import { prefixLength } from "../../../../src/protocol/wire/frameDecoder.ts"
 import { dataHeadLength, frameType, withPrefix } from "../../../../src/protocol/wire/frames.ts"
 import { property, type Random } from "../../../protocol/random.ts"
-import { setFlagsFromString } from "node:v8"
-import { runInNewContext } from "node:vm"
-
-setFlagsFromString("--expose-gc")
-const collectGarbage = runInNewContext("gc") as () => void
 
 const size = 60
 
@@ -178,11 +174,7 @@ describe("incoming channels", () => {
     for (const id of ids) channels.open(id, `channel ${id}`)
     // The first message of a channel is copied, the second one borrowed.
     for (const id of [...ids, ...ids]) read(id)
-    // A WeakRef keeps its target until this turn ends.
-    await new Promise((resolve) => setImmediate(resolve))
-    collectGarbage()
-    const kept = chunks.filter((chunk) => chunk.deref() !== undefined)
-    assert.isAtMost(kept.length, 5)
+    assert.isAtMost(await survivors(chunks), 5)
     assert.isTrue(channels.isDrained)
   })
 })
