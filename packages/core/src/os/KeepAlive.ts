@@ -29,7 +29,14 @@ const shared = ((globalThis as { [key]?: Shared })[key] ??= { handles: new Set()
 
 /**
  * Registers a handle that your package has opened, and returns it. The handle keeps the process alive until `release`
- * is called. Call `untrack` after you close the handle, unless it emits a `close` event.
+ * is called.
+ *
+ * **Gotchas**
+ *
+ * The handle stays in memory until it emits `close` or you call `untrack`. Call `untrack` whenever you give up a handle
+ * for which that event may not arrive, or a retry will leak one with every attempt. That applies to timers, to most
+ * database clients, to a server that has failed to listen, and to a socket on which you have called
+ * `removeAllListeners()`.
  *
  * @category combinators
  * @since 0.1.0
@@ -45,7 +52,7 @@ export const track = <H extends object>(handle: H): H => {
 }
 
 /**
- * Unregisters a handle that you have closed.
+ * Unregisters a handle that you have closed, or that has failed to open. It does nothing if the handle isn't registered.
  *
  * @category combinators
  * @since 0.1.0
