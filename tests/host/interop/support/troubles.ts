@@ -136,12 +136,19 @@ const files = Object.entries({
     transport: { tcp: { host: "127.0.0.1", tls }, ws: { host: "127.0.0.1", port: 4371, tls } }
   },
   "the roots in caFile": { transport: { ws: { host: "127.0.0.1", caFile: tls.caFile } } },
-  "the settings in resolvConf": { discovery: onMount }
+  "the settings in resolvConf": { discovery: onMount },
+  "the certificates for PostgreSQL": {
+    discovery: {
+      postgres: {
+        url: `postgres://node@127.0.0.1/shop?sslrootcert=${tls.caFile}&sslcert=${tls.certFile}&sslkey=${tls.keyFile}`
+      }
+    }
+  }
 }).flatMap(([what, configuration]) =>
   ["hang", "vanish"].map((how): Trouble => ({
     name: `${what} ${how}`,
     hasFoundFault: how === "hang" && !what.includes("caFile"),
-    logs: /last good files|discovery dns/,
+    logs: /last good files|discovery (dns|postgres)/,
     run: async (machine) => {
       shell(`cp -r "${fixtures}" mount; cp resolv.conf mount; chmod 600 mount/*`)
       await machine.start(configuration)
