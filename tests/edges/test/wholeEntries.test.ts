@@ -34,6 +34,8 @@ describe("a variable that replaces a transport's whole entry", () => {
     { security: "psk" },
     { security: "plain" },
     { pskFallback: true },
+    { host: { address: "10.0.0.7" } },
+    { security: { mode: "mtls" } },
     { port: 8443 }
   ])("stays quiet if it drops %j, which restricted nothing", async (entry) =>
     expect(await warningsOf("psk", entry)).toEqual([])
