@@ -3,6 +3,7 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as TestClock from "effect/testing/TestClock"
 import { spawnSync } from "node:child_process"
+import { resolve } from "node:path"
 import { syncBuiltinESMExports } from "node:module"
 import os from "node:os"
 import { afterEach } from "vitest"
@@ -112,5 +113,17 @@ describe("LocalMachine", () => {
     const lines = stdout.trimEnd().split("\n")
     assert.deepStrictEqual(lines.slice(0, 10), Array(10).fill('{"_id":"Option","_tag":"None"}'), stderr)
     assert.match(lines[10] ?? "", /run out of file descriptors \(EMFILE\)/)
+  })
+
+  it("doesn't take a denial by Node's permission model for a shortage of descriptors", () => {
+    const script = `
+      import * as LocalMachine from "@gc/core/LocalMachine"
+      console.log(LocalMachine.descriptorShortage(1)._tag)`
+    const flags = ["--permission", `--allow-fs-read=${resolve(import.meta.dirname, "../../../..")}`]
+    const { stderr, stdout } = spawnSync(process.execPath, [...flags, "--input-type=module", "--eval", script], {
+      cwd: import.meta.dirname,
+      encoding: "utf8"
+    })
+    assert.strictEqual(stdout.trim(), "None", stderr)
   })
 })
