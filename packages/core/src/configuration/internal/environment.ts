@@ -163,6 +163,8 @@ const meantBy = (name: string, known: ReadonlyArray<string>): string | undefined
 export interface UnknownVariable {
   readonly name: string
   readonly meant: string | undefined
+  /** The variable's group, such as `discovery`, if none of the app's plugins has its key. */
+  readonly missingPlugin: string | undefined
 }
 
 /** Returns the unknown variables among `names`. */
@@ -173,12 +175,18 @@ export const unknownVariables = (
   names.flatMap((name) => {
     if (known.includes(name) || isForeign(name)) return []
     const meant = meantBy(name, known)
-    const isOfGroup = /^GC_(?:TRANSPORT|DISCOVERY|RESOLVER)_/.test(name)
-    return meant === undefined && !isOfGroup ? [] : { name, meant }
+    const group = /^GC_(TRANSPORT|DISCOVERY|RESOLVER)_/.exec(name)?.[1]?.toLowerCase()
+    if (meant === undefined && group === undefined) return []
+    return { name, meant, missingPlugin: known.some((each) => name.startsWith(`${each}_`)) ? undefined : group }
   })
 
-export const warningOf = ({ meant, name }: UnknownVariable): string =>
-  `the environment variable ${name} has no effect${meant === undefined ? "" : `; did you mean ${meant}?`}`
+export const warningOf = ({ meant, missingPlugin, name }: UnknownVariable): string => {
+  const cause =
+    missingPlugin === undefined
+      ? ""
+      : `; unless it is misspelt, that ${missingPlugin}'s plugin is missing, so add it to your app's plugins`
+  return `the environment variable ${name} has no effect${cause}${meant === undefined ? "" : `; did you mean ${meant}?`}`
+}
 
 /**
  * Turns a probably misspelt variable into an extra item for a configuration error, since it may be why an option is
