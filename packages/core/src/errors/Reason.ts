@@ -222,7 +222,7 @@ const rows = table({
   ],
   another_node: [
     "a different node is answering at this address",
-    "correct the address or name in the list that it came from, or correct that node's advertise option"
+    "ignore this just after a node has restarted under a new name; if it lasts, correct the address or name in the list that it came from, or correct that node's advertise option"
   ],
   name_mismatch: "another_node",
   self_connect: [
