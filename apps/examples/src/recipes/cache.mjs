@@ -8,21 +8,35 @@ const cluster = await join({
 })
 const stale = cluster.topics("stale")
 const cache = new Map()
+
 let queries = 0
+const lookup = async (key) => `${key} from query ${++queries}`
 
 const subscription = await stale.subscribe("products")
 subscription.on("message", ({ message }) => cache.delete(message))
 subscription.on("gap", () => cache.clear())
 cluster.on("left", () => cache.clear())
 
-for await (const line of createInterface({ input: process.stdin })) {
-  const [verb, key = ""] = line.split(" ")
-  if (verb === "change") {
-    // Write to your database here, before you delete the key.
+function get(key) {
+  if (!cache.has(key)) {
+    const product = lookup(key)
+    cache.set(key, product)
+    product.catch(() => cache.delete(key))
+  }
+  return cache.get(key)
+}
+
+async function change(key) {
+  try {
+    // Write to your database here, and await the result.
+  } finally {
     cache.delete(key)
     stale.publish("products", key)
   }
-  if (!cache.has(key))
-    cache.set(key, Promise.resolve(`${key} from query ${++queries}`))
-  console.log(await cache.get(key))
+}
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const [verb, key = ""] = line.split(" ")
+  if (verb === "change") await change(key)
+  console.log(await get(key))
 }

@@ -3,22 +3,29 @@ import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
+import { pathToFileURL } from "node:url"
 import { root } from "./snippets.ts"
 
 /** The environment variable that lets the apps of several projects connect. */
 export const sharedCookie = { GC_COOKIE: `hex:${"5a".repeat(32)}` }
 
-/** Saves the files as a reader's project, and runs its `main.ts`. The project is also the home folder, as on a machine of its own. */
-export const startProject = Effect.fnUntraced(function* (
-  files: Readonly<Record<string, string>>,
-  env: Readonly<Record<string, string>> = {}
-) {
+const saveProject = Effect.fnUntraced(function* (files: Readonly<Record<string, string>>) {
   const cwd = yield* folder
   symlinkSync(join(root, "apps/examples/node_modules"), join(cwd, "node_modules"))
   for (const [name, text] of Object.entries({ "package.json": '{ "type": "module" }', ...files }))
     writeFileSync(join(cwd, name), text, { mode: 0o600 })
-  return yield* start(node("main.ts"), { cwd, env: { HOME: cwd, ...env } })
+  return cwd
 })
+
+/** Saves the files as a reader's project, and runs its `main.ts`. The project is also the home folder, as on a machine of its own. */
+export const startProject = (files: Readonly<Record<string, string>>, env: Readonly<Record<string, string>> = {}) =>
+  Effect.flatMap(saveProject(files), (cwd) => start(node("main.ts"), { cwd, env: { HOME: cwd, ...env } }))
+
+/** Saves the code in a reader's project, and imports it into this process. */
+export const importInProject = (code: string) =>
+  Effect.flatMap(saveProject({ "main.ts": code }), (cwd) =>
+    Effect.promise(() => import(pathToFileURL(join(cwd, "main.ts")).href))
+  )
 
 /** A `main.ts` that runs the `ClusterLive` of `cluster.ts`, and prints `met` once another node has joined. */
 export const meetWithLayers = `
