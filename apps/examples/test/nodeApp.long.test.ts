@@ -30,7 +30,7 @@ describe("two processes of the chat server in plain Node", () => {
         .pipeTo(new WritableStream({ write: (text) => void (heard += text) }))
         .catch(() => "disconnected")
       yield* until("the follower hears a message", () =>
-        Effect.map(say(`${other.url}/rooms/lobby`, "hello"), () => heard.includes("hello\n"))
+        Effect.map(say(`${other.url}/rooms/lobby`, "hello"), () => heard.includes('"hello"\n'))
       )
 
       leaver.server.child.signal("SIGTERM")

@@ -52,7 +52,9 @@ app.get("/rooms/:room/:user", async ({ params }, response) => {
     const subscription = await feed.subscribe(params.room, { signal })
     response.type("text").flushHeaders()
     for await (const event of subscription) {
-      const line = event.type === "gap" ? "(reload)" : event.message
+      // As JSON, a user's text can't pass for a line of the server.
+      const line =
+        event.type === "gap" ? "(reload)" : JSON.stringify(event.message)
       if (!response.write(`${line}\n`))
         await once(response, "drain", { signal })
     }

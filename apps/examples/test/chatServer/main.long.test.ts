@@ -32,7 +32,7 @@ describe("two processes of the chat server", () => {
       yield* until("the follower hears a message", () =>
         Effect.map(request(second, "/rooms/lobby", "hello"), () => heard !== "")
       )
-      assert.match(yield* Effect.promise(() => following), /^hello\n/)
+      assert.match(yield* Effect.promise(() => following), /^"hello"\n/)
       assert.strictEqual((yield* request(second, "/rooms/attic", "hello")).status, 410)
       assert.match((yield* request(second, "/metrics")).text, /^gc_members\{.*\} 2$/m)
 
