@@ -7,6 +7,7 @@ import * as Static from "@gc/discovery-static"
 import { logTo } from "@gc/harness/logs"
 import { freePort } from "@gc/harness/ports"
 import { folder } from "@gc/harness/start"
+import { until } from "@gc/harness/until"
 import { TestNodes } from "@gc/testkit"
 import * as Ws from "@gc/transport-ws"
 import { ConfigProvider, Context, type Duration, Effect, Layer, Queue, Redacted, References, Stream } from "effect"
@@ -14,6 +15,7 @@ import { HttpClient, HttpRouter } from "effect/http"
 import { randomBytes } from "node:crypto"
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { createServer, type Server as HttpServer } from "node:http"
+import type { AddressInfo } from "node:net"
 import { join } from "node:path"
 import type { Server } from "socket.io"
 import { codeOf } from "./support/snippets.ts"
@@ -164,6 +166,29 @@ describe("the servers of the recipes for Effect", () => {
       assert.isTrue(io.httpServer.listening)
       yield* nodes.a.stop
       assert.isFalse(io.httpServer.listening)
+    })
+  )
+
+  it.live("tell the clients of socket.io who is online", () =>
+    Effect.gen(function* () {
+      const [addition = ""] = codeOf("docs/guides/websockets.md", "typescript")
+      const { Sockets } = yield* load<{ Sockets: Service<Server> }>("guides/websockets.md", "Sockets", (code) =>
+        code.replace('yield* Config.Port("PORT")', "0").replace("return io", `${addition}return io`)
+      )
+      const { nodes } = yield* TestNodes.make(["a"])
+      const { port } = Context.get(yield* nodes.a.build(Sockets.layer), Sockets).httpServer.address() as AddressInfo
+      const connectAs = (name: string) => {
+        const socket = new WebSocket(`ws://127.0.0.1:${port}/socket.io/?EIO=4&transport=websocket&name=${name}`)
+        // This packet of socket.io joins the main namespace.
+        socket.addEventListener("open", () => socket.send("40"))
+        return socket
+      }
+      let list = ""
+      connectAs("ada").addEventListener("message", ({ data }) => (list = data))
+      const bob = connectAs("bob")
+      yield* until("both are online", () => list.includes('"ada"') && list.includes('"bob"'))
+      bob.close()
+      yield* until("only Ada is online", () => list.includes('"ada"') && !list.includes('"bob"'))
     })
   )
 })
