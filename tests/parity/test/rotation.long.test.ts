@@ -6,8 +6,8 @@ import { arrange, lists, oldCookie, page } from "./support/cookies.ts"
 const caller = new URL("programs/caller.mjs", import.meta.url)
 const gcluster = new URL("../../../packages/cli/src/bin.ts", import.meta.url)
 
-/** The page's commands that check the result, with the arguments of the shell in place of `npx gcluster`. */
-const checks = page.match(/^.*npx gcluster members$/gm)?.map((line) => line.replace("npx gcluster", '"$@"')) ?? []
+/** The page's check of the result, with the arguments of the shell in place of `npx gcluster`. */
+const check = /^for address .*?^done$/ms.exec(page)?.[0].replaceAll("npx gcluster", '"$@"') ?? ""
 
 /** Leaves out the warning about a pause, which a busy machine can cause in any process. */
 const complaintsOf = ({ stderr, stdout }: Child) =>
@@ -39,13 +39,6 @@ describe("the manual's rotation of the cookie", () => {
     const running = apps.map((_, index) => launch(index, oldCookie))
     const allAnswer = () =>
       Promise.all(running.flatMap((child) => running.map(({ pid }) => child.said(`answered by ${pid}.`))))
-    const passedChecks = () =>
-      Promise.all(
-        checks.map(async (line) => {
-          const check = new Child(["sh", "-c", line, "sh", ...node(gcluster)], { env: environment(0, oldCookie) })
-          return (await check.ended).code === 0
-        })
-      )
 
     await allAnswer()
     for (const list of lists) {
@@ -56,7 +49,9 @@ describe("the manual's rotation of the cookie", () => {
       }
     }
     expect(running.flatMap(complaintsOf)).toEqual([])
-    expect(await passedChecks()).toEqual([true, false])
+    const shell = new Child(["sh", "-c", check, "sh", ...node(gcluster)], { env: environment(0, oldCookie) })
+    await shell.ended
+    expect(shell.lines.toSorted()).toEqual(ports.map((port) => `tls://127.0.0.1:${port} refuses`).toSorted())
     expect(running.filter(({ outcome }) => outcome !== undefined)).toEqual([])
   })
 })
