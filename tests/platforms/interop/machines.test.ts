@@ -4,7 +4,7 @@ import { makeMachines } from "@gc/harness/machines"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { execFileSync } from "node:child_process"
-import { writeFileSync } from "node:fs"
+import { readFileSync, writeFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { join } from "node:path"
 import { cookie, copyFiles, untilAllMeet, membersOf } from "./support/nodes.ts"
@@ -82,6 +82,33 @@ describe("one machine", () => {
       const workers = yield* start(command, { cwd: at, env: { HOME: home }, ownGroup: true })
       yield* workers.until("each finds the others", ({ stdout }) => countUp(stdout) === 12)
       assert.strictEqual(membersOf(workers).size, 4)
+    })
+  )
+
+  it.live.each(["SIGTERM", "Ctrl-C"])("gives each worker a port for metrics, and lets it finish after %s", (stop) =>
+    Effect.gen(function* () {
+      const page = readFileSync(new URL("../../../docs/deploy/platforms/others.md", import.meta.url), "utf8")
+      const [port] = /(?<=`)9464[^`]*/.exec(page) ?? ["9464"]
+      const at = yield* copyFiles("workers.ts")
+      // The finalizer needs an answer from the primary, which opens the servers of its workers.
+      const app = `
+        import { Program } from "@gc/core"
+        import { Console, Effect } from "effect"
+        import { createServer } from "node:net"
+        const finish = Effect.callback((resume) => {
+          const server = createServer().listen(0, "127.0.0.1", () => server.close(() => resume(Console.log("finished"))))
+        })
+        Program.run(Console.log("port " + (${port})).pipe(Effect.andThen(Effect.never), Effect.ensuring(finish)))`
+      writeFileSync(join(at, "main.ts"), app)
+      const primary = yield* start(node("workers.ts"), { cwd: at, ownGroup: true })
+      const ports = yield* primary.until("all workers have started", ({ lines }) => lines.length === 4 && lines)
+
+      // A terminal signals the whole process group.
+      if (stop === "Ctrl-C") process.kill(-primary.child.pid, "SIGINT")
+      else primary.child.signal("SIGTERM")
+      const { code, stdout } = yield* primary.ended
+      assert.deepStrictEqual([code, stdout.match(/^finished$/gm)?.length], [0, 4])
+      assert.deepStrictEqual(ports.toSorted(), ["port 9464", "port 9465", "port 9466", "port 9467"])
     })
   )
 })
