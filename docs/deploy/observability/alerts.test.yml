@@ -13,11 +13,51 @@ tests:
       - { eval_time: 2m45s, alertname: GcClusterTooSmall, exp_alerts: [] }
       - eval_time: 4m
         alertname: GcClusterTooSmall
-        exp_alerts:
+        exp_alerts: &oneIsMissing
           - exp_labels: { cluster: orders, severity: critical }
             exp_annotations:
               summary: "Cluster orders: a node sees 1 fewer members than discovery lists"
               description: 'Run "gcluster ui" or "gcluster peers" to see which members are missing, and why.'
+  - name: gossip still lists the nodes that a rolling deploy has replaced
+    interval: 15s
+    input_series:
+      - series: 'gc_members{cluster="orders", node="a@web-1"}'
+        values: "9x20"
+      - series: 'gc_members_expected{cluster="orders", node="a@web-1"}'
+        values: "9x3 10 11 12x5 11 10 9x6"
+      - series: 'gc_events_total{cluster="orders", node="a@web-1", event="events_Left"}'
+        values: "0x3 1+1x7 8x8"
+      # A new node also expects the nodes that left before it could connect to them.
+      - series: 'gc_members{cluster="orders", node="new@web-2"}'
+        values: "_x4 1 9x15"
+      - series: 'gc_members_expected{cluster="orders", node="new@web-2"}'
+        values: "_x4 10x8 9x7"
+    alert_rule_test:
+      - { eval_time: 2m, alertname: GcClusterTooSmall, exp_alerts: [] }
+      - { eval_time: 3m, alertname: GcClusterTooSmall, exp_alerts: [] }
+      - { eval_time: 4m, alertname: GcClusterTooSmall, exp_alerts: [] }
+  - name: a member is still missing after a rolling deploy
+    interval: 15s
+    input_series:
+      - series: 'gc_members{cluster="orders", node="a@web-1"}'
+        values: "9x10 8x13"
+      - series: 'gc_members_expected{cluster="orders", node="a@web-1"}'
+        values: "9x3 10 11 12x5 11 10 9x10"
+      - series: 'gc_events_total{cluster="orders", node="a@web-1", event="events_Left"}'
+        values: "0x3 1+1x7 8x12"
+    alert_rule_test:
+      - { eval_time: 5m, alertname: GcClusterTooSmall, exp_alerts: *oneIsMissing }
+  - name: a member of a fixed list is missing while scripts keep joining and leaving
+    interval: 15s
+    input_series:
+      - series: 'gc_members{cluster="orders", node="a@web-1"}'
+        values: "3x7 2x4"
+      - series: 'gc_members_expected{cluster="orders", node="a@web-1"}'
+        values: "3x12"
+      - series: 'gc_events_total{cluster="orders", node="a@web-1", event="events_Left"}'
+        values: "1+1x12"
+    alert_rule_test:
+      - { eval_time: 3m, alertname: GcClusterTooSmall, exp_alerts: *oneIsMissing }
   - name: six nodes split into three and three, and heal
     interval: 15s
     input_series:

@@ -2,8 +2,16 @@
 groups:
   - name: gc
     rules:
+      # Gossip lists a node for up to 45 seconds after it has left, so some node is missing throughout a rolling deploy. The part
+      # after "unless" recognises a deploy: a member has left gracefully in the last minute, and a node is new or the discovery's
+      # list is changing. If you raise gossip's lifetime, raise the offset by the same amount.
       - alert: GcClusterTooSmall
-        expr: max by (cluster) (gc_members_expected - gc_members) > 0
+        expr: >-
+          max by (cluster) (gc_members_expected - gc_members) > 0 unless on (cluster) (
+            (gc_events_total{event="events_Left"} > 0
+              unless gc_events_total{event="events_Left"} == gc_events_total{event="events_Left"} offset 1m)
+            and on (cluster) (changes(gc_members_expected[5m]) > 0 or (gc_members unless gc_members offset 2m))
+          )
         for: 1m
         labels:
           severity: critical
