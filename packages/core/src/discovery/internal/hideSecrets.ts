@@ -11,8 +11,8 @@ type Spellings = ReadonlyArray<ReadonlyArray<string>>
 const spellingsOf = (character: string): ReadonlyArray<string> => {
   const encoded = Buffer.from(character).toString("hex").replace(/../g, "%$&")
   const usual = [character, encoded, encoded.toUpperCase()]
-  if (character === " ") return [...usual, "+"]
-  // The parser of URLs drops tabs and line breaks, and any control character at the end.
+  // The parser of URLs drops tabs and line breaks, and any space or control character at the end.
+  if (character === " ") return [...usual, "+", ""]
   return character < " " ? [...usual, ""] : usual
 }
 

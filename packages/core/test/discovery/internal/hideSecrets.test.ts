@@ -28,6 +28,10 @@ describe("hideSecrets", () => {
     }
   })
 
+  it.each(["sesame ", "sesame\r\n", " sesame\0"])("hides %j, whose end a URL drops", (secret) => {
+    for (const encode of encoders) expect(hide([secret], encode(secret))).toBe("<redacted>")
+  })
+
   it("hides secrets that overlap or contain each other", () => {
     expect(hide(["open", "nsesame", "ses"], "(opensesame)")).toBe("(<redacted><redacted>)")
   })
