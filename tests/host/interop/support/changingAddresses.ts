@@ -6,16 +6,16 @@ import { eventually } from "@gc/harness/until"
 import { join } from "@gc/node"
 import * as Tcp from "@gc/transport-tcp"
 import { Effect, Layer, ManagedRuntime } from "effect"
-import { execSync } from "node:child_process"
 import { networkInterfaces } from "node:os"
 import { setTimeout } from "node:timers/promises"
+import { shell } from "./machine.ts"
 
 const setUps = JSON.parse(process.argv[2])
 const settings = { cluster: "shop", cookie: `hex:${"c0".repeat(32)}`, trimMemory: false }
 
-const ip = (commands) => execSync("ip -batch -", { input: `${commands.join("\n")}\n` })
+const ip = (commands) => commands.forEach((each) => shell(`ip ${each}`))
 
-execSync("echo 0 >/proc/sys/net/ipv6/conf/default/accept_dad")
+shell("echo 0 >/proc/sys/net/ipv6/conf/default/accept_dad")
 ip(["link set lo up"])
 for (const index of setUps.keys()) {
   ip([`link add eth${index} type veth peer name far${index}`, `link set eth${index} up`, `link set far${index} up`])

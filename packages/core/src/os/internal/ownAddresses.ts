@@ -75,7 +75,7 @@ interface Own {
 const ranks = { usual: 0, unusual: 1, zoned: 2, loopback: 3 } as const
 
 /** Whether an address is loopback or unspecified. A default route yields the latter if its interface has no address. */
-const isLocal = (address: string): boolean => /^(0\.|127\.|::1?$)/.test(address)
+export const isLocal = (address: string): boolean => /^(0\.|127\.|::1?$)/.test(address)
 
 const isZoned = (address: string): boolean => /^fe[89ab][0-9a-f]:/i.test(address)
 

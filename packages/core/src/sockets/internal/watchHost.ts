@@ -4,7 +4,7 @@
  */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import { ownAddressesBy, type Selector } from "../../os/internal/ownAddresses.ts"
+import { isLocal, ownAddressesBy, type Selector } from "../../os/internal/ownAddresses.ts"
 import { selectorOfHost } from "./hostOptions.ts"
 
 const checkInterval = "10 seconds"
@@ -15,7 +15,7 @@ const linkLocal = /^(169\.254\.|fe[89ab].:)/i
 /** Returns the address that a restart would choose, if that is a real one, while the `chosen` one is link-local or has gone. */
 const betterAddress = (selector: Selector, chosen: string): string | undefined => {
   const [next] = ownAddressesBy(selector)()
-  if (next === undefined || linkLocal.test(next)) return undefined
+  if (next === undefined || linkLocal.test(next) || isLocal(next)) return undefined
   const hasGone = ownAddressesBy((address) => address === chosen)().length === 0
   return hasGone || linkLocal.test(chosen) ? next : undefined
 }
@@ -32,8 +32,8 @@ const warnOnceOutdated = Effect.fnUntraced(function* (
     better = betterAddress(selector, chosen)
   }
   yield* Effect.logWarning(
-    `this node still listens on ${chosen}, but its host option "${host}" now stands for ${better}, where other nodes ` +
-      "cannot connect; restart the node, or set advertise instead of host to listen on every address and follow such changes"
+    `this node still listens on ${chosen}, but its host option "${host}" now stands for ${better}, so other nodes may be ` +
+      "unable to connect; restart the node, or set advertise instead of host to listen on every address and follow such changes"
   )
 })
 
