@@ -212,8 +212,8 @@ describe("environment variables", () => {
       }
       assert.deepStrictEqual((yield* readSome(undefined, { env })).warnings.toSorted(), [
         "the environment variable GC_CLUSTR has no effect; did you mean GC_CLUSTER?",
-        "the environment variable GC_DISCOVERY_CONSUL_PORT has no effect; unless it is misspelt, that discovery's plugin is missing, so add it to your app's plugins",
-        "the environment variable GC_DISCOVERY_KUBERNETES_NAMESPACE has no effect; unless it is misspelt, that discovery's plugin is missing, so add it to your app's plugins",
+        "the environment variable GC_DISCOVERY_CONSUL_PORT has no effect, because it is misspelt or your app hasn't passed the plugin for that discovery",
+        "the environment variable GC_DISCOVERY_KUBERNETES_NAMESPACE has no effect, because it is misspelt or your app hasn't passed the plugin for that discovery",
         "the environment variable GC_METADATA_ROLE has no effect; did you mean GC_METADATA?",
         "the environment variable GC_NODE has no effect; did you mean GC_NODE_NAME?",
         "the environment variable GC_TRANSPORT_TCP_PROT has no effect; did you mean GC_TRANSPORT_TCP_PORT?"

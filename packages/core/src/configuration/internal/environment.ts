@@ -164,7 +164,7 @@ export interface UnknownVariable {
   readonly name: string
   readonly meant: string | undefined
   /** The variable's group, such as `discovery`, if none of the app's plugins has its key. */
-  readonly missingPlugin: string | undefined
+  readonly groupWithoutPlugin: string | undefined
 }
 
 /** Returns the unknown variables among `names`. */
@@ -177,16 +177,13 @@ export const unknownVariables = (
     const meant = meantBy(name, known)
     const group = /^GC_(TRANSPORT|DISCOVERY|RESOLVER)_/.exec(name)?.[1]?.toLowerCase()
     if (meant === undefined && group === undefined) return []
-    return { name, meant, missingPlugin: known.some((each) => name.startsWith(`${each}_`)) ? undefined : group }
+    return { name, meant, groupWithoutPlugin: known.some((each) => name.startsWith(`${each}_`)) ? undefined : group }
   })
 
-export const warningOf = ({ meant, missingPlugin, name }: UnknownVariable): string => {
-  const cause =
-    missingPlugin === undefined
-      ? ""
-      : `; unless it is misspelt, that ${missingPlugin}'s plugin is missing, so add it to your app's plugins`
-  return `the environment variable ${name} has no effect${cause}${meant === undefined ? "" : `; did you mean ${meant}?`}`
-}
+export const warningOf = ({ groupWithoutPlugin: group, meant, name }: UnknownVariable): string =>
+  `the environment variable ${name} has no effect` +
+  (group === undefined ? "" : `, because it is misspelt or your app hasn't passed the plugin for that ${group}`) +
+  (meant === undefined ? "" : `; did you mean ${meant}?`)
 
 /**
  * Turns a probably misspelt variable into an extra item for a configuration error, since it may be why an option is
