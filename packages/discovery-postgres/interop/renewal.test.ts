@@ -11,7 +11,10 @@ import * as Redacted from "effect/Redacted"
 import { SqlClient } from "effect/sql/SqlClient"
 import { generateKeyPairSync } from "node:crypto"
 import { readFileSync, rmSync, writeFileSync } from "node:fs"
+import fs from "node:fs/promises"
+import { syncBuiltinESMExports } from "node:module"
 import { join } from "node:path"
+import { vi } from "vitest"
 import { clientOf } from "../src/internal/client.ts"
 import { ownSourceAt } from "./source.ts"
 
@@ -45,6 +48,13 @@ const setUp = Effect.fnUntraced(function* (first: object) {
   return { url: `${server.url}?sslrootcert=${place}/ca&sslcert=${place}/cert&sslkey=${place}/key`, write }
 })
 
+/** Ends the client's connection, and returns what the server knows about the next one. */
+const reconnect = Effect.fnUntraced(function* (sql: SqlClient) {
+  yield* Effect.flip(sql`SELECT pg_terminate_backend(pg_backend_pid())`)
+  const own = sql`SELECT pid, client_dn FROM pg_stat_ssl WHERE pid = pg_backend_pid()`
+  return (yield* Effect.retry(own, { times: 1 }))[0]
+})
+
 describe("the certificate files of the plugin's client", () => {
   it.live("are read for each new connection, which falls back to the last good ones without a warning", () => {
     const logs: Array<string> = []
@@ -67,10 +77,7 @@ describe("the certificate files of the plugin's client", () => {
         ["files that are back", { ca: bundle, ...pairOf("node-a") }, "node-a"]
       ] as const) {
         write(files)
-        yield* Effect.flip(sql`SELECT pg_terminate_backend(pg_backend_pid())`)
-        const [row] = yield* Effect.retry(sql`SELECT pid, client_dn FROM pg_stat_ssl WHERE pid = pg_backend_pid()`, {
-          times: 1
-        })
+        const row = yield* reconnect(sql)
         assert.strictEqual(row.client_dn, `/CN=${expected}`, what)
         assert.isFalse(pids.has(row.pid), what)
         pids.add(row.pid)
@@ -78,6 +85,27 @@ describe("the certificate files of the plugin's client", () => {
       assert.isEmpty(logs)
     }).pipe(Effect.provide(logTo(logs)))
   })
+
+  it.live("don't keep connections from opening while a read hangs, and aren't read again meanwhile", () =>
+    Effect.gen(function* () {
+      const { url } = yield* setUp({ ca, ...pairOf("node-a") })
+      const sql = Context.get(yield* Layer.build(clientOf(Redacted.make(url))), SqlClient)
+      const mount = Promise.withResolvers()
+      const open = vi.spyOn(fs, "open").mockReturnValue(mount.promise)
+      syncBuiltinESMExports()
+      yield* Effect.addFinalizer(() =>
+        Effect.sync(() => {
+          open.mockRestore()
+          syncBuiltinESMExports()
+          mount.reject(new Error("the mount has failed"))
+        })
+      )
+      yield* sql`SELECT 1`
+      assert.lengthOf(open.mock.calls, 0)
+      for (let round = 0; round < 3; round++) assert.strictEqual((yield* reconnect(sql)).client_dn, "/CN=node-a")
+      assert.lengthOf(open.mock.calls, 1)
+    })
+  )
 
   it.live("let a discovery recover from an outdated authority and an expired certificate", () =>
     Effect.gen(function* () {
