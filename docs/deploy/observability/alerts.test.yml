@@ -58,6 +58,18 @@ tests:
         values: "1+1x12"
     alert_rule_test:
       - { eval_time: 3m, alertname: GcClusterTooSmall, exp_alerts: *oneIsMissing }
+  - name: a member is missing during what looks like an endless deploy
+    interval: 1m
+    input_series:
+      - series: 'gc_members{cluster="orders", node="a@web-1"}'
+        values: "2+1x20"
+      - series: 'gc_members_expected{cluster="orders", node="a@web-1"}'
+        values: "3+1x20"
+      - series: 'gc_events_total{cluster="orders", node="a@web-1", event="events_Left"}'
+        values: "1+1x20"
+    alert_rule_test:
+      - { eval_time: 10m, alertname: GcClusterTooSmall, exp_alerts: [] }
+      - { eval_time: 17m, alertname: GcClusterTooSmall, exp_alerts: *oneIsMissing }
   - name: six nodes split into three and three, and heal
     interval: 15s
     input_series:

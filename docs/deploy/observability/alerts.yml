@@ -4,7 +4,8 @@ groups:
     rules:
       # Gossip lists a node for up to 45 seconds after it has left, so some node is missing throughout a rolling deploy. The part
       # after "unless" recognises a deploy: a member has left gracefully in the last minute, and a node is new or the discovery's
-      # list is changing. If you raise gossip's lifetime, raise the offset by the same amount.
+      # list is changing. If you raise gossip's lifetime, raise "offset 1m" by the same amount. Scripts that keep joining and leaving
+      # look like a deploy too, so the last line fires anyway once a node has been missing members for 15 minutes.
       - alert: GcClusterTooSmall
         expr: >-
           max by (cluster) (gc_members_expected - gc_members) > 0 unless on (cluster) (
@@ -12,6 +13,7 @@ groups:
               unless gc_events_total{event="events_Left"} == gc_events_total{event="events_Left"} offset 1m)
             and on (cluster) (changes(gc_members_expected[5m]) > 0 or (gc_members unless gc_members offset 2m))
           )
+          or max by (cluster) (min_over_time((gc_members_expected - gc_members)[15m:]) and gc_members and gc_members offset 15m) > 0
         for: 1m
         labels:
           severity: critical
