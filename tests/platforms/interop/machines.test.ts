@@ -96,7 +96,10 @@ describe("one machine", () => {
         import { Console, Effect } from "effect"
         import { createServer } from "node:net"
         const finish = Effect.callback((resume) => {
-          const server = createServer().listen(0, "127.0.0.1", () => server.close(() => resume(Console.log("finished"))))
+          const server = createServer().listen(0, "127.0.0.1", () => {
+            console.log("stopping")
+            server.close(() => resume(Effect.delay(Console.log("finished"), "500 millis")))
+          })
         })
         Program.run(Console.log("port " + (${port})).pipe(Effect.andThen(Effect.never), Effect.ensuring(finish)))`
       writeFileSync(join(at, "main.ts"), app)
@@ -106,6 +109,8 @@ describe("one machine", () => {
       // A terminal signals the whole process group.
       if (stop === "Ctrl-C") process.kill(-primary.child.pid, "SIGINT")
       else primary.child.signal("SIGTERM")
+      // npm passes that signal on to the primary a second time.
+      if (stop === "Ctrl-C") yield* Effect.map(primary.said("stopping"), () => primary.child.signal("SIGINT"))
       const { code, stdout } = yield* primary.ended
       assert.deepStrictEqual([code, stdout.match(/^finished$/gm)?.length], [0, 4])
       assert.deepStrictEqual(ports.toSorted(), ["port 9464", "port 9465", "port 9466", "port 9467"])
