@@ -32,9 +32,14 @@ const makeMachine = Effect.gen(function* () {
     return { address, sees: (other: string) => started.said(`"event":"up","node":"${other}@`) }
   })
 
-  const expectLines = Effect.fnUntraced(function* (shell: string, env: Variables, expected: Array<string>) {
+  const expectLines = Effect.fnUntraced(function* (
+    shell: string,
+    env: Variables,
+    expected: Array<string>,
+    commands = check
+  ) {
     const npx = `npx() { shift; '${gcluster.join("' '")}' "$@"; }`
-    const { stderr, stdout } = yield* (yield* run([shell, "-c", `${npx}\n${check}`], env)).ended
+    const { stderr, stdout } = yield* (yield* run([shell, "-c", `${npx}\n${commands}`], env)).ended
     assert.sameMembers(stdout.trim().split("\n"), expected, stdout + stderr)
   })
 
@@ -42,14 +47,16 @@ const makeMachine = Effect.gen(function* () {
 })
 
 describe("the manual's check after a rotation", { concurrent: true, timeout: 180_000 }, () => {
-  it.live("names a late node that was found by gossip", () =>
+  it.live("names a late node that was found by gossip, even if the old cookie is mistyped", () =>
     Effect.gen(function* () {
       const { expectLines, startNode } = yield* makeMachine
       const gossip = { ...settings, GC_DISCOVERY_GOSSIP: '{ "multicastIf": ["127.0.0.1"] }' }
       const rotated = yield* startNode("rotated", lastList, gossip)
       const late = yield* startNode("late", secondList, gossip)
       yield* Effect.all([rotated.sees("late"), late.sees("rotated")])
-      yield* expectLines("bash", gossip, [`${rotated.address} refuses`, `${late.address} MAY ACCEPT`])
+      const lines = [`${rotated.address} refuses`, `${late.address} MAY ACCEPT`]
+      yield* expectLines("bash", gossip, lines)
+      yield* expectLines("bash", gossip, lines, check.replace("hex:1a", "hex:1b"))
     })
   )
 
