@@ -124,7 +124,7 @@ export const mistakes = [
   ],
   [
     named("reactivity"),
-    "In a transaction, call `Reactivity.mutation`. A service that you yielded before the transaction invalidates before the commit."
+    "Invalidate with `Effect.ensuring(write, Reactivity.invalidate(keys))`, around the whole transaction. Inside one, a service that you yielded earlier invalidates before the commit."
   ],
   [named("reactivity"), "Use strings and numbers as keys, because the hash of an object can differ between nodes."],
   [

@@ -77,6 +77,7 @@ describe.each([
       yield* failed
       yield* Fiber.interrupt(caller)
       broken.clear()
+      yield* until("the order has finished without a caller", () => done.length === steps.length)
       assert.deepStrictEqual(yield* order, expected)
       assert.deepStrictEqual(done, steps)
       assert.include(errors.join("\n"), "connection 1 broke")

@@ -15,6 +15,6 @@ const group = RpcGroup.make(
   Rpc.make("price", { payload: { product: Schema.String }, success: Schema.Finite, error: SoldOut })
 )
 
-export class Shop extends Procedures.Service<Shop>()("app/Shop", { group }) {}
+export class Shop extends Procedures.Service<Shop>()("app/chat/Shop", { group }) {}
 
 export const priceOf = (product: string) => Shop.use((shop) => shop.any.price({ product }))
