@@ -39,19 +39,12 @@ export const peers = Command.make("peers", { config, ...flags, watch, json }).pi
     Effect.fnUntraced(function* (given) {
       const { enter } = yield* Effect.promise(() => import("../internal/cluster/entrance.ts"))
       const { reach } = yield* Effect.promise(() => import("../internal/cluster/reach.ts"))
-      const { linesOfPeer, nameOf, recordOfPeer } = yield* Effect.promise(
+      const { linesOfPeer, makeChangeFilter, recordOfPeer } = yield* Effect.promise(
         () => import("../internal/print/printPeerStatus.ts")
       )
-      const printed = new Map<string, string>()
-      const printPeer = (peer: PeerStatus, link: LinkStatus | undefined) => {
-        const { failedAt: _failed, nextTryAt: _next, ...rest } = recordOfPeer(peer, undefined)
-        // A lost member briefly shows as `dialing` each time the node retries it. That isn't worth printing as a
-        // change.
-        const fingerprint = JSON.stringify("searchingBecause" in rest ? { ...rest, state: "waiting" } : rest)
-        if (printed.get(nameOf(peer)) === fingerprint) return Effect.void
-        printed.set(nameOf(peer), fingerprint)
-        return given.json ? printJson(recordOfPeer(peer, link)) : print(linesOfPeer(peer, link))
-      }
+      const changed = makeChangeFilter()
+      const printPeer = (peer: PeerStatus, link: LinkStatus | undefined) =>
+        given.json ? printJson(recordOfPeer(peer, link)) : print(linesOfPeer(peer, link))
       const querying = Effect.gen(function* () {
         const entrance = yield* enter(given)
         const by = yield* reach(entrance)
@@ -64,7 +57,7 @@ export const peers = Command.make("peers", { config, ...flags, watch, json }).pi
             ? yield* Effect.delay(query, measureDelay)
             : first
           const linkTo = new Map(links.map((link) => [link.name, link]))
-          yield* Effect.forEach(peers, (peer) => printPeer(peer, peer.name && linkTo.get(peer.name)), { discard: true })
+          for (const peer of changed(peers)) yield* printPeer(peer, peer.name && linkTo.get(peer.name))
           if (isFirst && !given.json) {
             const more = omitted === 0 ? "" : `; ${omitted} more peers are not shown`
             yield* note(peers.length === 0 ? `${by.node.name} has no peers` : `as reported by ${by.node.name}${more}`)

@@ -40,6 +40,22 @@ export const recordOfPeer = (peer: PeerStatus, link: LinkStatus | undefined): Re
   }
 }
 
+const fingerprintOf = (peer: PeerStatus): string => {
+  const { failedAt: _failed, nextTryAt: _next, ...rest } = recordOfPeer(peer, undefined)
+  // A lost member briefly shows as `dialing` each time the node retries it. That isn't worth printing as a change.
+  return JSON.stringify(isLost(peer) ? { ...rest, state: "waiting" } : rest)
+}
+
+/** Returns a function that picks the peers that have changed since its last call. It forgets those that have gone. */
+export const makeChangeFilter = (): ((peers: ReadonlyArray<PeerStatus>) => ReadonlyArray<PeerStatus>) => {
+  let last = new Set<string>()
+  return (peers) => {
+    const changed = peers.filter((peer) => !last.has(fingerprintOf(peer)))
+    last = new Set(peers.map(fingerprintOf))
+    return changed
+  }
+}
+
 const colours = { connected: paint.green, dialing: paint.yellow, waiting: paint.red, held: paint.dim } as const
 
 const indent = " ".repeat(11)
