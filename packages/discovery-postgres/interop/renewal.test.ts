@@ -113,7 +113,7 @@ describe("the certificate files of the plugin's client", () => {
       const { lookups } = yield* run(yield* ownSourceAt(url), contextOf("a"))
       const says = (text: RegExp) =>
         until(String(text), () => text.test(lookups.at(-1) ?? "?"), { details: () => lookups.join("\n") })
-      yield* says(/certificate authority/)
+      yield* says(/if you use sslrootcert/)
       write({ ca })
       yield* says(/refused this node's certificate/)
       write(pairOf("node-a"))
