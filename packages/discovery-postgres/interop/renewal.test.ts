@@ -63,6 +63,7 @@ describe("the certificate files of the plugin's client", () => {
       const sql = Context.get(yield* Layer.build(clientOf(Redacted.make(url))), SqlClient)
       const otherType = generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" })
       const bundle = Buffer.concat([pem("other-ca.pem"), ca])
+      const commented = String(pem("node-a.pem")).replace(/^/gm, "# ")
       const pids = new Set()
       for (const [what, files, expected] of [
         ["the start", {}, "node-a"],
@@ -72,9 +73,15 @@ describe("the certificate files of the plugin's client", () => {
         ["authorities that are cut off", { ca: bundle.subarray(0, -200) }, "node-b"],
         ["authorities that are cut off in their last line", { ca: bundle.subarray(0, -10) }, "node-b"],
         ["a key in place of the authority", { ca: otherType }, "node-b"],
+        ["an indented authority", { ca: `  ${String(ca)}` }, "node-b"],
         ["empty files", { ca: "", cert: "", key: "" }, "node-b"],
         ["deleted files", { ca: undefined, cert: undefined, key: undefined }, "node-b"],
-        ["files that are back", { ca: bundle, ...pairOf("node-a") }, "node-a"]
+        ["files that are back", { ca: bundle, ...pairOf("node-a") }, "node-a"],
+        [
+          "an old certificate in a comment",
+          { ...pairOf("node-b"), cert: `${commented}\n${String(pem("node-b.pem"))}` },
+          "node-b"
+        ]
       ] as const) {
         write(files)
         const row = yield* reconnect(sql)
