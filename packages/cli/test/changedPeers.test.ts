@@ -3,7 +3,7 @@ import type { PeerStatus } from "@gc/core/PeerStatus"
 import { describe, expect, it } from "vitest"
 import { makeChangeFilter } from "../src/internal/print/printPeerStatus.ts"
 
-const peers = Array.from({ length: 20 }, (_, index): PeerStatus => ({
+const peers = Array.from({ length: 5_000 }, (_, index): PeerStatus => ({
   name: NodeName.make(`n${index}@web`),
   addresses: [],
   sources: ["dns"],
@@ -12,10 +12,12 @@ const peers = Array.from({ length: 20 }, (_, index): PeerStatus => ({
 }))
 
 describe("peers --watch", () => {
-  it("only remembers the peers that the node still lists", () => {
+  it("forgets peers that have long gone, but neither current ones nor those that a few reports have omitted", () => {
     const changed = makeChangeFilter()
-    for (const peer of peers) expect(changed([peer])).toEqual([peer])
+    const [current, ...passing] = peers
+    expect(changed([current])).toEqual([current])
+    for (const peer of passing) expect(changed([current, peer])).toEqual([peer])
     // It keeps strings, which a WeakRef can't follow. A peer that counts as new again has been forgotten.
-    expect(changed(peers)).toEqual(peers.slice(0, -1))
+    expect(changed([passing[0], passing.at(-100)])).toEqual([passing[0]])
   })
 })

@@ -46,14 +46,22 @@ const fingerprintOf = (peer: PeerStatus): string => {
   return JSON.stringify(isLost(peer) ? { ...rest, state: "waiting" } : rest)
 }
 
-/** Returns a function that picks the peers that have changed since its last call. It forgets those that have gone. */
+/** How many peers `--watch` remembers, which is far more than fit into one report. Every deploy can bring new names. */
+const maxRemembered = 4_096
+
+/** Returns a function that picks the peers that have changed since it last saw them. */
 export const makeChangeFilter = (): ((peers: ReadonlyArray<PeerStatus>) => ReadonlyArray<PeerStatus>) => {
-  let last = new Set<string>()
-  return (peers) => {
-    const changed = peers.filter((peer) => !last.has(fingerprintOf(peer)))
-    last = new Set(peers.map(fingerprintOf))
-    return changed
-  }
+  const seen = new Map<string, string>()
+  return (peers) =>
+    peers.filter((peer) => {
+      const [name, fingerprint] = [nameOf(peer), fingerprintOf(peer)]
+      const hasChanged = seen.get(name) !== fingerprint
+      // Move the peer to the end, so that the first entry is the one that has been absent for longest.
+      seen.delete(name)
+      seen.set(name, fingerprint)
+      if (seen.size > maxRemembered) seen.delete(seen.keys().next().value!)
+      return hasChanged
+    })
 }
 
 const colours = { connected: paint.green, dialing: paint.yellow, waiting: paint.red, held: paint.dim } as const
