@@ -6,10 +6,10 @@ import { freeze } from "../src/scenarios/freeze.ts"
 import { kill } from "../src/scenarios/kill.ts"
 import { pause } from "../src/scenarios/pause.ts"
 import { briefWatchMillis, loopbackFleet } from "../src/scenarios/scenario.ts"
-import { pairs } from "../src/harness/histories.ts"
+import { allSaw, delays, pairs } from "../src/harness/histories.ts"
 import type { NodeProcess } from "../src/harness/nodeProcess.ts"
 import { term } from "../src/scenarios/term.ts"
-import { assertHistories, assertScenario } from "./assertions.ts"
+import { assertHistories, assertScenario, assertWithin } from "./assertions.ts"
 
 // These run one after the other, because their bounds are too short for a machine on which other clusters are starting.
 describe("a cluster of processes", () => {
@@ -28,13 +28,17 @@ describe.concurrent("a cluster with paused nodes", () => {
       const fleet = yield* loopbackFleet(5)
       yield* fleet.form
       const [victim, ...others] = fleet.live as [NodeProcess, ...Array<NodeProcess>]
-      yield* fleet.freeze(victim)
+      const observed = pairs(others, [victim])
+      const stoppedAt = yield* fleet.freeze(victim)
       yield* Effect.sleep(4_000)
+      // If the machine pauses meanwhile, the others don't count that time as silence.
+      yield* fleet.waitUntil(() => allSaw(observed, "Suspected", stoppedAt), 30_000)
       yield* fleet.thaw(victim)
       yield* Effect.sleep(briefWatchMillis)
       yield* fleet.mesh
       yield* fleet.flush
-      assertHistories(pairs(others, [victim]), /^Up Suspected Recovered$/)
+      assertHistories(observed, /^Up Suspected Recovered$/)
+      assertWithin(delays(observed, "Suspected", stoppedAt), others.length, 4_000)
       assertHistories(pairs([victim], others), /^Up$/)
       assertHistories(pairs(others, others), /^Up$/)
     })

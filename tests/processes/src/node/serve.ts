@@ -61,6 +61,13 @@ const addressesOf = ({ members }: Cluster.Service) =>
     Object.fromEntries(all.map(({ addresses, name }) => [name, addresses.map((each) => Address.format(each))]))
   )
 
+/** Blocks the event loop. It waits in short steps, so that a pause of the machine doesn't shorten the silence that its peers count. */
+const block = (millis: number): void => {
+  const step = 250
+  const cell = new Int32Array(new SharedArrayBuffer(4))
+  for (let left = millis; left > 0; left -= step) Atomics.wait(cell, 0, 0, Math.min(step, left))
+}
+
 /** Makes the handler of orders. Those to one node go to the first of this process. */
 const makeHandler = (wrap: Wrap) => {
   const nodes: Array<Cluster.Service> = []
@@ -84,7 +91,7 @@ const makeHandler = (wrap: Wrap) => {
         yield* broadcast(order.word)
         return answer(order, { at: now() })
       case "block":
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, order.millis)
+        block(order.millis)
         return answer(order, { at: now() })
       default: {
         // A dynamic import, so that the memory of nodes without calls does not include RPC.
