@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import type * as Cluster from "@gc/core/Cluster"
 import * as Peer from "@gc/core/Peer"
 import type { SecurityMode } from "@gc/core/Transport"
+import { runningTime } from "@gc/harness/pause"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
 import { createHash } from "node:crypto"
@@ -47,9 +48,12 @@ export const floods = (subject: TransportUnderTest): void => {
       Stream.takeUntil(({ _tag, member }) => _tag === "Up" && member.name === newcomer.self.name),
       Stream.runDrain
     )
-    const [began, before] = [performance.now(), connections()]
+    const [began, cpuBefore, before] = [runningTime(), process.threadCpuUsage(), connections()]
     yield* Effect.all([newcomer.connect(peer), arrived], { concurrency: "unbounded" })
-    const [millis, rounds] = [performance.now() - began, (connections() - before) / sockets]
+    // `runningTime` also stops while the flood blocks the event loop, which has to count.
+    const { system, user } = process.threadCpuUsage(cpuBefore)
+    const millis = Math.max(runningTime() - began, (system + user) / 1_000)
+    const rounds = (connections() - before) / sockets
     assert.isTrue(millis <= 1_000 || rounds <= 2, `the join took ${millis} ms and ${rounds} rounds of the flood`)
   })
 
