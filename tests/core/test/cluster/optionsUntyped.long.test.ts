@@ -214,7 +214,7 @@ describe("a wrong call in a program without type checks", () => {
           assert.strictEqual(reason._tag, "EncodeFailed")
           assert.include(reason.message, "expected a Uint8Array")
           assert.include(reason.message, "use a channel that encodes its messages")
-          assert.notInclude(reason.message, "does not fit")
+          assert.notInclude(reason.message, "schema")
         }
       }
       const nobody = yield* Effect.flip(channel.send(42 as never, new Uint8Array(1)))

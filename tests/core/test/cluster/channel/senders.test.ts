@@ -101,7 +101,7 @@ describe("send", () => {
           assert.include(error.message, "); pass the name of a member, such as a@a")
         }
         const missing = yield* Effect.flip(send("z@z"))
-        assert.notInclude(missing.message, "no node's name", "a name that no member has is still one")
+        assert.notInclude(missing.message, "the node name is invalid", "a name that no member has is still valid")
       }
     })
   )
