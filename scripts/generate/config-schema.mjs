@@ -6,7 +6,7 @@
  * - the types of the configuration for programs, in packages/node;
  * - the AGENTS.md of each package;
  * - the members of the option interfaces in the sources;
- * - the marked regions of the manual (see ../reference/regions.mjs).
+ * - the marked regions of the manual and of the packages' READMEs (see ../reference/regions.mjs).
  */
 import { spawnSync } from "node:child_process"
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
@@ -16,7 +16,7 @@ import { root } from "../shared/bootstrap.mjs"
 import { configurationTypes } from "./configuration-types.mjs"
 import { fieldsIn, members } from "./options-text.mjs"
 import { filesWithOwnPlugins, withOwnPlugins } from "./ownPlugins.mjs"
-import { withKeys } from "../reference/configuration.mjs"
+import { withKeys, withMainOptions } from "../reference/configuration.mjs"
 import { withEffectApi } from "../reference/effectApi.mjs"
 import { withHelp } from "../reference/help.mjs"
 import { withMetrics } from "../reference/metrics.mjs"
@@ -117,6 +117,7 @@ const made = [
   await rewritten("docs/reference/errors.md", withReasons),
   await rewritten("docs/reference/cli.md", withHelp),
   await rewritten("docs/reference/metrics.md", withMetrics),
+  ...(await Promise.all(folders.map((folder) => rewritten(`${folder}/README.md`, withMainOptions)))),
   ...(await Promise.all(sources.map((source) => rewritten(source, interfaces))))
 ]
 
