@@ -55,7 +55,11 @@ const entriesOf = ({ name, text }) => {
 }
 
 const packageOf = (item) => /^- `(@gc\/[^`]+)`/.exec(item)?.[1] ?? ""
-const byPackage = (one, other) => packageOf(one).localeCompare(packageOf(other), "en")
+const isAboutManual = (item) => item.startsWith("- Manual:")
+
+/** Sorts entries by their package, and puts corrections to the manual last. */
+const byPackage = (one, other) =>
+  Number(isAboutManual(one)) - Number(isAboutManual(other)) || packageOf(one).localeCompare(packageOf(other), "en")
 
 /** The note for the next version. It groups the changesets by kind, below the text of `.changeset/summary.md` if there is one. */
 export const nextNote = (folder = root) => {
@@ -76,10 +80,18 @@ export const shortened = (note, changelog) =>
     () => `The [changelog](${changelog}) lists all fixes.`
   )
 
+const versionHeading = /^## (?=\d+\.\d+\.\d+$)/m
+
+/** Adds a version's section to the text of the changelog, between its introduction and the earlier versions. */
+export const withRelease = (changelog, version, note) => {
+  const [introduction, ...earlier] = changelog.split(versionHeading)
+  return `${[introduction, `${version}\n\n${note}`, ...earlier].map((part) => part.trimEnd()).join("\n\n## ")}\n`
+}
+
 /** The text under each version in CHANGELOG.md, starting with the newest. */
 export const releaseNotes = (folder = root) => {
   const text = existsSync(join(folder, "CHANGELOG.md")) ? read(folder, "CHANGELOG.md") : ""
-  const sections = text.split(/^## (?=\d+\.\d+\.\d+$)/m).slice(1)
+  const sections = text.split(versionHeading).slice(1)
   return new Map(sections.map((section) => [section.split("\n", 1)[0], section.replace(/^.*/, "").trim()]))
 }
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { repositoryOf, strayRepositories, withRepository } from "../publish/address.mjs"
-import { nextNote, nextVersion, releaseNotes, shortened, unwrapped } from "../publish/versions.mjs"
+import { nextNote, nextVersion, releaseNotes, shortened, unwrapped, withRelease } from "../publish/versions.mjs"
 
 const checkoutWith = (files) => {
   const folder = mkdtempSync(join(tmpdir(), "gc-versions-"))
@@ -58,6 +58,22 @@ describe("the release notes", () => {
     expect(nextNote(checkoutWith({ ".changeset/a.md": changeset(text) }))).toBe(
       "### Fixes\n\n- `@gc/core`: Links.\n- `@gc/rpc`: Unions.\n- `@gc/rpc`: Bytes."
     )
+  })
+
+  it("list corrections to the manual after the entries of the packages", () => {
+    const text = "Fixed: Manual: Copy it again.\n\nFixed: `@gc/ui`: Tokens."
+    expect(nextNote(checkoutWith({ ".changeset/a.md": changeset(text) }))).toBe(
+      "### Fixes\n\n- `@gc/ui`: Tokens.\n- Manual: Copy it again."
+    )
+  })
+
+  it.each([
+    ["an earlier version", "\n## 0.1.0\n\nFirst.\n"],
+    ["no version", ""]
+  ])("go below the introduction of a changelog with %s, and don't include that introduction", (_, earlier) => {
+    const changelog = withRelease(`# Changelog\n\nRead this.\n${earlier}`, "0.2.0", "Second.")
+    expect(changelog).toBe(`# Changelog\n\nRead this.\n\n## 0.2.0\n\nSecond.\n${earlier}`)
+    expect(releaseNotes(checkoutWith({ "CHANGELOG.md": changelog })).get("0.2.0")).toBe("Second.")
   })
 
   it("leave out empty groups, and reject a changeset that belongs to none", () => {
