@@ -3,6 +3,7 @@ import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import { tame } from "./foreign.ts"
+import { oneLine, printable } from "./printable.ts"
 
 /**
  * The level at which a node logs that it has joined, and that its members have changed. A program that prints these
@@ -31,10 +32,13 @@ export const tamed = (cause: Cause.Cause<unknown>, limit?: number): Cause.Cause<
     })
   )
 
-/** Logs a line from a fiber that has to go on, even if the app's logger throws. */
+/** Escapes a line, and logs it from a fiber that has to go on, even if the app's logger throws. */
 export const logSafely = (level: "Warn" | "Error", text: string): Effect.Effect<void> =>
-  Effect.ignoreCause(Effect.logWithLevel(level)(text))
+  Effect.ignoreCause(Effect.logWithLevel(level)(oneLine(text)))
 
-/** Logs why code of the app has failed. It never fails itself, whatever the cause or the logger. */
+/**
+ * Logs why code of the app has failed. It never fails itself, whatever the cause or the logger. Only `text` is escaped, because
+ * loggers that report errors need the originals.
+ */
 export const logCause = (text: string, cause: Cause.Cause<unknown>): Effect.Effect<void> =>
-  Effect.ignoreCause(Effect.suspend(() => Effect.logError(text, tamed(cause))))
+  Effect.ignoreCause(Effect.suspend(() => Effect.logError(printable(text), tamed(cause))))

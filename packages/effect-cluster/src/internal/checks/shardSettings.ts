@@ -1,5 +1,6 @@
 import type * as Cluster from "@gc/core/Cluster"
 import { ownKeys, ownValue } from "@gc/core/unstable/OwnMetadata"
+import { printable } from "@gc/core/unstable/Printable"
 import * as ShardingConfig from "effect/cluster/ShardingConfig"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
@@ -31,7 +32,7 @@ export const compareShardSettings = (
         const theirs = ownValue(metadata, ownKeys.shards) ?? own
         if (theirs === (known.get(name) ?? own)) return Effect.void
         known.set(name, theirs)
-        return theirs === own ? Effect.void : Effect.logError(difference(name, theirs, own))
+        return theirs === own ? Effect.void : Effect.logError(printable(difference(name, theirs, own)))
       })
     )
   })

@@ -1,5 +1,6 @@
 /** Decides when a problem is logged: once it has lasted long enough, and then once a minute. */
 import { monotonicMillis } from "@gc/core/LocalMachine"
+import { printable } from "@gc/core/unstable/Printable"
 import * as Effect from "effect/Effect"
 
 /** Milliseconds between two log lines about the same problem. */
@@ -21,7 +22,7 @@ export const makeReporter = (
       if (text === undefined) continue
       const at = dueAt.get(key) ?? now + delay
       dueAt.set(key, at <= now ? now + interval : at)
-      if (at <= now) yield* log(text)
+      if (at <= now) yield* log(printable(text))
     }
   })
 }

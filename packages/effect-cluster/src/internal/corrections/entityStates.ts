@@ -1,4 +1,5 @@
 /** Keeps track of which entities on a node can take a message without waiting for their own code. */
+import { printable } from "@gc/core/unstable/Printable"
 import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
@@ -86,7 +87,7 @@ export const withStates =
         if (states.get(key) === state) states.delete(key)
         const { cause, phase } = state
         return phase === "starting" && cause !== undefined
-          ? Effect.logWarning(failureWarning(address, cause))
+          ? Effect.logWarning(printable(failureWarning(address, cause)))
           : Effect.void
       })
       return Effect.andThen(state === known ? Effect.void : Scope.addFinalizer(scope, forget), setup).pipe(

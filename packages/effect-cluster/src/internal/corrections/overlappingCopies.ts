@@ -7,6 +7,7 @@
  * A finalizer may itself be waiting for the new copy, through a call that passes other fibers, entities and nodes. We can't follow
  * that chain, so the wait has a limit.
  */
+import { printable } from "@gc/core/unstable/Printable"
 import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -30,7 +31,7 @@ export const overlappingCopies: Correction = () => {
   const waitFor = (copy: Latch.Latch, address: EntityAddress): Effect.Effect<unknown> =>
     Effect.timeoutOrElse(copy.await, {
       duration: maxWait,
-      orElse: () => Effect.andThen(Effect.logWarning(overlapWarning(address)), forget(keyOf(address), copy))
+      orElse: () => Effect.andThen(Effect.logWarning(printable(overlapWarning(address))), forget(keyOf(address), copy))
     })
 
   /** Waits until the entity has no copy, and counts `scope` as its copy until that has closed. */

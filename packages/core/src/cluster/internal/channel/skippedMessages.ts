@@ -1,5 +1,6 @@
 import * as Effect from "effect/Effect"
 import { logSafely } from "../../../safeguards/internal/logLines.ts"
+import { printable } from "../../../safeguards/internal/printable.ts"
 
 /** A warning is logged for the first message that does not decode, and then once per this many. */
 const warnEvery = 1_000
@@ -10,7 +11,8 @@ const warning = "skipped a message that does not match the channel's schema; use
 export type ReportSkipped = (from: string, detail: string) => Effect.Effect<void>
 
 /** Returns a function that runs `count` for every skipped message of a channel, and warns about some of them. */
-export const skipReporter = (channel: string, count: Effect.Effect<void>): ReportSkipped => {
+export const skipReporter = (name: string, count: Effect.Effect<void>): ReportSkipped => {
+  const channel = printable(name)
   let skipped = 0
   return (from, detail) =>
     skipped++ % warnEvery === 0
