@@ -10,7 +10,7 @@ import * as Layer from "effect/Layer"
 import * as Redacted from "effect/Redacted"
 import { SqlClient } from "effect/sql/SqlClient"
 import { generateKeyPairSync } from "node:crypto"
-import { readFileSync, rmSync, writeFileSync } from "node:fs"
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import fs from "node:fs/promises"
 import { syncBuiltinESMExports } from "node:module"
 import { join } from "node:path"
@@ -45,7 +45,7 @@ const setUp = Effect.fnUntraced(function* (first: object) {
     }
   }
   write(first)
-  return { url: `${server.url}?sslrootcert=${place}/ca&sslcert=${place}/cert&sslkey=${place}/key`, write }
+  return { url: `${server.url}?sslrootcert=${place}/ca&sslcert=${place}/cert&sslkey=${place}/key`, place, write }
 })
 
 /** Ends the client's connection, and returns what the server knows about the next one. */
@@ -92,6 +92,20 @@ describe("the certificate files of the plugin's client", () => {
       assert.isEmpty(logs)
     }).pipe(Effect.provide(logTo(logs)))
   })
+
+  it.live("are found again if their paths have .. after a symbolic link", () =>
+    Effect.gen(function* () {
+      const { place, url, write } = yield* setUp({ ca, ...pairOf("node-a") })
+      for (const name of ["app", "release"]) mkdirSync(join(place, name))
+      symlinkSync("../release", join(place, "app/current"))
+      write({ "app/ca": pem("other-ca.pem") })
+      const linked = url.replaceAll(place, `${place}/app/current/..`)
+      const sql = Context.get(yield* Layer.build(clientOf(Redacted.make(linked))), SqlClient)
+      assert.strictEqual((yield* reconnect(sql)).client_dn, "/CN=node-a")
+      write(pairOf("node-b"))
+      assert.strictEqual((yield* reconnect(sql)).client_dn, "/CN=node-b")
+    })
+  )
 
   it.live("don't keep connections from opening while a read hangs, and aren't read again meanwhile", () =>
     Effect.gen(function* () {

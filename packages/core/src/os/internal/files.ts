@@ -133,10 +133,9 @@ export const readBounded = (given: string): BoundedFile => {
   }
 }
 
-/** Like `readBounded`, but in Node's thread pool. It never rejects. */
-export const readBoundedAsync = async (given: string): Promise<BoundedFile> => {
+/** Like `readBounded`, but in Node's thread pool, and for a path that is already absolute. It never rejects. */
+export const readBoundedAsync = async (path: string): Promise<BoundedFile> => {
   try {
-    const path = absolute(given)
     if (isInHome(path)) return noHome
     const file = await open(path, openFlags)
     try {
