@@ -20,9 +20,13 @@ const leftOut: Readonly<Record<string, ReadonlyArray<string>>> = {
     "fails at once if it is a pipe or a device",
     "has plain mode only on a Unix socket"
   ],
-  "Windows cannot replace a symbolic link as Kubernetes does": ["are followed through a swapped symbolic link"],
+  "Windows cannot replace a symbolic link as Kubernetes does": [
+    "are followed through a swapped symbolic link",
+    "the path of a certificate"
+  ],
   "Windows has no POSIX shell": [
     "checks whether a number of files can be opened",
+    "quoted for a POSIX shell",
     "is converted by a command that a shell can run unchanged"
   ],
   "Windows does not take the home directory from HOME": [

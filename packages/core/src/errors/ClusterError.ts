@@ -9,6 +9,7 @@ import { optionSentence } from "../options/internal/optionSentence.ts"
 import * as Reason from "./Reason.ts"
 import { TaggedError } from "./TaggedError.ts"
 import { TransportError } from "./TransportError.ts"
+import { shellPath } from "../options/internal/shellPath.ts"
 
 /**
  * An option has an invalid value.
@@ -52,7 +53,7 @@ export class CookieExposed extends TaggedError<CookieExposed>("@gc/core/CookieEx
   mode: Schema.String
 }) {
   override get message(): string {
-    return Reason.sentence("cookie_exposed", `mode ${this.mode}`).replace("FILE", () => this.path)
+    return Reason.sentence("cookie_exposed", `mode ${this.mode}`).replace("FILE", () => shellPath(this.path))
   }
 }
 

@@ -16,6 +16,7 @@ import type { SecurityMode } from "../../transport/Transport.ts"
 import type { Source, Tree } from "./fileSource.ts"
 import type { Findings } from "./problems.ts"
 import { exposed, modeText, unreadable } from "./settingFiles.ts"
+import { shellPath } from "../../options/internal/shellPath.ts"
 
 /** The cookies in one place. There are none if that place is unusable. */
 type Cookies = ReadonlyArray<Labelled>
@@ -69,7 +70,7 @@ export const checkCookies = (tree: Tree, mode: SecurityMode, source: Source, fin
 const exposureWarnings = ({ exposedMode, name, tree }: Source): ReadonlyArray<string> =>
   tree["cookie"] !== undefined && exposedMode !== undefined
     ? [
-        `${name} contains a cookie, but other users can read it (mode ${modeText(exposedMode)}); run chmod 600 ${name}, or move the cookie to a separate file and set cookieFile`
+        `${name} contains a cookie, but other users can read it (mode ${modeText(exposedMode)}); run chmod 600 ${shellPath(name)}, or move the cookie to a separate file and set cookieFile`
       ]
     : []
 

@@ -5,6 +5,7 @@ import type { Files } from "../../plugin/Plugin.ts"
 import { readOptionFile } from "../../os/internal/backgroundReads.ts"
 import { absolute } from "../../os/internal/files.ts"
 import { valuesInvalid } from "./problems.ts"
+import { shellPath } from "../../options/internal/shellPath.ts"
 
 /** Formats the mode of a file: `0644`. */
 export const modeText = (mode: number): string => `0${mode.toString(8).padStart(3, "0")}`
@@ -13,7 +14,7 @@ export const modeText = (mode: number): string => `0${mode.toString(8).padStart(
 export const exposed = (key: string, path: string, mode: number): Problem => ({
   key,
   value: `${JSON.stringify(path)}, a file that other users can read (mode ${modeText(mode)})`,
-  expected: `a file that only its owner can read; run chmod 600 ${path}, and replace the secret if someone else may have seen it`
+  expected: `a file that only its owner can read; run chmod 600 ${shellPath(path)}, and replace the secret if someone else may have seen it`
 })
 
 /** Describes the configuration error for a file that can't be read. */

@@ -1,3 +1,5 @@
+import { shellPath } from "./shellPath.ts"
+
 /**
  * Strips the characters that an editor, a shell, Docker or Windows may add around a string: a byte-order mark,
  * whitespace, line endings and a pair of quotes. It is safe to apply more than once.
@@ -25,14 +27,11 @@ export const decodeText = (bytes: Uint8Array): string | undefined => {
   }
 }
 
-const quoted = (path: string): string =>
-  /^[\w./~-]+$/.test(path) ? path : `'${path.replaceAll("'", String.raw`'\''`)}'`
-
 /** Says how to convert a secret file to UTF-8, so that only its owner can read the new file. */
 export const howToConvert = (path: string, platform: string = process.platform): string => {
   if (platform === "win32")
     return `it is not encoded as UTF-8; open ${path} in Notepad, and save it with the encoding UTF-8`
-  const from = quoted(path)
-  const to = quoted(`${path}.utf8`)
+  const from = shellPath(path, platform)
+  const to = shellPath(`${path}.utf8`, platform)
   return `it is not encoded as UTF-8; to convert it, run (umask 077; iconv -f WINDOWS-1252 -t UTF-8 ${from} > ${to} && mv ${to} ${from}), replacing WINDOWS-1252 with the file's actual encoding`
 }

@@ -5,6 +5,7 @@
  */
 import type { Finding } from "../Plugin.ts"
 import * as Reason from "../../errors/Reason.ts"
+import { shellPath } from "../../options/internal/shellPath.ts"
 
 /**
  * A finding that names its step.
@@ -27,7 +28,7 @@ const problem =
       status,
       reason: Reason.codeOf(reason),
       detail,
-      remedy: remedy.replace(/\bFILE\b/, () => about)
+      remedy: remedy.replace(/\bFILE\b/, () => shellPath(about))
     }
   }
 
