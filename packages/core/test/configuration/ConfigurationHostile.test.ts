@@ -103,6 +103,7 @@ describe("an option of a third-party plugin", () => {
         Cause.pretty(exit.cause),
         "the schema of the discovery.own plugin must be synchronous and must not throw"
       )
+      assert.include(Cause.pretty(exit.cause), "version of effect")
     })
   )
 

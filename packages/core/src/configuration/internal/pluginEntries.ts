@@ -38,7 +38,9 @@ const decodeSettings = (group: Group, { key, schema }: AnyPlugin, given: Tree) =
   try {
     return Schema.decodeUnknownResult(schema, strictly)(given)
   } catch (cause) {
-    throw new Error(`the schema of the ${group}.${key} plugin must be synchronous and must not throw`, { cause })
+    const rule = `the schema of the ${group}.${key} plugin must be synchronous and must not throw`
+    const hint = "a correct schema can also fail if the plugin has another version of effect than your app"
+    throw new Error(`${rule}; ${hint}, so give both the same version`, { cause })
   }
 }
 
