@@ -65,6 +65,13 @@ describe("join", () => {
     assert.deepInclude(lines, { level: "warn", message: text })
   })
 
+  it("says that only gcluster reads GC_CONFIG, if nothing else is set", async () => {
+    vi.stubEnv("GC_CONFIG", "gc.json")
+    const lines: Array<string> = []
+    await (await join(undefined, { signals: false, log: ({ message }) => void lines.push(message) })).leave()
+    assert.include(lines.join(), "no known GC_* variables are set; only gcluster reads GC_CONFIG")
+  })
+
   it("logs a warning without a discovery", async () => {
     const { discovery: _, ...alone } = settings("a")
     const { warnings } = await joinTest(alone)

@@ -69,6 +69,17 @@ describe("a program without a configuration", () => {
     })
   )
 
+  it.effect("is told that only gcluster reads GC_CONFIG, unless it has passed a path", () =>
+    Effect.gen(function* () {
+      const machine = yield* makeMachine()
+      const GC_CONFIG = join(machine.folder, "gc.json")
+      yield* machine.boot(Cluster.layerEnvironment(machine.plugins), { GC_CONFIG })
+      yield* machine.boot(Cluster.layerFile(GC_CONFIG, machine.plugins), { GC_CONFIG })
+      assert.include(machine.lines[0], "only gcluster reads GC_CONFIG")
+      assert.match(machine.lines[1], /gc\.json does not exist and no known GC_\* variables are set$/)
+    })
+  )
+
   it.effect("gets a cluster with itself as the only member", () =>
     Effect.gen(function* () {
       const machine = yield* makeMachine()
