@@ -70,7 +70,7 @@ export const limits = {
   changesOfShared: 2,
   /** Calls of `connect` that wait for one peer. */
   requests: 1_024,
-  /** Peers to dial. */
+  /** Peers to dial. Each dial costs more CPU time the more of them are dead: about 4 ms with 400, and 21 ms with 4,000. */
   targets: 8_192,
   /** Addresses whose node is known. */
   bindings: 8_192,
