@@ -44,7 +44,7 @@ describe("a name that a user has typed is escaped for Effect's logger", () => {
   it.effect.each([
     ["topic", Layer.provide(Chat.layerHandler(name, fail), Chat.layer)],
     ["channel", OrdersLive]
-  ])("if the handler of a %s fails, whose error stays as it is", ([kind, layer]) =>
+  ] as const)("if the handler of a %s fails, whose error stays as it is", ([kind, layer]) =>
     Effect.map(linesOf(layer, "hello", `the handler for the ${kind}`), ([{ cause }]) =>
       assert.strictEqual(Cause.squash(cause), error)
     )
