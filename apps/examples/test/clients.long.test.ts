@@ -51,6 +51,7 @@ describe.each(extensions)("gateway.%s", { concurrent: true }, (extension) => {
       slow.socket.resume()
       yield* until("the slow device has read everything", () => slow.socket.closed || slow.lines.length >= flood.length)
       assert.isBelow(slow.lines.length, flood.length)
+      yield* gateway.said("the device has stopped reading")
     })
   )
 })
