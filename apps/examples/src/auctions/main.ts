@@ -12,8 +12,8 @@ import * as Epmd from "@gc/discovery-epmd"
 import * as Static from "@gc/discovery-static"
 import * as EffectCluster from "@gc/effect-cluster"
 import * as Tcp from "@gc/transport-tcp"
-import { Config, Effect, Layer, Option } from "effect"
-import { HttpRouter } from "effect/http"
+import { ByteSize, Config, Effect, Layer, Option } from "effect"
+import { HttpRouter, HttpServerRequest } from "effect/http"
 import type { SqlClient, SqlError } from "effect/sql"
 import { createServer } from "node:http"
 import { AuctionLive } from "./auction.ts"
@@ -43,7 +43,10 @@ const ServerLive = NodeHttpServer.layerConfig(createServer, {
   gracefulShutdownTimeout: Config.succeed("2 seconds")
 })
 
-const HttpLive = HttpRouter.serve(RoutesLive, { disableLogger: true }).pipe(Layer.provide(ServerLive))
+/** By default, Effect reads a request's body into memory however large it is. */
+const BodyLimit = Layer.succeed(HttpServerRequest.MaxBodySize, ByteSize.kibibytes(100))
+
+const HttpLive = HttpRouter.serve(RoutesLive, { disableLogger: true }).pipe(Layer.provide([ServerLive, BodyLimit]))
 
 // These layers start from bottom to top, and stop from top to bottom.
 const AppLive = Readiness.around(HttpLive, { drainDelay: "3 seconds" }).pipe(

@@ -2,8 +2,8 @@ import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import { Cluster, Program, Readiness } from "@gc/core"
 import * as Epmd from "@gc/discovery-epmd"
 import * as Tcp from "@gc/transport-tcp"
-import { Layer } from "effect"
-import { HttpRouter } from "effect/http"
+import { ByteSize, Layer } from "effect"
+import { HttpRouter, HttpServerRequest } from "effect/http"
 import { createServer } from "node:http"
 import { Routes } from "./routes.ts"
 import { Feed, Online, Rooms } from "./services.ts"
@@ -19,7 +19,13 @@ const ServerLive = NodeHttpServer.layer(createServer, {
   port,
   gracefulShutdownTimeout: "1 second"
 })
-const HttpLive = HttpRouter.serve(Routes).pipe(Layer.provide(ServerLive))
+const BodyLimit = Layer.succeed(
+  HttpServerRequest.MaxBodySize,
+  ByteSize.kibibytes(100)
+)
+const HttpLive = HttpRouter.serve(Routes).pipe(
+  Layer.provide([ServerLive, BodyLimit])
+)
 
 const AppLive = Readiness.around(HttpLive).pipe(
   Layer.provide(WorkLive),
