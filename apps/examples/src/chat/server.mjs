@@ -12,6 +12,18 @@ const page = readFileSync(new URL("page.html", import.meta.url))
 const server = createServer((_, response) => response.setHeader("content-type", "text/html").end(page))
 const io = new Server(server, { adapter: createAdapter(cluster) })
 
+// If a client has stopped reading, its messages would fill the server's memory.
+io.engine.on("connection", (connection) => {
+  let unsent = 0
+  connection.on("flush", () => (unsent = 0))
+  connection.on("packetCreate", ({ data }) => {
+    unsent += data?.length ?? 0
+    if (unsent <= 4_000_000) return
+    console.log("disconnecting a client that has stopped reading")
+    connection.close(true)
+  })
+})
+
 const online = cluster.presence("online")
 online.on("change", () => io.local.emit("online", online.entries))
 
@@ -21,7 +33,10 @@ io.on("connection", (socket) => {
   const entry = online.publish(name, port)
   socket.on("disconnect", () => entry.end())
   socket.emit("online", online.entries)
-  socket.on("say", (text) => io.emit("said", name, text, port))
+  socket.on("say", (text) => {
+    if (typeof text === "string") io.emit("said", name, text, port)
+    else socket.disconnect()
+  })
 })
 
 server.listen(process.env["PORT"], () => console.log(`http://localhost:${server.address().port}`))
