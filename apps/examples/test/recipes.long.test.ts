@@ -7,6 +7,7 @@ import * as Schedule from "effect/Schedule"
 import { get } from "node:http"
 import { buildWithNitro } from "./support/nitro.ts"
 import { extensions, found, kill, makeCluster } from "./support/recipes.ts"
+import { assertDisconnectsSlowReader } from "./support/slowReader.ts"
 
 /** Waits until the last list of a process has exactly these users. */
 const lists = (node: Started, ...users: ReadonlyArray<string>) =>
@@ -58,6 +59,19 @@ const connect = (port: number, path = "/") =>
     }),
     ({ socket }) => Effect.sync(() => socket.close())
   ).pipe(Effect.retry({ schedule: Schedule.spaced("100 millis"), times: 600 }))
+
+/** Checks that the server disconnects a client whose message is too large, and one that has stopped reading. */
+const assertLimitsClients = Effect.fnUntraced(function* (url: string) {
+  const { pathname, port } = new URL(url)
+  const client = connect(Number(port), pathname)
+  const [large, sender, reader] = yield* Effect.all([client, client, client])
+  let code = 0
+  large.socket.addEventListener("close", (event) => (code = event.code))
+  large.socket.send("x".repeat(100_001))
+  yield* until("the message is rejected or relayed", () => code !== 0 || reader.received.length > 0)
+  assert.strictEqual(code, 1009)
+  yield* assertDisconnectsSlowReader(url, reader.socket, (text) => sender.socket.send(text))
+})
 
 describe.each(extensions)("three processes that run a recipe's .%s file", (extension) => {
   const other = extension === "ts" ? "mjs" : "ts"
@@ -122,7 +136,7 @@ describe.each(extensions)("three processes that run a recipe's .%s file", (exten
     })
   )
 
-  it.live("relay what a client of crossws publishes once, also after one of them is killed", () =>
+  it.live("relay what a client of crossws publishes once, also after one is killed, and limit their clients", () =>
     Effect.gen(function* () {
       const { start } = yield* makeCluster
       const ports = yield* Effect.promise(() => freePorts(3, "::"))
@@ -144,6 +158,7 @@ describe.each(extensions)("three processes that run a recipe's .%s file", (exten
       yield* until("the answer arrives", () => b.received.includes("three"))
       const counted = [b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
       assert.deepStrictEqual(counted, [["three"], ["one", "two"]])
+      yield* assertLimitsClients(b.socket.url)
     })
   )
 })
@@ -198,7 +213,7 @@ describe("two servers of the recipe for server-sent events", () => {
 })
 
 describe("two servers that Nitro has built from its recipe", () => {
-  it.live("relay a message once to every client but its sender", () =>
+  it.live("relay a message once to every client but its sender, and limit what a client can make them store", () =>
     Effect.gen(function* () {
       const program = yield* buildWithNitro
       const { start } = yield* makeCluster
@@ -221,6 +236,7 @@ describe("two servers that Nitro has built from its recipe", () => {
       yield* until("the answer arrives", () => [a, b].every(({ received }) => received.includes("three")))
       const counted = [a, b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
       assert.deepStrictEqual(counted, [["three"], ["one", "two", "three"], ["one", "two"]])
+      yield* assertLimitsClients(a.socket.url)
     })
   )
 })

@@ -1,0 +1,44 @@
+import { until } from "@gc/harness/until"
+import * as Effect from "effect/Effect"
+import { once } from "node:events"
+import { get } from "node:http"
+import type { Socket } from "node:net"
+import { assert } from "vitest"
+
+const headers = {
+  connection: "upgrade",
+  upgrade: "websocket",
+  "sec-websocket-version": "13",
+  "sec-websocket-key": Buffer.alloc(16).toString("base64")
+}
+
+/** Together, these messages are larger than a server's limit and the buffers of the operating system. */
+const flood = { count: 250, text: "x".repeat(100_000) }
+
+/**
+ * Opens a WebSocket that sends the short `greeting`, if there is one, and doesn't read. Then checks that the server
+ * disconnects it, while the `reader` keeps receiving what you `say`.
+ */
+export const assertDisconnectsSlowReader = Effect.fnUntraced(function* (
+  url: string,
+  reader: WebSocket,
+  say: (text: string) => void,
+  greeting?: string
+) {
+  const upgrade = yield* Effect.promise(() => once(get(url.replace("ws:", "http:"), { headers }), "upgrade"))
+  const slow = (upgrade[1] as Socket).on("error", () => {})
+  yield* Effect.addFinalizer(() => Effect.sync(() => slow.destroy()))
+  // This is a text frame with a mask of zeros.
+  if (greeting !== undefined)
+    slow.write(Buffer.from([0x81, 0x80 | greeting.length, 0, 0, 0, 0, ...Buffer.from(greeting)]))
+  for (let sent = 0; sent < flood.count; sent++) {
+    say(flood.text)
+    yield* Effect.promise(() => once(reader, "message"))
+  }
+
+  const nearlyAll = 0.9 * flood.count * flood.text.length
+  let hasCloseFrame = false
+  slow.on("data", (chunk: Buffer) => (hasCloseFrame = chunk.at(-2) === 0x88 && chunk.at(-1) === 0))
+  yield* until("the slow client has read everything", () => slow.closed || hasCloseFrame || slow.bytesRead > nearlyAll)
+  assert.isBelow(slow.bytesRead, nearlyAll)
+})
