@@ -116,6 +116,19 @@ describe("one machine", () => {
       assert.deepStrictEqual(ports.toSorted(), ["port 9464", "port 9465", "port 9466", "port 9467"])
     })
   )
+
+  it.live.each([
+    ["have thrown an error", 1, 'throw new Error("broken")'],
+    ["were killed", 1, 'process.kill(process.pid, "SIGKILL")'],
+    ["were stopped by SIGTERM", 0, 'process.kill(process.pid, "SIGTERM")']
+  ] as const)("reports workers that %s with the exit code %i", ([, code, app]) =>
+    Effect.gen(function* () {
+      const at = yield* copyFiles("workers.ts")
+      writeFileSync(join(at, "main.ts"), app)
+      const primary = yield* start(node("workers.ts"), { cwd: at, ownGroup: true })
+      assert.strictEqual((yield* primary.ended).code, code)
+    })
+  )
 })
 
 const countUp = (text: string): number => text.match(/ is up/g)?.length ?? 0
