@@ -14,6 +14,8 @@ services:
         gid: "1000"
         mode: 0400
     networks: [nodes]
+    # Without an init, Node.js runs as PID 1, and ignores a SIGTERM that arrives while your app is still loading.
+    init: true
     stop_grace_period: 15s
     deploy:
       replicas: 3

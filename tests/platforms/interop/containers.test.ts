@@ -17,7 +17,13 @@ const serviceOf = Effect.fnUntraced(function* (file: string) {
   const env = { PATH: process.env["PATH"], GC_COOKIE: cookie }
   const read = execFileSync("docker-compose", ["-f", join(cwd, file), "config", "--format", "json"], { env })
   const { services } = JSON.parse(read.toString()) as {
-    readonly services: { readonly web: { readonly environment: Environment; readonly deploy: { replicas: number } } }
+    readonly services: {
+      readonly web: {
+        readonly init?: boolean
+        readonly environment: Environment
+        readonly deploy: { replicas: number }
+      }
+    }
   }
   return services.web
 })
@@ -35,6 +41,11 @@ const hostsOf = (node: Started): ReadonlyArray<string> =>
 const numbers = (count: number) => Array.from({ length: count }, (_, index) => index + 11)
 
 describe("Docker Compose", () => {
+  it.live.each(["compose.yaml", "stack.yaml"])(
+    "finds an init in %s, so that a starting node receives SIGTERM",
+    (file) => Effect.map(serviceOf(file), ({ init }) => assert.isTrue(init))
+  )
+
   it.live("forms a cluster of its containers, and of another one after scaling", () =>
     Effect.gen(function* () {
       const { deploy, environment } = yield* serviceOf("compose.yaml")
