@@ -39,7 +39,7 @@ const decodeSettings = (group: Group, { key, schema }: AnyPlugin, given: Tree) =
     return Schema.decodeUnknownResult(schema, strictly)(given)
   } catch (cause) {
     const rule = `the schema of the ${group}.${key} plugin must be synchronous and must not throw`
-    const hint = "a correct schema can also fail if the plugin has another version of effect than your app"
+    const hint = "a correct schema can also fail if the plugin uses a different version of effect from your app"
     throw new Error(`${rule}; ${hint}, so give both the same version`, { cause })
   }
 }

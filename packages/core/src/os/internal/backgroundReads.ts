@@ -8,7 +8,7 @@ export const ReadsInBackground = Context.Reference<boolean>("@gc/core/ReadsInBac
 /** A read on a mount that hangs can't be cancelled, and holds one of Node's four threads. Each read therefore waits for the one before. */
 let lastRead: Promise<unknown> = Promise.resolve()
 
-/** Reads a regular file of at most 1 MiB once the earlier reads have finished. It never rejects. */
+/** Reads a regular file of at most 1 MiB by its absolute path, once the earlier reads have finished. It never rejects. */
 export const readInTurn = (path: string): Promise<BoundedFile> => {
   const read = lastRead.then(() => readBoundedAsync(path))
   // Don't keep the result, which may be a private key.
