@@ -57,6 +57,12 @@ describe("a name that a user has typed is escaped for Effect's logger", () => {
     return linesOf(Layer.provide(Layer.effectDiscard(readOne), Orders.layer), "hello", "dropped 2")
   })
 
+  it.effect("if a schema of @gc/node/effect rejects a key", () => {
+    const schema = Schema.toStandardSchemaV1(Schema.Record(Schema.String, Schema.String))
+    const listen = Effect.map(Wrapper.make, (cluster) => cluster.channel(name, { schema }).on("message", () => {}))
+    return linesOf(Layer.effectDiscard(listen), { [name]: 7 }, "skipped a message")
+  })
+
   it.effect("if a listener of @gc/node/effect leaves messages behind", () => {
     const readOne = Effect.map(Wrapper.make, (cluster) => cluster.channel(name).once("message", () => {}))
     return linesOf(Layer.effectDiscard(readOne), "hello", "dropped 2")

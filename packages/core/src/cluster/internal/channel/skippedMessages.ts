@@ -1,6 +1,6 @@
 import * as Effect from "effect/Effect"
 import { logSafely } from "../../../safeguards/internal/logLines.ts"
-import { printable } from "../../../safeguards/internal/printable.ts"
+import { oneLine, printable } from "../../../safeguards/internal/printable.ts"
 
 /** A warning is logged for the first message that does not decode, and then once per this many. */
 const warnEvery = 1_000
@@ -14,8 +14,8 @@ export type ReportSkipped = (from: string, detail: string) => Effect.Effect<void
 export const skipReporter = (name: string, count: Effect.Effect<void>): ReportSkipped => {
   const channel = printable(name)
   let skipped = 0
-  return (from, detail) =>
+  return (from, why) =>
     skipped++ % warnEvery === 0
-      ? Effect.andThen(count, Effect.annotateLogs(logSafely("Warn", warning), { channel, from, detail }))
+      ? Effect.andThen(count, Effect.annotateLogs(logSafely("Warn", warning), { channel, from, detail: oneLine(why) }))
       : count
 }
