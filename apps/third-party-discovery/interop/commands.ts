@@ -34,8 +34,8 @@ export const run = async (cwd: string, seconds: number, command: string, ...args
 
 /** A running program. */
 export interface Program {
-  /** Waits until its output matches a pattern. */
-  readonly prints: (pattern: RegExp) => Promise<void>
+  /** Waits until its output matches a pattern, and returns the matching text. */
+  readonly prints: (pattern: RegExp) => Promise<string>
   /** Sends a signal, and returns the exit code. */
   readonly end: (signal: NodeJS.Signals) => Promise<number | null>
 }
@@ -62,6 +62,7 @@ export const start = (
           throw new Error(`${args.join(" ")} did not print ${pattern}\n${output}`)
         await new Promise((resolve) => setTimeout(resolve, 20))
       }
+      return pattern.exec(output)?.[0] ?? ""
     },
     end: async (signal) => {
       if (isRunning(child)) {

@@ -1,18 +1,32 @@
 /**
  * Uses the packages of gc as an author and a user of a third-party discovery do: installed from tarballs, outside of the repository.
+ * With the same tarballs, it also follows the manual from Install to an image.
  */
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync
+} from "node:fs"
 import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { afterAll, assert, beforeAll, describe, it } from "vitest"
+import { afterAll, assert, beforeAll, describe, it, onTestFinished } from "vitest"
 import { releases, since } from "../../../tests/harness/src/released.ts"
+import { sized } from "../../../tests/harness/src/size.ts"
 import { type Etcd, startEtcd } from "../template/test/server.ts"
 import { type Program, run, start } from "./commands.ts"
+import { blocksOf, buildImage, follow, sectionOf } from "./manual.ts"
 
 const root = fileURLToPath(new URL("../../..", import.meta.url))
 const app = fileURLToPath(new URL("..", import.meta.url))
-const packed = ["core", "testkit", "transport-tcp", "cli", "ui", "node"]
+const discoveries = ["discovery-dns", "discovery-epmd", "discovery-static"]
+const packed = ["core", "testkit", "transport-tcp", "cli", "ui", "node", ...discoveries]
 
 let place = ""
 let tarballs: Readonly<Record<string, string>> = {}
@@ -42,6 +56,13 @@ const makeFolder = (name: string) => {
 
 const tarballsOf = (...names: ReadonlyArray<string>) => names.map((name) => tarballs[name] ?? name)
 
+/** Copies all tarballs into a new folder, which stands for `~/gc-packages`. */
+const copyTarballs = () => {
+  const folder = mkdtempSync(join(place, "gc-packages-"))
+  for (const tarball of Object.values(tarballs)) cpSync(tarball, join(folder, basename(tarball)))
+  return folder
+}
+
 /** Checks the types of a copy of the template, and runs its tests, or only those in `files`. */
 const develop = async (folder: string, ...files: ReadonlyArray<string>) => {
   await run(folder, 60, "npm", "run", "check")
@@ -56,12 +77,21 @@ describe("the template for a discovery package", { concurrent: true, timeout: 34
     author = makeFolder("author")
     const isOwn = (path: string) => !["node_modules", "dist"].includes(basename(path))
     cpSync(join(app, "template"), author, { recursive: true, filter: isOwn })
-    await run(author, 180, "npm", "install", "--save-dev", ...tarballsOf("core", "node", "testkit"))
+    const [commands = ""] = blocksOf(sectionOf("guides/publish-a-discovery.md", "Create a package"))
+    await follow(author, copyTarballs(), commands.match(/^.*\.tgz.*\n/gm)?.join("") ?? "")
   }, 200_000)
+
+  it("has every tarball of its lockfile in git, so that a fresh clone can install them", async () => {
+    await run(author, 60, "git", "init")
+    const files = await run(author, 60, "git", "ls-files", "--others", "--exclude-per-directory=.gitignore")
+    const needed = readFileSync(join(author, "package-lock.json"), "utf8").match(/(?<="file:)[^"]+/g) ?? []
+    assert.isNotEmpty(needed)
+    assert.includeMembers(files.split("\n"), needed)
+  })
 
   it("passes the conformance suite without changes, and can be packed", async () => {
     await develop(author)
-    await run(author, 60, "npm", "pack")
+    assert.notInclude(await run(author, 60, "npm", "pack"), "vendor/")
   })
 
   // These copies borrow the installed packages. scripts/test/discoveryTemplate.test.mjs checks that their own would install too.
@@ -207,6 +237,66 @@ describe("the discovery package that is built from the template", () => {
   )
 })
 
+describe("an app that follows the manual from Install to an image", { timeout: 600_000 }, () => {
+  const brief = [
+    ["Effect", "pnpm"],
+    ["plain Node", "npm"]
+  ] as const
+  const combinations = [
+    ...brief,
+    ...sized(
+      [],
+      [
+        ["Effect", "npm"],
+        ["plain Node", "pnpm"]
+      ]
+    )
+  ]
+
+  it.each(combinations)("builds without ~/gc-packages, and two nodes meet, with %s and %s", async (api, manager) => {
+    const [project, packages] = [makeFolder(`${api} with ${manager}`), copyTarballs()]
+    const [main = ""] = blocksOf(
+      sectionOf("deploy/several-machines.md", "Configure the node from the environment", api)
+    )
+    const secrets = [".env", "orders.cookie"]
+    writeFileSync(join(project, "package.json"), JSON.stringify({ name: "orders", type: "module" }))
+    writeFileSync(join(project, "main.ts"), api === "Effect" ? main : main + programs.printEvents)
+    for (const secret of secrets) writeFileSync(join(project, secret), "")
+
+    // The first block builds the tarballs. Effect is pinned, because @gc/cli may not accept the newest version.
+    const [, first = "", ...rest] = blocksOf(sectionOf("install.md", "As tarballs", api))
+    const more = api === "Effect" ? "npm install ~/gc-packages/gc-{cli,ui,discovery-dns,discovery-static}-*.tgz" : ""
+    await follow(project, packages, [first.replace(" effect ", " effect@4.1.0 "), more, ...rest].join("\n"), manager)
+    rmSync(packages, { recursive: true })
+
+    const image = await buildImage(project, mkdtempSync(join(place, "image-")), manager)
+    rmSync(project, { recursive: true })
+    assert.notMatch(image.user, /^(root|0)\b/)
+    assert.strictEqual(image.command[0], "node")
+    for (const secret of secrets) assert.notInclude(readdirSync(image.workdir), secret)
+
+    const started: Array<Program> = []
+    onTestFinished(async () => {
+      for (const program of started) await program.end("SIGKILL")
+    })
+    const startNode = (name: string, peer: string) =>
+      start(started, image.workdir, "env", [...image.env, ...image.command], {
+        GC_CLUSTER: "orders",
+        GC_NODE_NAME: `${name}@127.0.0.1`,
+        GC_COOKIE: `hex:${"7b".repeat(32)}`,
+        GC_DISCOVERY_STATIC_NODES: peer,
+        GC_TRANSPORT_TCP_HOST: "127.0.0.1",
+        GC_TRANSPORT_TCP_PORT: "0"
+      })
+    const a = startNode("a", "127.0.0.1:1")
+    const b = startNode("b", await a.prints(/(?<=addresses:.*)127\.0\.0\.1:\d+/))
+    await a.prints(/b@\S+ is up/)
+    await b.prints(/a@\S+ is up/)
+    await b.end("SIGTERM")
+    await a.prints(/b@\S+ has left/)
+  })
+})
+
 /** An Effect program that prints the events of the cluster that `layer` provides. */
 const withEffect = (layer: string) => `
 import { Cluster, Discovery, Program } from "@gc/core"
@@ -223,6 +313,12 @@ Program.run(Effect.provide(main, ClusterLive))
 `
 
 const programs = {
+  printEvents: `
+console.log("addresses:", cluster.self.addresses.join())
+for (const { name } of cluster.members) console.log(name, "is up")
+cluster.on("up", ({ name }) => console.log(name, "is up"))
+cluster.on("left", ({ name }) => console.log(name, "has left"))
+`,
   join: `
 import { type Configuration, join } from "@gc/node"
 import { plugin } from "gc-discovery-etcd"
