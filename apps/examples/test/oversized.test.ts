@@ -69,13 +69,14 @@ describe("the socket.io chat", () => {
       const server = yield* start("../chat/server.mjs", [], { PORT: "0" })
       const [, port] = yield* server.matched(/localhost:(\d+)\s/)
       const url = `ws://127.0.0.1:${port}/socket.io/?EIO=4&transport=websocket`
-      // In socket.io's protocol, 40 connects, 41 disconnects, and 42 starts an event.
+      // In socket.io's protocol, 3 answers the ping 2, 40 connects, 41 disconnects, and 42 starts an event.
       const attach = Effect.gen(function* () {
         const socket = new WebSocket(url)
         yield* Effect.addFinalizer(() => Effect.sync(() => socket.close()))
         const types = new Set<string>()
         socket.addEventListener("open", () => socket.send("40"))
         socket.addEventListener("message", ({ data }) => types.add(String(data).slice(0, 2)))
+        socket.addEventListener("message", ({ data }) => data === "2" && socket.send("3"))
         yield* until("the client has connected", () => types.has("40"))
         return { socket, types }
       })
@@ -86,7 +87,7 @@ describe("the socket.io chat", () => {
       assert.notInclude(server.child.stderr, "RangeError")
 
       const { socket } = yield* attach
-      yield* assertDisconnectsSlowReader(url, socket, (text) => socket.send(`42["say","${text}"]`), "40")
+      yield* assertDisconnectsSlowReader(url, [socket], (text) => socket.send(`42["say","${text}"]`), "40")
       yield* server.said("stopped reading")
     })
   )

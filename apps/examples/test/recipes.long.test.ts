@@ -60,17 +60,17 @@ const connect = (port: number, path = "/") =>
     ({ socket }) => Effect.sync(() => socket.close())
   ).pipe(Effect.retry({ schedule: Schedule.spaced("100 millis"), times: 600 }))
 
-/** Checks that the server disconnects a client whose message is too large, and one that has stopped reading. */
-const assertLimitsClients = Effect.fnUntraced(function* (url: string) {
+/** Checks that the server disconnects a client whose message is too large, and one that has stopped reading. `remote` is on another server. */
+const assertLimitsClients = Effect.fnUntraced(function* (url: string, remote: WebSocket) {
   const { pathname, port } = new URL(url)
   const client = connect(Number(port), pathname)
   const [large, sender, reader] = yield* Effect.all([client, client, client])
   let code = 0
   large.socket.addEventListener("close", (event) => (code = event.code))
-  large.socket.send("x".repeat(100_001))
+  large.socket.send("x".repeat(1_000_001))
   yield* until("the message is rejected or relayed", () => code !== 0 || reader.received.length > 0)
   assert.strictEqual(code, 1009)
-  yield* assertDisconnectsSlowReader(url, reader.socket, (text) => sender.socket.send(text))
+  yield* assertDisconnectsSlowReader(url, [reader.socket, remote], (text) => sender.socket.send(text))
 })
 
 describe.each(extensions)("three processes that run a recipe's .%s file", (extension) => {
@@ -158,7 +158,7 @@ describe.each(extensions)("three processes that run a recipe's .%s file", (exten
       yield* until("the answer arrives", () => b.received.includes("three"))
       const counted = [b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
       assert.deepStrictEqual(counted, [["three"], ["one", "two"]])
-      yield* assertLimitsClients(b.socket.url)
+      yield* assertLimitsClients(b.socket.url, c.socket)
     })
   )
 })
@@ -236,7 +236,7 @@ describe("two servers that Nitro has built from its recipe", () => {
       yield* until("the answer arrives", () => [a, b].every(({ received }) => received.includes("three")))
       const counted = [a, b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
       assert.deepStrictEqual(counted, [["three"], ["one", "two", "three"], ["one", "two"]])
-      yield* assertLimitsClients(a.socket.url)
+      yield* assertLimitsClients(a.socket.url, c.socket)
     })
   )
 })

@@ -18,7 +18,7 @@ io.engine.on("connection", (connection) => {
   connection.on("flush", () => (unsent = 0))
   connection.on("packetCreate", ({ data }) => {
     unsent += data?.length ?? 0
-    if (unsent <= 4_000_000) return
+    if (unsent <= 32_000_000) return
     console.log("disconnecting a client that has stopped reading")
     connection.close(true)
   })

@@ -6,29 +6,37 @@ const cluster = await join({
   transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
-const chat = cluster.topics("chat")
+const chat = cluster.channel("chat")
 const peers = new Set()
 
+/** The number of bytes that may wait for one client, or for the other servers. Without a limit, they could fill the memory. */
+const maxBacklog = 32_000_000
+let unsent = 0
+
+async function broadcast(text) {
+  // Even an empty message takes some memory while it waits.
+  const size = text.length + 1_000
+  unsent += size
+  await chat.broadcast(text).finally(() => (unsent -= size))
+}
+
 function send(peer, text) {
-  // If a client has stopped reading, its messages would fill the server's memory.
-  if (peer.bufferedAmount <= 4_000_000) return void peer.send(text)
+  if (peer.bufferedAmount <= maxBacklog) return void peer.send(text)
   console.log("disconnecting a client that has stopped reading")
   peers.delete(peer)
   peer.terminate()
 }
 
-const subscription = await chat.subscribe("all")
-subscription.on("gap", ({ from }) => console.log(`clients may have missed messages from ${from}`))
-subscription.on("message", ({ message }) => {
-  for (const peer of peers) if (peer.id !== message.sender) send(peer, message.text)
-})
+chat.on("message", ({ message }) => peers.forEach((peer) => send(peer, message)))
 
 export default defineWebSocketHandler({
   open: (peer) => void peers.add(peer),
   close: (peer) => void peers.delete(peer),
-  message(sender, message) {
+  async message(sender, message) {
     const text = message.text()
-    if (Buffer.byteLength(text) > 100_000) sender.close(1009, "the message is larger than 100 kB")
-    else chat.publish("all", { sender: sender.id, text })
+    if (Buffer.byteLength(text) > 1_000_000) return sender.close(1009, "the message is larger than 1 MB")
+    if (unsent > maxBacklog) return sender.close(1013, "the other servers are too far behind")
+    for (const peer of peers) if (peer !== sender) send(peer, text)
+    await broadcast(text)
   }
 })

@@ -13,15 +13,15 @@ const headers = {
 }
 
 /** Together, these messages are larger than a server's limit and the buffers of the operating system. */
-const flood = { count: 250, text: "x".repeat(100_000) }
+const flood = { count: 70, burst: 14, text: "x".repeat(900_000) }
 
 /**
  * Opens a WebSocket that sends the short `greeting`, if there is one, and doesn't read. Then checks that the server
- * disconnects it, while the `reader` keeps receiving what you `say`.
+ * disconnects it, while the `readers` keep receiving what you `say`, even in a burst.
  */
 export const assertDisconnectsSlowReader = Effect.fnUntraced(function* (
   url: string,
-  reader: WebSocket,
+  readers: ReadonlyArray<WebSocket>,
   say: (text: string) => void,
   greeting?: string
 ) {
@@ -31,9 +31,13 @@ export const assertDisconnectsSlowReader = Effect.fnUntraced(function* (
   // This is a text frame with a mask of zeros.
   if (greeting !== undefined)
     slow.write(Buffer.from([0x81, 0x80 | greeting.length, 0, 0, 0, 0, ...Buffer.from(greeting)]))
-  for (let sent = 0; sent < flood.count; sent++) {
+  let received = 0
+  for (const reader of readers)
+    reader.addEventListener("message", ({ data }) => (received += Number(data.length >= flood.text.length)))
+  for (let sent = 1; sent <= flood.count; sent++) {
     say(flood.text)
-    yield* Effect.promise(() => once(reader, "message"))
+    if (sent % flood.burst === 0)
+      yield* until("the readers have the whole burst", () => received === sent * readers.length)
   }
 
   const nearlyAll = 0.9 * flood.count * flood.text.length
