@@ -258,7 +258,7 @@ describe("an app that follows the manual from Install to an image", { timeout: 6
     const [main = ""] = blocksOf(
       sectionOf("deploy/several-machines.md", "Configure the node from the environment", api)
     )
-    const secrets = [".env", "orders.cookie"]
+    const secrets = [".env", "orders.cookie", "ca.key"]
     writeFileSync(join(project, "package.json"), JSON.stringify({ name: "orders", type: "module" }))
     writeFileSync(join(project, "main.ts"), api === "Effect" ? main : main + programs.printEvents)
     for (const secret of secrets) writeFileSync(join(project, secret), "")
@@ -266,7 +266,10 @@ describe("an app that follows the manual from Install to an image", { timeout: 6
     // The first block builds the tarballs. Effect is pinned, because @gc/cli may not accept the newest version.
     const [, first = "", ...rest] = blocksOf(sectionOf("install.md", "As tarballs", api))
     const more = api === "Effect" ? "npm install ~/gc-packages/gc-{cli,ui,discovery-dns,discovery-static}-*.tgz" : ""
-    await follow(project, packages, [first.replace(" effect ", " effect@4.1.0 "), more, ...rest].join("\n"), manager)
+    // A colleague who upgrades gc runs the remaining blocks in a fresh clone.
+    const steps = [first.replace(" effect ", " effect@4.1.0 "), more, "rm -r node_modules", ...rest]
+    await follow(project, packages, steps.join("\n"), manager)
+    assert.lengthOf(readdirSync(join(project, "vendor/gc")), api === "Effect" ? 7 : 1)
     rmSync(packages, { recursive: true })
 
     const image = await buildImage(project, mkdtempSync(join(place, "image-")), manager)
