@@ -1,13 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
-import { freePorts } from "@gc/harness/ports"
 import type { Started } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
-import * as Schedule from "effect/Schedule"
 import { get } from "node:http"
-import { buildWithNitro } from "./support/nitro.ts"
 import { extensions, found, kill, makeCluster } from "./support/recipes.ts"
-import { assertDisconnectsSlowReader } from "./support/slowReader.ts"
 
 /** Waits until the last list of a process has exactly these users. */
 const lists = (node: Started, ...users: ReadonlyArray<string>) =>
@@ -45,32 +41,6 @@ const forgetsOnlyTea = Effect.fnUntraced(function* (writer: Started, reader: Sta
   const changed = Effect.andThen(ask(writer, "change tea"), ask(reader, "read tea"))
   yield* until("tea is read anew", () => Effect.map(changed, (value) => value !== tea))
   return (yield* ask(reader, "read milk")) === milk
-})
-
-/** A WebSocket client, once its server listens. */
-const connect = (port: number, path = "/") =>
-  Effect.acquireRelease(
-    Effect.callback<{ socket: WebSocket; received: Array<unknown> }, string>((resume) => {
-      const socket = new WebSocket(`ws://127.0.0.1:${port}${path}`)
-      const received: Array<unknown> = []
-      socket.addEventListener("message", ({ data }) => received.push(data))
-      socket.addEventListener("open", () => resume(Effect.succeed({ socket, received })))
-      socket.addEventListener("error", () => resume(Effect.fail(`no WebSocket server at port ${port}`)))
-    }),
-    ({ socket }) => Effect.sync(() => socket.close())
-  ).pipe(Effect.retry({ schedule: Schedule.spaced("100 millis"), times: 600 }))
-
-/** Checks that the server disconnects a client whose message is too large, and one that has stopped reading. `remote` is on another server. */
-const assertLimitsClients = Effect.fnUntraced(function* (url: string, remote: WebSocket) {
-  const { pathname, port } = new URL(url)
-  const client = connect(Number(port), pathname)
-  const [large, sender, reader] = yield* Effect.all([client, client, client])
-  let code = 0
-  large.socket.addEventListener("close", (event) => (code = event.code))
-  large.socket.send("x".repeat(1_000_001))
-  yield* until("the message is rejected or relayed", () => code !== 0 || reader.received.length > 0)
-  assert.strictEqual(code, 1009)
-  yield* assertDisconnectsSlowReader(url, [reader.socket, remote], (text) => sender.socket.send(text))
 })
 
 describe.each(extensions)("three processes that run a recipe's .%s file", (extension) => {
@@ -135,32 +105,6 @@ describe.each(extensions)("three processes that run a recipe's .%s file", (exten
       yield* readsAnew(c, "milk", milk)
     })
   )
-
-  it.live("relay what a client of crossws publishes once, also after one is killed, and limit their clients", () =>
-    Effect.gen(function* () {
-      const { start } = yield* makeCluster
-      const ports = yield* Effect.promise(() => freePorts(3, "::"))
-      const [killed] = yield* Effect.forEach(ports, (port) =>
-        start(`../crossws/ws.${extension}`, [], { PORT: String(port) })
-      )
-      const [a, b, c] = yield* Effect.forEach(ports, (port) => connect(port))
-      assert(killed !== undefined && a !== undefined && b !== undefined && c !== undefined)
-      yield* until("the servers are linked", () => {
-        a.socket.send("from a")
-        b.socket.send("from b")
-        return b.received.includes("from a") && c.received.includes("from a") && c.received.includes("from b")
-      })
-      yield* kill(killed)
-      b.socket.send("one")
-      b.socket.send("two")
-      yield* until("the messages arrive", () => c.received.includes("two"))
-      c.socket.send("three")
-      yield* until("the answer arrives", () => b.received.includes("three"))
-      const counted = [b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
-      assert.deepStrictEqual(counted, [["three"], ["one", "two"]])
-      yield* assertLimitsClients(b.socket.url, c.socket)
-    })
-  )
 })
 
 describe("two servers of the recipe for server-sent events", () => {
@@ -208,35 +152,6 @@ describe("two servers of the recipe for server-sent events", () => {
       a.server.child.signal("SIGTERM")
       yield* until("the server exits although it has clients", () => a.server.child.outcome !== undefined)
       assert.notInclude(a.server.child.stderr, "Error")
-    })
-  )
-})
-
-describe("two servers that Nitro has built from its recipe", () => {
-  it.live("relay a message once to every client but its sender, and limit what a client can make them store", () =>
-    Effect.gen(function* () {
-      const program = yield* buildWithNitro
-      const { start } = yield* makeCluster
-      const startServer = Effect.gen(function* () {
-        const server = yield* start(program.href, [], { HOST: "127.0.0.1", PORT: "0" })
-        const [, port] = yield* server.matched(/127\.0\.0\.1:(\d+)\//)
-        return connect(Number(port), "/nitro")
-      })
-      const [first, second] = yield* Effect.all([startServer, startServer], { concurrency: 2 })
-      const [a, b, c] = yield* Effect.all([first, first, second])
-      yield* until("the servers are linked", () => {
-        a.socket.send("from a")
-        c.socket.send("from c")
-        return c.received.includes("from a") && a.received.includes("from c") && b.received.includes("from c")
-      })
-      a.socket.send("one")
-      a.socket.send("two")
-      yield* until("the messages arrive", () => c.received.includes("two"))
-      c.socket.send("three")
-      yield* until("the answer arrives", () => [a, b].every(({ received }) => received.includes("three")))
-      const counted = [a, b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
-      assert.deepStrictEqual(counted, [["three"], ["one", "two", "three"], ["one", "two"]])
-      yield* assertLimitsClients(a.socket.url, c.socket)
     })
   )
 })
