@@ -1,9 +1,11 @@
 /** Runs the examples for crossws and Nitro, with real WebSocket clients. */
 import { assert, describe, it } from "@effect/vitest"
 import { freePorts } from "@gc/harness/ports"
+import type { Started } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"
+import type * as Scope from "effect/Scope"
 import { buildWithNitro } from "./support/nitro.ts"
 import { extensions, kill, makeCluster } from "./support/recipes.ts"
 import { assertDisconnectsSlowReader } from "./support/slowReader.ts"
@@ -34,6 +36,48 @@ const assertLimitsClients = Effect.fnUntraced(function* (url: string, remote: We
   yield* assertDisconnectsSlowReader(url, [reader.socket, remote], (text) => sender.socket.send(text))
 })
 
+/** The limit for a slow server is reached after `limit` of these messages. One burst stays far below it. */
+const floods = [
+  { kind: "large", text: "x".repeat(500_000), burst: 4, limit: 64 },
+  { kind: "short", text: "x", burst: 1_000, limit: 30_000 }
+] as const
+
+/** Checks that a server disconnects its senders while another server is slow, and that it loses no message that it has accepted. */
+const assertLimitsSlowServer = Effect.fnUntraced(function* (
+  client: ReturnType<typeof connect>,
+  startSlowServer: Effect.Effect<Started, never, Scope.Scope>,
+  { burst, limit, text }: (typeof floods)[number]
+) {
+  const [slow, sender, reader] = yield* Effect.all([startSlowServer, client, client])
+  yield* until("the servers are linked", () => {
+    sender.socket.send("hello")
+    return slow.child.stdout.includes("linked")
+  })
+  sender.socket.send("pause")
+  let [code, accepted] = [0, 0]
+  sender.socket.addEventListener("close", (event) => (code = event.code))
+  reader.socket.addEventListener("message", ({ data }) => (accepted += Number(data === text)))
+  // gc's flow control lets some messages through before the first one has to wait.
+  for (let sent = burst; sent <= 2 * limit; sent += burst) {
+    for (let index = 0; index < burst; index++) sender.socket.send(text)
+    yield* until("the burst is relayed or rejected", () => code !== 0 || accepted === sent)
+    if (code !== 0) break
+  }
+  assert.strictEqual(code, 1013)
+
+  slow.child.type("continue")
+  const tryAgain = Effect.map(client, ({ socket }) => {
+    socket.send("report")
+    return reader.received.includes("report")
+  })
+  yield* until("the server accepts messages again", () => tryAgain, { interval: "100 millis" })
+  const [, read] = yield* slow.matched(/read (\d+) messages/)
+  assert.strictEqual(Number(read), accepted)
+  assert.isAbove(accepted, 0.9 * limit)
+})
+
+const slowServer = new URL("support/slowServer.mjs", import.meta.url).href
+
 describe.each(extensions)("servers that run ws.%s", (extension) => {
   it.live("relay what a client of crossws publishes once, also after one is killed, and limit their clients", () =>
     Effect.gen(function* () {
@@ -58,6 +102,20 @@ describe.each(extensions)("servers that run ws.%s", (extension) => {
       const counted = [b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
       assert.deepStrictEqual(counted, [["three"], ["one", "two"]])
       yield* assertLimitsClients(b.socket.url, c.socket)
+    })
+  )
+
+  const startServer = Effect.gen(function* () {
+    const { start } = yield* makeCluster
+    const [port = 0] = yield* Effect.promise(() => freePorts(1, "::"))
+    const server = yield* start(`../crossws/ws.${extension}`, [], { PORT: String(port) })
+    return { port, server, start }
+  })
+
+  it.live.each(floods)("disconnect a sender of $kind messages while another server is slow", (flood) =>
+    Effect.gen(function* () {
+      const { port, start } = yield* startServer
+      yield* assertLimitsSlowServer(connect(port), start(slowServer, ["crossws"]), flood)
     })
   )
 })
@@ -86,6 +144,7 @@ describe("two servers that Nitro has built from its recipe", () => {
       yield* until("the answer arrives", () => [a, b].every(({ received }) => received.includes("three")))
       const counted = [a, b, c].map(({ received }) => received.filter((text) => !String(text).startsWith("from")))
       assert.deepStrictEqual(counted, [["three"], ["one", "two", "three"], ["one", "two"]])
+      yield* Effect.scoped(assertLimitsSlowServer(first, start(slowServer, ["chat"]), floods[0]))
       yield* assertLimitsClients(a.socket.url, c.socket)
     })
   )
