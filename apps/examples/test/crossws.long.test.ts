@@ -6,6 +6,8 @@ import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"
 import type * as Scope from "effect/Scope"
+import { once } from "node:events"
+import { createConnection } from "node:net"
 import { buildWithNitro } from "./support/nitro.ts"
 import { extensions, kill, makeCluster } from "./support/recipes.ts"
 import { assertDisconnectsSlowReader } from "./support/slowReader.ts"
@@ -34,6 +36,15 @@ const assertLimitsClients = Effect.fnUntraced(function* (url: string, remote: We
   yield* until("the message is rejected or relayed", () => code !== 0 || reader.received.length > 0)
   assert.strictEqual(code, 1009)
   yield* assertDisconnectsSlowReader(url, [reader.socket, remote], (text) => sender.socket.send(text))
+})
+
+/** Asks for a WebSocket with a `Host` header that crossws refuses. Returns the socket once the request is sent. */
+const sendRefusedUpgrade = Effect.fnUntraced(function* (port: number) {
+  const socket = createConnection(port, "127.0.0.1").on("error", () => {})
+  yield* Effect.addFinalizer(() => Effect.sync(() => socket.destroy()))
+  const request = "GET / HTTP/1.1\r\nHost: [\r\nConnection: upgrade\r\nUpgrade: websocket\r\n\r\n"
+  yield* Effect.promise(() => new Promise((resolve) => socket.write(request, resolve)))
+  return socket
 })
 
 /** The limit for a slow server is reached after `limit` of these messages. One burst stays far below it. */
@@ -111,6 +122,29 @@ describe.each(extensions)("servers that run ws.%s", (extension) => {
     const server = yield* start(`../crossws/ws.${extension}`, [], { PORT: String(port) })
     return { port, server, start }
   })
+
+  it.live("keep serving after a refused client has reset its connection", () =>
+    Effect.gen(function* () {
+      const { port, server } = yield* startServer
+      const reader = yield* connect(port)
+      const patient = yield* sendRefusedUpgrade(port)
+      assert.match(String(yield* Effect.promise(() => once(patient, "data"))), /^HTTP\/1\.1 [45]/)
+
+      // While the server is paused, the reset arrives before it can write its refusal.
+      server.child.signal("SIGSTOP")
+      const impatient = yield* sendRefusedUpgrade(port)
+      yield* Effect.promise(() => once(impatient.resetAndDestroy(), "close"))
+      server.child.signal("SIGCONT")
+
+      const relay = Effect.gen(function* () {
+        const sender = yield* connect(port)
+        sender.socket.send("hello")
+        yield* until("the message arrives", () => reader.received.includes("hello"))
+      })
+      yield* Effect.race(relay, server.ended)
+      assert.isUndefined(server.child.outcome, server.child.stderr)
+    })
+  )
 
   it.live.each(floods)("disconnect a sender of $kind messages while another server is slow", (flood) =>
     Effect.gen(function* () {
