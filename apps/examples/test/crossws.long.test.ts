@@ -10,7 +10,7 @@ import { once } from "node:events"
 import { createConnection } from "node:net"
 import { buildWithNitro } from "./support/nitro.ts"
 import { extensions, kill, makeCluster } from "./support/recipes.ts"
-import { assertDisconnectsSlowReader } from "./support/slowReader.ts"
+import { assertDisconnectsSlowReaders } from "./support/slowReader.ts"
 
 /** A WebSocket client, once its server listens. */
 const connect = (port: number, path = "/") =>
@@ -25,7 +25,7 @@ const connect = (port: number, path = "/") =>
     ({ socket }) => Effect.sync(() => socket.close())
   ).pipe(Effect.retry({ schedule: Schedule.spaced("100 millis"), times: 600 }))
 
-/** Checks that the server disconnects a client whose message is too large, and one that has stopped reading. `remote` is on another server. */
+/** Checks that a client is disconnected if its message is too large, or if it stops reading here or on the server of `remote`. */
 const assertLimitsClients = Effect.fnUntraced(function* (url: string, remote: WebSocket) {
   const { pathname, port } = new URL(url)
   const client = connect(Number(port), pathname)
@@ -35,7 +35,7 @@ const assertLimitsClients = Effect.fnUntraced(function* (url: string, remote: We
   large.socket.send("x".repeat(1_000_001))
   yield* until("the message is rejected or relayed", () => code !== 0 || reader.received.length > 0)
   assert.strictEqual(code, 1009)
-  yield* assertDisconnectsSlowReader(url, [reader.socket, remote], (text) => sender.socket.send(text))
+  yield* assertDisconnectsSlowReaders([url, remote.url], [reader.socket, remote], (text) => sender.socket.send(text))
 })
 
 /** Asks for a WebSocket with a `Host` header that crossws refuses. Returns the socket once the request is sent. */

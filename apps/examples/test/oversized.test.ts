@@ -5,7 +5,7 @@ import * as Effect from "effect/Effect"
 import { connect } from "node:net"
 import { linesOf } from "./support/http.ts"
 import { extensions, makeCluster } from "./support/recipes.ts"
-import { assertDisconnectsSlowReader } from "./support/slowReader.ts"
+import { assertDisconnectsSlowReaders } from "./support/slowReader.ts"
 
 describe.each(extensions)("gateway.%s", (extension) => {
   it.live("disconnects and logs a client whose line is too long, and accepts many lines that just fit", () =>
@@ -87,7 +87,7 @@ describe("the socket.io chat", () => {
       assert.notInclude(server.child.stderr, "RangeError")
 
       const { socket } = yield* attach
-      yield* assertDisconnectsSlowReader(url, [socket], (text) => socket.send(`42["say","${text}"]`), "40")
+      yield* assertDisconnectsSlowReaders([url], [socket], (text) => socket.send(`42["say","${text}"]`), "40")
       yield* server.said("stopped reading")
     })
   )
