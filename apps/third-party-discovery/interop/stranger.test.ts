@@ -300,6 +300,47 @@ describe("an app that follows the manual from Install to an image", { timeout: 6
   })
 })
 
+describe("a pnpm workspace that keeps the tarballs", { timeout: 600_000 }, () => {
+  const section = sectionOf("install.md", "As tarballs")
+  const members = ["lib", "api"]
+
+  const makeWorkspace = (name: string) => {
+    const workspace = makeFolder(name)
+    writeFileSync(join(workspace, "package.json"), JSON.stringify({ name: "shop", private: true }))
+    writeFileSync(join(workspace, "pnpm-workspace.yaml"), `packages: ${JSON.stringify(members)}`)
+    for (const member of members) {
+      mkdirSync(join(workspace, member))
+      writeFileSync(join(workspace, member, "package.json"), JSON.stringify({ name: member }))
+    }
+    const [core = ""] = tarballsOf("core")
+    cpSync(core, join(workspace, "vendor/gc", basename(core)))
+    return workspace
+  }
+
+  it("has one copy of gc in its image, if it follows the advice for workspaces", async () => {
+    const workspace = makeWorkspace("workspace")
+    const add = /`(pnpm add \S+\.tgz)`/.exec(section)?.[1]?.replace("VERSION", "*")
+    assert.isDefined(add)
+    for (const member of members)
+      await run(join(workspace, member), 180, "sh", "-c", `${add} effect@4.1.0 --store-dir ../../store`)
+    const { workdir } = await buildImage(workspace, mkdtempSync(join(place, "image-")), "pnpm")
+    const [ofLib, ofApi] = members.map((member) => realpathSync(join(workdir, member, "node_modules/@gc/core")))
+    assert.strictEqual(ofLib, ofApi)
+  })
+
+  it("isn't changed by the commands for a single project, if its root doesn't depend on gc", async () => {
+    const workspace = makeWorkspace("untouched workspace")
+    const read = () => [
+      readdirSync(join(workspace, "vendor/gc")),
+      readFileSync(join(workspace, "package.json"), "utf8")
+    ]
+    const before = read()
+    // A shell's prompt goes on after a command has failed.
+    await follow(workspace, copyTarballs(), `set +e\n${blocksOf(section).at(-1)}true`)
+    assert.deepStrictEqual(read(), before)
+  })
+})
+
 /** An Effect program that prints the events of the cluster that `layer` provides. */
 const withEffect = (layer: string) => `
 import { Cluster, Discovery, Program } from "@gc/core"
