@@ -302,15 +302,15 @@ describe("an app that follows the manual from Install to an image", { timeout: 6
 
 describe("a pnpm workspace that keeps the tarballs", { timeout: 600_000 }, () => {
   const section = sectionOf("install.md", "As tarballs")
-  const members = ["lib", "api"]
+  const members = ["packages/lib", "packages/api"]
 
   const makeWorkspace = (name: string) => {
     const workspace = makeFolder(name)
     writeFileSync(join(workspace, "package.json"), JSON.stringify({ name: "shop", private: true }))
     writeFileSync(join(workspace, "pnpm-workspace.yaml"), `packages: ${JSON.stringify(members)}`)
     for (const member of members) {
-      mkdirSync(join(workspace, member))
-      writeFileSync(join(workspace, member, "package.json"), JSON.stringify({ name: member }))
+      mkdirSync(join(workspace, member), { recursive: true })
+      writeFileSync(join(workspace, member, "package.json"), JSON.stringify({ name: basename(member) }))
     }
     const [core = ""] = tarballsOf("core")
     cpSync(core, join(workspace, "vendor/gc", basename(core)))
@@ -322,7 +322,7 @@ describe("a pnpm workspace that keeps the tarballs", { timeout: 600_000 }, () =>
     const add = /`(pnpm add \S+\.tgz)`/.exec(section)?.[1]?.replace("VERSION", "*")
     assert.isDefined(add)
     for (const member of members)
-      await run(join(workspace, member), 180, "sh", "-c", `${add} effect@4.1.0 --store-dir ../../store`)
+      await run(join(workspace, member), 180, "sh", "-c", `${add} effect@4.1.0 --store-dir ../../../store`)
     const { workdir } = await buildImage(workspace, mkdtempSync(join(place, "image-")), "pnpm")
     const [ofLib, ofApi] = members.map((member) => realpathSync(join(workdir, member, "node_modules/@gc/core")))
     assert.strictEqual(ofLib, ofApi)
