@@ -9,7 +9,7 @@ const cluster = await join({
 const chat = cluster.channel("chat")
 const peers = new Set()
 
-/** The number of bytes that may wait for one client, or for the other servers. Without a limit, they could fill the memory. */
+/** The number of characters that may wait for one client, or for the other servers. Without a limit, they could fill the memory. */
 const maxBacklog = 32_000_000
 let unsent = 0
 
