@@ -20,6 +20,7 @@ process.stdout.write(`${(await pack(published, destination)).join("\n")}\n`)
 const otherVersions = new Set()
 for (const file of readdirSync(destination)) {
   const [version] = /(?<=-)\d+\.\d+\.\d+.*(?=\.tgz$)/.exec(file) ?? []
+  if (version === undefined) continue
   const owner = published.find(({ manifest }) => tarballOf({ name: manifest.name, version }) === file)
   if (owner !== undefined && owner.manifest.version !== version) otherVersions.add(version)
 }

@@ -17,13 +17,15 @@ const packBeside = (...files) => {
   const { status, stderr } = spawnSync(process.execPath, [script, folder], { encoding: "utf8" })
   expect(status, stderr).toBe(0)
   expect(readdirSync(folder)).toEqual(expect.arrayContaining([...files, `gc-node-${version}.tgz`]))
-  return stderr
+  return stderr.replace(folder, "FOLDER")
 }
 
 describe("packing into a folder", () => {
   it("warns once of each other version of gc that is there", () => {
     const files = ["gc-core-0.4.5.tgz", "gc-node-0.4.5.tgz", "gc-socket.io-adapter-99.0.0-rc.1.tgz"]
-    expect(packBeside(...files).match(/\d+\.\d+\.\d+(-rc\.1)?/g)).toEqual(["0.4.5", "99.0.0-rc.1"])
+    const warning = packBeside(...files)
+    expect(warning.match(/\d+\.\d+\.\d+(-rc\.1)?/g)).toEqual(["0.4.5", "99.0.0-rc.1"])
+    expect(warning).toMatch(/FOLDER.*delete/)
   })
 
   it("doesn't warn of the same version, or of someone else's package", () => {
