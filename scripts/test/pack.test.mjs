@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process"
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { describe, expect, it, onTestFinished } from "vitest"
+import { assert, describe, expect, it, onTestFinished } from "vitest"
 import { root } from "../shared/bootstrap.mjs"
 import { readManifest } from "../shared/sources.mjs"
 
@@ -15,7 +15,7 @@ const packBeside = (...files) => {
   for (const file of files) writeFileSync(join(folder, file), "")
   const script = join(root, "scripts/publish/pack.mjs")
   const { status, stderr } = spawnSync(process.execPath, [script, folder], { encoding: "utf8" })
-  expect(status, stderr).toBe(0)
+  assert.strictEqual(status, 0, stderr)
   expect(readdirSync(folder)).toEqual(expect.arrayContaining([...files, `gc-node-${version}.tgz`]))
   return stderr.replace(folder, "FOLDER")
 }
