@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import type * as Discovery from "@gc/core/Discovery"
 import * as Dns from "@gc/discovery-dns"
-import { a, answer, failing, type Handler, dnsServer, ptr, silent, zone } from "@gc/harness/dnsServer"
+import { a, aaaa, answer, failing, type Handler, dnsServer, ptr, silent, zone } from "@gc/harness/dnsServer"
 import type { Answer } from "dns-packet"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
@@ -36,6 +36,15 @@ describe("A and AAAA records", () => {
       assert.deepStrictEqual(yield* findPeers({ ...options, type: ["A"], basename: undefined }), [
         "ws://10.0.0.1:80",
         "ws://10.0.0.2:80"
+      ])
+    })
+  )
+
+  it.live("name a peer after the usual spelling of an IPv6 address with two runs of zeros", () =>
+    Effect.gen(function* () {
+      const { address } = yield* serving([aaaa("web.shop", "fd00:0:0:1:0:0:0:5")])
+      assert.deepStrictEqual(yield* findPeers({ domain: "web.shop", servers: [address], basename: "web" }), [
+        "web@[fd00:0:0:1::5] at tcp://[fd00:0:0:1::5]:4370"
       ])
     })
   )

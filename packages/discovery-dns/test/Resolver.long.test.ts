@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { Resolver } from "@gc/discovery-dns"
 import { a, aaaa, answer, cname, failing, message, dnsServer, silent, srv, zone } from "@gc/harness/dnsServer"
 import { until } from "@gc/harness/until"
+import { zeroPatterns } from "@gc/harness/zeroPatterns"
 import { TRUNCATED_RESPONSE } from "dns-packet"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
@@ -67,6 +68,26 @@ describe("an answer", () => {
       const server = yield* dnsServer(zone([aaaa("web.shop", "fd00::1")]), "::1")
       const resolver = yield* using([server.address])
       assert.deepStrictEqual((yield* resolver.resolve("web.shop", "AAAA")).records, ["fd00::1"])
+    })
+  )
+})
+
+describe("an IPv6 address", () => {
+  it.live("is spelled as in RFC 5952 for every pattern of zero groups, as an answer and as an additional record", () =>
+    Effect.gen(function* () {
+      const records = [
+        srv("_gc._tcp.web.shop", "web.shop", 4370),
+        ...zeroPatterns.map(({ full }) => aaaa("web.shop", full))
+      ]
+      const server = yield* dnsServer(zone(records, { addsTargets: true }))
+      const resolver = yield* using([server.address])
+      const expected = zeroPatterns.map(({ canonical }) => canonical)
+      assert.deepStrictEqual((yield* resolver.resolve("web.shop", "AAAA")).records, expected)
+      const { additional } = yield* resolver.resolve("_gc._tcp.web.shop", "SRV")
+      assert.deepStrictEqual(
+        additional.map(({ address }) => address),
+        expected
+      )
     })
   )
 })

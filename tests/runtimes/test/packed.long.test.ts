@@ -1,6 +1,8 @@
 /** What every commit has to do on Bun and Deno. interop/matrix.test.ts tries the rest. */
+import { aaaa, dnsServer, zone } from "@gc/harness/dnsServer"
 import { inside, ipBatch, makeNamespace, unavailable } from "@gc/harness/namespaces"
 import { allRuntimes, executables, inRuntime } from "@gc/harness/runtimes"
+import { zeroPatterns } from "@gc/harness/zeroPatterns"
 import * as Effect from "effect/Effect"
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -60,6 +62,19 @@ describe.for(allRuntimes)("a socket on %s", (runtime) => {
     )
     const { stderr, stdout } = await startIn(project, inRuntime(runtime, join(project, "chunks.mjs"), ...files)).ended
     expect(stdout + stderr).toMatch(/^0 of \d+ chunks share their buffer$/m)
+  })
+})
+
+describe.for(["bun", "deno"] as const)("the DNS resolver on %s", (runtime) => {
+  it("spells an IPv6 address as in RFC 5952 for every pattern of zero groups", async () => {
+    const records = zeroPatterns.map(({ full }) => aaaa("web.shop", full))
+    const lookUp = Effect.flatMap(dnsServer(zone(records)), ({ address }) =>
+      Effect.promise(
+        () => startIn(project, inRuntime(runtime, join(project, "resolve.mjs"), address, "web.shop.")).ended
+      )
+    )
+    const { stderr, stdout } = await Effect.runPromise(Effect.scoped(lookUp))
+    expect(stdout.trim().split("\n"), `${stderr}`).toEqual(zeroPatterns.map(({ canonical }) => canonical))
   })
 })
 
