@@ -79,13 +79,15 @@ describe("a DNS response", () => {
     assert.strictEqual(decodeResponse(bytes, id, wanted), mismatch)
   })
 
-  it.each([1, 4])(
-    "is accepted as a bare header with code %d, by which a server reports that it did not understand the query",
-    (rcode) => {
+  it("is accepted as a bare header with the right id, but only for FORMERR, SERVFAIL, NOTIMP and REFUSED", () => {
+    for (let rcode = 0; rcode < 16; rcode++) {
       const bytes = encode({ type: "response", id: 7, flags: rcode })
-      assert.deepInclude(decodeResponse(bytes, 7, question) as object, { rcode, answers: [] })
+      const read = decodeResponse(bytes, 7, question)
+      if ([1, 2, 4, 5].includes(rcode)) assert.deepInclude(read as object, { rcode, answers: [] })
+      else assert.strictEqual(read, "question", rcodeText(rcode))
+      assert.strictEqual(decodeResponse(bytes, 8, question), "id")
     }
-  )
+  })
 
   it.each([12 + 14, response.length - 2, response.length])(
     "is recognised as truncated if it has the flag and ends after %d bytes",

@@ -1,6 +1,17 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Resolver } from "@gc/discovery-dns"
-import { a, aaaa, answer, failing, message, type DnsServer, dnsServer, silent, zone } from "@gc/harness/dnsServer"
+import {
+  a,
+  aaaa,
+  answer,
+  failing,
+  type Handler,
+  message,
+  type DnsServer,
+  dnsServer,
+  silent,
+  zone
+} from "@gc/harness/dnsServer"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
@@ -93,6 +104,49 @@ describe("several servers", () => {
         servers.map(({ queries }) => queries.length),
         [3, 3]
       )
+    })
+  )
+})
+
+describe("a response without the question", () => {
+  const bare =
+    (rcode: number, answers: typeof web = []): Handler =>
+    (query) => [{ bytes: message(query, { rcode, answers, questions: [], edns: false }) }]
+
+  it.live.each([
+    [2, "SERVFAIL"],
+    [5, "REFUSED"]
+  ] as const)("is reported for code %d, and the next server is queried without a wait", ([rcode, text]) =>
+    Effect.gen(function* () {
+      const [bad, good] = [yield* dnsServer(bare(rcode)), yield* dnsServer(zone(web))]
+      const reason = yield* reasonOf((yield* using([bad.address])).resolve("web.shop", "A"))
+      assert.deepInclude(reason, { _tag: "ServerFailure", server: bad.address, rcode: text })
+      // A resolver that waited for the first server would outlast the test.
+      const resolver = yield* using([bad.address, good.address], { patience: "1 hour", lookupTimeout: "3 hours" })
+      assert.deepInclude(yield* resolver.resolve("web.shop", "A"), { records: ["10.0.0.1"], server: good.address })
+    })
+  )
+
+  it.live("supplies no records and doesn't prove that the name is missing, whatever its code", () =>
+    Effect.gen(function* () {
+      const server = yield* dnsServer(silent)
+      for (let rcode = 0; rcode < 16; rcode++) {
+        for (const answers of [[], [a("web.shop", "10.6.6.6")]]) {
+          // The genuine response follows, and counts if the first one is ignored.
+          server.handle = (query) => [...bare(rcode, answers)(query), ...zone(web)(query)]
+          const result = yield* Effect.result((yield* using([server.address])).resolve("web.shop", "A"))
+          const seen = Result.isSuccess(result) ? result.success.records.join() : result.failure.reason._tag
+          assert.oneOf(seen, ["10.0.0.1", "ServerFailure"], `code ${rcode} with ${answers.length} records`)
+        }
+      }
+    })
+  )
+
+  it.live("fails the lookup if it refuses one search domain, and the name is missing in the others", () =>
+    Effect.gen(function* () {
+      const server = yield* dnsServer((query) => (query.name === "web.shop" ? bare(5, web) : zone([]))(query))
+      const resolver = yield* using([server.address], { search: ["shop", "test"] })
+      assert.deepInclude(yield* reasonOf(resolver.resolve("web", "A")), { rcode: "REFUSED" })
     })
   )
 })
