@@ -266,6 +266,20 @@ describe("the registration of a node", () => {
     }).pipe(Effect.provide(layer))
   })
 
+  it.live("advises another port if epmd closes it without a response, which a failed lookup doesn't", () => {
+    const { layer, lines } = logs()
+    return Effect.gen(function* () {
+      const epmd = yield* fakeEpmd
+      epmd.respond = () => Buffer.alloc(0)
+      const lookups = yield* run(yield* Epmd.make({ port: epmd.port }), context)
+      yield* until("it has tried again", () => epmd.requests.Alive2 > 2 && lookups.length > 0)
+      assert.lengthOf(lines, 1)
+      assert.match(lines[0]!, /^cannot register this node .*ERL_EPMD_PORT/)
+      assert.include(lookups[0], "the connection closed")
+      assert.notInclude(lookups[0], "ERL_EPMD_PORT")
+    }).pipe(Effect.provide(layer))
+  })
+
   it.live("is kept after the single lookup that an infinite interval allows", () =>
     Effect.gen(function* () {
       const { port } = yield* Daemon.serve({ host, port: 0 })
