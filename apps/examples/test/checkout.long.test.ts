@@ -1,26 +1,11 @@
 /** Runs the order with a compensation from the guide to workflows. */
-import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import { assert, describe, it } from "@effect/vitest"
-import { Cluster } from "@gc/core"
-import * as Static from "@gc/discovery-static"
-import * as EffectCluster from "@gc/effect-cluster"
 import { logTo } from "@gc/harness/logs"
 import { until } from "@gc/harness/until"
-import * as Tcp from "@gc/transport-tcp"
 import { Effect, Fiber, Layer, References, Result } from "effect"
-import { ClusterWorkflowEngine } from "effect/cluster"
 import { importInProject } from "./support/project.ts"
 import { codeOf } from "./support/snippets.ts"
-
-const EngineLive = ClusterWorkflowEngine.layer.pipe(
-  Layer.provide(EffectCluster.layer({ shardingConfig: { shardsPerGroup: 1 } })),
-  Layer.provide(Cluster.layer({ cluster: "shop", cookie: `hex:${"5a".repeat(32)}` })),
-  Layer.provide([
-    Static.layer([]),
-    Tcp.layer({ host: "127.0.0.1", port: 0 }),
-    SqliteClient.layer({ filename: ":memory:" })
-  ])
-)
+import { EngineLive } from "./support/workflowEngine.ts"
 
 const page = codeOf("docs/guides/workflows.md", "ts").find((code) => code.includes("CheckoutLive")) ?? ""
 
