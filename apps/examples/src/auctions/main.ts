@@ -30,9 +30,14 @@ const DatabaseLive = Layer.unwrap(
   Effect.map(
     Config.option(Config.Redacted("DATABASE_URL")),
     (url): Layer.Layer<SqlClient.SqlClient, SqlError.SqlError> =>
-      // A stored message that the client refuses to read would block all the others.
       Option.isSome(url)
-        ? PgClient.layer({ url: url.value, maxMessageSize: 2 ** 30 })
+        ? PgClient.layer({
+            url: url.value,
+            // A stored message that the client refuses to read would block all the others.
+            maxMessageSize: 2 ** 30,
+            // After a switchover, old connections can lead to a read-only standby.
+            connectionTTL: "30 seconds"
+          })
         : SqliteClient.layer({ filename: "auctions.sqlite" })
   )
 )
