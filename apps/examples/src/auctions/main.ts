@@ -35,7 +35,7 @@ const DatabaseLive = Layer.unwrap(
             url: url.value,
             // A stored message that the client refuses to read would block all the others.
             maxMessageSize: 2 ** 30,
-            // After a switchover, old connections can lead to a read-only standby.
+            // After a switchover, the pool could otherwise stay on a read-only standby.
             connectionTTL: "30 seconds"
           })
         : SqliteClient.layer({ filename: "auctions.sqlite" })
