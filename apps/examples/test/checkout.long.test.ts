@@ -4,14 +4,12 @@ import { logTo } from "@gc/harness/logs"
 import { until } from "@gc/harness/until"
 import { Effect, Fiber, Layer, References, Result } from "effect"
 import { importInProject } from "./support/project.ts"
-import { codeOf } from "./support/snippets.ts"
 import { EngineLive } from "./support/workflowEngine.ts"
-
-const page = codeOf("docs/guides/workflows.md", "ts").find((code) => code.includes("CheckoutLive")) ?? ""
+import { blockWith, helpers } from "./support/workflowsGuide.ts"
 
 /** Starts a node with a shop whose order is cancelled during the step `cancelledIn`. A step throws while it is in `broken`. */
 const startShop = Effect.fnUntraced(function* (cancelledIn: string) {
-  const { Checkout, CheckoutLive, Shop } = yield* importInProject(page.replace("5 seconds", "20 millis"))
+  const { Checkout, CheckoutLive, Shop } = yield* importInProject(blockWith("CheckoutLive"), helpers)
   const done: Array<string> = []
   const errors: Array<string> = []
   const broken = new Set<string>()

@@ -1,34 +1,172 @@
 /** Runs the payroll from the guide to workflows. */
 import { assert, describe, it } from "@effect/vitest"
 import { logTo } from "@gc/harness/logs"
-import { Effect, Layer } from "effect"
+import { until } from "@gc/harness/until"
+import { Effect, Exit, Latch, Layer } from "effect"
 import { importInProject } from "./support/project.ts"
-import { codeOf } from "./support/snippets.ts"
 import { EngineLive } from "./support/workflowEngine.ts"
+import { blockWith, type Edit, edited, helpers } from "./support/workflowsGuide.ts"
 
-const page = codeOf("docs/guides/workflows.md", "ts").find((code) => code.includes("PayrollLive")) ?? ""
+const everything = ["paid ada", "paid bob", "paid eve", "closed May"]
+
+/** A shortened timer is still stored, so the body runs again after it. */
+const shorten = (duration: string): Edit => [`"${duration}"`, '"200 millis", inMemoryThreshold: 0']
+
+/** Runs the test's `app.before` at the start of an activity's work. */
+const hook = (work: string): Edit => [work, `Effect.andThen(app.before, ${work})`]
+const pay = "Effect.log(`paid ${user}`)"
+const close = "Effect.log(`closed ${month}`)"
+
+/** Starts a node with the edited payroll. The edits can use `app`, which stands for the reader's own code. */
+const startPayroll = Effect.fnUntraced(function* (edits: ReadonlyArray<Edit>, app: object = {}) {
+  const guide = yield* importInProject('export * from "./payroll.ts"\nexport * from "./status.ts"', {
+    ...helpers,
+    "payroll.ts": `${edited(blockWith("PayrollLive"), [shorten("2 minutes"), ...edits])}\nexport const app = {}`,
+    "status.ts": blockWith("statusOf")
+  })
+  Object.assign(guide.app, app)
+  const lines: Array<string> = []
+  const App: Layer.Layer<never> = guide.PayrollLive.pipe(
+    Layer.provideMerge(EngineLive),
+    Layer.provideMerge(logTo(lines))
+  )
+  const services = yield* Layer.build(App)
+  const run = <A = void>(effect: Effect.Effect<A>) => Effect.provide(effect, services)
+  const status = run<string>(guide.statusOf("May"))
+  return {
+    start: run(guide.Payroll.execute({ month: "May" }, { discard: true })),
+    answer: (value: boolean) => run(guide.answer("May", value)),
+    status,
+    untilStatus: (expected: string) =>
+      until(
+        `the status is "${expected}"`,
+        () => Effect.map(status, (actual) => actual === expected),
+        () => lines
+      ),
+    /** Waits for the payroll to succeed, and returns what it has done. */
+    finish: Effect.map(run(guide.Payroll.execute({ month: "May" })), () =>
+      lines.filter((line) => /^(paid|closed) /.test(line))
+    )
+  }
+})
 
 describe("the payroll in the guide to workflows", () => {
-  it.live.each([
-    { does: "pays everyone once after an approval", timer: "2 minutes", value: true, paid: ["ada", "bob", "eve"] },
-    { does: "pays nobody if its deadline passes", timer: "2 days", value: undefined, paid: [] }
-  ])("$does, and cleans up once at the end", ({ paid, timer, value }) =>
+  it.live("pays everyone once after an approval, and cleans up once at the end", () =>
     Effect.gen(function* () {
-      // The shortened timer is still stored, so the body runs again after it.
-      const code = page.replace(`"${timer}"`, '"200 millis", inMemoryThreshold: 0')
-      const { answer, Payroll, PayrollLive } = yield* importInProject(code)
-      const lines: Array<string> = []
-      const App: Layer.Layer<never> = PayrollLive.pipe(Layer.provideMerge(EngineLive), Layer.provideMerge(logTo(lines)))
-      const steps: Array<Effect.Effect<void>> = [
-        Payroll.execute({ month: "May" }, { discard: true }),
-        value === undefined ? Effect.void : answer("May", value),
-        Payroll.execute({ month: "May" })
-      ]
-      yield* Effect.provide(Effect.all(steps), App)
-      assert.deepStrictEqual(
-        lines.filter((line) => /^(paid|closed) /.test(line)),
-        [...paid.map((user) => `paid ${user}`), "closed May"]
-      )
+      const { answer, finish, start } = yield* startPayroll([])
+      yield* start
+      yield* answer(true)
+      assert.deepStrictEqual(yield* finish, everything)
+    })
+  )
+
+  it.live("pays nobody if its deadline passes, and cleans up once at the end", () =>
+    Effect.gen(function* () {
+      const { finish } = yield* startPayroll([shorten("2 days")])
+      assert.deepStrictEqual(yield* finish, ["closed May"])
+    })
+  )
+
+  it.live.each([
+    { step: "a payment", work: pay },
+    { step: "its clean-up", work: close }
+  ])("succeeds if $step throws at first", ({ work }) =>
+    Effect.gen(function* () {
+      let attempts = 0
+      const before = Effect.sync(() => assert.isAbove(++attempts, 2, "the connection broke"))
+      const { answer, finish } = yield* startPayroll([hook(work)], { before })
+      yield* answer(true)
+      assert.deepStrictEqual(yield* finish, everything)
+      assert.isAbove(attempts, 2)
+    })
+  )
+})
+
+describe("the status in the guide to workflows", () => {
+  it.live("follows a payroll from before its start to its success", () =>
+    Effect.gen(function* () {
+      const [isPaying, mayPay] = [yield* Latch.make(), yield* Latch.make()]
+      const before = Effect.andThen(isPaying.open, mayPay.await)
+      const { answer, finish, start, status, untilStatus } = yield* startPayroll([hook(pay)], { before })
+      assert.strictEqual(yield* status, "running or unknown")
+      yield* start
+      yield* untilStatus("waiting")
+      yield* answer(true)
+      yield* isPaying.await
+      assert.strictEqual(yield* status, "running or unknown")
+      yield* mayPay.open
+      yield* finish
+      assert.strictEqual(yield* status, "succeeded")
+    })
+  )
+
+  it.live("reports a payroll as failed if its clean-up throws and doesn't retry", () =>
+    Effect.gen(function* () {
+      const { answer, finish, status } = yield* startPayroll([[`retried(${close})`, 'Effect.die("broken")']])
+      yield* answer(false)
+      assert.isTrue(Exit.isFailure(yield* Effect.exit(finish)))
+      assert.strictEqual(yield* status, "failed")
+    })
+  )
+})
+
+describe("the strict deadline in the guide to workflows", () => {
+  /** The guide's first and third steps. The second is `save` below. */
+  const steps: ReadonlyArray<Edit> = [
+    [
+      "const timer =",
+      `const dueAt = yield* Activity.make({ name: "Due", success: Schema.Number, execute: app.dueAt })
+      const timer =`
+    ],
+    ["const isApproved = yield*", "yield*"],
+    [
+      "if (!isApproved)",
+      `const isApproved = yield* Activity.make({
+        name: "ReadAnswer",
+        success: Schema.Boolean,
+        execute: retried(Effect.map(app.read, (row) => row !== undefined && row.savedAt <= dueAt && row.value))
+      })
+      if (!isApproved)`
+    ]
+  ]
+
+  /** The app's clock counts days, and only the test moves it. The timer is separate, so each test can choose the race's winner. */
+  const startStrict = Effect.fnUntraced(function* (edits: ReadonlyArray<Edit>) {
+    const clock = { day: 0 }
+    let row: { value: boolean; savedAt: number } | undefined
+    const app = { dueAt: Effect.sync(() => clock.day + 2), read: Effect.sync(() => row) }
+    const save = (value: boolean) => void (row ??= { value, savedAt: clock.day })
+    return { ...(yield* startPayroll([...steps, ...edits], app)), clock, save }
+  })
+
+  it.live.each([
+    { does: "accepts a timely answer that wins the race", day: 1, done: everything },
+    { does: "rejects a late answer that wins the race", day: 3, done: ["closed May"] }
+  ])("$does", ({ day, done }) =>
+    Effect.gen(function* () {
+      const { answer, clock, finish, save, start, untilStatus } = yield* startStrict([])
+      yield* start
+      yield* untilStatus("waiting")
+      clock.day = day
+      save(true)
+      yield* answer(true)
+      assert.deepStrictEqual(yield* finish, done)
+    })
+  )
+
+  it.live("accepts a timely answer although the timer wins the race", () =>
+    Effect.gen(function* () {
+      const { finish, save } = yield* startStrict([shorten("2 days")])
+      // The answer is never sent, as if its process had died after saving it.
+      save(true)
+      assert.deepStrictEqual(yield* finish, everything)
+    })
+  )
+
+  it.live("pays nobody without an answer", () =>
+    Effect.gen(function* () {
+      const { finish } = yield* startStrict([shorten("2 days")])
+      assert.deepStrictEqual(yield* finish, ["closed May"])
     })
   )
 })

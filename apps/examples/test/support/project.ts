@@ -21,9 +21,9 @@ const saveProject = Effect.fnUntraced(function* (files: Readonly<Record<string, 
 export const startProject = (files: Readonly<Record<string, string>>, env: Readonly<Record<string, string>> = {}) =>
   Effect.flatMap(saveProject(files), (cwd) => start(node("main.ts"), { cwd, env: { HOME: cwd, ...env } }))
 
-/** Saves the code in a reader's project, and imports it into this process. */
-export const importInProject = (code: string) =>
-  Effect.flatMap(saveProject({ "main.ts": code }), (cwd) =>
+/** Saves the code in a reader's project, beside the files that it imports, and imports it into this process. */
+export const importInProject = (code: string, files: Readonly<Record<string, string>> = {}) =>
+  Effect.flatMap(saveProject({ ...files, "main.ts": code }), (cwd) =>
     Effect.promise(() => import(pathToFileURL(join(cwd, "main.ts")).href))
   )
 
