@@ -1,3 +1,4 @@
+import { limits } from "@gc/core/protocol"
 import type { Connection, Transport } from "@gc/core/Transport"
 import type * as Clock from "effect/Clock"
 import * as Duration from "effect/Duration"
@@ -35,4 +36,11 @@ export const stalling = (
       ...listener,
       accept: Effect.map(listener.accept, (it) => stalled(it, clock, delaysOf(false)))
     }))
+})
+
+/** Until its scope closes, every link counts as worn out, so that nodes dial a replacement. */
+export const wornOut = Effect.suspend(() => {
+  const before = limits.renewAfterBytes
+  const set = (renewAfterBytes: number) => Effect.sync(() => Object.assign(limits, { renewAfterBytes }))
+  return Effect.acquireRelease(set(1), () => set(before))
 })

@@ -38,7 +38,8 @@ const linkFrames: { readonly [Tag in protocol.LinkFrame["_tag"]]: fc.Arbitrary<p
   Suspect: tagged("Suspect", { instance }),
   MorePeers: tagged("MorePeers", { peers }),
   Unanswered: tagged("Unanswered", { instance, silenceMs: u32 }),
-  PeersDigest: tagged("PeersDigest", { digest: v.hex(16) })
+  PeersDigest: tagged("PeersDigest", { digest: v.hex(16) }),
+  Position: tagged("Position", { number: fc.maxSafeNat(), first: fc.maxSafeNat() })
 }
 
 export const identities: fc.Arbitrary<protocol.Identity> = fc.record(

@@ -144,7 +144,7 @@ export class ReceiveBudget implements FrameMemory {
 export class ReceiveWindow {
   readonly id: number
   readonly #budget: ReceiveBudget
-  readonly #pieces: Pieces
+  #pieces: Pieces
   #slab: Slab | undefined
   #size = 0
   #held = 0
@@ -214,6 +214,13 @@ export class ReceiveWindow {
     this.#count = (this.#count + count) >>> 0
     this.#held += cost
     this.#budget.finished(this, 0, cost)
+  }
+
+  /** Discards the pieces of an unfinished message. The sender is still owed their credit. */
+  discardPieces(): void {
+    this.#budget.finished(this, this.#size, 0)
+    this.#pieces = new Pieces(this.#budget)
+    this.#size = 0
   }
 
   /** Records that messages were read or dropped. `cost` is their size plus `frameCost` for each. */

@@ -47,6 +47,18 @@ describe("a run of consecutive whole messages in a chunk", () => {
 })
 
 describe("the receiving half of a channel", () => {
+  it("forgets discarded pieces, and gives their credit and their memory back", () => {
+    const budget = new ReceiveBudget(200_000)
+    const [window, ...others] = [receiver(budget), receiver(budget), receiver(budget)] as const
+    const piece = new Uint8Array(190_000)
+    for (const each of [window, ...others]) each.receive(piece, 0, piece.length, true)
+    window.discardPieces()
+    expect(others.map((each) => each.credit())).toEqual([piece.length + frameCost, piece.length + frameCost])
+    expect(window.credit()).toBe(piece.length + frameCost)
+    window.receive(Uint8Array.of(1), 0, 1, true)
+    expect(window.receive(Uint8Array.of(2), 0, 1, false)).toEqual(Uint8Array.of(1, 2))
+  })
+
   it("accepts a run of messages until it has to grant credit, and counts it like single ones", () => {
     const window = receiver()
     expect(window.room).toBe(initialWindow / 2 - 1)

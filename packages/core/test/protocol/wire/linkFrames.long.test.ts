@@ -50,7 +50,8 @@ const examples: ReadonlyArray<readonly [hex: string, frame: LinkFrame]> = [
   [`22${instance}`, { _tag: "Suspect", instance }],
   ["230000", { _tag: "MorePeers", peers: [] }],
   [`24${instance}00000abe`, { _tag: "Unanswered", instance, silenceMs: 2_750 }],
-  [`25${instance}`, { _tag: "PeersDigest", digest: instance }]
+  [`25${instance}`, { _tag: "PeersDigest", digest: instance }],
+  ["26000000010000004c000000000000003f", { _tag: "Position", number: 2 ** 32 + 76, first: 63 }]
 ]
 
 const malformed: ReadonlyArray<readonly [what: string, hex: string]> = [

@@ -292,20 +292,24 @@ export class OutgoingChannels {
     return true
   }
 
-  /** Adds DATA frames to a batch, as far as credit allows, each with at most `longest` bytes of a message. */
-  fill(batch: Array<OutboundFrame>, longest: number): void {
+  /** Adds DATA frames of at most `longest` bytes to a batch, as far as credit allows. Returns how many messages they complete. */
+  fill(batch: Array<OutboundFrame>, longest: number): number {
     for (const id of this.#unsentDrains) batch.push(encodeLinkFrame({ _tag: "Drain", id }))
     this.#unsentDrains = []
     let bytes = 0
     let idle = 0
+    let completed = 0
     const count = this.#byId.length
     while (bytes < batchBytes && idle < count) {
       const sending = this.#byId[this.#turn] as OutgoingChannel
       this.#turn = (this.#turn + 1) % count
+      const before = sending.window.sent
       const taken = this.#fillFrom(batch, sending, longest)
+      completed += (sending.window.sent - before) >>> 0
       idle = taken === 0 ? idle + 1 : 0
       bytes += taken
     }
+    return completed
   }
 
   /**

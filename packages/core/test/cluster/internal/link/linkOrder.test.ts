@@ -1,0 +1,231 @@
+/** Two link tables, between which the test decides when each link's frames arrive. A message is known by its length. */
+import { assert, describe, it } from "@effect/vitest"
+import * as Effect from "effect/Effect"
+import * as Option from "effect/Option"
+import * as Queue from "effect/Queue"
+import * as TestClock from "effect/testing/TestClock"
+import { setImmediate as turn } from "node:timers/promises"
+import { LinkTable } from "../../../../src/cluster/internal/link/linkTable.ts"
+import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
+import { type Identity, memberCapabilities } from "../../../../src/protocol/wire/identity.ts"
+import { encodeLinkFrame, type LinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
+import { piecesOf } from "../../../../src/transport/Transport.ts"
+
+const name = "peer@host"
+const meta: LinkFrame = { _tag: "Meta", version: 1, metadata: {} }
+const nothing = () => {}
+
+/** Lets the links write and read whatever they can. */
+const quiet = Effect.replicateEffect(
+  Effect.promise(() => turn()),
+  6
+)
+
+const makeNode = Effect.fnUntraced(function* (capabilities: bigint) {
+  const scope = yield* Effect.scope
+  const run = Effect.runForkWith(yield* Effect.context<never>())
+  const fork = (effect: Effect.Effect<unknown, unknown>) =>
+    run(Effect.forkIn(effect, scope, { startImmediately: true }))
+  const seen = { received: [] as Array<number>, gaps: 0, violations: [] as Array<string>, onDelivered: nothing }
+  const table: LinkTable = new LinkTable(
+    {
+      now: () => 0,
+      onControl: (link, { _tag }) => (_tag === "Goaway" ? link.close() : table.onReady(link)),
+      onMessage: (channel, _from, { length }) => {
+        seen.received.push(length)
+        channel.release(length + frameCost)
+      },
+      onDelivered: () => seen.onDelivered(),
+      onViolation: (_link, reason) => seen.violations.push(reason),
+      onChanged: nothing
+    },
+    nothing,
+    2_000_000,
+    fork,
+    () => seen.gaps++
+  )
+  const send = (length: number) => {
+    const messages = [new Uint8Array(length)]
+    table.linkTo(name)!.send("orders", { messages, cost: length + frameCost, settle: undefined, cancel: undefined })
+  }
+  /** Adds a link whose handshake is over at this end, and that isn't current yet. */
+  const addEnd = Effect.gen(function* () {
+    const inbox = yield* Queue.unbounded<Uint8Array>()
+    const written: Array<Uint8Array> = []
+    const link = table.make({
+      remote: "memory://peer:1",
+      remoteHost: Option.none(),
+      proof: { _tag: "Plain" },
+      receive: Queue.takeAll(inbox),
+      send: (batch) => Effect.sync(() => void written.push(...batch.flatMap(piecesOf).map((it) => Buffer.concat(it)))),
+      bytesReceived: () => 0,
+      limitFrames: nothing
+    })
+    table.admit(link.id, { name, instance: "first", capabilities } as Identity)
+    link.sendControl(meta)
+    for (const effect of [link.writer, link.reader([])]) fork(effect)
+    const receive = (frames: ReadonlyArray<Uint8Array>) => Effect.andThen(Queue.offerAll(inbox, frames), quiet)
+    const retire = () => {
+      link.sendControl({ _tag: "Goaway", reason: "replaced" })
+      table.retire(link.id)
+    }
+    return { drop: () => table.drop(link), link, receive, retire, use: () => table.makeCurrent(link.id), written }
+  })
+  return Object.assign(seen, { addEnd, send, write: (length: number) => Effect.suspend(() => (send(length), quiet)) })
+})
+
+const makePair = Effect.fnUntraced(function* (capabilities = memberCapabilities()) {
+  const [sender, receiver] = [yield* makeNode(capabilities), yield* makeNode(capabilities)]
+  const addLink = Effect.gen(function* () {
+    const [near, far] = [yield* sender.addEnd, yield* receiver.addEnd]
+    const forth = Effect.flatMap(quiet, () => far.receive(near.written.splice(0)))
+    const back = Effect.flatMap(quiet, () => near.receive(far.written.splice(0)))
+    return { back, exchange: Effect.replicateEffect(Effect.andThen(forth, back), 6), far, forth, near }
+  })
+  return { addLink, receiver, sender }
+})
+
+describe("messages over links that overlap", () => {
+  it.effect("keep their order if two links lose, and the later one arrives first", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const [low, high, winner] = [yield* addLink, yield* addLink, yield* addLink]
+      for (const [index, { near }] of [low, high, winner].entries()) {
+        near.use()
+        yield* sender.write(index + 1)
+        if (near !== winner.near) near.retire()
+      }
+      winner.far.use()
+      for (const { far, forth } of [high, low]) {
+        far.retire()
+        yield* forth
+      }
+      yield* winner.forth
+      assert.deepStrictEqual([receiver.received, receiver.gaps], [[1, 2, 3], 0])
+    })
+  )
+
+  it.effect("keep their order and stay whole if the sender leaves a link in mid-message, and returns to it", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const [old, between, winner] = [yield* addLink, yield* addLink, yield* addLink]
+      old.near.use()
+      old.near.retire()
+      old.near.drop()
+      yield* sender.write(1)
+      yield* sender.write(300_000)
+      between.near.use()
+      between.far.use()
+      yield* between.exchange
+      yield* sender.write(2)
+      between.near.retire()
+      winner.near.use()
+      yield* sender.write(3)
+      between.far.retire()
+      winner.far.use()
+      yield* Effect.all([winner.exchange, between.forth, old.forth])
+      assert.deepStrictEqual([receiver.received, receiver.gaps], [[1, 300_000, 2, 3], 0])
+    })
+  )
+
+  it.effect("are dropped with a gap if their link becomes current after later ones were delivered", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const [abandoned, later] = [yield* addLink, yield* addLink]
+      abandoned.near.use()
+      yield* sender.write(1)
+      abandoned.near.drop()
+      later.near.use()
+      yield* sender.write(2)
+      later.far.use()
+      yield* later.forth
+      assert.deepStrictEqual(receiver.received, [])
+      yield* TestClock.adjust("1 second")
+      later.far.retire()
+      abandoned.far.use()
+      yield* abandoned.forth
+      yield* TestClock.adjust("1 second")
+      assert.deepStrictEqual([receiver.received, receiver.gaps], [[2], 1])
+      assert.isFalse(abandoned.far.link.usable)
+    })
+  )
+
+  it.effect("are reported if the sender has dropped them, although every link ended cleanly and none follows", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const old = yield* addLink
+      old.near.use()
+      old.far.use()
+      yield* sender.write(300_000)
+      old.far.retire()
+      yield* Effect.andThen(old.forth, old.near.receive([encodeLinkFrame({ _tag: "Goaway", reason: "replaced" })]))
+      old.far.link.onEndOfStream()
+      old.far.drop()
+      const next = yield* addLink
+      next.near.use()
+      next.far.use()
+      yield* next.forth
+      assert.deepStrictEqual([receiver.received, receiver.gaps], [[], 1])
+    })
+  )
+})
+
+describe.each([
+  ["that numbers its messages", memberCapabilities()],
+  ["of an older release", 0n]
+])("with a peer %s", (_, capabilities) => {
+  it.effect("a reader that is woken by a change of links can't overtake the unsent messages", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair(capabilities)
+      const [old, next] = [yield* addLink, yield* addLink]
+      old.far.use()
+      receiver.send(9)
+      old.near.use()
+      yield* old.back
+      yield* sender.write(600_000)
+      yield* sender.write(2)
+      sender.onDelivered = () => {
+        if (sender.received.splice(0).length > 0) sender.send(3)
+      }
+      for (const end of ["near", "far"] as const) {
+        old[end].retire()
+        next[end].use()
+      }
+      yield* Effect.all([old.forth, next.exchange])
+      assert.deepStrictEqual(receiver.received, [600_000, 2, 3])
+    })
+  )
+
+  it.effect("the gap of a broken link is reported even if the next link breaks after its first frame", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver } = yield* makePair(capabilities)
+      const old = yield* addLink
+      old.far.use()
+      old.far.drop()
+      const next = yield* addLink
+      next.far.use()
+      yield* next.forth
+      next.far.drop()
+      assert.strictEqual(receiver.gaps, 1)
+    })
+  )
+})
+
+describe("a peer breaks the protocol", () => {
+  const position: LinkFrame = { _tag: "Position", number: 0, first: 0 }
+  const channel: LinkFrame = { _tag: "Channel", id: 0, name: "orders" }
+  const data: LinkFrame = { _tag: "Data", id: 0, more: false, bytes: new Uint8Array(1) }
+  it.effect.each([
+    { what: "DATA before POSITION", frames: [meta, channel, data] },
+    { what: "POSITION before META", frames: [position] },
+    { what: "a 17th POSITION", frames: [meta, ...Array.from({ length: 17 }, () => position)] },
+    { what: "POSITION without the capability", frames: [meta, position], capabilities: 0n }
+  ])("if it sends $what", ({ capabilities = memberCapabilities(), frames }) =>
+    Effect.gen(function* () {
+      const node = yield* makeNode(capabilities)
+      yield* (yield* node.addEnd).receive(frames.map(encodeLinkFrame))
+      assert.lengthOf(node.violations, 1)
+      assert.include(node.violations[0], "POSITION")
+    })
+  )
+})
