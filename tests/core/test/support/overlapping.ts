@@ -1,0 +1,192 @@
+/** Two real nodes that send to each other all the time, while their link is replaced by several that overlap. */
+import * as Channel from "@gc/core/Channel"
+import * as Peer from "@gc/core/Peer"
+import { TestDiscovery } from "@gc/testkit"
+import * as Clock from "effect/Clock"
+import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
+import * as Random from "effect/Random"
+import * as Stream from "effect/Stream"
+import * as TestClock from "effect/testing/TestClock"
+import { nameOf, on } from "./channels.ts"
+import { wornOut } from "./stalling.ts"
+import { mappedAddressOf, unreliable } from "./unreliable.ts"
+import { allSee, makeWorld, type TestNode, until } from "./world.ts"
+
+export const changes = ["start", "restart", "renewal", "reset", "reset at one end"] as const
+
+export interface Situation {
+  readonly seed: number
+  readonly change: (typeof changes)[number]
+  /** For how long after the change new connections stall and break. */
+  readonly badFor: number
+  /** The longest stall of a connection in one direction. */
+  readonly maxStall: number
+  /** Whether a node leaves in the middle of the change. Only the outcome at the other node is returned then. */
+  readonly isLeaving?: boolean
+}
+
+/** Some of these need several pieces, and the last needs more than a channel's first credit. */
+const largeSizes = [70_000, 200_000, 400_000]
+
+/** A message says its number and its size, and all its other bytes follow from its number. */
+const messageOf = (number: number, size: number): Uint8Array => {
+  const message = Buffer.alloc(size, number % 251)
+  message.writeUInt32BE(number, 0)
+  message.writeUInt32BE(size, 4)
+  return message
+}
+
+/** Each part of a situation has random numbers of its own, so that a change in one leaves the others alone. */
+const randomOf = (seed: string) =>
+  Effect.map(Random.withSeed(Random.Random, seed), (generator) => () => generator.nextDoubleUnsafe())
+
+/** Sends on two channels, and records what is accepted and what arrives. */
+const appOn = Effect.fnUntraced(function* (node: TestNode, peer: string, seed: number) {
+  const clock = yield* Clock.Clock
+  const now = () => clock.currentTimeMillisUnsafe()
+  const gaps: Array<{ since: number; at: number }> = []
+  yield* Effect.forkScoped(
+    Stream.runForEach(node.cluster.messageGaps, ({ since }) => Effect.sync(() => gaps.push({ since, at: now() })))
+  )
+  const channels = yield* Effect.forEach(["small", "mixed"], (name) =>
+    Effect.gen(function* () {
+      const random = yield* randomOf(`${seed} ${node.name} ${name}`)
+      const channel = yield* on(node, Channel.bytes(name))
+      const sentAt = new Map<number, number>()
+      const received: Array<{ number: number; at: number; isIntact: boolean }> = []
+      const note = ({ message }: Channel.Message<Uint8Array>) => {
+        const number = Buffer.from(message.subarray(0, 8)).readUInt32BE(0)
+        received.push({ number, at: now(), isIntact: Buffer.compare(message, messageOf(number, message.length)) === 0 })
+      }
+      yield* Effect.forkScoped(Effect.forever(Effect.map(channel.receive, (batch) => batch.forEach(note))))
+      let count = 0
+      const sendNext = Effect.gen(function* () {
+        yield* Effect.sleep(Math.round(5 + 120 * random() ** 2))
+        const number = count++
+        const size = name === "mixed" && random() < 0.15 ? largeSizes[Math.floor(3 * random())]! : 16
+        const isAccepted = yield* Effect.isSuccess(
+          channel.send(nameOf({ ...node, name: peer }), messageOf(number, size))
+        )
+        if (isAccepted) sentAt.set(number, now())
+      })
+      return { name, received, sendNext, sentAt }
+    })
+  )
+  let isSending = false
+  const whileSending = (step: Effect.Effect<void>) =>
+    Effect.whileLoop({ while: () => isSending, body: () => step, step: () => {} })
+  const startSending = Effect.suspend(() => {
+    isSending = true
+    return Effect.forkScoped(Effect.forEach(channels, ({ sendNext }) => whileSending(sendNext), { concurrency: 2 }))
+  })
+  return { channels, gaps, node, startSending, stopSending: Effect.sync(() => (isSending = false)) }
+})
+
+type App = Effect.Success<ReturnType<typeof appOn>>
+
+/** Compares what one node has sent with what the other has received. A gap can begin late by the `delay` of the network. */
+const outcomeOf = (sender: App, { channels, gaps, node }: App, delay: number) => {
+  const faults: Array<string> = []
+  let [lost, delivered, worstDelay] = [0, 0, 0]
+  for (const [index, { name, received }] of channels.entries()) {
+    const missing = new Map(sender.channels[index]!.sentAt)
+    const where = `on ${name} of ${node.name}`
+    for (const [place, { at, isIntact, number }] of received.entries()) {
+      const before = received[place - 1]?.number ?? -1
+      if (!isIntact) faults.push(`content: ${number} is not what was sent ${where}`)
+      else if (number <= before) faults.push(`order: ${number} follows ${before} ${where}`)
+      worstDelay = Math.max(worstDelay, at - (missing.get(number) ?? at))
+      missing.delete(number)
+    }
+    for (const [number, time] of missing) {
+      if (gaps.some(({ at, since }) => since <= time + delay && time <= at)) continue
+      faults.push(`gap: ${number}, sent at ${time}, is missing ${where}, whose gaps are ${JSON.stringify(gaps)}`)
+    }
+    lost += missing.size
+    delivered += received.length
+  }
+  return { delivered, faults, gaps: gaps.length, lost, warnings: [...sender.node.warnings], worstDelay }
+}
+
+/** Plays a situation, and returns what each of the two nodes has seen. */
+export const play = Effect.fnUntraced(function* ({ badFor, change, isLeaving, maxStall, seed }: Situation) {
+  const [random, randomForStalls] = [yield* randomOf(`${seed}`), yield* randomOf(`${seed} stalls`)]
+  const latency = 1 + Math.floor(30 * random())
+  const { dials, network, start } = yield* makeWorld({ latency, jitter: random() < 0.5 ? latency : 0, seed })
+  let isBad = false
+  /** Each direction has two or three frames of the handshake, and META follows. */
+  const delaysOf = () => {
+    const stalledFrame = isBad ? [0, 1, 2, 2, 2, 2, 3, 4, 6, 12][Math.floor(10 * randomForStalls())] : -1
+    const stall = Math.round(maxStall * randomForStalls() ** 2)
+    let frame = 0
+    return () => (frame++ === stalledFrame ? stall : 0)
+  }
+  const hostOf = (host: string) => unreliable(network.transport(host, { port: 4370 }), network.clock(host), delaysOf)
+  const hosts = { a: hostOf("a"), b: hostOf("b") }
+  const running: Array<TestNode> = []
+  const startApp = Effect.fnUntraced(function* (host: "a" | "b", peer: string) {
+    const { source } = yield* TestDiscovery.make({ peers: [Peer.fromAddress(mappedAddressOf(peer))] })
+    const node = yield* start(host, { transport: hosts[host].transport, peers: source })
+    running.push(node)
+    return yield* appOn(node, peer, seed)
+  })
+  const resetOneEnd = Effect.suspend(() => {
+    const ends = [...hosts.a.ends, ...hosts.b.ends]
+    return ends[Math.floor(ends.length * random())]?.reset ?? Effect.void
+  })
+
+  isBad = change === "start" && badFor > 0
+  const a = yield* startApp("a", "b")
+  yield* TestClock.adjust(random() < 0.5 ? 0 : Math.floor(3 * latency * random()))
+  let b = yield* startApp("b", "a")
+  if (change !== "start") yield* TestClock.adjust(6_000 + Math.floor(1_000 * random()))
+  isBad = badFor > 0
+  if (change === "restart") {
+    yield* Effect.forkChild(b.node.stop)
+    yield* TestClock.adjust(500)
+    b = yield* startApp("b", "a")
+  }
+  yield* Effect.addFinalizer(() =>
+    Effect.andThen(Effect.forkChild(Effect.forEach(running, ({ stop }) => stop)), TestClock.adjust("20 seconds"))
+  )
+  const sending = [yield* a.startSending, yield* b.startSending]
+  if (change !== "start" && change !== "restart") yield* TestClock.adjust(300)
+  if (change === "reset") yield* network.cut("a", "b")
+  if (change === "reset at one end") yield* resetOneEnd
+  if (change === "renewal") {
+    const before = dials()
+    const hasDialed = Effect.sync(() => dials() > before)
+    yield* Effect.scoped(Effect.andThen(wornOut, until("a node dials again", hasDialed, 5_000, latency)))
+  }
+  for (let passed = 0; passed < badFor;) {
+    const wait = Math.round(badFor * random() ** 2)
+    yield* TestClock.adjust(wait)
+    passed += wait
+    yield* random() < 0.15 ? network.cut("a", "b") : resetOneEnd
+  }
+  isBad = false
+  const delay = 4 * latency + 2 * maxStall
+  if (isLeaving === true) {
+    const [leaver, other] = random() < 0.5 ? [a, b] : [b, a]
+    yield* TestClock.adjust(Math.round(12 * latency * random()))
+    yield* Effect.all([leaver.stopSending, other.stopSending, Effect.forkChild(leaver.node.stop)])
+    yield* TestClock.adjust("15 seconds")
+    return [outcomeOf(leaver, other, delay)]
+  }
+  yield* TestClock.adjust(1_500 + maxStall)
+  yield* until("both are members", allSee([a.node, b.node], ["a", "b"]))
+  yield* TestClock.adjust(500)
+  yield* Effect.all([a.stopSending, b.stopSending])
+  yield* TestClock.adjust("15 seconds")
+  yield* Fiber.interruptAll(sending)
+  return [outcomeOf(b, a, delay), outcomeOf(a, b, delay)]
+}, Effect.scoped)
+
+/** A situation on a bad network. Most begin with a reset. */
+export const badSituation = (seed: number): Situation => ({
+  seed,
+  change: (["reset", "reset", "reset at one end", "renewal", "start"] as const)[seed % 5]!,
+  badFor: [1_000, 3_000, 6_000][seed % 3]!,
+  maxStall: [700, 1_700, 4_000, 6_000][seed % 4]!
+})

@@ -1,0 +1,46 @@
+/** A transport with two addresses, whose connections can stall and break one at a time. */
+import * as Address from "@gc/core/Address"
+import { type Connection, Reset, type Transport, TransportError } from "@gc/core/Transport"
+import type * as Clock from "effect/Clock"
+import * as Effect from "effect/Effect"
+import * as Latch from "effect/Latch"
+import { stalling } from "./stalling.ts"
+import { addressOf } from "./world.ts"
+
+/** Another address of a host's listener, as behind a port mapping. */
+export const mappedAddressOf = (host: string): Address.Address => Address.make("memory", host, 14_370)
+
+/** One end of a connection. */
+export interface End {
+  /** Resets this end, which loses whatever it hasn't read. The other end only sees the connection close after its own stalls. */
+  readonly reset: Effect.Effect<unknown>
+}
+
+/** Returns the transport, and the ends that it has open. `delaysOf` is that of `stalling`. */
+export const unreliable = (transport: Transport["Service"], clock: Clock.Clock, delaysOf: () => () => number) => {
+  const ends = new Set<End>()
+  const breakable = Effect.fnUntraced(function* (connection: Connection) {
+    const { remote } = connection
+    const broken = Latch.makeUnsafe()
+    const error = new TransportError({
+      transport: "memory",
+      address: remote,
+      reason: new Reset({ code: "ECONNRESET" })
+    })
+    const untilBroken = <A>(effect: Effect.Effect<A, TransportError>) =>
+      Effect.raceFirst(Effect.andThen(broken.await, Effect.fail(error)), effect)
+    const end: End = { reset: broken.open }
+    ends.add(end)
+    yield* Effect.addFinalizer(() => Effect.sync(() => ends.delete(end)))
+    const send: Connection["send"] = (batch) => untilBroken(connection.send(batch))
+    return { ...connection, receive: untilBroken(connection.receive), send } satisfies Connection
+  })
+  const slow = stalling(transport, clock, delaysOf)
+  const wrapped: Transport["Service"] = {
+    ...transport,
+    dial: (address, security) => Effect.flatMap(slow.dial(addressOf(address.host), security), breakable),
+    listen: (security) =>
+      Effect.map(slow.listen(security), (it) => ({ ...it, accept: Effect.flatMap(it.accept, breakable) }))
+  }
+  return { ends, transport: wrapped }
+}
