@@ -1,8 +1,10 @@
 /** Two link tables, between which the test decides when each link's frames arrive. A message is known by its length. */
 import { assert, describe, it } from "@effect/vitest"
+import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Queue from "effect/Queue"
+import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { setImmediate as turn } from "node:timers/promises"
 import { LinkTable } from "../../../../src/cluster/internal/link/linkTable.ts"
@@ -22,16 +24,25 @@ const quiet = Effect.replicateEffect(
 )
 
 const makeNode = Effect.fnUntraced(function* (capabilities: bigint) {
-  const scope = yield* Effect.scope
+  const [scope, clock] = [yield* Effect.scope, yield* Clock.Clock]
   const run = Effect.runForkWith(yield* Effect.context<never>())
   const fork = (effect: Effect.Effect<unknown, unknown>) =>
     run(Effect.forkIn(effect, scope, { startImmediately: true }))
-  const seen = { received: [] as Array<number>, gaps: 0, violations: [] as Array<string>, onDelivered: nothing }
+  const seen = {
+    received: [] as Array<number>,
+    gaps: 0,
+    since: NaN,
+    breaks: 0,
+    spans: [] as Array<unknown>,
+    violations: [] as Array<string>,
+    onDelivered: nothing
+  }
   const table: LinkTable = new LinkTable(
     {
-      now: () => 0,
+      now: () => clock.currentTimeMillisUnsafe(),
       onControl: (link, { _tag }) => (_tag === "Goaway" ? link.close() : table.onReady(link)),
-      onMessage: (channel, _from, { length }) => {
+      onMessage: (channel, _from, { length }, span) => {
+        seen.spans.push(span)
         seen.received.push(length)
         channel.release(length + frameCost)
       },
@@ -42,8 +53,9 @@ const makeNode = Effect.fnUntraced(function* (capabilities: bigint) {
     nothing,
     2_000_000,
     fork,
-    () => seen.gaps++
+    (_member, since) => Object.assign(seen, { gaps: seen.gaps + 1, since })
   )
+  fork(Stream.runForEach(table.breaks.stream, () => Effect.sync(() => seen.breaks++)))
   const send = (length: number) => {
     const messages = [new Uint8Array(length)]
     table.linkTo(name)!.send("orders", { messages, cost: length + frameCost, settle: undefined, cancel: undefined })
@@ -168,6 +180,99 @@ describe("messages over links that overlap", () => {
       assert.deepStrictEqual([receiver.received, receiver.gaps], [[], 1])
     })
   )
+
+  it.effect("are reported from the time of the link that last delivered, as a gap and as a break", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const stalled = yield* addLink
+      stalled.near.use()
+      stalled.far.use()
+      yield* Effect.andThen(sender.write(1), stalled.forth)
+      yield* sender.write(2)
+      yield* TestClock.adjust("3 seconds")
+      const next = yield* addLink
+      next.near.use()
+      next.far.use()
+      yield* Effect.andThen(sender.write(3), next.forth)
+      yield* Effect.andThen(TestClock.adjust("1 second"), quiet)
+      assert.deepStrictEqual(receiver.received, [1, 3])
+      assert.include(receiver, { gaps: 1, since: 0, breaks: 1 })
+    })
+  )
+
+  it.effect("are reported from the end of the last link if they were dropped while there was none", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const old = yield* addLink
+      old.near.use()
+      old.far.use()
+      old.near.retire()
+      yield* Effect.andThen(old.forth, sender.write(1))
+      yield* TestClock.adjust("3 seconds")
+      old.near.drop()
+      const next = yield* addLink
+      const position: LinkFrame = { _tag: "Position", number: 1, first: 1 }
+      next.far.use()
+      yield* next.far.receive([meta, position].map(encodeLinkFrame))
+      assert.include(receiver, { gaps: 1, since: 0 })
+    })
+  )
+
+  it.effect.each(["sender", "receiver"])("cause no gap or wait if the %s gives up a link without a loss", (who) =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const old = yield* addLink
+      old.near.use()
+      old.far.use()
+      yield* Effect.andThen(sender.write(1), old.forth)
+      old[who === "sender" ? "near" : "far"].retire()
+      yield* old.exchange
+      for (const end of [old.near, old.far]) {
+        end.link.onEndOfStream()
+        end.drop()
+      }
+      const [next] = [yield* addLink, yield* addLink]
+      next.near.use()
+      next.far.use()
+      yield* Effect.andThen(sender.write(2), next.forth)
+      assert.deepStrictEqual([receiver.received, receiver.gaps], [[1, 2], 0])
+    })
+  )
+
+  it.effect("don't wait for a stalled handshake to bring those that a reset has lost", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const old = yield* addLink
+      old.near.use()
+      old.far.use()
+      yield* sender.write(1)
+      old.near.drop()
+      old.far.drop()
+      const [next] = [yield* addLink, yield* addLink]
+      next.near.use()
+      next.far.use()
+      yield* Effect.andThen(sender.write(2), next.forth)
+      assert.deepStrictEqual([receiver.received, receiver.gaps], [[2], 1])
+    })
+  )
+
+  it.effect("don't inherit the span of a discarded message", () =>
+    Effect.gen(function* () {
+      const node = yield* makeNode(memberCapabilities())
+      const end = yield* node.addEnd
+      const position: LinkFrame = { _tag: "Position", number: 0, first: 0 }
+      const data = (length: number, more: boolean): LinkFrame => ({
+        _tag: "Data",
+        id: 0,
+        more,
+        bytes: new Uint8Array(length)
+      })
+      const span: LinkFrame = { _tag: "Span", id: 0, traceId: "1".repeat(32), spanId: "2".repeat(16) }
+      const begun = [meta, position, { _tag: "Channel", id: 0, name: "orders" } as const, span, data(60_000, true)]
+      yield* end.receive([...begun, position, data(1, false)].map(encodeLinkFrame))
+      assert.deepStrictEqual([node.received, node.spans], [[1], [undefined]])
+    })
+  )
 })
 
 describe.each([
@@ -193,6 +298,19 @@ describe.each([
       }
       yield* Effect.all([old.forth, next.exchange])
       assert.deepStrictEqual(receiver.received, [600_000, 2, 3])
+    })
+  )
+
+  it.effect("a successor that loses while it is in use still delivers its messages", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair(capabilities)
+      const [old, successor] = [yield* addLink, yield* addLink]
+      old.far.use()
+      old.far.drop()
+      successor.near.use()
+      successor.far.retire()
+      yield* Effect.andThen(sender.write(1), successor.forth)
+      assert.deepStrictEqual(receiver.received, [1])
     })
   )
 
