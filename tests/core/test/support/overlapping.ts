@@ -115,10 +115,12 @@ export const play = Effect.fnUntraced(function* ({ badFor, change, isLeaving, ma
   const latency = 1 + Math.floor(30 * random())
   const { dials, network, start } = yield* makeWorld({ latency, jitter: random() < 0.5 ? latency : 0, seed })
   let isBad = false
+  let longestStall = 0
   /** Each direction has two or three frames of the handshake, and META follows. */
   const delaysOf = () => {
     const stalledFrame = isBad ? [0, 1, 2, 2, 2, 2, 3, 4, 6, 12][Math.floor(10 * randomForStalls())] : -1
     const stall = Math.round(maxStall * randomForStalls() ** 2)
+    if (isBad) longestStall = Math.max(longestStall, stall)
     let frame = 0
     return () => (frame++ === stalledFrame ? stall : 0)
   }
@@ -166,7 +168,7 @@ export const play = Effect.fnUntraced(function* ({ badFor, change, isLeaving, ma
     yield* random() < 0.15 ? network.cut("a", "b") : resetOneEnd
   }
   isBad = false
-  const delay = 4 * latency + 2 * maxStall
+  const delay = 4 * latency + longestStall
   if (isLeaving === true) {
     const [leaver, other] = random() < 0.5 ? [a, b] : [b, a]
     yield* TestClock.adjust(Math.round(12 * latency * random()))

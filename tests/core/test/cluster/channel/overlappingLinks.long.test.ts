@@ -16,20 +16,24 @@ it.effect.each(seeds(100, 2_000))(
     })
 )
 
-it.effect.each(changes.flatMap((change) => seeds(8, 100).map((seed) => ({ change, seed }))))(
-  "a healthy $change causes no needless gap, loss, warning or wait, seed $seed",
-  ({ change, seed }) =>
-    Effect.gen(function* () {
-      const isReset = change.startsWith("reset")
+it.effect.each(changes)("a healthy %s causes no needless gap, loss, warning or wait", (change) =>
+  Effect.gen(function* () {
+    const isReset = change.startsWith("reset")
+    const gaps: Array<number> = []
+    for (const seed of seeds(16, 100)) {
       for (const outcome of yield* play({ seed, change, badFor: 0, maxStall: 0 })) {
-        assert.deepStrictEqual([...outcome.faults, ...outcome.warnings], [])
-        // A third dial can break off after the reset has been reported, which counts as another break.
-        assert.include(isReset ? [1, 2] : [0], outcome.gaps)
-        if (!isReset) assert.strictEqual(outcome.lost, 0)
-        assert.isAbove(outcome.delivered, 0)
-        assert.isBelow(outcome.worstDelay, limits.retire)
+        const about = `seed ${seed}`
+        assert.deepStrictEqual([...outcome.faults, ...outcome.warnings], [], about)
+        assert.include(isReset ? [1, 2] : [0], outcome.gaps, about)
+        if (!isReset) assert.strictEqual(outcome.lost, 0, about)
+        assert.isAbove(outcome.delivered, 0, about)
+        assert.isBelow(outcome.worstDelay, limits.retire, about)
+        gaps.push(outcome.gaps)
       }
-    })
+    }
+    // Now and then, a third dial breaks off after the reset has been reported, and counts as another break.
+    assert.isAtMost(gaps.filter((count) => count > 1).length, Math.ceil(gaps.length / 8))
+  })
 )
 
 it.effect.each(seeds(10, 200))("a node that leaves while links stall and break reorders nothing, seed %i", (seed) =>
