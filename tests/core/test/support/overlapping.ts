@@ -1,6 +1,7 @@
 /** Two real nodes that send to each other all the time, while their link is replaced by several that overlap. */
 import * as Channel from "@gc/core/Channel"
 import * as Peer from "@gc/core/Peer"
+import { decodeLinkFrame, limits } from "@gc/core/protocol"
 import { TestDiscovery } from "@gc/testkit"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
@@ -24,7 +25,11 @@ export interface Situation {
   readonly maxStall: number
   /** Whether a node leaves in the middle of the change. Only the outcome at the other node is returned then. */
   readonly isLeaving?: boolean
+  /** Whether the nodes stop sending at the last break, so that no later message reveals a loss. */
+  readonly fallsSilent?: boolean
 }
+
+const smallSize = 16
 
 /** Some of these need several pieces, and the last needs more than a channel's first credit. */
 const largeSizes = [70_000, 200_000, 400_000]
@@ -37,12 +42,19 @@ const messageOf = (number: number, size: number): Uint8Array => {
   return message
 }
 
+const numberOf = (message: Uint8Array): number => Buffer.from(message.subarray(0, 4)).readUInt32BE(0)
+
 /** Each part of a situation has random numbers of its own, so that a change in one leaves the others alone. */
 const randomOf = (seed: string) =>
   Effect.map(Random.withSeed(Random.Random, seed), (generator) => () => generator.nextDoubleUnsafe())
 
 /** Sends on two channels, and records what is accepted and what arrives. */
-const appOn = Effect.fnUntraced(function* (node: TestNode, peer: string, seed: number) {
+const appOn = Effect.fnUntraced(function* (
+  node: TestNode,
+  peer: string,
+  seed: number,
+  reads: ReturnType<typeof unreliable>["reads"]
+) {
   const clock = yield* Clock.Clock
   const now = () => clock.currentTimeMillisUnsafe()
   const gaps: Array<{ since: number; at: number }> = []
@@ -56,7 +68,7 @@ const appOn = Effect.fnUntraced(function* (node: TestNode, peer: string, seed: n
       const sentAt = new Map<number, number>()
       const received: Array<{ number: number; at: number; isIntact: boolean }> = []
       const note = ({ message }: Channel.Message<Uint8Array>) => {
-        const number = Buffer.from(message.subarray(0, 8)).readUInt32BE(0)
+        const number = numberOf(message)
         received.push({ number, at: now(), isIntact: Buffer.compare(message, messageOf(number, message.length)) === 0 })
       }
       yield* Effect.forkScoped(Effect.forever(Effect.map(channel.receive, (batch) => batch.forEach(note))))
@@ -64,7 +76,7 @@ const appOn = Effect.fnUntraced(function* (node: TestNode, peer: string, seed: n
       const sendNext = Effect.gen(function* () {
         yield* Effect.sleep(Math.round(5 + 120 * random() ** 2))
         const number = count++
-        const size = name === "mixed" && random() < 0.15 ? largeSizes[Math.floor(3 * random())]! : 16
+        const size = name === "small" ? smallSize : random() < 0.15 ? largeSizes[Math.floor(3 * random())]! : 100
         const isAccepted = yield* Effect.isSuccess(
           channel.send(nameOf({ ...node, name: peer }), messageOf(number, size))
         )
@@ -80,15 +92,20 @@ const appOn = Effect.fnUntraced(function* (node: TestNode, peer: string, seed: n
     isSending = true
     return Effect.forkScoped(Effect.forEach(channels, ({ sendNext }) => whileSending(sendNext), { concurrency: 2 }))
   })
-  return { channels, gaps, node, startSending, stopSending: Effect.sync(() => (isSending = false)) }
+  return { channels, gaps, node, reads, startSending, stopSending: Effect.sync(() => (isSending = false)) }
 })
 
 type App = Effect.Success<ReturnType<typeof appOn>>
 
 /** Compares what one node has sent with what the other has received. A gap can begin late by the `delay` of the network. */
-const outcomeOf = (sender: App, { channels, gaps, node }: App, delay: number) => {
+const outcomeOf = (sender: App, { channels, gaps, node, reads }: App, delay: number) => {
   const faults: Array<string> = []
   let [lost, delivered, worstDelay] = [0, 0, 0]
+  const readAt = new Map<number, number>()
+  for (const { at, frame } of reads) {
+    const { value } = decodeLinkFrame(frame)
+    if (value?._tag === "Data" && value.bytes.length === smallSize) readAt.set(numberOf(value.bytes), at)
+  }
   for (const [index, { name, received }] of channels.entries()) {
     const missing = new Map(sender.channels[index]!.sentAt)
     const where = `on ${name} of ${node.name}`
@@ -96,6 +113,8 @@ const outcomeOf = (sender: App, { channels, gaps, node }: App, delay: number) =>
       const before = received[place - 1]?.number ?? -1
       if (!isIntact) faults.push(`content: ${number} is not what was sent ${where}`)
       else if (number <= before) faults.push(`order: ${number} follows ${before} ${where}`)
+      const held = name === "small" ? at - readAt.get(number)! : 0
+      if (!(held <= limits.retire + 1)) faults.push(`wait: ${number} was held for ${held} ms ${where}`)
       worstDelay = Math.max(worstDelay, at - (missing.get(number) ?? at))
       missing.delete(number)
     }
@@ -110,7 +129,14 @@ const outcomeOf = (sender: App, { channels, gaps, node }: App, delay: number) =>
 }
 
 /** Plays a situation, and returns what each of the two nodes has seen. */
-export const play = Effect.fnUntraced(function* ({ badFor, change, isLeaving, maxStall, seed }: Situation) {
+export const play = Effect.fnUntraced(function* ({
+  badFor,
+  change,
+  fallsSilent,
+  isLeaving,
+  maxStall,
+  seed
+}: Situation) {
   const [random, randomForStalls] = [yield* randomOf(`${seed}`), yield* randomOf(`${seed} stalls`)]
   const latency = 1 + Math.floor(30 * random())
   const { dials, network, start } = yield* makeWorld({ latency, jitter: random() < 0.5 ? latency : 0, seed })
@@ -131,7 +157,7 @@ export const play = Effect.fnUntraced(function* ({ badFor, change, isLeaving, ma
     const { source } = yield* TestDiscovery.make({ peers: [Peer.fromAddress(mappedAddressOf(peer))] })
     const node = yield* start(host, { transport: hosts[host].transport, peers: source })
     running.push(node)
-    return yield* appOn(node, peer, seed)
+    return yield* appOn(node, peer, seed, hosts[host].reads)
   })
   const resetOneEnd = Effect.suspend(() => {
     const ends = [...hosts.a.ends, ...hosts.b.ends]
@@ -176,6 +202,7 @@ export const play = Effect.fnUntraced(function* ({ badFor, change, isLeaving, ma
     yield* TestClock.adjust("15 seconds")
     return [outcomeOf(leaver, other, delay)]
   }
+  if (fallsSilent === true) yield* Effect.all([a.stopSending, b.stopSending])
   yield* TestClock.adjust(1_500 + maxStall)
   yield* until("both are members", allSee([a.node, b.node], ["a", "b"]))
   yield* TestClock.adjust(500)

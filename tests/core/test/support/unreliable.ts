@@ -16,9 +16,14 @@ export interface End {
   readonly reset: Effect.Effect<unknown>
 }
 
-/** Returns the transport, and the ends that it has open. `delaysOf` is that of `stalling`. */
+/** Returns the transport, the ends that it has open, and when the node has read each small frame. `delaysOf` is that of `stalling`. */
 export const unreliable = (transport: Transport["Service"], clock: Clock.Clock, delaysOf: () => () => number) => {
   const ends = new Set<End>()
+  const reads: Array<{ readonly frame: Uint8Array; readonly at: number }> = []
+  const note = (frames: ReadonlyArray<Uint8Array>) =>
+    Effect.sync(() => {
+      for (const frame of frames) if (frame.length < 64) reads.push({ frame, at: clock.currentTimeMillisUnsafe() })
+    })
   const breakable = Effect.fnUntraced(function* (connection: Connection) {
     const { remote } = connection
     const broken = Latch.makeUnsafe()
@@ -33,7 +38,7 @@ export const unreliable = (transport: Transport["Service"], clock: Clock.Clock, 
     ends.add(end)
     yield* Effect.addFinalizer(() => Effect.sync(() => ends.delete(end)))
     const send: Connection["send"] = (batch) => untilBroken(connection.send(batch))
-    return { ...connection, receive: untilBroken(connection.receive), send } satisfies Connection
+    return { ...connection, receive: Effect.tap(untilBroken(connection.receive), note), send } satisfies Connection
   })
   const slow = stalling(transport, clock, delaysOf)
   const wrapped: Transport["Service"] = {
@@ -42,5 +47,5 @@ export const unreliable = (transport: Transport["Service"], clock: Clock.Clock, 
     listen: (security) =>
       Effect.map(slow.listen(security), (it) => ({ ...it, accept: Effect.flatMap(it.accept, breakable) }))
   }
-  return { ends, transport: wrapped }
+  return { ends, reads, transport: wrapped }
 }

@@ -5,7 +5,8 @@ import { seeds } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { badSituation, changes, play } from "../../support/overlapping.ts"
 
-it.effect.each(seeds(100, 2_000))(
+// The single seeds reach rare faults, such as a loss that only the numbers reveal.
+it.effect.each(seeds("1-60,177,268,586", 2_000))(
   "messages arrive whole and in order, or are reported, while links stall and break, seed %i",
   (seed) =>
     Effect.gen(function* () {
@@ -14,6 +15,14 @@ it.effect.each(seeds(100, 2_000))(
         assert.isAbove(delivered, 0)
       }
     })
+)
+
+it.effect.each(seeds("1-10,502", 600))("a loss is reported even if no message follows it, seed %i", (seed) =>
+  Effect.gen(function* () {
+    for (const { faults } of yield* play({ ...badSituation(seed), fallsSilent: true })) {
+      assert.deepStrictEqual(faults.slice(0, 3), [])
+    }
+  })
 )
 
 it.effect.each(changes)("a healthy %s causes no needless gap, loss, warning or wait", (change) =>
