@@ -173,11 +173,13 @@ describe("messages over links that overlap", () => {
       yield* Effect.andThen(old.forth, old.near.receive([encodeLinkFrame({ _tag: "Goaway", reason: "replaced" })]))
       old.far.link.onEndOfStream()
       old.far.drop()
+      yield* TestClock.adjust("3 seconds")
       const next = yield* addLink
       next.near.use()
       next.far.use()
       yield* next.forth
-      assert.deepStrictEqual([receiver.received, receiver.gaps], [[], 1])
+      assert.deepStrictEqual(receiver.received, [])
+      assert.include(receiver, { gaps: 1, since: 0 })
     })
   )
 
