@@ -10,11 +10,11 @@ import * as Random from "effect/Random"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { nameOf, on } from "./channels.ts"
-import { wornOut } from "./stalling.ts"
+import { givenUp, wornOut } from "./stalling.ts"
 import { mappedAddressOf, unreliable } from "./unreliable.ts"
 import { allSee, makeWorld, type TestNode, until } from "./world.ts"
 
-export const changes = ["start", "restart", "renewal", "reset", "reset at one end"] as const
+export const changes = ["start", "restart", "renewal", "forced renewal", "reset", "reset at one end"] as const
 
 export interface Situation {
   readonly seed: number
@@ -182,10 +182,12 @@ export const play = Effect.fnUntraced(function* ({
   if (change !== "start" && change !== "restart") yield* TestClock.adjust(300)
   if (change === "reset") yield* network.cut("a", "b")
   if (change === "reset at one end") yield* resetOneEnd
-  if (change === "renewal") {
+  if (change.endsWith("renewal")) {
     const before = dials()
     const hasDialed = Effect.sync(() => dials() > before)
-    yield* Effect.scoped(Effect.andThen(wornOut, until("a node dials again", hasDialed, 5_000, latency)))
+    yield* Effect.scoped(
+      Effect.andThen(change === "renewal" ? wornOut : givenUp, until("a node dials again", hasDialed, 5_000, latency))
+    )
   }
   for (let passed = 0; passed < badFor;) {
     const wait = Math.round(badFor * random() ** 2)

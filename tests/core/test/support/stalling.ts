@@ -38,9 +38,15 @@ export const stalling = (
     }))
 })
 
+const lowered = (limit: "renewAfterBytes" | "maxLinkBytes") =>
+  Effect.suspend(() => {
+    const before = limits[limit]
+    const set = (bytes: number) => Effect.sync(() => Object.assign(limits, { [limit]: bytes }))
+    return Effect.acquireRelease(set(1), () => set(before))
+  })
+
 /** Until its scope closes, every link counts as worn out, so that nodes dial a replacement. */
-export const wornOut = Effect.suspend(() => {
-  const before = limits.renewAfterBytes
-  const set = (renewAfterBytes: number) => Effect.sync(() => Object.assign(limits, { renewAfterBytes }))
-  return Effect.acquireRelease(set(1), () => set(before))
-})
+export const wornOut = lowered("renewAfterBytes")
+
+/** Until its scope closes, nodes give up their links without waiting for a replacement. */
+export const givenUp = Effect.andThen(wornOut, lowered("maxLinkBytes"))

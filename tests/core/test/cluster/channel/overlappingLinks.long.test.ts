@@ -3,6 +3,8 @@ import { assert, it } from "@effect/vitest"
 import { limits } from "@gc/core/protocol"
 import { seeds } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
+import * as Layer from "effect/Layer"
+import * as TestClock from "effect/testing/TestClock"
 import { badSituation, changes, play } from "../../support/overlapping.ts"
 
 // The single seeds reach rare faults, such as a loss that only the numbers reveal.
@@ -27,21 +29,24 @@ it.effect.each(seeds("1-10,502", 600))("a loss is reported even if no message fo
 
 it.effect.each(changes)("a healthy %s causes no needless gap, loss, warning or wait", (change) =>
   Effect.gen(function* () {
-    const isReset = change.startsWith("reset")
+    const usualGaps = change.startsWith("reset") ? 1 : 0
+    const isSeamless = usualGaps === 0 && change !== "forced renewal"
     const gaps: Array<number> = []
     for (const seed of seeds(16, 100)) {
-      for (const outcome of yield* play({ seed, change, badFor: 0, maxStall: 0 })) {
+      // With a clock of its own, a seed gives the same result when it is repeated alone.
+      const clock = Layer.fresh(TestClock.layer())
+      for (const outcome of yield* Effect.provide(play({ seed, change, badFor: 0, maxStall: 0 }), clock)) {
         const about = `seed ${seed}`
         assert.deepStrictEqual([...outcome.faults, ...outcome.warnings], [], about)
-        assert.include(isReset ? [1, 2] : [0], outcome.gaps, about)
-        if (!isReset) assert.strictEqual(outcome.lost, 0, about)
+        assert.include(isSeamless ? [0] : [usualGaps, usualGaps + 1], outcome.gaps, about)
+        if (isSeamless) assert.strictEqual(outcome.lost, 0, about)
         assert.isAbove(outcome.delivered, 0, about)
         assert.isBelow(outcome.worstDelay, limits.retire, about)
         gaps.push(outcome.gaps)
       }
     }
-    // Now and then, a third dial breaks off after the reset has been reported, and counts as another break.
-    assert.isAtMost(gaps.filter((count) => count > 1).length, Math.ceil(gaps.length / 8))
+    // Now and then, a spare dial of the reconnection breaks off, which counts as a break of its own.
+    assert.isAtMost(gaps.filter((count) => count > usualGaps).length, Math.ceil(gaps.length / 8))
   })
 )
 
