@@ -47,9 +47,9 @@ export interface Server extends Database {
   readonly processorTime: () => number
 }
 
-/** A layer with a client of the database at `url`. */
+/** A layer with a client of the database at `url`. On a busy machine, connecting can take longer than the default of 5 seconds. */
 export const clientOf = (url: string, options: Partial<PgClient.PgPoolConfig> = {}) =>
-  PgClient.layer({ url: Redacted.make(url), ...options })
+  PgClient.layer({ url: Redacted.make(url), connectTimeout: patience, ...options })
 
 const databaseAt = (port: number, name: string): Database => {
   const url = `postgres://owner@127.0.0.1:${port}/${name}`
