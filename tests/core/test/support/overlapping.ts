@@ -1,7 +1,6 @@
 /** Two real nodes that send to each other all the time, while their link is replaced by several that overlap. */
 import * as Channel from "@gc/core/Channel"
 import * as Peer from "@gc/core/Peer"
-import { decodeLinkFrame, limits } from "@gc/core/protocol"
 import { TestDiscovery } from "@gc/testkit"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
@@ -10,8 +9,9 @@ import * as Random from "effect/Random"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { nameOf, on } from "./channels.ts"
-import { givenUp, wornOut } from "./stalling.ts"
-import { mappedAddressOf, unreliable } from "./unreliable.ts"
+import { arrivalsOn, dueGaps } from "./promptness.ts"
+import { givenUp, withoutPositions, wornOut } from "./stalling.ts"
+import { type End, mappedAddressOf, unreliable } from "./unreliable.ts"
 import { allSee, makeWorld, type TestNode, until } from "./world.ts"
 
 export const changes = ["start", "restart", "renewal", "forced renewal", "reset", "reset at one end"] as const
@@ -27,9 +27,13 @@ export interface Situation {
   readonly isLeaving?: boolean
   /** Whether the nodes stop sending at the last break, so that no later message reveals a loss. */
   readonly fallsSilent?: boolean
+  /** Whether the nodes send no POSITION, like those before 0.4.8. */
+  readonly isOlder?: boolean
+  /** Whether the readers often send a message as soon as they are woken. */
+  readonly answers?: boolean
 }
 
-const smallSize = 16
+const [smallSize, usualSize] = [16, 100]
 
 /** Some of these need several pieces, and the last needs more than a channel's first credit. */
 const largeSizes = [70_000, 200_000, 400_000]
@@ -44,6 +48,12 @@ const messageOf = (number: number, size: number): Uint8Array => {
 
 const numberOf = (message: Uint8Array): number => Buffer.from(message.subarray(0, 4)).readUInt32BE(0)
 
+/** The channel of the message that begins with these bytes, or `undefined` if they are a later piece. */
+const channelOf = (bytes: Uint8Array): string | undefined => {
+  const size = bytes.length < 8 ? 0 : numberOf(bytes.subarray(4))
+  return size === smallSize ? "small" : [usualSize, ...largeSizes].includes(size) ? "mixed" : undefined
+}
+
 /** Each part of a situation has random numbers of its own, so that a change in one leaves the others alone. */
 const randomOf = (seed: string) =>
   Effect.map(Random.withSeed(Random.Random, seed), (generator) => () => generator.nextDoubleUnsafe())
@@ -52,8 +62,8 @@ const randomOf = (seed: string) =>
 const appOn = Effect.fnUntraced(function* (
   node: TestNode,
   peer: string,
-  seed: number,
-  reads: ReturnType<typeof unreliable>["reads"]
+  { answers, seed }: Situation,
+  ends: ReadonlyArray<End>
 ) {
   const clock = yield* Clock.Clock
   const now = () => clock.currentTimeMillisUnsafe()
@@ -61,6 +71,7 @@ const appOn = Effect.fnUntraced(function* (
   yield* Effect.forkScoped(
     Stream.runForEach(node.cluster.messageGaps, ({ since }) => Effect.sync(() => gaps.push({ since, at: now() })))
   )
+  let isSending = false
   const channels = yield* Effect.forEach(["small", "mixed"], (name) =>
     Effect.gen(function* () {
       const random = yield* randomOf(`${seed} ${node.name} ${name}`)
@@ -71,50 +82,64 @@ const appOn = Effect.fnUntraced(function* (
         const number = numberOf(message)
         received.push({ number, at: now(), isIntact: Buffer.compare(message, messageOf(number, message.length)) === 0 })
       }
-      yield* Effect.forkScoped(Effect.forever(Effect.map(channel.receive, (batch) => batch.forEach(note))))
       let count = 0
-      const sendNext = Effect.gen(function* () {
-        yield* Effect.sleep(Math.round(5 + 120 * random() ** 2))
+      const send = Effect.gen(function* () {
         const number = count++
-        const size = name === "small" ? smallSize : random() < 0.15 ? largeSizes[Math.floor(3 * random())]! : 100
+        const size = name === "small" ? smallSize : random() < 0.15 ? largeSizes[Math.floor(3 * random())]! : usualSize
         const isAccepted = yield* Effect.isSuccess(
           channel.send(nameOf({ ...node, name: peer }), messageOf(number, size))
         )
         if (isAccepted) sentAt.set(number, now())
       })
+      const read = Effect.gen(function* () {
+        for (const message of yield* channel.receive) note(message)
+        if (answers === true && isSending && random() < 0.5) yield* send
+      })
+      yield* Effect.forkScoped(Effect.forever(read))
+      const sendNext = Effect.suspend(() => Effect.andThen(Effect.sleep(Math.round(5 + 120 * random() ** 2)), send))
       return { name, received, sendNext, sentAt }
     })
   )
-  let isSending = false
   const whileSending = (step: Effect.Effect<void>) =>
     Effect.whileLoop({ while: () => isSending, body: () => step, step: () => {} })
   const startSending = Effect.suspend(() => {
     isSending = true
     return Effect.forkScoped(Effect.forEach(channels, ({ sendNext }) => whileSending(sendNext), { concurrency: 2 }))
   })
-  return { channels, gaps, node, reads, startSending, stopSending: Effect.sync(() => (isSending = false)) }
+  return { channels, ends, gaps, node, startSending, stopSending: Effect.sync(() => (isSending = false)) }
 })
 
 type App = Effect.Success<ReturnType<typeof appOn>>
 
 /** Compares what one node has sent with what the other has received. A gap can begin late by the `delay` of the network. */
-const outcomeOf = (sender: App, { channels, gaps, node, reads }: App, delay: number) => {
+const outcomeOf = (sender: App, { channels, ends, gaps, node }: App, delay: number) => {
   const faults: Array<string> = []
   let [lost, delivered, worstDelay] = [0, 0, 0]
-  const readAt = new Map<number, number>()
-  for (const { at, frame } of reads) {
-    const { value } = decodeLinkFrame(frame)
-    if (value?._tag === "Data" && value.bytes.length === smallSize) readAt.set(numberOf(value.bytes), at)
+  const connections = arrivalsOn(ends)
+  for (const { from, to } of dueGaps(ends)) {
+    if (gaps.some(({ at }) => from <= at && at <= to)) continue
+    faults.push(`late: ${node.name} has no gap between ${from} and ${to}, but ${JSON.stringify(gaps)}`)
   }
   for (const [index, { name, received }] of channels.entries()) {
     const missing = new Map(sender.channels[index]!.sentAt)
     const where = `on ${name} of ${node.name}`
+    const arrivals = new Map<number, { at: number; longestWait: number }>()
+    for (const ofConnection of connections) {
+      let before = -1
+      for (const { bytes, ...arrival } of ofConnection) {
+        if (channelOf(bytes) !== name) continue
+        const number = numberOf(bytes)
+        if (number <= before) faults.push(`written: ${number} follows ${before} in one connection ${where}`)
+        arrivals.set(number, arrival)
+        before = number
+      }
+    }
     for (const [place, { at, isIntact, number }] of received.entries()) {
       const before = received[place - 1]?.number ?? -1
       if (!isIntact) faults.push(`content: ${number} is not what was sent ${where}`)
       else if (number <= before) faults.push(`order: ${number} follows ${before} ${where}`)
-      const held = name === "small" ? at - readAt.get(number)! : 0
-      if (!(held <= limits.retire + 1)) faults.push(`wait: ${number} was held for ${held} ms ${where}`)
+      const { at: readAt, longestWait } = name === "small" ? arrivals.get(number)! : { at, longestWait: 0 }
+      if (at - readAt > longestWait + 1) faults.push(`wait: ${number} was held for ${at - readAt} ms ${where}`)
       worstDelay = Math.max(worstDelay, at - (missing.get(number) ?? at))
       missing.delete(number)
     }
@@ -129,14 +154,9 @@ const outcomeOf = (sender: App, { channels, gaps, node, reads }: App, delay: num
 }
 
 /** Plays a situation, and returns what each of the two nodes has seen. */
-export const play = Effect.fnUntraced(function* ({
-  badFor,
-  change,
-  fallsSilent,
-  isLeaving,
-  maxStall,
-  seed
-}: Situation) {
+export const play = Effect.fnUntraced(function* (situation: Situation) {
+  const { badFor, change, fallsSilent, isLeaving, isOlder, maxStall, seed } = situation
+  if (isOlder === true) yield* withoutPositions
   const [random, randomForStalls] = [yield* randomOf(`${seed}`), yield* randomOf(`${seed} stalls`)]
   const latency = 1 + Math.floor(30 * random())
   const { dials, network, start } = yield* makeWorld({ latency, jitter: random() < 0.5 ? latency : 0, seed })
@@ -157,10 +177,10 @@ export const play = Effect.fnUntraced(function* ({
     const { source } = yield* TestDiscovery.make({ peers: [Peer.fromAddress(mappedAddressOf(peer))] })
     const node = yield* start(host, { transport: hosts[host].transport, peers: source })
     running.push(node)
-    return yield* appOn(node, peer, seed, hosts[host].reads)
+    return yield* appOn(node, peer, situation, hosts[host].ends)
   })
   const resetOneEnd = Effect.suspend(() => {
-    const ends = [...hosts.a.ends, ...hosts.b.ends]
+    const ends = [...hosts.a.ends, ...hosts.b.ends].filter(({ closedAt }) => closedAt === Infinity)
     return ends[Math.floor(ends.length * random())]?.reset ?? Effect.void
   })
 

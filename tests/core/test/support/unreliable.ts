@@ -14,16 +14,19 @@ export const mappedAddressOf = (host: string): Address.Address => Address.make("
 export interface End {
   /** Resets this end, which loses whatever it hasn't read. The other end only sees the connection close after its own stalls. */
   readonly reset: Effect.Effect<unknown>
+  /** The frames that the node has read, with their times. Each is cut off after 64 bytes. */
+  readonly reads: Array<{ readonly frame: Uint8Array; readonly at: number }>
+  readonly openedAt: number
+  /** This is `Infinity` while the end is open. */
+  closedAt: number
+  /** Whether the node has seen it break. */
+  hasFailed: boolean
 }
 
-/** Returns the transport, the ends that it has open, and when the node has read each small frame. `delaysOf` is that of `stalling`. */
+/** Returns the transport, and all the ends that it has opened. `delaysOf` is that of `stalling`. */
 export const unreliable = (transport: Transport["Service"], clock: Clock.Clock, delaysOf: () => () => number) => {
-  const ends = new Set<End>()
-  const reads: Array<{ readonly frame: Uint8Array; readonly at: number }> = []
-  const note = (frames: ReadonlyArray<Uint8Array>) =>
-    Effect.sync(() => {
-      for (const frame of frames) if (frame.length < 64) reads.push({ frame, at: clock.currentTimeMillisUnsafe() })
-    })
+  const ends: Array<End> = []
+  const now = () => clock.currentTimeMillisUnsafe()
   const breakable = Effect.fnUntraced(function* (connection: Connection) {
     const { remote } = connection
     const broken = Latch.makeUnsafe()
@@ -34,11 +37,19 @@ export const unreliable = (transport: Transport["Service"], clock: Clock.Clock, 
     })
     const untilBroken = <A>(effect: Effect.Effect<A, TransportError>) =>
       Effect.raceFirst(Effect.andThen(broken.await, Effect.fail(error)), effect)
-    const end: End = { reset: broken.open }
-    ends.add(end)
-    yield* Effect.addFinalizer(() => Effect.sync(() => ends.delete(end)))
+    const end: End = { reset: broken.open, reads: [], openedAt: now(), closedAt: Infinity, hasFailed: false }
+    ends.push(end)
+    yield* Effect.addFinalizer(() => Effect.sync(() => (end.closedAt = now())))
+    const note = (frames: ReadonlyArray<Uint8Array>) =>
+      Effect.sync(() => {
+        for (const frame of frames) end.reads.push({ frame: Uint8Array.from(frame.subarray(0, 64)), at: now() })
+      })
     const send: Connection["send"] = (batch) => untilBroken(connection.send(batch))
-    return { ...connection, receive: Effect.tap(untilBroken(connection.receive), note), send } satisfies Connection
+    const receive = untilBroken(connection.receive).pipe(
+      Effect.tap(note),
+      Effect.tapError(({ reason }) => Effect.sync(() => (end.hasFailed = reason._tag === "Reset")))
+    )
+    return { ...connection, receive, send } satisfies Connection
   })
   const slow = stalling(transport, clock, delaysOf)
   const wrapped: Transport["Service"] = {
@@ -47,5 +58,5 @@ export const unreliable = (transport: Transport["Service"], clock: Clock.Clock, 
     listen: (security) =>
       Effect.map(slow.listen(security), (it) => ({ ...it, accept: Effect.flatMap(it.accept, breakable) }))
   }
-  return { ends, reads, transport: wrapped }
+  return { ends, transport: wrapped }
 }

@@ -8,7 +8,7 @@ import * as TestClock from "effect/testing/TestClock"
 import { badSituation, changes, play } from "../../support/overlapping.ts"
 
 // The single seeds reach rare faults, such as a loss that only the numbers reveal.
-it.effect.each(seeds("1-60,177,268,586", 2_000))(
+it.effect.each(seeds("1-60,72,177,268,586", 2_000))(
   "messages arrive whole and in order, or are reported, while links stall and break, seed %i",
   (seed) =>
     Effect.gen(function* () {
@@ -59,4 +59,17 @@ it.effect.each(seeds(10, 200))("a node that leaves while links stall and break r
       []
     )
   })
+)
+
+it.effect.each(seeds("1-5,88,95", 600))(
+  "an answer to an older peer doesn't overtake the unsent messages, seed %i",
+  (seed) =>
+    Effect.gen(function* () {
+      const outcomes = yield* play({ ...badSituation(seed), answers: true, isOlder: true })
+      // Without numbers, only the order within each connection is certain.
+      assert.deepStrictEqual(
+        outcomes.flatMap(({ faults }) => faults).filter((fault) => fault.startsWith("written")),
+        []
+      )
+    })
 )

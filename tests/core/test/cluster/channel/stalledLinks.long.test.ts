@@ -6,7 +6,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Channel from "@gc/core/Channel"
 import * as Peer from "@gc/core/Peer"
 import * as Presence from "@gc/core/Presence"
-import { capabilities, limits } from "@gc/core/protocol"
+import { limits } from "@gc/core/protocol"
 import { seeds } from "@gc/harness/size"
 import type * as Clock from "effect/Clock"
 import * as Duration from "effect/Duration"
@@ -16,7 +16,7 @@ import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { nameOf, on } from "../../support/channels.ts"
-import { stalling, wornOut } from "../../support/stalling.ts"
+import { stalling, withoutPositions, wornOut } from "../../support/stalling.ts"
 import { addressOf, allSee, makeWorld, type TestNode, until } from "../../support/world.ts"
 
 const hosts = ["a", "b"] as const
@@ -80,13 +80,6 @@ const appOn = Effect.fnUntraced(function* (node: TestNode, peer: TestNode, clock
   })
   const entries = Effect.map(presence.entries, (all) => all.map(({ key, value }) => `${key} ${value}`).toSorted())
   return { node, sentAt, received, gaps, sendNext, sendFor, entries }
-})
-
-/** Until its scope closes, nodes neither announce nor use the capability `positions`. */
-const withoutPositions = Effect.suspend(() => {
-  const before = capabilities.positions
-  const set = (positions: bigint) => Effect.sync(() => Object.assign(capabilities, { positions }))
-  return Effect.acquireRelease(set(0n), () => set(before))
 })
 
 /**
