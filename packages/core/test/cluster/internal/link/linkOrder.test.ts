@@ -331,6 +331,47 @@ describe.each([
   )
 })
 
+describe("the losing links of an older peer", () => {
+  it.effect("deliver in the order in which they have lost, even if the first has ended meanwhile", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair(0n)
+      const old = yield* addLink
+      old.far.use()
+      yield* old.exchange
+      const [second, first, winner] = [yield* addLink, yield* addLink, yield* addLink]
+      old.far.retire()
+      winner.far.use()
+      for (const [index, { far, forth, near }] of [first, second].entries()) {
+        near.use()
+        yield* sender.write(index + 1)
+        near.retire()
+        far.retire()
+        yield* forth
+      }
+      yield* TestClock.adjust("2 seconds")
+      assert.deepStrictEqual(receiver.received, [1, 2])
+    })
+  )
+
+  it.effect("still wait for each other when the winner has been current for a second", () =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair(0n)
+      const [first, second, winner] = [yield* addLink, yield* addLink, yield* addLink]
+      winner.far.use()
+      yield* TestClock.adjust("1100 millis")
+      first.near.use()
+      first.far.retire()
+      yield* Effect.andThen(first.forth, sender.write(1))
+      first.near.retire()
+      second.near.use()
+      yield* sender.write(2)
+      second.far.retire()
+      yield* Effect.andThen(second.forth, first.forth)
+      assert.deepStrictEqual(receiver.received, [1, 2])
+    })
+  )
+})
+
 describe("a peer breaks the protocol", () => {
   const position: LinkFrame = { _tag: "Position", number: 0, first: 0 }
   const channel: LinkFrame = { _tag: "Channel", id: 0, name: "orders" }
