@@ -129,7 +129,8 @@ const outcomeOf = (sender: App, { channels, ends, gaps, node }: App, delay: numb
       for (const { bytes, ...arrival } of ofConnection) {
         if (channelOf(bytes) !== name) continue
         const number = numberOf(bytes)
-        if (number <= before) faults.push(`written: ${number} follows ${before} in one connection ${where}`)
+        // A sender that returns to a link begins its unfinished message again, so a number can repeat.
+        if (number < before) faults.push(`written: ${number} follows ${before} in one connection ${where}`)
         arrivals.set(number, arrival)
         before = number
       }
