@@ -3,7 +3,9 @@ import { assert, describe, it } from "@effect/vitest"
 import { logTo } from "@gc/harness/logs"
 import { until } from "@gc/harness/until"
 import { Effect, Exit, Latch, Layer } from "effect"
+import { DatabaseSync } from "node:sqlite"
 import { importInProject } from "./support/project.ts"
+import { codeOf } from "./support/snippets.ts"
 import { EngineLive } from "./support/workflowEngine.ts"
 import { blockWith, type Edit, edited, helpers } from "./support/workflowsGuide.ts"
 
@@ -111,44 +113,43 @@ describe("the status in the guide to workflows", () => {
 })
 
 describe("the strict deadline in the guide to workflows", () => {
-  /** The guide's first and third steps. The second is `save` below. */
-  const steps: ReadonlyArray<Edit> = [
-    [
-      "const timer =",
-      `const dueAt = yield* Activity.make({ name: "Due", success: Schema.Number, execute: app.dueAt })
-      const timer =`
-    ],
+  const statement =
+    codeOf("docs/guides/workflows.md", "sql")[0] ?? assert.fail("the guide to workflows has no SQL statement")
+
+  const lastStep: ReadonlyArray<Edit> = [
     ["const isApproved = yield*", "yield*"],
     [
       "if (!isApproved)",
       `const isApproved = yield* Activity.make({
-        name: "ReadAnswer",
+        name: "Decide",
         success: Schema.Boolean,
-        execute: retried(Effect.map(app.read, (row) => row !== undefined && row.savedAt <= dueAt && row.value))
+        execute: retried(app.decide(false))
       })
       if (!isApproved)`
     ]
   ]
 
-  /** The app's clock counts days, and only the test moves it. The timer is separate, so each test can choose the race's winner. */
+  /** `decide` runs the guide's statement. The tests call it as a route would, and choose the race's winner with the timer. */
   const startStrict = Effect.fnUntraced(function* (edits: ReadonlyArray<Edit>) {
-    const clock = { day: 0 }
-    let row: { value: boolean; savedAt: number } | undefined
-    const app = { dueAt: Effect.sync(() => clock.day + 2), read: Effect.sync(() => row) }
-    const save = (value: boolean) => void (row ??= { value, savedAt: clock.day })
-    return { ...(yield* startPayroll([...steps, ...edits], app)), clock, save }
+    const database = yield* Effect.acquireRelease(
+      Effect.sync(() => new DatabaseSync(":memory:")),
+      (opened) => Effect.sync(() => opened.close())
+    )
+    database.exec("CREATE TABLE decisions (month TEXT PRIMARY KEY, approved BOOLEAN)")
+    const decide = (value: boolean) =>
+      Effect.sync(() => database.prepare(statement).get({ $1: "May", $2: Number(value) })?.["approved"] === 1)
+    return { ...(yield* startPayroll([...lastStep, ...edits], { decide })), decide }
   })
 
   it.live.each([
-    { does: "accepts a timely answer that wins the race", day: 1, done: everything },
-    { does: "rejects a late answer that wins the race", day: 3, done: ["closed May"] }
-  ])("$does", ({ day, done }) =>
+    { does: "accepts a timely answer that wins the race", isTimely: true, done: everything },
+    { does: "rejects a late answer that wins the race", isTimely: false, done: ["closed May"] }
+  ])("$does", ({ done, isTimely }) =>
     Effect.gen(function* () {
-      const { answer, clock, finish, save, start, untilStatus } = yield* startStrict([])
+      const { answer, decide, finish, start, untilStatus } = yield* startStrict([])
       yield* start
       yield* untilStatus("waiting")
-      clock.day = day
-      save(true)
+      assert.strictEqual(yield* decide(isTimely), isTimely)
       yield* answer(true)
       assert.deepStrictEqual(yield* finish, done)
     })
@@ -156,17 +157,18 @@ describe("the strict deadline in the guide to workflows", () => {
 
   it.live("accepts a timely answer although the timer wins the race", () =>
     Effect.gen(function* () {
-      const { finish, save } = yield* startStrict([shorten("2 days")])
+      const { decide, finish } = yield* startStrict([shorten("2 days")])
       // The answer is never sent, as if its process had died after saving it.
-      save(true)
+      assert.isTrue(yield* decide(true))
       assert.deepStrictEqual(yield* finish, everything)
     })
   )
 
-  it.live("pays nobody without an answer", () =>
+  it.live("pays nobody without an answer, and says so to a timely answer whose insert was delayed", () =>
     Effect.gen(function* () {
-      const { finish } = yield* startStrict([shorten("2 days")])
+      const { decide, finish } = yield* startStrict([shorten("2 days")])
       assert.deepStrictEqual(yield* finish, ["closed May"])
+      assert.isFalse(yield* decide(true))
     })
   )
 })
