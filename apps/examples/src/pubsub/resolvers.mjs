@@ -1,6 +1,7 @@
 /**
- * These resolvers for schema.graphql use topics directly. The process that runs a job calls `reportProgress`, and the
- * client may be connected to any other process. At a gap, the resolver reads the progress from the database in the context.
+ * These resolvers for schema.graphql use topics directly. The process that runs a job commits its progress and then
+ * calls `reportProgress`, and the client may be connected to any other process. At a gap, the resolver reads the progress
+ * from the database in the context.
  *
  * You can also filter a subscription with `withFilter` from graphql-subscriptions, as in
  * `withFilter((_, { job }) => jobs.subscribe(job), filter)`. Let your filter pass the gaps. In TypeScript, return
