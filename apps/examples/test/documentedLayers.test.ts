@@ -152,7 +152,7 @@ describe("the servers of the recipes for Effect", () => {
       assert.strictEqual(response.headers["content-type"], "text/event-stream")
       assert.deepStrictEqual(yield* Queue.takeN(lines, 3), ["event: reload", "data: {}", ""])
       assert.strictEqual((yield* client.post("/rooms/red/hello")).status, 204)
-      assert.strictEqual(yield* Queue.take(lines), 'data: {"text":"hello"}')
+      assert.match(yield* Queue.take(lines), /^data: \{"id":"[\w-]+","text":"hello"\}$/)
     })
   )
 

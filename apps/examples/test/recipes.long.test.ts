@@ -140,11 +140,11 @@ describe("two servers of the recipe for server-sent events", () => {
       ])
       assert.isTrue(red.text.startsWith(reload), red.text)
       yield* until("the servers are linked", () =>
-        Effect.map(post(`${b.rooms}/red/hello`), () => gone.text.includes('data: {"text":"hello"}\n\n'))
+        Effect.map(post(`${b.rooms}/red/hello`), () => /^data: \{"id":"[\w-]+","text":"hello"\}\n\n/m.test(gone.text))
       )
       gone.stop()
       assert.strictEqual(yield* post(`${b.rooms}/red/last`), 204)
-      const last = 'data: {"text":"last"}\n\n'
+      const last = '"text":"last"}\n\n'
       yield* until("the last message arrives", () => red.text.includes(last))
       yield* kill(b.server)
       yield* until("the client is told to reload", () => red.text.includes(last + reload))

@@ -43,7 +43,9 @@ app.get("/rooms/:room", async ({ params }, response) => {
 })
 
 app.post("/rooms/:room/:text", ({ params }, response) => {
-  chat.publish(`room/${params.room}`, { text: params.text })
+  const message = { id: crypto.randomUUID(), text: params.text }
+  // Commit the message to your database here.
+  chat.publish(`room/${params.room}`, message)
   response.sendStatus(204)
 })
 
