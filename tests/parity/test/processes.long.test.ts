@@ -38,6 +38,27 @@ same("a process leaves the cluster on SIGTERM", "left", (api) => eventAfter(api,
 
 same("a process says goodbye when a framework makes it exit", "left", (api) => eventAfter(api, "SIGUSR2"))
 
+describe.each(["tcp", "ws"] as const)("over %s, a script that waits for its server and exits", (transport) => {
+  for (const method of ["send", "broadcast"]) {
+    same(`delivers its last ${method}, and is seen to leave`, ["message", "left"], async (api) => {
+      const server = await start("node", [], { transport })
+      const seen: Array<string> = []
+      await server.on({
+        node: (cluster) => {
+          cluster.bytes("jobs").on("message", () => seen.push("message"))
+          for (const event of ["left", "down"] as const) cluster.on(event, () => seen.push(event))
+        },
+        effect: Effect.die("the server uses @gc/node")
+      })
+      const command = node(new URL("programs/script.mjs", import.meta.url), api, transport, method, ...server.addresses)
+      const script = new Child(command, { name: api, env: { GC_COOKIE: cookie } })
+      onTestFinished(async () => void (await script.kill()))
+      await vi.waitUntil(() => seen.includes("left") || seen.includes("down"), 40_000)
+      return seen
+    })
+  }
+})
+
 describe("an upgrade of an Effect app that sets GC_COOKIE, which 0.1.0 ignores", () => {
   it("keeps one cluster, whichever of the two versions dials", async () => {
     await unpackReleased("0.1.0")
