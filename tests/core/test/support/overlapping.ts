@@ -1,5 +1,6 @@
 /** Two real nodes that send to each other all the time, while their link is replaced by several that overlap. */
 import * as Channel from "@gc/core/Channel"
+import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import { TestDiscovery } from "@gc/testkit"
 import * as Clock from "effect/Clock"
@@ -31,7 +32,20 @@ export interface Situation {
   readonly isOlder?: boolean
   /** Whether the readers often send a message as soon as they are woken. */
   readonly answers?: boolean
+  /** How the nodes send. The default is `send`. */
+  readonly way?: keyof typeof ways
 }
+
+type Way = (channel: Channel.ByteChannel, peer: NodeName.NodeName, message: Uint8Array) => Effect.Effect<boolean>
+
+/** The ways to send a message. Each returns whether gc has accepted it for the peer. */
+const ways = {
+  send: (channel, peer, message) => Effect.isSuccess(channel.send(peer, message)),
+  broadcast: (channel, peer, message) =>
+    Effect.map(Effect.orDie(channel.broadcast(message)), (sent) => sent.includes(peer)),
+  "to a stranger": (channel, _, message) => Effect.isSuccess(channel.send(NodeName.make("stranger@nowhere"), message)),
+  "not at all": () => Effect.succeed(false)
+} satisfies Record<string, Way>
 
 const [smallSize, usualSize] = [16, 100]
 
@@ -58,11 +72,14 @@ const channelOf = (bytes: Uint8Array): string | undefined => {
 const randomOf = (seed: string) =>
   Effect.map(Random.withSeed(Random.Random, seed), (generator) => () => generator.nextDoubleUnsafe())
 
-/** Sends on two channels, and records what is accepted and what arrives. */
+/**
+ * Sends on two channels, and records what is sent and what arrives. Once gc has accepted a message for the peer, those that
+ * it refuses or leaves out count as sent too, so they need a gap.
+ */
 const appOn = Effect.fnUntraced(function* (
   node: TestNode,
   peer: string,
-  { answers, seed }: Situation,
+  { answers, seed, way = "send" }: Situation,
   ends: ReadonlyArray<End>
 ) {
   const clock = yield* Clock.Clock
@@ -72,6 +89,7 @@ const appOn = Effect.fnUntraced(function* (
     Stream.runForEach(node.cluster.messageGaps, ({ since }) => Effect.sync(() => gaps.push({ since, at: now() })))
   )
   let isSending = false
+  let hasReachedPeer = false
   const channels = yield* Effect.forEach(["small", "mixed"], (name) =>
     Effect.gen(function* () {
       const random = yield* randomOf(`${seed} ${node.name} ${name}`)
@@ -86,10 +104,9 @@ const appOn = Effect.fnUntraced(function* (
       const send = Effect.gen(function* () {
         const number = count++
         const size = name === "small" ? smallSize : random() < 0.15 ? largeSizes[Math.floor(3 * random())]! : usualSize
-        const isAccepted = yield* Effect.isSuccess(
-          channel.send(nameOf({ ...node, name: peer }), messageOf(number, size))
-        )
-        if (isAccepted) sentAt.set(number, now())
+        const isAccepted = yield* ways[way](channel, nameOf({ ...node, name: peer }), messageOf(number, size))
+        hasReachedPeer ||= isAccepted
+        if (hasReachedPeer) sentAt.set(number, now())
       })
       const read = Effect.gen(function* () {
         for (const message of yield* channel.receive) note(message)
@@ -240,5 +257,6 @@ export const badSituation = (seed: number): Situation => ({
   seed,
   change: (["reset", "reset", "reset at one end", "renewal", "start"] as const)[seed % 5]!,
   badFor: [1_000, 3_000, 6_000][seed % 3]!,
-  maxStall: [700, 1_700, 4_000, 6_000][seed % 4]!
+  maxStall: [700, 1_700, 4_000, 6_000][seed % 4]!,
+  way: seed % 7 < 2 ? "broadcast" : "send"
 })

@@ -5,10 +5,10 @@ import { seeds } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as TestClock from "effect/testing/TestClock"
-import { badSituation, changes, play } from "../../support/overlapping.ts"
+import { badSituation, changes, play, type Situation } from "../../support/overlapping.ts"
 
-// The single seeds reach rare faults, such as a loss that only the numbers reveal.
-it.effect.each(seeds("1-60,72,177,268,586", 2_000))(
+// The single seeds reach rare faults, such as a loss that only the numbers reveal, or a message that is left out between two links.
+it.effect.each(seeds("1-60,72,78,83,177,268,586", 2_000))(
   "messages arrive whole and in order, or are reported, while links stall and break, seed %i",
   (seed) =>
     Effect.gen(function* () {
@@ -27,27 +27,50 @@ it.effect.each(seeds("1-10,502", 600))("a loss is reported even if no message fo
   })
 )
 
+/** With a clock of its own, a seed gives the same result when it is repeated alone. */
+const playHealthy = (situation: Pick<Situation, "change" | "seed" | "way">) =>
+  Effect.provide(play({ ...situation, badFor: 0, maxStall: 0 }), Layer.fresh(TestClock.layer()))
+
 it.effect.each(changes)("a healthy %s causes no needless gap, loss, warning or wait", (change) =>
   Effect.gen(function* () {
-    const usualGaps = change.startsWith("reset") ? 1 : 0
-    const isSeamless = usualGaps === 0 && change !== "forced renewal"
-    const gaps: Array<number> = []
+    const isReset = change.startsWith("reset")
+    const isSeamless = !isReset && change !== "forced renewal"
+    const extraGaps: Array<number> = []
     for (const seed of seeds(16, 100)) {
-      // With a clock of its own, a seed gives the same result when it is repeated alone.
-      const clock = Layer.fresh(TestClock.layer())
-      for (const outcome of yield* Effect.provide(play({ seed, change, badFor: 0, maxStall: 0 }), clock)) {
+      for (const outcome of yield* playHealthy({ seed, change, way: seed % 2 === 0 ? "send" : "broadcast" })) {
         const about = `seed ${seed}`
+        const neededGaps = isReset || outcome.lost > 0 ? 1 : 0
         assert.deepStrictEqual([...outcome.faults, ...outcome.warnings], [], about)
-        assert.include(isSeamless ? [0] : [usualGaps, usualGaps + 1], outcome.gaps, about)
+        assert.include(isSeamless ? [0] : [neededGaps, neededGaps + 1], outcome.gaps, about)
         if (isSeamless) assert.strictEqual(outcome.lost, 0, about)
         assert.isAbove(outcome.delivered, 0, about)
         assert.isBelow(outcome.worstDelay, limits.retire, about)
-        gaps.push(outcome.gaps)
+        extraGaps.push(outcome.gaps - neededGaps)
       }
     }
     // Now and then, a spare dial of the reconnection breaks off, which counts as a break of its own.
-    assert.isAtMost(gaps.filter((count) => count > usualGaps).length, Math.ceil(gaps.length / 8))
+    assert.isAtMost(extraGaps.filter((count) => count > 0).length, Math.ceil(extraGaps.length / 8))
   })
+)
+
+it.effect.each(changes)(
+  "a healthy %s gives a pair that sends nothing no needless gap, even if other sends fail",
+  (change) =>
+    Effect.gen(function* () {
+      const neededGaps = change.startsWith("reset") ? 1 : 0
+      const isSeamless = neededGaps === 0 && change !== "forced renewal"
+      const gaps: Array<number> = []
+      for (const seed of seeds(16, 100)) {
+        const quiet = yield* playHealthy({ seed, change, way: "not at all" })
+        assert.deepStrictEqual(yield* playHealthy({ seed, change, way: "to a stranger" }), quiet, `seed ${seed}`)
+        for (const outcome of quiet) {
+          assert.deepStrictEqual([...outcome.faults, ...outcome.warnings], [], `seed ${seed}`)
+          assert.include(isSeamless ? [0] : [neededGaps, neededGaps + 1], outcome.gaps, `seed ${seed}`)
+          gaps.push(outcome.gaps)
+        }
+      }
+      assert.isAtMost(gaps.filter((count) => count > neededGaps).length, Math.ceil(gaps.length / 8))
+    })
 )
 
 it.effect.each(seeds(10, 200))("a node that leaves while links stall and break reorders nothing, seed %i", (seed) =>
