@@ -188,7 +188,7 @@ describe("a pacer that is imported while an app's tests use fake timers", () => 
       let isHeld = false
       const all = Array.from({ length: links }, () => ({
         hold: () => (isHeld = true),
-        release: () => isHeld && resolve()
+        endHold: () => isHeld && resolve()
       }))
       const send = async (): Promise<void> => {
         pacer.onMessage(1)
