@@ -10,7 +10,7 @@ import { LinkTable } from "../../../../src/cluster/internal/link/linkTable.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
 import type { Outbound, Outcome } from "../../../../src/cluster/internal/link/outgoingChannels.ts"
 import type { Identity } from "../../../../src/protocol/wire/identity.ts"
-import { decodeLinkFrame, type LinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
+import { decodeLinkFrame, encodeLinkFrame, type LinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
 import { type Connection, piecesOf } from "../../../../src/transport/Transport.ts"
 
 const connection: Connection = {
@@ -220,7 +220,9 @@ describe("a link that ends during its handshake", () => {
     Effect.gen(function* () {
       const { gaps, next, old, table } = yield* linkInUse
       const early = when === "before" ? handshaking(table) : undefined
-      old.isReadToEnd = true
+      const goaway = encodeLinkFrame({ _tag: "Goaway", reason: "replaced" })
+      yield* Effect.forkChild(old.reader([goaway]), { startImmediately: true })
+      assert.isTrue(old.isReadToEnd)
       table.drop(old)
       table.drop(early ?? handshaking(table))
       table.onReady(next())
