@@ -173,6 +173,8 @@ export const limits = {
 
   /** The time for which a replaced link is still read, unless it ends before. */
   retire: 1_000,
+  /** The time for which the unsent messages of a retired link wait for a new one. Handshakes can be slow when many run at once. */
+  succession: 5_000,
   /** The initiator replaces a link after this many bytes in one direction, the responder after twice as many. */
   renewAfterBytes: 2 ** 37,
   /** A link is given up after this many. RFC 8446, section 5.5, allows 2^38.5 bytes for one key of AES-GCM. */
