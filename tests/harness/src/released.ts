@@ -24,7 +24,8 @@ export const releases = {
   "0.4.4": { commit: "c1c704be3ecbe97e23a036412f205a7518f293c9", program: "main8" },
   "0.4.5": { commit: "51ae33da471dd68729489ed6147eae414f8eb439", program: "main8" },
   "0.4.6": { commit: "27678c146ae271d94b973e8730f483eded0cba0c", program: "main8" },
-  "0.4.7": { commit: "649bb254c3f19c039b2e84607697cabb41d0a426", program: "main8" }
+  "0.4.7": { commit: "649bb254c3f19c039b2e84607697cabb41d0a426", program: "main8" },
+  "0.4.8": { commit: "717618755e92c4d9fbf287f196f7d2118158b234", program: "main8" }
 } as const
 
 /** The version of a release. */
@@ -40,7 +41,16 @@ export const releasesWithProgram: ReadonlyArray<Release> = allReleases.filter(
 export const latest = allReleases.at(-1) as Release
 
 /** The releases that a later one only repairs, and whose nodes are therefore left to the full size. */
-const superseded: ReadonlySet<Release> = new Set(["0.4.0", "0.4.1", "0.4.2", "0.4.3", "0.4.4", "0.4.5", "0.4.6"])
+const superseded: ReadonlySet<Release> = new Set([
+  "0.4.0",
+  "0.4.1",
+  "0.4.2",
+  "0.4.3",
+  "0.4.4",
+  "0.4.5",
+  "0.4.6",
+  "0.4.7"
+])
 
 /** The releases whose nodes take part in the tests at the size of this run, oldest first. */
 export const testedReleases: ReadonlyArray<Release> = allReleases.filter((each) => isFull || !superseded.has(each))
