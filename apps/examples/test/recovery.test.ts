@@ -104,17 +104,30 @@ describe("the page of the recipe for server-sent events", () => {
     const [html = ""] = codeOf("docs/recipes/server-sent-events.md", "html")
     const requests: Array<(response: Response | Promise<Response>) => void> = []
     const timers: Array<() => void> = []
-    const source: EventTarget & { onmessage?: (event: { data: string }) => void } = new EventTarget()
+    const sources: Array<Source> = []
+    class Source extends EventTarget {
+      onmessage?: (event: { data: string }) => void
+      onerror?: () => void
+      isClosed = false
+      constructor() {
+        super()
+        sources.push(this)
+      }
+      close() {
+        this.isClosed = true
+      }
+    }
     const messages = runInNewContext(`${html.replaceAll(/<\/?script.*>/g, "")};messages`, {
-      EventSource: new Proxy(EventTarget, { construct: () => source }),
+      EventSource: Source,
       fetch: () => new Promise((resolve) => requests.push(resolve)),
       setTimeout: (callback: () => void) => timers.push(callback)
     }) as Map<string, unknown>
     return {
       requests,
+      sources,
       timers,
-      reload: () => source.dispatchEvent(new Event("reload")),
-      receive: (id: string) => source.onmessage?.({ data: JSON.stringify({ id }) }),
+      reload: () => sources.at(-1)?.dispatchEvent(new Event("reload")),
+      receive: (id: string) => sources.at(-1)?.onmessage?.({ data: JSON.stringify({ id }) }),
       ids: () => [...messages.keys()].toSorted()
     }
   }
@@ -139,6 +152,19 @@ describe("the page of the recipe for server-sent events", () => {
     page.requests[0]?.(history("a", "b"))
     await eventually(() => page.ids().includes("a"))
     assert.deepStrictEqual(page.ids(), ["a", "b", "c"])
+  })
+
+  it("opens a new stream when the old one fails, and reloads through it", async () => {
+    const page = openPage()
+    page.sources[0]?.onerror?.()
+    page.timers[0]?.()
+    assert.deepStrictEqual(
+      page.sources.map(({ isClosed }) => isClosed),
+      [true, false]
+    )
+    page.reload()
+    page.requests[0]?.(history("a"))
+    await eventually(() => page.ids().includes("a"))
   })
 
   it.each([
