@@ -9,7 +9,6 @@ interface Run {
 
 /** The numbers of a run that has lost its link. */
 interface Unlinked {
-  readonly name: string
   /** The number of the next message, apart from the broadcasts since the link was lost. */
   number: number
   /** How many broadcasts this node had made when the link was lost. */
@@ -22,12 +21,16 @@ interface Unlinked {
  */
 export class NextNumbers {
   readonly #byInstance = new Map<string, Unlinked>()
+  /** The run of each member that was the last to lose its link. */
+  readonly #byName = new Map<string, Unlinked>()
   /** One counter serves all members, so that a broadcast costs no more if many of them have gone. */
   #broadcasts = 0
 
   /** Records that a run has lost its link, and that its next message has this number. */
   keep({ instance, name }: Run, number: number): void {
-    remember(this.#byInstance, instance, { name, number, broadcastsBefore: this.#broadcasts }, limits.targets)
+    const unlinked = { number, broadcastsBefore: this.#broadcasts }
+    remember(this.#byInstance, instance, unlinked, limits.targets)
+    remember(this.#byName, name, unlinked, limits.targets)
   }
 
   /** Returns the number at which a run's new link continues, or `undefined` if that is its first link. */
@@ -45,6 +48,7 @@ export class NextNumbers {
 
   /** Uses up a number of this member, because a message for it has found no link. */
   onRefused(name: string): void {
-    for (const unlinked of this.#byInstance.values()) if (unlinked.name === name) unlinked.number++
+    const unlinked = this.#byName.get(name)
+    if (unlinked !== undefined) unlinked.number++
   }
 }
