@@ -6,12 +6,16 @@ import { make } from "@gc/node/effect"
 import { createAdapter } from "@gc/socket.io-adapter"
 import * as Tcp from "@gc/transport-tcp"
 import { Effect, Layer, Logger, ManagedRuntime, Scope } from "effect"
+import { once } from "node:events"
+import { createServer } from "node:http"
+import type { AddressInfo } from "node:net"
 import { Server } from "socket.io"
-import { expect, it, onTestFinished, vi } from "vitest"
+import { io as connect } from "socket.io-client"
+import { describe, expect, it, onTestFinished, vi } from "vitest"
 
 const patience = { timeout: 20_000 }
 
-/** Starts a server whose dials are refused while `network.refuses` is set. */
+/** Starts a server with one client. Its dials are refused while `network.refuses` is set. */
 const startServer = async (network: { refuses: boolean }, seeds: ReadonlyArray<string>) => {
   const refusal = new TransportError({ transport: "tcp", address: "127.0.0.1", reason: new Refused({}) })
   const refusing = Transport.useSync((tcp): Transport["Service"] => ({
@@ -29,11 +33,16 @@ const startServer = async (network: { refuses: boolean }, seeds: ReadonlyArray<s
   )
   onTestFinished(() => runtime.dispose())
   const cluster = await runtime.runPromise(make)
-  const io = new Server({ adapter: createAdapter(cluster) })
+  const http = createServer().listen(0, "127.0.0.1")
+  await once(http, "listening")
+  const io = new Server(http, { adapter: createAdapter(cluster) })
+  const client = connect(`http://127.0.0.1:${(http.address() as AddressInfo).port}`, { transports: ["websocket"] })
+  onTestFinished(() => (client.close(), io.close()))
+  await vi.waitUntil(() => client.connected, patience)
   const seen: Array<string> = []
-  io.on("news", (text) => seen.push(text))
+  client.on("news", (from, text) => from !== cluster.self.name && seen.push(text))
   cluster.on("missed", () => seen.push("missed"))
-  return { cluster, io, seen }
+  return { cluster, emit: (text: string) => io.emit("news", cluster.self.name, text), io, seen }
 }
 
 /** Makes the nodes end their link in an orderly way, which by itself causes no gap. */
@@ -43,20 +52,42 @@ const giveUpLinks = async (untilDone: () => Promise<unknown>) => {
   await untilDone().finally(() => Object.assign(limits, { maxLinkBytes, renewAfterBytes }))
 }
 
-it("a server gets an emit or a gap, although the sender had declared it down when it emitted", async () => {
+/** Starts two servers, and makes each declare the other down. They meet again after `reconnect`. */
+const startSeparated = async () => {
   const network = { refuses: false }
   const first = await startServer(network, [])
   const servers = [first, await startServer(network, first.cluster.self.addresses)]
-  await vi.waitFor(async () => {
-    for (const { io } of servers) expect(await io.of("/").adapter.serverCount()).toBe(2)
-  }, patience)
-
+  const allCount = (count: number) =>
+    vi.waitFor(async () => {
+      for (const { io } of servers) expect(await io.of("/").adapter.serverCount()).toBe(count)
+    }, patience)
+  await allCount(2)
   network.refuses = true
-  await giveUpLinks(() => vi.waitUntil(() => servers.every(({ cluster }) => cluster.members.length === 1), patience))
-  for (const { io } of servers) io.serverSideEmit("news", "arrived")
-  network.refuses = false
+  await giveUpLinks(() => allCount(1))
+  const reconnect = () => {
+    network.refuses = false
+    return allCount(2)
+  }
+  return { reconnect, servers }
+}
 
-  await vi.waitFor(() => {
-    for (const { seen } of servers) expect(seen).not.toEqual([])
-  }, patience)
-}, 60_000)
+describe("a server that was declared down", { timeout: 60_000 }, () => {
+  it("gets the emits of that time, or a gap", async () => {
+    const { reconnect, servers } = await startSeparated()
+    for (const { emit } of servers) emit("meanwhile")
+    await reconnect()
+    await vi.waitFor(() => {
+      for (const { seen } of servers) expect(seen).not.toEqual([])
+    }, patience)
+  })
+
+  it("gets each emit once after it has returned", async () => {
+    const { reconnect, servers } = await startSeparated()
+    await reconnect()
+    for (const text of ["first", "second"]) {
+      for (const { emit } of servers) emit(text)
+      await vi.waitUntil(() => servers.every(({ seen }) => seen.includes(text)), patience)
+    }
+    for (const { seen } of servers) expect(seen.filter((each) => each === "first")).toHaveLength(1)
+  })
+})

@@ -10,7 +10,7 @@ import { setImmediate as turn } from "node:timers/promises"
 import { LinkTable } from "../../../../src/cluster/internal/link/linkTable.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
 import { type Identity, memberCapabilities } from "../../../../src/protocol/wire/identity.ts"
-import { encodeLinkFrame, type LinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
+import { decodeLinkFrame, encodeLinkFrame, type LinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
 import { piecesOf } from "../../../../src/transport/Transport.ts"
 
 const name = "peer@host"
@@ -83,7 +83,12 @@ const makeNode = Effect.fnUntraced(function* (capabilities: bigint) {
     }
     return { drop: () => table.drop(link), link, receive, retire, use: () => table.makeCurrent(link.id), written }
   })
-  return Object.assign(seen, { addEnd, send, write: (length: number) => Effect.suspend(() => (send(length), quiet)) })
+  return Object.assign(seen, {
+    addEnd,
+    numbers: table.nextNumbers,
+    send,
+    write: (length: number) => Effect.suspend(() => (send(length), quiet))
+  })
 })
 
 const makePair = Effect.fnUntraced(function* (capabilities = memberCapabilities()) {
@@ -273,6 +278,54 @@ describe("messages over links that overlap", () => {
       const begun = [meta, position, { _tag: "Channel", id: 0, name: "orders" } as const, span, data(60_000, true)]
       yield* end.receive([...begun, position, data(1, false)].map(encodeLinkFrame))
       assert.deepStrictEqual([node.received, node.spans], [[1], [undefined]])
+    })
+  )
+})
+
+describe("between a clean end and the next link", () => {
+  type Numbers = LinkTable["nextNumbers"]
+  it.effect.each([
+    { what: "a broadcast", gaps: 1, act: (numbers: Numbers) => numbers.onBroadcast() },
+    { what: "a refused send", gaps: 1, act: (numbers: Numbers) => numbers.onRefused(name) },
+    { what: "a refused send to another node", gaps: 0, act: (numbers: Numbers) => numbers.onRefused("other@host") },
+    { what: "silence", gaps: 0, act: nothing }
+  ])("$what causes $gaps gaps, although no message follows", ({ act, gaps }) =>
+    Effect.gen(function* () {
+      const { addLink, receiver, sender } = yield* makePair()
+      const old = yield* addLink
+      old.near.use()
+      old.far.use()
+      sender.numbers.onBroadcast()
+      old.far.retire()
+      yield* old.exchange
+      old.far.link.onEndOfStream()
+      for (const end of [old.near, old.far]) end.drop()
+      act(sender.numbers)
+      const next = yield* addLink
+      yield* quiet
+      next.near.use()
+      next.far.use()
+      yield* next.forth
+      assert.strictEqual(receiver.gaps, gaps)
+    })
+  )
+})
+
+describe("POSITION", () => {
+  it.effect("waits for a message on the first link, and is written immediately on a later one", () =>
+    Effect.gen(function* () {
+      const node = yield* makeNode(memberCapabilities())
+      const [first, second] = [yield* node.addEnd, yield* node.addEnd]
+      const tagsOn = ({ written }: typeof first) => written.map((frame) => decodeLinkFrame(frame).value?._tag)
+      yield* quiet
+      first.use()
+      yield* quiet
+      assert.deepStrictEqual(tagsOn(first), ["Meta"])
+      yield* node.write(1)
+      assert.deepStrictEqual(tagsOn(first), ["Meta", "Position", "Channel", "Data"])
+      second.use()
+      yield* quiet
+      assert.deepStrictEqual(tagsOn(second), ["Meta", "Position"])
     })
   )
 })
