@@ -3,6 +3,7 @@ import { limits } from "@gc/core/protocol"
 import { Refused, Transport, TransportError } from "@gc/core/Transport"
 import * as Static from "@gc/discovery-static"
 import { make } from "@gc/node/effect"
+import { testCluster } from "@gc/node/testing"
 import { createAdapter } from "@gc/socket.io-adapter"
 import * as Tcp from "@gc/transport-tcp"
 import { Effect, Layer, Logger, ManagedRuntime, Scope } from "effect"
@@ -14,6 +15,7 @@ import { io as connect } from "socket.io-client"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
 
 const patience = { timeout: 20_000 }
+const maxMessageSize = 65_536
 
 /** Starts a server with one client. Its dials are refused while `network.refuses` is set. */
 const startServer = async (network: { refuses: boolean }, seeds: ReadonlyArray<string>) => {
@@ -26,7 +28,7 @@ const startServer = async (network: { refuses: boolean }, seeds: ReadonlyArray<s
   const transport = Layer.provide(Layer.effect(Transport, refusing), Tcp.layer({ host: "127.0.0.1", port: 0 }))
   const runtime = ManagedRuntime.make(
     Layer.effect(Scope.Scope, Effect.scope).pipe(
-      Layer.provideMerge(Cluster.layer({ cluster: "missed", cookie: `hex:${"5a".repeat(32)}` })),
+      Layer.provideMerge(Cluster.layer({ cluster: "missed", cookie: `hex:${"5a".repeat(32)}`, maxMessageSize })),
       Layer.provide([Static.layer(seeds), transport]),
       Layer.provideMerge(Logger.layer([]))
     )
@@ -72,9 +74,13 @@ const startSeparated = async () => {
 }
 
 describe("a server that was declared down", { timeout: 60_000 }, () => {
-  it("gets the emits of that time, or a gap", async () => {
+  it.each([
+    ["one emit", ["meanwhile"]],
+    ["a burst", Array.from({ length: 100 }, () => "x".repeat(1_000))],
+    ["an emit that follows one that is too large", ["x".repeat(maxMessageSize), "meanwhile"]]
+  ])("gets the emits of that time, or a gap: %s", async (_, texts) => {
     const { reconnect, servers } = await startSeparated()
-    for (const { emit } of servers) emit("meanwhile")
+    for (const { emit } of servers) for (const text of texts) emit(text)
     await reconnect()
     await vi.waitFor(() => {
       for (const { seen } of servers) expect(seen).not.toEqual([])
@@ -89,5 +95,32 @@ describe("a server that was declared down", { timeout: 60_000 }, () => {
       await vi.waitUntil(() => servers.every(({ seen }) => seen.includes(text)), patience)
     }
     for (const { seen } of servers) expect(seen.filter((each) => each === "first")).toHaveLength(1)
+  })
+})
+
+describe("a server that restarts under its name", () => {
+  it.each([0, 1, 100])("gets none of %i emits from the time in between, no gap and no warning", async (count) => {
+    const warnings: Array<string> = []
+    await using net = await testCluster(["a", "b"], {
+      log: ({ level, message }) => void (["warn", "error"].includes(level) && warnings.push(message))
+    })
+    const { a, b } = net.nodes
+    const [io] = [a, b].map((cluster) => new Server({ adapter: createAdapter(cluster) }))
+    await net.advance("1 second")
+    net.kill("b")
+    await net.advance("10 seconds")
+    expect(a.members).toHaveLength(1)
+    warnings.length = 0
+    for (let sent = 0; sent < count; sent++) io?.serverSideEmit("news", "stale".repeat(200))
+
+    const restarted = await net.restart("b")
+    expect(restarted.self.name).toBe(b.self.name)
+    const seen: Array<string> = []
+    restarted.on("missed", () => seen.push("missed"))
+    new Server({ adapter: createAdapter(restarted) }).on("news" as "connection", (text) => seen.push(String(text)))
+    await net.advance("10 seconds")
+    io?.serverSideEmit("news", "fresh")
+    await net.advance("1 second")
+    expect([seen, warnings]).toEqual([["fresh"], []])
   })
 })
