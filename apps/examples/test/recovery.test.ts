@@ -117,14 +117,26 @@ describe("the page of the recipe for server-sent events", () => {
         this.isClosed = true
       }
     }
+    const timeouts: Array<AbortController> = []
+    const timeout = () => {
+      const controller = new AbortController()
+      timeouts.push(controller)
+      return controller.signal
+    }
     const messages = runInNewContext(`${html.replaceAll(/<\/?script.*>/g, "")};messages`, {
+      AbortSignal: { timeout },
       EventSource: Source,
-      fetch: () => new Promise((resolve) => requests.push(resolve)),
+      fetch: (_: string, { signal }: RequestInit = {}) =>
+        new Promise((resolve, reject) => {
+          requests.push(resolve)
+          signal?.addEventListener("abort", reject)
+        }),
       setTimeout: (callback: () => void) => timers.push(callback)
     }) as Map<string, unknown>
     return {
       requests,
       sources,
+      timeouts,
       timers,
       reload: () => sources.at(-1)?.dispatchEvent(new Event("reload")),
       receive: (id: string) => sources.at(-1)?.onmessage?.({ data: JSON.stringify({ id }) }),
@@ -167,10 +179,21 @@ describe("the page of the recipe for server-sent events", () => {
     await eventually(() => page.ids().includes("a"))
   })
 
+  it("reloads again if a request hangs", async () => {
+    const page = openPage()
+    page.reload()
+    page.timeouts[0]?.abort()
+    await eventually(() => page.timers.length > 0)
+    page.timers[0]?.()
+    page.requests[1]?.(history("a"))
+    await eventually(() => page.ids().includes("a"))
+  })
+
   it.each([
     ["a network error", () => Promise.reject(new TypeError("Failed to fetch"))],
     ["an error page", () => new Response("<h1>Bad Gateway</h1>", { status: 502 })],
-    ["an error in JSON", () => Response.json({ message: "no database" }, { status: 500 })]
+    ["an error in JSON", () => Response.json({ message: "no database" }, { status: 500 })],
+    ["an error whose body is an array", () => Response.json([{ id: "no database" }], { status: 500 })]
   ])("reloads again after %s", async (_, failure) => {
     const page = openPage()
     page.reload()
