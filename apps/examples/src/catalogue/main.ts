@@ -33,7 +33,10 @@ await addCatalogue(app, cluster, openDatabase(DATABASE))
 
 if (PAGE_TOKEN !== undefined) {
   const page = await livePage(cluster, { token: PAGE_TOKEN })
-  app.get("/cluster/*", (request, reply) => page.handler(request.raw, reply.hijack().raw))
+  app.get("/cluster/*", (request, reply) => {
+    reply.raw.setHeader("x-accel-buffering", "no")
+    page.handler(request.raw, reply.hijack().raw)
+  })
 }
 
 await app.listen({ host: HOST, port: Number(PORT) })

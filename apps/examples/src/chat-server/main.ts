@@ -14,7 +14,8 @@ const ClusterLive = Cluster.layer({ cluster: "chat" }).pipe(
 )
 
 const port = Number(process.argv[2] ?? 3000)
-const ServerLive = NodeHttpServer.layer(createServer, {
+const keepAlive = { keepAlive: true, keepAliveInitialDelay: 15_000 }
+const ServerLive = NodeHttpServer.layer(() => createServer(keepAlive), {
   host: "127.0.0.1",
   port,
   gracefulShutdownTimeout: "1 second"

@@ -50,7 +50,7 @@ app.get("/rooms/:room/:user", async ({ params }, response) => {
 
   try {
     const subscription = await feed.subscribe(params.room, { signal })
-    response.type("text").flushHeaders()
+    response.type("text").set("x-accel-buffering", "no").flushHeaders()
     for await (const event of subscription) {
       // As JSON, a user's text can't pass for a line of the server.
       const line =
@@ -70,6 +70,7 @@ app.get("/ready", (_, response) =>
 )
 
 const server = app.listen(process.env.PORT ?? 3000, "127.0.0.1")
+server.on("connection", (socket) => socket.setKeepAlive(true, 15_000))
 await once(server, "listening")
 console.log(`http://127.0.0.1:${server.address().port}`)
 

@@ -26,7 +26,8 @@ app.get("/rooms/:room", async ({ params }, response) => {
     const subscription = await chat.subscribe(`room/${params.room}`, { signal })
     response.writeHead(200, {
       "content-type": "text/event-stream",
-      "cache-control": "no-cache"
+      "cache-control": "no-cache",
+      "x-accel-buffering": "no"
     })
     response.write(reload)
     for await (const event of subscription) {
@@ -52,6 +53,7 @@ app.post("/rooms/:room/:text", ({ params }, response) => {
 const server = app.listen(process.env.PORT, () =>
   console.log(`http://localhost:${server.address().port}`)
 )
+server.on("connection", (socket) => socket.setKeepAlive(true, 15_000))
 
 process.once("SIGTERM", () => {
   server.close(() => cluster.leave())

@@ -1,19 +1,22 @@
 import { node } from "@gc/harness/Child"
 import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
-import { symlinkSync, writeFileSync } from "node:fs"
-import { join } from "node:path"
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs"
+import { dirname, join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { root } from "./snippets.ts"
 
 /** The environment variable that lets the apps of several projects connect. */
 export const sharedCookie = { GC_COOKIE: `hex:${"5a".repeat(32)}` }
 
-const saveProject = Effect.fnUntraced(function* (files: Readonly<Record<string, string>>) {
+/** Saves the files as a reader's project, and returns its folder. */
+export const saveProject = Effect.fnUntraced(function* (files: Readonly<Record<string, string>>) {
   const cwd = yield* folder
   symlinkSync(join(root, "apps/examples/node_modules"), join(cwd, "node_modules"))
-  for (const [name, text] of Object.entries({ "package.json": '{ "type": "module" }', ...files }))
+  for (const [name, text] of Object.entries({ "package.json": '{ "type": "module" }', ...files })) {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true })
     writeFileSync(join(cwd, name), text, { mode: 0o600 })
+  }
   return cwd
 })
 
