@@ -1,13 +1,12 @@
 /** Runs the payroll from the guide to workflows. */
+import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import { assert, describe, it } from "@effect/vitest"
 import { logTo } from "@gc/harness/logs"
 import { until } from "@gc/harness/until"
 import { Effect, Exit, Latch, Layer } from "effect"
-import { DatabaseSync } from "node:sqlite"
 import { importInProject } from "./support/project.ts"
-import { codeOf } from "./support/snippets.ts"
 import { EngineLive } from "./support/workflowEngine.ts"
-import { blockWith, type Edit, edited, helpers } from "./support/workflowsGuide.ts"
+import { blockWith, type Edit, edited, helpers, makeDecide } from "./support/workflowsGuide.ts"
 
 const everything = ["paid ada", "paid bob", "paid eve", "closed May"]
 
@@ -113,9 +112,6 @@ describe("the status in the guide to workflows", () => {
 })
 
 describe("the strict deadline in the guide to workflows", () => {
-  const statement =
-    codeOf("docs/guides/workflows.md", "sql")[0] ?? assert.fail("the guide to workflows has no SQL statement")
-
   const lastStep: ReadonlyArray<Edit> = [
     ["const isApproved = yield*", "yield*"],
     [
@@ -129,15 +125,9 @@ describe("the strict deadline in the guide to workflows", () => {
     ]
   ]
 
-  /** `decide` runs the guide's statement. The tests call it as a route would, and choose the race's winner with the timer. */
+  /** The tests call `decide` as a route would, and choose the race's winner with the timer. */
   const startStrict = Effect.fnUntraced(function* (edits: ReadonlyArray<Edit>) {
-    const database = yield* Effect.acquireRelease(
-      Effect.sync(() => new DatabaseSync(":memory:")),
-      (opened) => Effect.sync(() => opened.close())
-    )
-    database.exec("CREATE TABLE decisions (month TEXT PRIMARY KEY, approved BOOLEAN)")
-    const decide = (value: boolean) =>
-      Effect.sync(() => database.prepare(statement).get({ $1: "May", $2: Number(value) })?.["approved"] === 1)
+    const decide = yield* makeDecide(SqliteClient.layer({ filename: ":memory:" }))
     return { ...(yield* startPayroll([...lastStep, ...edits], { decide })), decide }
   })
 

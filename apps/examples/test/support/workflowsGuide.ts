@@ -1,5 +1,10 @@
+import { Effect, Layer } from "effect"
+import { SqlClient } from "effect/sql"
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
 import { assert } from "vitest"
-import { codeOf } from "./snippets.ts"
+import { importInProject } from "./project.ts"
+import { codeOf, root } from "./snippets.ts"
 
 /** The first block of the guide to workflows that contains this text. */
 export const blockWith = (text: string): string =>
@@ -18,3 +23,15 @@ export const edited = (code: string, edits: ReadonlyArray<Edit>): string =>
 
 /** The file that the guide's workflows import, with a shorter delay between its retries. */
 export const helpers = { "retried.ts": edited(blockWith("const retried"), [["5 seconds", "20 millis"]]) }
+
+/** Creates the table of the strict deadline in a database, and returns the guide's `decide` for May. */
+export const makeDecide = Effect.fnUntraced(function* <E>(DatabaseLive: Layer.Layer<SqlClient.SqlClient, E>) {
+  const database = yield* Layer.build(DatabaseLive)
+  const [, table] = /a table `(decisions .*?)`/.exec(readFileSync(join(root, "docs/guides/workflows.md"), "utf8")) ?? []
+  yield* Effect.provide(
+    SqlClient.SqlClient.use((sql) => sql.unsafe(`CREATE TABLE ${table}`)),
+    database
+  )
+  const { decide } = yield* importInProject(blockWith("const decide"))
+  return (value: boolean): Effect.Effect<boolean> => Effect.provide(decide("May", value), database)
+})
