@@ -2,6 +2,7 @@ import { setTimeout } from "node:timers/promises"
 import pg from "pg"
 
 const db = new pg.Client(process.env.DATABASE_URL)
+db.on("error", console.error)
 await db.connect()
 
 while (true) {
