@@ -37,9 +37,14 @@
  *
  * - The candidates keep track of the runs even if you store the last one, so they also know about runs that failed before
  *   storing anything. If no last run is stored and no reachable candidate remembers one, the schedule begins when its
- *   leader became a candidate, and doesn't catch up on earlier times.
+ *   leader became a candidate, and doesn't catch up on earlier times. To catch up on a first run that falls due while no node
+ *   is up, store a starting time as if it were a run. If that time is a whole second that the expression doesn't match, gc logs a
+ *   warning, because it looks like the run of a node with another expression.
  * - The leader needs up to a second on a working network to tell its successor about a run. If it goes away before that,
- *   the successor only has the stored run to go by. The same is true if the successor's clock is more than a minute behind.
+ *   the successor only has the stored run to go by, and may repeat a later one. The same is true if the successor's clock is more
+ *   than a minute behind, or if all candidates restart or withdraw at once.
+ * - Without a stored run, a node that was suspended and resumes alone repeats the runs that others did in the meantime. Setting the
+ *   leader's clock back by more than a minute repeats runs too. `lastRun` prevents both.
  * - The leader announces its progress in its metadata, so a schedule takes the space of two jobs. If that space is scarce,
  *   your schedules take turns using it. If there is none, gc logs a warning, and the next leader may repeat or skip a run.
  * - If a deploy changes `cron` or `timeZone`, and the new leader only has the stored run to go by, it catches up on the times of the
@@ -242,7 +247,7 @@ export interface ScheduleOptions<E = never, R = never> extends Options {
  *
  * **Details**
  *
- * - If there hasn't been a run yet, the schedule counts from the moment that this effect starts.
+ * - Until `lastRun` returns a time, the schedule counts from the moment that this effect starts.
  * - If `run` or `lastRun` fails, this effect fails too, and the next leader retries that run. If `lastRun` only hangs,
  *   your node stays the leader, however long that lasts.
  * - A run that has succeeded isn't started again, even if it didn't store `due`, for as long as one of the candidates
@@ -349,7 +354,8 @@ export type LayerScheduleOptions<R = never> = Omit<ScheduleOptions, "lastRun"> &
  *   a {@link LastRun}, gc logs an error, and your node withdraws for up to 30 seconds before it tries again.
  * - The runs continue while a write to `store` is being retried. If the stored value isn't an ISO time, gc logs an error
  *   and continues as if nothing were stored. The next successful run replaces the value.
- * - If there hasn't been a run yet, the schedule counts from the moment that the layer starts.
+ * - With `KeyValueStore.layerSql`, a new process can't start while the database is down, because that layer first creates its table.
+ * - Until a run or a starting time is stored, the schedule counts from the moment that the layer starts.
  * - Each run has its own scope, and a root span with the name of the schedule.
  * - The layer starts and fails as {@link layer} does.
  *
