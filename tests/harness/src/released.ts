@@ -25,7 +25,8 @@ export const releases = {
   "0.4.5": { commit: "51ae33da471dd68729489ed6147eae414f8eb439", program: "main8" },
   "0.4.6": { commit: "27678c146ae271d94b973e8730f483eded0cba0c", program: "main8" },
   "0.4.7": { commit: "649bb254c3f19c039b2e84607697cabb41d0a426", program: "main8" },
-  "0.4.8": { commit: "717618755e92c4d9fbf287f196f7d2118158b234", program: "main8" }
+  "0.4.8": { commit: "717618755e92c4d9fbf287f196f7d2118158b234", program: "main8" },
+  "0.4.9": { commit: "1cb00245051e4d26564920da4b600345aa752270", program: "main8" }
 } as const
 
 /** The version of a release. */
@@ -49,7 +50,8 @@ const superseded: ReadonlySet<Release> = new Set([
   "0.4.4",
   "0.4.5",
   "0.4.6",
-  "0.4.7"
+  "0.4.7",
+  "0.4.8"
 ])
 
 /** The releases whose nodes take part in the tests at the size of this run, oldest first. */
