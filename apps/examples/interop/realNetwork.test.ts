@@ -6,7 +6,7 @@ import { inside, ip, makeNamespace, unavailable } from "@gc/harness/namespaces"
 import { isFull, sized } from "@gc/harness/size"
 import { start } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
-import { Clock, Effect } from "effect"
+import { Clock, Console, Effect } from "effect"
 import { join } from "node:path"
 import { beforeEach } from "vitest"
 import { saveProject, sharedCookie } from "../test/support/project.ts"
@@ -71,7 +71,7 @@ const startNetwork = Effect.fnUntraced(function* (program: string) {
       const timeout = sized("1 minute", "20 minutes")
       yield* until("the connection has ended", () => connection() === "", { interval: "500 millis", timeout })
       const seconds = Math.round(((yield* Clock.currentTimeMillis) - lostAt) / 1_000)
-      if (isFull) console.log(`${program}: the connection ended after ${seconds} s`)
+      if (isFull) yield* Console.log(`${program}: the connection ended after ${seconds} s`)
     })
   }
 })
@@ -83,7 +83,7 @@ const startFollowing = Effect.fnUntraced(function* ({ delivers, path, post, prog
     const options = { agent: false, headers: { authorization: "Bearer ${token}" } }
     get("http://${host}:${port}${path}", options, (response) => response.pipe(process.stdout))`)
   const poster = post && (yield* network.keepPosting(post))
-  yield* client.said(delivers)
+  yield* client.matched(delivers)
   return { ...network, client, poster }
 })
 

@@ -16,14 +16,12 @@ it.each(sized([150, 9_000], [0, 150, 1_000, 3_000, 9_000, 20_000, 1_000_000]))(
 )
 
 it("a burst of emits isn't copied for each server that has been killed", async () => {
-  const emits = 10_000
-  const burst = async (dead: number) => {
-    const [program, ...rest] = node(new URL("support/burst.mjs", import.meta.url), String(dead), String(emits))
-    const { stderr, stdout } = await new Child([program, "--expose-gc", ...rest]).endWithin(200_000)
-    expect(stderr).toBe("")
-    const { down, received, taken } = JSON.parse(stdout)
-    expect([down, received]).toEqual([dead, emits])
-    return taken
-  }
-  expect(await burst(10)).toBeLessThan(2 * (await burst(0)))
+  const [dead, emits, size] = [10, 10_000, 500]
+  const [program, ...rest] = node(new URL("support/burst.mjs", import.meta.url), ...[dead, emits, size].map(String))
+  const { stderr, stdout } = await new Child([program, "--expose-gc", ...rest]).endWithin(200_000)
+  expect(stderr).toBe("")
+  const { down, received, taken } = JSON.parse(stdout)
+  expect([down, received]).toEqual([dead, emits])
+  // The live server needs one copy, and its batches may not have been collected yet.
+  expect(taken).toBeLessThan(4 * emits * size)
 })

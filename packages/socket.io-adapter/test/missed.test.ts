@@ -99,28 +99,39 @@ describe("a server that was declared down", { timeout: 60_000 }, () => {
 })
 
 describe("a server that restarts under its name", () => {
-  it.each([0, 1, 100])("gets none of %i emits from the time in between, no gap and no warning", async (count) => {
+  it.each([1, 100])("gets no stale emit, gap or warning from a sender of %i emits at a time", async (burst) => {
     const warnings: Array<string> = []
     await using net = await testCluster(["a", "b"], {
       log: ({ level, message }) => void (["warn", "error"].includes(level) && warnings.push(message))
     })
     const { a, b } = net.nodes
     const [io] = [a, b].map((cluster) => new Server({ adapter: createAdapter(cluster) }))
+    let sent = 0
+    const emit = () => {
+      for (let index = 0; index < burst; index++) io?.serverSideEmit("news", sent++, "x".repeat(1_000))
+    }
     await net.advance("1 second")
     net.kill("b")
     await net.advance("10 seconds")
     expect(a.members).toHaveLength(1)
     warnings.length = 0
-    for (let sent = 0; sent < count; sent++) io?.serverSideEmit("news", "stale".repeat(200))
+    emit()
 
     const restarted = await net.restart("b")
     expect(restarted.self.name).toBe(b.self.name)
-    const seen: Array<string> = []
+    const seen: Array<number | "missed"> = []
     restarted.on("missed", () => seen.push("missed"))
-    new Server({ adapter: createAdapter(restarted) }).on("news" as "connection", (text) => seen.push(String(text)))
+    new Server({ adapter: createAdapter(restarted) }).on("news", (number: number) => seen.push(number))
+    for (let step = 0; step < 50; step++) {
+      emit()
+      await net.advance("1 millis")
+    }
     await net.advance("10 seconds")
-    io?.serverSideEmit("news", "fresh")
-    await net.advance("1 second")
-    expect([seen, warnings]).toEqual([["fresh"], []])
+
+    // The emits begin once the sender has heard of the new server, and then have no holes.
+    const first = sent - seen.length
+    expect(first).toBeGreaterThanOrEqual(burst)
+    expect(first).toBeLessThan(sent)
+    expect([seen, warnings]).toEqual([seen.map((_, index) => first + index), []])
   })
 })

@@ -10,7 +10,7 @@ export interface StreamingServer {
   readonly program: string
   /** The path of the stream, and a text that it has to deliver. */
   readonly path: string
-  readonly delivers: string
+  readonly delivers: RegExp
   /** The path and the body of a request that makes the stream deliver that text. */
   readonly post?: readonly [path: string, body: string]
   /** What the server prints while its client is online, and once it is offline. */
@@ -53,11 +53,11 @@ export const files: Readonly<Record<string, string>> = Object.fromEntries(
 
 const chat = {
   path: "/rooms/red/ada",
-  delivers: '"hello"',
+  delivers: /"hello"/,
   post: ["/rooms/red", "hello"],
   census: ["users online: 1", "users online: 0"]
 } as const
-const events = { path: "/rooms/red", delivers: '"text":"hello"', post: ["/rooms/red/hello", ""] } as const
+const events = { path: "/rooms/red", delivers: /"text":"hello"/, post: ["/rooms/red/hello", ""] } as const
 
 export const chatServers: ReadonlyArray<StreamingServer> = [
   { name: "the chat server in plain Node", program: "recipes/app.mjs", ...chat },
@@ -72,20 +72,20 @@ export const servers: ReadonlyArray<StreamingServer> = [
     name: "the route in the guide to presence",
     program: "visit.mjs",
     path: "/visit/bob",
-    delivers: "welcome",
+    delivers: /welcome/,
     census: ["visitors: 1", "visitors: 0"]
   },
   {
     name: "the auctions",
     program: "auctions/main.ts",
     path: "/auctions/vase/events",
-    delivers: '"bidder":"ada"',
+    delivers: /"bidder":"ada"/,
     post: ["/auctions/vase/bids", '{"bidder":"ada","amount":5}']
   }
 ]
 
-/** A page's first update could fill a proxy's buffer, so these wait for the small sign of life that follows it. */
-const page = { path: "/cluster/events", delivers: "\n:\n\n" }
+/** A page's updates soon fill a proxy's buffer, so these wait for a sign of life that arrives without anything behind it. */
+const page = { path: "/cluster/events", delivers: /\n:\n\n$/ }
 
 export const livePages: ReadonlyArray<StreamingServer> = [
   { name: "the live page in plain Node", program: "catalogue/main.ts", ...page },

@@ -4,7 +4,7 @@ import { testCluster } from "@gc/node/testing"
 import { createAdapter } from "@gc/socket.io-adapter"
 import { Server } from "socket.io"
 
-const [count, emits] = process.argv.slice(2).map(Number)
+const [count, emits, size] = process.argv.slice(2).map(Number)
 const dead = Array.from({ length: count }, (_, index) => `dead-${index}`)
 const hosts = ["sender", "live", ...dead]
 const net = await testCluster(hosts, { log: () => {} })
@@ -13,10 +13,10 @@ let [down, received] = [0, 0]
 net.nodes.sender.on("down", () => down++)
 live.on("news", (number) => number === received && received++)
 await net.advance("1 second")
-for (const host of dead) await net.kill(host)
+for (const host of dead) net.kill(host)
 await net.advance("10 seconds")
 
-const text = "x".repeat(500)
+const text = "x".repeat(size)
 globalThis.gc()
 globalThis.gc()
 const before = process.memoryUsage().arrayBuffers
