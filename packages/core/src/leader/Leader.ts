@@ -33,6 +33,11 @@
  * and stays the only leader. The candidate can't find out if the leader then withdraws or its job fails. If that candidate
  * is next in line, there is no leader until the link is back or the old leader's process exits.
  *
+ * **Work that crashes its process**
+ *
+ * If you [count its attempts](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process), don't leave
+ * the cluster after an uncaught exception. Leaving stops the work as a deploy does, so the work would delete its counter.
+ *
  * **How far a schedule has got**
  *
  * - The candidates keep track of the runs even if you store the last one, so they also know about runs that failed before
