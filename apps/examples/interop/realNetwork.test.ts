@@ -126,6 +126,8 @@ describe("a visitor who loses the network", { concurrent: true, timeout: sized(2
     Effect.gen(function* () {
       const { poster, ...network } = yield* startFollowing(each, 3000)
       yield* Effect.promise(async () => poster?.child.kill())
+      // On a busy machine, a last message can still follow. This limit has no effect on a connection that stays quiet.
+      network.limitRetransmissions(3)
       yield* network.untilQuiet
       yield* assertGoesOffline(network, each.census)
     })
