@@ -1,0 +1,48 @@
+/** The packages of the last release, which this commit has to work with. */
+import { execFile } from "node:child_process"
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { promisify } from "node:util"
+
+export const lastRelease = { version: "0.4.10", commit: "4bb182fa262e35848d3399d62e7afbd50c566b17" } as const
+
+const root = fileURLToPath(new URL("../../../", import.meta.url))
+const cache = fileURLToPath(new URL("../.released/", import.meta.url))
+
+const run = promisify(execFile)
+
+/** The folder with the packages of the last release. Modules in it import `@gc/*` from there. */
+export const releasedFolder: string = join(cache, lastRelease.version)
+
+const unpack = async (folder: string): Promise<void> => {
+  const archive = join(folder, "packages.tar")
+  try {
+    await run("git", ["-C", root, "archive", `--output=${archive}`, lastRelease.commit, "packages"])
+  } catch (error) {
+    const fix = "fetch the whole history with git fetch --unshallow"
+    throw new Error(`cannot read the packages of ${lastRelease.version}: ${(error as Error).message}: ${fix}`, {
+      cause: error
+    })
+  }
+  await run("tar", ["-xf", archive, "-C", folder])
+  rmSync(archive)
+  mkdirSync(join(folder, "node_modules"))
+  symlinkSync(join("..", "packages"), join(folder, "node_modules", "@gc"))
+}
+
+/** Unpacks the packages of the last release from the history of this clone, once. Node runs their sources without a build. */
+export const unpackReleased = async (): Promise<void> => {
+  if (existsSync(releasedFolder)) return
+  mkdirSync(cache, { recursive: true })
+  const draft = mkdtempSync(join(cache, "draft-"))
+  try {
+    await unpack(draft)
+    renameSync(draft, releasedFolder)
+  } catch (error) {
+    // Another process may have unpacked them first.
+    if (!existsSync(releasedFolder)) throw error
+  } finally {
+    rmSync(draft, { recursive: true, force: true })
+  }
+}
