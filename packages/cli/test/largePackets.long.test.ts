@@ -1,4 +1,4 @@
-import { sentence } from "@gc/core/Reason"
+import { sentence } from "@gc/core/unstable/Reason"
 import { chmodSync } from "node:fs"
 import { assert, beforeEach, describe, it } from "vitest"
 import type { Finding } from "../src/internal/doctor/finding.ts"

@@ -1,4 +1,4 @@
-import * as Reason from "@gc/core/Reason"
+import * as Reason from "@gc/core/unstable/Reason"
 import { patience } from "@gc/harness/Child"
 import { existsSync, statSync } from "node:fs"
 import { createServer } from "node:net"

@@ -1,4 +1,4 @@
-import type { FailureReason } from "@gc/core/Calls"
+import type { FailureReason } from "@gc/core/unstable/Calls"
 import type { ChannelReason } from "@gc/core/ChannelError"
 import type { AwaitTimeout, ClusterReason } from "@gc/core/ClusterError"
 import type { DownReason as CoreDownReason } from "@gc/core/ClusterEvent"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { callsOf } from "@gc/core/Calls"
+import { callsOf } from "@gc/core/unstable/Calls"
 import * as Cluster from "@gc/core/Cluster"
 import { TestNodes } from "@gc/testkit"
 import * as Effect from "effect/Effect"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { type Call, callsOf } from "@gc/core/Calls"
+import { type Call, callsOf } from "@gc/core/unstable/Calls"
 import * as Cluster from "@gc/core/Cluster"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"

@@ -4,7 +4,7 @@
  * @since 0.1.0
  */
 import * as Layer from "effect/Layer"
-import { Entropy } from "@gc/core/Entropy"
+import { Entropy } from "@gc/core/unstable/Entropy"
 import { seededIntegers } from "./internal/seededRandom.ts"
 
 /**

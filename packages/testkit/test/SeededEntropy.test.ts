@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Entropy } from "@gc/core/Entropy"
+import { Entropy } from "@gc/core/unstable/Entropy"
 import { SeededEntropy } from "@gc/testkit"
 import * as Effect from "effect/Effect"
 

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
-import * as Reason from "@gc/core/Reason"
+import * as Reason from "@gc/core/unstable/Reason"
 import { freePort } from "@gc/harness/ports"
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"

@@ -1,5 +1,4 @@
-import { type Unproven, UnprovenConnections } from "@gc/core/Pending"
-import { accepted, type Identity, limits, type Output } from "@gc/core/protocol"
+import { accepted, type Identity, limits, type Output, type Unproven, UnprovenConnections } from "@gc/core/protocol"
 import { hostOf } from "./network.ts"
 import type { SimNode } from "./node.ts"
 import type { End, Message } from "./stream.ts"

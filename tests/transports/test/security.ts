@@ -1,5 +1,4 @@
-import type { StreamOptions } from "@gc/core/StreamOptions"
-import type { TlsMaterial } from "@gc/core/StreamTls"
+import type { StreamOptions, TlsMaterial } from "@gc/core/StreamOptions"
 import type * as Transport from "@gc/core/Transport"
 import * as Redacted from "effect/Redacted"
 import { readFileSync } from "node:fs"

@@ -1,5 +1,5 @@
-import * as LocalMachine from "@gc/core/LocalMachine"
-import type { Reason } from "@gc/core/Reason"
+import * as LocalMachine from "@gc/core/unstable/LocalMachine"
+import type { Reason } from "@gc/core/unstable/Reason"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Result from "effect/Result"

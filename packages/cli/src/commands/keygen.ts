@@ -1,4 +1,4 @@
-import * as LocalMachine from "@gc/core/LocalMachine"
+import * as LocalMachine from "@gc/core/unstable/LocalMachine"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Command from "effect/cli/Command"

@@ -1,4 +1,4 @@
-import * as LocalMachine from "@gc/core/LocalMachine"
+import * as LocalMachine from "@gc/core/unstable/LocalMachine"
 import * as Cause from "effect/Cause"
 import * as EffectConsole from "effect/Console"
 import * as Effect from "effect/Effect"

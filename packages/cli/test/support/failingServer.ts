@@ -1,5 +1,5 @@
 /** A node that keeps calling its own name `price`, which always fails. Prints a line once it has met the seed. */
-import { Call, callsOf } from "@gc/core/Calls"
+import { Call, callsOf } from "@gc/core/unstable/Calls"
 import * as Cluster from "@gc/core/Cluster"
 import * as Program from "@gc/core/Program"
 import * as Static from "@gc/discovery-static"

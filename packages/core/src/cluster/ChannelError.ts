@@ -5,7 +5,7 @@
  */
 import * as Schema from "effect/Schema"
 import { maxChannelNameBytes } from "../protocol/wire/linkFrames.ts"
-import { TaggedError } from "../errors/TaggedError.ts"
+import { TaggedError } from "../errors/internal/taggedError.ts"
 import { hideCredentials } from "../protocol/wire/credentials.ts"
 import { clip } from "../safeguards/internal/foreign.ts"
 import { printable } from "../safeguards/internal/printable.ts"

@@ -13,7 +13,7 @@ import type * as Scope from "effect/Scope"
 import { constants } from "node:os"
 import { warnOfOptions } from "../options/internal/unknownNames.ts"
 import { signalExitListeners } from "../os/internal/signalExit.ts"
-import * as LocalMachine from "../os/LocalMachine.ts"
+import * as LocalMachine from "../os/internal/localMachine.ts"
 import { IsStopping } from "./internal/stopping.ts"
 
 /** The milliseconds within which a second signal is ignored: npm repeats the Ctrl-C that the terminal also sends. */

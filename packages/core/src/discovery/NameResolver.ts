@@ -8,7 +8,7 @@ import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import * as Address from "../nodes/Address.ts"
 import * as NodeName from "../nodes/NodeName.ts"
-import { TaggedError } from "../errors/TaggedError.ts"
+import { TaggedError } from "../errors/internal/taggedError.ts"
 
 /**
  * The port that a node listens on by default, which is 4370.

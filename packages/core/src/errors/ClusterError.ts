@@ -6,8 +6,8 @@
  */
 import * as Schema from "effect/Schema"
 import { optionSentence } from "../options/internal/optionSentence.ts"
-import * as Reason from "./Reason.ts"
-import { TaggedError } from "./TaggedError.ts"
+import * as Reason from "./internal/reasons.ts"
+import { TaggedError } from "./internal/taggedError.ts"
 import { TransportError } from "./TransportError.ts"
 import { shellPath } from "../options/internal/shellPath.ts"
 

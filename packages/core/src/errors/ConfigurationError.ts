@@ -6,7 +6,7 @@
  */
 import * as Schema from "effect/Schema"
 import { optionSentence } from "../options/internal/optionSentence.ts"
-import { TaggedError } from "./TaggedError.ts"
+import { TaggedError } from "./internal/taggedError.ts"
 
 /**
  * The configuration file can't be read, or a file that it refers to can't be read.

@@ -4,8 +4,8 @@
  * @since 0.1.0
  */
 import * as Schema from "effect/Schema"
-import * as Reason from "./Reason.ts"
-import { TaggedError } from "./TaggedError.ts"
+import * as Reason from "./internal/reasons.ts"
+import { TaggedError } from "./internal/taggedError.ts"
 
 /**
  * Another socket is already listening on the port. If `anyPort` is set, you asked for port 0 and the machine has no

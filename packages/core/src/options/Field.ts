@@ -32,7 +32,7 @@ import {
 } from "./internal/optionValues.ts"
 import { trimText } from "./internal/freeText.ts"
 import { optionSentence, unknownOption, withReason } from "./internal/optionSentence.ts"
-import * as OptionKeys from "./OptionKeys.ts"
+import * as OptionKeys from "./internal/optionKeys.ts"
 
 export {
   /**

@@ -5,7 +5,7 @@
  */
 import * as Schema from "effect/Schema"
 import { maxKeyLength } from "./protocol/entries.ts"
-import { TaggedError } from "../errors/TaggedError.ts"
+import { TaggedError } from "../errors/internal/taggedError.ts"
 import { printable } from "../safeguards/internal/printable.ts"
 
 /**

@@ -2,7 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Option from "effect/Option"
 import { networkInterfaces } from "node:os"
 import * as Address from "../../src/nodes/Address.ts"
-import * as LocalAddress from "../../src/os/LocalAddress.ts"
+import * as LocalAddress from "../../src/os/internal/localAddress.ts"
 
 describe("LocalAddress", () => {
   it("returns an address of this machine that others can reach, if there is one", () => {

@@ -7,8 +7,8 @@ import { resolve } from "node:path"
 import { syncBuiltinESMExports } from "node:module"
 import os from "node:os"
 import { afterEach } from "vitest"
-import * as LocalAddress from "../../src/os/LocalAddress.ts"
-import * as LocalMachine from "../../src/os/LocalMachine.ts"
+import * as LocalAddress from "../../src/os/internal/localAddress.ts"
+import * as LocalMachine from "../../src/os/internal/localMachine.ts"
 import { absolute, readSecret } from "../../src/os/internal/files.ts"
 
 const { homedir, networkInterfaces, userInfo } = os
@@ -102,7 +102,7 @@ describe("LocalMachine", () => {
 
   it("checks whether a number of files can be opened, and closes them", () => {
     const script = `
-      import * as LocalMachine from "@gc/core/LocalMachine"
+      import * as LocalMachine from "@gc/core/unstable/LocalMachine"
       for (let round = 0; round < 10; round++) console.log(JSON.stringify(LocalMachine.descriptorShortage(20)))
       console.log(JSON.stringify(LocalMachine.descriptorShortage(64)))`
     const command = [process.execPath, "--input-type=module", "--eval", script]
@@ -117,7 +117,7 @@ describe("LocalMachine", () => {
 
   it("doesn't take a denial by Node's permission model for a shortage of descriptors", () => {
     const script = `
-      import * as LocalMachine from "@gc/core/LocalMachine"
+      import * as LocalMachine from "@gc/core/unstable/LocalMachine"
       console.log(LocalMachine.descriptorShortage(1)._tag)`
     const flags = ["--permission", `--allow-fs-read=${resolve(import.meta.dirname, "../../../..")}`]
     const { stderr, stdout } = spawnSync(process.execPath, [...flags, "--input-type=module", "--eval", script], {

@@ -1,61 +1,24 @@
-import { assert, describe, expectTypeOf, it } from "@effect/vitest"
+import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
-import * as LocalAddress from "@gc/core/LocalAddress"
-import * as StreamOptions from "@gc/core/StreamOptions"
-import * as LocalMachine from "@gc/core/LocalMachine"
-import * as Duration from "effect/Duration"
+import * as LocalAddress from "@gc/core/unstable/LocalAddress"
+import * as Sockets from "@gc/core/unstable/Sockets"
+import * as LocalMachine from "@gc/core/unstable/LocalMachine"
 import * as Option from "effect/Option"
 import * as Result from "effect/Result"
-import * as Schema from "effect/Schema"
 import { syncBuiltinESMExports } from "node:module"
 import os from "node:os"
 import { vi } from "vitest"
 
-describe("a transport with options of its own", () => {
-  const own: StreamOptions.OwnOptions = {
-    names: ["path"],
-    readAdvertise: (text) =>
-      text === "here" ? Result.succeed({ host: "rosa", port: 1 }) : Result.fail("that is somewhere else"),
-    anAdvertise: '"here"'
-  }
-  const resolve = (options: object) => StreamOptions.resolve(options, own)
-
-  it("reads the common options next to its own", () => {
-    const settings = Result.getOrThrow(resolve({ path: "/gc", advertise: "here", connectTimeout: "40 days" }))
-    assert.deepStrictEqual(settings.advertise, { host: "rosa", port: 1 })
-    assert.strictEqual(settings.handshakeTimeout, 2 ** 31 - 1, "the longest delay of a timer in Node")
-    assert.notProperty(settings, "path")
-  })
-
-  it("reports wrong options, and lists its own among the expected ones", () => {
-    const said = (options: object) => Result.getOrUndefined(Result.flip(resolve(options)))
-    assert.strictEqual(
-      said({ advertise: "there" }),
-      'option "advertise" is "there": expected "here" (that is somewhere else)'
-    )
-    assert.match(
-      said({ pat: "/gc" }) ?? "",
-      /^option "pat" is unknown: expected one of host, .*, path; did you mean "path"\?$/
-    )
-  })
-})
-
-describe("the schemas of the common options", () => {
-  const entry = Schema.Struct({ ...StreamOptions.fields, folder: Schema.String })
-
-  it("decode to the options of a transport", () => {
-    const decoded = Schema.decodeUnknownSync(entry)({ folder: "/run", port: 0, keepAlive: "infinity" })
-    expectTypeOf(decoded.port).toEqualTypeOf<number | undefined>()
-    expectTypeOf(decoded.keepAlive).toEqualTypeOf<Duration.Duration | undefined>()
-    assert.deepStrictEqual(decoded, { folder: "/run", port: 0, keepAlive: Duration.infinity })
-    assert.throws(() => Schema.decodeUnknownSync(entry)({ folder: "/run", port: -1 }))
+describe("a timeout in the options", () => {
+  it("is cut to the longest delay of a timer in Node", () => {
+    assert.strictEqual(Result.getOrThrow(Sockets.resolve({ connectTimeout: "40 days" })).handshakeTimeout, 2 ** 31 - 1)
   })
 })
 
 describe("the option advertise with a network", () => {
   const told = (advertise: string) => {
-    const settings = Result.getOrThrow(StreamOptions.resolve({ advertise }))
-    return StreamOptions.advertising(settings, "tls", "::", 4370)().map(Address.format)
+    const settings = Result.getOrThrow(Sockets.resolve({ advertise }))
+    return Sockets.advertising(settings, "tls", "::", 4370)().map(Address.format)
   }
 
   it("selects the addresses of this machine in it, or loopback if there is none", () => {
@@ -77,8 +40,8 @@ describe("the option advertise with a network", () => {
       return vi.waitUntil(() => LocalAddress.external().includes(address) === isListed, { timeout: 20_000 })
     }
     const address = "203.0.113.7"
-    const settings = Result.getOrThrow(StreamOptions.resolve({ advertise: "203.0.113.0/24" }))
-    const read = StreamOptions.advertising(settings, "tls", "::", 4370)
+    const settings = Result.getOrThrow(Sockets.resolve({ advertise: "203.0.113.0/24" }))
+    const read = Sockets.advertising(settings, "tls", "::", 4370)
     try {
       await becomes(() => ({ eth9: [{ address, internal: false } as never] }), address, true)
       assert.deepStrictEqual(read().map(Address.format), [`tls://${address}:4370`])
@@ -89,7 +52,7 @@ describe("the option advertise with a network", () => {
   })
 
   it("is refused if the network is invalid", () => {
-    const said = Result.getOrUndefined(Result.flip(StreamOptions.resolve({ advertise: "10.0.0.0/33" })))
+    const said = Result.getOrUndefined(Result.flip(Sockets.resolve({ advertise: "10.0.0.0/33" })))
     assert.include(said, 'this is not a valid network such as "10.20.0.0/16"')
   })
 })
@@ -101,9 +64,7 @@ describe("the options that hold an address", () => {
     ) ?? []
 
   const advertised = (advertise: string, bound: string) =>
-    Address.format(
-      StreamOptions.advertised(Result.getOrThrow(StreamOptions.resolve({ advertise })), "tls", bound, 4370)
-    )
+    Address.format(Sockets.advertised(Result.getOrThrow(Sockets.resolve({ advertise })), "tls", bound, 4370))
 
   it.each([
     ["rosa", "tls://rosa:4370"],
@@ -117,16 +78,14 @@ describe("the options that hold an address", () => {
   ])("advertise %s as %s", (given, expected) => assert.strictEqual(advertised(given, "10.0.0.7"), expected))
 
   it("advertise the addresses of an interface, of the family that the listener accepts", () => {
-    const settings = Result.getOrThrow(StreamOptions.resolve({ advertise: `${loopback.toUpperCase()}:4371` }))
-    const addresses = StreamOptions.advertising(settings, "tls", "0.0.0.0", 4370)
+    const settings = Result.getOrThrow(Sockets.resolve({ advertise: `${loopback.toUpperCase()}:4371` }))
+    const addresses = Sockets.advertising(settings, "tls", "0.0.0.0", 4370)
     assert.deepStrictEqual(addresses().map(Address.format), ["tls://127.0.0.1:4371"])
     assert.strictEqual(addresses(), addresses())
   })
 
   it("listen on the address of an interface or a network, and on the default for auto", () => {
-    const hosts = [loopback, "127.0.0.0/8", "auto"].map(
-      (host) => Result.getOrThrow(StreamOptions.resolve({ host })).host
-    )
+    const hosts = [loopback, "127.0.0.0/8", "auto"].map((host) => Result.getOrThrow(Sockets.resolve({ host })).host)
     assert.deepStrictEqual(hosts, ["127.0.0.1", "127.0.0.1", undefined])
   })
 
@@ -149,7 +108,7 @@ describe("the options that hold an address", () => {
     ["advertise", "0.0.0.0:4370", "leave the option out"],
     ["advertise", ":4371", 'write "auto:4371"']
   ])("refuse %s %s", (option = "", given, reason) => {
-    const said = Result.getOrUndefined(Result.flip(StreamOptions.resolve({ [option]: given })))
+    const said = Result.getOrUndefined(Result.flip(Sockets.resolve({ [option]: given })))
     assert.include(said, `option "${option}" is "${given}": expected`)
     assert.include(said, reason)
   })

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { runInNewContext } from "node:vm"
-import * as LocalMachine from "../../src/os/LocalMachine.ts"
+import * as LocalMachine from "../../src/os/internal/localMachine.ts"
 import { openReason, streamReason } from "../../src/sockets/StreamTransport.ts"
 
 /** An error as Node's modules throw it in Jest, whose tests run in a realm of their own. */

@@ -1,5 +1,5 @@
 import type * as Address from "@gc/core/Address"
-import { FrameDecoder } from "@gc/core/FrameDecoder"
+import { FrameDecoder } from "@gc/core/protocol"
 import {
   Closed,
   type Connection,

@@ -1,5 +1,6 @@
 import * as Address from "@gc/core/Address"
-import { type Framing, openReason, proven, type Wire } from "@gc/core/StreamTransport"
+import { type Framing, openReason } from "@gc/core/StreamTransport"
+import { proven, type Wire } from "@gc/core/unstable/Sockets"
 import * as Transport from "@gc/core/Transport"
 import * as Effect from "effect/Effect"
 import type { Server, Socket } from "node:net"

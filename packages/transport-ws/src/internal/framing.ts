@@ -1,5 +1,5 @@
-import type { Checked } from "@gc/core/StreamOptions"
 import type { Framing } from "@gc/core/StreamTransport"
+import type { Checked } from "@gc/core/unstable/Sockets"
 import * as Result from "effect/Result"
 import type { Server, Socket } from "node:net"
 import type { Options } from "../Ws.ts"

@@ -1,4 +1,4 @@
-import { remoteOf, Wire } from "@gc/core/StreamTransport"
+import { remoteOf, Wire } from "@gc/core/unstable/Sockets"
 import type { LinkProof } from "@gc/core/Transport"
 import type { Socket } from "node:net"
 import type { WebSocket } from "ws"

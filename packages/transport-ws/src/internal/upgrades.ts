@@ -1,4 +1,4 @@
-import type { Notices } from "@gc/core/StreamTransport"
+import type { Notices } from "@gc/core/unstable/Sockets"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Socket } from "node:net"
 import { type WebSocket, WebSocketServer } from "ws"

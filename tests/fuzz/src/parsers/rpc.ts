@@ -1,5 +1,5 @@
 /** The heads of requests of `@gc/rpc`, and the calls of release 0.0.2 in both directions. */
-import type { Call, Calls, OlderPort, Serving } from "@gc/core/Calls"
+import type { Call, Calls, OlderPort, Serving } from "@gc/core/unstable/Calls"
 import * as Effect from "effect/Effect"
 import type { FromClientEncoded, FromServerEncoded } from "effect/rpc/RpcMessage"
 import * as Schema from "effect/Schema"

@@ -1,4 +1,4 @@
-import { certificateProblems } from "@gc/core/StreamTls"
+import { certificateProblems } from "@gc/core/unstable/Sockets"
 import { createPrivateKey, X509Certificate } from "node:crypto"
 import { isIP } from "node:net"
 import { messageOf } from "../failure.ts"

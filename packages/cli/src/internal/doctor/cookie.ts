@@ -1,5 +1,5 @@
 import type { Configuration } from "@gc/core/Configuration"
-import * as LocalMachine from "@gc/core/LocalMachine"
+import * as LocalMachine from "@gc/core/unstable/LocalMachine"
 import * as Option from "effect/Option"
 import { accessSync, constants, existsSync, statSync } from "node:fs"
 import { dirname, join } from "node:path"

@@ -1,6 +1,6 @@
 import type { Configuration, ConfiguredTransport } from "@gc/core/Configuration"
-import * as LocalMachine from "@gc/core/LocalMachine"
-import { pemText } from "@gc/core/StreamTls"
+import * as LocalMachine from "@gc/core/unstable/LocalMachine"
+import { pemText } from "@gc/core/unstable/Sockets"
 import * as Option from "effect/Option"
 import { readFileSync } from "node:fs"
 import { dirname, resolve } from "node:path"

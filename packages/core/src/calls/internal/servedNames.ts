@@ -2,7 +2,7 @@
  * Apps serve two kinds of name: single procedures, and groups of `@gc/rpc`. Their payloads differ, so this file
  * explains the error of calling one as the other (GC/1 section 11.2).
  */
-import type { Calls } from "../Calls.ts"
+import type { Calls } from "./calls.ts"
 import { ownKeys } from "../../protocol/wire/ownKeys.ts"
 import { maxSamples, membersOf } from "./members.ts"
 

@@ -1,5 +1,5 @@
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
-import type { Calls } from "../Calls.ts"
+import type { Calls } from "./calls.ts"
 
 /** The node of each engine. */
 export const handleOfCalls: WeakMap<Calls, NodeHandle> = new WeakMap()

@@ -2,7 +2,7 @@ import * as Result from "effect/Result"
 import * as Schema from "effect/Schema"
 import type * as SchemaAST from "effect/SchemaAST"
 import type * as SchemaIssue from "effect/SchemaIssue"
-import * as OptionKeys from "../../options/OptionKeys.ts"
+import * as OptionKeys from "../../options/internal/optionKeys.ts"
 import type { Tree } from "./fileSource.ts"
 
 type Filter = SchemaAST.Filter<unknown>

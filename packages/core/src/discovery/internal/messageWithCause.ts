@@ -1,5 +1,5 @@
 import * as Cause from "effect/Cause"
-import { errorMessage, isError } from "../../os/LocalMachine.ts"
+import { errorMessage, isError } from "../../os/internal/localMachine.ts"
 import { peek, tame } from "../../safeguards/internal/foreign.ts"
 
 /** The maximum number of causes to follow: they may form a cycle. */

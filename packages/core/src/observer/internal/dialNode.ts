@@ -12,7 +12,7 @@ import type { ConnectFailure } from "../../protocol/node/base/inputsAndOutputs.t
 import { type Identity, isObserver } from "../../protocol/wire/identity.ts"
 import type { Connection } from "../../transport/Transport.ts"
 import { TransportError } from "../../errors/TransportError.ts"
-import * as Reason from "../../errors/Reason.ts"
+import * as Reason from "../../errors/internal/reasons.ts"
 import { notConnected } from "../../cluster/internal/handshake/connectErrors.ts"
 import { connect, type DialContext } from "../../cluster/internal/handshake/dialContext.ts"
 import { dialWithKeys } from "../../cluster/internal/handshake/dialWithKeys.ts"

@@ -13,7 +13,7 @@ import { decodeObservation, type Observation } from "../../protocol/node/members
 import { maxLinkFrame } from "../../protocol/wire/frames.ts"
 import { decodeLinkFrame, encodeLinkFrame } from "../../protocol/wire/linkFrames.ts"
 import { capabilities } from "../../protocol/wire/identity.ts"
-import * as Reason from "../../errors/Reason.ts"
+import * as Reason from "../../errors/internal/reasons.ts"
 import type { Connection } from "../../transport/Transport.ts"
 import { activityQuestion, decodeActivity } from "../../cluster/internal/events/activity.ts"
 import { eventOf } from "../../cluster/internal/events/publicView.ts"

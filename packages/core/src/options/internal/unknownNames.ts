@@ -5,7 +5,7 @@
 import * as Effect from "effect/Effect"
 import { CurrentLoggers } from "effect/References"
 import { quoted } from "../../safeguards/internal/printable.ts"
-import { nearest } from "../OptionKeys.ts"
+import { nearest } from "./optionKeys.ts"
 
 /** An app may generate its names, so only this many are reported for each function or kind of emitter. */
 const maxReported = 16

@@ -12,7 +12,7 @@ import {
 } from "node:fs"
 import { open } from "node:fs/promises"
 import { dirname, resolve, sep } from "node:path"
-import * as LocalMachine from "../LocalMachine.ts"
+import * as LocalMachine from "./localMachine.ts"
 
 /** The result of reading a secret file. */
 export type SecretFile =

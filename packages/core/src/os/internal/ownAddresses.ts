@@ -3,7 +3,7 @@ import * as Option from "effect/Option"
 import { createSocket, type Socket, type SocketOptions } from "node:dgram"
 // oxlint-disable-next-line no-restricted-imports -- it only reads /proc and /sys, which the kernel answers from memory
 import { existsSync, readFileSync } from "node:fs"
-import * as LocalMachine from "../LocalMachine.ts"
+import * as LocalMachine from "./localMachine.ts"
 
 /** The maximum number of advertised addresses (GC/1 section 1). */
 const maxAddresses = 8

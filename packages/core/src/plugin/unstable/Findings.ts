@@ -4,7 +4,7 @@
  * @since 0.2.0
  */
 import type { Finding } from "../Plugin.ts"
-import * as Reason from "../../errors/Reason.ts"
+import * as Reason from "../../errors/internal/reasons.ts"
 import { shellPath } from "../../options/internal/shellPath.ts"
 
 /**

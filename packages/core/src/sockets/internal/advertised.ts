@@ -1,6 +1,6 @@
 import * as Address from "../../nodes/Address.ts"
 import { isLoopback } from "../../protocol/wire/hosts.ts"
-import * as Reason from "../../errors/Reason.ts"
+import * as Reason from "../../errors/internal/reasons.ts"
 import type { LinkSecurity, SecurityMode } from "../../transport/Transport.ts"
 import { ownAddressesBy } from "../../os/internal/ownAddresses.ts"
 import { type Advertise, selectorOf } from "./hostOptions.ts"

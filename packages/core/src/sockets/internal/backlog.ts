@@ -48,7 +48,7 @@ export class Pending implements Unproven {
 
 /**
  * Holds up to `max` incoming connections that are still in their handshake or are waiting for `accept`. If another one
- * arrives when the backlog is full, an older one is closed, as chosen by `makesRoom` from `@gc/core/Pending`.
+ * arrives when the backlog is full, an older one is closed, as chosen by `makesRoom`.
  */
 export class Backlog {
   readonly #drop: (reason: DropReason) => void

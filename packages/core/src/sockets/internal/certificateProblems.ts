@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import type { X509Certificate } from "node:crypto"
 import { certifies } from "../../protocol/handshake/certificates.ts"
-import * as Reason from "../../errors/Reason.ts"
+import * as Reason from "../../errors/internal/reasons.ts"
 import { readCertificates } from "./certificates.ts"
 import { pemText } from "./pem.ts"
 import { certificateNames, pemsOf, type TlsMaterial } from "./tlsModes.ts"

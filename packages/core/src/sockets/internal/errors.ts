@@ -1,6 +1,6 @@
 import * as Option from "effect/Option"
-import * as LocalMachine from "../../os/LocalMachine.ts"
-import * as Reason from "../../errors/Reason.ts"
+import * as LocalMachine from "../../os/internal/localMachine.ts"
+import * as Reason from "../../errors/internal/reasons.ts"
 import type { KnockResult } from "../../transport/Transport.ts"
 import * as Transport from "../../errors/TransportError.ts"
 import { isCertificateError, securityProblem, systemCode } from "../../errors/internal/tlsCodes.ts"

@@ -1,5 +1,5 @@
 import * as Result from "effect/Result"
-import { track } from "../../os/KeepAlive.ts"
+import { track } from "../../os/internal/keepAlive.ts"
 import { isIp } from "../../protocol/wire/hosts.ts"
 import type { Knock, KnockResult } from "../../transport/Transport.ts"
 import { noKnock } from "../../transport/internal/noKnock.ts"

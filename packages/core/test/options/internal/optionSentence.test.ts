@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Cluster from "@gc/core/Cluster"
-import * as StreamOptions from "@gc/core/StreamOptions"
+import * as Sockets from "@gc/core/unstable/Sockets"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 import { minimal, nobody, nowhere, read } from "../../support/configurations.ts"
@@ -12,7 +12,7 @@ const wrongFile = (content: object, env = {}) =>
 
 describe("the error for a wrong option", () => {
   it("names the option, its value and the expected value in a program", () => {
-    const wrong = Result.flip(StreamOptions.resolve({ port: 70_000 }))
+    const wrong = Result.flip(Sockets.resolve({ port: 70_000 }))
     assert.strictEqual(Result.getOrThrow(wrong), `option "port" is 70000: ${expected}`)
   })
 

@@ -1,4 +1,4 @@
-import { errorCode, monotonicMillis } from "@gc/core/LocalMachine"
+import { errorCode, monotonicMillis } from "@gc/core/unstable/LocalMachine"
 import * as Effect from "effect/Effect"
 // oxlint-disable-next-line no-restricted-imports -- lookups share one read
 import * as files from "node:fs/promises"

@@ -1,4 +1,4 @@
-import { isError } from "@gc/core/LocalMachine"
+import { isError } from "@gc/core/unstable/LocalMachine"
 import { oneLine } from "@gc/core/unstable/Printable"
 
 /** The message of an error's innermost cause, escaped for the log. Database clients wrap the message of the database in errors of their own. */

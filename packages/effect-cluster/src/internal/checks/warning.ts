@@ -1,5 +1,5 @@
 /** Decides when a problem is logged: once it has lasted long enough, and then once a minute. */
-import { monotonicMillis } from "@gc/core/LocalMachine"
+import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
 import { printable } from "@gc/core/unstable/Printable"
 import * as Effect from "effect/Effect"
 

@@ -17,7 +17,7 @@
  * setup or a lasting problem that Effect would pass over in silence.
  */
 import type * as Cluster from "@gc/core/Cluster"
-import { monotonicMillis } from "@gc/core/LocalMachine"
+import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
 import { ownKeys } from "@gc/core/unstable/OwnMetadata"
 import type { PersistenceError } from "effect/cluster/ClusterError"
 import type { Runner } from "effect/cluster/Runner"

@@ -1,4 +1,4 @@
-import type { Call } from "@gc/core/Calls"
+import type { Call } from "@gc/core/unstable/Calls"
 import * as Context from "effect/Context"
 import { maxDelay } from "../clock.ts"
 

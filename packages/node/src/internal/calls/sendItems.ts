@@ -1,4 +1,4 @@
-import type { Served } from "@gc/core/Calls"
+import type { Served } from "@gc/core/unstable/Calls"
 import { attempt, copyOf, peek, releaseStreams } from "@gc/core/unstable/Foreign"
 import { Parts } from "@gc/core/unstable/ProcedureFormat"
 import { jsonOf } from "../codecs.ts"

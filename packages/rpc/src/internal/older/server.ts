@@ -1,4 +1,12 @@
-import { type Body, type Calls, maxCalls, type OlderPort, type Refusal, Served, type Serving } from "@gc/core/Calls"
+import {
+  type Body,
+  type Calls,
+  maxCalls,
+  type OlderPort,
+  type Refusal,
+  Served,
+  type Serving
+} from "@gc/core/unstable/Calls"
 import * as Effect from "effect/Effect"
 import type { FromClientEncoded, FromServerEncoded } from "effect/rpc/RpcMessage"
 import { encodeDefect } from "../codecs.ts"

@@ -1,5 +1,5 @@
 /** Converts the values of an RPC from and to the JSON of procedures. */
-import { errorMessage } from "@gc/core/LocalMachine"
+import { errorMessage } from "@gc/core/unstable/LocalMachine"
 import { jsonWithin, Oversize } from "@gc/core/unstable/Foreign"
 import { tooDeep } from "@gc/core/unstable/Nesting"
 import { maxReason } from "@gc/core/unstable/ProcedureFormat"

@@ -5,7 +5,7 @@
  * confirmed that it will keep it for as long as its process runs. Confirmations travel with whatever goes back next.
  * A lost message therefore does no harm, and no call needs another round trip.
  */
-import type { Calls } from "@gc/core/Calls"
+import type { Calls } from "@gc/core/unstable/Calls"
 import { endOfValue, idAt, isMarkAt, markLength, marks, writeMark } from "./marks.ts"
 import { maxShapeBytes } from "./parse.ts"
 import { addMemberShape, keptShape, type Shape } from "./store.ts"

@@ -10,7 +10,7 @@
  *   doesn't fit as it is, it passes through the JSON codecs. Either way, the app's own schema runs once, afterwards.
  * - Releases up to 0.2.0 only read the frame, which `bare` cuts out for them.
  */
-import { errorMessage } from "@gc/core/LocalMachine"
+import { errorMessage } from "@gc/core/unstable/LocalMachine"
 import * as Exit from "effect/Exit"
 import { flow } from "effect/Function"
 import * as Schema from "effect/Schema"

@@ -1,4 +1,4 @@
-import { Call, callsOf, type Failure } from "@gc/core/Calls"
+import { Call, callsOf, type Failure } from "@gc/core/unstable/Calls"
 import * as Leader from "@gc/core/Leader"
 import * as Topics from "@gc/core/Topics"
 import type { TopicLedger } from "@gc/harness/TopicLedger"

@@ -1,8 +1,8 @@
 import * as Cause from "effect/Cause"
 import type { DiagnosisReason, DiagnosisStep } from "../../../errors/Diagnosis.ts"
-import { errorMessage } from "../../../os/LocalMachine.ts"
+import { errorMessage } from "../../../os/internal/localMachine.ts"
 import { codeName, codes, isRejectCode } from "../../../protocol/handshake/decisions.ts"
-import * as Reason from "../../../errors/Reason.ts"
+import * as Reason from "../../../errors/internal/reasons.ts"
 import type { LinkProof, SecurityMode } from "../../../transport/Transport.ts"
 import { type SecurityFailed, TransportError } from "../../../errors/TransportError.ts"
 

@@ -6,7 +6,7 @@ import type { Diagnosis } from "../../../errors/Diagnosis.ts"
 import * as NodeName from "../../../nodes/NodeName.ts"
 import type { Peer } from "../../../nodes/Peer.ts"
 import type { ConnectFailure } from "../../../protocol/node/base/inputsAndOutputs.ts"
-import * as Reason from "../../../errors/Reason.ts"
+import * as Reason from "../../../errors/internal/reasons.ts"
 import { isRecord, show } from "../../../options/internal/optionValues.ts"
 
 /** The error of a failed `connect`. `why` explains it if more is known than the reason. */

@@ -1,5 +1,5 @@
 import * as Cause from "effect/Cause"
-import { errorMessage } from "../../../os/LocalMachine.ts"
+import { errorMessage } from "../../../os/internal/localMachine.ts"
 import { TransportError } from "../../../errors/TransportError.ts"
 import type { Engine } from "./engine.ts"
 import { ChangedBytes } from "../../../protocol/channel/changedMemory.ts"

@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import type * as LogLevel from "effect/LogLevel"
 import type { MemberEvent } from "../../../protocol/node/base/inputsAndOutputs.ts"
-import * as Reason from "../../../errors/Reason.ts"
+import * as Reason from "../../../errors/internal/reasons.ts"
 import type { RateLimitedLog } from "./rateLimitedLog.ts"
 
 /** The maximum number of lines about one member in a minute. A summary replaces the remaining ones. */

@@ -3,7 +3,7 @@ import { remember } from "../../../protocol/node/base/emit.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"
 import type { LinkRecord } from "../../../protocol/node/base/state.ts"
 import { parseAddress } from "../../../protocol/wire/addresses.ts"
-import * as Reason from "../../../errors/Reason.ts"
+import * as Reason from "../../../errors/internal/reasons.ts"
 import { losesLargePackets } from "../diagnosis/largePackets.ts"
 import type { Engine } from "./engine.ts"
 

@@ -11,7 +11,7 @@
  * restart therefore only counts if the run was brief. Scripts look the same, so a run with a generated name is not
  * reported once it has left, or has outlasted the runs that left before it.
  */
-import * as Reason from "../../../errors/Reason.ts"
+import * as Reason from "../../../errors/internal/reasons.ts"
 import { remember } from "../../../protocol/node/base/emit.ts"
 import type { MemberEvent, MemberView } from "../../../protocol/node/base/inputsAndOutputs.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"

@@ -1,19 +1,17 @@
 /**
  * Explains gc's reason codes. Errors, log lines, `gcluster` and the live page all take the meaning of a code and its
  * fix from this module.
- *
- * @since 0.1.0
  */
-import type { ConnectError } from "./ClusterError.ts"
-import type { DownReason } from "../nodes/ClusterEvent.ts"
-import type { DiagnosisReason } from "./Diagnosis.ts"
-import type { DiscoveryCode } from "./DiscoveryError.ts"
-import type { SecurityProblem } from "./TransportError.ts"
-import type { CodeName } from "../protocol/handshake/decisions.ts"
-import type { LogReason } from "../protocol/node/base/inputsAndOutputs.ts"
-import { limits } from "../protocol/node/base/limits.ts"
-import { presets } from "../protocol/node/base/presets.ts"
-import type { Held } from "../protocol/node/dialing/peerViews.ts"
+import type { ConnectError } from "../ClusterError.ts"
+import type { DownReason } from "../../nodes/ClusterEvent.ts"
+import type { DiagnosisReason } from "../Diagnosis.ts"
+import type { DiscoveryCode } from "../DiscoveryError.ts"
+import type { SecurityProblem } from "../TransportError.ts"
+import type { CodeName } from "../../protocol/handshake/decisions.ts"
+import type { LogReason } from "../../protocol/node/base/inputsAndOutputs.ts"
+import { limits } from "../../protocol/node/base/limits.ts"
+import { presets } from "../../protocol/node/base/presets.ts"
+import type { Held } from "../../protocol/node/dialing/peerViews.ts"
 
 /**
  * The explanation of one reason: its meaning as a clause, and its fix as an imperative, both without a full stop.
@@ -549,18 +547,10 @@ const rows = table({
 /**
  * A short code for what went wrong. It appears as `reason` in logs, metrics and `--json` output, and `gcluster doctor`
  * prints it in brackets.
- *
- * @category models
- * @since 0.1.0
  */
 export type Reason = keyof typeof rows
 
-/**
- * Checks whether a string is one of the reasons that `explain` knows.
- *
- * @category guards
- * @since 0.1.0
- */
+/** Checks whether a string is one of the reasons that `explain` knows. */
 export const isReason = (word: string): word is Reason => Object.hasOwn(rows, word)
 
 const rowOf = (reason: Reason): Exclude<Row, string> => {
@@ -568,12 +558,7 @@ const rowOf = (reason: Reason): Exclude<Row, string> => {
   return typeof row === "string" ? rowOf(row) : row
 }
 
-/**
- * A description of a problem, and how to fix it.
- *
- * @category models
- * @since 0.1.0
- */
+/** A description of a problem, and how to fix it. */
 export interface Explanation {
   /** What went wrong, as a clause without a full stop. Anything that was observed follows in brackets. */
   readonly detail: string
@@ -584,9 +569,6 @@ export interface Explanation {
 /**
  * Returns the meaning of a reason and how to fix it. Use `seen` to add what you observed, such as an address, an error
  * code or a time.
- *
- * @category conversions
- * @since 0.1.0
  */
 export const explain = (reason: Reason, seen?: string): Explanation => {
   const [meaning, remedy] = rowOf(reason)
@@ -596,29 +578,14 @@ export const explain = (reason: Reason, seen?: string): Explanation => {
   return { detail: `${meaning} (${seen})`, remedy: mayBeForbidden ? `${allowLocalNetwork}, or ${remedy}` : remedy }
 }
 
-/**
- * Joins the two parts of an explanation into a single line, for use in an error or a log.
- *
- * @category conversions
- * @since 0.1.0
- */
+/** Joins the two parts of an explanation into a single line, for use in an error or a log. */
 export const inOneLine = ({ detail, remedy = "" }: { readonly detail: string; readonly remedy?: string }): string =>
   remedy === "" ? detail : `${detail}; ${remedy}`
 
-/**
- * Returns the meaning of a reason and how to fix it, as a single line.
- *
- * @category conversions
- * @since 0.1.0
- */
+/** Returns the meaning of a reason and how to fix it, as a single line. */
 export const sentence = (reason: Reason, seen?: string): string => inOneLine(explain(reason, seen))
 
-/**
- * Returns the code that apps see for a reason. Several reasons can share the same code, such as `wrong_cookie`.
- *
- * @category conversions
- * @since 0.1.0
- */
+/** Returns the code that apps see for a reason. Several reasons can share the same code, such as `wrong_cookie`. */
 export const codeOf = (reason: Reason): string => {
   const row = rows[reason]
   return typeof row === "string" ? row : (row[2] ?? reason)

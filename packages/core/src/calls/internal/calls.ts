@@ -28,40 +28,30 @@
  * from `node:timers/promises`. With Effect, run `Effect.yieldNow` and then the work while you hold the only permit of a `Semaphore`.
  *
  * For other readers, see [A process pauses](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#a-process-pauses).
- *
- * @since 0.1.0
  */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import type { ChannelError } from "../cluster/ChannelError.ts"
-import type { Service } from "../cluster/Cluster.ts"
-import { makeCalls } from "./internal/makeCalls.ts"
-import type { Served } from "./internal/served.ts"
-import { handleFor, type NodeHandle } from "../cluster/internal/nodeHandle.ts"
-import type { NodeName } from "../nodes/NodeName.ts"
-import type { Call } from "./protocol/call.ts"
-import { channels } from "../protocol/wire/ownChannels.ts"
-import type { Body } from "./protocol/frames.ts"
+import type { ChannelError } from "../../cluster/ChannelError.ts"
+import type { Service } from "../../cluster/Cluster.ts"
+import { makeCalls } from "./makeCalls.ts"
+import type { Served } from "./served.ts"
+import { handleFor, type NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { NodeName } from "../../nodes/NodeName.ts"
+import type { Call } from "../protocol/call.ts"
+import { channels } from "../../protocol/wire/ownChannels.ts"
+import type { Body } from "../protocol/frames.ts"
 
-export { Served } from "./internal/served.ts"
-export { Call, type Failure, type FailureReason, maxCalls, mayHaveRun } from "./protocol/call.ts"
-export type { Format, Replies } from "./protocol/format.ts"
-export type { Body, Refusal } from "./protocol/frames.ts"
+export { Served } from "./served.ts"
+export { Call, type Failure, type FailureReason, maxCalls, mayHaveRun } from "../protocol/call.ts"
+export type { Format, Replies } from "../protocol/format.ts"
+export type { Body, Refusal } from "../protocol/frames.ts"
 
 /**
  * A function that is called whenever a member, or the names that it serves, change. `isGone` is `true` if the member is down or has left.
- *
- * @category models
- * @since 0.1.0
  */
 export type Listener = (node: string, isGone: boolean) => void
 
-/**
- * A handle for a name that this node is serving.
- *
- * @category models
- * @since 0.1.0
- */
+/** A handle for a name that this node is serving. */
 export interface Serving {
   /**
    * Stops serving the name. New calls are refused, and calls in progress get up to `drainTimeout` to finish before
@@ -75,12 +65,7 @@ export interface Serving {
   readonly acceptOlder: (call: Served) => boolean
 }
 
-/**
- * A pair of channels that a server uses to exchange frames with callers that run an older release.
- *
- * @category models
- * @since 0.1.0
- */
+/** A pair of channels that a server uses to exchange frames with callers that run an older release. */
 export interface OlderPort {
   /**
    * Calls `onFrame` for each incoming frame. The frame's memory is only valid until `onFrame` returns. If you can't
@@ -96,12 +81,7 @@ export interface OlderPort {
   waiting(node: string): number
 }
 
-/**
- * Makes and serves calls between this node and the other members. A node can also call itself.
- *
- * @category models
- * @since 0.1.0
- */
+/** Makes and serves calls between this node and the other members. A node can also call itself. */
 export interface Calls {
   /** The size of the largest frame that this node sends, in bytes. */
   readonly maxMessageSize: number
@@ -152,9 +132,6 @@ const started = new WeakMap<NodeHandle, Calls>()
 /**
  * Returns the call engine of a cluster. Each node has a single engine, which starts when it is first used and stops
  * with the node.
- *
- * @category constructors
- * @since 0.1.0
  */
 export const callsOf = (cluster: Service): Effect.Effect<Calls, ChannelError> =>
   Effect.map(handleFor(cluster.self, channels.requests), (handle) => {

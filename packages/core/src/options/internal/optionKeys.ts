@@ -1,15 +1,6 @@
-/**
- * Detects misspelt option names, which can slip through when an app isn't type-checked.
- *
- * @since 0.1.0
- */
+/** Detects misspelt option names, which can slip through when an app isn't type-checked. */
 
-/**
- * Describes an unknown option, so that you can report it in an error.
- *
- * @category models
- * @since 0.1.0
- */
+/** Describes an unknown option, so that you can report it in an error. */
 export interface UnknownKey {
   /**
    * The unknown key, including its prefix. Its value is left out, because it could be a secret under a misspelt name.
@@ -33,12 +24,7 @@ const distance = (from: string, to: string): number => {
   return row[to.length] ?? 0
 }
 
-/**
- * Returns the known option that a misspelt key was probably meant to be, or `undefined` if none is close enough.
- *
- * @category constructors
- * @since 0.1.0
- */
+/** Returns the known option that a misspelt key was probably meant to be, or `undefined` if none is close enough. */
 export const nearest = (key: string, known: ReadonlyArray<string>): string | undefined =>
   key.length > 64
     ? undefined
@@ -51,8 +37,6 @@ export const nearest = (key: string, known: ReadonlyArray<string>): string | und
  * Returns the first key in `options` that isn't `known`, if there is one. Keys whose value is `undefined` are ignored.
  *
  * @param prefix - A prefix to put in front of the keys in the error, such as `"tls."`.
- * @category guards
- * @since 0.1.0
  */
 export const unknown = (options: object, known: ReadonlyArray<string>, prefix = ""): UnknownKey | undefined => {
   const given: Readonly<Record<string, unknown>> = { ...options }

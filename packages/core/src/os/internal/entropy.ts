@@ -1,8 +1,4 @@
-/**
- * Provides the random bytes that gc uses for instance IDs, nonces and seeds.
- *
- * @since 0.1.0
- */
+/** Provides the random bytes that gc uses for instance IDs, nonces and seeds. */
 import * as Context from "effect/Context"
 import { randomBytes } from "node:crypto"
 
@@ -12,11 +8,8 @@ import { randomBytes } from "node:crypto"
  * **Gotchas**
  *
  * Never use a deterministic generator outside a simulation. An attacker who can guess a nonce can replay a handshake.
- *
- * @category references
- * @since 0.1.0
  */
 export const Entropy: Context.Reference<{ readonly bytes: (length: number) => Uint8Array }> = Context.Reference(
-  "@gc/core/Entropy",
+  "@gc/core/unstable/Entropy",
   { defaultValue: () => ({ bytes: (length: number): Uint8Array => new Uint8Array(randomBytes(length)) }) }
 )

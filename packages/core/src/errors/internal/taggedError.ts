@@ -1,8 +1,5 @@
 /**
- * Defines error classes that show their message when they are logged. gc uses it for its own errors, and you can use it
- * in your packages.
- *
- * @since 0.1.0
+ * Defines error classes that show their message when they are logged. gc uses it for all its errors.
  */
 import { NodeInspectSymbol } from "effect/Inspectable"
 import * as Schema from "effect/Schema"
@@ -47,9 +44,6 @@ type Define = (...definition: ReadonlyArray<unknown>) => ErrorClass
  *   }
  * }
  * ```
- *
- * @category constructors
- * @since 0.1.0
  */
 export const TaggedError = ((identifier?: string): Define => {
   const define = Schema.TaggedError<never>(identifier) as unknown as Define

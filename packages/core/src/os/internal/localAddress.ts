@@ -5,11 +5,9 @@
  *
  * Read the addresses each time you need them, because they can change. A laptop may move to another network, and a
  * container may be attached to a second network after it has started.
- *
- * @since 0.1.0
  */
 import * as Option from "effect/Option"
-import { ownAddresses } from "./internal/ownAddresses.ts"
+import { ownAddresses } from "./ownAddresses.ts"
 
 /**
  * Returns up to 8 addresses at which other machines can reach this one, with the best first. The list is empty if the
@@ -23,16 +21,8 @@ import { ownAddresses } from "./internal/ownAddresses.ts"
  *   the machine has nothing else.
  * - Loopback addresses and link-local IPv6 addresses are always left out.
  * - The result is cached for a second. As long as the addresses don't change, you get the same array back.
- *
- * @category accessors
- * @since 0.1.0
  */
 export const external = (): ReadonlyArray<string> => ownAddresses()
 
-/**
- * Returns the best address from `external`, or `None` if the machine has no network.
- *
- * @category accessors
- * @since 0.1.0
- */
+/** Returns the best address from `external`, or `None` if the machine has no network. */
 export const firstExternal = (): Option.Option<string> => Option.fromUndefinedOr(ownAddresses()[0])

@@ -1,8 +1,6 @@
 /**
  * Tells you about the machine that the process runs on: its home directory, its network interfaces, and any resources
  * that it has run out of. A container may hide any of this information, so none of these functions throw.
- *
- * @since 0.1.0
  */
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
@@ -12,15 +10,10 @@ import * as Predicate from "effect/Predicate"
 // oxlint-disable-next-line no-restricted-imports -- it only opens the null device, to check for free descriptors
 import { closeSync, openSync } from "node:fs"
 import { devNull, homedir, networkInterfaces, userInfo } from "node:os"
-import * as Reason from "../errors/Reason.ts"
-import * as Foreign from "../safeguards/internal/foreign.ts"
+import * as Reason from "../../errors/internal/reasons.ts"
+import * as Foreign from "../../safeguards/internal/foreign.ts"
 
-/**
- * One address of a network interface.
- *
- * @category models
- * @since 0.1.0
- */
+/** One address of a network interface. */
 export interface InterfaceAddress {
   readonly address: string
   readonly netmask: string
@@ -34,9 +27,6 @@ const attempt = <A>(read: () => A): Option.Option<A> => Option.liftThrowable(rea
 /**
  * Returns the user's home directory, from `HOME` or else from the system's user database. It returns `None` if neither
  * has one, which happens in containers that run with a random user ID.
- *
- * @category accessors
- * @since 0.1.0
  */
 export const home = (): Option.Option<string> =>
   attempt(() => homedir() || userInfo().homedir).pipe(
@@ -48,9 +38,6 @@ export const home = (): Option.Option<string> =>
 /**
  * Returns the addresses of each network interface, keyed by the interface's name. It returns `None` if a sandbox
  * forbids netlink sockets, as systemd's `RestrictAddressFamilies` can, and on Deno without `--allow-sys`.
- *
- * @category accessors
- * @since 0.1.0
  */
 export const interfaces = (): Option.Option<Readonly<Record<string, ReadonlyArray<InterfaceAddress>>>> =>
   Option.map(attempt(networkInterfaces), (all) =>
@@ -89,9 +76,6 @@ const shortages: ReadonlyMap<string, readonly [shortage: string, remedy: string]
  * **Details**
  *
  * `error` can be any object with a `code`. If it doesn't say which system call failed, pass the name as `call`.
- *
- * @category conversions
- * @since 0.1.0
  */
 export const shortage = (error: unknown, call?: "connect"): Option.Option<string> => {
   if (!Predicate.hasProperty(error, "code") || typeof error.code !== "string") return Option.none()
@@ -104,9 +88,6 @@ export const shortage = (error: unknown, call?: "connect"): Option.Option<string
 /**
  * Checks whether this process can open `count` more files or connections at the same time. It returns `None` if it can,
  * and otherwise a sentence that describes the problem and how to fix it.
- *
- * @category accessors
- * @since 0.1.0
  */
 export const descriptorShortage = (count: number): Option.Option<string> => {
   const opened: Array<number> = []
@@ -128,9 +109,6 @@ export const descriptorShortage = (count: number): Option.Option<string> => {
  *
  * Use this instead of `instanceof Error`. Jest runs code in a separate realm, where `instanceof` doesn't recognise the
  * errors that Node's own modules throw.
- *
- * @category guards
- * @since 0.1.0
  */
 export const isError = (value: unknown): value is Error => Foreign.isError(value)
 
@@ -142,9 +120,6 @@ const codeOf = (error: Error): string | undefined => {
 /**
  * Returns the message of an error. If the message is empty, it falls back to the error's code and then to its name. A
  * value that isn't an error is formatted as a string.
- *
- * @category conversions
- * @since 0.1.0
  */
 export const errorMessage = (error: unknown): string => {
   if (!isError(error))
@@ -155,18 +130,12 @@ export const errorMessage = (error: unknown): string => {
 
 /**
  * Returns the code of a system error, such as `ECONNREFUSED`. If the error has no code, it returns the message instead.
- *
- * @category conversions
- * @since 0.1.0
  */
 export const errorCode = (error: unknown): string => (isError(error) && codeOf(error)) || errorMessage(error)
 
 /**
  * Reads the monotonic clock, in milliseconds. Use it to measure elapsed time, because it doesn't jump when someone
  * changes the system's date.
- *
- * @category accessors
- * @since 0.1.0
  */
 export const monotonicMillis: Effect.Effect<number> = Effect.map(
   Clock.monotonicTimeNanos,
@@ -183,9 +152,6 @@ export const monotonicMillis: Effect.Effect<number> = Effect.map(
  * Use it whenever you connect to a host name. By default, Node.js 22 and 24 allow only 250 milliseconds for each
  * address. If the round trip takes longer than that, and one of the host's IPv4 or IPv6 addresses leads nowhere, the
  * connection never succeeds.
- *
- * @category conversions
- * @since 0.1.0
  */
 export const addressTimeout = (timeoutMillis: number): { readonly autoSelectFamilyAttemptTimeout: number } => ({
   autoSelectFamilyAttemptTimeout: Math.round(Math.min(Math.max(250, timeoutMillis / 4), 3_000))

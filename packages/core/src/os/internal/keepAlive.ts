@@ -1,16 +1,10 @@
 /**
- * Lets a process exit even though gc still has sockets and timers open. You only need this module if you are writing a
- * package that opens its own.
- *
- * @since 0.1.0
+ * Lets a process exit even though gc still has sockets and timers open.
  */
 
 /**
  * Anything that keeps a process alive until you call its `unref` method, such as a socket, a server, a timer or a
  * database client.
- *
- * @category models
- * @since 0.1.0
  */
 export interface Handle {
   unref(): unknown
@@ -23,7 +17,7 @@ interface Shared {
   isReleased: boolean
 }
 
-const key = Symbol.for("@gc/core/KeepAlive")
+const key = Symbol.for("@gc/core/unstable/KeepAlive")
 
 const shared = ((globalThis as { [key]?: Shared })[key] ??= { handles: new Set(), isReleased: false })
 
@@ -37,9 +31,6 @@ const shared = ((globalThis as { [key]?: Shared })[key] ??= { handles: new Set()
  * for which that event may not arrive, or a retry will leak one with every attempt. That applies to timers, to most
  * database clients, to a server that has failed to listen, and to a socket on which you have called
  * `removeAllListeners()`.
- *
- * @category combinators
- * @since 0.1.0
  */
 export const track = <H extends object>(handle: H): H => {
   const { once, unref } = handle as { readonly once?: unknown; readonly unref?: unknown }
@@ -53,30 +44,19 @@ export const track = <H extends object>(handle: H): H => {
 
 /**
  * Unregisters a handle that you have closed, or that has failed to open. It does nothing if the handle isn't registered.
- *
- * @category combinators
- * @since 0.1.0
  */
 export const untrack = (handle: object): void => void shared.handles.delete(handle as Handle)
 
 /**
  * Stops all of gc's handles from keeping the process alive, including any that are opened later. The process then exits
  * as soon as the app has finished its own work. Call `retain` to undo this.
- *
- * @category running
- * @since 0.1.0
  */
 export const release = (): void => {
   shared.isReleased = true
   for (const handle of shared.handles) handle.unref()
 }
 
-/**
- * Undoes `release`, so that gc's handles keep the process alive again.
- *
- * @category running
- * @since 0.1.0
- */
+/** Undoes `release`, so that gc's handles keep the process alive again. */
 export const retain = (): void => {
   shared.isReleased = false
   for (const handle of shared.handles) handle.ref?.()
