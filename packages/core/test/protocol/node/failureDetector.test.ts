@@ -107,12 +107,19 @@ describe("witnesses", () => {
       [1, 1],
       [3, 3],
       [5, 5],
-      [20, 5]
+      [14, 5]
     ] as const) {
       const bench = withWitnesses(count)
       expect(witness(bench, 3_000, undefined)).toBe(expected)
       expect(witness(bench, 1_000, undefined)).toBe(expected)
     }
+  })
+
+  it("are all other members once in a cluster with a ring, and five from then on", () => {
+    const bench = withWitnesses(20)
+    expect(witness(bench, 2_750, undefined)).toBe(20)
+    expect(witness(bench, 1_000, undefined)).toBe(5)
+    expect(witness(bench, 1_000, undefined)).toBe(5)
   })
 
   it("make a member Unreachable instead of Down if they have heard it within suspectAfter", () => {

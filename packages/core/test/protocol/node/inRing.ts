@@ -1,4 +1,4 @@
-import { capabilities } from "../../../src/protocol/wire/identity.ts"
+import { memberCapabilities } from "../../../src/protocol/wire/identity.ts"
 import { Bench, peer } from "./bench.ts"
 
 export interface Neighbour {
@@ -8,8 +8,8 @@ export interface Neighbour {
 }
 
 /** A node with linked members in the order of the ring: `before` of them come before the node, and `after` after it. */
-export const inRing = (before: number, after: number, able: bigint = capabilities.ring) => {
-  const node = new Bench({ capabilities: capabilities.ring })
+export const inRing = (before: number, after: number, able: bigint = memberCapabilities()) => {
+  const node = new Bench()
   const own = BigInt(`0x${node.state.self.instance}`)
   const neighbours = Array.from({ length: before + after }, (_, index): Neighbour => {
     const offset = index < before ? index - before : index - before + 1

@@ -109,7 +109,7 @@ describe("the addresses of this node", () => {
   it("are sent to neighbours with the capability when they change, at most every 5 s", () => {
     const node = new Bench()
     Object.assign(node.state.self, { capabilities: capabilities.moves })
-    const released = node.accept(peer("a@host"))
+    const released = node.accept(peer("a@host", { capabilities: 0n }))
     const newer = node.accept(peer("b@host", { capabilities: capabilities.moves }))
     node.frame(released, { _tag: "Peers", peers: [peer("b@host")] })
     node.frame(newer, { _tag: "Peers", peers: [peer("a@host")] })
