@@ -17,11 +17,7 @@ export const mistakes = [
   ],
   [usesEffect, "If the app doesn't use Effect, use `@gc/node` instead of this package."],
   [
-    named("core", "transport-tcp", "transport-ws"),
-    "Give all nodes the same `cluster` and cookie. Each machine creates its own `~/.gc.cookie`, so set `GC_COOKIE` when you run on more than one. Delete that file if it contains another cookie, because `Cluster.layer` prefers it."
-  ],
-  [
-    named("node", "cli"),
+    named("core", "transport-tcp", "transport-ws", "node", "cli"),
     "Give all nodes the same `cluster` and cookie. Each machine creates its own `~/.gc.cookie`, so set `GC_COOKIE` when you run on more than one."
   ],
   [

@@ -1,7 +1,7 @@
 /** A list of cookies works in every place of a cookie, or else the node says why it doesn't. */
 import { Address, Cluster, Peer } from "@gc/core"
 import { Child, node } from "@gc/harness/Child"
-import { unpackReleased } from "@gc/harness/released"
+import { unpackReleased } from "@gc/harness/lastRelease"
 import { Effect, Redacted } from "effect"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -9,7 +9,7 @@ import { inspect } from "node:util"
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest"
 import { arrange, lists, newCookie, oldCookie, type Places } from "./support/cookies.ts"
 import type { Api } from "./support/situations.ts"
-import { type App, membersAfterDiscovery, start } from "./support/sockets.ts"
+import { type App, memberCount, membersAfterDiscovery, start } from "./support/sockets.ts"
 
 const [first, , last] = lists
 const places = ["cookie", "cookieFile", "GC_COOKIE", "GC_COOKIE_FILE", "home"]
@@ -144,48 +144,54 @@ describe("Cluster.layer", () => {
   it("accepts a list as a Redacted string", async () => {
     expect(await dial("effect", { GC_COOKIE: last }, { cookie: Redacted.make(first) })).toEqual([])
   })
+})
 
-  it("accepts the new cookie of a list in ~/.gc.cookie, while the variable has the old one", async () => {
-    const logs = await dial("effect", { GC_COOKIE: last }, { home: first, GC_COOKIE: oldCookie })
-    expect(logs).toEqual([expect.stringContaining("GC_COOKIE")])
-  })
-
+describe("a variable beside a different ~/.gc.cookie", () => {
   it.each([
-    ["dial with a variable that a list in ~/.gc.cookie has retired", { home: last, GC_COOKIE: oldCookie }, oldCookie],
-    ["join a rotated cluster while it accepts the old cookie", { home: oldCookie, GC_COOKIE: last }, last]
-  ])("doesn't %s, and neither does its diagnosis", async (_, dialer, GC_COOKIE) => {
-    expect(await dial("effect", dialer, { GC_COOKIE })).toBe("refused")
-    expect(await diagnose(dialer, await startWith("effect", { GC_COOKIE }))).toBe(false)
+    ["the old cookie", { home: last, GC_COOKIE: oldCookie }, oldCookie, last],
+    ["a list", { home: oldCookie, GC_COOKIE: last }, last, oldCookie]
+  ])("is all that a node and its diagnosis use if it has %s", async (_, given, inVariable, inFile) => {
+    for (const api of ["node", "effect"] as const) {
+      expect(await dial(api, given, { cookie: inVariable })).toEqual([])
+      expect(await dial(api, given, { cookie: inFile })).toBe("refused")
+      expect(await dial(api, { cookie: inFile }, given)).toBe("refused")
+    }
+    expect(await diagnose(given, await startWith("effect", { cookie: inVariable }))).toBe(true)
+    expect(await diagnose(given, await startWith("effect", { cookie: inFile }))).toBe(false)
   })
 })
 
-describe("a process of 0.4.3", () => {
-  const startOlder = async (given: Places) => {
-    await unpackReleased("0.4.3")
-    const older = new Child(node(new URL("programs/app.mjs", import.meta.url), "0.4.3"), { env: arrange(given).env })
-    onTestFinished(async () => void (await older.kill()))
-    return { addresses: (await older.matched(/listening at (\S+)\n/)).slice(1) }
+describe("a process of the last release", () => {
+  const startReleased = async (given: Places, seeds: ReadonlyArray<string> = []) => {
+    await unpackReleased()
+    const command = node(new URL("programs/app.mjs", import.meta.url), "released", ...seeds)
+    const released = new Child(command, { env: arrange(given).env })
+    onTestFinished(async () => void (await released.kill()))
+    return { addresses: (await released.matched(/listening at (\S+)\n/)).slice(1), stop: () => released.stop() }
   }
+
+  const passphrase = "correct horse battery staple"
 
   it.each([
     ["a single cookie", { GC_COOKIE: oldCookie }],
+    ["a passphrase with quotes and blanks around it", { GC_COOKIE: `"${passphrase}" \r` }],
+    ["a passphrase in UTF-16", { GC_COOKIE_FILE: Buffer.from(`\ufeff${passphrase}\r\n`, "utf16le") }],
+    ["umlauts in UTF-16", { GC_COOKIE_FILE: Buffer.from("\ufeffzwölf große Vögel\r\n", "utf16le") }],
     ["a list in GC_COOKIE", { GC_COOKIE: first }],
-    ["the first list in a file", { GC_COOKIE_FILE: `${first}\n` }],
-    ["the last list in a file", { GC_COOKIE_FILE: `${last}\n` }]
-  ])("can be joined and diagnosed if all nodes have %s", async (_, given) => {
-    const seed = await startOlder(given)
+    ["a list in a file", { GC_COOKIE_FILE: `${last}\n` }],
+    ["the same list in ~/.gc.cookie and in GC_COOKIE", { home: last, GC_COOKIE: last }]
+  ])("can be joined and diagnosed, and can join, if all nodes have %s", async (_, given) => {
+    const seed = await startReleased(given)
     for (const api of ["node", "effect"] as const) {
       const app = await startWith(api, given, [seed])
       expect([await app.on(membersAfterDiscovery), app.logs]).toEqual([2, []])
       await app.stop()
     }
     expect(await diagnose(given, seed)).toBe(true)
-  })
-
-  it("can be joined by a layer if the same list is in ~/.gc.cookie and in GC_COOKIE", async () => {
-    const given = { home: last, GC_COOKIE: last }
-    const app = await startWith("effect", given, [await startOlder(given)])
-    expect(await app.on(membersAfterDiscovery)).toBe(2)
+    await seed.stop()
+    const listener = await startWith("effect", given)
+    await startReleased(given, listener.addresses)
+    await expect.poll(() => listener.on(memberCount), { timeout: 30_000 }).toBe(2)
   })
 })
 
@@ -204,6 +210,13 @@ describe("gcluster", () => {
       expect([code === 0, /label/.test(stdout), secrets.test(stdout)]).toEqual([false, true, false])
     }
     expect(await run({ [place]: first }, "config", "check")).toMatchObject({ code: 0, stderr: "" })
+  })
+
+  it("uses a variable instead of ~/.gc.cookie", async () => {
+    const { addresses } = await startWith("node", { cookie: newCookie })
+    const members = (given: Places) => run(given, "members", "--via", addresses[0])
+    expect((await members({ home: oldCookie, GC_COOKIE: newCookie })).code).toBe(0)
+    expect((await members({ home: newCookie, GC_COOKIE: oldCookie })).code).not.toBe(0)
   })
 
   it("makes a list without its quotes a finding of the doctor", async () => {

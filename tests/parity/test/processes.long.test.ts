@@ -1,18 +1,11 @@
-import { Cluster } from "@gc/core"
 import { Child, node } from "@gc/harness/Child"
-import { unpackReleased } from "@gc/harness/released"
 import { Effect } from "effect"
-import { mkdtempSync, rmSync } from "node:fs"
-import { tmpdir } from "node:os"
-import { join } from "node:path"
-import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest"
-import { logged, same } from "./support/situations.ts"
-import { cookie, memberCount, start } from "./support/sockets.ts"
+import { describe, onTestFinished, vi } from "vitest"
+import { same } from "./support/situations.ts"
+import { cookie, start } from "./support/sockets.ts"
 
-afterEach(() => void vi.unstubAllEnvs())
-
-const run = async (api: string, env: Record<string, string>, seeds: ReadonlyArray<string> = []) => {
-  const child = new Child(node(new URL("programs/app.mjs", import.meta.url), api, ...seeds), { name: api, env })
+const run = async (api: string, env: Record<string, string>) => {
+  const child = new Child(node(new URL("programs/app.mjs", import.meta.url), api), { name: api, env })
   onTestFinished(async () => void (await child.kill()))
   const address = await child.until("its address", () => /^listening at (\S+)\n/m.exec(child.stdout)?.[1])
   return { child, addresses: [address] }
@@ -57,24 +50,4 @@ describe.each(["tcp", "ws"] as const)("over %s, a script that waits for its serv
       return seen
     })
   }
-})
-
-describe("an upgrade of an Effect app that sets GC_COOKIE, which 0.1.0 ignores", () => {
-  it("keeps one cluster, whichever of the two versions dials", async () => {
-    await unpackReleased("0.1.0")
-    const env = { HOME: mkdtempSync(join(tmpdir(), "gc-parity-")), GC_COOKIE: cookie }
-    onTestFinished(() => rmSync(env.HOME, { recursive: true }))
-    for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value)
-    const first = await run("0.1.0", env)
-    const upgraded = await start("effect", [first], { options: {} })
-    const awaitMembers = (count: number) =>
-      upgraded.on({ node: () => {}, effect: Cluster.Cluster.use((cluster) => cluster.awaitMembers(count)) })
-    await awaitMembers(2)
-    expect(upgraded.logs).toEqual(logged(/^GC_COOKIE and .* contain different cookies/))
-    // Without the first node, nobody can introduce the next one, so that has to get through with its own dial.
-    await first.child.stop()
-    await expect.poll(() => upgraded.on(memberCount)).toBe(1)
-    await run("0.1.0", env, upgraded.addresses)
-    await awaitMembers(2)
-  })
 })

@@ -127,23 +127,15 @@ describe("the environment", () => {
     return start(api, [], { options: {} }).catch(String)
   })
 
-  differs(
-    "which cookie is used if ~/.gc.cookie and GC_COOKIE disagree",
-    {
-      node: { uses: "the variable", logs: [] },
-      effect: { uses: "the file", logs: [expect.stringMatching(/different cookies.*delete the file/)] },
-      because: "Cluster.layer of 0.1.0 uses the file, and its nodes have to reach the upgraded ones"
-    },
-    async (api) => {
-      inHome(".gc.cookie", cookie)
-      vi.stubEnv("GC_COOKIE", `hex:${"0b".repeat(32)}`)
-      const app = await start(api, [], { options: {} })
-      const logs = [...app.logs]
-      vi.stubEnv("GC_COOKIE", undefined)
-      const members = await (await start(api, [app])).on(membersAfterDiscovery)
-      return { uses: members === 2 ? "the file" : "the variable", logs }
-    }
-  )
+  same("GC_COOKIE wins if ~/.gc.cookie has another cookie", { uses: "the variable", logs: [] }, async (api) => {
+    inHome(".gc.cookie", cookie)
+    vi.stubEnv("GC_COOKIE", `hex:${"0b".repeat(32)}`)
+    const app = await start(api, [], { options: {} })
+    const logs = [...app.logs]
+    vi.stubEnv("GC_COOKIE", undefined)
+    const members = await (await start(api, [app])).on(membersAfterDiscovery)
+    return { uses: members === 2 ? "the file" : "the variable", logs }
+  })
 
   differs(
     "whether other variables override options in the code",

@@ -5,11 +5,9 @@ import { tmpdir } from "node:os"
 import { join as pathOf } from "node:path"
 import { join, at, cookie } from "./joining.ts"
 import type { TransportUnderTest } from "./transportUnderTest.ts"
-import * as G from "./security/gch1.ts"
-import { acceptAs, party } from "./security/handshakes.ts"
-import { cluster, startVictim } from "./security/victim.ts"
-import { plainServer, secureServer, servingKey, type Wire } from "./security/wire.ts"
-import { quietly, until, withOwnMetrics } from "./support.ts"
+import { startVictim } from "./security/victim.ts"
+import { secureServer, servingKey } from "./security/wire.ts"
+import { quietly, withOwnMetrics } from "./support.ts"
 
 export const cookies = (subject: TransportUnderTest): void => {
   describe("rotating a cookie", () => {
@@ -49,44 +47,12 @@ export const cookies = (subject: TransportUnderTest): void => {
       }).pipe(quietly)
     )
 
-    /** The keys of nodes that include the blank, as the released version does. */
-    const older = G.secretsOf(padded, cluster)
-
-    it.live.each(["psk", "plain"] as const)(
-      "also connects to older nodes, which include the blank, in %s mode",
-      (security) =>
-        withOwnMetrics(
-          Effect.gen(function* () {
-            const believed = new Array<number | undefined>()
-            const identity = G.identity({ cluster, name: "older@127.0.0.1" })
-            const accept = (wire: Wire) =>
-              void acceptAs(wire, party(wire, security === "psk" ? 1 : 0, { secrets: older, identity })).then(
-                (frames) => {
-                  believed.push(G.typeOf(frames[0]))
-                  wire.socket.destroy()
-                }
-              )
-            const port = yield* security === "psk"
-              ? secureServer(subject, servingKey(older.psk), accept)
-              : plainServer(subject, accept)
-            const node = yield* startVictim(subject, { cookie: padded, security })
-            yield* Effect.ignore(node.connect(port, security))
-            const ready = 5
-            yield* until(() => believed.includes(ready))
-            believed.length = 0
-            const other = yield* startVictim(subject, { cookie: clean, security })
-            assert.strictEqual((yield* Effect.flip(other.connect(port, security))).reason, "auth_failed")
-            assert.notInclude(believed, ready)
-          })
-        ).pipe(quietly)
-    )
-
-    it.live("is tried again with the blank after a refusal, which changes nothing in the node", () =>
+    it.live("is only tried once if the peer refuses it", () =>
       withOwnMetrics(
         Effect.gen(function* () {
           const port = yield* secureServer(subject, servingKey(Buffer.alloc(32, 8)), (wire) => void wire.rest())
           const node = yield* startVictim(subject, { cookie: padded })
-          yield* node.unchangedBy(Effect.flip(node.connect(port, "psk")), 2)
+          yield* node.unchangedBy(Effect.flip(node.connect(port, "psk")), 1)
         })
       ).pipe(quietly)
     )

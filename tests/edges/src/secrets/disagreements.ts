@@ -18,7 +18,7 @@ const inCode = (make: typeof layers, at: string): ReadonlyArray<Row> => {
     ["cookie beside cookieFile", "works", psk, { [`${at}.cookieFile`]: fileWith(otherCookie) }],
     ["cookie beside GC_COOKIE", "works", psk, { "env.GC_COOKIE": otherCookie }],
     ["cookieFile beside GC_COOKIE_FILE", "works", file, { "env.GC_COOKIE_FILE": fileWith(otherCookie) }],
-    ["GC_COOKIE beside ~/.gc.cookie", "warns", psk, { [`${at}.cookie`]: undefined, "env.GC_COOKIE": cookie }],
+    ["GC_COOKIE beside ~/.gc.cookie", "works", psk, { [`${at}.cookie`]: undefined, "env.GC_COOKIE": cookie }],
     ["GC_COOKIE in mtls mode", "warns", mtls, { "env.GC_COOKIE": cookie }],
     ["GC_COOKIE_FILE in mtls mode", "warns", mtls, { "env.GC_COOKIE_FILE": fileWith(cookie) }],
     ["a psk transport in a plain cluster", "works", psk, { [`${at}.security`]: "plain" }],

@@ -1,5 +1,6 @@
-// The app of the README. The first argument is "node", "effect", or a release whose Effect API to use. The others are seeds.
-import { folderOf } from "@gc/harness/released"
+// The app of the README. The first argument is "node", "effect", or "released" for the Effect API of the last release.
+// The others are seeds.
+import { releasedFolder } from "@gc/harness/lastRelease"
 import { registerHooks } from "node:module"
 import { pathToFileURL } from "node:url"
 
@@ -14,8 +15,8 @@ if (api === "node") {
   const { self } = await join({ cluster: "parity", transport: { tcp }, discovery: { static: { nodes: seeds } } })
   console.log(`listening at ${self.addresses[0]}`)
 } else {
-  if (api !== "effect") {
-    const parentURL = pathToFileURL(`${folderOf(api)}/index.js`).href
+  if (api === "released") {
+    const parentURL = pathToFileURL(`${releasedFolder}/index.js`).href
     registerHooks({
       resolve: (specifier, context, next) =>
         next(specifier, specifier.startsWith("@gc/") ? { ...context, parentURL } : context)

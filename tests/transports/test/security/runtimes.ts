@@ -276,7 +276,7 @@ export const runtimes = (subject: TransportUnderTest): void => {
   describe.each(["bun", "deno"] as const)("a node on %s", { timeout: 120_000 }, (runtime) => {
     const off: Order = { options: { pskFallback: false } }
 
-    it("says so if its peer accepts only pre-shared keys, as earlier releases do", async () => {
+    it("says so if its peer accepts only pre-shared keys", async () => {
       const { message, problem } = await dial(runtime, await listen("node", off))
       assert.strictEqual(problem, "no_fallback")
       assert.match(message ?? "", /pskFallback.*upgrade gc/)

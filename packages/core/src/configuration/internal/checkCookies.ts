@@ -79,7 +79,7 @@ const labelsOf = (cookies: Cookies): string => cookies.map(({ label }) => label)
 /** A variable often overrides a developer's single cookie, but a list is there for a rotation, which would do nothing. */
 const overrideWarnings = ({ name, tree }: Source, used: Cookies, variable: string): ReadonlyArray<string> => {
   const overridden = inOption(tree)
-  const isList = Array.isArray(tree["cookie"]) || overridden[0]?.wholeText !== undefined
+  const isList = Array.isArray(tree["cookie"]) || overridden.some(({ isInList }) => isInList)
   if (!isList || labelsOf(overridden) === labelsOf(used)) return []
   return [
     `${variable} overrides the list of cookies in ${name}; if your nodes run with this variable, that list has no effect, so remove it, and rotate the cookie in the variable or its file`

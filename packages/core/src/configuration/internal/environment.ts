@@ -8,7 +8,7 @@ import { trimText } from "../../options/internal/freeText.ts"
 import { unknownOption } from "../../options/internal/optionSentence.ts"
 import { asFlag, asNumber } from "../../options/internal/optionValues.ts"
 import { readVariable } from "../../cluster/internal/options/variables.ts"
-import { expectedOf, fieldsOf, holdsSecret, itemOf, type Kind, kindsOf } from "./schemaFacts.ts"
+import { expectedOf, fieldsOf, itemOf, type Kind, kindsOf } from "./schemaFacts.ts"
 import { placesOf } from "./fileSchema.ts"
 
 /** An environment variable, and the path in the file that it sets. */
@@ -47,12 +47,6 @@ const parseJson = (text: string): { readonly value: unknown } | undefined => {
   }
 }
 
-/**
- * Whether a variable's value must keep its whitespace. Secrets and the cluster name do, because release 0.0.1 doesn't
- * trim them.
- */
-const isVerbatim = ({ ast, path }: Variable): boolean => holdsSecret(ast) || path.join() === "cluster"
-
 /** The start of a list that begins with an IPv6 address in brackets, such as `[::1]:4370,web-1:4370`. JSON has no colon there. */
 const bracketedAddress = /^\[[\da-f]*:[\da-f:.]*(?:%[^\]]+)?\]/i
 
@@ -64,17 +58,13 @@ export const scalarOf = (kinds: ReadonlySet<Kind>, text: string): boolean | numb
   return kinds.has("number") && typeof number === "number" ? number : undefined
 }
 
-/** Converts the text of a variable to the type that the schema expects. Other texts remain strings, which the schema refuses. */
-const parseVariable = (
-  ast: SchemaAST.AST,
-  given: string,
-  text = trimText(given)
-): { readonly value: unknown } | undefined => {
+/** Converts the trimmed text of a variable to the type that the schema expects. Other texts remain strings, which the schema refuses. */
+const parseVariable = (ast: SchemaAST.AST, text: string): { readonly value: unknown } | undefined => {
   const kinds = kindsOf(ast)
   const accepts = (kind: Kind): boolean => kinds.has(kind)
   const isJsonList = text.startsWith("[") && !bracketedAddress.test(text)
   if ((accepts("object") && text.startsWith("{")) || (accepts("list") && isJsonList)) {
-    return parseJson(text) ?? (accepts("text") ? { value: given } : undefined)
+    return parseJson(text) ?? (accepts("text") ? { value: text } : undefined)
   }
   const scalar = scalarOf(kinds, text)
   if (scalar !== undefined) return { value: scalar }
@@ -83,7 +73,7 @@ const parseVariable = (
     const parts = text.split(",").map(trimText)
     return { value: parts.filter((part) => part !== "").map((part) => parseVariable(item, part)?.value) }
   }
-  return { value: given }
+  return { value: text }
 }
 
 /** The values of the environment variables that are set, and the errors from parsing them. */
@@ -105,7 +95,7 @@ export const readEnvironment = (variables: ReadonlyArray<Variable>): Effect.Effe
     for (const variable of variables) {
       const text = yield* Effect.mapError(readVariable(variable.name), (error) => unreadable(variable.name, error))
       if (text === undefined) continue
-      const read = parseVariable(variable.ast, isVerbatim(variable) ? text : trimText(text))
+      const read = parseVariable(variable.ast, trimText(text))
       if (read !== undefined) values.push({ variable, value: read.value })
       else
         problems.push({ key: variable.name, value: "not valid JSON", expected: `${expectedOf(variable.ast)}, as JSON` })

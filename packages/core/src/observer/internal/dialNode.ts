@@ -15,7 +15,6 @@ import { TransportError } from "../../errors/TransportError.ts"
 import * as Reason from "../../errors/internal/reasons.ts"
 import { notConnected } from "../../cluster/internal/handshake/connectErrors.ts"
 import { connect, type DialContext } from "../../cluster/internal/handshake/dialContext.ts"
-import { dialWithKeys } from "../../cluster/internal/handshake/dialWithKeys.ts"
 import { configFor, type Handshake, handshakeTimeout, initiate } from "../../cluster/internal/handshake/runHandshake.ts"
 
 /** The error of a link that was not established, or has ended. */
@@ -43,9 +42,7 @@ export const dialNode = (
   attempt: number
 ): Effect.Effect<NodeLink, ConnectError, Scope.Scope> =>
   Effect.gen(function* () {
-    const { connection, decision, handshake, node } = yield* dialWithKeys(context, (each) =>
-      shakeHands(each, peer, attempt)
-    )
+    const { connection, decision, handshake, node } = yield* shakeHands(context, peer, attempt)
     if (handshake._tag === "Open" && node !== undefined) return { connection, node, rest: handshake.rest }
     return yield* refusal(subject, handshake, decision)
   }).pipe(

@@ -55,9 +55,7 @@ const readText =
   (given: string): Result.Result<unknown, Refusal> =>
     read(trimText(given))
 
-/**
- * The schema of a secret, which is left untrimmed. `Field.secret` trims it later, and some plugins need the original.
- */
+/** The schema of a secret. It doesn't trim the value, because `Field.secret` does that when the plugin reads its options. */
 const secretText = Schema.RedactedFromValue(schemas.nonEmptyText.annotate({ [schemas.secretAnnotation]: true }))
 
 /** The schemas of the options that are written differently in a configuration file than in code, by name. */

@@ -60,16 +60,4 @@ describe("whitespace or quotes around a configured string", () => {
       assert.deepStrictEqual(yield* meaning(inVariables.options), expected)
     })
   )
-
-  it.effect("cause a warning for the cluster name, which older nodes do not trim", () =>
-    Effect.gen(function* () {
-      for (const found of [
-        yield* readSome(JSON.stringify({ cluster: "orders " })),
-        yield* readSome(undefined, { env: { GC_CLUSTER: "orders " } })
-      ]) {
-        assert.lengthOf(found.warnings, 1)
-        assert.include(found.warnings[0], 'has whitespace or quotes around it, so this node reads it as "orders"')
-      }
-    })
-  )
 })

@@ -46,25 +46,21 @@ describe("the text of a cookie", () => {
   const phrase = "correct horse battery staple"
   const cookie = { _tag: "Passphrase", text: phrase } as const
 
-  it("also yields the untrimmed cookie if the first release would have used that", () => {
-    assert.deepStrictEqual(parseCookieText(phrase), { ok: true, value: { cookie } })
-    assert.deepStrictEqual(parseCookieText(`${phrase} `), {
-      ok: true,
-      value: { cookie, asWritten: { _tag: "Passphrase", text: `${phrase} ` } }
-    })
+  it("is the same with and without blanks and quotes around it", () => {
+    for (const text of [phrase, `${phrase} `, `"${phrase}"`]) {
+      assert.deepStrictEqual(parseCookieText(text), { ok: true, value: { cookie } })
+    }
     const hex = `hex:${"5a".repeat(32)}`
     const raw = parseCookieText(hex)
-    assert.isTrue(raw.ok && raw.value.cookie._tag === "Raw" && raw.value.asWritten === undefined)
-    // The first version refused it.
+    assert.isTrue(raw.ok && raw.value.cookie._tag === "Raw")
     assert.deepStrictEqual(parseCookieText(`${hex}\n`), raw)
   })
 
-  it("keeps its blanks and quotes, with a warning, if it is too short without them", () => {
-    const text = '"fourteen chars"'
-    const read = parseCookieText(text)
-    assert.deepStrictEqual(read.ok && read.value.cookie, { _tag: "Passphrase", text })
-    assert.include(read.ok && read.value.warning, "it would be too short without them")
-    assert.isFalse(parseCookieText("fifteen chars.!").ok)
+  it("is refused if it is only valid with its blanks and quotes", () => {
+    for (const text of ['"fourteen chars"', "fifteen chars.! ", `"hex:${"5a".repeat(31)}"`]) {
+      assert.isFalse(parseCookieText(text).ok, text)
+    }
+    assert.isFalse(parseCookieFile(Buffer.from("fifteen chars.!", "utf16le"))?.ok)
   })
 
   it("is refused if it has only blanks and quotes", () => {
@@ -97,18 +93,15 @@ describe("the text of a cookie", () => {
       Buffer.from(`\ufeff${phrase}\r\n`, "utf16le"),
       utf16be(`\ufeff${phrase}\r\n`)
     ]) {
-      const found = read(bytes)
-      assert.deepStrictEqual(found?.cookie, cookie)
-      assert.isDefined(found?.asWritten)
+      assert.deepStrictEqual(read(bytes), { cookie })
     }
   })
 
-  it("is refused in Latin-1, and is read from UTF-16 with a warning and no second cookie", () => {
+  it("is refused in Latin-1, but is read from UTF-16", () => {
     const text = "zwölf große Vögel"
     assert.isUndefined(parseCookieFile(Buffer.from(text, "latin1")))
     const read = parseCookieFile(Buffer.from(`\ufeff${text}`, "utf16le"))
-    assert.deepStrictEqual(read?.ok === true && read.value.cookie, { _tag: "Passphrase", text })
-    assert.isTrue(read?.ok === true && read.value.asWritten === undefined && read.value.warning !== undefined)
+    assert.deepStrictEqual(read, { ok: true, value: { cookie: { _tag: "Passphrase", text } } })
   })
 
   it("is accepted with a warning if it contains Unicode replacement characters", () => {
@@ -125,7 +118,7 @@ describe("the text of a cookie", () => {
     const name = "ORDERS_CLUSTER_COOKIE"
     for (const text of [`\${${name}}`, `"\${${name}:-}"\n`, `$${name}`, `%${name}%`, `$(cat ${name})`, `{{ ${name} }}`])
       assert.include(warningOf(text), "placeholder", text)
-    for (const text of ["$orders_cluster_cookie", "$env:CLUSTER_COOKIE", "<%= ENV['COOKIE'] %>", '"$CLUSTER_COOKIE"'])
+    for (const text of ["$orders_cluster_cookie", "$env:CLUSTER_COOKIE", "<%= ENV['COOKIE'] %>", '"$ORDERS_GC_COOKIE"'])
       assert.include(warningOf(text), "placeholder", text)
     for (const text of ["$k3Vq9zT0pLw7xYb2", "a${b}Vq9zT0pLw7xYb2", "%k3Vq9zT0(pLw7xYb2%", name])
       assert.isUndefined(warningOf(text), text)

@@ -5,20 +5,17 @@ import * as Option from "effect/Option"
 import * as Address from "../../../nodes/Address.ts"
 import type { NameResolver } from "../../../discovery/NameResolver.ts"
 import type { NodeName } from "../../../nodes/NodeName.ts"
+import type { KeyringEntry } from "../../../protocol/handshake/transcript.ts"
 import type { Identity } from "../../../protocol/wire/identity.ts"
-import type { Transport } from "../../../transport/Transport.ts"
+import type { LinkSecurity, Transport } from "../../../transport/Transport.ts"
 import { ConnectTimeout, HostUnknown, TransportError } from "../../../errors/TransportError.ts"
-import type { DialKeys } from "../options/keyring.ts"
 import { handshakeTimeout } from "./runHandshake.ts"
 
 /** The transport, keys and identity with which a node or an observer dials. */
-export interface DialContext extends DialKeys {
+export interface DialContext {
   readonly cluster: string
-  /**
-   * The keys that release 0.0.1, which doesn't trim cookies, derives from the same cookie. `undefined` if they are the
-   * same.
-   */
-  readonly olderKeys: DialKeys | undefined
+  readonly keyring: ReadonlyArray<KeyringEntry>
+  readonly security: LinkSecurity
   readonly transport: Transport["Service"]
   readonly resolver: NameResolver
   readonly nonce: () => Uint8Array

@@ -16,9 +16,8 @@ import type { SecurityMode } from "../../../transport/Transport.ts"
 import { endingWith } from "../../../safeguards/internal/logLines.ts"
 import { broken, brokenBy, dialFailed, refusalReason } from "../diagnosis/steps.ts"
 import { admitPeer } from "./admitPeer.ts"
-import { connect, type DialContext, dialFailure, describeTarget } from "../handshake/dialContext.ts"
+import { connect, dialFailure, describeTarget } from "../handshake/dialContext.ts"
 import { DialLookups, stillQueued } from "../handshake/dialLookups.ts"
-import { dialWithKeys } from "../handshake/dialWithKeys.ts"
 import { inTurn } from "./dialQueue.ts"
 import type { Engine } from "./engine.ts"
 import { configFor, type Handshake, handshakeTimeout, initiate } from "../handshake/runHandshake.ts"
@@ -161,7 +160,7 @@ const onHandshakeRefused = (engine: Engine, output: DialOutput, { challenged, ha
 }
 
 const openLink = (engine: Engine, output: DialOutput, lookups: DialLookups) =>
-  dialWithKeys(engine.dialContext, (context) => connectAndShakeHands(engine, context, output, lookups)).pipe(
+  connectAndShakeHands(engine, output, lookups).pipe(
     Effect.timeoutOrElse({
       duration: handshakeTimeout,
       orElse: () =>
@@ -171,12 +170,8 @@ const openLink = (engine: Engine, output: DialOutput, lookups: DialLookups) =>
     Effect.withSpan("Cluster.dial", spanOptions(engine, output))
   )
 
-const connectAndShakeHands = Effect.fnUntraced(function* (
-  engine: Engine,
-  context: DialContext,
-  output: DialOutput,
-  lookups: DialLookups
-) {
+const connectAndShakeHands = Effect.fnUntraced(function* (engine: Engine, output: DialOutput, lookups: DialLookups) {
+  const context = engine.dialContext
   const connection = yield* connect(context, output)
   const link = engine.links.make(connection)
   const onRefused = (peer: Identity, decision: number, retryAfterMs: number): void => {
