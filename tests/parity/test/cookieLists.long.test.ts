@@ -214,7 +214,7 @@ describe("gcluster", () => {
 
   it("uses a variable instead of ~/.gc.cookie", async () => {
     const { addresses } = await startWith("node", { cookie: newCookie })
-    const members = (given: Places) => run(given, "members", "--via", addresses[0])
+    const members = (given: Places) => run(given, "members", "--cluster", "parity", "--via", addresses[0])
     expect((await members({ home: oldCookie, GC_COOKIE: newCookie })).code).toBe(0)
     expect((await members({ home: newCookie, GC_COOKIE: oldCookie })).code).not.toBe(0)
   })
