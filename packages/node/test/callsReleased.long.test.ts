@@ -1,43 +1,51 @@
 import { Child, node } from "@gc/harness/Child"
-import { type Release, since, unpackReleased } from "@gc/harness/released"
-import { expect, it, onTestFinished } from "vitest"
+import { unpackReleased } from "@gc/harness/lastRelease"
+import { beforeAll, describe, expect, it, onTestFinished } from "vitest"
 
-const resultsWith = async (release: Release, program = "callsReleased"): Promise<unknown> => {
-  await unpackReleased(release)
-  const child = new Child(node(new URL(`programs/${program}.mjs`, import.meta.url), release), { name: "both" })
+const resultsOf = async (program: string, ...parameters: ReadonlyArray<string>): Promise<unknown> => {
+  const child = new Child(node(new URL(`programs/${program}.mjs`, import.meta.url), ...parameters), { name: "both" })
   onTestFinished(async () => void (await child.kill()))
   await child.said("done")
   return JSON.parse(child.stdout.split("\n")[0] as string)
 }
 
-const error = { code: "E_SOLD", message: "sold out", name: "RangeError" }
-const fromOld = { answer: { a: 1 }, error, stream: "unsendable", nameInMetadata: 100 }
-const fromNew = { answer: { a: 1 }, error, remote: { node: "old@127.0.0.1", call: "old.fail" }, items: [[1, 2]] }
+describe("a node of the last release and one of this commit", { timeout: 120_000 }, () => {
+  beforeAll(unpackReleased)
 
-it("calls work in both directions with a node of 0.0.3, which is sent no headers", async () => {
-  expect(await resultsWith("0.0.3")).toEqual({ fromOld, fromNew })
-})
-
-it.each(since("0.1.0"))("calls, headers and streams work in both directions with a node of %s", async (release) => {
-  expect(await resultsWith(release)).toEqual({
-    fromOld: { ...fromOld, context: ["a", "7"] },
-    fromNew: { ...fromNew, remote: { ...fromNew.remote, statusCode: 409 }, context: ["b", "7"] }
+  it("call each other with headers and streams", async () => {
+    const resultsFrom = (side: string) => ({
+      answer: { a: 1 },
+      error: {
+        code: "E_SOLD",
+        message: "sold out",
+        name: "RangeError",
+        remote: { node: `${side}@127.0.0.1`, call: `${side}.fail`, statusCode: 409 }
+      },
+      items: [[1, 2]],
+      context: ["a", "7"],
+      listed: ["b", "7"]
+    })
+    expect(await resultsOf("callsReleased")).toEqual({ fromOld: resultsFrom("new"), fromNew: resultsFrom("old") })
   })
-})
 
-it.each(since("0.0.3"))(
-  "Effect and a node of %s call each other's procedures",
-  { timeout: 120_000 },
-  async (release) => {
-    const [items, more] = release === "0.0.3" ? [["a"], {}] : [["a", "7"], { items: ["b", "7"] }]
-    expect(await resultsWith(release, "effectReleased")).toEqual({
-      fromEffect: { wait: "cancelled", answer: 3, error: { _tag: "SoldOut", message: "no tea" }, items },
-      fromOld: {
+  it.each([
+    ["Effect", "effect"],
+    ["@gc/node", "plain"]
+  ])("call each other's procedures across the two APIs, if the released node uses %s", async (_, released) => {
+    expect(await resultsOf("effectReleased", released)).toEqual({
+      fromEffect: { wait: "cancelled", answer: 3, error: { _tag: "SoldOut", message: "no tea" }, items: ["a", "7"] },
+      fromPlain: {
         wait: "cancelled",
         answer: "1970-01-01T00:00:00.003Z",
         error: { code: "SoldOut", message: "no tea" },
-        ...more
+        items: ["b", "7"]
       }
     })
-  }
-)
+  })
+
+  it("call each other's RPC groups with different schemas", async () => {
+    const results = { put: "tea 7", rows: Array.from({ length: 100 }, (_, index) => index + 1).join() }
+    const both = { shown: results, listed: results }
+    expect(await resultsOf("groupsReleased")).toEqual({ fromOld: both, fromNew: both, upload: "stored" })
+  })
+})

@@ -210,6 +210,11 @@ const deploy = Effect.fnUntraced(function* (group: typeof Old, others = 0) {
   return { any, caller, server }
 })
 
+const sized = (size: number) => ({ ...order, data: new Uint8Array(size) })
+const overhead = Schema.encodeSync(binary(Old.requests.get("Put")!.payloadSchema))(sized(60_000)).length - 60_000
+/** The size of the largest `data` that fits into a request. */
+const largest = 2 ** 16 - 14 - "rpc.orders".length - 6 - "Put".length - overhead
+
 describe("calls between different schemas", () => {
   it.live("use shapes if the group's name is only in the server's separate list", () =>
     Effect.gen(function* () {
@@ -235,12 +240,21 @@ describe("calls between different schemas", () => {
     })
   )
 
+  it.live("give the answer a shape even if the request had no room for one", () =>
+    Effect.gen(function* () {
+      const { caller } = yield* deploy(Old)
+      const { payloadSchema } = Old.requests.get("Put")!
+      const Wider = RpcGroup.make(
+        Rpc.make("Put", { payload: payloadSchema, success: Schema.UndefinedOr(Schema.String) })
+      )
+      const { any } = yield* Effect.provideService(ClusterRpc.makeClients("orders", Wider), Cluster.Cluster, caller)
+      assert.strictEqual(yield* any.Put(sized(largest)), "tea")
+    })
+  )
+
   it.live("leave as much room for a value as there is without shapes", () =>
     Effect.gen(function* () {
       const { any } = yield* deploy(Old)
-      const sized = (size: number) => ({ ...order, data: new Uint8Array(size) })
-      const overhead = Schema.encodeSync(binary(Old.requests.get("Put")!.payloadSchema))(sized(60_000)).length - 60_000
-      const largest = 2 ** 16 - 14 - "rpc.orders".length - 6 - "Put".length - overhead
       for (const size of [largest - 10, largest - 9, largest]) assert.strictEqual(yield* any.Put(sized(size)), "tea")
       assert.strictEqual(ClusterRpc.failureOf(yield* Effect.flip(any.Put(sized(largest + 1))))?.reason, "notSent")
     })

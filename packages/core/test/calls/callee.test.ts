@@ -8,12 +8,12 @@ describe("a member that exits after its goodbye", () => {
       const failures = []
       const port = { send: () => undefined, forget: () => [] }
       const outcomes = { onFailure: ({ name }, { reason }) => failures.push([name, reason]) }
-      const callee = new Callee("b@b", 0, { request: () => new Uint8Array() }, port, outcomes)
-      callee.send({ name: "stream", parts: 0 })
+      const callee = new Callee("b@b", 0, { high: 0, low: 0 }, port, outcomes)
+      callee.send({ name: "stream", body: "", parts: 0 })
       callee.onPart(callee.last, new Uint8Array())
       callee.last += calls
       callee.onGoodbye(callee.last)
-      callee.send({ name: "late", parts: 0 })
+      callee.send({ name: "late", body: "", parts: 0 })
       callee.end("left")
       expect(Object.fromEntries(failures)).toEqual({ stream: "left", late: "notServed" })
     }

@@ -13,7 +13,7 @@ it("a port starts requests synchronously, and keeps the credit of those that wai
   // Each handler takes two seconds.
   const now = () => 2_000 * started.length
   const node = { self: { name: "worker" }, mailboxes, now, loggedPause: 3_000, fork: Effect.runFork, senderOf: ignore }
-  const port = Port.open(node, "requests", "replies")!
+  const port = new Port(node, "requests", "replies")
   port.listenWithBreaks((_, frame) => void started.push(frame[0]))
   let released = 0
   const origin = { release: (bytes: number) => (released += bytes / (size + frameCost)) }

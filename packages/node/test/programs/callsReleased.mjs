@@ -1,9 +1,5 @@
-// Joins a node of this checkout and one of the given release in one process, and prints what each gets from calling the other.
-import { folderOf } from "@gc/harness/released"
-import { join } from "@gc/node"
-import { pathToFileURL } from "node:url"
-
-const released = await import(pathToFileURL(`${folderOf(process.argv[2])}/packages/node/src/index.ts`).href)
+// Joins a node of this checkout and one of the last release in one process, and prints what each gets from calling the other.
+import * as packages from "./releasedPackages.mjs"
 
 const start = (joining, name, nodes) =>
   joining(
@@ -16,54 +12,39 @@ const start = (joining, name, nodes) =>
     },
     { environment: false, signals: false }
   )
-const current = await start(join, "new", [])
-const old = await start(released.join, "old", current.self.addresses)
+const current = await start(packages.current.join, "new", [])
+const old = await start(packages.released.join, "old", current.self.addresses)
 await Promise.all([current, old].map((node) => node.awaitMembers(2)))
 
-for (const [node, side] of [
-  [current, "new"],
-  [old, "old"]
-]) {
+const serve = (node, side) => {
   node.serve(`${side}.echo`, (message) => message)
   node.serve(`${side}.fail`, () => {
     throw Object.assign(new RangeError("sold out", { cause: new Error("why") }), { code: "E_SOLD", statusCode: 409 })
   })
+  const context = async function* (message, { headers }) {
+    yield message
+    yield headers.tenant
+  }
+  node.serve(`${side}.context`, context)
+  // These names fill the metadata, so the last one is only in the separate list.
+  for (let index = 0; index < 500; index++) node.serve(`${side}.name${index}`, () => index)
+  node.serve(`${side}.listed`, context)
 }
-current.serve("new.items", async function* () {
-  yield 1
-})
-for (let index = 0; index < 500; index++) current.serve(`new.name${index}`, () => index)
+serve(current, "new")
+serve(old, "old")
 
-const failureOf = (call) => call.catch(({ code, message, name }) => ({ code, message, name }))
-const items = []
-for await (const item of current.stream("old.echo", [1, 2])) items.push(item)
-const results = {
-  fromOld: {
-    answer: await old.call("new.echo", { a: 1 }),
-    error: await failureOf(old.call("new.fail")),
-    stream: (await failureOf(old.call("new.items"))).code,
-    nameInMetadata: await old.call("new.name100")
-  },
-  fromNew: {
-    answer: await current.call("old.echo", { a: 1 }, { headers: { tenant: "7" }, key: "room:7" }),
-    error: await failureOf(current.call("old.fail")),
-    remote: await current.call("old.fail").catch(({ remote }) => remote),
-    items
+const call = async (node, side) => {
+  const options = { headers: { tenant: "7" } }
+  return {
+    answer: await node.call(`${side}.echo`, { a: 1 }, { ...options, key: "room:7" }),
+    error: await node
+      .call(`${side}.fail`)
+      .catch(({ code, message, name, remote }) => ({ code, message, name, remote })),
+    items: await Array.fromAsync(node.stream(`${side}.echo`, [1, 2])),
+    context: await Array.fromAsync(node.stream(`${side}.context`, "a", options)),
+    listed: await Array.fromAsync(node.stream(`${side}.listed`, "b", options))
   }
 }
-// Headers and streamed answers came with 0.1.0.
-if ("stream" in old) {
-  old.serve("old.context", async function* (message, { headers }) {
-    yield message
-    yield headers.tenant
-  })
-  current.serve("new.context", async function* (message, { headers }) {
-    yield message
-    yield headers.tenant
-  })
-  const options = { headers: { tenant: "7" } }
-  results.fromOld.context = await Array.fromAsync(old.stream("new.context", "a", options))
-  results.fromNew.context = await Array.fromAsync(current.stream("old.context", "b", options))
-}
+const results = { fromOld: await call(old, "new"), fromNew: await call(current, "old") }
 await Promise.all([current.leave(), old.leave()])
 console.log(`${JSON.stringify(results)}\ndone`)

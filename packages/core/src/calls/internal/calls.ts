@@ -41,10 +41,9 @@ import type { Call } from "../protocol/call.ts"
 import { channels } from "../../protocol/wire/ownChannels.ts"
 import type { Body } from "../protocol/frames.ts"
 
-export { Served } from "./served.ts"
+export type { Served } from "./served.ts"
 export { Call, type Failure, type FailureReason, maxCalls, mayHaveRun } from "../protocol/call.ts"
-export type { Format, Replies } from "../protocol/format.ts"
-export type { Body, Refusal } from "../protocol/frames.ts"
+export type { Body } from "../protocol/frames.ts"
 
 /**
  * A function that is called whenever a member, or the names that it serves, change. `isGone` is `true` if the member is down or has left.
@@ -58,27 +57,6 @@ export interface Serving {
    * they are stopped. The same happens when the scope closes or the node leaves.
    */
   readonly close: Effect.Effect<void>
-  /**
-   * Accepts or refuses a call that arrived in the format of an older release. Only start the call's handler if this
-   * returns `true`.
-   */
-  readonly acceptOlder: (call: Served) => boolean
-}
-
-/** A pair of channels that a server uses to exchange frames with callers that run an older release. */
-export interface OlderPort {
-  /**
-   * Calls `onFrame` for each incoming frame. The frame's memory is only valid until `onFrame` returns. If you can't
-   * read a frame, return the reason, and gc logs it.
-   */
-  listen(onFrame: (from: string, frame: Uint8Array) => string | void): void
-  /**
-   * Sends a frame to a member as soon as there is a link to it. If the frame is too large, it returns a description of
-   * the problem instead.
-   */
-  send(node: string, frame: Uint8Array): string | undefined
-  /** Returns the number of frames that are waiting to be sent to a member. */
-  waiting(node: string): number
 }
 
 /** Makes and serves calls between this node and the other members. A node can also call itself. */
@@ -99,13 +77,11 @@ export interface Calls {
    * find it, or in a list that they request if the metadata is full. A node can serve 16,000 names. The body that the handler receives is only valid until the handler returns.
    *
    * Set `awaitsStreams` to `false` if closing shouldn't wait for calls that have already sent a part of their answer.
-   * Set `readsHeads` to publish the name with the value `3`, which lets callers put a head in front of the payload.
-   * `@gc/rpc` sets `readsShapes`, which publishes the value `4` and lets callers send the shapes of their schemas.
    */
   readonly serve: (
     name: string,
     handler: (call: Served, body: Uint8Array) => void,
-    options?: { readonly awaitsStreams?: boolean; readonly readsHeads?: boolean; readonly readsShapes?: boolean }
+    options?: { readonly awaitsStreams?: boolean }
   ) => Effect.Effect<Serving, ChannelError, Scope.Scope>
   /** Returns the members that currently serve a name, in sorted order. */
   readonly serversOf: (name: string) => ReadonlyArray<NodeName>
@@ -120,11 +96,6 @@ export interface Calls {
   readonly instanceOf: (node: string) => string | undefined
   /** Registers a listener for changes to members, until the scope closes. */
   readonly listen: (listener: Listener) => Effect.Effect<void, never, Scope.Scope>
-  /**
-   * Opens a port for callers that run an older release, until the scope closes. It receives on the `requests` channel
-   * and sends on the `replies` channel.
-   */
-  readonly openOlderPort: (requests: string, replies: string) => Effect.Effect<OlderPort, ChannelError, Scope.Scope>
 }
 
 const started = new WeakMap<NodeHandle, Calls>()

@@ -1,5 +1,5 @@
 import type { MemberEvent, MemberView } from "../../protocol/node/base/inputsAndOutputs.ts"
-import { keysOfKind, ownKeys, ownValue, serverValue, versions } from "../../protocol/wire/ownKeys.ts"
+import { keysOfKind, ownKeys, ownValue, serverValue } from "../../protocol/wire/ownKeys.ts"
 
 interface Servers {
   readonly all: ReadonlyArray<string>
@@ -23,7 +23,7 @@ export class Members {
   readonly #members = new Map<string, MemberView>()
   /** A cache for `serversOf`, which is cleared whenever a member or its names change. */
   readonly #servers = new Map<string, Servers>()
-  readonly #lists = new Map<string, ReadonlyMap<string, string>>()
+  readonly #lists = new Map<string, ReadonlySet<string>>()
   /** A cache for `samplesOf`, which is cleared whenever a member or its names change. */
   readonly #samples = new Map<string, ReadonlyArray<Sample>>()
 
@@ -41,21 +41,17 @@ export class Members {
     return ownValue(this.#members.get(node)?.metadata ?? {}, ownKeys.nameList)
   }
 
-  /** Sets the names in a member's separate list, each with its version. */
-  setList(node: string, names: ReadonlyMap<string, string>): void {
+  /** Sets the names in a member's separate list. */
+  setList(node: string, names: ReadonlySet<string>): void {
     this.#servers.clear()
     this.#samples.clear()
     this.#lists.set(node, names)
   }
 
-  /**
-   * Returns the format version in which a member serves a name (see `versions`), or `undefined` if it doesn't serve it.
-   */
-  versionOf({ metadata, name: node }: MemberView, name: string): string | undefined {
+  /** Checks whether a member serves a name. */
+  serves({ metadata, name: node }: MemberView, name: string): boolean {
     const value = Object.hasOwn(metadata, name) ? metadata[name] : undefined
-    if (value === versions.withHead) return value
-    if (value !== undefined && serverValue.test(value)) return value
-    return this.#lists.get(node)?.get(name)
+    return (value !== undefined && serverValue.test(value)) || this.#lists.get(node)?.has(name) === true
   }
 
   get(node: string): MemberView | undefined {
@@ -66,7 +62,7 @@ export class Members {
   get withCalls(): ReadonlyArray<MemberView> {
     const kinds = [ownKeys.procedure, ownKeys.group, ownKeys.nameList]
     return [...this.#members.values()].filter(({ metadata }) =>
-      kinds.some((kind) => keysOfKind(metadata, kind).some((key) => metadata[key] !== versions.older))
+      kinds.some((kind) => keysOfKind(metadata, kind).length > 0)
     )
   }
 
@@ -74,7 +70,7 @@ export class Members {
   serversOf(name: string): Servers {
     const known = this.#servers.get(name)
     if (known !== undefined) return known
-    const serving = [...this.#members.values()].filter((member) => this.versionOf(member, name) !== undefined)
+    const serving = [...this.#members.values()].filter((member) => this.serves(member, name))
     const names = (members: ReadonlyArray<MemberView>) => members.map((member) => member.name).toSorted()
     const servers = { all: names(serving), alive: names(serving.filter(({ state }) => state === "alive")) }
     if (serving.length > 0) this.#servers.set(name, servers)
@@ -89,7 +85,7 @@ export class Members {
     const samples =
       this.#samples.get(prefix) ??
       [...this.#members.values()].flatMap(({ metadata, name: node }) =>
-        [...keysOfKind(metadata, { key: prefix, value: serverValue }), ...(this.#lists.get(node)?.keys() ?? [])]
+        [...keysOfKind(metadata, { key: prefix, value: serverValue }), ...(this.#lists.get(node) ?? [])]
           .filter((key) => key.startsWith(prefix) && /^[\w.-]{1,64}$/.test(key))
           .slice(0, maxSamples + 1)
           .map((key) => ({ name: key.slice(prefix.length), node }))

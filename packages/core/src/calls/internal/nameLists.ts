@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
 import { Call, type Failure } from "../protocol/call.ts"
-import { listName, versions } from "../../protocol/wire/ownKeys.ts"
+import { listName, ownKeys, versions } from "../../protocol/wire/ownKeys.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Members } from "./members.ts"
 import type { Outgoing } from "./outgoing.ts"
@@ -24,22 +24,19 @@ class ListCall extends Call {
   }
 }
 
-/** Writes a list of served names. Those whose servers read shapes come last, after the word `=4`. */
-export const writeList = (names: ReadonlyArray<string>, versionOf: (name: string) => string | undefined): string => {
-  const shaped = new Set(names.filter((name) => versionOf(name) === versions.withShapes))
-  const last = shaped.size === 0 ? [] : [`=${versions.withShapes}`, ...shaped]
-  return [...names.filter((name) => !shaped.has(name)), ...last].join(" ")
+const isGroup = (name: string): boolean => name.startsWith(ownKeys.group.key)
+
+/** Returns the value with which a server publishes a name. A caller may leave out headers or shapes if it is lower. */
+export const versionOf = (name: string): string => (isGroup(name) ? versions.withShapes : versions.withHead)
+
+/** Writes a list of served names. The groups come last, after the word `=4`, which gives their version. */
+export const writeList = (names: ReadonlyArray<string>): string => {
+  const groups = names.filter(isGroup)
+  const last = groups.length === 0 ? [] : [`=${versions.withShapes}`, ...groups]
+  return [...names.filter((name) => !isGroup(name)), ...last].join(" ")
 }
 
-const readList = (text: string): ReadonlyMap<string, string> => {
-  const names = new Map<string, string>()
-  let version: string = versions.withHead
-  for (const word of text.split(" ")) {
-    if (/^=\d$/.test(word)) version = word.slice(1)
-    else names.set(word, version)
-  }
-  return names
-}
+const readList = (text: string): ReadonlySet<string> => new Set(text.split(" ").filter((word) => !/^=\d$/.test(word)))
 
 /** Fetches the list of served names from each member that serves more names than fit into its metadata. */
 export class NameLists {

@@ -19,9 +19,9 @@ export class Choice {
   readonly #failures = new Map<string, Map<string, Failures>>()
   readonly #random: () => number
   readonly #now: () => number
-  readonly #loadOf: (node: string, name: string) => number
+  readonly #loadOf: (node: string) => number
 
-  constructor(random: () => number, now: () => number, loadOf: (node: string, name: string) => number) {
+  constructor(random: () => number, now: () => number, loadOf: (node: string) => number) {
     this.#random = random
     this.#now = now
     this.#loadOf = loadOf
@@ -38,7 +38,7 @@ export class Choice {
     if (this.#isAvoided(ofFirst) && !this.#isAvoided(ofSecond)) return second
     // A server with more failures can't win by its low load. It only gets the calls for which it was picked first.
     if ((ofSecond?.count ?? 0) > (ofFirst?.count ?? 0)) return first
-    return this.#loadOf(second, name) < this.#loadOf(first, name) ? second : first
+    return this.#loadOf(second) < this.#loadOf(first) ? second : first
   }
 
   /** Records whether a call has failed. A success resets the server's count of failures. */

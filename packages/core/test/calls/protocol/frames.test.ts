@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest"
 import { Call, type FailureReason, mayHaveRun } from "../../../src/calls/protocol/call.ts"
-import { formatOf } from "../../../src/calls/protocol/format.ts"
+import { readReply, writeCancel, writeMore, writeQuery, writeRequest } from "../../../src/calls/protocol/format.ts"
 import { type Body, incarnationOf, isLater, nameOf, write } from "../../../src/calls/protocol/frames.ts"
 import { fromHex, toHex } from "../../../src/protocol/wire/bytes.ts"
 
 const incarnation = "0102030405060708"
-const format = formatOf(`${incarnation}ffffffffffffffff`)
+const self = incarnationOf(`${incarnation}ffffffffffffffff`)
 
 /** A frame about call 7, in hexadecimal digits. */
 const frame = (kind: string, body = "", of = incarnation) => `${kind}${of}00000007${body}`
@@ -24,8 +24,7 @@ const read = (hex: string) => {
     (name: string) =>
     (...values: ReadonlyArray<unknown>) =>
       void seen.push(name, ...values.map((value) => (value instanceof Uint8Array ? toHex(value) : value)))
-  const problem = format.read(fromHex(hex)!, {
-    calls: new Map(),
+  const problem = readReply(self, fromHex(hex)!, {
     onAnswer: note("answer"),
     onPart: note("part"),
     onRefusal: note("refusal"),
@@ -57,23 +56,28 @@ describe("a frame that a caller sends", () => {
   it.for<Body>(["ä!", Uint8Array.of(0xc3, 0xa4, 0x21), [Uint8Array.of(0xc3), Uint8Array.of(0xa4, 0x21)]])(
     "contains the header, the name and the payload %j",
     (body) => {
-      expect(toHex(format.request(callOf(body)))).toBe(frame("00", "026162c3a421"))
-      expect(toHex(format.more(callOf(), body))).toBe(frame("01", "c3a421"))
+      expect(toHex(writeRequest(self, callOf(body)))).toBe(frame("00", "026162c3a421"))
+      expect(toHex(writeMore(self, callOf(), body))).toBe(frame("01", "c3a421"))
     }
   )
 
+  it("contains the payload that the call has for the chosen member", () => {
+    const call = Object.assign(callOf("other"), { node: "b", bodyFor: (node: string) => node })
+    expect(toHex(writeRequest(self, call))).toBe(frame("00", "02616262"))
+  })
+
   it("consists of only the header if it cancels a call", () => {
-    expect(toHex(format.cancel(callOf("payload")))).toBe(frame("02"))
+    expect(toHex(writeCancel(self, callOf("payload")))).toBe(frame("02"))
   })
 
   it("lists each call's number and count of further payloads if it queries open calls", () => {
     const calls = [1, 2].map((number) => Object.assign(callOf(), { number, more: number + 4 }))
-    expect(toHex(format.query(calls, 7))).toBe(frame("03", "00000001000000050000000200000006"))
+    expect(toHex(writeQuery(self, calls, 7))).toBe(frame("03", "00000001000000050000000200000006"))
   })
 
   it.for(["ab", "a", "abc", "ax", "xb", ""])("is decoded with its real name if the decoder's guess is %j", (likely) => {
-    expect(nameOf(format.request(callOf("c")), likely)).toBe("ab")
-    expect(nameOf(format.request(callOf()), likely)).toBe("ab")
+    expect(nameOf(writeRequest(self, callOf("c")), likely)).toBe("ab")
+    expect(nameOf(writeRequest(self, callOf()), likely)).toBe("ab")
   })
 
   it.for(["", "02", "0261"])("is decoded without a name if it is cut off after %j", (body) => {

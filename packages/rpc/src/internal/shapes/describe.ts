@@ -17,7 +17,7 @@
  *
  * Two rare schemas cause an error after a change that is otherwise safe. One is a `TupleWithRest` whose first and repeated elements
  * are equal structs that were defined separately, so use `NonEmptyArray` instead. The other is a schema that gains its first
- * `Schema.Symbol`, because old nodes then reject all its values.
+ * `Schema.Symbol`, because the nodes with the earlier schema then reject all its values.
  */
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"

@@ -8,7 +8,7 @@
  * - A reader with the same shape decodes the frame as it is.
  * - Any other reader decodes the frame with the sender's shape, and encodes the value again in its own. If the value
  *   doesn't fit as it is, it passes through the JSON codecs. Either way, the app's own schema runs once, afterwards.
- * - Releases up to 0.2.0 only read the frame, which `bare` cuts out for them.
+ * - A value that only fits into `maxMessageSize` without its marks travels as a frame, which `bare` cuts out.
  */
 import { errorMessage } from "@gc/core/unstable/LocalMachine"
 import * as Exit from "effect/Exit"
@@ -74,9 +74,8 @@ export const bare: Convert = (value) => {
   return convert(frameOf(value))
 }
 
-/** Returns a value as it can be sent. It loses its marks if the member can't read them, or if they don't fit into `room` bytes. */
-export const sendable = (value: Uint8Array, readsShapes: boolean, room: number): Uint8Array =>
-  readsShapes && value.length <= room ? value : bare(value)
+/** Returns a value as it can be sent. It loses its marks if they don't fit into `room` bytes. */
+export const sendable = (value: Uint8Array, room: number): Uint8Array => (value.length <= room ? value : bare(value))
 
 const hasSymbols = (types: Types): boolean => types.some(([kind]) => kind === "symbol")
 
