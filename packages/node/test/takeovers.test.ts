@@ -1,6 +1,5 @@
 import { once } from "node:events"
-import { describe, expect, expectTypeOf, it } from "vitest"
-import type { Cluster, ScheduleOptions } from "../src/index.ts"
+import { describe, expect, it } from "vitest"
 import { simulate } from "./support/simulated.ts"
 
 const nightly = { cron: "0 3 * * *", timeZone: "UTC" }
@@ -78,7 +77,7 @@ describe("a schedule without lastRun", () => {
   })
 
   // A leader with `lastRun` doesn't publish its progress in its metadata while its runs are being
-  // stored, and neither does a leader of 0.1.0.
+  // stored.
   it("repeats only the most recent run when it takes over from a crashed leader that had lastRun", async () => {
     const net = await simulate(["a", "b"], { now })
     const [stored, runs]: [Array<Date>, Array<number>] = [[], []]
@@ -88,13 +87,5 @@ describe("a schedule without lastRun", () => {
     net.kill("a")
     await net.advance("12 seconds")
     expect([stored.map(secondOf), runs]).toEqual([everyFive(5, 60), everyFive(60, 75)])
-  })
-
-  it("keeps lastRun required in the released ScheduleOptions type, so that existing apps compile", () => {
-    type Released = (name: string, options: ScheduleOptions, run: Parameters<Cluster["schedule"]>[2]) => unknown
-    expectTypeOf<ScheduleOptions["lastRun"]>().toBeFunction()
-    expectTypeOf<Parameters<Cluster["schedule"]>[1]>().toEqualTypeOf<ScheduleOptions>()
-    expectTypeOf<Cluster["schedule"]>().toExtend<Released>()
-    expectTypeOf<Released>().toExtend<(...given: Parameters<Cluster["schedule"]>) => unknown>()
   })
 })

@@ -11,7 +11,7 @@ import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { nameOf, on } from "./channels.ts"
 import { arrivalsOn, dueGaps } from "./promptness.ts"
-import { givenUp, withoutPositions, wornOut } from "./stalling.ts"
+import { givenUp, wornOut } from "./stalling.ts"
 import { type End, mappedAddressOf, unreliable } from "./unreliable.ts"
 import { allSee, makeWorld, type TestNode, until } from "./world.ts"
 
@@ -28,8 +28,6 @@ export interface Situation {
   readonly isLeaving?: boolean
   /** Whether the nodes stop sending at the last break, so that no later message reveals a loss. */
   readonly fallsSilent?: boolean
-  /** Whether the nodes send no POSITION, like those before 0.4.8. */
-  readonly isOlder?: boolean
   /** Whether the readers often send a message as soon as they are woken. */
   readonly answers?: boolean
   /** How the nodes send. The default is `send`. */
@@ -173,8 +171,7 @@ const outcomeOf = (sender: App, { channels, ends, gaps, node }: App, delay: numb
 
 /** Plays a situation, and returns what each of the two nodes has seen. */
 export const play = Effect.fnUntraced(function* (situation: Situation) {
-  const { badFor, change, fallsSilent, isLeaving, isOlder, maxStall, seed } = situation
-  if (isOlder === true) yield* withoutPositions
+  const { badFor, change, fallsSilent, isLeaving, maxStall, seed } = situation
   const [random, randomForStalls] = [yield* randomOf(`${seed}`), yield* randomOf(`${seed} stalls`)]
   const latency = 1 + Math.floor(30 * random())
   const { dials, network, start } = yield* makeWorld({ latency, jitter: random() < 0.5 ? latency : 0, seed })

@@ -1,4 +1,4 @@
-import { capabilities, limits } from "@gc/core/protocol"
+import { limits } from "@gc/core/protocol"
 import type { Connection, Transport } from "@gc/core/Transport"
 import type * as Clock from "effect/Clock"
 import * as Duration from "effect/Duration"
@@ -50,10 +50,3 @@ export const wornOut = lowered("renewAfterBytes")
 
 /** Until its scope closes, nodes give up their links without waiting for a replacement. */
 export const givenUp = Effect.andThen(wornOut, lowered("maxLinkBytes"))
-
-/** Until its scope closes, nodes neither announce nor use the capability `positions`. */
-export const withoutPositions = Effect.suspend(() => {
-  const before = capabilities.positions
-  const set = (positions: bigint) => Effect.sync(() => Object.assign(capabilities, { positions }))
-  return Effect.acquireRelease(set(0n), () => set(before))
-})

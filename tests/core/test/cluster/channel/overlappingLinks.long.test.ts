@@ -84,15 +84,12 @@ it.effect.each(seeds(10, 200))("a node that leaves while links stall and break r
   })
 )
 
-it.effect.each(seeds("1-5,88,95", 600))(
-  "an answer to an older peer doesn't overtake the unsent messages, seed %i",
-  (seed) =>
-    Effect.gen(function* () {
-      const outcomes = yield* play({ ...badSituation(seed), answers: true, isOlder: true })
-      // Without numbers, only the order within each connection is certain.
-      assert.deepStrictEqual(
-        outcomes.flatMap(({ faults }) => faults).filter((fault) => fault.startsWith("written")),
-        []
-      )
-    })
+it.effect.each(seeds("1-5,88,95", 600))("an answer doesn't overtake the unsent messages, seed %i", (seed) =>
+  Effect.gen(function* () {
+    const outcomes = yield* play({ ...badSituation(seed), answers: true })
+    assert.deepStrictEqual(
+      outcomes.flatMap(({ faults }) => faults),
+      []
+    )
+  })
 )

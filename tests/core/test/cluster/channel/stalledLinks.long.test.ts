@@ -16,7 +16,7 @@ import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { nameOf, on } from "../../support/channels.ts"
-import { stalling, withoutPositions, wornOut } from "../../support/stalling.ts"
+import { stalling, wornOut } from "../../support/stalling.ts"
 import { addressOf, allSee, makeWorld, type TestNode, until } from "../../support/world.ts"
 
 const hosts = ["a", "b"] as const
@@ -45,8 +45,6 @@ interface Situation {
   readonly pause?: { readonly host: Host; readonly at: number; readonly lasts: number } | undefined
   /** For how long the nodes send. */
   readonly sendsFor: number
-  /** Whether the nodes send no POSITION, like those before 0.4.8. */
-  readonly isOlder?: boolean
 }
 
 /** Each direction has two or three frames of the handshake, then META, and then the first frames of channels. */
@@ -88,7 +86,6 @@ const appOn = Effect.fnUntraced(function* (node: TestNode, peer: TestNode, clock
  */
 const play = Effect.fnUntraced(function* (situation: Situation, maxDelay = latency) {
   const { change, pause, sendsFor, stalls } = situation
-  if (situation.isOlder === true) yield* withoutPositions
   const { dials, network, start } = yield* makeWorld({ latency })
   const pending = new Set(stalls)
   let hasBegun = false
@@ -159,13 +156,7 @@ const play = Effect.fnUntraced(function* (situation: Situation, maxDelay = laten
   }
 }, Effect.scoped)
 
-const peers = [
-  { kind: "that number their messages", isOlder: false },
-  { kind: "of older releases", isOlder: true }
-]
-const changesWithPeers = changes.flatMap((change) => peers.map((each) => ({ change, ...each })))
-
-describe.each(changesWithPeers)("during $change between peers $kind", ({ change, isOlder }) => {
+describe.each(changes)("during %s", (change) => {
   // If the winner's last frame of the handshake is late, the loser carries messages first.
   const slowWinner: Stall = { link: "winner", to: "b", frame: 2, lasts: 300 }
   const rows = roles.flatMap((link) =>
@@ -173,7 +164,7 @@ describe.each(changesWithPeers)("during $change between peers $kind", ({ change,
   )
   it.effect.each(rows)("messages keep their order if frame $frame of the $link to $to takes $lasts ms", (stall) =>
     Effect.gen(function* () {
-      const { gaps, lost, received } = yield* play({ change, isOlder, stalls: [stall, slowWinner], sendsFor: 3_500 })
+      const { gaps, lost, received } = yield* play({ change, stalls: [stall, slowWinner], sendsFor: 3_500 })
       assert.isAbove(received, 0)
       if (stall.lasts > limits.retire && stall.link === "loser") return
       assert.strictEqual(lost, 0)
@@ -182,7 +173,7 @@ describe.each(changesWithPeers)("during $change between peers $kind", ({ change,
   )
 })
 
-describe.each(peers)("between peers $kind", ({ isOlder }) => {
+describe("when two links overlap", () => {
   it.effect("the messages of a late loser arrive if nothing has overtaken them", () =>
     Effect.gen(function* () {
       const stalls: ReadonlyArray<Stall> = [
@@ -190,14 +181,13 @@ describe.each(peers)("between peers $kind", ({ isOlder }) => {
         { link: "winner", to: "b", frame: 2, lasts: 600 },
         { link: "winner", to: "b", frame: 4, lasts: 3_000 }
       ]
-      assert.include(yield* play({ isOlder, change: "a double dial", stalls, sendsFor: 1_000 }), { lost: 0 })
+      assert.include(yield* play({ change: "a double dial", stalls, sendsFor: 1_000 }), { lost: 0 })
     })
   )
 
   it.effect("a gap follows the message that a paused sender writes to a link which its peer has closed", () =>
     Effect.gen(function* () {
       const { lost } = yield* play({
-        isOlder,
         change: "a double dial after a reset",
         stalls: [{ link: "winner", to: "b", frame: 2, lasts: 2_500 }],
         pause: { host: "a", at: 2_000, lasts: 4_000 },
@@ -213,7 +203,7 @@ describe.each(peers)("between peers $kind", ({ isOlder }) => {
         { link: "loser", to: "a", frame: 0, lasts: 2_500 },
         { link: "winner", to: "a", frame: 2, lasts: 2_500 }
       ]
-      assert.isAbove((yield* play({ isOlder, change: "a replacement", stalls, sendsFor: 3_500 })).lost, 0)
+      assert.isAbove((yield* play({ change: "a replacement", stalls, sendsFor: 3_500 })).lost, 0)
     })
   )
 })
@@ -241,12 +231,12 @@ const anySituation: Effect.Effect<Situation> = Effect.all({
   sendsFor: Random.nextIntBetween(1_000, 7_000)
 })
 
-describe.each(peers)("between peers $kind, in random situations", ({ isOlder }) => {
+describe("in random situations", () => {
   it.effect.each(seeds("1-150,371,593", 2_000))(
     "messages keep their order with several stalls and a pause, seed %i",
     (seed) =>
       Effect.flatMap(Random.withSeed(anySituation, seed), (situation) =>
-        play({ ...situation, isOlder }, latency + lengthOf(situation.stalls))
+        play(situation, latency + lengthOf(situation.stalls))
       )
   )
 })
