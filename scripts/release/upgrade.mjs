@@ -1,22 +1,22 @@
 /** Upgrades an app that has @gc/cli in place, with the one command that the manual gives. */
 import { cpSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { folderOf, latest, unpackReleased } from "../../tests/harness/src/released.ts"
+import { lastRelease, releasedFolder, unpackReleased } from "../../tests/harness/src/lastRelease.ts"
 import { run } from "./bounded.mjs"
 import { tryTwice } from "./clusters.mjs"
 import { pnpm, settings } from "./managers.mjs"
 
 const names = ["cli", "core", "ui", "discovery-epmd", "transport-tcp"]
 
-/** Packs the latest release as `version`. It isn't built, because only the manifests decide whether packages can be replaced. */
-const packLatest = async (version, folder, env) => {
-  await unpackReleased(latest)
+/** Packs the last release as `version`. It isn't built, because only the manifests decide whether packages can be replaced. */
+const packLastRelease = async (version, folder, env) => {
+  await unpackReleased()
   return Promise.all(
     names.map(async (name) => {
-      const [from, to] = [join(folderOf(latest), "packages", name), join(folder, name)]
+      const [from, to] = [join(releasedFolder, "packages", name), join(folder, name)]
       cpSync(join(from, "src"), join(to, "src"), { recursive: true })
       const manifest = readFileSync(join(from, "package.json"), "utf8")
-      writeFileSync(join(to, "package.json"), manifest.replaceAll(`${latest}"`, `${version}"`))
+      writeFileSync(join(to, "package.json"), manifest.replaceAll(`${lastRelease.version}"`, `${version}"`))
       await run("tar", ["-czf", `${name}.tgz`, name], { cwd: folder, env, seconds: 60 })
       return `${to}.tgz`
     })
@@ -27,10 +27,10 @@ const packLatest = async (version, folder, env) => {
 export const upgradeInPlace = async ({ env, folder, outside, packed, url }) => {
   const next = names.map((name) => packed.find((one) => one.name === `@gc/${name}`))
   const [{ peerDependencies, version }] = next
-  // Until the version is raised, no ranges could conflict, so the latest release gets a lower one.
-  const previous = version === latest ? "0.0.0" : latest
+  // Until the version is raised, no ranges could conflict, so the last release gets a lower one.
+  const previous = version === lastRelease.version ? "0.0.0" : lastRelease.version
   const stages = [
-    [previous, [`effect@${peerDependencies.effect}`, ...(await packLatest(previous, folder, env))]],
+    [previous, [`effect@${peerDependencies.effect}`, ...(await packLastRelease(previous, folder, env))]],
     [version, next.map(({ tarball }) => tarball)]
   ]
   for (const [manager, command] of Object.entries({ npm: "npm", pnpm: await pnpm(outside) })) {

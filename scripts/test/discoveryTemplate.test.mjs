@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process"
 import { describe, expect, it } from "vitest"
-import { releases, since } from "../../tests/harness/src/released.ts"
+import { lastRelease } from "../../tests/harness/src/lastRelease.ts"
 import { readManifest } from "../shared/sources.mjs"
 import { admits } from "../versions/ranges.mjs"
 
@@ -9,16 +9,14 @@ const template = readManifest("apps/third-party-discovery/template")
 /** The packages of gc that the author of a discovery installs. */
 const installed = ["core", "node", "testkit"].map((name) => readManifest(`packages/${name}`))
 
-const releasedTemplate = (release) => {
-  const file = `${releases[release].commit}:apps/third-party-discovery/template/package.json`
+const releasedTemplate = () => {
+  const file = `${lastRelease.commit}:apps/third-party-discovery/template/package.json`
   return JSON.parse(execFileSync("git", ["show", file], { cwd: import.meta.dirname, encoding: "utf8" }))
 }
 
 /** The versions that each template pins. Copies of a released template keep theirs. */
 const pinned = {
-  ...Object.fromEntries(
-    since("0.1.0").map((release) => [`the template of ${release}`, releasedTemplate(release).devDependencies])
-  ),
+  "the template of the last release": releasedTemplate().devDependencies,
   "the current template": template.devDependencies
 }
 

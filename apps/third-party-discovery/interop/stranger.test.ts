@@ -17,7 +17,7 @@ import { tmpdir } from "node:os"
 import { basename, join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterAll, assert, beforeAll, describe, it, onTestFinished } from "vitest"
-import { releases, since } from "../../../tests/harness/src/released.ts"
+import { lastRelease } from "../../../tests/harness/src/lastRelease.ts"
 import { sized } from "../../../tests/harness/src/size.ts"
 import { type Etcd, startEtcd } from "../template/test/server.ts"
 import { type Program, run, start } from "./commands.ts"
@@ -94,19 +94,16 @@ describe("the template for a discovery package", { concurrent: true, timeout: 34
     assert.notInclude(await run(author, 60, "npm", "pack"), "vendor/")
   })
 
-  // These copies borrow the installed packages. scripts/test/discoveryTemplate.test.mjs checks that their own would install too.
-  it.each(since("0.1.0"))(
-    "still compiles and passes the conformance suite as it was released in %s",
-    async (version) => {
-      const { commit } = releases[version]
-      const folder = makeFolder(version)
-      const archive = join(place, `${version}.tar`)
-      await run(root, 60, "git", "archive", `--output=${archive}`, `${commit}:apps/third-party-discovery/template`)
-      await run(folder, 60, "tar", "-xf", archive)
-      symlinkSync(join(author, "node_modules"), join(folder, "node_modules"))
-      await develop(folder, "test/suite.test.ts")
-    }
-  )
+  // This copy borrows the installed packages. scripts/test/discoveryTemplate.test.mjs checks that its own would install too.
+  it("still compiles and passes the conformance suite as it was in the last release", async () => {
+    const { commit, version } = lastRelease
+    const folder = makeFolder(version)
+    const archive = join(place, `${version}.tar`)
+    await run(root, 60, "git", "archive", `--output=${archive}`, `${commit}:apps/third-party-discovery/template`)
+    await run(folder, 60, "tar", "-xf", archive)
+    symlinkSync(join(author, "node_modules"), join(folder, "node_modules"))
+    await develop(folder, "test/suite.test.ts")
+  })
 })
 
 /** Creates a project with that package, and returns its folder and the names of all packages in it. */

@@ -1,5 +1,5 @@
 import { Child, node } from "@gc/harness/Child"
-import { unpackReleased } from "@gc/harness/released"
+import { asReleased, unpackReleased } from "@gc/harness/lastRelease"
 import { assert, it, onTestFinished, vi } from "vitest"
 import { joinTest, settings } from "./support/nodes.ts"
 
@@ -30,12 +30,12 @@ it("a leader does no work after SIGCONT if another node has taken over", async (
   assert.notInclude(changes, false)
 })
 
-it("a leader shares an election with `Oldest` on a 0.0.2 node, also after a pause", async () => {
-  await unpackReleased("0.0.2")
+it("a leader shares an election with a node of the last release, also after a pause", async () => {
+  await unpackReleased()
   const a = await joinTest(settings("a"))
   const leader = a.leader("report", { settle: 0 })
   const program = new URL("programs/released.mjs", import.meta.url)
-  const child = new Child(node(program, "0.0.2", settings("a").cookie as string, ...a.self.addresses))
+  const child = new Child(asReleased(node(program, settings("a").cookie as string, ...a.self.addresses)))
   onTestFinished(() => void child.kill())
   const takesPart = () => a.members.some(({ metadata, self }) => !self && "oldest.report" in metadata)
   await vi.waitUntil(takesPart, { timeout: 120_000 })

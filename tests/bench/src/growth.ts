@@ -104,7 +104,7 @@ const measureAfterwards = async (
   group: ProcessGroup,
   formed: number,
   effectMemory: number,
-  { isTrimmed, quick }: { readonly isTrimmed: boolean; readonly quick: boolean },
+  quick: boolean,
   add: Add
 ): Promise<void> => {
   const { settleMillis, windowMillis } = gcTiming(quick)
@@ -115,7 +115,7 @@ const measureAfterwards = async (
   add(units.cpu, median(used.map(({ cpu }) => cpu)))
   add(units.memory, memory)
   add(units.beyondEffect, memory - effectMemory)
-  if (isTrimmed && last !== undefined) add(units.trimmed, last.memory - effectMemory)
+  if (!quick && last !== undefined) add(units.trimmed, last.memory - effectMemory)
   const rates = await broadcastRates(group, quick ? 1 : 3)
   if (rates.length > 0) add(units.broadcasts, median(rates))
   else add(units.broadcasts, 0, `fewer than ${firstBroadcasts} reached all within ${broadcastTimeout / 1_000} s`)
@@ -136,13 +136,12 @@ export const growth: RunSection = async (context) => {
     progress(`growth: ${size} nodes of ${subject.name}, round ${round} of ${rounds}`)
     const add: Add = (unit, sample, note) => samples.add(subject.name, nodesLabel(size), unit, sample, note)
     // The last of the measured nodes has the option. A quick run ends before it takes effect.
-    const isTrimmed = !quick && subject.old !== true
-    const args = isTrimmed ? [`n${aloneNodes}`] : []
+    const args = quick ? [] : [`n${aloneNodes}`]
     const options = { contestant: { ...subject, args }, nodes: nodesPerProcess(size), published, signal }
     await ProcessGroup.use(options, async (group) => {
       const formed = await measureFormation(group, add)
       await measure(subject, round, others)
-      if (formed !== undefined) await measureAfterwards(group, formed, effectMemory, { isTrimmed, quick }, add)
+      if (formed !== undefined) await measureAfterwards(group, formed, effectMemory, quick, add)
     })
   }
 

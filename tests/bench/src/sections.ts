@@ -33,7 +33,7 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "streams", about: "streams in chunks and in single rows, on loopback and over a delay", run: streams },
   {
     name: "entities",
-    about: "the CPU time of local, remote and persisted entity calls, beside earlier releases",
+    about: "the CPU time of local, remote and persisted entity calls, beside the last release",
     run: entities
   },
   { name: "schemas", about: "the same for calls and streamed rows with 3 and 200 fields", run: schemas },
@@ -67,7 +67,7 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "questions", about: "one of 3 and 10 processes asks on a topic, and waits for each answer", run: questions },
   {
     name: "mixed",
-    about: "a million messages among 10 processes that all publish, one of which runs 0.2.0",
+    about: "a million messages among 10 processes that all publish, one of which runs the last release",
     run: mixed
   },
   { name: "memory", about: "memory of both processes while the receiver stops reading", run: memory },

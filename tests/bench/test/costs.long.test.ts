@@ -4,7 +4,7 @@ import { changedSchemas, entities, schemas } from "../src/calls/costs.ts"
 import { operations } from "../src/operations.ts"
 import type { RunContext } from "../src/section.ts"
 
-describe("the benchmark's comparison with earlier releases", () => {
+describe("the benchmark's comparison with the last release", () => {
   const all = [
     ["entities", entities, 3],
     ["schemas", schemas, 6],
@@ -17,7 +17,7 @@ describe("the benchmark's comparison with earlier releases", () => {
     "returns the ratios of %s",
     { timeout: 180_000 },
     async ([, section, count], { signal }) => {
-      const subjects = ["gc", "gc-0.2.0"]
+      const subjects = ["gc", "gc-released"]
       const { ratios } = await section({
         published: false,
         subjects,

@@ -78,7 +78,7 @@ describe("the benchmark's section about rarely used topics", () => {
 describe("the benchmark's other sections in which all nodes publish", () => {
   it.for([
     { run: questions, what: "questions and answers among 2 nodes" },
-    { run: mixed, what: "2 nodes that all publish, one of which runs 0.2.0" }
+    { run: mixed, what: "2 nodes that all publish, one of which runs the last release" }
   ])("measure $what", { timeout: 120_000 }, async ({ run, what }, { signal }) => {
     const context = { published: false, quick: true, rounds: 1, progress: () => {}, signal }
     const { measurements } = await run({ ...context, subjects: ["gc-topics"], nodes: [2] })

@@ -46,3 +46,7 @@ export const unpackReleased = async (): Promise<void> => {
     rmSync(draft, { recursive: true, force: true })
   }
 }
+
+/** Changes a command that starts with Node's executable, so that its program uses the last release. Call `unpackReleased` first. */
+export const asReleased = (command: ReadonlyArray<string>): ReadonlyArray<string> =>
+  command.toSpliced(1, 0, `--import=${new URL("withLastRelease.ts", import.meta.url).href}`)

@@ -1,9 +1,9 @@
 /**
  * Checks the promise of docs/deploy/outages.md with real processes in both APIs, and prints what gc took in each row. To see the same
- * table for a release, set `TEST_RELEASE` to its version.
+ * table for the last release, set `TEST_RELEASE=1`.
  */
 import { Child, node } from "@gc/harness/Child"
-import { folderOf, type Release, unpackReleased } from "@gc/harness/released"
+import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { isFull } from "@gc/harness/size"
 import { textTable } from "@gc/harness/table"
 import { chmodSync, closeSync, mkdtempSync, openSync, rmSync } from "node:fs"
@@ -15,9 +15,9 @@ import { troubles } from "./support/troubles.ts"
 // The brief rows mostly wait, while some of the others start dozens of nodes.
 vi.setConfig({ maxConcurrency: isFull ? 8 : 20, testTimeout: 420_000 })
 
-const release = process.env["TEST_RELEASE"] as Release | undefined
-if (release !== undefined) await unpackReleased(release)
-const packages = join(release === undefined ? join(import.meta.dirname, "../../..") : folderOf(release), "packages")
+const isReleased = process.env["TEST_RELEASE"] === "1"
+if (isReleased) await unpackReleased()
+const packages = join(isReleased ? releasedFolder : join(import.meta.dirname, "../../.."), "packages")
 
 const isolated = ["unshare", "--net", "--mount", "--ipc", "--pid", "--kill-child", "--mount-proc"]
 const program = new URL("support/runTrouble.ts", import.meta.url)

@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { latest, since } from "@gc/harness/released"
 import { sized } from "@gc/harness/size"
 import * as Effect from "effect/Effect"
 import { rollOut } from "../src/rollout/rollout.ts"
@@ -9,19 +8,16 @@ const nodes = sized(6, 20)
 /** Each replacement waits for the one before it, which adds up on a busy machine. */
 const timeout = 900_000
 
-describe.each(sized([latest], since("0.1.0")))(
-  `${nodes} nodes of %s with calls, streams, topics, a presence, a schedule, entities and workflows`,
-  (release) => {
-    it.live(
-      "are upgraded one by one and rolled back without a down, and without anything being lost, repeated or changed",
-      () =>
-        Effect.gen(function* () {
-          const { counts, violations } = yield* rollOut(nodes, release)
-          process.stdout.write(`The rollout of ${nodes} nodes of ${release}: ${JSON.stringify(counts)}\n`)
-          assert.deepStrictEqual(violations, [])
-          assert.strictEqual(counts["processes"], 3 * nodes)
-        }),
-      timeout
-    )
-  }
-)
+describe(`${nodes} nodes of the last release with calls, streams, topics, a presence, a schedule, entities and workflows`, () => {
+  it.live(
+    "are upgraded one by one and rolled back without a down, and without anything being lost, repeated or changed",
+    () =>
+      Effect.gen(function* () {
+        const { counts, violations } = yield* rollOut(nodes)
+        process.stdout.write(`The rollout of ${nodes} nodes: ${JSON.stringify(counts)}\n`)
+        assert.deepStrictEqual(violations, [])
+        assert.strictEqual(counts["processes"], 3 * nodes)
+      }),
+    timeout
+  )
+})

@@ -17,7 +17,7 @@ export const help = `Runs clusters of real processes, injects faults, and measur
 
   npm run processes -- [--nodes N] [--only SCENARIO[,SCENARIO]] [--json]
 
-  --nodes N   the number of processes, from 4 to 30 (default: 10, or 20 for upgrade-seed and nemesis)
+  --nodes N   the number of processes, from 4 to 30 (default: 10, or 20 for nemesis)
   --only S    run only these scenarios
   --json      print one JSON object instead of a table
   --help      print this

@@ -1,6 +1,5 @@
 /** The checker of `nemesis` accepts a good history, and each of its rules rejects a doctored one. */
 import { assert, describe, it } from "@effect/vitest"
-import { since } from "@gc/harness/released"
 import * as Effect from "effect/Effect"
 import { Checker } from "../src/nemesis/checker/checker.ts"
 import {
@@ -8,7 +7,6 @@ import {
   type Fact,
   type FaultKind,
   faultKinds,
-  type Kind,
   kindsWithVictim,
   type RunOutcome,
   type StreamOutcome,
@@ -92,17 +90,13 @@ const stream = (
   streamed(by, n, outcome, items)
 ]
 
-const [bun, older] = ["n7.7", "n8.8"]
+const [bun, released] = ["n7.7", "n8.8"]
 
-/** A process of each release that has topics. */
-const newer = new Map(since("0.1.0").map((release, index) => [`n${50 + index}.${50 + index}`, release]))
-
-/** A node on Bun and one of each release since 0.0.3 exchange everything that they can with `a`, and are killed. */
+/** A node on Bun and one of the last release exchange everything that they can with `a`, and are killed. */
 const visits: ReadonlyArray<Fact> = [
   { is: "started", by: bun, kind: "full", isBun: true },
-  { is: "started", by: older, kind: "0.0.3" },
-  ...[...newer].map(([by, kind]): Fact => ({ is: "started", by, kind })),
-  ...[bun, ...newer.keys()].flatMap((by): ReadonlyArray<Fact> => [
+  { is: "started", by: released, kind: "released" },
+  ...[bun, released].flatMap((by): ReadonlyArray<Fact> => [
     ...subscribed(by, 1),
     posted(by, 1),
     { is: "delivered", by: a, all: [[1, by, "red", 1]] },
@@ -112,7 +106,7 @@ const visits: ReadonlyArray<Fact> = [
   streaming(a, 50),
   producing(a, 50, bun),
   streamed(a, 50, "complete", [7, 8, 9]),
-  ...[bun, older, ...newer.keys()].flatMap((by, index): ReadonlyArray<Fact> => [
+  ...[bun, released].flatMap((by, index): ReadonlyArray<Fact> => [
     { is: "sent", by, over: "channel", n: 1 },
     { is: "heard", by: a, over: "channel", all: [[by, 1]] },
     { is: "heard", by, over: "channel", all: [[a, 1]] },
@@ -214,23 +208,6 @@ const growth = (more: Partial<Usage>, rounds = 5): ReadonlyArray<Step> =>
 /** A partition that has ended, after which `b` still misses `a`. */
 const parted: ReadonlyArray<Step> = [fault("partition", "n1"), 6_000, down(b, a), { is: "healed" }]
 
-/** A recovery in which a release is a member, and reports unsent messages for these slots. Its messages are missing. */
-const withSilentRelease = (kind: Kind, ...slots: ReadonlyArray<string>): ReadonlyArray<Step> => {
-  const release = "n9.9"
-  return [
-    { is: "started", by: release, kind },
-    ...each((by) => [seen(by, release, "Up"), seen(release, by, "Up")]),
-    ...recovery(2).slice(0, -1),
-    { is: "heard", by: release, over: "channel", all: ids.map((from) => [from, 2] as const) },
-    { is: "unsent", by: release, seats: slots },
-    ...pulses,
-    { is: "pulse", by: release, lag: 0 },
-    { is: "deadline" },
-    1,
-    { is: "pulse", by: release, lag: 0 }
-  ]
-}
-
 const accepted: Record<string, ReadonlyArray<Step>> = {
   "a second recovery": recovery(2),
   "a busy node that reports a death within 30 seconds": [
@@ -245,13 +222,6 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
   "Down of a killed process": [killed(b), down(a, b, "closed")],
   "Down of a process that reports its pause later": [6_000, down(a, b), ...pause(b, 7_000)],
   "Down of a process that is starved in consecutive pulses": [...pause(b, 3_000), ...pause(b, 3_000), down(a, b)],
-  "Down after a short pause that a release sees": [
-    { is: "started", by: "n9.9", kind: "0.0.2" },
-    ...pause(b, 4_000),
-    down("n9.9", b),
-    1,
-    { is: "pulse", by: "n9.9", lag: 0 }
-  ],
   "Down across a partition": [fault("partition", "n1"), 6_000, down(a, b)],
   "Down across one cut link while the witness stands still": [fault("cut", "n1", "n2"), ...pause(c, 6_000), down(a, b)],
   "a second job during a partition": [fault("partition", "n1"), 6_000, runs(b, "job")],
@@ -272,7 +242,6 @@ const accepted: Record<string, ReadonlyArray<Step>> = {
   "a run again by its own process after a partition": [...parted, due(a), seen(b, a, "Up"), due(a)],
   "an entity beside that of a stopped process": [9_000, runs(b, "cart-1"), ...pause(a, 10_000)],
   "an entity that has moved": [runs(a, "cart-1", false), runs(b, "cart-1")],
-  "no message of a release that reports them as unsent": withSilentRelease("0.0.2", "n1", "n2", "n3"),
   "a stream that breaks after some items": stream("may have run", [7, 8]),
   "a stream that fails before its handler runs": [streaming(b, 99), streamed(b, 99, "has not run", [])],
   "a handler that ends only during the recovery": [
@@ -335,7 +304,7 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   "Down during loss and delay": [/^members/, [fault("loss", "n1"), fault("delay", "n2"), 6_000, down(a, b)]],
   "Down by silence that a release sees": [
     /^members: n9.9/,
-    [{ is: "started", by: "n9.9", kind: "0.0.3" }, down("n9.9", a), 1, { is: "pulse", by: "n9.9", lag: 0 }]
+    [{ is: "started", by: "n9.9", kind: "released" }, down("n9.9", a), 1, { is: "pulse", by: "n9.9", lag: 0 }]
   ],
   "Down across one cut link": [/^members/, [fault("one-way", "n1", "n2"), 6_000, down(a, b)]],
   "Down while only other links are cut": [
@@ -390,7 +359,6 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   "no gap for the last message of a killed publisher": [/at n1.1 a gap for the end of n2.2/, afterLastMessage([], [])],
   "no messages of topics after the faults": [/a message of n2.2 by topic/, without("delivered")],
   "a subscribe that never resolves": [/at n1.1 the start of subscription 2/, [subscribing(a, 2), ...recovery(2)]],
-  "a frame of the topics at a release": [/^topics: n2 sent a frame/, [{ is: "stray", by: "n9.9", slot: "n2" }]],
   "a skipped mailing": [/^mailing: n1.1 skipped the run 6000/, [mailing(a, 8_000)]],
   "a stored mailing again, even after a kill": [
     /which n1.1 had stored/,
@@ -462,14 +430,6 @@ const rejected: Record<string, readonly [RegExp, ReadonlyArray<Step>]> = {
   "no job after the faults": [/one runner of the job/, [runs(a, "job", false), ...recovery(2)]],
   "an entity that stays twice": [/one runner of cart-1/, [...pause(a, 10_000), runs(b, "cart-1"), ...recovery(2)]],
   "no messages after the faults": [/a message of n2.2 by channel/, without("heard")],
-  "no message of a release that has written them": [
-    /at n3.3 a message of n9.9/,
-    withSilentRelease("0.0.2", "n1", "n2")
-  ],
-  "no message of 0.0.3, whatever it reports": [
-    /at n3.3 a message of n9.9/,
-    withSilentRelease("0.0.3", "n1", "n2", "n3")
-  ],
   "Down beside an overloaded line": [/^members/, [overloaded("n3"), 6_000, down(a, b)]],
   "items of a stream out of order": [/^streams: .* has 9 at index 1/, stream("complete", [7, 9, 8])],
   "an item of a stream twice": [/^streams: .* has 7 at index 1/, stream("may have run", [7, 7])],
@@ -549,7 +509,7 @@ describe("the checker of histories from runs with random faults", () => {
     )
   })
 
-  it("rejects a run in which Bun or a recent release did not take part", () => {
+  it("rejects a run in which Bun or the last release did not take part", () => {
     const withSilent = (id: string) =>
       violationsOf(
         [],
@@ -559,13 +519,10 @@ describe("the checker of histories from runs with random faults", () => {
     for (const what of ["messages", "topics", "calls", "streamed calls"]) {
       assert.include(withSilent(bun).join("\n"), `too little: no Bun: ${what} to it`)
     }
-    const unheard = violationsOf([], 1, (step) => step.is !== "served" || step.caller !== older)
-    assert.match(unheard.join("\n"), /^too little: no 0.0.3: calls from it [^\n]*$/)
-    assert.include(withSilent(older).join("\n"), "too little: no 0.0.3: messages to it")
+    const unheard = violationsOf([], 1, (step) => step.is !== "served" || step.caller !== released)
+    assert.match(unheard.join("\n"), /^too little: no last release: calls from it [^\n]*$/)
     for (const what of ["messages", "topics", "calls"]) {
-      for (const [by, release] of newer) {
-        assert.include(withSilent(by).join("\n"), `too little: no ${release}: ${what} to it`)
-      }
+      assert.include(withSilent(released).join("\n"), `too little: no last release: ${what} to it`)
     }
   })
 
@@ -576,38 +533,19 @@ describe("the checker of histories from runs with random faults", () => {
     assert.notInclude(found, "too little: no Bun: hit by stop")
   })
 
-  it("expects a link between all nodes, except between Bun and a release before 0.1.0", () => {
-    const [onBun, released] = ["n7.9", "n8.10"]
-    const found = violationsOf([
-      { is: "started", by: onBun, kind: "plain", isBun: true },
-      { is: "started", by: released, kind: "0.0.3" },
-      ...recovery(2)
-    ])
-    const [lacks = ""] = found
-    const lacksAt = (id: string) => lacks.split("; ").find((each) => each.includes(`at ${id} `)) ?? ""
-    for (const id of [onBun, released]) {
-      assert.include(lacksAt(a), `${id} as alive`)
-      assert.include(lacksAt(id), `${a} as alive`)
-    }
-    assert.notInclude(lacksAt(onBun), released)
-    assert.notInclude(lacksAt(released), onBun)
-    assert.include(lacksAt(a), `the presence of ${released}`)
-    assert.include(lacksAt(released), "an answer to a call")
-  })
-
-  it("expects a node of 0.1.0 to have a link to Bun, and to use topics, calls and presence", () => {
-    const [onBun, released] = ["n7.9", "n8.10"]
+  it("expects a node of the last release to have a link to Bun, and to use topics, calls and presence", () => {
+    const [onBun, visitor] = ["n7.9", "n8.10"]
     const [lacks = ""] = violationsOf([
       { is: "started", by: onBun, kind: "plain", isBun: true },
-      { is: "started", by: released, kind: "0.1.0" },
+      { is: "started", by: visitor, kind: "released" },
       ...recovery(2)
     ])
     const lacksAt = (id: string) => lacks.split("; ").find((each) => each.includes(`at ${id} `)) ?? ""
-    assert.include(lacksAt(onBun), `${released} as alive`)
-    assert.include(lacksAt(a), `a message of ${released} by topic`)
-    assert.include(lacksAt(a), `the presence of ${released}`)
-    assert.include(lacksAt(released), `a message of ${a} by topic`)
-    assert.include(lacksAt(released), "an answer to a call")
+    assert.include(lacksAt(onBun), `${visitor} as alive`)
+    assert.include(lacksAt(a), `a message of ${visitor} by topic`)
+    assert.include(lacksAt(a), `the presence of ${visitor}`)
+    assert.include(lacksAt(visitor), `a message of ${a} by topic`)
+    assert.include(lacksAt(visitor), "an answer to a call")
   })
 })
 

@@ -1,29 +1,29 @@
 import { Child, node } from "@gc/harness/Child"
-import { unpackReleased } from "@gc/harness/released"
+import { asReleased, unpackReleased } from "@gc/harness/lastRelease"
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 
-const release = "0.0.2"
+const program = new URL("programs/calls.ts", import.meta.url)
 
-describe(`a node of the release ${release} and one of this commit`, () => {
+describe("a node of the last release and one of this commit", () => {
   it(
     "call the servers and entities of each other, and the new one answers a call at SIGTERM",
     { timeout: 180_000 },
     async () => {
-      await unpackReleased(release)
+      await unpackReleased()
       const folder = mkdtempSync(join(tmpdir(), "gc-calls-"))
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
-      const start = (program: URL, name: string, ...seeds: ReadonlyArray<string>): Child => {
+      const start = (name: string, ...seeds: ReadonlyArray<string>): Child => {
         const command = node(program, name, join(folder, "shop.sqlite"), ...seeds)
-        const child = new Child(command, { name, env: { RELEASE: release, PROGRAM: "calls.ts" } })
+        const child = new Child(name === "released" ? asReleased(command) : command, { name })
         onTestFinished(async () => void (await child.kill()))
         return child
       }
-      const released = start(new URL("programs/withRelease.ts", import.meta.url), "released")
+      const released = start("released")
       const [, address = ""] = await released.matched(/^at (.*)\n/m)
-      const current = start(new URL("programs/calls.ts", import.meta.url), "current", address)
+      const current = start("current", address)
 
       for (const [caller, server] of [
         [released, current],

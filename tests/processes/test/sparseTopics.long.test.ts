@@ -1,29 +1,21 @@
 import { Child, node } from "@gc/harness/Child"
-import { unpackReleased } from "@gc/harness/released"
 import { sized } from "@gc/harness/size"
 import { assert, it, onTestFinished } from "vitest"
 
-/** The last release without filters. */
-const release = "0.3.0"
+const { messages, nodes } = sized({ nodes: 3, messages: 15_000 }, { nodes: 10, messages: 1_000_000 })
 
-const { messages, nodes, old } = sized(
-  { nodes: 3, old: 1, messages: 15_000 },
-  { nodes: 10, old: 2, messages: 1_000_000 }
-)
+const program = new URL("programs/sparseTopics.ts", import.meta.url)
 
 it(
-  `a sparse set delivers ${messages} messages in order or reports a gap, among ${nodes} nodes with ${old} of ${release}`,
+  `a sparse set delivers ${messages} messages in order or reports a gap, among ${nodes} nodes`,
   { timeout: 600_000 },
   async () => {
-    await unpackReleased(release)
     const children: Array<Child> = []
     onTestFinished(async () => void (await Promise.all(children.map((child) => child.kill()))))
     let seeds: ReadonlyArray<string> = []
     for (let index = 0; index < nodes; index++) {
-      const [name, isOld] = [`n${index}`, index >= nodes - old]
-      const program = new URL(isOld ? "programs/withRelease.ts" : "programs/sparseTopics.ts", import.meta.url)
-      const env = isOld ? { RELEASE: release, PROGRAM: "sparseTopics.ts" } : {}
-      const child = new Child(node(program, name, `${nodes}`, `${messages / nodes}`, ...seeds), { name, env })
+      const name = `n${index}`
+      const child = new Child(node(program, name, `${nodes}`, `${messages / nodes}`, ...seeds), { name })
       children.push(child)
       if (index === 0) seeds = (await child.matched(/^at (.*)\n/m)).slice(1)
     }

@@ -2,7 +2,7 @@
  * Compares the CPU time of operations, such as entity calls and streamed rows, between builds of gc. The speed of a
  * shared machine changes within a second, so the builds take short turns. Each round has new processes.
  */
-import { latest, unpackReleased } from "@gc/harness/released"
+import { unpackReleased } from "@gc/harness/lastRelease"
 import type { Worker } from "@gc/harness/Worker"
 import { fileURLToPath } from "node:url"
 import { type Built, chosenOf, homeOf } from "../builds.ts"
@@ -23,11 +23,7 @@ const sources = {
   "@gc/node": fileURLToPath(new URL("../cluster/roles/nodeCosts.ts", import.meta.url))
 }
 
-/** 0.2.0 is the last release whose values have no shapes. */
-export const subjects: ReadonlyArray<Built> = [
-  { name: "gc" },
-  ...(["0.2.0", latest] as const).map((release) => ({ name: `gc-${release}`, release }))
-]
+export const subjects: ReadonlyArray<Built> = [{ name: "gc" }, { name: "gc-released", isReleased: true }]
 
 const labels: Readonly<Record<Kind, string>> = {
   localEntity: "a call to a local entity",
@@ -82,10 +78,10 @@ export const measureCosts = async (
   const source = sources[api]
   const { progress, published, quick, signal } = context
   const samples = new Samples(name)
-  const chosen = chosenOf(subjects, context, ({ release }) => release === undefined)
-  for (const { release } of chosen) if (release !== undefined) await unpackReleased(release)
+  const chosen = chosenOf(subjects, context, ({ isReleased }) => !isReleased)
+  if (chosen.some(({ isReleased }) => isReleased)) await unpackReleased()
   const programOf = (subject: Built): string =>
-    published || subject.release !== undefined ? compiled(source, homeOf(subject)) : source
+    published || subject.isReleased ? compiled(source, homeOf(subject)) : source
 
   const round = async (spawn: (program: string) => Worker<Order<Kind>, Answers>): Promise<void> => {
     const all = chosen.map((subject) => [subject.name, spawn(programOf(subject))] as const)
@@ -112,23 +108,21 @@ export const measureCosts = async (
   return samples
 }
 
-/** Returns the ratios of this build to each release. */
-const toReleases = (samples: Samples, kinds: ReadonlyArray<Kind>): ReadonlyArray<Ratio> =>
+/** Returns the ratios of this build to the last release. */
+const toLastRelease = (samples: Samples, kinds: ReadonlyArray<Kind>): ReadonlyArray<Ratio> =>
   kinds.flatMap((kind) =>
-    subjects.slice(1).flatMap(({ name }) =>
-      ratioOf(samples.of("gc", labels[kind], cpuUnit), samples.of(name, labels[kind], cpuUnit), {
-        what: labels[kind],
-        likeForLike: "like for like: the same program",
-        target: atMost(1.1)
-      })
-    )
+    ratioOf(samples.of("gc", labels[kind], cpuUnit), samples.of("gc-released", labels[kind], cpuUnit), {
+      what: labels[kind],
+      likeForLike: "like for like: the same program",
+      target: atMost(1.1)
+    })
   )
 
 const comparing =
   (name: string, kinds: ReadonlyArray<EffectKind>, turns: Turns): RunSection =>
   async (context) => {
     const samples = await measureCosts(context, name, { api: "Effect", kinds, turns })
-    return { name, measurements: samples.measurements, ratios: toReleases(samples, kinds) }
+    return { name, measurements: samples.measurements, ratios: toLastRelease(samples, kinds) }
   }
 
 /** A remote call runs through so much code that it keeps getting faster for many seconds. */

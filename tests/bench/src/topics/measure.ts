@@ -1,7 +1,5 @@
 /** Starts a team for each subject, and lets the teams take turns in some trials. */
-import { readFileSync } from "node:fs"
-import { join } from "node:path"
-import { chosenOf, homeOf } from "../builds.ts"
+import { chosenOf } from "../builds.ts"
 import { now } from "../clock.ts"
 import { askAll, saveProfiles } from "../cluster/workers.ts"
 import { orderOf } from "../rounds.ts"
@@ -19,24 +17,15 @@ interface Plan {
   readonly trials: ReadonlyArray<Trial>
 }
 
-const hasTopics = (subject: Subject): boolean =>
-  readFileSync(join(homeOf(subject), "node_modules/@gc/core/package.json"), "utf8").includes('"./Topics"')
-
-const obstacleOf = (subject: Subject): string | undefined => {
-  if (subject.old && subject.needsTopics && !hasTopics(subject)) return "that build has no topics"
-  return subject.broker && obstacleTo(subject.broker)
-}
-
 /** The subjects that can be measured here. It reports the others. */
 export const available = (
   context: RunContext,
   all = subjects.filter(({ isSparse }) => !isSparse)
 ): ReadonlyArray<Subject> =>
   chosenOf(all, context, ({ name }) => name.startsWith("gc-"))
-    .filter(({ isSparse, old }) => !(isSparse && old))
     .filter(({ rival }) => context.published || !rival)
     .filter((subject) => {
-      const obstacle = obstacleOf(subject)
+      const obstacle = subject.broker && obstacleTo(subject.broker)
       if (obstacle !== undefined) context.progress(`skipping ${subject.name}, because ${obstacle}`)
       return obstacle === undefined
     })

@@ -1,24 +1,22 @@
 /**
- * All nodes publish flat out while one of them runs an earlier release, as during an upgrade. The section fails if any node
+ * All nodes publish flat out while one of them runs the last release, as during an upgrade. The section fails if any node
  * misses a message, or receives one twice or out of order.
  */
-import { type Release, unpackReleased } from "@gc/harness/released"
+import { unpackReleased } from "@gc/harness/lastRelease"
 import { Samples } from "../samples.ts"
 import type { RunSection } from "../section.ts"
 import { measureTeams } from "./measure.ts"
 import { subjects } from "./subjects.ts"
 import { flood, type Trial } from "./trials.ts"
 
-const release: Release = "0.2.0"
-
 export const mixed: RunSection = async (context) => {
   const samples = new Samples("mixed")
   const total = context.quick ? 10_000 : 1_000_000
   const chosen = subjects.filter(({ name }) => name === "gc-topics")
-  await unpackReleased(release)
+  await unpackReleased()
   for (const nodes of context.nodes ?? [10]) {
     const trial: Trial = {
-      what: `${nodes} nodes that all publish, one of which runs ${release}`,
+      what: `${nodes} nodes that all publish, one of which runs the last release`,
       kind: "members",
       millis: 500,
       warmUp: 0,
@@ -29,7 +27,12 @@ export const mixed: RunSection = async (context) => {
       },
       figures: (_, { count }) => ({ "messages that each node received in order": count })
     }
-    const plan = { title: "mixed", subjects: chosen, shape: { nodes, allPublish: true, release }, trials: [trial] }
+    const plan = {
+      title: "mixed",
+      subjects: chosen,
+      shape: { nodes, allPublish: true, isMixed: true },
+      trials: [trial]
+    }
     await measureTeams({ ...context, rounds: 1 }, plan, samples)
   }
   return { name: "mixed", measurements: samples.measurements, ratios: [] }

@@ -9,8 +9,6 @@ export interface Subject extends Built {
   /** "members" are nodes that both publish and subscribe. */
   readonly measures: ReadonlyArray<"messages" | "calls" | "members">
   readonly broker?: Broker
-  /** Whether it needs a build of gc that has topics. */
-  readonly needsTopics?: true
   /** Whether it takes part only in `rare-topics`, and only with this build. */
   readonly isSparse?: true
   /** Whether the benchmark has to install its client. Tests run without it. */
@@ -23,8 +21,7 @@ export const subjects: ReadonlyArray<Subject> = [
     name: "gc-topics",
     about: "topics of @gc/node",
     client: "gc-topics",
-    measures: ["messages", "members"],
-    needsTopics: true
+    measures: ["messages", "members"]
   },
   {
     name: "gc-topics-sparse",
@@ -37,23 +34,20 @@ export const subjects: ReadonlyArray<Subject> = [
     name: "gc-topics-schema",
     about: "the same with a schema of Effect",
     client: "gc-schema",
-    measures: ["messages"],
-    needsTopics: true
+    measures: ["messages"]
   },
   {
     name: "gc-topics-effect",
     about: "@gc/core/Topics, with that schema and layerHandler",
     client: "gc-effect",
-    measures: ["messages"],
-    needsTopics: true
+    measures: ["messages"]
   },
   { name: "gc-channel", about: "broadcasts on a channel of @gc/node", client: "gc-channel", measures: ["messages"] },
   {
     name: "gc-channel-effect",
     about: "@gc/core/Channel, with the schema and layerHandler",
     client: "gc-channel-effect",
-    measures: ["messages"],
-    needsTopics: true
+    measures: ["messages"]
   },
   { name: "gc-call", about: "calls of @gc/node", client: "gc-channel", measures: ["calls"] },
   {

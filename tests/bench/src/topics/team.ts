@@ -1,7 +1,6 @@
 /** The processes of one subject: those that publish, those that subscribe, and the broker if it has one. */
 import { type Child, node } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
-import type { Release } from "@gc/harness/released"
 import { sum } from "@gc/harness/statistics"
 import { Worker } from "@gc/harness/Worker"
 import { randomBytes } from "node:crypto"
@@ -27,8 +26,8 @@ export interface Shape {
   readonly allPublish: boolean
   /** If set, each message is for one of this many users, whose topics are spread over the nodes. */
   readonly users?: number
-  /** If set, the last subscribing process runs this release of gc, which must have been unpacked. */
-  readonly release?: Release
+  /** Whether one subscribing process runs the last release, which must have been unpacked. */
+  readonly isMixed?: boolean
 }
 
 const program = new URL("../roles/topics/program.ts", import.meta.url)
@@ -57,16 +56,15 @@ export class Team {
   constructor(subject: Subject, shape: Shape, isPublished: boolean) {
     const { allPublish, nodes, users = 0 } = shape
     const [command = "", ...args] = node(program, subject.client, `${allPublish ? nodes : 1}`, `${users}`)
-    const spawn = (role: string, release?: Release): Process => {
-      const build = release === undefined ? subject : { ...subject, release }
-      const hooks = isPublished || release !== undefined ? ["--import", hooksOf(build)] : []
+    const spawn = (role: string, isReleased = false): Process => {
+      const hooks = isPublished || isReleased ? ["--import", hooksOf({ ...subject, isReleased })] : []
       return new Worker([command, ...hooks, ...args], {}, { name: `${role} of ${subject.name}` })
     }
     const length = allPublish && (users === 0 || nodes <= maxSeparateNodes) ? nodes : Math.min(nodes, maxProcesses)
     this.subject = subject
     this.shape = shape
     this.subscribers = Array.from({ length }, (_, at) =>
-      spawn("subscriber", at === length - 1 ? shape.release : undefined)
+      spawn("subscriber", shape.isMixed === true && at === length - 1)
     )
     this.publishers = allPublish
       ? Array.from({ length: nodes }, (_, at) => this.subscribers[at % length] as Process)

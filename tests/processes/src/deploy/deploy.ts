@@ -1,7 +1,6 @@
 /** Deploys version 2 of an app node by node while it is under traffic, and then rolls it back. */
 import { Child, node } from "@gc/harness/Child"
 import { postgres } from "@gc/harness/postgres"
-import type { Release } from "@gc/harness/released"
 import { loopbackSlots, peerOf, type Slot } from "@gc/harness/slots"
 import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
@@ -25,12 +24,10 @@ const shortTimeout = 20_000
 /** The time between two looks at the history, in milliseconds. */
 const lookInterval = 100
 
-/** Returns the verdict on a deploy. All nodes use the gc of this commit, or else that of a release. */
-export const deploy = Effect.fnUntraced(function* (release?: Release) {
+/** Returns the verdict on a deploy. */
+export const deploy = Effect.fnUntraced(function* () {
   const home = yield* folder
-  const program = yield* Effect.promise(() =>
-    bundle(new URL("app/app.ts", import.meta.url), join(home, "app"), release)
-  )
+  const program = yield* Effect.promise(() => bundle(new URL("app/app.ts", import.meta.url), join(home, "app"), "new"))
   const { url: database } = yield* postgres()
   const slots = yield* loopbackSlots(layout.length)
   const history = join(home, "history.jsonl")

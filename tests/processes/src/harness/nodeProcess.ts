@@ -2,23 +2,21 @@
 import { node } from "@gc/harness/Child"
 import { now } from "@gc/harness/clock"
 import type { Watcher } from "@gc/harness/Fleet"
-import type { Release } from "@gc/harness/released"
+import { asReleased } from "@gc/harness/lastRelease"
 import { Worker } from "@gc/harness/Worker"
 import type { Answers, Configuration, Order, Report, Sighting, Usage } from "../messages.ts"
 import type { Span } from "./spans.ts"
 
-const programs = {
-  node: new URL("../node/node.ts", import.meta.url),
-  bare: new URL("../node/bare.ts", import.meta.url)
+const nodeProgram = new URL("../node/node.ts", import.meta.url)
+
+const commands = {
+  node: node(nodeProgram),
+  released: asReleased(node(nodeProgram)),
+  bare: node(new URL("../node/bare.ts", import.meta.url))
 }
 
-const releasedNode = new URL("../node/released.ts", import.meta.url)
-
-/** The program of a process: a node, a node of a release, or Effect without gc. */
-export type Program = keyof typeof programs | Release
-
-const commandOf = (program: Program): ReadonlyArray<string> =>
-  program === "node" || program === "bare" ? node(programs[program]) : node(releasedNode, program)
+/** The program of a process: a node, a node of the last release, or Effect without gc. */
+export type Program = keyof typeof commands
 
 /** A process that becomes one incarnation of a node. */
 export class NodeProcess extends Worker<Order, Answers, Report> {
@@ -42,7 +40,7 @@ export class NodeProcess extends Worker<Order, Answers, Report> {
   usage: Usage | undefined
 
   constructor(program: Program, prefix: ReadonlyArray<string>, watcher: Watcher) {
-    super([...prefix, ...commandOf(program)], {
+    super([...prefix, ...commands[program]], {
       onReport: (report) => {
         this.#onReport(report)
         watcher.onChange()

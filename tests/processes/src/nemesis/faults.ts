@@ -28,7 +28,7 @@ const lookupTime = 6_000
 const traffic = { full: 160, plain: 64 }
 
 const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
-  const { database, disk, hosts, network, releaseSlots } = site
+  const { database, disk, hosts, network, releaseSlot } = site
   const [victim = 0, other = 0] = order
   const slot = (index: number) => network.slots[index] as Slot
   const pick = <A>(...variants: ReadonlyArray<A>) => variants[variant % variants.length] as A
@@ -71,7 +71,7 @@ const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
       return { slots: [victim], begin: network.cut(slot(victim)), end: heal }
     case "partition": {
       const side = order.slice(0, pick(2, 3, order.length >> 1))
-      const rest = [...order.slice(side.length), ...releaseSlots]
+      const rest = [...order.slice(side.length), releaseSlot]
       return { slots: side, begin: network.part(side.map(slot), rest.map(slot)), end: heal }
     }
     case "cut":
@@ -80,7 +80,7 @@ const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
       return { slots: [victim, other], begin: network.oneWay(slot(victim), slot(other)), end: heal }
     case "loss": {
       const share = pick(0.02, 0.05, 0.1)
-      return { slots: [...order, ...releaseSlots], how: `${share * 100} %`, begin: network.lose(share), end: heal }
+      return { slots: [...order, releaseSlot], how: `${share * 100} %`, begin: network.lose(share), end: heal }
     }
     case "delay": {
       // Packets wait in the queue of a line, because not every kernel has netem. The slow line carries all that the node sends. The
@@ -112,12 +112,10 @@ const stepsOf = (site: Site, { kind, order, variant }: Fault): Steps => {
       )
       return { slots: [], how, begin: site.list(listed), end: site.list(hosts) }
     }
-    case "release": {
-      const releaseSlot = site.nextRelease()
+    case "release":
       return site.live.has(releaseSlot)
         ? ending(releaseSlot, pick("SIGKILL", "SIGTERM"))
         : { slots: [releaseSlot], how: "comes", begin: Effect.sync(() => site.launch(releaseSlot)), end: Effect.void }
-    }
   }
 }
 
@@ -143,12 +141,12 @@ export const retireSeeds = Effect.fnUntraced(function* (
   { hold, side }: NonNullable<LastingFaults["retirement"]>,
   write: Write
 ) {
-  const { hosts, network, releaseSlots } = site
+  const { hosts, network, releaseSlot } = site
   yield* site.list(hosts.filter((_, index) => seedSlots.includes(index)))
   yield* Effect.sleep(lookupTime)
   yield* Effect.forEach(seedSlots, (slot, place) => site.end(slot, place === 0 ? "SIGTERM" : "SIGKILL"))
   write({ is: "seeds", areRetired: true })
-  const rest = [...hosts.keys(), ...releaseSlots].filter((index) => !side.includes(index))
+  const rest = [...hosts.keys(), releaseSlot].filter((index) => !side.includes(index))
   const slotsOf = (indexes: ReadonlyArray<number>) => indexes.map((index) => network.slots[index] as Slot)
   write({ is: "fault", kind: "partition", seats: side.map((index) => `n${index + 1}`), how: "without the seeds" })
   yield* network.part(slotsOf(side), slotsOf(rest))

@@ -1,5 +1,4 @@
 /** The facts that the history of a run consists of. */
-import type { Release } from "@gc/harness/released"
 
 export const faultKinds = [
   "kill",
@@ -24,16 +23,11 @@ export type FaultKind = (typeof faultKinds)[number]
 /** The kinds of fault that have a victim among the nodes of this build. */
 export const kindsWithVictim = faultKinds.filter((kind) => !["disk", "database", "dns", "release"].includes(kind))
 
-/** What a process runs: this build with everything on top, this build with only a channel and topics, or a release. */
-export type Kind = "full" | "plain" | Release
-
-export const hasTopics = (kind: Kind): boolean => kind !== "0.0.2" && kind !== "0.0.3"
+/** What a process runs: this build with everything on top, this build with only a channel and topics, or the last release. */
+export type Kind = "full" | "plain" | "released"
 
 /** The entities that the nodes call. */
 export const carts = Array.from({ length: 12 }, (_, index) => `cart-${index + 1}`)
-
-/** The name under which the nodes open their topics. */
-export const topicsName = "numbers"
 
 /** The time between two runs of each schedule, in milliseconds. */
 export const runInterval = 2_000
@@ -88,16 +82,12 @@ export type Fact =
   | { readonly is: "seen"; readonly by: Id; readonly peer: Id; readonly tag: string; readonly reason?: string }
   | { readonly is: "sent"; readonly by: Id; readonly over: Medium; readonly n: number }
   | { readonly is: "heard"; readonly by: Id; readonly over: Medium; readonly all: ReadonlyArray<readonly [Id, number]> }
-  /** The slots for which a node of a release has queued messages that it does not write. */
-  | { readonly is: "unsent"; readonly by: Id; readonly seats: ReadonlyArray<string> }
   /** The process is about to publish its messages up to number `n`, to every topic. */
   | { readonly is: "posted"; readonly by: Id; readonly n: number }
   | { readonly is: "subscribing"; readonly by: Id; readonly subscription: number; readonly topic: string }
   | { readonly is: "subscribed" | "unsubscribed"; readonly by: Id; readonly subscription: number }
   | { readonly is: "delivered"; readonly by: Id; readonly all: ReadonlyArray<Delivery> }
   | { readonly is: "gap"; readonly by: Id; readonly subscription: number; readonly slot: string }
-  /** A node of a release without topics has received a frame of the topics. */
-  | { readonly is: "stray"; readonly by: Id; readonly slot: string }
   | { readonly is: "served"; readonly by: Id; readonly caller: Id; readonly n: number }
   | { readonly is: "called"; readonly by: Id; readonly n: number; readonly outcome: CallOutcome }
   | ({ readonly is: "streaming"; readonly by: Id; readonly n: number } & StreamPlan)

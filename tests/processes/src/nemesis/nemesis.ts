@@ -52,8 +52,8 @@ export const runNemesis = Effect.fnUntraced(function* ({
     return checker.hasRecovered
   })
 
-  // All releases but the oldest are there from the start, so that even the shortest run has them.
-  for (const slot of site.releaseSlots.slice(1)) site.launch(slot)
+  // The last release is there from the start, so that even the shortest run has it.
+  site.launch(site.releaseSlot)
   yield* site.fill
   const hasFormed = yield* recover("start")
   const until = hasFormed ? now() + minutes * 60_000 : 0

@@ -4,7 +4,7 @@ import type { Scenario } from "../scenarios/scenario.ts"
 export const nemesis: Scenario = {
   name: "nemesis",
   about:
-    "random faults in 20 nodes, two of them on Bun, and in older releases; only if named, with PostgreSQL and dnsmasq",
+    "random faults in 20 nodes, two of them on Bun, and in one of the last release; only if named, with PostgreSQL and dnsmasq",
   nodes: 20,
   namespaces: true,
   // A dynamic import, so that the other scenarios do not load socket.io and the client of PostgreSQL.

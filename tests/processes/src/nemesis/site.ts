@@ -2,9 +2,9 @@
 import { Child } from "@gc/harness/Child"
 import { now } from "@gc/harness/clock"
 import { dnsmasq } from "@gc/harness/dnsmasq"
+import { asReleased, unpackReleased } from "@gc/harness/lastRelease"
 import { makeNetwork } from "@gc/harness/network"
 import { handOver, isInstalled, postgres } from "@gc/harness/postgres"
-import { since, unpackReleased } from "@gc/harness/released"
 import { inRuntime, installRuntimes, offline } from "@gc/harness/runtimes"
 import { HarnessError, type Slot } from "@gc/harness/slots"
 import { folder } from "@gc/harness/start"
@@ -20,8 +20,11 @@ import { bunSlots, elders, fullNodes, seedSlots } from "./plan.ts"
 
 const domain = "nodes.test"
 
-/** The releases that take part. Each has a slot after those of this build. */
-const releases = since("0.0.2")
+const programs: Readonly<Record<Kind, string>> = {
+  full: "node/node.ts",
+  plain: "node/plain.ts",
+  released: "node/visitor.ts"
+}
 
 /** The time that a process has to end after SIGTERM, in milliseconds. Without its database it takes 30 seconds. */
 const endTimeout = 180_000
@@ -52,10 +55,10 @@ const serveTables = Effect.fnUntraced(function* (tables: string) {
 })
 
 export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string, history: string, write: Write) {
-  yield* Effect.promise(() => Promise.all([installRuntimes(), ...releases.map(unpackReleased)]))
-  const network = yield* makeNetwork(nodes + releases.length + 1)
+  yield* Effect.promise(() => Promise.all([installRuntimes(), unpackReleased()]))
+  const network = yield* makeNetwork(nodes + 2)
   const slots = network.slots.slice(0, nodes)
-  const releaseSlots = releases.map((_, place) => nodes + place)
+  const releaseSlot = nodes
   const nameSlot = network.slots.at(-1) as Slot
   const hosts = slots.map(({ host }) => host)
   const disk = yield* makeDisk(logs)
@@ -71,14 +74,12 @@ export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string
   /** The processes that have not ended, by the index of their slot. */
   const live = new Map<number, Child>()
   let started = 0
-  let releaseTurns = 0
 
   const launch = (index: number): void => {
     const { host, name, port, prefix } = network.slots[index] as Slot
     const id = `n${index + 1}.${++started}`
-    const release = releases[index - nodes]
-    const kind: Kind = release ?? (index < fullNodes ? "full" : "plain")
-    const isBun = release === undefined && bunSlots.includes(index)
+    const kind: Kind = index === releaseSlot ? "released" : index < fullNodes ? "full" : "plain"
+    const isBun = kind !== "released" && bunSlots.includes(index)
     const web = join(sockets, id)
     // No static list has a plain node, so that only DNS lists those.
     const listed = slots.filter((_, slot) => (kind === "plain" ? seedSlots.includes(slot) : slot < fullNodes))
@@ -94,11 +95,8 @@ export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string
       epoch: Date.now() - now(),
       web
     }
-    const program = new URL(
-      `node/${kind === "full" ? "node" : kind === "plain" ? "plain" : "released"}.ts`,
-      import.meta.url
-    )
-    const command = inRuntime(isBun ? "bun" : "node", program, JSON.stringify(role), release ?? "")
+    const own = inRuntime(isBun ? "bun" : "node", new URL(programs[kind], import.meta.url), JSON.stringify(role))
+    const command = kind === "released" ? asReleased(own) : own
     const logged = ["sh", "-c", 'exec "$@" >>"$0"', join(disk.path, `n${index + 1}.log`)]
     write({ is: "started", by: id, kind, isBun })
     const child = new Child([...prefix, ...logged, ...command.toSpliced(1, 0, "--expose-gc")], {
@@ -133,10 +131,8 @@ export const makeSite = Effect.fnUntraced(function* (nodes: number, logs: string
     database,
     list,
     live,
-    /** The indexes of the slots of the releases, oldest first. */
-    releaseSlots,
-    /** Returns the slot of the release whose turn it is to come or go. */
-    nextRelease: () => nodes + (releaseTurns++ % releases.length),
+    /** The index of the slot of the last release, which follows those of this build. */
+    releaseSlot,
     /** The indexes of the slots whose process a fault has stopped. */
     stopped: new Set<number>(),
     launch,

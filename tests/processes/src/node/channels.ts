@@ -23,7 +23,7 @@ const openChannel = Effect.fnUntraced(function* (cluster: Cluster.Service, onWor
     yield* Effect.forkScoped(Stream.runForEach(channel.messages, ({ from, message }) => onWord(from, message.word)))
     return (word: string) => channel.broadcast({ word })
   }
-  const { broadcast, receive } = yield* cluster.openChannel(name)
+  const { broadcast, receive } = yield* Effect.provideService(Channel.bytes(name), Cluster.Cluster, cluster)
   yield* Effect.flatMap(receive, (messages) =>
     Effect.forEach(messages, ({ from, message }) => onWord(from, Buffer.from(message).toString()), { discard: true })
   ).pipe(Effect.forever, Effect.forkScoped)

@@ -1,7 +1,6 @@
 /** Upgrades a cluster that is under traffic node by node, as the manual's page on upgrading describes, and then rolls it back. */
 import { Child, node } from "@gc/harness/Child"
 import { postgres } from "@gc/harness/postgres"
-import type { Release } from "@gc/harness/released"
 import { loopbackSlots, peerOf, type Slot } from "@gc/harness/slots"
 import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
@@ -21,11 +20,11 @@ const lookInterval = 50
 const program = new URL("node/node.ts", import.meta.url)
 
 /** Returns the verdict on a rollout. The nodes take turns between the two APIs, and their discovery lists only the first one. */
-export const rollOut = Effect.fnUntraced(function* (nodes: number, release: Release) {
+export const rollOut = Effect.fnUntraced(function* (nodes: number) {
   const home = yield* folder
   const programs: Record<Build, string> = {
-    old: yield* Effect.promise(() => bundle(program, join(home, "old"), release)),
-    new: yield* Effect.promise(() => bundle(program, join(home, "new")))
+    old: yield* Effect.promise(() => bundle(program, join(home, "old"), "old")),
+    new: yield* Effect.promise(() => bundle(program, join(home, "new"), "new"))
   }
   const { url: database } = yield* postgres()
   const slots = yield* loopbackSlots(nodes)

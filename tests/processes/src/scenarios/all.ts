@@ -23,7 +23,7 @@ import type { Scenario } from "./scenario.ts"
 import { sever } from "./sever.ts"
 import { start } from "./start.ts"
 import { term } from "./term.ts"
-import { upgrade, upgradeSeed } from "./upgrade.ts"
+import { upgrade } from "./upgrade.ts"
 
 export const scenarios: ReadonlyArray<Scenario> = [
   start,
@@ -34,7 +34,6 @@ export const scenarios: ReadonlyArray<Scenario> = [
   term,
   rolling,
   upgrade,
-  upgradeSeed,
   block,
   sever,
   blackhole,

@@ -1,6 +1,5 @@
 import { now } from "@gc/harness/clock"
 import { makeNetwork } from "@gc/harness/network"
-import { testedReleases, type Release } from "@gc/harness/released"
 import type { Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
 import { makeFleet } from "../harness/fleet.ts"
@@ -15,32 +14,32 @@ import { startReleased } from "./upgrade.ts"
 const unused = ({ host }: Slot, step: number): string =>
   host.replace(/\d+$/, (last) => String(Number(last) + 50 * step))
 
-/** The nodes whose address can change: one of this commit (`upgraded`), or one of a release. */
-export const movable = ["upgraded", ...testedReleases] as const
+/** The nodes whose address can change: one of this commit (`upgraded`), or one of the last release. */
+export const movable = ["upgraded", "released"] as const
 
 /**
- * Changes the address of one node, in a cluster where half of the nodes, and at least one for each release, are released ones. A node of this commit first gets a second
- * address, and announces it to the others of this commit over its links. Returns the time until the node has new links to all others,
- * and the pairs of the other nodes.
+ * Changes the address of one node, in a cluster where half of the nodes run the last release. A node of this commit first gets a second
+ * address, and announces it to the others over its links. Returns the time until the node has new links to all others, and the pairs of
+ * the other nodes.
  */
 export const renumberOne = Effect.fnUntraced(function* (
   nodes: number,
-  which: "upgraded" | Release,
+  which: (typeof movable)[number],
   progress: (text: string) => void
 ) {
-  const network = yield* makeNetwork(Math.max(nodes, testedReleases.length + 1))
+  const network = yield* makeNetwork(nodes)
   const fleet = yield* makeFleet(network.slots.map((each): Slot => ({ ...each, everywhere: true })))
-  const half = Math.max(testedReleases.length, Math.floor(nodes / 2))
+  const half = Math.floor(nodes / 2)
   yield* startReleased(fleet, fleet.slots.slice(0, half))
   yield* fleet.startAt(fleet.slots.slice(half))
   yield* fleet.mesh
   const { live } = fleet
-  const moved = live[which === "upgraded" ? half : testedReleases.indexOf(which)] as NodeProcess
+  const moved = live[which === "upgraded" ? half : 0] as NodeProcess
   const slot = slotOf(fleet, moved)
   if (which === "upgraded") {
     progress(`a second address for ${moved.name}`)
     yield* network.add(slot, unused(slot, 1))
-    for (const pair of pairs(live.slice(half), [moved])) yield* fleet.expectHosts(pair, [slot.host, unused(slot, 1)])
+    for (const pair of pairs(live, [moved])) yield* fleet.expectHosts(pair, [slot.host, unused(slot, 1)])
   }
   progress(`another address for ${moved.name}`)
   const at = now()
@@ -56,10 +55,10 @@ export const renumberOne = Effect.fnUntraced(function* (
   return { took, among }
 })
 
-/** Changes addresses of nodes, in a cluster of this commit and the releases. */
+/** Changes addresses of nodes, in a cluster of this commit and the last release. */
 export const renumber: Scenario = {
   name: "renumber",
-  about: `changes the address of a node, in a cluster of this commit and all releases`,
+  about: "changes the address of a node, in a cluster of this commit and the last release",
   namespaces: true,
   run: Effect.fnUntraced(function* ({ nodes, progress }) {
     const passes = yield* Effect.forEach(movable, (which) =>

@@ -24,7 +24,7 @@ const cluster = await join({
   discovery: { static: { nodes } }
 })
 type Message = readonly [topic: string, n: number, previousAt: number]
-const users = cluster.topics<Message>("users", process.env["RELEASE"] === undefined ? { sparse: true } : {})
+const users = cluster.topics<Message>("users", { sparse: true })
 const topics = Array.from({ length: 100 }, (_, user) => ({ topic: `user/${user}`, n: 0, at: 0 }))
 const counts = { published: 0, received: 0, subscriptions: 0, gaps: 0 }
 cluster.serve("ping", () => true)

@@ -1,4 +1,4 @@
-/** A process with two nodes on TLS, which performs one kind of operation at a time. It only uses what release 0.2.0 has. */
+/** A process with two nodes on TLS, which performs one kind of operation at a time. It only uses what the last release has. */
 import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import * as Cluster from "@gc/core/Cluster"
 import * as Static from "@gc/discovery-static"

@@ -22,7 +22,7 @@ const cookie = `hex:${"67".repeat(32)}`
 /** The name of the slot of a node. */
 const slotName = (node: string): string => node.slice(0, node.indexOf("@"))
 
-/** The slot whose node has the option `trimMemory`. Older builds refuse its key. */
+/** The slot whose node has the option `trimMemory`. */
 const trimmed = process.argv[2]
 
 const events = (): Events => {

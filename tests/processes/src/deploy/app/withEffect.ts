@@ -76,8 +76,8 @@ const program = Effect.gen(function* () {
 
   // A node that has not met the leader yet would make itself a second one.
   yield* (yield* Cluster.Cluster).awaitMembers(role.peers.length, { timeout: Infinity })
-  yield* Effect.forkScoped(
-    Leader.schedule(schedule.name, { ...schedule.options, lastRun: Effect.undefined }, (due) =>
+  yield* Layer.build(
+    Leader.layerSchedule(schedule.name, { ...schedule.options, lastRun: Effect.undefined }, (due) =>
       Effect.sync(() => schedule.run(due))
     )
   )

@@ -1,5 +1,4 @@
 /** Judges a history, line by line. It reads no clock and no file, and forgets what is older than some minutes. */
-import { since } from "@gc/harness/released"
 import { faultKinds, type Id, kindsWithVictim, type Line } from "../history.ts"
 import { calls } from "./calls.ts"
 import { guests } from "./guests.ts"
@@ -48,8 +47,7 @@ const always = [
   "streams: complete",
   "streams: thrown",
   "streams: abandoned",
-  ...bothWays("0.0.3", "messages", "calls"),
-  ...since("0.1.0").flatMap((release) => bothWays(release, "messages", "topics", "calls")),
+  ...bothWays("last release", "messages", "topics", "calls"),
   ...bothWays("Bun", "messages", "topics", "calls", "streamed calls")
 ]
 
@@ -57,7 +55,6 @@ const always = [
 const inLongRuns = [
   ...faultKinds.map((kind) => `faults: ${kind}`),
   ...kindsWithVictim.map((kind) => `Bun: hit by ${kind}`),
-  ...bothWays("0.0.2", "messages"),
   "streams: broken after some items",
   "events Down",
   "losses of topics",

@@ -1,6 +1,6 @@
 /**
- * Counts what the nodes of releases and those on Bun exchange with this build on Node.js, and the faults that hit Bun. The other rules
- * would also be content with a run in which those nodes never took part.
+ * Counts what the node of the last release and those on Bun exchange with this build on Node.js, and the faults that hit Bun. The other
+ * rules would also be content with a run in which those nodes never took part.
  */
 import { type Id, slotOf } from "../history.ts"
 import type { Court, Rule } from "./rule.ts"
@@ -9,7 +9,7 @@ export const guests = ({ count, world }: Court): Rule => {
   const groupOf = (id: Id): string | undefined => {
     const process = world.processes.get(id)
     if (process === undefined) return undefined
-    return process.isRelease ? process.kind : process.isBun ? "Bun" : "host"
+    return process.isRelease ? "last release" : process.isBun ? "Bun" : "host"
   }
   const countBetween = (what: string, from: Id, to: Id): void => {
     const [sender, receiver] = [groupOf(from), groupOf(to)]

@@ -8,9 +8,6 @@ const lookedDead = (world: World, observer: Id, subject: Id, at: number): boolea
   // An observer postpones its verdict by its own pauses.
   const from = at - aftermath - world.lag(observer, at - 4 * aftermath, at)
   if (world.longestPause(subject, from, at) >= bearablePause) return true
-  // The detector of a release does not keep that promise, and a busy machine may leave it too little time for handshakes.
-  const lags = [world.lag(subject, from, at), world.lag(observer, from, at, "without SIGSTOP")]
-  if (world.processes.get(observer)?.isRelease === true && Math.max(...lags) >= longPause) return true
   return canSeparate(world, [observer, subject], from, at)
 }
 

@@ -1,11 +1,11 @@
 /**
  * A subscription receives the messages of its topic at most once and in order, and a gap for those that it loses. After the faults,
- * messages arrive again. A node of a release without topics is sent nothing.
+ * messages arrive again.
  *
  * A process records its messages before it publishes them, and its subscriptions and gaps afterwards. A slow process can therefore only
  * make the history demand less than the guarantee does.
  */
-import { type Delivery, hasTopics, type Id, slotOf } from "../history.ts"
+import { type Delivery, type Id, slotOf } from "../history.ts"
 import { type Court, perProcess, type Rule } from "./rule.ts"
 
 /** What a subscription has had from one publisher. */
@@ -98,20 +98,15 @@ export const topics = ({ check, count, world }: Court): Rule => {
           }
           return count("gaps of topics")
         }
-        case "stray":
-          return check(false, line.at, `topics: ${line.slot} sent a frame to ${line.by}, which has no topics`)
       }
     },
-    lacksAt: ({ id, kind }) => {
-      if (!hasTopics(kind)) return []
+    lacksAt: ({ id }) => {
       const subscriptions = [...stateOf(id).subscriptions]
       const accounts = subscriptions.flatMap(([, subscription]) => [...(subscription.accounts ?? [])])
       const isHeard = (publisher: Id): boolean =>
         accounts.some(([from, { received }]) => from === publisher && received > stateOf(from).postedWhenHealed)
       return [
-        ...world.live
-          .filter((peer) => hasTopics(peer.kind) && !isHeard(peer.id))
-          .map((peer) => `a message of ${peer.id} by topic`),
+        ...world.live.filter((peer) => !isHeard(peer.id)).map((peer) => `a message of ${peer.id} by topic`),
         // A node cannot report the last messages of a publisher that it did not know of, or had already given up on, when that died.
         ...accounts
           .filter(

@@ -1,5 +1,5 @@
 /** The real events of a run: the processes, their pauses and the faults. The rules judge by them. */
-import { type FaultKind, type Id, type Kind, type Line, pulseInterval, slotOf } from "../history.ts"
+import { type FaultKind, type Id, type Line, pulseInterval, slotOf } from "../history.ts"
 
 /** The time after which faults, pauses and ended processes are forgotten, in milliseconds. */
 const memory = 900_000
@@ -26,7 +26,6 @@ interface Lag extends Span {
 
 export interface Process {
   readonly id: Id
-  readonly kind: Kind
   readonly isBun: boolean
   readonly isRelease: boolean
   /** Whether it runs streams, socket.io, the job and entities. */
@@ -58,10 +57,9 @@ export class World {
     return [...this.processes.values()].filter(({ endedAt }) => endedAt === undefined)
   }
 
-  /** The other live processes with which a process can have a link. Bun lacks the only way in which a release before 0.1.0 can prove the cookie. */
+  /** The other live processes. */
   peersOf(process: Process): ReadonlyArray<Process> {
-    const areStrangers = (one: Process, other: Process): boolean => one.isBun && ["0.0.2", "0.0.3"].includes(other.kind)
-    return this.live.filter((peer) => peer !== process && !areStrangers(peer, process) && !areStrangers(process, peer))
+    return this.live.filter((peer) => peer !== process)
   }
 
   /** Whether a process can no longer act. */
@@ -112,14 +110,7 @@ export class World {
     if (line.is === "healed") this.#heal(at)
     if (line.is === "started") {
       const { by: id, isBun = false, kind } = line
-      const isFull = kind === "full"
-      const traits = {
-        kind,
-        isBun,
-        isFull,
-        isRelease: !isFull && kind !== "plain",
-        hasServices: kind !== "plain" && kind !== "0.0.2"
-      }
+      const traits = { isBun, isFull: kind === "full", isRelease: kind === "released", hasServices: kind !== "plain" }
       const views = { alive: new Map(), members: new Set<Id>(), absences: new Map() }
       this.processes.set(id, { id, ...traits, pulsedAt: at, isLagging: false, lags: [], ...views })
     }

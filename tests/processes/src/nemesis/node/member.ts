@@ -1,4 +1,5 @@
-/** The part for nodes of all versions: they record events, and broadcast numbers. */
+/** The part for all nodes: they record events, and broadcast numbers. */
+import * as Channel from "@gc/core/Channel"
 import * as Cluster from "@gc/core/Cluster"
 import * as Tcp from "@gc/transport-tcp"
 import * as Effect from "effect/Effect"
@@ -32,7 +33,7 @@ export const takePart = Effect.gen(function* () {
     ),
     Effect.forkScoped
   )
-  const { broadcast, receive } = yield* cluster.openChannel("numbers")
+  const { broadcast, receive } = yield* Channel.bytes("numbers")
   yield* Effect.map(receive, (messages) => {
     for (const { message } of messages) heard.push(JSON.parse(Buffer.from(message).toString()) as [Id, number])
   }).pipe(Effect.forever, Effect.forkScoped)

@@ -14,7 +14,7 @@ export interface Role {
   readonly epoch: number
   readonly cookie: string
   readonly history: string
-  /** The static list of a plain node or of a node of a release. */
+  /** The static list of a plain node or of the node of the last release. */
   readonly peers: ReadonlyArray<string>
   readonly dns: { readonly domain: string; readonly server: string }
   readonly database: { readonly url: string; readonly socket: string }

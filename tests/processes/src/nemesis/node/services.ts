@@ -1,4 +1,4 @@
-/** Calls and presence, by the API of `@gc/node`. Nodes of 0.0.3 and later releases run these too. */
+/** Calls and presence, by the API of `@gc/node`. The node of the last release runs these too. */
 import type { Cluster } from "@gc/node"
 import * as Effect from "effect/Effect"
 import type { CallOutcome, Id } from "../history.ts"

@@ -1,9 +1,9 @@
-/** The part for all nodes that have topics: they publish numbers to a few topics, and subscribe and unsubscribe at random. */
+/** All nodes publish numbers to a few topics, and subscribe and unsubscribe at random. */
 import * as Topics from "@gc/core/Topics"
 import * as Effect from "effect/Effect"
 import * as Random from "effect/Random"
 import * as Stream from "effect/Stream"
-import { type Id, slotOfNode, topicsName } from "../history.ts"
+import { type Id, slotOfNode } from "../history.ts"
 import { repeat } from "./member.ts"
 import { by, delivered, write, writeDelivered } from "./self.ts"
 
@@ -15,7 +15,7 @@ const publishInterval = 3_000
 /** The longest time for which a node keeps its changing subscription, in milliseconds. */
 const maxStay = 12_000
 
-/** Two nodes in three open the set as sparse, so each publisher has both filters and mutes. Releases up to 0.3.0 ignore the option. */
+/** Two nodes in three open the set as sparse, so each publisher has both filters and mutes. */
 const isSparse = Number.parseInt(by.slice(1)) % 3 !== 0
 
 let subscriptions = 0
@@ -46,7 +46,7 @@ const follow = Effect.fnUntraced(function* (topics: Topics.Topics<Uint8Array>) {
 })
 
 export const useTopics = Effect.gen(function* () {
-  const topics = yield* Topics.bytes(topicsName, { sparse: isSparse })
+  const topics = yield* Topics.bytes("numbers", { sparse: isSparse })
   // One subscription lasts as long as the process, so that it has to account for every message.
   yield* Effect.forkScoped(Effect.scoped(Effect.andThen(follow(topics), Effect.never)))
   const stay = Effect.flatMap(Random.nextIntBetween(0, maxStay), (millis) => Effect.sleep(millis))

@@ -2,6 +2,7 @@
 import * as Leader from "@gc/core/Leader"
 import { Entity } from "effect/cluster"
 import * as Effect from "effect/Effect"
+import * as Layer from "effect/Layer"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Schedule from "effect/Schedule"
 import { SqlClient } from "effect/sql/SqlClient"
@@ -23,7 +24,7 @@ export const schedule = Effect.flatMap(SqlClient, (sql) => {
     Effect.map(([row]) => row?.due),
     Effect.retry(again)
   )
-  return Leader.schedule("report", { cron: `*/${runInterval / 1_000} * * * * *`, lastRun }, (date) =>
+  const ScheduleLive = Leader.layerSchedule("report", { cron: `*/${runInterval / 1_000} * * * * *`, lastRun }, (date) =>
     Effect.gen(function* () {
       const due = date.getTime()
       // A leader whose clock is ahead would do the runs of the next hours, and leave none to check.
@@ -32,6 +33,7 @@ export const schedule = Effect.flatMap(SqlClient, (sql) => {
       yield* Effect.retry(sql`INSERT INTO runs VALUES (${due}) ON CONFLICT DO NOTHING`, again)
     })
   )
+  return Layer.launch(ScheduleLive)
 })
 
 const Cart = Entity.make("Cart", [Rpc.make("Add")])

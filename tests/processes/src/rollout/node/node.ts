@@ -1,4 +1,4 @@
-/** The program of a node. It may only use what release 0.1.0 has. */
+/** The program of a node. It may only use what the last release has. */
 import { role } from "./self.ts"
 
 await (role.api === "Effect" ? import("./withEffect.ts") : import("./withPromises.ts"))

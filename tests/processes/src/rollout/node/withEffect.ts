@@ -79,11 +79,8 @@ const program = Effect.gen(function* () {
   record({ is: "candidate" })
   // gc would rightly repeat a run that it has interrupted.
   const runToEnd = (due: Date) => Effect.uninterruptible(Effect.promise(() => schedule.run(due)))
-  return yield* Leader.schedule(
-    schedule.name,
-    { ...schedule.options, lastRun: Effect.sync(schedule.lastRun) },
-    runToEnd
-  )
+  const lastRun = Effect.sync(schedule.lastRun)
+  return yield* Layer.launch(Leader.layerSchedule(schedule.name, { ...schedule.options, lastRun }, runToEnd))
 })
 
 await awaitTurn()

@@ -1,0 +1,14 @@
+/** Makes a process import the packages of the last release in place of this commit's. `asReleased` of `lastRelease.ts` preloads it. */
+import { registerHooks } from "node:module"
+import { join } from "node:path"
+import { pathToFileURL } from "node:url"
+import { releasedFolder } from "./lastRelease.ts"
+
+const parentURL = pathToFileURL(join(releasedFolder, "index.js")).href
+
+registerHooks({
+  resolve: (specifier, context, next) => {
+    const isReleased = specifier.startsWith("@gc/") && !specifier.startsWith("@gc/harness/")
+    return next(specifier, isReleased ? { ...context, parentURL } : context)
+  }
+})
