@@ -20,15 +20,8 @@ const metricsIn = (file) =>
   parse(file).nodes.flatMap(({ arguments: [row] = [], callee, type }) => {
     const kind = callee?.name ?? callee?.property?.name
     if (type !== "CallExpression" || !kinds.includes(kind) || row?.type !== "ObjectExpression") return []
-    const { description, formerly, name } = Object.fromEntries(
-      row.properties.map(({ key, value }) => [key.name, value])
-    )
-    return {
-      kind,
-      names: stringsOf(name),
-      description: stringsOf(description)[0],
-      formerNames: formerly === undefined ? [] : stringsOf(formerly.elements[0])
-    }
+    const { description, name } = Object.fromEntries(row.properties.map(({ key, value }) => [key.name, value]))
+    return { kind, names: stringsOf(name), description: stringsOf(description)[0] }
   })
 
 /** All metrics, starting with those of the node itself. */

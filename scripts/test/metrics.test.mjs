@@ -7,8 +7,7 @@ import { readMetrics } from "../reference/metrics.mjs"
 const read = (file) => readFileSync(join(root, file), "utf8")
 const namesIn = (text) => new Set(text.match(/\bgc_[a-z_]+\b/g))
 
-const metrics = readMetrics()
-const names = metrics.flatMap((metric) => metric.names)
+const names = readMetrics().flatMap((metric) => metric.names)
 
 const page = read("docs/reference/metrics.md")
 
@@ -28,22 +27,6 @@ describe("gc's metrics", () => {
     expect(
       files.filter((file) => /\bMetric\.(counter|gauge|frequency|histogram|summary|timer)/.test(read(file)))
     ).toEqual([join("packages/core/src/metrics/NodeMetric.ts")])
-  })
-
-  it("are listed as renamed exactly if they were, and no old name plus _total collides with a current one", () => {
-    const listed = [...read("CHANGELOG.md").matchAll(/^\| (`gc_[^|]*)\|.* → .*/gm)].flatMap(([row, prefixes]) =>
-      [...prefixes.matchAll(/gc_\w*/g)].flatMap(([prefix]) =>
-        [...row.matchAll(/`(\w+)` → `(\w+)`/g)].map(([, old, name]) => ({
-          name: prefix + name,
-          formerly: prefix + old
-        }))
-      )
-    )
-    const renamed = metrics.flatMap((metric) =>
-      metric.formerNames.map((formerly, index) => ({ name: metric.names[index], formerly }))
-    )
-    expect(new Set(listed)).toEqual(new Set(renamed))
-    for (const { formerly } of listed) expect(names).not.toContain(`${formerly}_total`)
   })
 
   it("include every name that the alerts and the dashboard query, whose refusal codes exist too", () => {

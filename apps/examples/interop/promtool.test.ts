@@ -148,18 +148,28 @@ describe("the alerts, on scrapes of nodes in a simulated network", { timeout: 12
   )
 })
 
-/**
- * The metrics of release 0.0.2, as `everyMetric.mjs` printed them there: kind, name, attributes and description.
- * `Metric.value` finds a series by these four.
- */
-const released = JSON.parse(
-  readFileSync(new URL("support/releasedMetrics.json", import.meta.url), "utf8")
-) as Array<string>
+/** The counters that `everyMetric.mjs` makes rise. */
+const provoked = [
+  "gc_messages_undecodable_total",
+  "gc_dns_ignored_datagrams_total",
+  "gc_dns_requests_total",
+  "gc_dns_truncated_responses_total",
+  "gc_epmd_daemon_dropped_connections_total",
+  "gc_epmd_daemon_responses_total",
+  "gc_epmd_requests_total",
+  "gc_epmd_registration_events_total",
+  "gc_gossip_accepted_beacons_total",
+  "gc_gossip_ignored_packets_total",
+  "gc_gossip_received_packets_total",
+  "gc_gossip_sent_beacons_total",
+  "gc_tcp_accepted_connections_total",
+  "gc_tcp_dropped_connections_total",
+  "gc_ws_accepted_connections_total",
+  "gc_ws_dropped_connections_total"
+]
 
-const releasedNames = new Set(released.map((line) => line.split(" ")[1]))
-
-const lineOf = ({ attributes = {}, description, id, type }: Metric.Metric.Snapshot): string =>
-  `${type} ${id} {${Object.keys(attributes).toSorted().join()}} ${description}`
+const hasRisen = (series: ReadonlyArray<Metric.Metric.Snapshot>, name: string): boolean =>
+  series.some(({ id, state }) => id === name && "count" in state && Number(state.count) > 0)
 
 describe("a node with TCP, WebSocket, DNS, epmd and gossip", () => {
   let machines: ReadonlyArray<string> = []
@@ -174,10 +184,11 @@ describe("a node with TCP, WebSocket, DNS, epmd and gossip", () => {
     ip("-n", machine, "route", "add", "default", "dev", "cable")
     const command = [...inside(machine), ...node(new URL("support/everyMetric.mjs", import.meta.url))]
     const child = (program = new Child(command, { env: { HOME: folder } }))
-    printed = await child.until("it has written all released metrics", () => {
+    printed = await child.until("all provoked counters have risen", () => {
       const last = child.lines.findLast((line) => line.startsWith('{"scrape"')) ?? ""
-      const isComplete = [...releasedNames].every((name) => last.includes(`"id":"${name}"`))
-      return isComplete && /dials_not_admitted\\"} 1/.test(last) && (JSON.parse(last) as typeof printed)
+      if (!/dials_not_admitted\\"} 1/.test(last)) return false
+      const parsed = JSON.parse(last) as typeof printed
+      return provoked.every((name) => hasRisen(parsed.series, name)) && parsed
     })
   })
 
@@ -186,35 +197,14 @@ describe("a node with TCP, WebSocket, DNS, epmd and gossip", () => {
     removeAll(machines)
   })
 
-  it("writes the metrics of 0.0.2 as that release did", () => {
-    const lines = printed.series.filter(({ id }) => releasedNames.has(id)).map(lineOf)
-    expect(new Set(lines)).toEqual(new Set(released))
-  })
-
-  it("labels all newer metrics with cluster and node, and counts the same in them as in the released ones", () => {
-    const added = printed.series.filter(({ id }) => !releasedNames.has(id))
-    for (const { attributes, id } of added) {
+  it("labels all metrics with cluster and node", () => {
+    for (const { attributes, id } of printed.series) {
       expect({ id, ...attributes }).toMatchObject({ id, cluster: "orders", node: expect.stringMatching(/@10.77.0.1$/) })
     }
-    const countsOf = (series: typeof printed.series) =>
-      series.flatMap(({ attributes, id, state }) => {
-        const { cluster: _cluster, node: _node, ...others } = attributes ?? {}
-        const count = "count" in state ? Number(state.count) : 0
-        return count === 0 || /^gc_(events|stalled)/.test(id) ? [] : [`${Object.values(others).join()} ${count}`]
-      })
-    const old = countsOf(printed.series.filter(({ id }) => releasedNames.has(id)))
-    expect(old.length).toBeGreaterThan(15)
-    expect(countsOf(added).toSorted()).toEqual(old.toSorted())
   })
 
-  it("passes promtool's check of metrics, except for names that were already released", async ({ annotate }) => {
-    const { output } = promtool(["check", "metrics"], printed.scrape)
-    await annotate(output)
-    const names = output
-      .trim()
-      .split("\n")
-      .map((line) => line.replace(' counter metrics should have "_total" suffix', ""))
-    expect(names.filter((name) => !releasedNames.has(name))).toEqual([])
+  it("passes promtool's check of metrics", () => {
+    expect(promtool(["check", "metrics"], printed.scrape).output.trim()).toBe("")
   })
 
   it("fires GcPeerRefused if it was not admitted before its first scrape", () => {

@@ -34,13 +34,7 @@ describe("the metrics", () => {
           "gc_dns_requests_total tcp NOERROR 1",
           "gc_dns_requests_total udp failed 1",
           "gc_dns_requests_total udp unanswered 1",
-          "gc_dns_truncated_responses_total 1",
-          "gc_dns_ignored_total id 1",
-          "gc_dns_queries_total udp NOERROR 1",
-          "gc_dns_queries_total tcp NOERROR 1",
-          "gc_dns_queries_total udp failed 1",
-          "gc_dns_queries_total udp unanswered 1",
-          "gc_dns_truncated_total 1"
+          "gc_dns_truncated_responses_total 1"
         ]
       )
     }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))

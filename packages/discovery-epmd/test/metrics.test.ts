@@ -50,10 +50,7 @@ describe("the metrics", () => {
       assert.strictEqual(now["gc_epmd_daemon_dropped_connections_total full"], 0)
       yield* Scope.close(scope, Exit.void)
       const then = yield* values
-      assert.deepStrictEqual(
-        ["node_registered", "registered", "daemons_running", "daemons"].map((name) => then[`gc_epmd_${name}`]),
-        [0, 0, 0, 0]
-      )
+      assert.deepStrictEqual([then["gc_epmd_node_registered"], then["gc_epmd_daemons_running"]], [0, 0])
     }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
   )
 })

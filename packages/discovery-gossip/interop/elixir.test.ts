@@ -77,9 +77,9 @@ describe("an Elixir node in the same group", () => {
       yield* Effect.sleep("1 second")
       assert.isUndefined(elixir.child.outcome, elixir.child.stdout)
       yield* running.stop
-      const junk = yield* counts("gc_gossip_junk", "reason", "a@127.0.0.1")
+      const junk = yield* counts("gc_gossip_ignored_packets_total", "reason", "a@127.0.0.1")
       assert.deepStrictEqual([...junk], [])
-      const heard = yield* counts("gc_gossip_heard", "from", "a@127.0.0.1")
+      const heard = yield* counts("gc_gossip_accepted_beacons_total", "from", "a@127.0.0.1")
       assert.isAtLeast(heard.get("peer") ?? 0, 2)
     })
   )

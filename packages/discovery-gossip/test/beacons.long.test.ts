@@ -25,7 +25,7 @@ const untilProcessed = Effect.fnUntraced(function* (wire: Tap, running: Running)
   yield* until(name, () => textOf(running.lookups.at(-1)).includes(name))
 })
 
-const junkOf = (node: string) => counts("gc_gossip_junk", "reason", `${node}@127.0.0.1`)
+const junkOf = (node: string) => counts("gc_gossip_ignored_packets_total", "reason", `${node}@127.0.0.1`)
 
 describe("peers", () => {
   it.live("have the names and addresses that they signed", () =>

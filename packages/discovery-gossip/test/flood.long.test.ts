@@ -49,7 +49,7 @@ describe("a peer's beacons", () => {
         }
         yield* running.stop
         assert.isTrue(running.lookups.every((lookup) => lookup._tag === "Peers" && lookup.peers.length === 1))
-        const junk = yield* counts("gc_gossip_junk", "reason", "a@127.0.0.1")
+        const junk = yield* counts("gc_gossip_ignored_packets_total", "reason", "a@127.0.0.1")
         const total = reasons.reduce((sum, reason) => sum + (junk.get(reason) ?? 0), 0)
         assert.isAbove(total, 10_000)
       })

@@ -109,7 +109,7 @@ describe("the format `libcluster`", () => {
       const running = yield* run(source, contextOf("a", { keys: [] }))
       yield* until("the first heartbeat", () => wire.packets.length > 0)
       assert.strictEqual(decodeHeartbeat(plain(wire.packets[0]!)!), "a@127.0.0.1")
-      const before = yield* counts("gc_gossip_junk", "reason", "a@127.0.0.1")
+      const before = yield* counts("gc_gossip_ignored_packets_total", "reason", "a@127.0.0.1")
       const junk = (of: ReadonlyMap<string, number>, reason: string) =>
         (of.get(reason) ?? 0) - (before.get(reason) ?? 0)
       wire.send(new Uint8Array(0))
@@ -128,7 +128,7 @@ describe("the format `libcluster`", () => {
       yield* Effect.sleep("100 millis")
       yield* running.stop
       assert.lengthOf(wire.packets, 1 + 7 + 100)
-      const after = yield* counts("gc_gossip_junk", "reason", "a@127.0.0.1")
+      const after = yield* counts("gc_gossip_ignored_packets_total", "reason", "a@127.0.0.1")
       assert.strictEqual(junk(after, "name"), 2)
       assert.strictEqual(junk(after, "shape") + junk(after, "secret"), 4)
       assert.strictEqual(junk(after, "full"), 37)

@@ -100,12 +100,12 @@ describe("behind nginx", () => {
       const b = yield* node("b", a.address)
       const c = yield* node("c", b.address)
       for (const each of [a, b, c]) yield* sees(each, "a", "b", "c")
-      const before = yield* counted("gc_ws_accepted")
+      const before = yield* counted("gc_ws_accepted_connections_total")
       yield* nginx.reload
       let accepted = before
       while (accepted < before + 3) {
         yield* Effect.sleep("20 millis")
-        accepted = yield* counted("gc_ws_accepted")
+        accepted = yield* counted("gc_ws_accepted_connections_total")
       }
       yield* Effect.sleep("1 second")
       for (const each of [a, b, c]) {

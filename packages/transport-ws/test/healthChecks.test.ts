@@ -26,7 +26,7 @@ describe("a health check of gc's own server", () => {
       )
       assert.match(answer, /^HTTP\/1\.1 200 OK\r\n[^]*Cache-Control: no-store\r\n/)
       assert.strictEqual(answer.endsWith("\r\n\r\n"), request.startsWith("HEAD"))
-      assert.strictEqual(yield* counted("gc_ws_dropped"), 0)
+      assert.strictEqual(yield* counted("gc_ws_dropped_connections_total"), 0)
       assert.deepStrictEqual(logs, [])
     }).pipe(
       Effect.provide(Logger.layer([Logger.make(({ message }) => void logs.push(message))])),
@@ -65,8 +65,8 @@ describe("a request that is no health check", () => {
     withOwnMetrics(
       Effect.gen(function* () {
         assert.match(yield* answersTo(addressOf(yield* Ws.make(local).listen(plain)), request), answer)
-        yield* untilCounted("gc_ws_dropped", 1)
-        assert.strictEqual(yield* counted("gc_ws_dropped"), 1)
+        yield* untilCounted("gc_ws_dropped_connections_total", 1)
+        assert.strictEqual(yield* counted("gc_ws_dropped_connections_total"), 1)
       })
     )
   )

@@ -58,7 +58,7 @@ describe("a transport mounted on the app's own HTTPS server", () => {
         assert(refused._tag === "UpgradeRefused" && refused.status === 403)
         const expired = yield* reasonOf(Ws.make(node("expired")).dial(addressOf(listener), mtls))
         assert(expired._tag === "UpgradeRefused" && expired.status === 403)
-        assert.strictEqual(yield* counted("gc_ws_dropped", { reason: "unproven" }), 2)
+        assert.strictEqual(yield* counted("gc_ws_dropped_connections_total", { reason: "unproven" }), 2)
         yield* Ws.make(node("node-b")).dial(addressOf(listener), mtls)
         assert.strictEqual((yield* listener.accept).proof._tag, "Mtls")
       })

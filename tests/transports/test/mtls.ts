@@ -104,7 +104,9 @@ export const certificates = (subject: TransportUnderTest): void => {
             const socket = yield* Effect.promise(() => bareDial(subject, addressOf(listener).port, options))
             if (socket instanceof tls.TLSSocket) yield* until(() => socket.resume().closed)
           }
-          while ((yield* counted(`gc_${subject.name}_dropped`, { reason: "unproven" })) < peers.length)
+          while (
+            (yield* counted(`gc_${subject.name}_dropped_connections_total`, { reason: "unproven" })) < peers.length
+          )
             yield* Effect.sleep("1 millis")
           assert.isUndefined(accepting.pollUnsafe())
         })

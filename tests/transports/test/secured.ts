@@ -178,7 +178,7 @@ export const securedStreams = (subject: TransportUnderTest): void => {
             )
             yield* until(() => raws.every((raw) => raw.closed))
             yield* Fiber.interrupt(trickling)
-            while ((yield* counted(`gc_${subject.name}_dropped`, { reason: "handshake" })) < 4)
+            while ((yield* counted(`gc_${subject.name}_dropped_connections_total`, { reason: "handshake" })) < 4)
               yield* Effect.sleep("1 millis")
             // On a busy machine a handshake may take longer than this listener allows.
             const dialing = Effect.scoped(
@@ -199,7 +199,7 @@ export const securedStreams = (subject: TransportUnderTest): void => {
             const server = yield* listener.accept
             yield* client.send([numbered(1, 9)])
             assertSameFrames(yield* server.receive, [numbered(1, 9)])
-            assert.strictEqual(yield* counted(`gc_${subject.name}_dropped`, { reason: "evicted" }), 9)
+            assert.strictEqual(yield* counted(`gc_${subject.name}_dropped_connections_total`, { reason: "evicted" }), 9)
           })
         )
       )

@@ -34,11 +34,6 @@ export interface Row<Name extends string = string> {
   readonly description: string
   /** The values that each attribute is known to take. `start` creates a series for every combination of them. */
   readonly values?: Readonly<Record<string, ReadonlyArray<string>>>
-  /**
-   * The name and description that the metric had in an earlier release. That metric keeps receiving the same updates,
-   * but without the node's attributes.
-   */
-  readonly formerly?: readonly [name: string, description: string]
 }
 
 /**
@@ -70,40 +65,34 @@ export interface Gauge extends NodeMetric {
 const maxWaiting = 1_000
 
 /** Returns the series of a metric by attributes. */
-const seriesOf =
-  (metric: Series, hasNodeAttributes: boolean) =>
-  (node: MetricNode | undefined, attributes: Attributes): Series => {
-    if (node === undefined) return Metric.withAttributes(metric, attributes)
-    const known = node.series.get(metric) ?? new Map<string, Series>()
-    const key = JSON.stringify(attributes)
-    const series =
-      known.get(key) ?? Metric.withAttributes(metric, { ...(hasNodeAttributes && node.attributes), ...attributes })
-    node.series.set(metric, known.set(key, series))
-    return series
-  }
+const seriesOf = (metric: Series, node: MetricNode | undefined, attributes: Attributes): Series => {
+  if (node === undefined) return Metric.withAttributes(metric, attributes)
+  const known = node.series.get(metric) ?? new Map<string, Series>()
+  const key = JSON.stringify(attributes)
+  const series = known.get(key) ?? Metric.withAttributes(metric, { ...node.attributes, ...attributes })
+  node.series.set(metric, known.set(key, series))
+  return series
+}
 
-const make = (row: Row, type: Declared["type"], create: (name: string, description: string) => Series): Gauge => {
+const make = (row: Row, type: Declared["type"], metric: Series): Gauge => {
   declared.set(row.name, { name: row.name, help: row.description, type })
-  const current = seriesOf(create(row.name, row.description), true)
-  const former = row.formerly && seriesOf(create(...row.formerly), false)
   const writer =
-    (method: "modifyUnsafe" | "updateUnsafe", twin: typeof former): Gauge["set"] =>
+    (method: "modifyUnsafe" | "updateUnsafe"): Gauge["set"] =>
     (context, value, attributes = {}) => {
       const node = Context.get(context, MetricNode)
-      twin?.(node, attributes)[method](value, context)
-      const update = () => current(node, attributes)[method](value, context)
+      const update = () => seriesOf(metric, node, attributes)[method](value, context)
       if (node === undefined || node.attributes !== undefined) update()
       else if (node.waiting.length < maxWaiting) node.waiting.push(update)
     }
-  const addToCurrent = writer("modifyUnsafe", undefined)
+  const add = writer("modifyUnsafe")
   const start: Gauge["start"] = (context, attributes = {}) => {
     let series = [attributes]
     for (const [key, values] of Object.entries(row.values ?? {})) {
       series = series.flatMap((others) => values.map((value) => ({ ...others, [key]: value })))
     }
-    for (const each of series) addToCurrent(context, 0, each)
+    for (const each of series) add(context, 0, each)
   }
-  return { start, add: writer("modifyUnsafe", former), set: writer("updateUnsafe", former) }
+  return { start, add, set: writer("updateUnsafe") }
 }
 
 /**
@@ -113,7 +102,7 @@ const make = (row: Row, type: Declared["type"], create: (name: string, descripti
  * @since 0.1.0
  */
 export const counter = (row: Row<`${string}_total`>): NodeMetric =>
-  make(row, "counter", (name, description) => Metric.counter(name, { description, incremental: true }))
+  make(row, "counter", Metric.counter(row.name, { description: row.description, incremental: true }))
 
 /**
  * Creates a gauge, whose value you can set freely.
@@ -121,4 +110,4 @@ export const counter = (row: Row<`${string}_total`>): NodeMetric =>
  * @category constructors
  * @since 0.1.0
  */
-export const gauge = (row: Row): Gauge => make(row, "gauge", (name, description) => Metric.gauge(name, { description }))
+export const gauge = (row: Row): Gauge => make(row, "gauge", Metric.gauge(row.name, { description: row.description }))

@@ -7,8 +7,7 @@ import * as NodeMetric from "../../src/metrics/NodeMetric.ts"
 const drops = NodeMetric.counter({
   name: "drops_total",
   description: "Drops",
-  values: { reason: ["full", "late"] },
-  formerly: ["dropped", "Dropped ones"]
+  values: { reason: ["full", "late"] }
 })
 
 const outside = () => Context.make(Metric.MetricRegistry, new Map())
@@ -26,32 +25,32 @@ describe("a NodeMetric", () => {
     expect(seriesOf(context)).toEqual(["drops_total s full 0", "drops_total s late 0"])
     drops.add(context, 2, { server: "s", reason: "late" })
     drops.start(context, { server: "s" })
-    expect(seriesOf(context)).toEqual(["drops_total s full 0", "drops_total s late 2", "dropped s late 2"])
+    expect(seriesOf(context)).toEqual(["drops_total s full 0", "drops_total s late 2"])
   })
 
-  it("updates its old metric name at once, and its new, labelled one once the node is named", () => {
+  it("holds its updates back until the node is named, and then labels them", () => {
     const context = joining()
     drops.add(context, 1, { reason: "full" })
-    expect(seriesOf(context)).toEqual(["dropped full 1"])
+    expect(seriesOf(context)).toEqual([])
     nameNode(context, { cluster: "orders", node: "a@rosa" })
     drops.add(context, 1, { reason: "full" })
-    expect(seriesOf(context)).toEqual(["dropped full 2", "drops_total orders a@rosa full 2"])
+    expect(seriesOf(context)).toEqual(["drops_total orders a@rosa full 2"])
   })
 
   it("buffers at most 1,000 updates until the node has a name", () => {
     const context = joining()
     for (let count = 0; count < 1_100; count++) drops.add(context, 1)
     nameNode(context, { cluster: "orders", node: "a@rosa" })
-    expect(seriesOf(context)).toEqual(["dropped 1100", "drops_total orders a@rosa 1000"])
+    expect(seriesOf(context)).toEqual(["drops_total orders a@rosa 1000"])
   })
 
-  it("sets a gauge and adds to it, under its old and its new metric name", () => {
+  it("sets a gauge and adds to it", () => {
     const context = outside()
-    const names = NodeMetric.gauge({ name: "names", description: "Names", formerly: ["listed", "Listed ones"] })
+    const names = NodeMetric.gauge({ name: "names", description: "Names" })
     names.set(context, 7)
     names.set(context, 5)
     names.add(context, -1)
     names.start(context)
-    expect(seriesOf(context)).toEqual(["listed 4", "names 4"])
+    expect(seriesOf(context)).toEqual(["names 4"])
   })
 })

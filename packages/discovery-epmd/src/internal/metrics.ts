@@ -6,55 +6,38 @@ import type { Request } from "./codec.ts"
 const queries = counter({
   name: "gc_epmd_requests_total",
   description: "Requests to epmds, by request",
-  values: { request: ["names", "port", "register"] },
-  formerly: ["gc_epmd_questions_total", "Questions that epmds were asked, by request"]
+  values: { request: ["names", "port", "register"] }
 })
 const registrations = counter({
   name: "gc_epmd_registration_events_total",
   description: "Registrations with the epmd of this host, by result",
-  values: { result: ["registered", "taken", "failed", "lost"] },
-  formerly: [
-    "gc_epmd_registrations_total",
-    "Registrations at the epmd of this host, by result: registered, taken, failed, lost"
-  ]
+  values: { result: ["registered", "taken", "failed", "lost"] }
 })
 const registered = gauge({
   name: "gc_epmd_node_registered",
-  description: "1 while the node is registered",
-  formerly: ["gc_epmd_registered", "Nodes of this process that are registered"]
+  description: "1 while the node is registered"
 })
 const listed = gauge({
   name: "gc_epmd_listed_names",
-  description: "Names in the last listing of an epmd, by host and kind",
-  formerly: [
-    "gc_epmd_names",
-    "Names in the last look at an epmd, by host and kind: gc, foreign (another cluster's), other"
-  ]
+  description: "Names in the last listing of an epmd, by host and kind"
 })
 export const daemons = gauge({
   name: "gc_epmd_daemons_running",
-  description: "Daemons in this process",
-  formerly: ["gc_epmd_daemons", "Daemons that this process runs"]
+  description: "Daemons in this process"
 })
 export const daemonNames = gauge({
   name: "gc_epmd_daemon_registered_names",
-  description: "Names registered with the daemon",
-  formerly: ["gc_epmd_daemon_names", "Names at the daemon"]
+  description: "Names registered with the daemon"
 })
 export const daemonRequests = counter({
   name: "gc_epmd_daemon_responses_total",
   description: "Requests to which the daemon responded, by request",
-  values: { request: ["Alive2", "PortPlease2", "Names", "Dump", "Kill", "Stop"] satisfies Array<Request["_tag"]> },
-  formerly: ["gc_epmd_daemon_requests_total", "Requests that the daemon answered, by request"]
+  values: { request: ["Alive2", "PortPlease2", "Names", "Dump", "Kill", "Stop"] satisfies Array<Request["_tag"]> }
 })
 export const daemonDropped = counter({
   name: "gc_epmd_daemon_dropped_connections_total",
   description: "Connections that the daemon closed without a response, by reason",
-  values: { reason: ["malformed", "idle", "full"] },
-  formerly: [
-    "gc_epmd_daemon_dropped_total",
-    "Connections that the daemon closed without an answer, by reason: malformed, idle, full"
-  ]
+  values: { reason: ["malformed", "idle", "full"] }
 })
 
 const inContext = (update: (context: Context.Context<never>) => void): Effect.Effect<void> =>

@@ -15,23 +15,17 @@ const dropReasons = ["evicted", "handshake", "refused", "unproven", "cut", "clos
 const countersOf = (transport: string) => ({
   accepted: counter({
     name: `gc_${transport}_accepted_connections_total`,
-    description: "Incoming connections that the node accepted",
-    formerly: [`gc_${transport}_accepted`, "Connections that listeners handed over"]
+    description: "Incoming connections that the node accepted"
   }),
   dropped: counter({
     name: `gc_${transport}_dropped_connections_total`,
     description: "Incoming connections that were dropped before the node accepted them, by reason",
-    values: { reason: dropReasons },
-    formerly: [
-      `gc_${transport}_dropped`,
-      "Connections that came in and were dropped before they were handed over, by reason"
-    ]
+    values: { reason: dropReasons }
   }),
   acceptErrors: counter({
     name: `gc_${transport}_listener_errors_total`,
     description: "Errors of listening sockets, by code",
-    values: { code: ["EMFILE", "ENFILE", "ENOBUFS", "ENOMEM"] },
-    formerly: [`gc_${transport}_accept_errors`, "Errors of listening sockets, by code"]
+    values: { code: ["EMFILE", "ENFILE", "ENOBUFS", "ENOMEM"] }
   })
 })
 

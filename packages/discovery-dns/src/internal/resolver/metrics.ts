@@ -5,27 +5,18 @@ import { type Mismatch, rcodes } from "./message.ts"
 const queries = NodeMetric.counter({
   name: "gc_dns_requests_total",
   description: "Queries to DNS servers, by server, transport and outcome",
-  values: { transport: ["udp", "tcp"], outcome: [...Object.keys(rcodes), "failed", "unanswered"] },
-  formerly: [
-    "gc_dns_queries_total",
-    "Questions to a server, by server, transport (udp, tcp) and outcome (the rcode, failed, unanswered)"
-  ]
+  values: { transport: ["udp", "tcp"], outcome: [...Object.keys(rcodes), "failed", "unanswered"] }
 })
 
 const ignored = NodeMetric.counter({
   name: "gc_dns_ignored_datagrams_total",
   description: "Datagrams that did not answer the question, by server and reason",
-  values: { reason: ["malformed", "id", "question"] satisfies Array<Mismatch> },
-  formerly: [
-    "gc_dns_ignored_total",
-    "Datagrams that were no answer to the question, by server and reason (malformed, id, question)"
-  ]
+  values: { reason: ["malformed", "id", "question"] satisfies Array<Mismatch> }
 })
 
 const truncated = NodeMetric.counter({
   name: "gc_dns_truncated_responses_total",
-  description: "Responses that did not fit in a datagram and were requested over TCP, by server",
-  formerly: ["gc_dns_truncated_total", "Answers that did not fit in a datagram and were asked for over TCP, by server"]
+  description: "Responses that did not fit in a datagram and were requested over TCP, by server"
 })
 
 type Services = Context.Context<never>

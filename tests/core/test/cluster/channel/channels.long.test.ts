@@ -162,7 +162,7 @@ describe("a channel", () => {
         received.map(({ message }) => message.text),
         ["first", "last"]
       )
-      const counted = (yield* Metric.snapshot).find(({ id }) => id === "gc_channel_undecodable_total")
+      const counted = (yield* Metric.snapshot).find(({ id }) => id === "gc_messages_undecodable_total")
       assert.strictEqual(counted?.type === "Counter" ? Number(counted.state.count) : 0, 3)
       const typed = yield* on(b, Channel.make("other", Schema.Struct({ port: Schema.Int })))
       const error = yield* Effect.flip(typed.send(nameOf(a), { port: 0.5 }))

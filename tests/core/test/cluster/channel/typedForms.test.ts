@@ -17,7 +17,7 @@ const openSamples = (node: TestNode) => on(node, Channel.make("samples", Sample)
 const messagesOf = <A>(received: ReadonlyArray<Channel.Message<A>>) => received.map(({ message }) => message)
 
 const undecodable = Effect.map(Metric.snapshot, (all) => {
-  const counted = all.find(({ id }) => id === "gc_channel_undecodable_total")
+  const counted = all.find(({ id }) => id === "gc_messages_undecodable_total")
   return counted?.type === "Counter" ? Number(counted.state.count) : 0
 })
 

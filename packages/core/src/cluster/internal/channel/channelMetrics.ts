@@ -7,8 +7,7 @@ import { countDiscarded } from "../nodeHandle.ts"
 
 const undecodable = NodeMetric.counter({
   name: "gc_messages_undecodable_total",
-  description: "Messages that did not match the schema of the channel, by channel",
-  formerly: ["gc_channel_undecodable_total", "Messages that did not fit the channel's schema, by channel"]
+  description: "Messages that did not match the schema of the channel, by channel"
 })
 
 /**
