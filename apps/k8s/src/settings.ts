@@ -16,7 +16,9 @@ export class VariablesMissing extends Schema.TaggedError<VariablesMissing>("@gc/
 const required = [["GC_CLUSTER"], ["GC_DISCOVERY_DNS_DOMAIN", "GC_DISCOVERY_DNS"], ["GC_COOKIE_FILE", "GC_COOKIE"]]
 
 /** Fails if a variable is missing without which a node starts, but finds no other. Its pod must not become ready. */
-export const checkVariables = (env: Readonly<Record<string, string>>): Effect.Effect<void, VariablesMissing> => {
+export const checkVariables = (
+  env: Readonly<Record<string, string | undefined>>
+): Effect.Effect<void, VariablesMissing> => {
   const names = required.filter((each) => !each.some((name) => env[name]?.trim())).map((each) => each.join(" or "))
   return names.length === 0 ? Effect.void : Effect.fail(new VariablesMissing({ names }))
 }

@@ -1,7 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as ConfigProvider from "effect/ConfigProvider"
 import * as Effect from "effect/Effect"
-import { renameVariables } from "../src/olderVariables.ts"
 import { checkVariables, healthPort } from "../src/settings.ts"
 import { environmentOf, podOf, readManifest, readText } from "./support/manifests.ts"
 
@@ -67,7 +66,6 @@ for (const path of paths) {
       Effect.gen(function* () {
         yield* checkVariables(environment)
         assert.strictEqual(environment["GC_CLUSTER"], service.metadata.name)
-        assert.deepStrictEqual(renameVariables(environment).notes, [])
       })
     )
 

@@ -37,20 +37,7 @@ const makeNamespace = Effect.fnUntraced(function* (path: string, server: string)
       GC_HEALTH_PORT: `${yield* freePort("::")}`
     })
   })
-  /** Starts a pod with the variables of the manifests of 0.0.2. */
-  const startOlder = Effect.fnUntraced(function* (pod: string, address: string) {
-    return yield* startPod({
-      ...files,
-      GC_HOST: address,
-      GC_NODE: `${pod}@${address}`,
-      GC_DNS_NAME: name,
-      GC_DNS_TYPE: "A",
-      GC_RESOLV_CONF: join(made, "resolv.conf"),
-      GC_PORT: `${port}`,
-      GC_HEALTH_PORT: `${yield* freePort("::")}`
-    })
-  })
-  return { dns, start, startOlder, name }
+  return { dns, start, name }
 })
 
 /** Asserts that `/members` of all pods lists exactly these pods. */
@@ -105,53 +92,51 @@ const inNamespace = (
   })
 
 describe("three pods", () => {
-  it.live(
-    "find each other by A records in a Deployment, also during a rolling update with older variables",
-    ({ skip }) =>
-      inNamespace(
-        "manifests/a.yaml",
-        `${network}.10`,
-        Effect.fnUntraced(function* ({ dns, start, startOlder, name }) {
-          const one = yield* start("gc-a-1", `${network}.11`)
-          yield* dns.untilQueried(name)
-          yield* assertMembers([one])
-          assert.deepStrictEqual(yield* one.page("/healthz"), { status: 200, body: { phase: "Member" } })
-          const searched = ["default.svc.cluster.local", "svc.cluster.local", "cluster.local"].map(
-            (zone) => `${name}.${zone}`
-          )
-          assert.deepStrictEqual([...new Set(dns.queried)], [...searched, name])
+  it.live("find each other by A records in a Deployment, also during a rolling update", ({ skip }) =>
+    inNamespace(
+      "manifests/a.yaml",
+      `${network}.10`,
+      Effect.fnUntraced(function* ({ dns, start, name }) {
+        const one = yield* start("gc-a-1", `${network}.11`)
+        yield* dns.untilQueried(name)
+        yield* assertMembers([one])
+        assert.deepStrictEqual(yield* one.page("/healthz"), { status: 200, body: { phase: "Member" } })
+        const searched = ["default.svc.cluster.local", "svc.cluster.local", "cluster.local"].map(
+          (zone) => `${name}.${zone}`
+        )
+        assert.deepStrictEqual([...new Set(dns.queried)], [...searched, name])
 
-          const [p1, p2, p3, p4] = [11, 12, 13, 14].map((host) => ({
-            name: `gc-a-${host - 10}`,
-            address: `${network}.${host}`
-          }))
-          if (!p1 || !p2 || !p3 || !p4) return
-          dns.list([p1, p2, p3])
-          const before = dns.queried.length
-          const two = yield* start(p2.name, p2.address)
-          const three = yield* start(p3.name, p3.address)
-          yield* assertMembers([one, two, three])
-          assert.deepStrictEqual([...new Set(dns.queried.slice(before))], searched.slice(0, 1))
+        const [p1, p2, p3, p4] = [11, 12, 13, 14].map((host) => ({
+          name: `gc-a-${host - 10}`,
+          address: `${network}.${host}`
+        }))
+        if (!p1 || !p2 || !p3 || !p4) return
+        dns.list([p1, p2, p3])
+        const before = dns.queried.length
+        const two = yield* start(p2.name, p2.address)
+        const three = yield* start(p3.name, p3.address)
+        yield* assertMembers([one, two, three])
+        assert.deepStrictEqual([...new Set(dns.queried.slice(before))], searched.slice(0, 1))
 
-          dns.list([p1, p3, p4])
-          const four = yield* startOlder(p4.name, p4.address)
-          yield* assertMembers([one, two, three, four])
-          // A stopped peer delays the leaving node, so that the test can see its phase.
-          three.signal("SIGSTOP")
-          two.signal("SIGTERM")
-          const health = yield* Effect.repeat(two.page("/healthz"), { until: ({ status }) => status !== 200 })
-          three.signal("SIGCONT")
-          assert.deepStrictEqual(health, { status: 503, body: { phase: "Leaving" } })
-          assert.strictEqual((yield* two.end).code, 0)
-          for (const pod of [one, three, four]) {
-            yield* pod.logged(`${two.node} has left`)
-            assert.deepStrictEqual(eventsOf(pod, two.node), ["up", "left"])
-          }
-          yield* assertMembers([one, three, four])
-          assertNoWarnings([one, two, three, four])
-        }),
-        skip
-      )
+        dns.list([p1, p3, p4])
+        const four = yield* start(p4.name, p4.address)
+        yield* assertMembers([one, two, three, four])
+        // A stopped peer delays the leaving node, so that the test can see its phase.
+        three.signal("SIGSTOP")
+        two.signal("SIGTERM")
+        const health = yield* Effect.repeat(two.page("/healthz"), { until: ({ status }) => status !== 200 })
+        three.signal("SIGCONT")
+        assert.deepStrictEqual(health, { status: 503, body: { phase: "Leaving" } })
+        assert.strictEqual((yield* two.end).code, 0)
+        for (const pod of [one, three, four]) {
+          yield* pod.logged(`${two.node} has left`)
+          assert.deepStrictEqual(eventsOf(pod, two.node), ["up", "left"])
+        }
+        yield* assertMembers([one, three, four])
+        assertNoWarnings([one, two, three, four])
+      }),
+      skip
+    )
   )
 
   it.live("find each other by SRV records in a StatefulSet, also at a new address after a crash", ({ skip }) =>

@@ -10,7 +10,7 @@ export class Pod extends Child {
 
   constructor(command: ReadonlyArray<string>, environment: Readonly<Record<string, string>>, options: ChildOptions) {
     super(command, { ...options, env: { PATH: undefined, ...environment } })
-    this.node = environment["GC_NODE_NAME"] ?? environment["GC_NODE"] ?? ""
+    this.node = environment["GC_NODE_NAME"] ?? ""
     this.#healthPort = environment["GC_HEALTH_PORT"]
   }
 
