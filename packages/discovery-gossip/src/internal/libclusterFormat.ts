@@ -83,25 +83,22 @@ export const decrypt = (bytes: Uint8Array, secret: string): Uint8Array | undefin
 
 /**
  * The heartbeats of libcluster's Gossip strategy. They contain a name without an address, and are not authenticated.
- * They are encrypted with the first secret, and decrypted with any.
+ * They are encrypted if there is a secret.
  */
 export const libclusterFormat = (
   self: string,
-  secrets: ReadonlyArray<string>,
+  secret: string | undefined,
   randomBytes: (length: number) => Uint8Array
 ) => {
   const heartbeat = encodeHeartbeat(self)
-  const [secret] = secrets
   return {
     capacity: maxUnauthenticated,
     encode: () => (secret === undefined ? heartbeat : encrypt(heartbeat, secret, randomBytes(16))),
     decode: (packet: Uint8Array): Content => {
-      const decrypted = secrets.map((each) => decrypt(packet, each)).filter((plain) => plain !== undefined)
-      if (secret !== undefined && decrypted.length === 0) return { _tag: "Junk", reason: "secret" }
+      const plain = secret === undefined ? packet : decrypt(packet, secret)
+      if (plain === undefined) return { _tag: "Junk", reason: "secret" }
       // With a wrong secret, the padding may still be valid by chance.
-      const text = (secret === undefined ? [packet] : decrypted)
-        .map(decodeHeartbeat)
-        .find((found) => found !== undefined)
+      const text = decodeHeartbeat(plain)
       if (text === undefined) return { _tag: "Junk", reason: "shape" }
       if (text === self) return { _tag: "Own" }
       const name = NodeName.parse(text)

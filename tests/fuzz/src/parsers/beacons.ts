@@ -28,8 +28,8 @@ const beacon = (name: string, key: Uint8Array | undefined) => {
   return parser({ name, values, encode, decode, words: hostWords })
 }
 
-const heartbeat = (name: string, secrets: ReadonlyArray<string>) => {
-  const formatOf = (self: string) => libcluster.libclusterFormat(self, secrets, (length) => new Uint8Array(length))
+const heartbeat = (name: string, secret: string | undefined) => {
+  const formatOf = (self: string) => libcluster.libclusterFormat(self, secret, (length) => new Uint8Array(length))
   const own = formatOf("self@own-host")
   return parser({
     name,
@@ -47,6 +47,6 @@ const heartbeat = (name: string, secrets: ReadonlyArray<string>) => {
 export const beacons = [
   beacon("beacon", undefined),
   beacon("beacon-sealed", new Uint8Array(32).fill(7)),
-  heartbeat("libcluster", []),
-  heartbeat("libcluster-secret", ["first", "second"])
+  heartbeat("libcluster", undefined),
+  heartbeat("libcluster-secret", "somepassword")
 ]
