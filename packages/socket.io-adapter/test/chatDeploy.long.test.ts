@@ -1,4 +1,4 @@
-import { folderOf, unpackReleased } from "@gc/harness/released"
+import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { sized } from "@gc/harness/size"
 import { eventually } from "@gc/harness/until"
 import { get } from "node:http"
@@ -39,12 +39,12 @@ const sum = (tabs: ReadonlyArray<Tab>, count: (tab: Tab) => number) =>
   tabs.reduce((total, tab) => total + count(tab), 0)
 
 describe("a rolling deploy of three chat servers loses no message, and announces exactly the users who are offline", () => {
-  beforeAll(() => unpackReleased("0.3.0"))
+  beforeAll(unpackReleased)
 
   it.each([
     ["with @gc/node", ["node"], ["node"]],
     ["with Effect", ["Effect"], ["Effect"]],
-    ["when it rolls back to 0.3.0", ["node"], ["node", folderOf("0.3.0")]]
+    ["when it rolls back to the last release", ["node"], ["node", releasedFolder]]
   ])("%s", { timeout: 240_000 }, async (name, before, after) => {
     const random = randomOf(1)
     const pick = <A>(from: ReadonlyArray<A>) => from[Math.floor(random() * from.length)] as A

@@ -2,6 +2,7 @@ import { testCluster } from "@gc/node/testing"
 import { createAdapter } from "@gc/socket.io-adapter"
 import { Server } from "socket.io"
 import { describe, expect, it, onTestFinished } from "vitest"
+import { read } from "../src/internal/wire.ts"
 
 /** Starts three servers without clients on a simulated network, and records what `b` and `c` receive from `a`. */
 const simulate = async () => {
@@ -49,18 +50,34 @@ describe("the adapter", () => {
 })
 
 describe("a member that announces socket.io but sends no heartbeat", () => {
-  it.each([
-    ["counts as a server if its gc.socket.io-adapter entry is 1", "1", 2],
-    ["does not count as a server if its app has set gc.socket.io-adapter to another value", "north", 1]
-  ])("%s", async (_, value, count) => {
+  it("counts as a server", async () => {
     const net = await testCluster(["a", "b"])
     onTestFinished(() => net.close())
     const { adapter } = new Server({ adapter: createAdapter(net.nodes.a) }).of("/")
     onTestFinished(() => adapter.close())
-    await net.nodes.b.annotate("gc.socket.io-adapter", value)
     await net.nodes.b.annotate("socket.io", "1")
     await net.advance("1 second")
-    expect(await adapter.serverCount()).toBe(count)
+    expect(await adapter.serverCount()).toBe(2)
+  })
+
+  it("gets the metadata entry and the fields of a request that a server of the last release relies on", async () => {
+    const net = await testCluster(["a", "b"])
+    onTestFinished(() => net.close())
+    const io = new Server({ adapter: createAdapter(net.nodes.a) })
+    onTestFinished(() => io.of("/").adapter.close())
+    const fields: Array<unknown> = []
+    net.nodes.b.bytes("socket.io").on("message", ({ message: bytes }) => {
+      for (const { message } of read(bytes)) fields.push((message as ReadonlyArray<unknown>)[2])
+    })
+    await net.nodes.b.annotate("socket.io", "1")
+    await net.advance("1 second")
+    const fetching = io.fetchSockets()
+    await net.advance("1 second")
+    expect(fields).toContainEqual(expect.objectContaining({ inParts: true, requestId: expect.stringContaining(".") }))
+    expect(net.nodes.b.members.find(({ self }) => !self)?.metadata).toMatchObject({ "gc.socket.io-adapter": "1" })
+    await net.nodes.b.annotate("socket.io", undefined)
+    await net.advance("1 second")
+    await fetching
   })
 })
 

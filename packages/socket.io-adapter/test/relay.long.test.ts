@@ -1,5 +1,5 @@
 import { Child, node } from "@gc/harness/Child"
-import { folderOf, unpackReleased } from "@gc/harness/released"
+import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { eventually } from "@gc/harness/until"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { balance, client, next, roundRobin, through, upgraded } from "./support/balancer.ts"
@@ -49,9 +49,9 @@ const connectBoth = async (port: number) => {
 }
 
 describe("three processes that relay sessions", () => {
-  it("serve clients behind a round-robin balancer, next to a server of 0.0.2, and let them reconnect after each kill", async () => {
-    const [[a, b, c]] = await Promise.all([startThree(), unpackReleased("0.0.2")])
-    const released = new Server("released", [a.address], "released", folderOf("0.0.2"))
+  it("serve clients behind a round-robin balancer, next to a server of the last release, and let them reconnect after each kill", async () => {
+    const [[a, b, c]] = await Promise.all([startThree(), unpackReleased()])
+    const released = new Server("released", [a.address], "released", releasedFolder)
     const { port = 0 } = await released.started()
     await released.until("count", 4)
     const balancer = await balance(roundRobin(a.port, b.port, c.port))

@@ -1,12 +1,12 @@
-import { folderOf, latest, unpackReleased } from "@gc/harness/released"
+import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { assert, beforeAll, describe, it } from "vitest"
 import { connect, Server } from "./support/servers.ts"
 
-describe.each(["0.0.2", latest] as const)("a server of socket.io of release %s and one of this commit", (release) => {
-  beforeAll(() => unpackReleased(release))
+describe("a server of socket.io of the last release and one of this commit", () => {
+  beforeAll(unpackReleased)
 
   it("reach the clients and handlers of each other", async () => {
-    const released = new Server("released", [], "released", folderOf(release))
+    const released = new Server("released", [], "released", releasedFolder)
     const { address = "", port = 0 } = await released.started()
     const current = new Server("current", [address], "gc")
     const servers = [released, current]

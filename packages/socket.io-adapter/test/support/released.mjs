@@ -4,5 +4,4 @@ import { useRelease } from "./useRelease.mjs"
 const [, folder] = process.argv.splice(4, 2, "gc")
 useRelease(folder)
 
-process.env.GC_RELEASED_ADAPTER = "1"
 await import("./server.mjs")
