@@ -6,8 +6,10 @@
 import { TaggedError } from "@gc/core/unstable/TaggedError"
 import * as Schema from "effect/Schema"
 
+const SetupFailure = Schema.Literals(["client", "unreachable", "database", "connections", "pooler", "name", "metadata"])
+
 /**
- * The schema of the reasons that a {@link SetupFailed} error can have.
+ * The reasons that a {@link SetupFailed} error can have.
  *
  * **Details**
  *
@@ -20,22 +22,6 @@ import * as Schema from "effect/Schema"
  *   belong to a session.
  * - `name`: the node's name is longer than 238 bytes, so it doesn't fit in its database column.
  * - `metadata`: there is no room left in the node's metadata for the shard settings.
- *
- * @category errors
- * @since 0.1.0
- */
-export const SetupFailure = Schema.Literals([
-  "client",
-  "unreachable",
-  "database",
-  "connections",
-  "pooler",
-  "name",
-  "metadata"
-])
-
-/**
- * Any of the reasons that a {@link SetupFailed} error can have.
  *
  * @category errors
  * @since 0.1.0

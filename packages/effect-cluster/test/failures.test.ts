@@ -2,14 +2,16 @@ import { assert, describe, it } from "@effect/vitest"
 import { TestNodes } from "@gc/testkit"
 import { PersistenceError } from "effect/cluster/ClusterError"
 import { RunnerStorage } from "effect/cluster/RunnerStorage"
+import * as ShardingConfig from "effect/cluster/ShardingConfig"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Layer from "effect/Layer"
 import * as Logger from "effect/Logger"
 import * as TestClock from "effect/testing/TestClock"
-import { layerRunnerStorage, runnerAddressOf } from "../src/index.ts"
 import { warnOfFailures } from "../src/internal/checks/failures.ts"
+import { runnerAddressOf } from "../src/internal/runners/runnerAddress.ts"
+import { makeRunnerStorage } from "../src/internal/runners/runnerStorage.ts"
 import { memoryStorage } from "./support/memoryStorage.ts"
 import { withStoppedDate } from "./support/stoppedDate.ts"
 
@@ -54,7 +56,13 @@ describe("a warning about the database", () => {
       const logger = Logger.layer([Logger.make(({ message }) => void warnings.push(String(message)))])
       const { nodes, run } = yield* TestNodes.make(["a"])
       const base = Layer.succeed(RunnerStorage, { ...memoryStorage().service, unregister: () => Effect.never })
-      const services = yield* nodes.a.build(Layer.provide(layerRunnerStorage(base), logger))
+      const services = yield* nodes.a.build(
+        Layer.provide(Layer.effect(RunnerStorage, makeRunnerStorage(false)), [
+          base,
+          ShardingConfig.layerDefaults,
+          logger
+        ])
+      )
       yield* run(Effect.exit(Context.get(services, RunnerStorage).unregister(runnerAddressOf(nodes.a.cluster.self))))
       assert.match(warnings.join(), /^the database is failing or not responding/)
     })

@@ -4,6 +4,7 @@ import { TestNodes } from "@gc/testkit"
 import * as Runner from "effect/cluster/Runner"
 import { RunnerStorage } from "effect/cluster/RunnerStorage"
 import * as ShardId from "effect/cluster/ShardId"
+import * as ShardingConfig from "effect/cluster/ShardingConfig"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -11,15 +12,16 @@ import * as Logger from "effect/Logger"
 import { RpcClientDefect, RpcClientError } from "effect/rpc/RpcClientError"
 import type { FromServerEncoded } from "effect/rpc/RpcMessage"
 import * as Schema from "effect/Schema"
-import * as EffectCluster from "../src/index.ts"
 import { withRightRetries } from "../src/internal/corrections/retries.ts"
+import { runnerAddressOf } from "../src/internal/runners/runnerAddress.ts"
+import { makeRunnerStorage } from "../src/internal/runners/runnerStorage.ts"
 import { memoryStorage } from "./support/memoryStorage.ts"
 
-describe("layerRunnerStorage", () => {
+describe("makeRunnerStorage", () => {
   it.effect("passes on all arguments and methods, even those that a later version of Effect adds", () =>
     Effect.gen(function* () {
       const { nodes, run } = yield* TestNodes.make(["a"])
-      const address = EffectCluster.runnerAddressOf(nodes.a.cluster.self)
+      const address = runnerAddressOf(nodes.a.cluster.self)
       const shard = ShardId.make("default", 1)
       const calls = {
         register: [Runner.make({ address, groups: ["default"], weight: 1 }), true, "more"],
@@ -40,7 +42,11 @@ describe("layerRunnerStorage", () => {
         }
       ])
       const base = Layer.succeed(RunnerStorage, { ...service, ...Object.fromEntries(recorders) })
-      const storage = Context.get(yield* nodes.a.build(EffectCluster.layerRunnerStorage(base)), RunnerStorage)
+      const layer = Layer.provide(Layer.effect(RunnerStorage, makeRunnerStorage(false)), [
+        base,
+        ShardingConfig.layerDefaults
+      ])
+      const storage = Context.get(yield* nodes.a.build(layer), RunnerStorage)
       for (const [name, given] of Object.entries(calls))
         yield* run<void, never, never>(Reflect.get(storage, name)(...given))
       assert.deepStrictEqual(received, calls)

@@ -13,6 +13,7 @@ import * as RpcGroup from "effect/rpc/RpcGroup"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import * as ClusterRpc from "../src/index.ts"
+import { makeProtocols } from "../src/unstable/Protocols.ts"
 import { chunksOf } from "../src/internal/parts.ts"
 
 const Row = Schema.Struct({ id: Schema.Int, text: Schema.String })
@@ -137,7 +138,7 @@ describe("a stream of single rows", () => {
   it.effect("reaches a caller that can only read one chunk per message, as Effect's own client does", () =>
     Effect.gen(function* () {
       const { onCaller, run, serverName } = yield* serve(singly(50))
-      const protocols = yield* onCaller(ClusterRpc.makeProtocols("table"))
+      const protocols = yield* onCaller(makeProtocols("table"))
       const protocol = yield* protocols.to(serverName)
       const client = yield* Effect.provideService(RpcClient.make(Table), RpcClient.Protocol, protocol)
       const rows = yield* run(Stream.runCollect(client.Rows()))

@@ -10,6 +10,7 @@ import * as RpcServer from "effect/rpc/RpcServer"
 import * as Schema from "effect/Schema"
 import * as Scope from "effect/Scope"
 import * as ClusterRpc from "../src/index.ts"
+import { makeProtocols } from "../src/unstable/Protocols.ts"
 import { makeNodes, type TestNode } from "./support/nodes.ts"
 
 const Greeter = RpcGroup.make(Rpc.make("Greet", { payload: { name: Schema.String }, success: Schema.String }))
@@ -31,7 +32,7 @@ describe("makeProtocols and layerServerProtocol", () => {
       const { a, b, c } = yield* makeNodes("a", "b", "c")
       yield* serve(b)
       yield* serve(c)
-      const protocols = yield* a.run(ClusterRpc.makeProtocols("greeter"))
+      const protocols = yield* a.run(makeProtocols("greeter"))
       const clientOf = (name: string) =>
         Effect.flatMap(protocols.to(NodeName.make(name)), (protocol) =>
           Effect.provideService(RpcClient.make(Greeter), RpcClient.Protocol, protocol)
@@ -50,7 +51,7 @@ describe("makeProtocols and layerServerProtocol", () => {
   it.live("give each protocol the same codecFor that makeProtocols returns", () =>
     Effect.gen(function* () {
       const { a } = yield* makeNodes("a")
-      const { codecFor, to } = yield* a.run(ClusterRpc.makeProtocols("greeter"))
+      const { codecFor, to } = yield* a.run(makeProtocols("greeter"))
       assert.strictEqual((yield* to(NodeName.make("node@a"))).codecFor, codecFor)
     })
   )
@@ -58,7 +59,7 @@ describe("makeProtocols and layerServerProtocol", () => {
   it.live("return the same codec for the same schema, so that Effect compiles it only once", () =>
     Effect.gen(function* () {
       const { a } = yield* makeNodes("a")
-      const client = yield* a.run(ClusterRpc.makeProtocols("greeter"))
+      const client = yield* a.run(makeProtocols("greeter"))
       const server = yield* a.run(Effect.provide(RpcServer.Protocol, ClusterRpc.layerServerProtocol("greeter")))
       for (const { codecFor } of [client, server]) assert.strictEqual(codecFor(Schema.String), codecFor(Schema.String))
     })

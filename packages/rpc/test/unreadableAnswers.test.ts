@@ -4,6 +4,7 @@ import { TestNodes } from "@gc/testkit"
 import { Effect, Exit, Layer, Logger, Metric, Schema, Stream } from "effect"
 import { Rpc, RpcClient, RpcGroup } from "effect/rpc"
 import * as ClusterRpc from "../src/index.ts"
+import { makeProtocols } from "../src/unstable/Protocols.ts"
 import * as Procedures from "../src/Procedures.ts"
 
 const groupOf = (value: Schema.Codec<unknown>) =>
@@ -42,7 +43,7 @@ const clients = {
     ),
   // Entities use these protocols.
   makeProtocols: Effect.fnUntraced(function* (server: NodeName) {
-    const protocol = yield* (yield* ClusterRpc.makeProtocols("shop")).to(server)
+    const protocol = yield* (yield* makeProtocols("shop")).to(server)
     return yield* Effect.provideService(RpcClient.make(called), RpcClient.Protocol, protocol)
   })
 }

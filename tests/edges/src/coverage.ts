@@ -121,7 +121,7 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "a handler of ClusterRpc": "layerServer ServiceClass.layerServer",
     "the node of ClusterRpc": "Clients.to",
     "the key of ClusterRpc": "Clients.for",
-    "the name of a group": "makeClients Service makeProtocols layerServerProtocol"
+    "the name of a group": "makeClients Service layerServerProtocol"
   },
   "rpc/Procedures": {
     "a handler of Procedures": "layerServer ServiceClass.layerServer",
@@ -139,8 +139,7 @@ export const untried: Readonly<Record<string, ReadonlyArray<string>>> = {
     "core/Discovery readOptions",
     "node/page LivePage.handler",
     "rpc/ClusterRpc callerOf",
-    "rpc/ClusterRpc failureOf",
-    "rpc/ClusterRpc Protocols.to"
+    "rpc/ClusterRpc failureOf"
   ],
   "Only the checks of gcluster doctor receive it, and whatever they throw is reported as a skipped check.": [
     "node/Plugin DoctorContext.resolvePath"

@@ -18,8 +18,6 @@
  * - When a server stops, a member goes or a link ends, all waiting requests start at once, without further breaks.
  * - If the process exits during a break, the waiting requests don't start. Leave the cluster first to have them answered.
  * - If a node calls itself during a break, and leaves without awaiting the call, that call can fail without having run.
- * - If you build Effect's `Sharding` yourself instead of using `EffectCluster.layer`, and it stops during a break, the waiting calls
- *   to its entities move to another runner, or wait for one.
  * - A caller whose requests wait behind the backlog for about 7 seconds or more can get the error `silent`.
  *
  * Yielding at the end of a handler doesn't help, because the handlers run concurrently. To avoid the pause altogether, make fewer calls
