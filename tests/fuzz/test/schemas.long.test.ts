@@ -1,4 +1,3 @@
-import { since } from "@gc/harness/released"
 import { sized } from "@gc/harness/size"
 import { assert, beforeEach, describe, it } from "vitest"
 import { tryCodecs } from "../src/schemas/codecs.ts"
@@ -24,18 +23,14 @@ describe("values between a generated schema and an edit of it", { timeout: 600_0
   })
 })
 
-describe.each(since("0.2.0"))(
-  "a node of %s and one of this commit, with equal schemas",
-  { timeout: 600_000 },
-  (release) => {
-    it.for(["caller", "server"] as const)(
-      "exchange values on every carrier if the old node is the %s",
-      async (role) => {
-        const { counts, faults } = await tryCarriers({ ...common, pairs: 3, hasEqualSchemas: true, [role]: release })
-        assert.strictEqual(faults.join("\n"), "")
-        assert.isAtLeast(Object.keys(counts).length, 24)
-        for (const { error, right } of Object.values(counts)) assert.isTrue(error === 0 && right > 0)
-      }
-    )
-  }
-)
+describe("a node of the last release and one of this commit, with different schemas", { timeout: 600_000 }, () => {
+  it.for([
+    ["caller", 21],
+    ["server", 25]
+  ] as const)("exchange values on every carrier if the released node is the %s", async ([released, carriers]) => {
+    const { counts, faults } = await tryCarriers({ ...common, pairs: sized(6, editCount), released })
+    assert.strictEqual(faults.join("\n"), "")
+    assert.lengthOf(Object.keys(counts), carriers)
+    for (const { right } of Object.values(counts)) assert.isAbove(right, 0)
+  })
+})

@@ -1,6 +1,6 @@
 /**
  * A process that runs one end of every carrier. The server has one version of each generated schema, and the caller has
- * the other. It only uses what release 0.2.0 has.
+ * the other. It also has to run with the last release.
  */
 import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import * as Channel from "@gc/core/Channel"
@@ -34,14 +34,10 @@ import { pairOf, type Trial } from "./pairs.ts"
 import type { Job } from "./processes.ts"
 import { type Arrival, hasInfinity, judge, mustArrive, noResults, show } from "./verdicts.ts"
 
-const { address, database, firstSeed, hasEqualSchemas, maxValues, pairs, skipped }: Job = JSON.parse(
-  process.argv[2] ?? ""
-)
+const { address, database, firstSeed, maxValues, pairs, released }: Job = JSON.parse(process.argv[2] ?? "")
 const server = "server@127.0.0.1"
 
-const trials = Array.from({ length: pairs }, (_, index) => pairOf(firstSeed + index))
-  .flat()
-  .map((trial): Trial => (hasEqualSchemas ? { ...trial, reader: trial.writer } : trial))
+const trials = Array.from({ length: pairs }, (_, index) => pairOf(firstSeed + index)).flat()
 
 const Which = { n: Schema.Int }
 
@@ -156,7 +152,6 @@ const measure = Effect.fnUntraced(function* <R>(
   carrier: string,
   send: (index: number, n: number, trial: Trial) => Effect.Effect<unknown, unknown, R>
 ) {
-  if (skipped.includes(carrier)) return
   for (const [index, trial] of trials.entries()) {
     for (const [n, value] of trial.values.slice(0, maxValues).entries()) {
       if (carrier === "channel" && hasInfinity(value)) continue
@@ -220,8 +215,12 @@ const call = Effect.gen(function* () {
   yield* (yield* Cluster.Cluster).awaitMembers(2)
   const group = RpcGroup.make(...rpcsOf(calling))
   yield* measureCalls("ClusterRpc", (yield* ClusterRpc.makeClients("group", group)).any)
-  const protocol = yield* (yield* ClusterRpc.makeProtocols("protocol")).to(NodeName.make(server))
-  yield* measureCalls("protocol", yield* Effect.provideService(RpcClient.make(group), RpcClient.Protocol, protocol))
+  // The last release doesn't have this module.
+  if (released !== "caller") {
+    const { makeProtocols } = yield* Effect.promise(() => import("@gc/rpc/unstable/Protocols"))
+    const protocol = yield* (yield* makeProtocols("protocol")).to(NodeName.make(server))
+    yield* measureCalls("protocol", yield* Effect.provideService(RpcClient.make(group), RpcClient.Protocol, protocol))
+  }
   yield* measureCalls("Procedures", (yield* Procedures.makeClients(group)).any)
   yield* measureMessages
   yield* Effect.provide(

@@ -1,6 +1,6 @@
 /** Sends values through every carrier. The two nodes are separate processes, because those in one process share their shapes. */
 import { Child, node } from "@gc/harness/Child"
-import { type Release, unpackReleased } from "@gc/harness/released"
+import { unpackReleased } from "@gc/harness/lastRelease"
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -11,30 +11,25 @@ export interface Options {
   readonly pairs: number
   /** How many values each direction of a pair sends on each carrier. Default: all. */
   readonly maxValues?: number
-  /** The releases of the two nodes. Default: this commit. */
-  readonly caller?: Release | undefined
-  readonly server?: Release | undefined
-  readonly hasEqualSchemas?: boolean
+  /** The node that runs the last release. Default: both run this commit. */
+  readonly released?: "caller" | "server"
 }
 
 /** The argument of `app.ts`. Only the caller gets the server's address. */
 export interface Job extends Options {
   readonly database: string
-  readonly skipped: ReadonlyArray<string>
   readonly address?: string
 }
 
 export const tryCarriers = async (options: Options): Promise<Results> => {
   const folder = mkdtempSync(join(tmpdir(), "gc-schemas-"))
   const children: Array<Child> = []
-  // A persisted stream from a runner of 0.2.0 can hang.
-  const skipped = options.server === undefined ? [] : ["persisted entity chunk"]
   const start = async (name: "caller" | "server", more?: Pick<Job, "address">): Promise<Child> => {
-    const release = options[name]
-    if (release !== undefined) await unpackReleased(release)
-    const job: Job = { ...options, ...more, database: join(folder, "messages.sqlite"), skipped }
+    const isReleased = options.released === name
+    if (isReleased) await unpackReleased()
+    const job: Job = { ...options, ...more, database: join(folder, "messages.sqlite") }
     const command = node(new URL("start.ts", import.meta.url), JSON.stringify(job))
-    const child = new Child(command, { name, env: { RELEASE: release ?? "" } })
+    const child = new Child(command, { name, env: { RELEASED: isReleased ? "1" : "" } })
     children.push(child)
     return child
   }

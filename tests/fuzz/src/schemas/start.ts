@@ -1,12 +1,11 @@
-/** Runs `app.ts` with the packages of the release that `RELEASE` names, if any. */
-import { folderOf, type Release } from "@gc/harness/released"
+/** Runs `app.ts` with the packages of the last release if `RELEASED` is 1, and otherwise with those of this commit. */
+import { releasedFolder } from "@gc/harness/lastRelease"
 import { registerHooks } from "node:module"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 
-const release = process.env["RELEASE"] as Release | "" | undefined
-if (release !== undefined && release !== "") {
-  const parentURL = pathToFileURL(join(folderOf(release), "index.js")).href
+if (process.env["RELEASED"] === "1") {
+  const parentURL = pathToFileURL(join(releasedFolder, "index.js")).href
   registerHooks({
     resolve: (specifier, context, next) =>
       next(specifier, specifier.startsWith("@gc/") ? { ...context, parentURL } : context)
