@@ -15,7 +15,7 @@ const Cart = Entity.make("Cart", [
 ])
 
 /** Carts that run on a node. */
-export const cartsOf = (node: TestNode) =>
+const cartsOf = (node: TestNode) =>
   Cart.toLayer(
     Effect.sync(() => {
       let things = 0
