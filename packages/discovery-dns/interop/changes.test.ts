@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import type * as Discovery from "@gc/core/Discovery"
 import * as Dns from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import { runSource } from "@gc/harness/discovery"
 import { freePort } from "@gc/harness/ports"
 import { markdownTable } from "@gc/harness/table"
@@ -68,7 +69,7 @@ describe.each(labs)("DNS discovery against $name", ({ open }) => {
     it.live(`finds all changed records at the next lookup with a TTL of ${ttl} s`, () =>
       Effect.gen(function* () {
         const lab = yield* open(zone(["10.0.0.1", "10.0.0.2"], ttl))
-        const resolver = yield* Dns.Resolver.make({ servers: [lab.address] })
+        const resolver = yield* Resolver.make({ servers: [lab.address] })
         assert.strictEqual((yield* resolver.resolve("web.shop.test", "A")).ttl, ttl)
         const lookups = yield* watch([lab.address])
         yield* lookups.until(peers(before))

@@ -1,5 +1,5 @@
 /** Serves DNS at `fe80::53%lan0`, queries that server by the number of its interface, and prints the outcome. */
-import { Resolver } from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import { a, answer, dnsServer } from "@gc/harness/dnsServer"
 import * as Effect from "effect/Effect"
 

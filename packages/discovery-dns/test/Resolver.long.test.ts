@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Resolver } from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import { a, aaaa, answer, cname, failing, message, dnsServer, silent, srv, zone } from "@gc/harness/dnsServer"
 import { until } from "@gc/harness/until"
 import { zeroPatterns } from "@gc/harness/zeroPatterns"

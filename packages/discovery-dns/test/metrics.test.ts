@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Resolver } from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import { a, answer, message, dnsServer, silent } from "@gc/harness/dnsServer"
 import { TRUNCATED_RESPONSE } from "dns-packet"
 import * as Effect from "effect/Effect"

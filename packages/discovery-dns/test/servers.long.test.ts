@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Resolver } from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import {
   a,
   aaaa,
@@ -363,7 +363,7 @@ describe("options", () => {
   ] as const)("%o are refused", ([options, option, says]) =>
     Effect.gen(function* () {
       const error = yield* Effect.flip(Resolver.make(options as unknown as Resolver.Options))
-      assert.strictEqual(error.option, option)
+      assert.include(error.message, `"${option}"`)
       assert.include(error.message, says)
     })
   )

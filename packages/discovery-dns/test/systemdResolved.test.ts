@@ -1,5 +1,5 @@
 import { assert, beforeEach, describe, it } from "@effect/vitest"
-import { Resolver } from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import { answer, dnsServer } from "@gc/harness/dnsServer"
 import * as Effect from "effect/Effect"
 

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Epmd from "@gc/discovery-epmd"
-import { Client, Daemon } from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { start } from "@gc/harness/start"

@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Client, Daemon } from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import type { EpmdError } from "../src/EpmdError.ts"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -12,7 +13,7 @@ import { freePort, namesAt } from "./processes.ts"
 
 const host = "127.0.0.1"
 
-const reasonOf = <A, R>(request: Effect.Effect<A, Client.EpmdError, R>) =>
+const reasonOf = <A, R>(request: Effect.Effect<A, EpmdError, R>) =>
   Effect.map(Effect.flip(request), ({ reason }) => reason._tag)
 
 describe("a registration", () => {
@@ -117,8 +118,8 @@ describe("an epmd", () => {
   it.live("is reported as Malformed if it lists more than 4,096 names", () =>
     Effect.gen(function* () {
       const epmd = yield* fakeEpmd
-      epmd.listed = Array.from({ length: Client.maxNames }, (_, index) => entryOf(`n${index}`, 1))
-      assert.lengthOf(yield* Client.names(host, { port: epmd.port }), Client.maxNames)
+      epmd.listed = Array.from({ length: 4096 }, (_, index) => entryOf(`n${index}`, 1))
+      assert.lengthOf(yield* Client.names(host, { port: epmd.port }), 4096)
       epmd.listed = [...epmd.listed, entryOf("more", 1)]
       assert.strictEqual(yield* reasonOf(Client.names(host, { port: epmd.port })), "Malformed")
     })

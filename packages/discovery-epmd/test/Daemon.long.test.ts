@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Client, Daemon } from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import type { Options as DaemonOptions } from "../src/Daemon.ts"
 import { until } from "@gc/harness/until"
 import * as ConfigProvider from "effect/ConfigProvider"
 import * as Effect from "effect/Effect"
@@ -156,7 +157,7 @@ describe("the daemon", () => {
 })
 
 describe("ERL_EPMD_ADDRESS", () => {
-  const serveWith = (addresses: string, options: Daemon.Options = {}) =>
+  const serveWith = (addresses: string, options: DaemonOptions = {}) =>
     Effect.provide(
       Daemon.serve({ port: 0, ...options }),
       ConfigProvider.layer(ConfigProvider.fromEnv({ env: { ERL_EPMD_ADDRESS: addresses } }))

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
-import { Client, Daemon } from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
 import * as Effect from "effect/Effect"
 import { Expansion, isLimited } from "../src/internal/expansion.ts"
 

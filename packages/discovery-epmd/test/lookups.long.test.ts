@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
 import * as Epmd from "@gc/discovery-epmd"
-import { Client, Daemon } from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
 import { logTo } from "@gc/harness/logs"
 import { until } from "@gc/harness/until"
 import * as Duration from "effect/Duration"

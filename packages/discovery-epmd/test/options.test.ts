@@ -1,7 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Discovery } from "@gc/core/Discovery"
 import * as Epmd from "@gc/discovery-epmd"
-import { Client, Daemon } from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import type { Options as DaemonOptions } from "../src/Daemon.ts"
+import type { EpmdError } from "../src/EpmdError.ts"
 import { until } from "@gc/harness/until"
 import * as Config from "effect/Config"
 import * as ConfigProvider from "effect/ConfigProvider"
@@ -60,9 +62,7 @@ describe("a wrong option", () => {
     Effect.gen(function* () {
       const { port } = yield* Daemon.serve({ host: "127.0.0.1", port: 0 })
       const register = (node: object) => Client.register(node as Client.Node, "127.0.0.1", { port })
-      const cases: ReadonlyArray<
-        readonly [request: Effect.Effect<unknown, Client.EpmdError, Scope.Scope>, says: string]
-      > = [
+      const cases: ReadonlyArray<readonly [request: Effect.Effect<unknown, EpmdError, Scope.Scope>, says: string]> = [
         [Client.names("127.0.0.1", { port: 70_000 }), 'option "port" is 70000: expected an integer'],
         [Client.names("127.0.0.1", { port: Number.NaN }), 'option "port" is NaN'],
         [Client.names("127.0.0.1", { timeout: "soon" as "1 second" }), 'option "timeout" is "soon"'],
@@ -81,7 +81,7 @@ describe("a wrong option", () => {
           Daemon.serve({ port: 0, idleTimeout: "25 hours" }),
           'option "idleTimeout" is "25 hours": expected a positive duration'
         ],
-        [Daemon.serve({ port: 0, names: 1 } as Daemon.Options), 'option "names" is unknown']
+        [Daemon.serve({ port: 0, names: 1 } as DaemonOptions), 'option "names" is unknown']
       ]
       for (const [request, says] of cases) {
         const { message, reason } = yield* Effect.flip(request)
@@ -98,7 +98,7 @@ describe("a wrong option", () => {
         [{ fallbackPort: 70_000 }, 'option "fallbackPort"'],
         [{ timeout: "x" }, 'option "timeout" is "x"']
       ] as const) {
-        const { message } = yield* Effect.flip(Epmd.makeResolver(options as Epmd.ResolverOptions))
+        const { message } = yield* Effect.flip(Layer.build(Epmd.layerResolver(options as Epmd.ResolverOptions)))
         assert.isTrue(message.startsWith(`discovery epmd: ${says}`), message)
       }
     })

@@ -5,11 +5,9 @@ import * as Discovery from "@gc/core/Discovery"
 import { NameResolver } from "@gc/core/NameResolver"
 import * as NodeName from "@gc/core/NodeName"
 import * as Epmd from "@gc/discovery-epmd"
-import { Client, Daemon } from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
 import { TestConfiguration } from "@gc/testkit"
 import { until } from "@gc/harness/until"
-import * as Config from "effect/Config"
-import * as ConfigProvider from "effect/ConfigProvider"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -128,11 +126,6 @@ describe("resolver.epmd in a configuration file", () => {
       const { resolver } = yield* TestConfiguration.fromFile(plugins, { resolver: { epmd: entry } })
       assert.isDefined(resolver)
       assert.deepStrictEqual(yield* Effect.provide(resolved, resolver!.layer), ["tcp://127.0.0.1:5002"])
-      const env = { GC_EPMD: String(port) }
-      const layer = Epmd.layerResolverConfig({ port: Config.Port("GC_EPMD") }).pipe(
-        Layer.provide(ConfigProvider.layer(ConfigProvider.fromEnv({ env })))
-      )
-      assert.deepStrictEqual(yield* Effect.provide(resolved, layer), ["tcp://127.0.0.1:5002"])
     })
   )
 

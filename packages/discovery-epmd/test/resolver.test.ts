@@ -3,7 +3,7 @@ import * as Address from "@gc/core/Address"
 import { NameResolver } from "@gc/core/NameResolver"
 import * as NodeName from "@gc/core/NodeName"
 import * as Epmd from "@gc/discovery-epmd"
-import { Client, Daemon } from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
 import * as Effect from "effect/Effect"
 import { freePort } from "./processes.ts"
 

@@ -1,5 +1,5 @@
 import * as Address from "@gc/core/Address"
-import { Resolver } from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import * as Static from "@gc/discovery-static"
 import * as Effect from "effect/Effect"
 import { inspect } from "node:util"

@@ -1,6 +1,6 @@
 import type { LookupFailed } from "@gc/core/Discovery"
 import * as Effect from "effect/Effect"
-import type { Answer } from "../Resolver.ts"
+import type { Answer } from "./resolver/answers.ts"
 import { type Endpoints, lowestTtl, type Resolve, resolveAll } from "./endpoints.ts"
 import { literal } from "./resolver/names.ts"
 

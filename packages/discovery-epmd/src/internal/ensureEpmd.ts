@@ -7,8 +7,10 @@ import * as Exit from "effect/Exit"
 import * as Result from "effect/Result"
 import * as Schedule from "effect/Schedule"
 import * as Scope from "effect/Scope"
-import * as Client from "../Client.ts"
-import * as Daemon from "../Daemon.ts"
+import type { Options as DaemonOptions } from "../Daemon.ts"
+import type { EpmdError } from "../EpmdError.ts"
+import * as Client from "./client.ts"
+import * as Daemon from "./daemon/serve.ts"
 import type { Entry } from "./codec.ts"
 import { Expansion, isLimited, ownAddresses, ownHosts } from "./expansion.ts"
 import { isGcNode, parse } from "./extra.ts"
@@ -16,11 +18,11 @@ import { environmentAddresses, type Settings } from "./settings.ts"
 import { isErlangInstalled, startErlangEpmd } from "./startErlangEpmd.ts"
 
 /** Whether the connection was refused: no program listens at the port. */
-export const isRefused = ({ reason }: Client.EpmdError): boolean =>
+export const isRefused = ({ reason }: EpmdError): boolean =>
   reason._tag === "Unreachable" && reason.code === "ECONNREFUSED"
 
 /** Returns whether anything listens on the port of this host. Fails if that cannot be determined. */
-const isRunning = ({ port, timeout }: Settings): Effect.Effect<boolean, Client.EpmdError> =>
+const isRunning = ({ port, timeout }: Settings): Effect.Effect<boolean, EpmdError> =>
   Client.names("127.0.0.1", { port, timeout }).pipe(
     Effect.as(true),
     Effect.catchIf(isRefused, () => Effect.succeed(false)),
@@ -58,7 +60,7 @@ const hostsOfNode = ({ hosts, needsAddress }: Settings, self: LocalNode | undefi
 const serve = Effect.fnUntraced(function* (
   settings: Settings,
   self: LocalNode | undefined,
-  options: Daemon.Options,
+  options: DaemonOptions,
   replacesErlang: boolean
 ) {
   const { needsAddress, port } = settings
@@ -82,7 +84,7 @@ const serve = Effect.fnUntraced(function* (
  * adds one: it would outlive this node, and keep later nodes with other addresses from connecting.
  */
 export const ensureEpmd = Effect.fnUntraced(
-  function* (settings: Settings, self?: LocalNode): Effect.fn.Return<void, Client.EpmdError, Scope.Scope> {
+  function* (settings: Settings, self?: LocalNode): Effect.fn.Return<void, EpmdError, Scope.Scope> {
     const { daemon, needsAddress, port, prefersErlang } = settings
     if (daemon === undefined || (yield* isRunning(settings))) return
     const given = yield* Effect.result(environmentAddresses)

@@ -3,7 +3,8 @@ import { fromHost, type NameResolver, NameResolveError } from "@gc/core/NameReso
 import * as NodeName from "@gc/core/NodeName"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
-import * as Client from "../Client.ts"
+import type { EpmdError } from "../EpmdError.ts"
+import * as Client from "./client.ts"
 import { epmdHostOf } from "./epmdHost.ts"
 import { addressFrom, parse } from "./extra.ts"
 import type { ResolverSettings } from "./settings.ts"
@@ -13,7 +14,7 @@ export const makeNameResolver = ({ fallbackPort, port, timeout }: ResolverSettin
   const lookUp = Effect.fnUntraced(function* (
     name: NodeName.NodeName,
     protocols: ReadonlyArray<string>
-  ): Effect.fn.Return<ReadonlyArray<Address.Address>, NameResolveError | Client.EpmdError> {
+  ): Effect.fn.Return<ReadonlyArray<Address.Address>, NameResolveError | EpmdError> {
     const basename = NodeName.basename(name)
     const { host } = yield* epmdHostOf(NodeName.host(name))
     const epmd = `the epmd at ${host}:${port}`

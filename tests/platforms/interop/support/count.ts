@@ -1,5 +1,5 @@
 /** A program that prints the number of SRV records of a name: `node count.ts SERVER NAME`. */
-import { Resolver } from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import * as Effect from "effect/Effect"
 
 const [server = "", name = ""] = process.argv.slice(2)

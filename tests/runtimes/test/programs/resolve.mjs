@@ -1,5 +1,5 @@
 // Prints the AAAA records of a name, one on each line: `resolve.mjs SERVER NAME`.
-import { Resolver } from "@gc/discovery-dns"
+import * as Resolver from "@gc/discovery-dns/unstable/Resolver"
 import * as Effect from "effect/Effect"
 
 const [server, name] = process.argv.slice(2)

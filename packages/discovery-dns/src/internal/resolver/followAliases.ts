@@ -1,6 +1,6 @@
 import * as Effect from "effect/Effect"
 import { AliasesEndless, type ResolveReason } from "../../ResolveError.ts"
-import type { RecordType } from "../../Resolver.ts"
+import type { RecordType } from "./answers.ts"
 import { type Question, rcodes, type ResourceRecord } from "./message.ts"
 import { canonical } from "./names.ts"
 import type { ServerResponse } from "./queryServer.ts"
