@@ -21,9 +21,8 @@ export const overCap = (state: NodeState): string | undefined => {
   if (state.unlinkedTargets.size > state.targets.size) return "unlinkedTargets"
   if (state.reports.size > limits.knownLists) return "reports"
   if (state.bindings.size > limits.bindings) return "bindings"
-  // The nodes of release 0.1.0 lack these two.
-  if (state.formerBindings?.size > limits.bindings) return "formerBindings"
-  if (state.answers?.size > limits.bindings) return "answers"
+  if (state.formerBindings.size > limits.bindings) return "formerBindings"
+  if (state.answers.size > limits.bindings) return "answers"
   if (state.avoided.size > limits.avoided) return "avoided"
   if (state.checks.size > limits.members) return "checks"
   if (state.knockProbes.size > limits.knockProbes) return "knockProbes"
@@ -80,8 +79,7 @@ const auditMembers = ({ current, liveCount, members, nameByInstance, phase }: No
     if (nameByInstance.get(member.instance) !== member.name)
       return `the instance of ${member.name} belongs to another name`
     if (isLive(member)) found++
-    const isNoticed =
-      !member.isInRing || member.replyDueSince !== undefined || canBeProbed(member, current.get(member.name))
+    const isNoticed = member.replyDueSince !== undefined || canBeProbed(member, current.get(member.name))
     if (isLive(member) && !isNoticed && phase !== "leaving") {
       return `${member.name} could fall silent without being noticed`
     }

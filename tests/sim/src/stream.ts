@@ -242,7 +242,6 @@ const sizeOf = (message: Message): number => {
     case "Vouch":
       return record + 10
     case "PeersDigest":
-    case "Suspect":
       return record + 17
     case "MorePeers":
     case "Peers":

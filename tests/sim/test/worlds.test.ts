@@ -6,7 +6,7 @@ import { play } from "../src/worlds/play.ts"
 import { limits } from "../src/worlds/promise.ts"
 
 describe("the manual's promise that a cluster heals after faults", () => {
-  // The quick tests also run in a clone without the history, which holds the code of release 0.1.0.
+  // The quick tests also run in a clone without the history, which holds the code of the last release.
   const plans = upTo(12)
     .map((index) => generate(index + 1, 6))
     .filter((plan) => !hasFault(plan, "released"))
@@ -16,7 +16,7 @@ describe("the manual's promise that a cluster heals after faults", () => {
   })
 
   it.each(Object.entries(limits))("includes the wording of the simulator's limit '%s'", (_, words) => {
-    const manual = ["reference/membership.md", "internals/protocol.md", "../CHANGELOG.md"]
+    const manual = ["reference/membership.md", "internals/protocol.md"]
       .map((page) => readFileSync(new URL(`../../../docs/${page}`, import.meta.url), "utf8"))
       .join("\n")
     expect(manual.replaceAll(/\s+/g, " ")).toContain(words)

@@ -180,13 +180,12 @@ export const faultsFor = (detector: Detector): ReadonlyArray<Scenario> =>
 
 const mixed: Scenario = {
   name: "mixed-quick",
-  title: "nodes with quick, with lan and of a release: none is down after 3 s without network unless both have quick",
+  title: "nodes with quick and with lan: none is down after 3 s without network unless both have quick",
   measurements: () => [{ name: "Down", max: 6_600 }, ...noDown(), noEarlyDown],
   plan,
   run: (run) => {
     const { world } = run
     const isQuick = (index: number): boolean => index % 5 > 1
-    world.isOlderRelease = ({ index }) => index % 5 === 0
     world.figuresOf = ({ index }) => (isQuick(index) ? presets.quick : presets.lan)
     run.form()
     for (const { index } of run.pick(5)) {

@@ -29,19 +29,17 @@ const proxy: Scenario = {
   }
 }
 
-/** Nodes without a ring are judged by their silence alone, all others after a probe. */
-const pause = (name: string, isOlderRelease: boolean): Scenario => ({
-  name,
-  title: `a node pauses for 30 s${isOlderRelease ? ", without a ring" : ""}: the others publish one Down and one Up, the node itself nothing`,
+const pause: Scenario = {
+  name: "pause",
+  title: "a node pauses for 30 s: the others publish one Down and one Up, the node itself nothing",
   measurements: () => [
     { name: "Up after", max: 2_000 },
     { name: "Down by the paused node", total: 0 },
     { name: "Suspected by the paused node", total: 0 },
     { name: "Down of others", total: 0 }
   ],
-  plan: isOlderRelease ? sparse : usual,
+  plan: usual,
   run: (run) => {
-    run.world.isOlderRelease = () => isOlderRelease
     run.form()
     const [host] = run.pick(1)
     if (host?.node === undefined) return
@@ -64,7 +62,7 @@ const pause = (name: string, isOlderRelease: boolean): Scenario => ({
     run.countFalse("Down of others", "Down")
     run.quiet()
   }
-})
+}
 
 const blocked: Scenario = {
   name: "blocked",
@@ -276,8 +274,7 @@ const twin = (name: string, clockOffset: number): Scenario => ({
 
 export const links: ReadonlyArray<Scenario> = [
   proxy,
-  pause("pause", false),
-  pause("pause-released", true),
+  pause,
   blocked,
   oneWay("one-way", true),
   oneWay("one-way-open", false),

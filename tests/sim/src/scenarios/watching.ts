@@ -110,35 +110,6 @@ const cutOff: Scenario = {
   }
 }
 
-const mixed: Scenario = {
-  name: "mixed",
-  title: "half of the nodes are of a release without a ring; one of each dies silently: every survivor's Down",
-  measurements: () => [
-    { name: "Down", p99: 6_600 },
-    { name: "false Down", total: 0 },
-    { name: "Suspected before", total: 0 }
-  ],
-  plan: small,
-  run: (run) => {
-    run.world.isOlderRelease = ({ index }) => index % 2 === 0
-    run.form()
-    run.now(() => run.world.runFor(30_000))
-    run.countFalse("Suspected before", "Suspected")
-    for (const released of [0, 1]) {
-      const victims = run
-        .pick(run.size)
-        .filter(({ index }) => index % 2 === released)
-        .slice(0, 1)
-      lose(run, victims)
-      run.world.runFor(12_000)
-      expectDown(run, victims)
-      run.world.network.heal()
-      for (const victim of victims) run.world.start(victim)
-      run.quiet()
-    }
-  }
-}
-
 const afterPause: Scenario = {
   name: "death-after-pause",
   title: "a machine with 8 nodes pauses for 3 s, and a second later another node dies silently: every survivor's Down",
@@ -160,4 +131,4 @@ const afterPause: Scenario = {
   }
 }
 
-export const watching: ReadonlyArray<Scenario> = [pair, block, afterPause, cutOff, mixed]
+export const watching: ReadonlyArray<Scenario> = [pair, block, afterPause, cutOff]

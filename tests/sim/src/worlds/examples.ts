@@ -35,7 +35,7 @@ const redialAtFirewall: Plan = world(
   ...upTo(10).map((index): Fault => ({ kind: "reset", at: 103_447 + index * 30_000, hosts: [1] }))
 )
 
-const resetBesideOldWitnesses = (seed: number): Plan =>
+const resetBesideReleasedWitnesses = (seed: number): Plan =>
   withoutExchange({
     ...world(seed, 6, balancer, { kind: "released", at: 0, hosts: [1, 4] }, { kind: "reset", at: 2_584, hosts: [5] }),
     sources: [
@@ -79,7 +79,7 @@ export const examples: Readonly<Record<string, Plan>> = {
       { kind: "power-loss", at: 45_639, hosts: [5, 7], lasts: 0, back: "never" }
     )
   ),
-  "a silent death for which a busy node of release 0.1.0 keeps vouching": {
+  "a silent death beside a busy witness of the last release": {
     ...world(
       4_000_147,
       3,
@@ -216,7 +216,7 @@ export const examples: Readonly<Record<string, Plan>> = {
     ),
     detector: "wan"
   },
-  "a reset that witnesses of 0.1.0 behind a load balancer take for a crash": resetBesideOldWitnesses(12_300_001),
+  "a reset beside witnesses of the last release behind a load balancer": resetBesideReleasedWitnesses(12_300_001),
   "the same reset, if the load balancer answers while the member's own address is being dialed":
-    resetBesideOldWitnesses(16)
+    resetBesideReleasedWitnesses(16)
 }

@@ -5,7 +5,7 @@ import { Dials } from "./dials.ts"
 import type { Faults } from "./faults.ts"
 import { Knowledge } from "./knowledge.ts"
 import { missingLinks } from "./links.ts"
-import { hasFault, type Plan } from "./plan.ts"
+import type { Plan } from "./plan.ts"
 import { type Breach, type Limit, promised } from "./promise.ts"
 import { Refusals } from "./refusals.ts"
 
@@ -27,8 +27,6 @@ export class Judge {
   readonly #knowledge: Knowledge
   readonly #dials: Dials
   readonly #ghosts = new Ghosts()
-  /** When a busy node of release 0.1.0 last took each dead process for alive, and would thus vouch for it. */
-  readonly #vouchedAt = new Map<SimNode, number>()
 
   constructor(plan: Plan, world: World, faults: Faults) {
     this.#plan = plan
@@ -50,7 +48,7 @@ export class Judge {
           const what = `declares ${member.name} down as ${reason}, which it can reach`
           if (verdict === "wrong") this.report("false-down", `${nameOf(node)} ${what}`)
           else if (verdict !== "right") this.limits.add(verdict)
-        } else if (output._tag === "Dial" && !this.#knowledge.isReleased(node)) {
+        } else if (output._tag === "Dial") {
           const why = this.#dials.onDial(node, output)
           if (why !== undefined) this.report("forbidden-dial", `${nameOf(node)} dials ${output.name}, ${why}`)
         }
@@ -64,24 +62,10 @@ export class Judge {
   }
 
   checkGhosts(): void {
-    const { now } = this.#world
     for (const { age, dead, node } of this.#ghosts.find(this.#world, this.#knowledge)) {
-      const within = promised.downWithin(node.state.times)
-      const isOverdue = age >= within
-      const isReleased = this.#knowledge.isReleased(node)
-      if (
-        isReleased &&
-        hasFault(this.#plan, "busy", node.host) &&
-        this.#knowledge.lastEvent(node, dead)?.member.state === "alive"
-      )
-        this.#vouchedAt.set(dead, now)
-      const isMisled = now - (this.#vouchedAt.get(dead) ?? -Infinity) < within
-      if (isReleased || isMisled) {
-        if (isOverdue) this.limits.add(isReleased ? "released" : "vouched")
-        continue
-      }
       this.oldestGhost = Math.max(this.oldestGhost, age)
-      if (isOverdue) this.report("ghost", `${nameOf(node)} still counts the dead ${nameOf(dead)} as a member`)
+      if (age >= promised.downWithin(node.state.times))
+        this.report("ghost", `${nameOf(node)} still counts the dead ${nameOf(dead)} as a member`)
     }
   }
 

@@ -12,8 +12,6 @@ const [handshakeTimeout, turns, slowestTurn] = [5_000, 4, 1_000]
 /** Which nodes of a world know each other in the sense of the promise, and which limit applies to those that don't. */
 export class Knowledge {
   readonly #experiences = new Map<SimNode, Experience>()
-  /** The members that each node of release 0.1.0 has disconnected by mistake, and hasn't met again. */
-  readonly #expelled = new Map<SimNode, Set<string>>()
   readonly #plan: Plan
   readonly #world: World
   readonly #faults: Faults
@@ -32,25 +30,11 @@ export class Knowledge {
 
   record(node: SimNode, input: Input, outputs: ReadonlyArray<Output>): void {
     this.of(node).record(input, outputs, this.#world.now)
-    if (this.#plan.options !== "disconnect" || input._tag === "Disconnect" || !this.isReleased(node)) return
-    const expelled = this.#expelled.get(node) ?? new Set()
-    this.#expelled.set(node, expelled)
-    for (const { event } of outputs.filter((output) => output._tag === "Event")) {
-      if (event._tag === "Up") expelled.delete(event.member.name)
-      if (event._tag !== "Down" || event.reason !== "disconnected") continue
-      const other = this.#world.nodeOf(event.member.instance) as SimNode
-      const isReused = this.#faults.addresses.some((all, host) => host !== other.host && all.has(other.address))
-      if (isReused && this.lists(node, other)) expelled.add(event.member.name)
-    }
   }
 
   /** The last event of a node about the name of another. */
   lastEvent(node: SimNode, other: SimNode): Seen | undefined {
     return this.of(node).events.get(other.state.self.name)
-  }
-
-  isReleased({ host }: SimNode): boolean {
-    return hasFault(this.#plan, "released", host)
   }
 
   /** Whether both nodes use the same connection, and have told their programs. */
@@ -67,8 +51,8 @@ export class Knowledge {
     const experience = this.of(node)
     if (experience.listsNow(other.address, other.state.self.name)) return true
     if (this.#plan.options === "no-exchange") return this.#listsFormerAddress(node, other)
-    // Nodes find each other behind a load balancer soon after their start, and released ones don't look.
-    return this.#plan.options === "default" && !this.isReleased(other) && experience.listsNow(balancerAddress)
+    // Nodes find each other behind a load balancer soon after their start.
+    return this.#plan.options === "default" && experience.listsNow(balancerAddress)
   }
 
   /** Whether discovery lists an address that only this other node has had, and the node has learnt its new one. */
@@ -87,12 +71,9 @@ export class Knowledge {
   obstacle(node: SimNode, other: SimNode): Limit | undefined {
     if (this.#plan.options === "infinity") return "infinity"
     if (this.#faults.parted(node.host, other.host)?.isMended === false) return "disconnected"
-    const hasExpelled = (one: SimNode, { state }: SimNode) => this.#expelled.get(one)?.has(state.self.name) === true
-    if (hasExpelled(node, other) || hasExpelled(other, node)) return "expelled"
     if (hasFault(this.#plan, "firewalled", other.host)) return "undialable"
     const isListed = this.of(node).listsNow(other.address, other.state.self.name)
     if (hasFault(this.#plan, "unadvertised", other.host) && !isListed) return "undialable"
-    if (this.isReleased(node)) return "released"
     const [own, others] = [node, other].map(({ host }) => this.#faults.busy.get(host))
     if (own !== undefined && others !== undefined && own.blocks + others.blocks > slowestTurn) return "busy"
     // With its jitter, a packet takes up to twice the latency in each direction.
