@@ -1,6 +1,6 @@
 import { Child, node } from "@gc/harness/Child"
 import { freePorts } from "@gc/harness/ports"
-import { folderOf, unpackReleased } from "@gc/harness/released"
+import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { join } from "node:path"
 import { afterAll, assert, beforeAll, describe, it } from "vitest"
 import { cookie, writeFile } from "./doctor/clusters.ts"
@@ -17,7 +17,7 @@ const escape = "\u001b[2J\u009b"
 /** Starts a node of the last release, with metadata that looks like a presence, and the participants a and b. */
 beforeAll(async () => {
   place = await Place.make()
-  await unpackReleased("0.0.2")
+  await unpackReleased()
   ports = await freePorts(3)
   const [seed = 0, a = 0, b = 0] = ports
   writeFile(place, "old", {
@@ -27,7 +27,7 @@ beforeAll(async () => {
     transport: { tcp: { host: "127.0.0.1", port: seed } },
     metadata: { "presence.similar": "1 7" }
   })
-  const bin = join(folderOf("0.0.2"), "packages/cli/src/bin.ts")
+  const bin = join(releasedFolder, "packages/cli/src/bin.ts")
   released = new Child(node(bin, "start", "--json", "--config", "old.json"), { cwd: place.folder, name: "old" })
   children.push(released)
   const start = (name: string, port: number, presences: Options["presences"]) => {
@@ -62,7 +62,7 @@ const run = async (via: number, ...args: ReadonlyArray<string>) => {
 }
 
 describe("gcluster presence", () => {
-  it("lists the presences through a node of an older release, and fails for one that it cannot count", async () => {
+  it("lists the presences through a node of the last release, and fails for one that it cannot count", async () => {
     const { code, lines, stderr } = await run(0, "presence")
     // If a is suspected on a busy machine, b is queried first.
     assert.deepStrictEqual(lines.with(1, lines[1]?.replace("b@", "a@") ?? ""), [
@@ -71,10 +71,7 @@ describe("gcluster presence", () => {
       "similar   1        ?",
       "workers   1        0        b@127.0.0.1"
     ])
-    assert.match(
-      stderr,
-      /^gcluster: cannot count the entries of similar: old@127\.0\.0\.1: .*upgrade gc on the older node\n$/
-    )
+    assert.match(stderr, /^gcluster: cannot count the entries of similar: old@127\.0\.0\.1: .+\n$/)
     assert.strictEqual(code, 1)
     assert.notMatch(released.stderr, /WARN.*observer/i)
   })

@@ -1,18 +1,18 @@
 import { Child, node } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
-import { folderOf, unpackReleased } from "@gc/harness/released"
+import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { hostname } from "node:os"
 import { join } from "node:path"
 import { expect, it, onTestFinished } from "vitest"
 import { cookie, writeFile } from "./doctor/clusters.ts"
 import { Place } from "./support/program.ts"
 
-it("gcluster stats shows the failing calls of a node, and nothing but its name for a node of 0.1.0", async () => {
-  const [place, port] = await Promise.all([Place.make(), freePort(), unpackReleased("0.1.0")])
+it("gcluster stats shows the failing calls of a node, and the process of a node of the last release", async () => {
+  const [place, port] = await Promise.all([Place.make(), freePort(), unpackReleased()])
   onTestFinished(() => place.close())
   const transport = { tcp: { host: "127.0.0.1", port } }
   writeFile(place, "old", { cluster: "orders", node: "old@127.0.0.1", cookie, transport })
-  const bin = join(folderOf("0.1.0"), "packages/cli/src/bin.ts")
+  const bin = join(releasedFolder, "packages/cli/src/bin.ts")
   const old = new Child(node(bin, "start", "--json", "--config", "old.json"), { cwd: place.folder, name: "old" })
   const current = new Child(node(new URL("./support/failingServer.ts", import.meta.url), cookie, String(port)))
   onTestFinished(async () => void (await Promise.all([old.kill(), current.kill()])))
@@ -32,13 +32,12 @@ it("gcluster stats shows the failing calls of a node, and nothing but its name f
       .map((line): unknown => JSON.parse(line))
   ).toMatchObject([
     { kind: "node", name: "new@127.0.0.1", process: { hostname: hostname(), script: "failingServer.ts" } },
-    { kind: "node", name: "old@127.0.0.1", process: null, busy: null, callsPerSecond: null },
+    { kind: "node", name: "old@127.0.0.1", process: { script: "bin.ts" }, callsPerSecond: 0 },
     { kind: "call", name: "call.price", servers: 1, answered: 0, failing: 1 },
     { kind: "problem", problem: "failing", name: "call.price" }
   ])
   expect(text.stdout).toContain("100% of the calls to price are failing")
-  expect(text.stderr).toBe("the rates leave out 1 of 2 nodes:\n  old@127.0.0.1: it runs gc 0.1.0 or older\n")
-  expect(json.stderr).toContain(text.stderr)
+  expect(text.stderr + json.stderr).not.toContain("leave out")
   expect(json.stdout).not.toMatch(new RegExp(`personal data|${cookie}`))
   expect(old.stderr).not.toMatch(/WARN.*observer/i)
 })

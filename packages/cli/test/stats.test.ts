@@ -29,7 +29,7 @@ const member = (name: string, hosts: ReadonlyArray<string>, more: Partial<Member
 const reportAt = (seconds: number, isBusy: boolean): Activity => {
   const [answered, failed, published] = [20 * seconds, seconds, 115 * seconds]
   const price = { name: "call.price", isServed: true, answered, failed, cancelled: 0, unserved: 0, running: 2 }
-  const chat = { name: "chat", published, received: 0, dropped: 0, overflowed: 3 * seconds, gaps: 0 }
+  const chat = { name: "chat", published, received: 0, dropped: 0, overflowed: 3 * seconds, invalid: 0, gaps: 0 }
   return {
     _tag: "Activity",
     at: seconds * 1_000,
@@ -41,7 +41,11 @@ const reportAt = (seconds: number, isBusy: boolean): Activity => {
     busyTime: 830 * seconds,
     stalledTime: 0,
     calls: isBusy ? [{ ...price, time: 34 * (answered + failed) }] : [],
-    topics: isBusy ? [{ ...chat, subscriptions: 1, queuedBytes: 0 }] : []
+    topics: isBusy ? [{ ...chat, subscriptions: 1, queuedBytes: 0 }] : [],
+    discarded: [],
+    failingJobs: [],
+    contested: [],
+    faults: []
   }
 }
 
@@ -58,7 +62,6 @@ const measured = Effect.fnUntraced(function* (members: ReadonlyArray<Member>, re
       return Stream.fail(new ConnectError({ peer: host, reason: "failed", detail: "no response within 5000 ms" }))
     }
     if (host === "silent") return Stream.never
-    if (host === "old") return Stream.concat(Stream.make({ _tag: "NoActivity" }), Stream.never)
     if (host === "frozen") return Stream.concat(Stream.make({ _tag: "Synced" }), Stream.never)
     return Stream.map(Stream.zipWithIndex(Stream.tick("2 seconds")), ([, index]) =>
       reportAt(2 * index, host === "busy")
@@ -71,7 +74,7 @@ const measured = Effect.fnUntraced(function* (members: ReadonlyArray<Member>, re
 })
 
 const mixed = measured([
-  member("b", ["old"], { appVersion: "2.4.0", metadata: { "call.price": "3", "call.tax": "3" } }),
+  member("b", ["refusing"], { appVersion: "2.4.0", metadata: { "call.price": "3", "call.tax": "3" } }),
   member("a", ["refusing", "busy"], { appVersion: "2.5.0", generation: 592_000 })
 ])
 
@@ -134,7 +137,7 @@ describe("gcluster stats", () => {
     })
   )
 
-  it.effect("lists nodes, calls, topics and problems, with ? for an older node", () =>
+  it.effect("lists nodes, calls, topics and problems, with ? for a node that it cannot reach", () =>
     Effect.gen(function* () {
       const { hint, lines } = listStats(yield* mixed, nothing, 600_000)
       assert.deepStrictEqual(lines, [
@@ -153,7 +156,7 @@ describe("gcluster stats", () => {
         "  chat dropped 12 messages in the last 4 seconds, because a subscription on a@web isn't read in time.",
         "  Speed up the loop that reads the subscription."
       ])
-      assert.strictEqual(hint, "the rates leave out 1 of 2 nodes:\n  b@web: it runs gc 0.1.0 or older")
+      assert.strictEqual(hint, "the rates leave out 1 of 2 nodes:\n  b@web: refused")
     })
   )
 
@@ -219,9 +222,9 @@ describe("gcluster stats", () => {
     })
   )
 
-  it.effect("reports a problem for a node that doesn't respond in time, but not for an older or refusing one", () =>
+  it.effect("reports a problem for a node that doesn't respond in time, but not for a refusing one", () =>
     Effect.gen(function* () {
-      const members = ["frozen", "blocked", "old", "refusing", "idle"].map((host) => member(host, [host]))
+      const members = ["frozen", "blocked", "refusing", "idle"].map((host) => member(host, [host]))
       const { lines } = listStats(yield* measured(members), nothing, 0)
       assert.deepStrictEqual(
         lines.filter((line) => line.endsWith("is not reporting")),

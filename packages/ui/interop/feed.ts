@@ -96,7 +96,6 @@ export const figures = (size: number, busyOf: (index: number) => number, at = Da
     const busy = busyOf(index + 1)
     return { name: nameOf(index + 1), busy, latest: busy, memory: 100 * 1_048_576, calls: 12, failed: 0 }
   }),
-  older: [],
   calls: [],
   topics: [],
   troubles: []

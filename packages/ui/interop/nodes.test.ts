@@ -3,7 +3,7 @@
  * page then says. The tests therefore wait for the sentences that they expect, and never rule out such a problem.
  */
 import * as Reason from "@gc/core/unstable/Reason"
-import { folderOf, unpackReleased } from "@gc/harness/released"
+import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { hostname } from "node:os"
 import { pathToFileURL } from "node:url"
 import type { Browser, Page } from "playwright-core"
@@ -75,15 +75,14 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await titled(page, "? No updates")
   })
 
-  it("shows failing calls and dropped messages beside a node of 0.1.0, by keyboard, in light and on a dark phone", async () => {
-    ;[nodes] = await Promise.all([Processes.of("good", "bad", "old"), unpackReleased("0.1.0")])
+  it("shows failing calls and dropped messages beside a node of the last release, by keyboard, in light and on a dark phone", async () => {
+    ;[nodes] = await Promise.all([Processes.of("good", "bad", "old"), unpackReleased()])
     const markup = `<img src=x onerror="document.title='taken'">`
-    const library = pathToFileURL(`${folderOf("0.1.0")}/packages/node/src/index.ts`).href
+    const library = pathToFileURL(`${releasedFolder}/packages/node/src/index.ts`).href
     nodes.start("good", { isUnnamed: true, serves: { price: "answers" } })
     nodes.start("bad", { version: "2.5.0", serves: { price: "throws" }, floods: "chat", metadata: { role: markup } })
     nodes.start("old", { library, version: "1.0.0", serves: { tax: "answers" } })
     const page = await open(browser, nodes.url)
-    await says(page, "#summary", "The figures leave out 1 node that runs gc 0.1.0 or older.")
     await says(
       page,
       "#problems",
@@ -94,10 +93,10 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
       "#problems",
       /chat dropped \d+ messages in the last \d+ seconds, because a subscription on bad isn't/
     )
-    await says(page, "#nodes tr", /^old\|1\.0\.0\|unknown\|unknown\|unknown\|\d+ (s|min)$/m)
+    await says(page, "#nodes tr", /^old\|1\.0\.0\|(?!.*unknown).*\|\d+ (s|min)$/m)
     await says(page, "#nodes button.name", hostname())
-    await says(page, "#calls tbody tr", /^price\|2\|.*%\ntax\|1\|unknown\|unknown\|unknown\|unknown$/)
-    await says(page, "#versions tr", /^1\.0\.0\|1\|.*\|unknown$/m)
+    await says(page, "#calls tbody tr", /^price\|2\|.*%\ntax\|1\|(?!.*unknown).*$/)
+    await says(page, "#versions tr", /^1\.0\.0\|1\|(?!.*unknown).*$/m)
 
     await tabTo(page, "#calls", "price")
     await page.keyboard.press("Enter")

@@ -35,9 +35,7 @@ const lines = (texts: ReadonlyArray<string | undefined>): ReadonlyArray<Part> =>
 
 const processOf = ({ known }: Shown, name: string): ReadonlyArray<Part> => {
   const process = known.processes.get(name)
-  if (process === undefined) {
-    return [known.figures.older.includes(name) ? "unknown, because it runs gc 0.1.0 or older" : "unknown"]
-  }
+  if (process === undefined) return ["unknown"]
   const { hostname, pid, runtime, script } = process
   return [
     ...(script === "" ? [] : [{ text: script }, ", "]),

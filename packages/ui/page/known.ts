@@ -35,7 +35,7 @@ export const unknown = (): Known => ({
   processes: new Map(),
   happened: [],
   starts: [],
-  figures: { at: 0, span: 0, isFlawless: false, loads: [], older: [], calls: [], topics: [], troubles: [] },
+  figures: { at: 0, span: 0, isFlawless: false, loads: [], calls: [], topics: [], troubles: [] },
   charts: new Map()
 })
 

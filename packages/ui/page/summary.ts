@@ -21,18 +21,10 @@ const aboutVersions = ({ at }: Known, { names, versions }: Judgement): ReadonlyA
 
 const aboutFigures = ({ figures }: Known, { names }: Judgement): ReadonlyArray<Part> => {
   const measured = new Set(figures.loads.map(({ name }) => name))
-  const missing = names.filter((name) => !measured.has(name))
-  const older = missing.filter((name) => figures.older.includes(name)).length
-  const quiet = missing.length - older
+  const missing = names.filter((name) => !measured.has(name)).length
   if (names.length === 0) return []
-  if (quiet === names.length) return ["Waiting for the nodes to report their activity."]
-  if (missing.length > 0) {
-    const reasons = [
-      ...(older > 0 ? [`${count(older, "node that runs", "nodes that run")} gc 0.1.0 or older`] : []),
-      ...(quiet > 0 ? [`${count(quiet, "node")} without a recent report`] : [])
-    ]
-    return [`The figures leave out ${reasons.join(", and ")}.`]
-  }
+  if (missing === names.length) return ["Waiting for the nodes to report their activity."]
+  if (missing > 0) return [`The figures leave out ${count(missing, "node")} without a recent report.`]
   return figures.isFlawless ? ["No calls are failing, and no messages are being dropped."] : []
 }
 

@@ -25,7 +25,11 @@ const report = (at: number, counts: Partial<CallCounts>, name = "rpc.search"): A
   memory: 1,
   stalledTime: 0,
   calls: [{ name, isServed: true, answered: 0, failed: 0, cancelled: 0, unserved: 0, running: 0, time: 0, ...counts }],
-  topics: []
+  topics: [],
+  discarded: [],
+  failingJobs: [],
+  contested: [],
+  faults: []
 })
 
 describe("the figures of the page", () => {
@@ -56,12 +60,11 @@ describe("the figures of the page", () => {
     assert.deepInclude(activities.measure([a], 30_000).calls[0]?.figures, { rate: 500, latest: 0 })
   })
 
-  it("include a problem for as long as a linked node's reports are overdue, unless it runs an older release", () => {
+  it("include a problem for as long as a linked node's reports are overdue", () => {
     const activities = new Activities()
-    const [a, old] = [member("a", "1.0"), member("b", "1.0")]
+    const a = member("a", "1.0")
     activities.onReport(a, report(0, {}), 0)
-    activities.onReport(old, { _tag: "NoActivity" }, 0)
-    const headlinesAt = (at: number) => activities.measure([a, old], at).troubles.map(({ headline }) => headline)
+    const headlinesAt = (at: number) => activities.measure([a], at).troubles.map(({ headline }) => headline)
     const overdue = [[{ name: "a@a" }, " is not reporting"]]
     assert.deepStrictEqual([10_000, 10_001, 90_000].map(headlinesAt), [[], overdue, overdue])
     activities.onReport(a, report(91_000, {}), 91_000)
@@ -70,12 +73,10 @@ describe("the figures of the page", () => {
     assert.deepStrictEqual(headlinesAt(120_000), [])
   })
 
-  it("list a node of an older release as a server, without figures", () => {
+  it("list a node that has not reported as a server, without figures", () => {
     const activities = new Activities()
-    const old = member("a", "1.0")
-    activities.onReport(old, { _tag: "NoActivity" }, 0)
-    const { calls, loads, older } = activities.measure([old], 0)
-    assert.deepStrictEqual([loads, older, calls], [[], ["a@a"], [{ name: "rpc.search", nodes: 1, figures: undefined }]])
+    const { calls, loads } = activities.measure([member("a", "1.0")], 0)
+    assert.deepStrictEqual([loads, calls], [[], [{ name: "rpc.search", nodes: 1, figures: undefined }]])
     assert.deepStrictEqual(activities.breakdown("rpc.search").calls, [
       { node: "a@a", isServer: true, figures: undefined }
     ])

@@ -192,10 +192,7 @@ describe("the line below the headline", () => {
     ["All run 1.0.0. No calls are failing, and no messages are being dropped.", measured("abc", { isFlawless: true })],
     ["All 3 nodes are up and see each other. All run 1.0.0.", measured("abc", { troubles: [overloaded("a")] })],
     ["2 of 3 nodes run 2.0.0, and the last one started 3 seconds ago.", { nodes, ...measured("abc") }],
-    [
-      "All run 1.0.0. The figures leave out 1 node that runs gc 0.1.0 or older, and 1 node without a recent report.",
-      measured("a", { older: ["b"] })
-    ]
+    ["All run 1.0.0. The figures leave out 2 nodes without a recent report.", measured("a")]
   ])("can be: %s", (expected, update) => assert.strictEqual(summary(cluster("abc", {}, update)), expected))
 })
 

@@ -341,7 +341,18 @@ describe("the label of a node with a generated name", () => {
     const overview = meshOf("a")
     const join = (digit: string, hostname: string, pid: number, name = `node-${digit.repeat(8)}`) => {
       const node = member(name, 1, { instance: digit.repeat(32) })
-      const report = { _tag: "Activity", at: 0, memory: 0, stalledTime: 0, calls: [], topics: [] } as const
+      const report = {
+        _tag: "Activity",
+        at: 0,
+        memory: 0,
+        stalledTime: 0,
+        calls: [],
+        topics: [],
+        discarded: [],
+        failingJobs: [],
+        contested: [],
+        faults: []
+      } as const
       overview.onEvent("a@a", { _tag: "Up", member: node }, 0)
       overview.onActivity(node, { ...report, hostname, pid, script: "", runtime: "" } satisfies Activity)
       return node

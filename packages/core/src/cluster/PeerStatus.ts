@@ -93,6 +93,6 @@ export interface PeerStatus {
   readonly nextTryAt?: number | undefined
   /** Why the node isn't trying to connect, and what would make it try again. It is only set in the `held` state. */
   readonly heldBecause?: string | undefined
-  /** Set for a lost member if a new node has joined in its place. Nodes of release 0.2.0 don't report that. */
+  /** Set for a lost member if a new node has joined in its place. */
   readonly isReplaced?: boolean | undefined
 }

@@ -10,12 +10,13 @@ const set = {
   received: 0,
   dropped: 0,
   overflowed: 0,
+  invalid: 0,
   gaps: 0,
   subscriptions: 0,
   queuedBytes: 0
 }
 const node = { at: 1, hostname: "web-1", pid: 7, script: "", runtime: "", memory: 0, stalledTime: 0 }
-const valid = { ...node, calls: [call], topics: [set] }
+const valid = { ...node, calls: [call], topics: [set], discarded: [], failingJobs: [], contested: [], faults: [] }
 
 const decode = (activity: unknown) => decodeActivity(JSON.stringify({ activity }))
 
@@ -36,7 +37,7 @@ describe("a report of activity", () => {
       failingJobs: many({}).map((row) => row.name)
     })
     expect(Buffer.byteLength(text)).toBeLessThanOrEqual(maxPayload)
-    expect(decodeActivity(text)?.topics.length).toBeGreaterThan(100)
+    expect(decodeActivity(text)?.topics.length).toBeGreaterThan(90)
   })
 
   it("is decoded without the fields that only later releases know", () => {
@@ -50,6 +51,7 @@ describe("a report of activity", () => {
     { ...valid, busyTime: "1" },
     { ...valid, hostname: 1 },
     { ...valid, calls: {} },
+    { ...valid, faults: undefined },
     { ...valid, calls: [{ ...call, failed: -1 }] },
     { ...valid, topics: [{ ...set, dropped: 1e308 }] },
     { ...valid, topics: [null] }

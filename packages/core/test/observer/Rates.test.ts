@@ -9,7 +9,16 @@ interface Totals extends Partial<Pick<Activity, "busyTime" | "stalledTime" | "me
 }
 
 const noCalls = { isServed: true, answered: 0, failed: 0, cancelled: 0, unserved: 0, running: 0, time: 0 }
-const noMessages = { published: 0, received: 0, dropped: 0, overflowed: 0, gaps: 0, subscriptions: 0, queuedBytes: 0 }
+const noMessages = {
+  published: 0,
+  received: 0,
+  dropped: 0,
+  overflowed: 0,
+  invalid: 0,
+  gaps: 0,
+  subscriptions: 0,
+  queuedBytes: 0
+}
 
 const report = (seconds: number, { call, topics, ...rest }: Totals = {}): Activity => ({
   _tag: "Activity",
@@ -23,6 +32,10 @@ const report = (seconds: number, { call, topics, ...rest }: Totals = {}): Activi
   stalledTime: 0,
   calls: call === undefined ? [] : [{ name: "call.price", ...noCalls, ...call }],
   topics: topics === undefined ? [] : [{ name: "chat", ...noMessages, ...topics }],
+  discarded: [],
+  failingJobs: [],
+  contested: [],
+  faults: [],
   ...rest
 })
 

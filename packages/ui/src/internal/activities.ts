@@ -1,5 +1,5 @@
 import type { Member } from "@gc/core/Member"
-import type { Activity, NoActivity } from "@gc/core/Observer"
+import type { Activity } from "@gc/core/Observer"
 import * as Rates from "@gc/core/unstable/Rates"
 import type { Breakdown, CallFigures, Figures, Part, TopicFigures, Trouble } from "./update.ts"
 
@@ -17,7 +17,7 @@ const roundPeriod = (period: number): number => (period >= 27_000 && period < 30
 
 const topicsPrefix = "topics."
 
-/** The recent reports of a node. There are none if it runs an older release. */
+/** The recent reports of a node. */
 interface Recent {
   readonly reports: ReadonlyArray<Activity>
   readonly receivedAt: number
@@ -88,11 +88,11 @@ export class Activities {
   #since: ReadonlyMap<string, number> = new Map()
   #measured: Rates.Figures | undefined
 
-  onReport(node: Pick<Member, "instance">, report: Activity | NoActivity, at: number): void {
+  onReport(node: Pick<Member, "instance">, report: Activity, at: number): void {
     const earlier = this.#recent.get(node.instance)?.reports ?? []
-    const reports = report._tag === "Activity" ? [...earlier, report].slice(-reportsPerPoint) : []
+    const reports = [...earlier, report].slice(-reportsPerPoint)
     this.#recent.set(node.instance, { reports, receivedAt: at })
-    if (report._tag === "Activity") this.#history.add(node, report, at)
+    this.#history.add(node, report, at)
   }
 
   /** Forgets a node's recent reports when the link to it has closed. */
@@ -115,7 +115,6 @@ export class Activities {
       loads: measured.nodes.flatMap(({ busy, callsPerSecond: calls = 0, failures: failed = 0, memory, name, period }) =>
         period === undefined ? [] : [{ name, busy, latest: latest.get(name), memory, calls, failed }]
       ),
-      older: members.filter(({ instance }) => this.#recent.get(instance)?.reports.length === 0).map(({ name }) => name),
       calls: bounded(
         measured.calls.map((row) => ({
           name: row.name,
@@ -144,8 +143,8 @@ export class Activities {
   #overdue(members: ReadonlyArray<Member>, at: number): ReadonlyMap<string, number> {
     const overdue = new Map<string, number>()
     for (const { instance, name } of members) {
-      const { receivedAt = at, reports = [] } = this.#recent.get(instance) ?? {}
-      if (reports.length > 0 && at - receivedAt > Rates.maxReportAge) overdue.set(name, at - receivedAt)
+      const receivedAt = this.#recent.get(instance)?.receivedAt ?? at
+      if (at - receivedAt > Rates.maxReportAge) overdue.set(name, at - receivedAt)
     }
     return overdue
   }

@@ -206,8 +206,6 @@ export interface Figures {
   readonly isFlawless: boolean
   /** The members whose activity is known. */
   readonly loads: ReadonlyArray<Load & { readonly name: string }>
-  /** The members that will never report, because they run release 0.1.0 or older. */
-  readonly older: ReadonlyArray<string>
   readonly calls: ReadonlyArray<Total<CallFigures>>
   readonly topics: ReadonlyArray<Total<TopicFigures>>
   readonly troubles: ReadonlyArray<Trouble>

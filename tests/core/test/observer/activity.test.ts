@@ -52,7 +52,7 @@ describe("an observer of activity", () => {
   it.effect("gets the members, and a report about the process every 2 seconds", () =>
     Effect.gen(function* () {
       const { node, observer } = yield* start()
-      const { reports, tags } = yield* collect(Observer.observeActivity(observer, peer))
+      const { reports, tags } = yield* collect(observer.observe(peer, { activity: true }))
       yield* pass(5_000)
       assert.deepStrictEqual(tags(), ["Up", "Synced", "Activity", "Activity", "Activity"])
       const [first, , last] = reports()
@@ -74,7 +74,7 @@ describe("an observer of activity", () => {
         yield* pass(1)
       }
       yield* topics.publish("secret/7", "last")
-      const { reports } = yield* collect(Observer.observeActivity(observer, peer))
+      const { reports } = yield* collect(observer.observe(peer, { activity: true }))
       yield* pass(1_500)
       const unread = yield* subscription.pipe(
         Stream.filter((event) => event._tag !== "Gap"),
@@ -115,7 +115,7 @@ describe("an observer of activity", () => {
         yield* pass(1)
         const sender = yield* node.cluster.openSender("mail")
         for (let count = 0; count < 3; count++) yield* sender.send(node.cluster.self.name, Buffer.from("no number"))
-        const { reports } = yield* collect(Observer.observeActivity(observer, peer))
+        const { reports } = yield* collect(observer.observe(peer, { activity: true }))
         yield* pass(9_000)
         assert.deepStrictEqual(reports().at(-1)?.discarded, [{ cause, channel: "mail", count: 3 }])
       })
@@ -133,7 +133,7 @@ describe("an observer of activity", () => {
       let isDown = true
       const layer = layerOf(Effect.suspend(() => (isDown ? Effect.fail("the database is down") : Effect.undefined)))
       yield* Effect.forkScoped(Effect.provideService(Layer.launch(layer), Cluster, node.cluster))
-      const { reports } = yield* collect(Observer.observeActivity(observer, peer))
+      const { reports } = yield* collect(observer.observe(peer, { activity: true }))
       yield* TestClock.adjust("100 seconds")
       assert.deepStrictEqual(reports().at(-1)?.failingJobs, ["backup"])
       isDown = false
@@ -142,17 +142,16 @@ describe("an observer of activity", () => {
     }).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
   )
 
-  it.effect("asks only once if the node doesn't know the question, and keeps watching", () =>
+  it.effect("treats an invalid report as malformed", () =>
     Effect.gen(function* () {
-      let questions = 0
       const { observer } = yield* start((frame) => {
         if (frame[0] !== types.inquire) return frame
-        questions++
         return Buffer.from([types.inquire, ...Buffer.from('{"about":"something else"}')])
       })
-      const { fiber, tags } = yield* collect(Observer.observeActivity(observer, peer))
-      yield* pass(20_000)
-      assert.deepStrictEqual([tags(), questions, fiber.pollUnsafe()], [["Up", "Synced", "NoActivity"], 1, undefined])
+      const { fiber, tags } = yield* collect(observer.observe(peer, { activity: true }))
+      yield* pass(500)
+      assert.deepStrictEqual(tags(), ["Up", "Synced"])
+      assert.strictEqual((yield* Fiber.join(fiber)).reason, "malformed")
     })
   )
 })

@@ -82,6 +82,7 @@ const topicCounts = struct({
   received: time,
   dropped: time,
   overflowed: time,
+  invalid: time,
   gaps: time,
   subscriptions: time,
   queuedBytes: time
@@ -97,7 +98,11 @@ const activityReport: fc.Arbitrary<Omit<Activity, "_tag">> = struct({
   busyTime: time,
   stalledTime: time,
   calls: few(callCounts),
-  topics: few(topicCounts)
+  topics: few(topicCounts),
+  discarded: few(struct({ cause: word, channel: word, count: time })),
+  failingJobs: few(word),
+  contested: few(word),
+  faults: few(struct({ cause: word, about: word, count: time }))
 })
 
 /** Whatever a node reports, the figures that the page and `gcluster stats` show must be finite and not negative. */

@@ -1,4 +1,4 @@
-import { type Activity, observeActivity, type Observer } from "@gc/core/Observer"
+import type { Activity, Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
 import type { PeerStatus } from "@gc/core/PeerStatus"
 import { isLost } from "@gc/core/unstable/LostMembers"
@@ -36,7 +36,7 @@ export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: n
 }
 
 /** The warnings in the report of the node `name`. The peers that it can't reach are left to `checkMissed`, which knows why. */
-const warningsIn = (name: string, { contested = [], faults = [] }: Activity): ReadonlyArray<Finding> => [
+const warningsIn = (name: string, { contested, faults }: Activity): ReadonlyArray<Finding> => [
   ...contested.map((each) => warning("running", each, "name_conflict")),
   ...faults.flatMap(({ about, cause, count, detail }) => {
     const times = `${count} times in the last 10 minutes`
@@ -52,10 +52,10 @@ const warningsIn = (name: string, { contested = [], faults = [] }: Activity): Re
  * the two nodes, as epmd does.
  */
 const checkActivity = (observer: Observer, name: string, asked: Peer): Effect.Effect<ReadonlyArray<Finding>> =>
-  observeActivity(observer, asked).pipe(
-    Stream.filter((event) => event._tag === "Activity" || event._tag === "NoActivity"),
+  observer.observe(asked, { activity: true }).pipe(
+    Stream.filter((event) => event._tag === "Activity"),
     Stream.take(1),
-    Stream.flatMap((event) => Stream.fromIterable(event._tag === "Activity" ? warningsIn(name, event) : [])),
+    Stream.flatMap((event) => Stream.fromIterable(warningsIn(name, event))),
     Stream.runCollect,
     Effect.timeout("5 seconds"),
     // `checkMissed` reports a node that doesn't answer.

@@ -1,5 +1,5 @@
 import type { Member } from "@gc/core/Member"
-import { observeActivity, type Observer } from "@gc/core/Observer"
+import type { Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
 import { type Figures, History } from "@gc/core/unstable/Rates"
 import * as Cause from "effect/Cause"
@@ -49,7 +49,7 @@ export const measure = Effect.fnUntraced(function* (
   const startedAt = yield* Clock.currentTimeMillis
   const dials = yield* Semaphore.make(maxDials)
   const open = Effect.fnUntraced(function* (peer: Peer) {
-    const pull = yield* Stream.toPull(observeActivity(observer, peer))
+    const pull = yield* Stream.toPull(observer.observe(peer, { hearing: true, activity: true }))
     return Stream.concat(Stream.fromArray(yield* pull), Stream.fromPull(Effect.succeed(pull)))
   })
   const peersOf = ({ addresses, name }: Member): ReadonlyArray<Peer> => {
@@ -67,20 +67,13 @@ export const measure = Effect.fnUntraced(function* (
       })
       const events = yield* dials.withPermit(dial)
       if (events === undefined) return notAsked
-      let reason = tooLate
       yield* events.pipe(
-        Stream.filter((event) => event._tag === "Activity" || event._tag === "NoActivity"),
-        Stream.takeUntil((event) => event._tag === "NoActivity"),
+        Stream.filter((event) => event._tag === "Activity"),
         Stream.take(reportsPerNode),
-        Stream.runForEach((event) =>
-          Effect.sync(() => {
-            if (event._tag === "Activity") history.add(member, event, now)
-            else reason = "it runs gc 0.1.0 or older"
-          })
-        ),
+        Stream.runForEach((event) => Effect.sync(() => history.add(member, event, now))),
         Effect.timeoutOption(reportTimeout)
       )
-      return reason
+      return tooLate
     }).pipe(
       Effect.scoped,
       Effect.catch((error) =>

@@ -5,14 +5,13 @@ import * as Latch from "effect/Latch"
 import * as Stream from "effect/Stream"
 import type { ConnectError } from "../../errors/ClusterError.ts"
 import type { ClusterEvent } from "../../nodes/ClusterEvent.ts"
-import type { Activity, Heard, NoActivity, Silent, Synced } from "../Observer.ts"
+import type { Activity, Heard, Silent, Synced } from "../Observer.ts"
 import type { Peer } from "../../nodes/Peer.ts"
 import * as PeerModule from "../../nodes/Peer.ts"
 import { limits } from "../../protocol/node/base/limits.ts"
 import { decodeObservation, type Observation } from "../../protocol/node/membership/observation.ts"
 import { maxLinkFrame } from "../../protocol/wire/frames.ts"
 import { decodeLinkFrame, encodeLinkFrame } from "../../protocol/wire/linkFrames.ts"
-import { capabilities } from "../../protocol/wire/identity.ts"
 import * as Reason from "../../errors/internal/reasons.ts"
 import type { Connection } from "../../transport/Transport.ts"
 import { activityQuestion, decodeActivity } from "../../cluster/internal/events/activity.ts"
@@ -20,7 +19,7 @@ import { eventOf } from "../../cluster/internal/events/publicView.ts"
 import type { DialContext } from "../../cluster/internal/handshake/dialContext.ts"
 import { dialNode, failed } from "./dialNode.ts"
 
-type ObservedEvent = ClusterEvent | Synced | Silent | Heard | Activity | NoActivity
+type ObservedEvent = ClusterEvent | Synced | Silent | Heard | Activity
 
 /** The delay between a report of activity and the next question, in milliseconds. */
 const activityDelay = 2_000
@@ -36,11 +35,10 @@ export const observeNode = (
   const subject = PeerModule.format(peer)
   return Stream.fromPull(
     Effect.gen(function* () {
-      const { connection, node, rest } = yield* dialNode(context, peer, subject, attempt)
+      const { connection, rest } = yield* dialNode(context, peer, subject, attempt)
       const observation = new ObserverLink(connection, subject, yield* Clock.Clock, rest, hearing)
       yield* Effect.forkScoped(observation.sendHeartbeats)
-      if (activity && (node.capabilities & capabilities.questions) !== 0n) yield* Effect.forkScoped(observation.inquire)
-      else if (activity) observation.pending.push({ _tag: "NoActivity" })
+      if (activity) yield* Effect.forkScoped(observation.inquire)
       return observation.pull
     })
   ).pipe(Stream.scoped)
@@ -62,9 +60,7 @@ class ObserverLink {
   #isSilent = false
   #isAsking = false
   #seq = 0
-  /** Events that are emitted before those from the next received frames. */
-  readonly pending: Array<ObservedEvent> = []
-  /** Opens when the node has reported its activity. It stays closed for an older node, which allows only one question. */
+  /** Opens when the node has reported its activity. */
   readonly #reported = Latch.makeUnsafe()
   #end: ConnectError | undefined
 
@@ -109,7 +105,7 @@ class ObserverLink {
   /** The next events. Fails once the link has ended. */
   readonly pull: Effect.Effect<NonEmptyReadonlyArray<ObservedEvent>, ConnectError> = Effect.suspend(() => {
     if (this.#end !== undefined) return Effect.fail(this.#end)
-    const events = this.pending.splice(0)
+    const events: Array<ObservedEvent> = []
     const answers: Array<Uint8Array> = []
     for (const frame of this.#frames) if (this.#end === undefined) this.#onFrame(frame, events, answers)
     this.#frames = []
@@ -174,8 +170,9 @@ class ObserverLink {
         if (!this.#isAsking) return this.#malformed("the node sent a report that the observer has not asked for")
         this.#isAsking = false
         const activity = decodeActivity(frame.text)
-        events.push(activity ?? { _tag: "NoActivity" })
-        if (activity !== undefined) this.#reported.openUnsafe()
+        if (activity === undefined) return this.#malformed("the node sent an invalid report of its activity")
+        events.push(activity)
+        this.#reported.openUnsafe()
         return
       }
       case "HeartbeatAck":

@@ -19,13 +19,13 @@ export const encodeActivity = (activity: Omit<Activity, "_tag">): string => {
   const [hostname, script, runtime] = [activity.hostname, activity.script, activity.runtime].map((text) =>
     text.slice(0, 64)
   )
-  const faults = activity.faults && fitted(activity.faults, 2_000)
+  const faults = fitted(activity.faults, 2_000)
   // The frame has no room to spare, so the faults take theirs from the calls.
-  const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(faults ?? [])))
+  const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(faults)))
   const topics = fitted(activity.topics)
-  const discarded = activity.discarded?.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
-  const failingJobs = activity.failingJobs && fitted(activity.failingJobs, 1_000)
-  const contested = activity.contested && fitted(activity.contested, 600)
+  const discarded = activity.discarded.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
+  const failingJobs = fitted(activity.failingJobs, 1_000)
+  const contested = fitted(activity.contested, 600)
   return JSON.stringify({
     activity: { ...activity, hostname, script, runtime, calls, topics, discarded, failingJobs, contested, faults }
   })
@@ -67,9 +67,9 @@ const nodeFields = [
   ...each("pid memory stalledTime", isAmount),
   ...each("busyTime", optional(isAmount)),
   ...each("calls topics", Array.isArray),
-  ...each("discarded", optional(isListOf(isDiscard))),
-  ...each("faults", optional(isListOf(isFault))),
-  ...each("failingJobs contested", optional(isListOf(isText)))
+  ...each("discarded", isListOf(isDiscard)),
+  ...each("faults", isListOf(isFault)),
+  ...each("failingJobs contested", isListOf(isText))
 ]
 const callFields = [
   ...each("name", isText),
@@ -78,8 +78,7 @@ const callFields = [
 ]
 const topicFields = [
   ...each("name", isText),
-  ...each("published received dropped overflowed gaps subscriptions queuedBytes", isAmount),
-  ...each("invalid", optional(isAmount))
+  ...each("published received dropped overflowed invalid gaps subscriptions queuedBytes", isAmount)
 ]
 
 /** Returns the given fields of an object without those of later releases, or `undefined` if one is invalid. */
@@ -88,7 +87,7 @@ const pick = (value: unknown, fields: typeof nodeFields): Record<string, unknown
     ? Object.fromEntries(fields.flatMap(([key]) => (value[key] === undefined ? [] : [[key, value[key]]])))
     : undefined
 
-/** Decodes the report. Returns `undefined` if it is invalid, as the answers of earlier releases are. */
+/** Decodes the report. Returns `undefined` if it is invalid. */
 export const decodeActivity = (text: string): Activity | undefined => {
   const report = parseReport(text)
   const node = pick(isReadonlyObject(report) ? report["activity"] : undefined, nodeFields)

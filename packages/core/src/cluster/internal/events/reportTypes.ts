@@ -36,8 +36,8 @@ export interface TopicCounts {
   readonly received: number
   readonly dropped: number
   readonly overflowed: number
-  /** Messages that failed the schema of a subscription. Nodes of release 0.2.0 don't report them. */
-  readonly invalid?: number
+  /** Messages that failed the schema of a subscription. */
+  readonly invalid: number
   readonly gaps: number
   readonly subscriptions: number
   readonly queuedBytes: number
@@ -71,20 +71,20 @@ export interface Activity {
   readonly topics: ReadonlyArray<TopicCounts>
   /**
    * All other messages that the node has discarded, by the `messages_*` event of `gc_events_total` that counts them.
-   * `channel` is that of the latest one. Nodes of release 0.2.0 report neither this nor the next two fields.
+   * `channel` is that of the latest one.
    */
-  readonly discarded?: ReadonlyArray<{ readonly cause: string; readonly channel: string; readonly count: number }>
+  readonly discarded: ReadonlyArray<{ readonly cause: string; readonly channel: string; readonly count: number }>
   /** The jobs that have failed here in the last minute, and the schedules that it leads whose last run has failed. */
-  readonly failingJobs?: ReadonlyArray<string>
+  readonly failingJobs: ReadonlyArray<string>
   /** The names of members that a second running node has tried to join with in the last 10 seconds. */
-  readonly contested?: ReadonlyArray<string>
+  readonly contested: ReadonlyArray<string>
   /**
    * The faults that keep recurring, as this node sees them. `cause` is the reason `keeps_restarting`,
    * `link_keeps_breaking` or `unreached` if `about` is another node, or `source_failed` if it is a discovery source.
    * The first two have a `count` for the last ten minutes. If a source can read its registry but can't list the node
-   * there, `detail` has the error. Nodes of release 0.3.0 and older don't report this.
+   * there, `detail` has the error.
    */
-  readonly faults?: ReadonlyArray<{
+  readonly faults: ReadonlyArray<{
     readonly cause: string
     readonly about: string
     readonly count?: number
@@ -92,7 +92,7 @@ export interface Activity {
   }>
 }
 
-export type Fault = NonNullable<Activity["faults"]>[number]
+export type Fault = Activity["faults"][number]
 
 /**
  * The state of a schedule, as its leader reports it. Times are in milliseconds since 1970, by the leader's clock.
@@ -113,7 +113,7 @@ export interface ScheduleStatus {
   readonly last?: number
   /** Whether `lastRun` has returned that time. It doesn't if the run failed before storing it. */
   readonly isStored: boolean
-  /** Present if the last run has failed. Nodes of release 0.2.0 and older don't report that. */
+  /** Present if the last run has failed. */
   readonly hasFailed?: boolean
   /** The `due` time of the run that the leader is waiting for or working on, once it knows. */
   readonly next?: number

@@ -163,7 +163,7 @@ const lossOf = (name: string, rows: ReadonlyArray<TopicsOnNode>, period: number)
 
 const discardedOn = ({ first, last, member }: Sample) => {
   const rows = (last?.discarded ?? []).flatMap(({ cause, channel: name, count }) => {
-    const lost = count - (first?.discarded?.find((row) => row.cause === cause)?.count ?? 0)
+    const lost = count - (first?.discarded.find((row) => row.cause === cause)?.count ?? 0)
     return first !== undefined && lost > 0 ? [{ name, cause, lost, node: member.name }] : []
   })
   return new Map(rows.map((row) => [`${row.cause} ${row.name}`, row]))
@@ -178,7 +178,7 @@ const discardingOf = (samples: ReadonlyArray<Sample>, period: number): ReadonlyA
   })
 
 const failingJobsOf = (samples: ReadonlyArray<Sample>, period: number): ReadonlyArray<FailingJob> => {
-  const byNode = samples.map(({ last, member }) => new Map(last?.failingJobs?.map((name) => [name, member.name])))
+  const byNode = samples.map(({ last, member }) => new Map(last?.failingJobs.map((name) => [name, member.name])))
   return Array.from(regroup(byNode), ([name, nodes]) => ({ kind: "failingJob", name, period, nodes }))
 }
 
