@@ -50,13 +50,10 @@ export const canonicalName = (text: string): string => {
 export const isSameName = (left: string, right: string): boolean =>
   left === right || canonicalName(left) === canonicalName(right)
 
-/**
- * Whether a string is a node name on the wire. It must be canonical; a dot at its end is accepted, because release
- * 0.0.1 sends names with it.
- */
+/** Whether a string is a node name in its canonical form, as it has to be on the wire. */
 export const isNodeName = (text: string): boolean => {
-  const name = canonicalName(text)
-  return parseNodeName(name).ok && (text === name || text === `${name}.`)
+  const name = parseNodeName(text)
+  return name.ok && name.value.name === text
 }
 
 /** The part of a node name before the `@`. */

@@ -87,11 +87,8 @@ describe("two names", () => {
     for (const text of ["A@rosa", "a@rosa..", "a@rosa.example", "rosa", ""]) assert.isFalse(isSameName(text, "a@rosa"))
   })
 
-  it("may end with a dot on the wire, as in release 0.0.1", () => {
-    assert.isTrue(isNodeName("a@rosa."))
-    assert.isFalse(isNodeName("a@Rosa."))
-    assert.isFalse(isNodeName("a@rosa.."))
-    assert.isFalse(isNodeName("a@1.2.3.4."))
+  it("never ends with a dot on the wire", () => {
+    assert.isFalse(isNodeName("a@rosa."))
   })
 })
 
