@@ -35,7 +35,6 @@ const linkFrames: { readonly [Tag in protocol.LinkFrame["_tag"]]: fc.Arbitrary<p
   Span: tagged("Span", { id: u16, traceId: instance, spanId: v.hex(8) }),
   Data: tagged("Data", { id: u16, more: fc.boolean(), bytes }),
   Layout: tagged("Layout", { layout: u32, name: word }),
-  Suspect: tagged("Suspect", { instance }),
   MorePeers: tagged("MorePeers", { peers }),
   Unanswered: tagged("Unanswered", { instance, silenceMs: u32 }),
   PeersDigest: tagged("PeersDigest", { digest: v.hex(16) }),

@@ -2,13 +2,19 @@
  * A peer that has the cookie, and sends frames with a valid MAC, but with invalid fields.
  */
 import { assert, describe, it } from "@effect/vitest"
+import * as Observer from "@gc/core/Observer"
+import * as Peer from "@gc/core/Peer"
+import { Transport } from "@gc/core/Transport"
 import * as Effect from "effect/Effect"
+import * as Logger from "effect/Logger"
+import * as References from "effect/References"
+import * as Stream from "effect/Stream"
 import * as G from "./gch1.ts"
 import { dialAs, acceptAs, party } from "./handshakes.ts"
-import { startVictim, cluster, type Victim } from "./victim.ts"
+import { startVictim, cluster, cookie, type Victim } from "./victim.ts"
 import { plainTo, plainServer } from "./wire.ts"
 import { until, withOwnMetrics } from "../support.ts"
-import type { TransportUnderTest } from "../transportUnderTest.ts"
+import { addressAt, type TransportUnderTest } from "../transportUnderTest.ts"
 
 export const insiders = (subject: TransportUnderTest): void => {
   const who = { cluster, name: "mallory@127.0.0.1" }
@@ -105,6 +111,79 @@ export const insiders = (subject: TransportUnderTest): void => {
           yield* until(() => victim.events.some(({ member }) => member.name === who.name))
         })
       )
+    )
+  })
+
+  describe("a node that lacks a capability of the baseline", () => {
+    const old = G.identity({ cluster, name: "old@127.0.0.1" }, { 7: G.int(8, 0x3bfe) })
+
+    /** Starts a node, and returns its warnings about nodes that are too old, each with its fields. */
+    const start = Effect.gen(function* () {
+      const warnings: Array<string> = []
+      const logger = Logger.make(({ fiber, logLevel, message }) => {
+        const line = `${String(message)} ${JSON.stringify(fiber.getRef(References.CurrentLogAnnotations))}`
+        if (logLevel === "Warn" && line.includes("too old")) warnings.push(line)
+      })
+      const victim = yield* startVictim(subject, { security: "plain" }).pipe(
+        Effect.provideService(Logger.CurrentLoggers, new Set([logger])),
+        Effect.provideService(References.MinimumLogLevel, "Warn")
+      )
+      return { victim, warnings }
+    })
+
+    const listen = plainServer(subject, (wire) => {
+      void acceptAs(wire, party(wire, 0, { identity: old })).then(() => wire.socket.destroy())
+    })
+
+    it.live("is refused whenever it dials, with one warning that names it", () =>
+      withOwnMetrics(
+        Effect.gen(function* () {
+          const { victim, warnings } = yield* start
+          assert.notInclude(yield* victim.unchangedBy(Effect.replicateEffect(dial(victim, old), 3)), true)
+          assert.lengthOf(warnings, 1)
+          assert.include(warnings[0], "old@127.0.0.1")
+        })
+      )
+    )
+
+    it.live("is refused when it answers, with a warning that names it", () =>
+      withOwnMetrics(
+        Effect.gen(function* () {
+          const { victim, warnings } = yield* start
+          const error = yield* victim.unchangedBy(Effect.flip(victim.connect(yield* listen)), 1)
+          assert.strictEqual(error.reason, "capability_missing")
+          assert.lengthOf(warnings, 1)
+          assert.include(warnings[0], "old@127.0.0.1")
+        })
+      )
+    )
+
+    it.live("causes no such warning without the cookie", () =>
+      withOwnMetrics(
+        Effect.gen(function* () {
+          const { victim, warnings } = yield* start
+          const secrets = G.secretsOf(`hex:${"a5".repeat(32)}`, cluster)
+          const dialWithoutCookie = Effect.promise(async () => {
+            const wire = await plainTo(subject, victim.port)
+            const received = await dialAs(wire, party(wire, 0, { identity: old, secrets }))
+            wire.socket.destroy()
+            return received
+          })
+          assert.isEmpty(yield* victim.unchangedBy(dialWithoutCookie))
+          assert.isEmpty(warnings)
+        })
+      )
+    )
+
+    it.live("is refused by an observer, with an error that names it", () =>
+      Effect.gen(function* () {
+        const making = Observer.make({ cluster, cookie, security: "plain" })
+        const observer = yield* Effect.provideService(making, Transport, subject.make({}))
+        const peer = Peer.fromAddress(addressAt(subject, yield* listen, "plain"))
+        const error = yield* Effect.flip(Stream.runDrain(observer.observe(peer)))
+        assert.strictEqual(error.reason, "capability_missing")
+        assert.include(error.detail, "too old (old@127.0.0.1)")
+      })
     )
   })
 

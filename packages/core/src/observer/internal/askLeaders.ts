@@ -4,7 +4,6 @@ import type { ConnectError } from "../../errors/ClusterError.ts"
 import type { Member } from "../../nodes/Member.ts"
 import type { ScheduleQuery, Schedules } from "../Observer.ts"
 import type { Peer } from "../../nodes/Peer.ts"
-import { capabilities } from "../../protocol/wire/identity.ts"
 import { decodeSchedules, schedulesQuestion } from "../../leader/internal/scheduleReports.ts"
 import { type Inquiry, waysToReach } from "./askNode.ts"
 import { readJobs } from "./participants.ts"
@@ -12,7 +11,7 @@ import { readJobs } from "./participants.ts"
 /** The maximum number of leaders that are asked at the same time. */
 const maxAsking = 8
 
-const inquiry = { capability: capabilities.questions, question: schedulesQuestion, decode: decodeSchedules }
+const inquiry = { question: schedulesQuestion, decode: decodeSchedules }
 
 /** Asks the leader of each job whether the job is a schedule, and how far it has got. */
 export const askLeaders = Effect.fnUntraced(function* (

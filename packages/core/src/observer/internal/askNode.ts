@@ -5,7 +5,6 @@ import type { Peer } from "../../nodes/Peer.ts"
 import * as PeerModule from "../../nodes/Peer.ts"
 import type { Peers } from "../../cluster/PeerStatus.ts"
 import { maxLinkFrame } from "../../protocol/wire/frames.ts"
-import { capabilities } from "../../protocol/wire/identity.ts"
 import { decodeLinkFrame, encodeLinkFrame } from "../../protocol/wire/linkFrames.ts"
 import * as Reason from "../../errors/internal/reasons.ts"
 import type { DialContext } from "../../cluster/internal/handshake/dialContext.ts"
@@ -18,15 +17,13 @@ const answerTimeout = 5_000
 
 /** A request for a report. */
 export interface Inquiry<A> {
-  /** The capability of the nodes that understand the question. */
-  readonly capability: bigint
   readonly question: string
   /** Decodes the report; `undefined` if it is malformed. */
   readonly decode: (text: string) => A | undefined
 }
 
 /** The request for the peers and links of a node. */
-export const peersInquiry: Inquiry<Peers> = { capability: capabilities.reports, question: "", decode: decodeReport }
+export const peersInquiry: Inquiry<Peers> = { question: "", decode: decodeReport }
 
 /**
  * Returns the addresses at which to try a member, as peers: the one that has worked before, or else those it
@@ -43,12 +40,11 @@ export const askNode = <A>(
   context: DialContext,
   peer: Peer,
   attempt: number,
-  { capability, decode, question }: Inquiry<A>
+  { decode, question }: Inquiry<A>
 ): Effect.Effect<A, ConnectError> => {
   const subject = PeerModule.format(peer)
   return Effect.gen(function* () {
     const link = yield* dialNode(context, peer, subject, attempt)
-    if ((link.node.capabilities & capability) === 0n) return yield* notConnected(subject, "capability_missing")
     const text = yield* Effect.timeoutOrElse(requestReport(link, subject, question), {
       duration: answerTimeout,
       orElse: () => Effect.fail(failed(subject, Reason.sentence("hangs", `no response within ${answerTimeout} ms`)))

@@ -7,7 +7,6 @@ import type { PresenceQuery, PresenceStatus } from "../Observer.ts"
 import type { Peer } from "../../nodes/Peer.ts"
 import { maxKeyLength } from "../../presence/protocol/entries.ts"
 import { announcedSession, metadataKeyOf } from "../../presence/protocol/names.ts"
-import { capabilities } from "../../protocol/wire/identity.ts"
 import { type Counts, decodeCounts, type Question } from "../../presence/internal/presenceReports.ts"
 import { type Inquiry, waysToReach } from "./askNode.ts"
 import { participantsByName } from "./participants.ts"
@@ -29,7 +28,7 @@ export const countPresences = Effect.fnUntraced(function* (
   )
   // Truncate an overlong key so that it fits into the frame, but keep it too long to match any real key.
   const question = JSON.stringify({ name: only, key: key?.slice(0, maxKeyLength + 1) } satisfies Question)
-  const inquiry = { capability: capabilities.questions, question, decode: decodeCounts }
+  const inquiry = { question, decode: decodeCounts }
   const answers = new Map<string, Counts & { readonly seenBy: NodeName }>()
   /** The nodes that have been asked, each with the error text to show for a presence that it didn't report. */
   const queried = new Map<string, string>()

@@ -9,7 +9,7 @@ import { certifies } from "../../protocol/handshake/certificates.ts"
 import { checkPeer } from "../../protocol/handshake/checkPeer.ts"
 import { accepted, codeName, codes, type Decision } from "../../protocol/handshake/decisions.ts"
 import type { ConnectFailure } from "../../protocol/node/base/inputsAndOutputs.ts"
-import { type Identity, isObserver } from "../../protocol/wire/identity.ts"
+import { type Identity, isObserver, isTooOld } from "../../protocol/wire/identity.ts"
 import type { Connection } from "../../transport/Transport.ts"
 import { TransportError } from "../../errors/TransportError.ts"
 import * as Reason from "../../errors/internal/reasons.ts"
@@ -30,7 +30,6 @@ const classifyFailure = (error: TransportError | NameResolveError): ConnectFailu
 /** A link of an observer to a node, with the frames that have arrived already. */
 export interface NodeLink {
   readonly connection: Connection
-  readonly node: Identity
   readonly rest: ReadonlyArray<Uint8Array>
 }
 
@@ -43,7 +42,9 @@ export const dialNode = (
 ): Effect.Effect<NodeLink, ConnectError, Scope.Scope> =>
   Effect.gen(function* () {
     const { connection, decision, handshake, node } = yield* shakeHands(context, peer, attempt)
-    if (handshake._tag === "Open" && node !== undefined) return { connection, node, rest: handshake.rest }
+    if (handshake._tag === "Open") return { connection, rest: handshake.rest }
+    if (decision === codes.capability_missing && node !== undefined && isTooOld(node))
+      return yield* notConnected(subject, "capability_missing", Reason.explain("too_old", node.name))
     return yield* refusal(subject, handshake, decision)
   }).pipe(
     Effect.mapError((error) =>

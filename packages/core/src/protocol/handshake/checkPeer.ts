@@ -1,6 +1,6 @@
 import { parseAddress } from "../wire/addresses.ts"
 import { accepted, codes, type Decision } from "./decisions.ts"
-import type { Identity } from "../wire/identity.ts"
+import { type Identity, isTooOld } from "../wire/identity.ts"
 import { isNodeName, isSameName } from "../wire/names.ts"
 
 /**
@@ -18,7 +18,7 @@ export const maxGenerationAheadMs = 86_400_000
  * - `self_connect`: the peer is this node itself
  * - `name_mismatch`: the dialer expected another name
  * - `malformed`: a name, an address or the generation is invalid
- * - `capability_missing`: a side lacks a capability that the other one requires
+ * - `capability_missing`: the peer lacks part of the baseline, or requires a capability that this node lacks
  */
 export const checkPeer = (self: Identity, peer: Identity, now: number): Decision => {
   if (peer.cluster !== self.cluster) return codes.cluster_mismatch
@@ -26,7 +26,7 @@ export const checkPeer = (self: Identity, peer: Identity, now: number): Decision
   if (!isExpected(peer.dialed, self.name) || !isExpected(self.dialed, peer.name)) return codes.name_mismatch
   if (!isNodeName(peer.name) || !peer.addresses.every((address) => parseAddress(address).ok)) return codes.malformed
   if (!isGeneration(peer.generation, now)) return codes.malformed
-  if (lacks(self, peer.required) || lacks(peer, self.required)) return codes.capability_missing
+  if (isTooOld(peer) || lacks(self, peer.required)) return codes.capability_missing
   return accepted
 }
 

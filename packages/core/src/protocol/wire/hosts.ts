@@ -9,9 +9,6 @@ const endsInNumber = /(^|\.)([0-9]+|0x[0-9a-f]*)\.?$/
  */
 const digitsOnly = /^[0-9]{11,}\.?$/
 
-/** Whether a host name consists of digits only. Peers without the capability `digitHosts` cannot read such a name. */
-export const isDigitsOnly = (host: string): boolean => digitsOnly.test(host)
-
 /** The 4 bytes of an IPv4 address in its strict form (no octal, no short forms), else `undefined`. */
 const ipv4Bytes = (text: string): ReadonlyArray<number> | undefined => {
   const parts = text.split(".")
@@ -77,7 +74,7 @@ export const parseHost = (text: string): Parsed<string> => {
   if (text.includes(":")) return parseIpv6(text)
   const host = text.toLowerCase()
   if (!hostName.test(host)) return refused(`"${text}" is not a valid host name or IP address`)
-  if (endsInNumber.test(host) && !isDigitsOnly(host) && ipv4Bytes(host) === undefined)
+  if (endsInNumber.test(host) && !digitsOnly.test(host) && ipv4Bytes(host) === undefined)
     return refused(`"${text}" is not a valid IPv4 address`)
   return parsed(host)
 }

@@ -1,9 +1,8 @@
 import { formatAddress, maxAddressBytes, parseAddress } from "./addresses.ts"
 import { ByteReader, latin1, MalformedError, utf8Length } from "./bytes.ts"
 import { ascii, type Field, hex, list, sized8, struct, u64, u8 } from "./fields.ts"
-import { isDigitsOnly } from "./hosts.ts"
-import { capabilities, type Identity, maxAddresses } from "./identity.ts"
-import { hostOf, isNodeName, maxNodeNameBytes } from "./names.ts"
+import { maxAddresses } from "./identity.ts"
+import { isNodeName, maxNodeNameBytes } from "./names.ts"
 
 /** An entry in a PEERS frame, which lists the nodes that its sender has a link to. */
 export interface PeerEntry {
@@ -16,23 +15,6 @@ export interface PeerEntry {
   /** Up to 8 addresses of the node, in their canonical form. */
   readonly addresses: ReadonlyArray<string>
 }
-
-/**
- * Whether a peer accepts host names that consist only of digits. Older ones close the link, so they may only be sent
- * entries that pass `isReadByAll`.
- */
-export const readsAllPeers = (peer: Pick<Identity, "capabilities">): boolean =>
-  (peer.capabilities & capabilities.digitHosts) !== 0n
-
-/**
- * Whether nodes of every release can read an entry, which requires that none of its host names consists only of digits.
- */
-export const isReadByAll = ({ addresses, name }: Pick<PeerEntry, "name" | "addresses">): boolean =>
-  !isDigitsOnly(hostOf(name)) &&
-  !addresses.some((text) => {
-    const address = parseAddress(text)
-    return address.ok && isDigitsOnly(address.value.host)
-  })
 
 /** The length of an entry in a frame, in bytes. */
 export const peerLength = (peer: PeerEntry): number =>

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { checkPeer } from "../../../src/protocol/handshake/checkPeer.ts"
 import { codes } from "../../../src/protocol/handshake/decisions.ts"
-import type { Identity } from "../../../src/protocol/wire/identity.ts"
+import { capabilities, type Identity } from "../../../src/protocol/wire/identity.ts"
 import { alice, bob } from "./handshakePair.ts"
 
 const now = 1_750_000_100_000
@@ -25,7 +25,7 @@ describe("checkPeer", () => {
     ["a generation too far ahead", { generation: now + day + 1 }, codes.malformed],
     ["a generation that is not an integer", { generation: Number.NaN }, codes.malformed],
     ["a negative generation", { generation: -1 }, codes.malformed],
-    ["a required capability that the node lacks", { required: 3n }, codes.capability_missing]
+    ["a required capability that the node lacks", { required: 1n << 40n }, codes.capability_missing]
   ]
 
   it.for(refused)("refuses %s", ([, change, code]) => {
@@ -36,9 +36,18 @@ describe("checkPeer", () => {
     assert.strictEqual(checkPeer(alice, { ...bob, name: "c@10.0.0.2" }, now), codes.name_mismatch)
   })
 
-  it("refuses a peer that lacks a required capability", () => {
-    assert.strictEqual(checkPeer({ ...bob, required: 2n }, alice, now), codes.capability_missing)
-    assert.strictEqual(checkPeer({ ...bob, required: 2n }, { ...alice, capabilities: 6n }, now), 0)
+  it("accepts a peer that requires capabilities which this node has", () => {
+    assert.strictEqual(checkPeer(bob, { ...alice, required: 6n }, now), 0)
+  })
+
+  it.for([1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14])("refuses a member without bit %i of the baseline", (bit) => {
+    const peer = { ...alice, capabilities: alice.capabilities & ~(1n << BigInt(bit)) }
+    assert.strictEqual(checkPeer(bob, peer, now), codes.capability_missing)
+  })
+
+  it("accepts an observer without the baseline, and a member with bits of a later version", () => {
+    assert.strictEqual(checkPeer(bob, { ...alice, capabilities: capabilities.observer }, now), 0)
+    assert.strictEqual(checkPeer(bob, { ...alice, capabilities: alice.capabilities | (1n << 40n) }, now), 0)
   })
 
   it("accepts a generation 24 hours ahead", () => {

@@ -4,7 +4,7 @@ import { type Frame, withPrefix } from "../../../src/protocol/wire/frames.ts"
 import type { HandshakeConfig } from "../../../src/protocol/handshake/transcript.ts"
 import * as Initiator from "../../../src/protocol/handshake/initiator.ts"
 import * as Responder from "../../../src/protocol/handshake/responder.ts"
-import type { Identity } from "../../../src/protocol/wire/identity.ts"
+import { type Identity, memberCapabilities } from "../../../src/protocol/wire/identity.ts"
 import { deriveKeys, hkdf } from "../../../src/protocol/handshake/keys.ts"
 import { FrameDecoder } from "../../../src/protocol/wire/frameDecoder.ts"
 
@@ -29,7 +29,7 @@ export const alice: Identity = {
   attempt: 3,
   cluster: "orders",
   dialed: "b@10.0.0.2",
-  capabilities: 0n,
+  capabilities: memberCapabilities(),
   addresses: ["tls://10.0.0.1:4370"]
 }
 
@@ -39,7 +39,7 @@ export const bob: Identity = {
   generation: 1_750_000_000_001,
   attempt: 0,
   cluster: "orders",
-  capabilities: 1n,
+  capabilities: memberCapabilities(true),
   addresses: [],
   appVersion: "1.2.3"
 }

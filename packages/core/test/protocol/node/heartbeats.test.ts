@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest"
 import { presets } from "../../../src/protocol/node/base/presets.ts"
-import { capabilities } from "../../../src/protocol/wire/identity.ts"
 import { Bench, peer, start } from "./bench.ts"
 import { inRing } from "./inRing.ts"
 import { linkUp, tagsOn } from "./steps.ts"
@@ -29,10 +28,9 @@ describe("the heartbeats of a node in a small cluster", () => {
   })
 
   it("still go to all 15 members while a 16th link waits for META", () => {
-    const able = { capabilities: capabilities.ring }
-    const node = new Bench(able)
-    const links = Array.from({ length: 15 }, (_, index) => node.accept(peer(`p${index}@host`, able)))
-    linkUp(node, peer("late@host", able))
+    const node = new Bench()
+    const links = Array.from({ length: 15 }, (_, index) => node.accept(peer(`p${index}@host`)))
+    linkUp(node, peer("late@host"))
     node.passHearing(3_000, ...links)
     expect(links.filter((link) => tagsOn(node, link).includes("Heartbeat"))).toEqual(links)
   })

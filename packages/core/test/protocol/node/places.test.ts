@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest"
 import { codes } from "../../../src/protocol/handshake/decisions.ts"
-import { capabilities } from "../../../src/protocol/wire/identity.ts"
 import type { PeerEntry } from "../../../src/protocol/wire/linkFrames.ts"
 import { addressOf, Bench, peer } from "./bench.ts"
 import { dialed } from "./steps.ts"
@@ -106,26 +105,25 @@ describe("a listed address without a name", () => {
 })
 
 describe("the addresses of this node", () => {
-  it("are sent to neighbours with the capability when they change, at most every 5 s", () => {
+  it("are sent to neighbours when they change, at most every 5 s", () => {
     const node = new Bench()
-    Object.assign(node.state.self, { capabilities: capabilities.moves })
-    const released = node.accept(peer("a@host", { capabilities: 0n }))
-    const newer = node.accept(peer("b@host", { capabilities: capabilities.moves }))
-    node.frame(released, { _tag: "Peers", peers: [peer("b@host")] })
-    node.frame(newer, { _tag: "Peers", peers: [peer("a@host")] })
-    node.passHearing(6_000, released, newer)
-    node.sent(released)
-    node.sent(newer)
+    const a = node.accept(peer("a@host"))
+    const b = node.accept(peer("b@host"))
+    node.frame(a, { _tag: "Peers", peers: [peer("b@host")] })
+    node.frame(b, { _tag: "Peers", peers: [peer("a@host")] })
+    node.passHearing(6_000, a, b)
+    node.sent(a)
+    node.sent(b)
     for (const host of ["c", "d", "e"]) {
       node.feed({ _tag: "Moved", addresses: places(host) })
-      node.passHearing(1_000, released, newer)
+      node.passHearing(1_000, a, b)
     }
     const told = (link: number) =>
       node.sent(link).flatMap((frame) => (frame._tag === "Peers" ? frame.peers.map(({ addresses }) => addresses) : []))
-    expect(told(newer)).toEqual([places("c")])
-    expect(told(released)).toEqual([])
-    node.passHearing(5_000, released, newer)
-    expect(told(newer)).toEqual([places("e")])
+    expect(told(b)).toEqual([places("c")])
+    expect(told(a)).toEqual([places("c")])
+    node.passHearing(5_000, a, b)
+    expect(told(b)).toEqual([places("e")])
   })
 
   it("allow new dials of addresses that led to the node itself before", () => {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest"
-import { capabilities } from "../../../src/protocol/wire/identity.ts"
 import { accepted } from "../../../src/protocol/handshake/decisions.ts"
 import { addressOf, Bench, peer } from "./bench.ts"
 import { inRing, type Neighbour } from "./inRing.ts"
@@ -30,11 +29,10 @@ describe("heartbeats in the ring", () => {
     }
   )
 
-  it("go to all members in a cluster of sixteen, and to all that lack the capability ring", () => {
-    for (const { neighbours, node } of [inRing(7, 8), inRing(10, 10, 0n)]) {
-      node.passHearing(10_000, ...linksOf(neighbours))
-      for (const { link } of neighbours) expect(heartbeatsOn(node, link)).toBeGreaterThanOrEqual(9)
-    }
+  it("go to all members in a cluster of sixteen", () => {
+    const { neighbours, node } = inRing(7, 8)
+    node.passHearing(10_000, ...linksOf(neighbours))
+    for (const { link } of neighbours) expect(heartbeatsOn(node, link)).toBeGreaterThanOrEqual(9)
   })
 })
 
@@ -145,7 +143,7 @@ describe("silence in the ring", () => {
 
   it("causes the probe of an unwatched member a second sooner if this node has dialed the link", () => {
     const { neighbours, node } = inRing(10, 10)
-    const from = peer("q@host", { instance: "f".repeat(32), capabilities: capabilities.ring })
+    const from = peer("q@host", { instance: "f".repeat(32) })
     const { link } = node.welcome(dialTo(node, { name: from.name, address: addressOf(from.name) }), from)
     sendMeta(node, link)
     const probedAfter = (ms: number) => {
@@ -172,9 +170,9 @@ describe("silence in the ring", () => {
 })
 
 describe("silence while a link is replaced", () => {
-  it.each([0n, capabilities.ring])("counts from the replacement on, for a peer with the capabilities %s", (able) => {
-    const node = new Bench({ capabilities: capabilities.ring })
-    const from = (attempt: number) => peer("b@host", { attempt, capabilities: able })
+  it("counts from the replacement on", () => {
+    const node = new Bench()
+    const from = (attempt: number) => peer("b@host", { attempt })
     node.accept(from(1))
     const { decision, link } = node.authenticate(from(2))
     expect(decision).toBe(accepted)
@@ -187,14 +185,14 @@ describe("silence while a link is replaced", () => {
   })
 })
 
-describe("SUSPECT", () => {
+describe("CHECK about a member that this node does not watch", () => {
   const told = () => {
     const { neighbours, node } = inRing(10, 10)
     const [suspect] = neighbours.slice(16)
     const others = neighbours.filter((each) => each !== suspect)
     node.passHearing(3_000, ...linksOf(others))
     node.outputs = []
-    node.frame(others[0]!.link, { _tag: "Suspect", instance: suspect!.instance })
+    node.frame(others[0]!.link, { _tag: "Check", nonce: 1, instance: suspect!.instance })
     return { neighbours, node, others, suspect: suspect! }
   }
 
@@ -224,7 +222,7 @@ describe("SUSPECT", () => {
     const { neighbours, node } = inRing(10, 10)
     for (let second = 0; second < 20; second++) {
       for (const { link } of neighbours.slice(0, 4)) {
-        for (const { instance } of neighbours.slice(4)) node.frame(link, { _tag: "Suspect", instance })
+        for (const { instance } of neighbours.slice(4)) node.frame(link, { _tag: "Check", nonce: 1, instance })
       }
       for (const { link } of neighbours) node.frame(link, { _tag: "HeartbeatAck", seq: 1 })
       node.pass(1_000)
@@ -233,12 +231,12 @@ describe("SUSPECT", () => {
     for (const { link } of neighbours) expect(heartbeatsOn(node, link)).toBeLessThanOrEqual(41)
   })
 
-  it("changes nothing if it names an unknown instance", () => {
+  it("is only answered if it names an unknown instance", () => {
     const { neighbours, node } = inRing(10, 10)
     node.passHearing(3_000, ...linksOf(neighbours.slice(1)))
     node.outputs = []
-    node.frame(neighbours[1]!.link, { _tag: "Suspect", instance: "f".repeat(32) })
-    expect(node.outputs).toEqual([])
+    node.frame(neighbours[1]!.link, { _tag: "Check", nonce: 1, instance: "f".repeat(32) })
+    expect(node.outputs).toMatchObject([{ frame: { _tag: "Vouch", verdict: "unknown" } }])
   })
 
   it("causes no probe of other members that are idle", () => {
@@ -246,7 +244,7 @@ describe("SUSPECT", () => {
     const idle = neighbours[16]!
     node.passHearing(3_000, ...linksOf(neighbours.slice(0, 16)))
     node.outputs = []
-    node.frame(neighbours[0]!.link, { _tag: "Suspect", instance: idle.instance })
+    node.frame(neighbours[0]!.link, { _tag: "Check", nonce: 1, instance: idle.instance })
     node.passHearing(1_500, ...linksOf(neighbours.slice(0, 16)))
     expect(probed(node, neighbours)).toEqual([idle.name])
   })

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest"
-import { capabilities } from "../../../src/protocol/wire/identity.ts"
 import { type Bench, peer } from "./bench.ts"
 import { inRing, type Neighbour } from "./inRing.ts"
 import { linkUp } from "./steps.ts"
@@ -88,7 +87,7 @@ describe("doubted members", () => {
     const ring = heardFromAll()
     const { link, name } = ring.neighbours[16]!
     ring.node.close(link)
-    const next = linkUp(ring.node, peer(name, { life: 2, capabilities: capabilities.ring }))
+    const next = linkUp(ring.node, peer(name, { life: 2 }))
     ring.node.outputs = []
     askAbout(ring, [16])
     expect(ring.node.sent(next)).toEqual([])

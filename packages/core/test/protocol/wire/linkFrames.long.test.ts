@@ -47,7 +47,6 @@ const examples: ReadonlyArray<readonly [hex: string, frame: LinkFrame]> = [
   ["20000101aa", { _tag: "Data", id: 1, more: true, bytes: Uint8Array.of(0xaa) }],
   ["20000100", { _tag: "Data", id: 1, more: false, bytes: new Uint8Array(0) }],
   ["21ccb209d9c3bc", { _tag: "Layout", layout: 0xccb2_09d9, name: "ü" }],
-  [`22${instance}`, { _tag: "Suspect", instance }],
   ["230000", { _tag: "MorePeers", peers: [] }],
   [`24${instance}00000abe`, { _tag: "Unanswered", instance, silenceMs: 2_750 }],
   [`25${instance}`, { _tag: "PeersDigest", digest: instance }],

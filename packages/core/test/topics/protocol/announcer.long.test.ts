@@ -25,7 +25,7 @@ it(`a sparse message among ${size} nodes needs at most ${maxFrames} frames, with
       return true
     }
     const host = { send, later: (_to: string, action: () => void) => soon(action), hurry: () => {} }
-    const sparseHost = { self, readsFilters: (to: string) => to !== self, soon, after: () => {} }
+    const sparseHost = { self, isLinked: (to: string) => to !== self, soon, after: () => {} }
     return new Exchange(host, limits, makeBudgets(topicTableBytes), sparseHost)
   })
   const listener = { onReady: () => {}, onMessage: () => void received++, onGap: () => assert.fail("a gap") }

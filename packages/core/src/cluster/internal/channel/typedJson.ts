@@ -6,14 +6,14 @@ import { jsonWithin, Oversize } from "../../../safeguards/internal/foreign.ts"
 /**
  * Converts the values that JSON lacks, such as dates and bigints, with Effect's JSON codec of the schema (GC/1 section 4.6).
  *
- * The conversion works on the encoded side of the schema. A value that plain JSON keeps is not converted, so that older nodes read it.
+ * The conversion works on the encoded side of the schema. A value that plain JSON keeps is not converted, so that apps without a schema read it.
  */
 export interface JsonConversion {
   /** Returns the JSON of a value, with a leading space if it is converted. */
   readonly stringify: (value: unknown) => Effect.Effect<string | Oversize, Schema.SchemaError>
   /**
    * Restores a value from parsed JSON. `isMarked` says whether the text began with the space that marks converted JSON.
-   * Older nodes, and apps without a schema, send dates without that space.
+   * Apps without a schema send dates without that space.
    */
   readonly restore: (parsed: unknown, isMarked: boolean) => Effect.Effect<unknown, Schema.SchemaError>
 }

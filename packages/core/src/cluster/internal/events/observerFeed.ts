@@ -1,5 +1,4 @@
 import { encodeLinkFrame } from "../../../protocol/wire/linkFrames.ts"
-import { isReadByAll } from "../../../protocol/wire/peerEntries.ts"
 import type { MemberEvent } from "../../../protocol/node/base/inputsAndOutputs.ts"
 import { encodeObservation, type Observation } from "../../../protocol/node/membership/observation.ts"
 import type { OutboundFrame } from "../../../transport/Transport.ts"
@@ -18,16 +17,11 @@ const frameOf = (observation: Observation): Uint8Array =>
 export class ObserverFeed {
   readonly #subscriber: Subscriber
   readonly #unsubscribe: () => void
-  readonly #readsAll: boolean
   #events: ReadonlyArray<MemberEvent>
   #next = 0
   #synced = false
 
-  /**
-   * `readsAll` is `false` for an older observer, which can't decode the events of some members and so doesn't get them.
-   */
-  constructor(hub: EventHub, onEvents: () => void, readsAll: boolean) {
-    this.#readsAll = readsAll
+  constructor(hub: EventHub, onEvents: () => void) {
     this.#subscriber = hub.subscribe()
     this.#subscriber.follow(onEvents)
     this.#unsubscribe = () => hub.unsubscribe(this.#subscriber)
@@ -45,7 +39,6 @@ export class ObserverFeed {
     while (bytes < batchBytes) {
       const observation = this.#observation()
       if (observation === undefined) return
-      if (!this.#readsAll && observation._tag !== "Synced" && !isReadByAll(observation.member)) continue
       const frame = frameOf(observation)
       bytes += frame.length
       batch.push(frame)

@@ -8,8 +8,6 @@ import type { OutboundFrame } from "../../../transport/Transport.ts"
  * format if the receiver has announced the sender's layout, and as JSON otherwise (GC/1 section 4.6).
  */
 export class LinkLayouts {
-  /** Whether the peer understands LAYOUT frames. */
-  isEnabled = false
   /** The number of the binary layout that the peer can decode, by channel name. */
   readonly #received = new Map<string, number>()
   /** The channels for which this node has announced a layout to the peer. */
@@ -35,7 +33,7 @@ export class LinkLayouts {
    */
   announce(channel: string, layout: number): void {
     const isNew = !this.#announced.has(channel)
-    if (!this.isEnabled || (isNew && (layout === noLayout || this.#announced.size >= maxChannelsPerLink))) return
+    if (isNew && (layout === noLayout || this.#announced.size >= maxChannelsPerLink)) return
     this.#announced.add(channel)
     this.#unsent.set(channel, layout)
   }

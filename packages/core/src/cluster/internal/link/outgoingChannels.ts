@@ -8,10 +8,9 @@ import type { OutboundFrame } from "../../../transport/Transport.ts"
  *
  * - `sent`: they are written, or the queue has room for more.
  * - `lost`: the link ended before they were sent.
- * - `refused`: there is no number for their channel.
  * - `changed`: the app transferred or resized their memory.
  */
-export type Outcome = "sent" | "lost" | "refused" | "changed"
+export type Outcome = "sent" | "lost" | "changed"
 
 /** Messages that are sent together. `settle` and `cancel` are set while their sender waits. */
 export interface Outbound extends Outgoing {
@@ -77,13 +76,9 @@ export const moveMessages = (move: () => void): void => {
  *
  * Frames refer to a channel by a number, and a link has 1,024 of them. When few are left, the node sends DRAIN for idle
  * channels, and reuses their numbers once the peer's app has read all their messages. A channel without a number waits
- * for one, or for a new link if the peer is too old to answer DRAIN.
+ * for one.
  */
 export class OutgoingChannels {
-  /** Whether the peer answers DRAIN. Otherwise only the numbers of unannounced channels are freed. */
-  answersDrain = false
-  /** Whether the peer understands SPAN frames. */
-  readsSpans = false
   readonly #byName = new Map<string, OutgoingChannel>()
   /** All channels by their number. A channel whose number was freed stays here until the number is reused. */
   readonly #byId: Array<OutgoingChannel> = []
@@ -125,29 +120,17 @@ export class OutgoingChannels {
     const sending = this.#byName.get(channel)
     if (sending === undefined || sending.window.queued + cost > queueBytes) return false
     sending.used = true
-    sending.window.push({
-      messages,
-      cost,
-      span: this.readsSpans ? span : undefined,
-      settle: undefined,
-      cancel: undefined
-    })
+    sending.window.push({ messages, cost, span, settle: undefined, cancel: undefined })
     return true
   }
 
   /** Queues messages. Their sender resumes at once if there is room for more. */
   push(channel: string, messages: Outbound): void {
-    if (!this.readsSpans) messages.span = undefined
     // A new channel gets no number while others are waiting for one, so that it can't overtake its own waiting
     // messages.
     const sending = this.#byName.get(channel) ?? (this.#waiting.size === 0 ? this.#open(channel) : undefined)
     if (sending !== undefined) enqueue(sending, messages)
     else this.#wait(channel, messages)
-  }
-
-  /** Whether messages are waiting for a channel number, although the peer is too old to ever free one. */
-  get isUsedUp(): boolean {
-    return this.#waiting.size > 0 && !this.answersDrain
   }
 
   /** The number of messages that aren't completely sent. It is read every second, so it normally allocates nothing. */
@@ -175,13 +158,6 @@ export class OutgoingChannels {
       const accepted = unsent.reduce((sum, each) => sum + (each.settle === undefined ? each.messages.length : 0), 0)
       return unsent.length === 0 ? [] : [{ channel, accepted }]
     })
-  }
-
-  /** Refuses the messages of channels without a number. */
-  refuseWaiting(): void {
-    const waiting = [...this.#waiting.values()].flat()
-    this.#waiting.clear()
-    for (const messages of waiting) settle(messages, "refused")
   }
 
   /** Keeps messages until their channel gets a number. Their sender waits. */
@@ -251,18 +227,18 @@ export class OutgoingChannels {
       this.#searchAt = (this.#searchAt + 1) % count
       if (channel.isDraining || channel.window.queued > 0 || this.#byName.get(channel.name) !== channel) continue
       if (channel.used) channel.used = false
-      else if (this.#freeOrDrain(channel)) found++
+      else {
+        this.#freeOrDrain(channel)
+        found++
+      }
     }
   }
 
-  #freeOrDrain(channel: OutgoingChannel): boolean {
-    if (!channel.announced) this.#release(channel)
-    else if (this.answersDrain) {
-      channel.isDraining = true
-      this.#drainingCount++
-      this.#unsentDrains.push(channel.id)
-    } else return false
-    return true
+  #freeOrDrain(channel: OutgoingChannel): void {
+    if (!channel.announced) return this.#release(channel)
+    channel.isDraining = true
+    this.#drainingCount++
+    this.#unsentDrains.push(channel.id)
   }
 
   #release(channel: OutgoingChannel): void {

@@ -87,7 +87,6 @@ const creditPause = (state: NodeState, pause: number, now: number): void => {
  * Whether a member owes no reply, and no other node would report its death. A pause doesn't put off the probe of such a
  * member, which costs the member nothing, because its time to answer only starts with the probe.
  */
-const isAwaitingProbe = (state: NodeState, { isInRing, name, replyDueSince }: MemberRecord): boolean =>
-  isInRing &&
+const isAwaitingProbe = (state: NodeState, { name, replyDueSince }: MemberRecord): boolean =>
   replyDueSince === undefined &&
   (ringOf(state)?.watched.has(name) !== false || !isWatchedByOthers(state.current.get(name)))

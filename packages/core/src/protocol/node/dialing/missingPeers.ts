@@ -28,7 +28,8 @@ const loggedElsewhere: ReadonlySet<number> = new Set([codes.malformed, codes.not
 
 const isLoggedElsewhere = (outcome: Unlinked): boolean =>
   outcome._tag !== "Failed" &&
-  (loggedElsewhere.has(outcome.code) || (outcome._tag === "Rejected" && !outcome.authentic))
+  (loggedElsewhere.has(outcome.code) ||
+    (outcome._tag === "Rejected" ? !outcome.authentic : outcome.code === codes.capability_missing))
 
 const isReportedByNeighbour = (state: NodeState, key: string): boolean => (state.candidates.get(key)?.reports ?? 0) > 0
 

@@ -72,9 +72,9 @@ export const knockBefore = (
   { key }: TargetRecord,
   address: string
 ): Pick<Extract<Output, { readonly _tag: "Dial" }>, "knocksFirst" | "answerWithin"> => {
-  const { expectsKnocks, redial } = state.members.get(key) as MemberRecord
+  const { redial } = state.members.get(key) as MemberRecord
   const isCrossCheck = redial?.crossChecks.includes(address) === true
-  return { knocksFirst: expectsKnocks, ...(isCrossCheck && { answerWithin: limits.crossCheckTimeout }) }
+  return { knocksFirst: true, ...(isCrossCheck && { answerWithin: limits.crossCheckTimeout }) }
 }
 
 const isAnswer = (outcome: Unlinked, code: number): boolean =>

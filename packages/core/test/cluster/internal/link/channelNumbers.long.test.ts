@@ -32,10 +32,6 @@ class Wires {
     }
   )
 
-  constructor(answersDrain = true) {
-    this.sender.answersDrain = answersDrain
-  }
-
   push(channel: string, text: string, message = utf8(text)): Outbound & { outcome?: Outcome } {
     const messages: ReturnType<Wires["push"]> = {
       messages: [message],
@@ -123,37 +119,13 @@ describe("the numbers that identify channels on a link", () => {
     assert.deepStrictEqual(wires.came.get("late"), ["waits"])
   })
 
-  it("are freed at once if all messages were cancelled, also on links to the first release", () => {
-    for (const answersDrain of [true, false]) {
-      const wires = new Wires(answersDrain)
-      const large = new Uint8Array(300_000)
-      for (let id = 0; id < 3 * maxChannelsPerLink; id++) {
-        const messages = wires.push(`never-${id}`, "taken back", large)
-        assert.isFalse(wires.sender.isUsedUp)
-        messages.cancel?.()
-      }
-      wires.push("last", "comes")
-      wires.run()
-      assert.deepStrictEqual([...wires.came.keys()], ["last"])
-    }
-  })
-
-  it("run out after 1,024 channels if the peer never frees them, so a further channel waits or is refused", () => {
-    const wires = new Wires(false)
-    for (let id = 0; id < maxChannelsPerLink; id++) {
-      wires.push(`job-${id}`, "one")
-      wires.run()
-    }
-    assert.isFalse(wires.sender.isUsedUp)
-    const late = wires.push("late", "finds no number")
-    assert.isTrue(wires.sender.isUsedUp)
-    assert.isUndefined(late.outcome)
-    wires.sender.refuseWaiting()
-    assert.strictEqual(late.outcome, "refused")
-    assert.isFalse(wires.sender.isUsedUp)
-    wires.push("job-3", "two")
+  it("are freed at once if all messages were cancelled", () => {
+    const wires = new Wires()
+    const large = new Uint8Array(300_000)
+    for (let id = 0; id < 3 * maxChannelsPerLink; id++) wires.push(`never-${id}`, "taken back", large).cancel?.()
+    assert.strictEqual(wires.push("last", "comes").outcome, "sent")
     wires.run()
-    assert.deepStrictEqual(wires.came.get("job-3"), ["one", "two"])
+    assert.deepStrictEqual([...wires.came.keys()], ["last"])
   })
 
   it("deliver each message to its channel, in order, for any sequence of events", () => {

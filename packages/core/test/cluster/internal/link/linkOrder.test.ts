@@ -9,7 +9,7 @@ import * as TestClock from "effect/testing/TestClock"
 import { setImmediate as turn } from "node:timers/promises"
 import { LinkTable } from "../../../../src/cluster/internal/link/linkTable.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
-import { type Identity, memberCapabilities } from "../../../../src/protocol/wire/identity.ts"
+import type { Identity } from "../../../../src/protocol/wire/identity.ts"
 import { decodeLinkFrame, encodeLinkFrame, type LinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
 import { piecesOf } from "../../../../src/transport/Transport.ts"
 
@@ -23,7 +23,7 @@ const quiet = Effect.replicateEffect(
   6
 )
 
-const makeNode = Effect.fnUntraced(function* (capabilities: bigint) {
+const makeNode = Effect.fnUntraced(function* () {
   const [scope, clock] = [yield* Effect.scope, yield* Clock.Clock]
   const run = Effect.runForkWith(yield* Effect.context<never>())
   const fork = (effect: Effect.Effect<unknown, unknown>) =>
@@ -73,7 +73,7 @@ const makeNode = Effect.fnUntraced(function* (capabilities: bigint) {
       bytesReceived: () => 0,
       limitFrames: nothing
     })
-    table.admit(link.id, { name, instance: "first", capabilities } as Identity)
+    table.admit(link.id, { name, instance: "first" } as Identity)
     link.sendControl(meta)
     for (const effect of [link.writer, link.reader([])]) fork(effect)
     const receive = (frames: ReadonlyArray<Uint8Array>) => Effect.andThen(Queue.offerAll(inbox, frames), quiet)
@@ -91,8 +91,8 @@ const makeNode = Effect.fnUntraced(function* (capabilities: bigint) {
   })
 })
 
-const makePair = Effect.fnUntraced(function* (capabilities = memberCapabilities()) {
-  const [sender, receiver] = [yield* makeNode(capabilities), yield* makeNode(capabilities)]
+const makePair = Effect.fnUntraced(function* () {
+  const [sender, receiver] = [yield* makeNode(), yield* makeNode()]
   const addLink = Effect.gen(function* () {
     const [near, far] = [yield* sender.addEnd, yield* receiver.addEnd]
     const forth = Effect.flatMap(quiet, () => far.receive(near.written.splice(0)))
@@ -265,7 +265,7 @@ describe("messages over links that overlap", () => {
 
   it.effect("don't inherit the span of a discarded message", () =>
     Effect.gen(function* () {
-      const node = yield* makeNode(memberCapabilities())
+      const node = yield* makeNode()
       const end = yield* node.addEnd
       const position: LinkFrame = { _tag: "Position", number: 0, first: 0 }
       const data = (length: number, more: boolean): LinkFrame => ({
@@ -314,7 +314,7 @@ describe("between a clean end and the next link", () => {
 describe("POSITION", () => {
   it.effect("waits for a message on the first link, and is written immediately on a later one", () =>
     Effect.gen(function* () {
-      const node = yield* makeNode(memberCapabilities())
+      const node = yield* makeNode()
       const [first, second] = [yield* node.addEnd, yield* node.addEnd]
       const tagsOn = ({ written }: typeof first) => written.map((frame) => decodeLinkFrame(frame).value?._tag)
       yield* quiet
@@ -330,13 +330,10 @@ describe("POSITION", () => {
   )
 })
 
-describe.each([
-  ["that numbers its messages", memberCapabilities()],
-  ["of an older release", 0n]
-])("with a peer %s", (_, capabilities) => {
+describe("while links change", () => {
   it.effect("a reader that is woken by a change of links can't overtake the unsent messages", () =>
     Effect.gen(function* () {
-      const { addLink, receiver, sender } = yield* makePair(capabilities)
+      const { addLink, receiver, sender } = yield* makePair()
       const [old, next] = [yield* addLink, yield* addLink]
       old.far.use()
       receiver.send(9)
@@ -358,7 +355,7 @@ describe.each([
 
   it.effect("a successor that loses while it is in use still delivers its messages", () =>
     Effect.gen(function* () {
-      const { addLink, receiver, sender } = yield* makePair(capabilities)
+      const { addLink, receiver, sender } = yield* makePair()
       const [old, successor] = [yield* addLink, yield* addLink]
       old.far.use()
       old.far.drop()
@@ -371,7 +368,7 @@ describe.each([
 
   it.effect("the gap of a broken link is reported even if the next link breaks after its first frame", () =>
     Effect.gen(function* () {
-      const { addLink, receiver } = yield* makePair(capabilities)
+      const { addLink, receiver } = yield* makePair()
       const old = yield* addLink
       old.far.use()
       old.far.drop()
@@ -384,47 +381,6 @@ describe.each([
   )
 })
 
-describe("the losing links of an older peer", () => {
-  it.effect("deliver in the order in which they have lost, even if the first has ended meanwhile", () =>
-    Effect.gen(function* () {
-      const { addLink, receiver, sender } = yield* makePair(0n)
-      const old = yield* addLink
-      old.far.use()
-      yield* old.exchange
-      const [second, first, winner] = [yield* addLink, yield* addLink, yield* addLink]
-      old.far.retire()
-      winner.far.use()
-      for (const [index, { far, forth, near }] of [first, second].entries()) {
-        near.use()
-        yield* sender.write(index + 1)
-        near.retire()
-        far.retire()
-        yield* forth
-      }
-      yield* TestClock.adjust("2 seconds")
-      assert.deepStrictEqual(receiver.received, [1, 2])
-    })
-  )
-
-  it.effect("still wait for each other when the winner has been current for a second", () =>
-    Effect.gen(function* () {
-      const { addLink, receiver, sender } = yield* makePair(0n)
-      const [first, second, winner] = [yield* addLink, yield* addLink, yield* addLink]
-      winner.far.use()
-      yield* TestClock.adjust("1100 millis")
-      first.near.use()
-      first.far.retire()
-      yield* Effect.andThen(first.forth, sender.write(1))
-      first.near.retire()
-      second.near.use()
-      yield* sender.write(2)
-      second.far.retire()
-      yield* Effect.andThen(second.forth, first.forth)
-      assert.deepStrictEqual(receiver.received, [1, 2])
-    })
-  )
-})
-
 describe("a peer breaks the protocol", () => {
   const position: LinkFrame = { _tag: "Position", number: 0, first: 0 }
   const channel: LinkFrame = { _tag: "Channel", id: 0, name: "orders" }
@@ -432,11 +388,10 @@ describe("a peer breaks the protocol", () => {
   it.effect.each([
     { what: "DATA before POSITION", frames: [meta, channel, data] },
     { what: "POSITION before META", frames: [position] },
-    { what: "a 17th POSITION", frames: [meta, ...Array.from({ length: 17 }, () => position)] },
-    { what: "POSITION without the capability", frames: [meta, position], capabilities: 0n }
-  ])("if it sends $what", ({ capabilities = memberCapabilities(), frames }) =>
+    { what: "a 17th POSITION", frames: [meta, ...Array.from({ length: 17 }, () => position)] }
+  ])("if it sends $what", ({ frames }) =>
     Effect.gen(function* () {
-      const node = yield* makeNode(capabilities)
+      const node = yield* makeNode()
       yield* (yield* node.addEnd).receive(frames.map(encodeLinkFrame))
       assert.lengthOf(node.violations, 1)
       assert.include(node.violations[0], "POSITION")

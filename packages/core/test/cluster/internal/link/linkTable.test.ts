@@ -23,7 +23,7 @@ const connection: Connection = {
   limitFrames: () => {}
 }
 
-const peer = { name: "peer@host", instance: "first", capabilities: 0n } as Identity
+const peer = { name: "peer@host", instance: "first" } as Identity
 
 const nothing = () => {}
 
@@ -64,6 +64,12 @@ const emptyTable = Effect.gen(function* () {
   )
   return { breaks, gaps, messages, table }
 })
+
+/** Acts as a link does when the POSITION of its peer arrives. */
+const receivePosition = (table: LinkTable, link: Link): void => {
+  link.order.continueAt(0, 0)
+  table.onReady(link)
+}
 
 /** A current link, and a function that opens the next one. */
 const linkInUse = Effect.gen(function* () {
@@ -205,7 +211,7 @@ describe("a link that ends during its handshake", () => {
         const link = table.make(connection)
         table.admit(link.id, { ...peer, instance: "second" })
         table.makeCurrent(link.id)
-        table.onReady(link)
+        receivePosition(table, link)
         return link
       }
       const toDeadRun = handshaking(table)
@@ -225,7 +231,7 @@ describe("a link that ends during its handshake", () => {
       assert.isTrue(old.isReadToEnd)
       table.drop(old)
       table.drop(early ?? handshaking(table))
-      table.onReady(next())
+      receivePosition(table, next())
       assert.deepStrictEqual(gaps, [peer.name])
     })
   )
@@ -266,7 +272,7 @@ describe("three changes of metadata in one turn of the event loop", () => {
       const written = yield* writtenBy(size, (table, { id }) => {
         for (const version of [1, 2, 3]) table.sendControl(id, meta(version))
       })
-      assert.deepStrictEqual(written, [...versions])
+      assert.deepStrictEqual(written, [...versions, "Position"])
     })
   )
 
@@ -284,7 +290,7 @@ describe("three changes of metadata in one turn of the event loop", () => {
         })
         table.sendControl(link.id, meta(3))
       })
-      assert.deepStrictEqual(written, [1, "HeartbeatAck", 3, "Channel", "Data"])
+      assert.deepStrictEqual(written, [1, "HeartbeatAck", 3, "Position", "Channel", "Data"])
     })
   )
 })
@@ -305,6 +311,7 @@ describe("a link to one run of a peer, when a link to another run becomes curren
         )
       )
     const sender = far.table.make({ ...connection, send })
+    sender.takeOver(undefined)
     yield* Effect.forkChild(sender.writer, { startImmediately: true })
     const greetAndSend = (length: number) => {
       near.table.makeCurrent(link.id)

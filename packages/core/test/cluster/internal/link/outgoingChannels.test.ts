@@ -14,13 +14,10 @@ describe("unsent messages", () => {
     const all = 2 * (maxChannelsPerLink + without)
     assert.strictEqual(channels.waiting, all)
     assert.deepStrictEqual(channels.unsent, { messages: all, bytes: all * bytes })
-    channels.refuseWaiting()
-    assert.strictEqual(channels.waiting, 2 * maxChannelsPerLink)
   })
 
   it("stay in order when a sender resumes as soon as its channel gets a number", () => {
     const channels = new OutgoingChannels(() => assert.fail("no message has changed"))
-    channels.answersDrain = true
     const push = (channel: string, length: number, settle?: () => void): void => {
       const messages = [new Uint8Array(length)]
       channels.push(channel, { messages, cost: costOf(messages), settle, cancel: undefined })

@@ -7,9 +7,8 @@ import type { OutboundFrame } from "../../../../src/transport/Transport.ts"
 const span = { traceId: "0af7651916cd43dd8448eb211c80319c", spanId: "b7ad6b7169203331" }
 
 /** The frames of two messages that were sent in a span, the second one in parts. */
-const sent = (readsSpans: boolean): ReadonlyArray<string> => {
+const sent = (): ReadonlyArray<string> => {
   const channels = new OutgoingChannels(() => assert.fail("no message has changed"))
-  channels.readsSpans = readsSpans
   const messages = [new Uint8Array(1), new Uint8Array(100_000)]
   channels.push("chat", { messages, cost: costOf(messages), span, settle: undefined, cancel: undefined })
   assert.isTrue(channels.tryPush("chat", [new Uint8Array(2)], 66, span))
@@ -23,9 +22,6 @@ const sent = (readsSpans: boolean): ReadonlyArray<string> => {
 }
 
 describe("the tracing span of a message", () => {
-  it("is sent once before the message if the peer supports spans", () =>
-    assert.deepStrictEqual(sent(true), ["Channel", "Span", "Data 1", "Span", "Data 1", "Data 1", "Span", "Data 1"]))
-
-  it("is never sent to a node that does not know the frame", () =>
-    assert.deepStrictEqual(sent(false), ["Channel", "Data 1", "Data 1", "Data 1", "Data 1"]))
+  it("is sent once before the message", () =>
+    assert.deepStrictEqual(sent(), ["Channel", "Span", "Data 1", "Span", "Data 1", "Data 1", "Span", "Data 1"]))
 })
