@@ -8,6 +8,10 @@ import { material } from "./security.ts"
 import { join, at } from "./joining.ts"
 import { addressAt, type TransportUnderTest } from "./transportUnderTest.ts"
 import { refusingPort } from "./peers.ts"
+import * as G from "./security/gch1.ts"
+import { acceptAs, party } from "./security/handshakes.ts"
+import { cluster, startVictim } from "./security/victim.ts"
+import { plainServer } from "./security/wire.ts"
 
 export const diagnoses = (subject: TransportUnderTest): void => {
   /** Returns the last step and its result. All steps before it must have succeeded. */
@@ -33,6 +37,19 @@ export const diagnoses = (subject: TransportUnderTest): void => {
   const portOf = (server: net.Server): number => (server.address() as net.AddressInfo).port
 
   describe("diagnose", () => {
+    it.live("fails at the last step if the peer's version of gc is too old", () =>
+      Effect.gen(function* () {
+        const identity = G.identity({ cluster, name: "old@127.0.0.1" }, { 7: G.int(8, 0x3bfe) })
+        const port = yield* plainServer(subject, (wire) => {
+          void acceptAs(wire, party(wire, 0, { identity })).then(() => wire.socket.destroy())
+        })
+        const { service } = yield* startVictim(subject, { security: "plain" })
+        const diagnosis = yield* service.diagnose(Peer.fromAddress(addressAt(subject, port, "plain")))
+        assert.strictEqual(verdict(diagnosis), "admit broken")
+        assert.match(diagnosis.steps.at(-1)?.detail ?? "", /too old.*old@127\.0\.0\.1/)
+      })
+    )
+
     it.live("succeeds for a healthy peer, without making it a member", () =>
       Effect.gen(function* () {
         const a = yield* join(subject, { node: "a@127.0.0.1" })
