@@ -1,8 +1,18 @@
 /** The checker of a rollout accepts a good history, and each of its checks rejects a doctored one. */
 import { assert, describe, it } from "vitest"
+import { requiredBroadcasts } from "../src/rollout/broadcasts.ts"
 import { Checker } from "../src/rollout/checker.ts"
 import { requiredErrands } from "../src/rollout/errands.ts"
-import { type Api, apis, type Build, type Errand, errands, type Fact } from "../src/rollout/history.ts"
+import {
+  type Api,
+  apis,
+  type Build,
+  type Errand,
+  errands,
+  type Fact,
+  media,
+  type Medium
+} from "../src/rollout/history.ts"
 
 const joins = (by: string, api: Api, build: Build, peers: ReadonlyArray<string>): ReadonlyArray<Fact> => [
   { is: "started", by, name: by, api, build },
@@ -37,6 +47,27 @@ const run = (by: string, due: number): ReadonlyArray<Fact> => [
   { is: "ran", by, due }
 ]
 
+const leads = (by: string, isLeading = true): Fact => ({ is: "leading", by, isLeading })
+
+const broadcasts = (by: string, n: number, medium: Medium = "channel"): Fact => ({
+  is: "broadcasting",
+  by,
+  medium,
+  from: by,
+  n
+})
+
+const hears = (by: string, from: string, n: number, medium: Medium = "channel"): Fact => ({
+  is: "heard",
+  by,
+  medium,
+  from,
+  n
+})
+
+const reaches = (by: string, receiver: string): ReadonlyArray<Fact> =>
+  media.flatMap((medium) => [broadcasts(by, 1, medium), hears(receiver, by, 1, medium)])
+
 const asks = (by: string, errand: Errand, n: number): Fact => ({ is: "asking", by, errand, n })
 
 const handles = (by: string, caller: string, n: number, step = 1): Fact => ({ is: "handled", by, caller, n, step })
@@ -58,6 +89,7 @@ const allErrands = (by: string, server: string): ReadonlyArray<Fact> =>
 /** A process answers a last call and a last stream, and leaves its peers. */
 const leaves = (by: string, caller: string, peers: ReadonlyArray<string>): ReadonlyArray<Fact> => [
   { is: "terminated", by },
+  leads(by, false),
   ...call(caller, by, 2),
   ...errand(caller, by, "streams", 8),
   ...peers.flatMap((peer): ReadonlyArray<Fact> => [
@@ -79,11 +111,16 @@ const rolloutWith = (api: Api, [old, next, a, b]: readonly [string, string, stri
   ...publishes(next, 1, old, next),
   ...updates(old, next),
   ...updates(next, old),
+  ...reaches(old, next),
+  ...reaches(next, old),
+  leads(old),
   ...run(old, 1_000),
   ...leaves(old, next, [next]),
+  leads(next),
   ...run(next, 2_000),
   ...joins(a, api, "old", [next]),
   ...leaves(next, a, [a]),
+  leads(a),
   ...run(a, 3_000),
   ...joins(b, api, "old", [a])
 ]
@@ -92,6 +129,7 @@ const good: ReadonlyArray<Fact> = [
   ...rolloutWith("Effect", ["e1", "e2", "e3", "e4"]),
   ...["e3", "e4"].flatMap((by): ReadonlyArray<Fact> => [
     { is: "terminated", by },
+    leads(by, false),
     { is: "ended", by, how: "exit code 0" }
   ]),
   ...rolloutWith("@gc/node", ["old", "new", "a", "b"])
@@ -113,6 +151,21 @@ const streamed = (indexes: ReadonlyArray<number>): ReadonlyArray<Fact> => [
 const items = upTo(errands.streams.answers)
 
 const rejected: Record<string, readonly [RegExp, ...Array<Fact>]> = {
+  "a second leader": [/b started it before a had stopped/, leads("b")],
+  "a leader that stops without leaving": [/a stopped it without leaving/, leads("a", false)],
+  "a broadcast that is skipped": [
+    /b heard 3 of a after 1/,
+    ...reaches("a", "b"),
+    broadcasts("a", 3),
+    hears("b", "a", 3)
+  ],
+  "a broadcast that arrives twice": [
+    /^socket.io: b heard 1 of a after 1/,
+    ...reaches("a", "b"),
+    hears("b", "a", 1, "socket.io")
+  ],
+  "a broadcast that nobody sent": [/of 0 sent/, hears("b", "a", 1)],
+  "a last broadcast that never arrives": [/b never heard 2 of a/, ...reaches("a", "b"), broadcasts("a", 2)],
   "a call that fails": [/failed with left/, { is: "failed", by: "a", n: 9, error: "left" }],
   "a call without an outcome": [/call 9 of a never ended/, { is: "calling", by: "a", n: 9 }],
   "a call that runs twice": [/ran twice/, ...call("a", "b", 9), { is: "served", by: "a", caller: "a", n: 9 }],
@@ -216,10 +269,16 @@ describe("the checker of a rollout", () => {
       )
       assert.includeMembers([...violationsOf(good.filter(({ is }) => is !== kind))], expected)
     }
+    const without = (kind: Fact["is"]) => [...violationsOf(good.filter(({ is }) => is !== kind))]
+    assert.include(without("leading"), "too little: no handovers of the job from new to old")
+    assert.includeMembers(
+      without("heard"),
+      requiredBroadcasts.map((what) => `too little: no ${what}`)
+    )
     const idle = violationsOf(good.filter((fact) => fact.is !== "served" || fact.n !== 2))
     assert.include(idle, "too little: no calls that new nodes finished while leaving")
     assert.includeMembers(
-      [...violationsOf(good.filter(({ is }) => is !== "handled"))],
+      without("handled"),
       requiredErrands.map((what) => `too little: no ${what}`)
     )
   })

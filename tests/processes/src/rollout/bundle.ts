@@ -20,8 +20,8 @@ export const bundle = async (program: URL, folder: string, build: Build): Promis
     platform: "node",
     // A release is unpacked without the files that its configurations extend.
     tsconfig: false,
-    // Only the plugins that the nodes don't use import other libraries.
-    external: /^(?!\.|\/|[A-Z]:|@gc\/|@effect\/|effect\b)/,
+    // No node uses the discovery that imports this library.
+    external: /^@redis\//,
     logLevel: "silent",
     plugins: [
       {

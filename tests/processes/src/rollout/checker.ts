@@ -1,5 +1,6 @@
 /** Judges the history of a rollout. A rollout has no faults, so nothing is excused. */
 import { TopicLedger } from "@gc/harness/TopicLedger"
+import { Broadcasts, requiredBroadcasts } from "./broadcasts.ts"
 import { Errands, requiredErrands } from "./errands.ts"
 import { type Api, apis, type Build, directions, type Fact, type Id, runInterval, type Work } from "./history.ts"
 
@@ -45,6 +46,8 @@ const required = [
     apis.flatMap((api) => directions.map((direction) => `${api}: ${what} from ${direction}`))
   ),
   ...["old", "new"].map((build) => `calls that ${build} nodes finished while leaving`),
+  ...directions.map((direction) => `handovers of the job from ${direction}`),
+  ...requiredBroadcasts,
   ...requiredErrands
 ]
 
@@ -55,8 +58,15 @@ export class Checker {
   /** The violations so far. `verdict` adds those that only the whole history shows. */
   readonly violations: Array<string> = []
   readonly errands = new Errands((what, amount) => this.#count(what, amount))
+  readonly broadcasts = new Broadcasts((what) => this.#count(what))
   readonly #counts = new Map(["calls", "messages", "gaps", "runs", "downs"].map((what) => [what, 0]))
   readonly #ledger = new TopicLedger()
+  /** The process that started the job last, and whether it is still running it. */
+  #job: { readonly leader: Process; isRunning: boolean } | undefined
+
+  get hasLeader(): boolean {
+    return this.#job?.isRunning === true
+  }
 
   get live(): ReadonlyArray<Process> {
     return [...this.processes.values()].filter(({ state }) => state !== "ended")
@@ -176,6 +186,14 @@ export class Checker {
         return
       case "running":
         return this.#onRun(self, fact.due)
+      case "leading":
+        return this.#onLeading(self, fact.isLeading)
+      case "broadcasting":
+      case "heard": {
+        const violation = this.broadcasts.read(self, this.#process(fact.from), fact)
+        if (violation !== undefined) this.violations.push(violation)
+        return
+      }
       case "asking":
       case "handled":
       case "returned":
@@ -202,6 +220,7 @@ export class Checker {
         ...this.violations,
         ...unanswered,
         ...this.errands.unfinished,
+        ...this.broadcasts.unheard,
         ...this.unsettled,
         ...this.staleEntries,
         ...this.brokenSubscriptions,
@@ -255,6 +274,19 @@ export class Checker {
     this.#check(last.hasEnded, `schedule: ${by.id} started a run before ${last.by.id} had finished one`)
     if (last.by !== by) this.#count("handovers")
     this.#countBetween("handovers", last.by, by)
+  }
+
+  #onLeading(self: Process, isLeading: boolean): void {
+    const last = this.#job
+    if (!isLeading) {
+      this.#check(self.state === "leaving", `job: ${self.id} stopped it without leaving`)
+      if (last?.leader === self) last.isRunning = false
+      return
+    }
+    this.#job = { leader: self, isRunning: true }
+    if (last === undefined) return
+    this.#check(!last.isRunning, `job: ${self.id} started it before ${last.leader.id} had stopped`)
+    if (last.leader.build !== self.build) this.#count(`handovers of the job from ${last.leader.build} to ${self.build}`)
   }
 
   #process(id: Id): Process {

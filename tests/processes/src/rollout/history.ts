@@ -9,6 +9,23 @@ export const apis = ["@gc/node", "Effect"] as const
 
 export type Api = (typeof apis)[number]
 
+/** How the nodes find and reach each other. */
+export const wirings = ["TCP and one seed", "WebSocket and gossip"] as const
+
+export type Wiring = (typeof wirings)[number]
+
+export const cluster = "rollout"
+
+export const cookie = `hex:${"5a".repeat(32)}`
+
+/** The name of the job for which the nodes of both APIs are candidates. */
+export const job = "feed"
+
+/** What the nodes broadcast their numbers with. */
+export const media = ["channel", "socket.io"] as const
+
+export type Medium = (typeof media)[number]
+
 /** A process: its slot and a number, such as `n3.2`. */
 export type Id = string
 
@@ -19,7 +36,8 @@ export interface Role {
   readonly name: string
   readonly host: string
   readonly port: number
-  readonly seed: string
+  /** The only node that its discovery lists. Without one, it uses gossip and WebSocket. */
+  readonly seed: string | undefined
   /** Whether it opens its topics as sparse. */
   readonly isSparse: boolean
   /** The size of the whole cluster. */
@@ -27,8 +45,8 @@ export interface Role {
   readonly history: string
   /** The file in which the schedule of its API stores its runs. */
   readonly store: string
-  /** The URL of the PostgreSQL database for entities and workflows. */
-  readonly database: string
+  /** The PostgreSQL database for entities and workflows. Only its Unix socket can be reached from a network namespace. */
+  readonly database: { readonly url: string; readonly socket: string }
 }
 
 /** The time between two runs of each schedule, in milliseconds. */
@@ -77,10 +95,21 @@ export type Deed =
   | { readonly is: "announcing"; readonly n: number }
   /** An entry in its copy of the presence has changed. A removed one has no number. */
   | { readonly is: "entry"; readonly owner: Id; readonly n?: number }
-  /** It has become a candidate for the schedule of its API. */
+  /** It has become a candidate for the job, and for the schedule of its API. */
   | { readonly is: "candidate" }
   | { readonly is: "running" | "ran"; readonly due: number }
+  /** It starts or stops the job. */
+  | { readonly is: "leading"; readonly isLeading: boolean }
+  | BroadcastDeed
   | ErrandDeed
+
+/** It is about to broadcast a number, or has heard one. */
+export interface BroadcastDeed {
+  readonly is: "broadcasting" | "heard"
+  readonly medium: Medium
+  readonly from: Id
+  readonly n: number
+}
 
 export type ErrandDeed =
   | { readonly is: "asking"; readonly errand: Errand; readonly n: number }

@@ -1,5 +1,6 @@
 /** Upgrades a cluster that is under traffic node by node, as the manual's page on upgrading describes, and then rolls it back. */
 import { Child, node } from "@gc/harness/Child"
+import { makeNetwork } from "@gc/harness/network"
 import { postgres } from "@gc/harness/postgres"
 import { loopbackSlots, peerOf, type Slot } from "@gc/harness/slots"
 import { folder } from "@gc/harness/start"
@@ -9,7 +10,8 @@ import { join } from "node:path"
 import { readerOf, writerOf } from "../harness/historyFile.ts"
 import { bundle, noOptimiser } from "./bundle.ts"
 import { Checker, type Process } from "./checker.ts"
-import { type Api, apis, type Build, type Fact, type Role, type Work } from "./history.ts"
+import { visit } from "./commandLine.ts"
+import { type Api, apis, type Build, type Fact, type Role, type Wiring, type Work } from "./history.ts"
 
 /** The time for each step, in milliseconds. It only has to tell a cluster that is stuck from a busy machine. */
 const stepTimeout = 90_000
@@ -19,15 +21,17 @@ const lookInterval = 50
 
 const program = new URL("node/node.ts", import.meta.url)
 
-/** Returns the verdict on a rollout. The nodes take turns between the two APIs, and their discovery lists only the first one. */
-export const rollOut = Effect.fnUntraced(function* (nodes: number) {
+/** Returns the verdict on a rollout. The nodes take turns between the two APIs. With gossip, each has a network namespace of its own. */
+export const rollOut = Effect.fnUntraced(function* (nodes: number, wiring: Wiring) {
   const home = yield* folder
   const programs: Record<Build, string> = {
     old: yield* Effect.promise(() => bundle(program, join(home, "old"), "old")),
     new: yield* Effect.promise(() => bundle(program, join(home, "new"), "new"))
   }
-  const { url: database } = yield* postgres()
-  const slots = yield* loopbackSlots(nodes)
+  const { socket, url } = yield* postgres()
+  const database = { socket, url }
+  const hasSeed = wiring === "TCP and one seed"
+  const slots = hasSeed ? yield* loopbackSlots(nodes) : (yield* makeNetwork(nodes)).slots
   const history = join(home, "history.jsonl")
   const storeOf = (api: Api): string => join(home, `runs-${apis.indexOf(api)}`)
   for (const api of apis) writeFileSync(storeOf(api), "")
@@ -46,13 +50,14 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number) {
     if (turn === undefined) return
     const { build, slot } = turn
     const [id, api] = [`n${slots.indexOf(slot) + 1}.${children.length + 1}`, apiOf(slot)]
-    const seed = peerOf(slots[0] as Slot)
+    const seed = hasSeed ? peerOf(slots[0] as Slot) : undefined
     const isSparse = build === "new" && slots.indexOf(slot) % 3 !== 2
     if (isSparse) sparseIds.add(id)
     const role: Role = { ...slot, id, api, isSparse, nodes, seed, history, store: storeOf(api), database }
     // The bundles are new in each run, so a shared cache would only grow.
     const env = { NODE_COMPILE_CACHE: join(home, "cache") }
-    children.push(new Child(node(...noOptimiser, programs[build], JSON.stringify(role)), { name: id, env }))
+    const command = [...slot.prefix, ...node(...noOptimiser, programs[build], JSON.stringify(role))]
+    children.push(new Child(command, { name: id, env }))
   }
 
   const admit = (child: Child, slot: Slot, build: Build): void => {
@@ -76,10 +81,12 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number) {
     }
   })
 
-  /** Waits until both schedules have caught up, and every node has had a message of every other. */
+  /** Waits until the job runs, both schedules have caught up, and every node has had each kind of message of every other. */
   const awaitTraffic = Effect.suspend(() => {
     const from = Date.now()
     return awaitAll(() => [
+      ...(checker.hasLeader ? [] : ["no leader"]),
+      ...checker.broadcasts.strangers(checker.live),
       ...apis.filter((api) => (checker.runs.get(api)?.due ?? 0) < from).map((api) => `no run with ${api}`),
       ...checker.live.flatMap(({ heard, id }) =>
         checker.live.filter((peer) => !heard.has(peer.id)).map((peer) => `${id} has no message of ${peer.id}`)
@@ -115,6 +122,17 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number) {
       .map(({ id }) => `${id} still gets messages that it doesn't want`)
   )
 
+  /** Runs the `gcluster` of each build against a node of the other. The first slot has been upgraded by now, and the last has not. */
+  const visitBoth = Effect.forEach(
+    [
+      ["old", slots[0] as Slot],
+      ["new", slots.at(-1) as Slot]
+    ] as const,
+    ([build, slot]) =>
+      visit({ build, slot, home, protocol: hasSeed ? "tls" : "wss", names: slots.map(({ name }) => name) }),
+    { discard: true }
+  )
+
   loadNext()
   for (const [index, { build, slot }] of turns.entries()) {
     const [previous, child] = [children[index - nodes], children[index] as Child]
@@ -130,7 +148,11 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number) {
     const isListening = () => checker.processes.get(child.name)?.subscription !== undefined
     if (index < nodes - 1) yield* awaitAll(() => (isListening() ? [] : [`${child.name} has not joined`]))
     else yield* awaitAll(() => checker.unsettled)
-    if (build === "new" && slot === slots[nodes >> 1]) yield* awaitMixed
+    if (build === "new" && slot === slots[nodes >> 1]) {
+      yield* awaitMixed
+      yield* awaitTraffic
+      yield* visitBoth
+    }
     if (slot === slots.at(-1)) yield* awaitTraffic
     if (build === "new" && slot === slots.at(-1)) {
       yield* awaitAll(() => lacking("moved from old"))
@@ -139,6 +161,11 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number) {
   }
   for (const child of children) child.closeInput()
   yield* awaitAll(() => checker.live.filter(({ isQuiet }) => !isQuiet).map(({ id }) => `${id} still has a call`))
-  yield* awaitAll(() => [...checker.staleEntries, ...checker.brokenSubscriptions, ...checker.errands.unfinished])
+  yield* awaitAll(() => [
+    ...checker.staleEntries,
+    ...checker.brokenSubscriptions,
+    ...checker.broadcasts.unheard,
+    ...checker.errands.unfinished
+  ])
   return checker.verdict()
 })

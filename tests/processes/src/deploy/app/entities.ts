@@ -63,4 +63,4 @@ export const EntitiesLive = Layer.mergeAll(
   CartLive,
   OrderLive,
   isNew ? Layer.merge(CouponLive, RefundLive) : Layer.empty
-).pipe(Layer.provideMerge(layerRunner(role.database, settings)))
+).pipe(Layer.provideMerge(layerRunner({ url: role.database }, settings)))

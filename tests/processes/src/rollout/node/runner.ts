@@ -4,11 +4,14 @@ import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
 import * as Layer from "effect/Layer"
 import * as Redacted from "effect/Redacted"
 
-/** Lets a node run entities and workflows on the PostgreSQL database at `url`. */
-export const layerRunner = (url: string, settings: EffectCluster.Options["shardingConfig"]) =>
+/** Lets a node run entities and workflows on the PostgreSQL database at `url`, through its Unix socket if there is one. */
+export const layerRunner = (
+  { socket, url }: { readonly url: string; readonly socket?: string },
+  settings: EffectCluster.Options["shardingConfig"]
+) =>
   ClusterWorkflowEngine.layer.pipe(
     Layer.provideMerge(
       EffectCluster.layer({ shardingConfig: { shardsPerGroup: 30, entityMessagePollInterval: 1_000, ...settings } })
     ),
-    Layer.provide(PgClient.layer({ url: Redacted.make(url), maxConnections: 5 }))
+    Layer.provide(PgClient.layer({ url: Redacted.make(url), path: socket, maxConnections: 5 }))
   )

@@ -2,7 +2,18 @@
 import { appendFileSync, readFileSync } from "node:fs"
 import { setTimeout as sleep } from "node:timers/promises"
 import { writerOf } from "../../harness/historyFile.ts"
-import { type Deed, type Fact, type Id, type Role, runInterval, topics } from "../history.ts"
+import {
+  cluster,
+  cookie,
+  type Deed,
+  type Fact,
+  type Id,
+  media,
+  type Medium,
+  type Role,
+  runInterval,
+  topics
+} from "../history.ts"
 
 export const role = JSON.parse(process.argv[2] as string) as Role
 
@@ -20,12 +31,18 @@ export interface Numbered {
 export const patience = 30_000
 
 export const options = {
-  cluster: "rollout",
+  cluster,
   node: role.name,
-  cookie: `hex:${"5a".repeat(32)}`,
+  cookie,
   metadata: { id: role.id },
   drainTimeout: patience
 }
+
+export const listening = { host: role.host, port: role.port }
+
+export const gossip = { multicastIf: "eth0" }
+
+export const hear = (medium: Medium, { by, n }: Numbered): void => record({ is: "heard", medium, from: by, n })
 
 export const ownTopic = topics[Number.parseInt(role.id.slice(1)) % topics.length] as string
 
@@ -58,6 +75,7 @@ export const schedule = {
 interface Traffic {
   readonly call: (question: Numbered) => Promise<number>
   readonly publish: (topic: string, message: Numbered) => unknown
+  readonly broadcast: Readonly<Record<Medium, (message: Numbered) => unknown>>
   readonly announce: (n: number) => unknown
   /** Reads `gc_topic_messages_total`. Only sparse nodes call it. */
   readonly countMessages: (outcome: "received" | "unwanted") => number
@@ -80,8 +98,18 @@ const checkFilters = (received: number, unwanted: number): void => {
   else if (unwanted > 0 && received - atLastUnwanted.received > role.nodes) record({ is: "filtered" })
 }
 
-/** Makes one call after the other, every second one with a message. Returns a function that stops this, and waits for the last answer. */
-export const startTraffic = ({ announce, call, countMessages, publish, stopRest }: Traffic): (() => Promise<void>) => {
+/**
+ * Makes one call after the other, each with a broadcast on both media, and every second one with a message to a topic. Returns a function
+ * that stops this, and waits for the last answer.
+ */
+export const startTraffic = ({
+  announce,
+  broadcast,
+  call,
+  countMessages,
+  publish,
+  stopRest
+}: Traffic): (() => Promise<void>) => {
   const stopping = new AbortController()
   const loop = async (): Promise<void> => {
     for (let n = 1; !stopping.signal.aborted; n++) {
@@ -97,6 +125,10 @@ export const startTraffic = ({ announce, call, countMessages, publish, stopRest 
         const topic = topics[n % topics.length] as string
         record({ is: "publishing", topic, n })
         await publish(topic, { by: role.id, n })
+      }
+      for (const medium of media) {
+        record({ is: "broadcasting", medium, from: role.id, n })
+        await broadcast[medium]({ by: role.id, n })
       }
       record({ is: "calling", n })
       try {
