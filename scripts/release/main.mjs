@@ -18,8 +18,8 @@ import { ensureTools } from "../setup/install.mjs"
 import { requirePrograms } from "../interop/programs.mjs"
 import { deadline, run } from "./bounded.mjs"
 import { bundleProgram } from "./bundlers.mjs"
-import { runEarlierPrograms, source as earlierPrograms } from "./earlier.mjs"
 import { internalsAreClosed, threeNodes, tryTwice } from "./clusters.mjs"
+import { runDocumentedPrograms, source as documentedPrograms } from "./documented.mjs"
 import { installGlobally } from "./global.mjs"
 import { runGuideInJest } from "./jest.mjs"
 import { attached, installByUrl } from "./managers.mjs"
@@ -181,11 +181,11 @@ const useWithEffect = async ({ external, folder, idOf, oldestEffect, own, regist
     )
   )
   await step("compile all entry points with TypeScript 5.9 and 7", () => typesOf(everything, names))
-  await step("do the main job of each package, with the programs of earlier releases", async () => {
-    const { dependencies } = readManifest(earlierPrograms)
+  await step("compile and run the documented programs of the last release", async () => {
+    const { dependencies } = readManifest(documentedPrograms)
     const more = Object.keys(dependencies).filter((name) => !own.has(name) && name !== "effect")
     await run("npm", ["install", ...more], { cwd: everything.at, env, seconds: 120 })
-    await runEarlierPrograms(everything.at, compilers.newest, env)
+    await runDocumentedPrograms(everything.at, compilers.newest, env)
   })
 }
 
@@ -231,7 +231,7 @@ const check = async (folder) => {
     const [release, { external, oldestEffect }] = await together(
       releaseAndCheck({ folder, own, registry, tools }),
       step("publish the dependencies to the registry", () =>
-        seed({ folder: join(folder, "seeds"), programs: [earlierPrograms], url: registry.url, env })
+        seed({ folder: join(folder, "seeds"), programs: [documentedPrograms], url: registry.url, env })
       )
     )
     await testBuild()

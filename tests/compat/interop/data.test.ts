@@ -4,7 +4,11 @@ import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { copyFileSync, existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
-import { dataOf, program, redis } from "./stored.ts"
+import { startProgram } from "../test/support/programs.ts"
+import { dataOf, redis } from "./stored.ts"
+
+/** Starts a program of `src/stored`, which continues from the data. */
+const program = (name: string, args: ReadonlyArray<string>) => startProgram("this commit", `stored/${name}.ts`, ...args)
 
 /** A new PostgreSQL server with the data of a file. */
 const restored = Effect.fnUntraced(function* (file: URL) {

@@ -1,9 +1,7 @@
-/** Data that nodes stored in a server, and the nodes of `src/` that go on with it. */
+/** Data that nodes stored in a server. */
 import * as Redis from "@gc/harness/redis"
-import { folder, start } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { execFileSync } from "node:child_process"
-import { command } from "../test/support/command.ts"
 
 const folderOfData = new URL("../data/", import.meta.url)
 
@@ -23,13 +21,4 @@ export const redis = Effect.gen(function* () {
           .split("\n")
       )
   }
-})
-
-/** Starts a program of `src/` with a home directory of its own. */
-export const program = Effect.fnUntraced(function* (
-  name: string,
-  args: ReadonlyArray<string> = [],
-  env: Readonly<Record<string, string>> = {}
-) {
-  return yield* start(command(name, ...args), { name, env: { ...env, HOME: yield* folder } })
 })

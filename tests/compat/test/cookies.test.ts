@@ -16,7 +16,7 @@ const start = (name: string, options: Partial<Cluster.Options>) =>
 
 const at = ({ self }: Cluster.Service) => Peer.fromAddress(self.addresses[0]!)
 
-describe("a cookie file of 0.4.4 with a list", () => {
+describe("a stored cookie file with a list", () => {
   it.live("lets a node dial with its first cookie, and accept both", () =>
     Effect.gen(function* () {
       // Git doesn't keep the permissions that a cookie file needs.

@@ -26,7 +26,7 @@ const runFrom = Effect.fnUntraced(function* (time: string) {
   return runs
 })
 
-describe("the last run that a schedule of 0.2.0 stored", () => {
+describe("the last run that a schedule has stored", () => {
   it.effect("lets the schedule catch up on the runs after it", () =>
     Effect.gen(function* () {
       const store = yield* KeyValueStore.KeyValueStore
@@ -36,7 +36,7 @@ describe("the last run that a schedule of 0.2.0 stored", () => {
     }).pipe(Effect.provide(StoreLive))
   )
 
-  it.effect("is still written in the same way, so that nodes of that release can read it", () =>
+  it.effect("is still written in the same way, so that nodes of the last release can read it", () =>
     Effect.gen(function* () {
       const store = yield* KeyValueStore.KeyValueStore
       yield* runFrom("2027-01-02T02:59:50Z")

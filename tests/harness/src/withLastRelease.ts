@@ -1,5 +1,5 @@
 /** Makes a process import the packages of the last release in place of this commit's. `asReleased` of `lastRelease.ts` preloads it. */
-import { registerHooks } from "node:module"
+import { createRequire, registerHooks } from "node:module"
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
 import { releasedFolder } from "./lastRelease.ts"
@@ -9,6 +9,9 @@ const parentURL = pathToFileURL(join(releasedFolder, "index.js")).href
 registerHooks({
   resolve: (specifier, context, next) => {
     const isReleased = specifier.startsWith("@gc/") && !specifier.startsWith("@gc/harness/")
-    return next(specifier, isReleased ? { ...context, parentURL } : context)
+    if (!isReleased || context.parentURL === parentURL) return next(specifier, context)
+    // `require` ignores a changed parent.
+    if (context.conditions.includes("require")) return next(createRequire(parentURL).resolve(specifier), context)
+    return next(specifier, { ...context, parentURL })
   }
 })
