@@ -16,12 +16,11 @@ const cookie = `hex:${"5a".repeat(32)}`
 const source = (key: string, name = "plugin"): string => `
   import * as Discovery from "@gc/core/Discovery"
   import * as Plugin from "@gc/core/Plugin"
-  import * as Setting from "@gc/core/Setting"
+  import * as Field from "@gc/core/Field"
   import * as Layer from "effect/Layer"
-  import * as Schema from "effect/Schema"
   export const ${name} = Plugin.discovery({
     key: "${key}",
-    schema: Schema.Struct({ url: Setting.text({ description: "Where the registry is." }) }),
+    options: Field.struct({ url: Field.text({ description: "Where the registry is." }) }),
     layer: () => Layer.succeed(Discovery.Discovery, Discovery.empty)
   })`
 
@@ -88,10 +87,10 @@ describe("a plugin of another package", () => {
     assert.match((await place.run(["doctor"])).stdout, /^FAILED +discovery +cloud: .*list\(\) returned no valid entry/m)
   })
 
-  it("is refused with the steps to convert it, if it has the form that only join() accepts", async () => {
+  it("is refused if it has another version of the interface", async () => {
     place.install("file", 'export const plugin = { kind: "discovery", key: "file", plain: 1, async *looks() {} }')
     configured({ file: { package: "file" } })
-    assert.match(await refused(), /cannot use the package file: .* only join\(\) .* set plain: 2 and announces: false/)
+    assert.match(await refused(), /cannot use the package file: option "plugin.plain" is 1: expected 2/)
   })
 
   it("is resolved next to the configuration file first, then in the working directory; relative paths work, too", async () => {

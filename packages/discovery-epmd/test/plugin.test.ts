@@ -90,8 +90,8 @@ describe("discovery.epmd in a configuration file", () => {
         'timeout is "soon": expected a positive duration',
         "daemon.prot is unknown: expected one of host, maxConnections,",
         'daemon.host is "a b": expected a host',
-        "daemon.maxConnections is 1.5: expected a whole number from 1",
-        "daemon.maxNames is 0: expected a whole number from 1",
+        "daemon.maxConnections is 1.5: expected an integer from 1",
+        "daemon.maxNames is 0: expected an integer from 1",
         'daemon.idleTimeout is "25 hours": expected a positive duration of at most a day'
       ]
     ],

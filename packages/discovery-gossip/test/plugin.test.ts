@@ -71,7 +71,7 @@ describe("discovery.gossip in a configuration file", () => {
         "port is 0: expected an integer from 1 to 65535",
         `ifAddr is "eth0": expected one of this machine's IPv4 or IPv6 addresses`,
         'multicastAddr is "230.1.1": expected an IPv4 or IPv6 address',
-        "multicastTtl is 256: expected a whole number from 0 to 255",
+        "multicastTtl is 256: expected an integer from 0 to 255",
         'multicastIf.0 is "": expected the name or address of an interface',
         'broadcastOnly is "yes": expected true or false',
         "interval is 5: expected a duration from 10 milliseconds to a day",

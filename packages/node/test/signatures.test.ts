@@ -1,10 +1,6 @@
-/**
- * Checks what the current type signatures accept and reject. `tests/compat` checks what earlier
- * releases accepted.
- */
+/** Checks what the type signatures accept and reject. */
 import type {
   AnyPlugin,
-  AnyScheduleOptions,
   Cluster,
   Channel,
   ListPlugin,
@@ -53,7 +49,7 @@ describe("the type of schedule()", () => {
   it("accepts options without lastRun, also through a wrapper, and rejects a misspelt one", () => {
     const wrap =
       (cluster: Cluster): Cluster["schedule"] =>
-      (name, options: AnyScheduleOptions, run) =>
+      (name, options, run) =>
         cluster.schedule(name, options, run)
     const use = (cluster: Cluster) => {
       // @ts-expect-error The option is called lastRun.

@@ -27,9 +27,6 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "the value of annotate": "Cluster.annotate"
   },
   "node/Plugin": {
-    "a line that a discovery logs": "DiscoveryContext.log",
-    "the purpose of a key": "DiscoveryContext.keys",
-    "looks of a discovery": "DiscoverySource.looks",
     "announce of a registry": "RegistryClient.announce",
     "withdraw of a registry": "RegistryClient.withdraw",
     "list of a registry": "RegistryClient.list",
@@ -79,7 +76,7 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "the timeout of Cluster.awaitDiscovery": "Service.awaitDiscovery",
     "the metadata of Cluster": "Service.updateMetadata",
     "the value of Cluster.annotate": "Service.annotate",
-    "the name of Channel": "Service.openChannel Service.openSender",
+    "the name of Channel": "Service.openSender",
     "the options of Cluster.make": "make layer layerConfig",
     "the configuration": "layerFile layerEnvironment"
   },
@@ -99,7 +96,7 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   "core/Leader": {
     "the options of Leader.make": "make",
     "the job of Leader.layer": "layer run Leader.run",
-    "the run of Leader.layerSchedule": "layerSchedule schedule",
+    "the run of Leader.layerSchedule": "layerSchedule",
     "get of the store of Leader.layerSchedule": "Store.get",
     "set of the store of Leader.layerSchedule": "Store.set"
   },
@@ -153,4 +150,4 @@ export const untried: Readonly<Record<string, ReadonlyArray<string>>> = {
 
 /** The modules that have no places of their own: what plugins and tools are built from, and the packages that only take options. */
 export const otherModules =
-  /\/(internal|protocol)\/|^core\/(Address|Calls|Configuration|DiscoveryError|Field|KeepAlive|LocalMachine|NameResolver|NodeMetric|NodeName|Observer|OptionKeys|Peer|Plugin|Program|Reason|Setting|Transport) |^(discovery-\w+|transport-\w+|effect-cluster|testkit|ui)\//
+  /\/(internal|protocol)\/|^core\/(Address|Configuration|DiscoveryError|Field|NameResolver|NodeMetric|NodeName|Observer|Peer|Plugin|Program|Transport) |^(discovery-\w+|transport-\w+|effect-cluster|testkit|ui)\//

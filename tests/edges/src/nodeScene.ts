@@ -1,12 +1,12 @@
 /** Two nodes of `@gc/node` in virtual time. */
-import type { Cluster, LogRecord, OpenTelemetry } from "@gc/node"
+import type { Cluster, LogEntry, OpenTelemetry } from "@gc/node"
 import { type TestCluster, testCluster } from "@gc/node/testing"
 import { ignore } from "./awkward.ts"
 import { expectThat, maxMessageSize, Stage, start } from "./checks.ts"
 
 /** The functions of the app that a node gets when it starts. A place replaces them. */
 interface Hooks {
-  log: (entry: LogRecord) => unknown
+  log: (entry: LogEntry) => unknown
   admit: () => unknown
   startSpan: () => unknown
   endSpan: () => unknown

@@ -8,7 +8,7 @@ import type * as Address from "../nodes/Address.ts"
 import type { NodeName } from "../nodes/NodeName.ts"
 
 /**
- * A code that says why a step failed. Pass it to `Reason.explain` from `@gc/core/unstable/Reason` to get its meaning and a fix.
+ * A code that says why a step failed. The reference of errors lists the meaning and the fix of each.
  *
  * **Details**
  *

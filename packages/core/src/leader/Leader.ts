@@ -83,7 +83,6 @@ import { isolated } from "../safeguards/internal/background.ts"
 import { keepCandidate } from "./internal/keepCandidate.ts"
 import { keepSchedule } from "./internal/keepSchedule.ts"
 import { participate } from "./internal/participate.ts"
-import { runSchedule } from "./internal/runSchedule.ts"
 import { afterDiscovery } from "../cluster/internal/layers.ts"
 import { spread } from "../safeguards/internal/foreign.ts"
 
@@ -190,7 +189,7 @@ export const make = (
  * lock inside the job, or use a singleton from `@gc/effect-cluster`.
  *
  * If you fork this effect, the first failure ends the job on your node for good. For a job in the background, use
- * {@link layer}.
+ * {@link layer}. If the job itself runs `cluster.leave`, fork that, because a leaving node waits for its jobs.
  *
  * **Example** (A worker that exits if its job fails)
  *
@@ -219,16 +218,14 @@ export const run = <A, E, R>(
 export type LastRun = Date | number | null | undefined
 
 /**
- * The options of a schedule that stores its own runs. {@link LayerScheduleOptions} also allows a `store`, or neither.
+ * The options that every schedule accepts. {@link LayerScheduleOptions} adds where its last run is kept.
  *
  * @category models
  * @since 0.1.0
  */
-export interface ScheduleOptions<E = never, R = never> extends Options {
+export interface ScheduleOptions extends Options {
   /** When to run, as a cron expression such as `"0 3 * * *"`. You can add a sixth field at the front for seconds. */
   readonly cron: string
-  /** Reads the time that the last run stored. Keep that time somewhere that all nodes can reach, such as a database. */
-  readonly lastRun: Effect.Effect<LastRun, E, R>
   /** The time zone for `cron`, such as `"Europe/Berlin"`. Default: the machine's time zone. */
   readonly timeZone?: string | undefined
   /**
@@ -242,41 +239,6 @@ export interface ScheduleOptions<E = never, R = never> extends Options {
    */
   readonly missed?: "all" | "latest" | undefined
 }
-
-/**
- * Runs a job on the leader according to a cron schedule, without missing runs that fall due while the leader is
- * changing.
- *
- * Your `run` function has to store the `due` time that it receives, and `lastRun` has to read it back. The leader calls
- * `lastRun` before each run, and then works through the runs that are due after that time, in order.
- *
- * **Details**
- *
- * - Until `lastRun` returns a time, the schedule counts from the moment that this effect starts.
- * - If `run` or `lastRun` fails, this effect fails too, and the next leader retries that run. If `lastRun` only hangs,
- *   your node stays the leader, however long that lasts.
- * - A run that has succeeded isn't started again, even if it didn't store `due`, for as long as one of the candidates
- *   stays up.
- * - When a node leaves, it interrupts the run in progress and waits for it to stop, as `Leader.run` does.
- *
- * **Gotchas**
- *
- * A run is repeated if the process dies before it has stored `due`, and during a partition both sides may perform the
- * same run. To make sure that only one of them counts, store `due` under a unique key, in the same transaction as the
- * result.
- *
- * If you fork this effect, one outage of your database ends the schedule on every node for good.
- *
- * @deprecated Use {@link layerSchedule}, which accepts the same options and continues after a failure.
- * @category combinators
- * @since 0.1.0
- */
-export const schedule = <A, E, R, E2, R2>(
-  name: string,
-  options: ScheduleOptions<E2, R2>,
-  run: (due: Date) => Effect.Effect<A, E, R>
-): Effect.Effect<never, E | E2 | OptionInvalid, Exclude<R, Scope.Scope> | R2 | Cluster> =>
-  runSchedule(name, options, run)
 
 /**
  * Creates a layer that runs a job on one member at a time, by the rules of {@link run}.
@@ -327,7 +289,7 @@ export interface Store {
  * @category models
  * @since 0.2.0
  */
-export type LayerScheduleOptions<R = never> = Omit<ScheduleOptions, "lastRun"> &
+export type LayerScheduleOptions<R = never> = ScheduleOptions &
   (
     | {
         /**
@@ -338,7 +300,10 @@ export type LayerScheduleOptions<R = never> = Omit<ScheduleOptions, "lastRun"> &
         readonly lastRun?: undefined
       }
     | {
-        /** Reads the time that your own `run` function has stored. */
+        /**
+         * Reads the `due` time that your own `run` function has stored, somewhere that all nodes can reach. The leader calls it
+         * before each run, and then works through the runs that are due after that time, in order.
+         */
         readonly lastRun: Effect.Effect<LastRun, unknown, R>
         readonly store?: undefined
       }
@@ -361,6 +326,7 @@ export type LayerScheduleOptions<R = never> = Omit<ScheduleOptions, "lastRun"> &
  *   and continues as if nothing were stored. The next successful run replaces the value.
  * - With `KeyValueStore.layerSql`, a new process can't start while the database is down, because that layer first creates its table.
  * - Until a run or a starting time is stored, the schedule counts from the moment that the layer starts.
+ * - A run that has succeeded isn't started again, even if it wasn't stored, for as long as one of the candidates stays up.
  * - Each run has its own scope, and a root span with the name of the schedule.
  * - The layer starts and fails as {@link layer} does.
  *

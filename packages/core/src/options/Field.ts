@@ -448,9 +448,8 @@ export const integer = <A extends About<number> & { readonly minimum: number; re
   about: A
 ): Of<A, number> => {
   const { maximum = Number.MAX_SAFE_INTEGER, minimum } = about
-  // Keep the wording "a whole number" for a range, because apps written for earlier releases compare this text.
   const expected =
-    about.maximum === undefined ? `an integer of at least ${minimum}` : `a whole number from ${minimum} to ${maximum}`
+    about.maximum === undefined ? `an integer of at least ${minimum}` : `an integer from ${minimum} to ${maximum}`
   return field(about, { _tag: "Integer", maximum, minimum }, expected, (given, refuse) =>
     Number.isSafeInteger(given) && Number(given) >= minimum && Number(given) <= maximum
       ? Result.succeed(given)
@@ -465,7 +464,7 @@ export const integer = <A extends About<number> & { readonly minimum: number; re
  * @since 0.1.0
  */
 export const port = <A extends About<number>>(about: A): Of<A, number> =>
-  integer({ minimum: 1, maximum: 65_535, expected: "an integer from 1 to 65535", ...about })
+  integer({ minimum: 1, maximum: 65_535, ...about })
 
 /**
  * Describes a port to listen on, from 0 to 65535. Mention in your description that 0 picks a free port.
@@ -474,7 +473,7 @@ export const port = <A extends About<number>>(about: A): Of<A, number> =>
  * @since 0.1.0
  */
 export const bindPort = <A extends About<number>>(about: A): Of<A, number> =>
-  integer({ minimum: 0, maximum: 65_535, expected: "an integer from 0 to 65535", ...about })
+  integer({ minimum: 0, maximum: 65_535, ...about })
 
 /**
  * Describes an option that accepts one of a fixed list of strings.

@@ -72,25 +72,6 @@ export interface Checked {
 }
 
 /**
- * Describes the options that a plugin's entry accepts. Use `options`, which you build with `Field`. The alternative,
- * `schema`, is deprecated.
- *
- * **Details**
- *
- * If you do use a schema, it must be synchronous and must not throw. Add a separate check to the struct for each rule
- * that involves several options, so that the rule can be applied as soon as those options are valid.
- *
- * @category models
- * @since 0.1.0
- */
-export type Entry<Settings> =
-  | { readonly options: StructOf<Settings> }
-  | {
-      /** @deprecated Use `options`, described by `Field`. Plugins with a `schema` keep working. */
-      readonly schema: Schema.Decoder<Settings>
-    }
-
-/**
  * A plugin that makes a discovery available in configuration files.
  *
  * @category models
@@ -103,7 +84,7 @@ export interface DiscoveryPlugin<out Settings = unknown> {
   /** The schema of the entry, not including the keys that gc reads itself. */
   readonly schema: Schema.Decoder<Settings>
   /** The description of the options that the schema was generated from. */
-  readonly options?: Struct | undefined
+  readonly options: Struct
   /**
    * Builds the layer from the decoded entry. It is declared as a method so that plugins with different settings can
    * share a list.
@@ -165,7 +146,7 @@ export interface TransportPlugin<out Settings = unknown> {
   readonly kind: "transport"
   readonly key: string
   readonly schema: Schema.Decoder<Settings>
-  readonly options?: Struct | undefined
+  readonly options: Struct
   layer(settings: unknown, boot: Boot): Layer.Layer<Transport, ConfigurationError>
   /**
    * Checks the things that option descriptions can't, such as whether files exist and whether the security mode has
@@ -184,7 +165,7 @@ export interface ResolverPlugin<out Settings = unknown> {
   readonly kind: "resolver"
   readonly key: string
   readonly schema: Schema.Decoder<Settings>
-  readonly options?: Struct | undefined
+  readonly options: Struct
   layer(settings: unknown, boot: Boot): Layer.Layer<never, DiscoveryError | ConfigurationError>
 }
 
@@ -211,19 +192,14 @@ export interface AnyPlugins extends Omit<Plugins, "discovery"> {
 }
 
 /** Creates the schema of the options when a configuration is first read, which most programs never do. */
-const described = <Settings>(entry: Entry<Settings>) => {
+const lazySchema = <Settings>(options: StructOf<Settings>): (() => Schema.Decoder<Settings>) => {
   let schema: Schema.Decoder<Settings> | undefined
-  return {
-    options: "options" in entry ? entry.options : undefined,
-    schema: (): Schema.Decoder<Settings> => (schema ??= "schema" in entry ? entry.schema : schemaOf(entry.options))
-  }
+  return () => (schema ??= schemaOf(options))
 }
 
 /** Warns about the unknown keys of a plugin when a node uses it, because there is no log before that. */
 const layerWarnings = (plugin: { readonly key: string }, ...more: ReadonlyArray<string>): Layer.Layer<never> =>
-  Layer.effectDiscard(
-    warnOfOptions(`the plugin ${plugin.key}`, plugin, ["key", "kind", "options", "schema", "layer", ...more])
-  )
+  Layer.effectDiscard(warnOfOptions(`the plugin ${plugin.key}`, plugin, ["key", "kind", "options", "layer", ...more]))
 
 /**
  * Creates a plugin for a discovery. Export it from your package as `plugin`.
@@ -239,13 +215,13 @@ const layerWarnings = (plugin: { readonly key: string }, ...more: ReadonlyArray<
  * @category constructors
  * @since 0.1.0
  */
-export const discovery = <Settings>(
-  plugin: Entry<Settings> & {
-    readonly key: string
-    readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<Discovery, DiscoveryError | ConfigurationError>
-  }
-): DiscoveryPlugin<Settings> => {
-  const { options, schema } = described(plugin)
+export const discovery = <Settings>(plugin: {
+  readonly key: string
+  readonly options: StructOf<Settings>
+  readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<Discovery, DiscoveryError | ConfigurationError>
+}): DiscoveryPlugin<Settings> => {
+  const { options } = plugin
+  const schema = lazySchema(options)
   return {
     kind: "discovery",
     key: plugin.key,
@@ -261,17 +237,10 @@ export const discovery = <Settings>(
  * Converts a registry or a list that is written without Effect to a `DiscoveryPlugin`, as `Configuration` needs it.
  * `Cluster.layerFile` does this for you. If the plugin is malformed, it throws a `TypeError` that names the wrong field.
  *
- * Leave out `Strict`. It lets a call pass a `ListPlugin`, while a wrapper or a double sees a `RegistryPlugin`.
- *
  * @category constructors
  * @since 0.1.0
  */
-// oxlint-disable-next-line typescript/no-explicit-any -- only `any` selects both types
-export const registry = <Strict extends true = any>(
-  plugin: Strict extends true ? RegistryPlugin : RegistryPlugin | ListPlugin
-): DiscoveryPlugin => registryOrList(plugin)
-
-const registryOrList = (plugin: RegistryPlugin | ListPlugin): DiscoveryPlugin => {
+export const registry = (plugin: RegistryPlugin | ListPlugin): DiscoveryPlugin => {
   const problem = problemOf(plugin, "plugin")
   if (problem !== undefined) throw new TypeError(problem)
   return discovery({
@@ -287,15 +256,14 @@ const registryOrList = (plugin: RegistryPlugin | ListPlugin): DiscoveryPlugin =>
  * @category constructors
  * @since 0.1.0
  */
-export const transport = <Settings>(
-  plugin: Entry<Settings> & {
-    readonly key: string
-    readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<Transport, ConfigurationError>
-    readonly check?: ((settings: Settings, boot: Boot, security: SecurityMode) => Effect.Effect<Checked>) | undefined
-  }
-): TransportPlugin<Settings> => {
-  const { check, key, layer } = plugin
-  const { options, schema } = described(plugin)
+export const transport = <Settings>(plugin: {
+  readonly key: string
+  readonly options: StructOf<Settings>
+  readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<Transport, ConfigurationError>
+  readonly check?: ((settings: Settings, boot: Boot, security: SecurityMode) => Effect.Effect<Checked>) | undefined
+}): TransportPlugin<Settings> => {
+  const { check, key, layer, options } = plugin
+  const schema = lazySchema(options)
   return {
     kind: "transport",
     key,
@@ -314,13 +282,13 @@ export const transport = <Settings>(
  * @category constructors
  * @since 0.1.0
  */
-export const resolver = <Settings>(
-  plugin: Entry<Settings> & {
-    readonly key: string
-    readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<never, DiscoveryError | ConfigurationError>
-  }
-): ResolverPlugin<Settings> => {
-  const { options, schema } = described(plugin)
+export const resolver = <Settings>(plugin: {
+  readonly key: string
+  readonly options: StructOf<Settings>
+  readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<never, DiscoveryError | ConfigurationError>
+}): ResolverPlugin<Settings> => {
+  const { options } = plugin
+  const schema = lazySchema(options)
   return {
     kind: "resolver",
     key: plugin.key,

@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import * as Cluster from "@gc/core/Cluster"
 import * as Configuration from "@gc/core/Configuration"
 import * as Discovery from "@gc/core/Discovery"
+import * as Field from "@gc/core/Field"
 import * as Plugin from "@gc/core/Plugin"
 import { logTo } from "@gc/harness/logs"
 import * as Cause from "effect/Cause"
@@ -9,7 +10,6 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
 import * as Layer from "effect/Layer"
-import * as Schema from "effect/Schema"
 import * as TestClock from "effect/testing/TestClock"
 import { execFileSync } from "node:child_process"
 import { join } from "node:path"
@@ -29,10 +29,10 @@ import {
 
 const hex = `hex:${"0a".repeat(32)}`
 
-/** A discovery with the key `own` and this schema. */
-const own = (schema: Schema.Decoder<unknown>) => ({
+/** A discovery with the key `own` and these options. */
+const own = (options: Field.Struct) => ({
   ...plugins,
-  discovery: [Plugin.discovery({ key: "own", schema, layer: () => listPlugin.layer({}, undefined as never) })]
+  discovery: [Plugin.discovery({ key: "own", options, layer: () => listPlugin.layer({}, undefined as never) })]
 })
 
 describe("a cookie that is given as another option", () => {
@@ -55,54 +55,15 @@ describe("a cookie that is given as another option", () => {
 })
 
 describe("an option of a third-party plugin", () => {
-  const token = Schema.RedactedFromValue(Schema.String.check(Schema.isMinLength(100)))
-
-  it.effect.each([
-    ["that Effect's own schema redacts", token],
-    ["of a type that is not known", token.annotate({ representation: { id: "effect/schema/Sealed", payload: null } })],
-    ["of a type without a name", token.annotate({ representation: undefined })]
-  ] as const)("is treated as a secret if it is a value %s", ([, token]) =>
+  it.effect("fails with the name of the plugin if its check throws", () =>
     Effect.gen(function* () {
-      const text = JSON.stringify({ ...minimal, discovery: { own: { token: secretText } } })
-      const said = yield* problems(text, { plugins: own(Schema.Struct({ token })) })
-      assert.deepStrictEqual(said, ["discovery.own.token is a string: expected a string"])
-    })
-  )
-
-  it.effect("is hidden in errors if it is nested in a secret", () =>
-    Effect.gen(function* () {
-      const login = Schema.RedactedFromValue(
-        Schema.Struct({ word: Schema.Literal("x"), pins: Schema.Array(Schema.Int) })
-      )
-      const text = JSON.stringify({ ...minimal, discovery: { own: { login: { word: secretText, pins: [1.5] } } } })
-      const said = yield* problems(text, { plugins: own(Schema.Struct({ login })) })
-      assert.deepStrictEqual(said, [
-        'discovery.own.login.word is a string: expected "x"',
-        "discovery.own.login.pins.0 is a number: expected a number"
-      ])
-    })
-  )
-
-  it.effect("is shown in errors if it is a field of a Schema.Class", () =>
-    Effect.gen(function* () {
-      class Place extends Schema.Class<Place>("Place")({ zone: Schema.Literal("a") }) {}
-      const text = JSON.stringify({ ...minimal, discovery: { own: { place: { zone: "b" } } } })
-      const said = yield* problems(text, { plugins: own(Schema.Struct({ place: Place })) })
-      assert.deepStrictEqual(said, ['discovery.own.place.zone is "b": expected "a"'])
-    })
-  )
-
-  it.effect("fails with the name of the plugin if its schema throws", () =>
-    Effect.gen(function* () {
-      const thrower = Schema.makeFilter(() => Effect.runSync(Effect.die("thrown")))
-      const schema = Schema.Struct({ a: Schema.String.check(thrower) })
+      const options = Field.struct({
+        a: Field.text({ description: "A.", read: () => Effect.runSync(Effect.die("thrown")) })
+      })
       const text = JSON.stringify({ ...minimal, discovery: { own: { a: "b" } } })
-      const exit = yield* Effect.exit(read(text, { plugins: own(schema) }))
+      const exit = yield* Effect.exit(read(text, { plugins: own(options) }))
       assert(Exit.isFailure(exit))
-      assert.include(
-        Cause.pretty(exit.cause),
-        "the schema of the discovery.own plugin must be synchronous and must not throw"
-      )
+      assert.include(Cause.pretty(exit.cause), "the checks of the discovery.own plugin's options must not throw")
       assert.include(Cause.pretty(exit.cause), "version of effect")
     })
   )
@@ -115,7 +76,7 @@ describe("an option of a third-party plugin", () => {
       const waiting = Effect.acquireRelease(Effect.void, () => Effect.sync(() => void closed++))
       const plugin = Plugin.discovery({
         key: "own",
-        schema: Schema.Struct({}),
+        options: Field.struct({}),
         layer: () => Layer.effect(Discovery.Discovery, Effect.andThen(waiting, Effect.never))
       })
       const path = file(join(yield* folder, "gc.json"), JSON.stringify({ ...minimal, discovery: { own: {} } }))
@@ -143,16 +104,17 @@ describe("an option of a third-party plugin", () => {
 
   it.effect("is still checked by a rule if another option is wrong, unless the rule reads that one", () =>
     Effect.gen(function* () {
-      const schema = Schema.Struct({
-        port: Schema.optionalKey(Schema.Int),
-        low: Schema.optionalKey(Schema.Number),
-        high: Schema.Number
-      }).check(
-        Schema.makeFilter(({ high, low = 0 }) => (low > high ? { path: ["low"], issue: "expected less" } : undefined)),
-        Schema.makeFilter((all) => (Object.keys(all).length > 2 ? { path: ["high"], issue: "too many" } : undefined))
+      const bounds = { description: "A number.", minimum: 0, maximum: 9 }
+      const options = Field.struct(
+        {
+          port: Field.port({ description: "A port.", default: 1 }),
+          low: Field.number({ ...bounds, default: 0 }),
+          high: Field.number(bounds)
+        },
+        ({ high, low }) => (low > high ? [{ key: "low", expected: "less" }] : [])
       )
       const said = (entry: object) =>
-        problems(JSON.stringify({ ...minimal, discovery: { own: entry } }), { plugins: own(schema) })
+        problems(JSON.stringify({ ...minimal, discovery: { own: entry } }), { plugins: own(options) })
       const less = "discovery.own.low is 2: expected less"
       assert.include(yield* said({ port: "x", low: 2, high: 1 }), less)
       assert.include(yield* said({ extra: 1, low: 2, high: 1 }), less)

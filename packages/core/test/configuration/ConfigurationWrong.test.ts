@@ -1,8 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as Field from "@gc/core/Field"
 import * as Plugin from "@gc/core/Plugin"
-import * as Setting from "@gc/core/Setting"
 import * as Effect from "effect/Effect"
-import * as Schema from "effect/Schema"
+import * as Redacted from "effect/Redacted"
+import * as Result from "effect/Result"
 import {
   listPlugin,
   minimal,
@@ -256,13 +257,14 @@ describe("a secret in a configuration file", () => {
 
   it.effect("does not appear if the check of a plugin repeats it", () =>
     Effect.gen(function* () {
-      const talkative = Setting.of(
-        Schema.String.check(Schema.makeFilter((text: string) => `expected something better than ${text}`)),
-        { description: "A token.", expected: "a token" }
-      ).annotate({ [Setting.secretAnnotation]: true })
+      const talkative = Field.secret({
+        description: "A token.",
+        expected: "a token",
+        read: (token) => Result.fail(`expected something better than ${Redacted.value(token)}`)
+      })
       const plugin = Plugin.discovery({
         key: "talkative",
-        schema: Schema.Struct({ token: talkative }),
+        options: Field.struct({ token: talkative }),
         layer: () => listPlugin.layer({}, undefined as never)
       })
       const text = JSON.stringify({ ...minimal, discovery: { talkative: { token: s } } })

@@ -12,6 +12,7 @@ import * as net from "node:net"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import * as tls from "node:tls"
+import { bind } from "../../src/sockets/internal/incoming.ts"
 
 const plain: Transport.LinkSecurity = { mode: "plain", psks: [], allowPlaintext: false }
 const psk: Transport.LinkSecurity = {
@@ -148,7 +149,7 @@ describe("a transport with its own bind", () => {
         makers,
         bind: (server: net.Server, host, port) => {
           wanted.push([host, port])
-          return Effect.as(StreamTransport.bind(server, host, 0), 4371)
+          return Effect.as(bind(server, host, 0), 4371)
         }
       })
       const listener = yield* make({ host: "127.0.0.1", port: 4372 }).listen(plain)
@@ -167,7 +168,7 @@ describe("a transport with its own bind", () => {
         bind: (server: net.Server, host, port) => {
           servers.push(server)
           return Effect.andThen(
-            StreamTransport.bind(server, host, port),
+            bind(server, host, port),
             Effect.fail(new Transport.AddressUnavailable({}))
           )
         }

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { runInNewContext } from "node:vm"
 import * as LocalMachine from "../../src/os/internal/localMachine.ts"
-import { openReason, streamReason } from "../../src/sockets/StreamTransport.ts"
+import { openReason, streamReason } from "../../src/sockets/internal/errors.ts"
 
 /** An error as Node's modules throw it in Jest, whose tests run in a realm of their own. */
 const failed = (code: string, fields: object = {}): Error =>

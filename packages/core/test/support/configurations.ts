@@ -1,13 +1,13 @@
 import * as Configuration from "@gc/core/Configuration"
 import * as Discovery from "@gc/core/Discovery"
+import * as Field from "@gc/core/Field"
 import * as Plugin from "@gc/core/Plugin"
-import * as Setting from "@gc/core/Setting"
 import { Transport } from "@gc/core/Transport"
 import * as ConfigProvider from "effect/ConfigProvider"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Option from "effect/Option"
-import * as Schema from "effect/Schema"
+import * as Result from "effect/Result"
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -21,16 +21,17 @@ export const nowhere = Layer.succeed(Transport, {
   dial: () => Effect.never
 })
 
-const node = Setting.textThat((text) => (/[@:]/.test(text) ? undefined : "it has neither name nor port"), {
+const node = Field.text({
   description: "A node.",
-  expected: "a node such as b@rosa:4371"
+  expected: "a node such as b@rosa:4371",
+  read: (text) => (/[@:]/.test(text) ? Result.succeed(text) : Result.fail("it has neither name nor port"))
 })
 
 export const listPlugin = Plugin.discovery({
   key: "static",
-  schema: Schema.Struct({
-    nodes: Setting.list(node, { description: "The nodes.", expected: "a list of nodes" }),
-    protocol: Schema.optionalKey(Setting.text({ description: "Of entries without one.", default: "tcp" }))
+  options: Field.struct({
+    nodes: Field.list(node, { description: "The nodes.", expected: "a list of nodes" }),
+    protocol: Field.text({ description: "Of entries without one.", default: "tcp" })
   }),
   layer: () => nobody
 })
@@ -38,47 +39,44 @@ export const listPlugin = Plugin.discovery({
 /** A third-party plugin with every kind of option. */
 export const registryPlugin = Plugin.discovery({
   key: "registry",
-  schema: Schema.Struct({
-    url: Setting.text({ description: "Where it is.", expected: "a URL" }),
-    token: Schema.optionalKey(Setting.secret({ description: "The token for queries." })),
-    port: Schema.optionalKey(Setting.port({ description: "Its port.", default: 8500 })),
-    every: Schema.optionalKey(Setting.duration({ description: "How often it is asked.", default: "5 seconds" })),
-    tags: Schema.optionalKey(
-      Setting.oneOrMore(Setting.text({ description: "A tag." }), {
+  options: Field.struct(
+    {
+      url: Field.text({ description: "Where it is.", expected: "a URL" }),
+      token: Field.secret({ description: "The token for queries.", otherwise: undefined }),
+      port: Field.port({ description: "Its port.", default: 8500 }),
+      every: Field.duration({ description: "How often it is asked.", default: "5 seconds" }),
+      tags: Field.oneOrMore(Field.text({ description: "A tag." }), {
         description: "Tags.",
-        expected: "a tag, or a list of them"
-      })
-    ),
-    strict: Schema.optionalKey(Setting.flag({ description: "All tags.", default: false })),
-    login: Schema.optionalKey(
-      Schema.Struct({
-        user: Setting.text({ description: "The user." }),
-        word: Setting.secret({ description: "Password." })
-      })
-    )
-  }).check(
-    Schema.makeFilter(({ strict, tags }) =>
-      strict === true && tags === undefined
-        ? { path: ["tags"], issue: "expected tags where strict is true" }
-        : undefined
-    )
+        expected: "a tag, or a list of them",
+        otherwise: undefined
+      }),
+      strict: Field.flag({ description: "All tags.", default: false }),
+      login: Field.object(
+        Field.struct({
+          user: Field.text({ description: "The user." }),
+          word: Field.secret({ description: "Password." })
+        }),
+        { description: "The login.", expected: "an object with user, word", otherwise: undefined }
+      )
+    },
+    ({ strict, tags }) => (strict && tags === undefined ? [{ key: "tags", expected: "tags where strict is true" }] : [])
   ),
   layer: () => nobody
 })
 
 export const tcpPlugin = Plugin.transport({
   key: "tcp",
-  schema: Schema.Struct({
-    host: Schema.optionalKey(Setting.text({ description: "The address to bind.", expected: "a host" })),
-    port: Schema.optionalKey(Setting.bindPort({ description: "The port to bind.", default: 4370 })),
-    advertise: Schema.optionalKey(Setting.text({ description: "What others dial.", expected: "a host or host:port" }))
+  options: Field.struct({
+    host: Field.text({ description: "The address to bind.", expected: "a host", otherwise: undefined }),
+    port: Field.bindPort({ description: "The port to bind.", default: 4370 }),
+    advertise: Field.text({ description: "What others dial.", expected: "a host or host:port", otherwise: undefined })
   }),
   layer: () => nowhere
 })
 
 const mapperPlugin = Plugin.resolver({
   key: "mapper",
-  schema: Schema.Struct({ port: Schema.optionalKey(Setting.port({ description: "Its port.", default: 4369 })) }),
+  options: Field.struct({ port: Field.port({ description: "Its port.", default: 4369 }) }),
   layer: () => Layer.empty
 })
 

@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { openChannel } from "@gc/core/unstable/Channels"
 import { Channel, Cluster, Leader, Presence, Topics } from "@gc/core"
 import { TestNodes } from "@gc/testkit"
 import { Clock, Context, Effect, Exit, Fiber, Layer, Metric, Schema, Scope, Stream, type Tracer } from "effect"
@@ -428,7 +429,7 @@ describe("Channel.Service", () => {
       const { nodes } = yield* TestNodes.make(["a"])
       const [lines, read]: [Array<string>, Array<number>] = [[], []]
       const scope = yield* Scope.make()
-      yield* Scope.provide(nodes.a.cluster.openChannel("audit"), scope)
+      yield* Scope.provide(openChannel(nodes.a.cluster, "audit"), scope)
       const handler = Audit.layerHandler(({ message }) => Effect.sync(() => read.push(message.id)))
       const audit = Context.get(yield* build(nodes.a, Layer.provideMerge(handler, Audit.layer), lines), Audit)
       yield* Scope.close(scope, Exit.void)

@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { openChannel } from "@gc/core/unstable/Channels"
 import type { ByteChannel } from "@gc/core/Channel"
 import * as Cluster from "@gc/core/Cluster"
 import * as Discovery from "@gc/core/Discovery"
@@ -189,9 +190,9 @@ describe("a wrong call in a program without type checks", () => {
 
   it.effect("fails for a channel without a name", () =>
     Effect.gen(function* () {
-      const { openChannel } = yield* joined({})
+      const cluster = yield* joined({})
       for (const name of [42, undefined, "\ud800", Symbol("x")]) {
-        const { reason } = yield* Effect.flip(openChannel(name as never))
+        const { reason } = yield* Effect.flip(openChannel(cluster, name as never))
         assert.strictEqual(reason._tag, "ChannelUnavailable")
         assert.include(reason.message, "a well-formed string of 1 to ")
       }
@@ -200,8 +201,9 @@ describe("a wrong call in a program without type checks", () => {
 
   it.effect("fails for a message that is not bytes", () =>
     Effect.gen(function* () {
-      const { openChannel, self } = yield* joined({})
-      const channel = yield* openChannel("c")
+      const cluster = yield* joined({})
+      const { self } = cluster
+      const channel = yield* openChannel(cluster, "c")
       const given: ReadonlyArray<(channel: ByteChannel, value: never) => ReturnType<ByteChannel["send"]>> = [
         ({ send }, value) => send(self.name, value),
         ({ sendAll }, value) => sendAll(NodeName.make("b@b"), [value]),

@@ -6,6 +6,7 @@ import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Logger from "effect/Logger"
 import * as TestClock from "effect/testing/TestClock"
+import { runSchedule } from "../support/schedules.ts"
 
 const throwing = Logger.layer([
   Logger.make(() => {
@@ -45,7 +46,7 @@ describe("with a logger that throws at every line", () => {
     Effect.gen(function* () {
       let last = 7_000
       const options = { cron: "*/5 * * * * *", lastRun: Effect.sync(() => last) }
-      const schedule = Leader.schedule("mail", options, (due) => Effect.sync(() => (last = due.getTime())))
+      const schedule = runSchedule("mail", options, (due) => Effect.sync(() => (last = due.getTime())))
       const { nodes } = yield* TestNodes.make(["a"])
       yield* TestClock.setTime(8_000)
       yield* nodes.a.build(Layer.provide(Layer.effectDiscard(Effect.forkScoped(schedule)), throwing))

@@ -26,8 +26,7 @@ const errorsOf = Effect.fnUntraced(function* (running: ReturnType<Entry>) {
 
 describe.each<[string, Entry]>([
   ["Leader.run", (job) => Leader.run("mail", job)],
-  ["leader.run", (job) => Effect.flatMap(Leader.make("mail"), (leader) => leader.run(job))],
-  ["Leader.schedule", (job) => Leader.schedule("mail", { cron: "*/5 * * * * *", lastRun: Effect.undefined }, () => job)]
+  ["leader.run", (job) => Effect.flatMap(Leader.make("mail"), (leader) => leader.run(job))]
 ])("%s in a forked fiber", (_name, start) => {
   it.effect.each([
     ["fails", Effect.fail("hung up"), /hung up/],

@@ -6,6 +6,7 @@ import * as Effect from "effect/Effect"
 import * as TestClock from "effect/testing/TestClock"
 import { on } from "../support/channels.ts"
 import { allSee, makeWorld, peersOf, type TestNode, until } from "../support/world.ts"
+import { runSchedule } from "../support/schedules.ts"
 
 /** The one-way delay to another region, in milliseconds. A handshake then takes longer than `settle`. */
 const far = { latency: 900 }
@@ -21,7 +22,7 @@ const running =
     Leader.run("mail", onStart, options)
 
 const scheduled: Job = (onStart) =>
-  Leader.schedule("mail", { cron: "* * * * * *", lastRun: Effect.undefined }, () => onStart)
+  runSchedule("mail", { cron: "* * * * * *", lastRun: Effect.undefined }, () => onStart)
 
 /** Starts the nodes `seed` and `old`. `starts` contains the time at which each node first started the job. */
 const makeCluster = Effect.fnUntraced(function* () {

@@ -6,7 +6,7 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Scheduler from "effect/Scheduler"
 import * as Stream from "effect/Stream"
-import { type Host, hosts, scheduling, table } from "../support/schedules.ts"
+import { type Host, hosts, runSchedule, scheduling, table } from "../support/schedules.ts"
 import { on } from "../support/topics.ts"
 
 const noon = "2027-05-12T12:00:00Z"
@@ -174,7 +174,7 @@ describe("a schedule", () => {
       const { nodes, on: start, pass, run, schedule, warnings } = yield* scheduling("2027-05-12T12:00:30Z")
       const runs = table("2027-05-12T03:00:00Z")
       let old: Fiber.Fiber<unknown, unknown> | undefined
-      const daily = Leader.schedule("news", { cron: nightly, timeZone: "UTC", lastRun: runs.lastRun }, runs.run("a"))
+      const daily = runSchedule("news", { cron: nightly, timeZone: "UTC", lastRun: runs.lastRun }, runs.run("a"))
       yield* start(
         "a",
         Effect.withFiber((fiber) => ((old = fiber), daily))

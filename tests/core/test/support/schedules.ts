@@ -1,5 +1,6 @@
 import type { Cluster } from "@gc/core/Cluster"
-import * as Leader from "@gc/core/Leader"
+import type * as Leader from "@gc/core/Leader"
+import { keepSchedule } from "@gc/core/unstable/Schedules"
 import { TestNodes } from "@gc/testkit"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
@@ -44,9 +45,9 @@ export const scheduling = Effect.fnUntraced(function* (start: string, seed = 1) 
     schedule: <A, E>(
       host: Host,
       name: string,
-      options: Leader.ScheduleOptions<E>,
+      options: Leader.LayerScheduleOptions,
       run: (due: Date) => Effect.Effect<A, E>
-    ) => on(host, Leader.schedule(name, { timeZone: "UTC", ...options }, run)),
+    ) => on(host, runSchedule(name, { timeZone: "UTC", ...options }, run)),
     restart: (host: Host) => Effect.map(watched(world.start(host)), (node) => void (nodes[host] = node)),
     /** The values of a metric, by node and further attributes. */
     metric: (name: string) =>
@@ -63,6 +64,13 @@ export const scheduling = Effect.fnUntraced(function* (start: string, seed = 1) 
       )
   }
 })
+
+/** Keeps a schedule until it is interrupted. Unlike `Leader.layerSchedule`, it doesn't wait for the first lookups. */
+export const runSchedule = <A, E>(
+  name: string,
+  options: Leader.LayerScheduleOptions,
+  run: (due: Date) => Effect.Effect<A, E>
+) => Effect.scoped(Effect.andThen(keepSchedule(name, options, run), Effect.never))
 
 /** A table of runs. `started` has every attempt, as the time of day and the host. */
 export const table = (first?: string) => {

@@ -280,12 +280,6 @@ export const effectPlaces: Places<EffectScene> = {
   "the name of Leader.layerSchedule": step((name) =>
     Layer.build(Leader.layerSchedule(name, everySecond, () => Effect.void))
   ),
-  "the name of Leader.schedule": step((name) =>
-    Effect.timeout(
-      Leader.schedule(name, { ...everySecond, lastRun: Effect.undefined }, () => Effect.void),
-      100
-    )
-  ),
   ...options("Leader.make", [], (scene, given) => scene.on("a", Leader.make("job", given))),
   ...options(
     "Leader.layerSchedule",

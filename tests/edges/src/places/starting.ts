@@ -60,12 +60,6 @@ const withPlugin =
       { ...own, plugins: [{ kind: "discovery", key: "own", ...plugin }] }
     ] as const
 
-type Context = {
-  readonly signal: AbortSignal
-  readonly log: (level: string, message: unknown) => void
-  readonly keys: (purpose: string) => unknown
-}
-
 /** A place in a plugin. `isLast` says that gc only calls it when the node leaves. */
 const plugged = (pluginOf: (act: (ordinary: () => unknown) => () => never) => object, isLast = false): Place => ({
   callback: async (scene, actor) => {
@@ -90,14 +84,6 @@ const listed = (pluginOf: (value: never) => { readonly open: () => unknown }): P
   }
 })
 
-const looking = (use: (value: never, context: Context) => AsyncIterable<unknown>): Place => ({
-  value: (scene, value) => {
-    let isUsed = false
-    const looks = (_: unknown, context: Context) => ((isUsed = true), use(value, context))
-    return joining(scene, withPlugin({ plain: 1, looks }), () => isUsed)
-  }
-})
-
 /** Starts a test cluster, and closes it again. */
 const testing = (use: (value: never) => Promise<TestCluster | undefined>): Place => ({
   value: (_, value) => settleReally(async () => (await use(value))?.close())
@@ -117,21 +103,11 @@ export const startingPlaces: Places<NodeScene> = {
   "a plugin": { value: (scene, plugin) => joining(scene, (own) => [alone, { ...own, plugins: [plugin] }]) },
   "the version of a plugin": { value: (scene, plain) => joining(scene, withPlugin({ plain })) },
   "the settings of a plugin": {
-    value: (scene, url) => joining(scene, withPlugin({ plain: 1, looks: () => only([]) }, { url }))
+    value: (scene, url) => {
+      const options = { url: { type: "text", description: "The URL of the list." } }
+      return joining(scene, withPlugin({ ...listing(() => []), options }, { url }))
+    }
   },
-  "a lookup of a discovery": looking(only),
-  "an address of a discovery": looking((address) => only([address])),
-  "a line that a discovery logs": looking((line, { log }) => (log("warn", line), only([]))),
-  "the purpose of a key": looking((purpose, { keys }) => (keys(purpose), only([]))),
-  "looks of a discovery": plugged((act) => ({ plain: 1, looks: act(() => only([])) })),
-  "next of a discovery": plugged((act) => ({
-    plain: 1,
-    looks: () => ({ [Symbol.asyncIterator]: () => ({ next: act(never) }) })
-  })),
-  "return of a discovery": plugged(
-    (act) => ({ plain: 1, looks: () => ({ [Symbol.asyncIterator]: () => ({ next: never, return: act(ignore) }) }) }),
-    true
-  ),
   "open of a registry": plugged((act) => registry(act(() => client))),
   ...keyed(Object.keys(client), (key) => ({
     [`${key} of a registry`]: plugged(

@@ -1,7 +1,7 @@
 /**
  * The chat of `gcluster try`: prints the members, and sends each typed line to all of them.
  */
-import type { ByteChannel, Message } from "@gc/core/Channel"
+import { type ByteChannel, bytes, type Message } from "@gc/core/Channel"
 import { Cluster, type Service } from "@gc/core/Cluster"
 import type { ClusterEvent } from "@gc/core/ClusterEvent"
 import type { Member } from "@gc/core/Member"
@@ -91,7 +91,7 @@ const send = Effect.fnUntraced(function* (cluster: Service, chat: ByteChannel, l
 /** Runs the chat until stdin ends. */
 export const converse = (cluster: Service, json: boolean) =>
   Effect.gen(function* () {
-    const chat = yield* cluster.openChannel("gcluster-try")
+    const chat = yield* Effect.provideService(bytes("gcluster-try"), Cluster, cluster)
     yield* Effect.raceFirst(
       Stream.runForEach(stdinLines, (line) => send(cluster, chat, line, json)),
       Effect.all([watch(cluster, json), listen(cluster, chat, json)], { concurrency: "unbounded", discard: true })

@@ -38,8 +38,8 @@ const decodeSettings = (group: Group, { key, schema }: AnyPlugin, given: Tree) =
   try {
     return Schema.decodeUnknownResult(schema, strictly)(given)
   } catch (cause) {
-    const rule = `the schema of the ${group}.${key} plugin must be synchronous and must not throw`
-    const hint = "a correct schema can also fail if the plugin uses a different version of effect from your app"
+    const rule = `the checks of the ${group}.${key} plugin's options must not throw`
+    const hint = "a correct check can also fail if the plugin uses a different version of effect from your app"
     throw new Error(`${rule}; ${hint}, so give both the same version`, { cause })
   }
 }

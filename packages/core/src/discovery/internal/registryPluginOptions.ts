@@ -75,16 +75,10 @@ const optionProblem = (key: string, option: unknown): WrongOption | undefined =>
   return { ...read.failure, expected: withReason(read.failure.expected, read.failure.why) }
 }
 
-const howToConvert =
-  "2, because only join() accepts a plugin with looks(); to convert it, set plain: 2 and announces: false, describe " +
-  "its settings in options, and replace looks() with an open() that returns { list }, where list() does one lookup " +
-  'and returns entries such as { addresses: ["10.0.0.7:4370"] }'
-
 /** Returns the first field of a plugin that is wrong. `name` is what the message calls the plugin. */
 export const wrongFieldOf = (plugin: unknown, name: string): WrongOption | undefined => {
   if (!isRecord(plugin)) return wrong(name, plugin, "an object such as { kind, key, plain: 2, options, open }")
   const { key, kind, open, options, plain } = plugin
-  if (plain === 1) return wrong(`${name}.plain`, plain, howToConvert)
   if (plain !== 2) return wrong(`${name}.plain`, plain, "2, the version of the interface for registries")
   if (kind !== "discovery") return wrong(`${name}.kind`, kind, '"discovery"')
   if (!isText(key)) return wrong(`${name}.key`, key, "the name under which the discovery is configured")

@@ -26,7 +26,7 @@ export {
  * @since 0.1.0
  */
 export const isRegistry = (value: unknown): value is RegistryPlugin =>
-  (value as Partial<RegistryPlugin> | null | undefined)?.plain === 2
+  typeof value === "object" && value !== null && "plain" in value
 
 /**
  * Prepares the valid options of any plugin for its `examine` function. A plugin without Effect gets its own options as

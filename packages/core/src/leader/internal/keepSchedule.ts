@@ -60,7 +60,7 @@ const memoryOf = <R>(
  */
 export const keepSchedule = <A, E, R, R2 = never>(
   name: string,
-  options: Omit<ScheduleOptions, "lastRun"> & { readonly lastRun?: Effect.Effect<LastRun, unknown, R2> | undefined },
+  options: ScheduleOptions & { readonly lastRun?: Effect.Effect<LastRun, unknown, R2> | undefined },
   run: (due: Date) => Effect.Effect<A, E, R>,
   store?: Effect.Effect<Store, never, R2>
 ): Effect.Effect<void, OptionInvalid, Cluster | Scope.Scope | R | R2> =>

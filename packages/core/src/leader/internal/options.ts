@@ -29,7 +29,7 @@ const election = {
 export const options = Field.struct(election)
 
 /**
- * The options of `Leader.schedule`, except `lastRun`. This is a function, so that bundlers can drop `Cron` from apps
+ * The options of a schedule, except `lastRun` and `store`. This is a function, so that bundlers can drop `Cron` from apps
  * that have no schedules.
  */
 export const scheduleOptions = () =>

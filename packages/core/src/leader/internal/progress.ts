@@ -70,11 +70,6 @@ export class Progress {
     this.#isOutdated = false
   }
 
-  onRunFailed(due: number): void {
-    this.onRunEnded(due)
-    this.#count()
-  }
-
   /** Notes the result of `lastRun`, which shows whether the last run has stored its time. */
   onStored(stored: number | undefined): void {
     this.#stored = stored

@@ -10,6 +10,6 @@ import { randomBytes } from "node:crypto"
  * Never use a deterministic generator outside a simulation. An attacker who can guess a nonce can replay a handshake.
  */
 export const Entropy: Context.Reference<{ readonly bytes: (length: number) => Uint8Array }> = Context.Reference(
-  "@gc/core/unstable/Entropy",
+  "@gc/core/Entropy",
   { defaultValue: () => ({ bytes: (length: number): Uint8Array => new Uint8Array(randomBytes(length)) }) }
 )

@@ -17,7 +17,7 @@ interface Shared {
   isReleased: boolean
 }
 
-const key = Symbol.for("@gc/core/unstable/KeepAlive")
+const key = Symbol.for("@gc/core/KeepAlive")
 
 const shared = ((globalThis as { [key]?: Shared })[key] ??= { handles: new Set(), isReleased: false })
 

@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { openChannel } from "@gc/core/unstable/Channels"
 import type * as NodeName from "@gc/core/NodeName"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -19,7 +20,7 @@ const numbered = (number: number, size: number) => {
 
 /** The numbers that a node received, by sender. */
 const receive = Effect.fnUntraced(function* (node: TestNode) {
-  const channel = yield* node.cluster.openChannel("numbers")
+  const channel = yield* openChannel(node.cluster, "numbers")
   const received = new Map<string, Array<number>>()
   yield* Effect.forkScoped(
     Effect.forever(

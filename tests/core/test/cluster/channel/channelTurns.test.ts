@@ -1,4 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
+import { openChannel } from "@gc/core/unstable/Channels"
 import type * as NodeName from "@gc/core/NodeName"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
@@ -11,8 +12,8 @@ const two = Effect.gen(function* () {
   const [a, b] = yield* world.startAll(["a", "b"])
   assert(a !== undefined && b !== undefined)
   yield* until("a link", allSee([a, b], ["a", "b"]))
-  const inbox = yield* a.cluster.openChannel("turns")
-  const channel = yield* b.cluster.openChannel("turns")
+  const inbox = yield* openChannel(a.cluster, "turns")
+  const channel = yield* openChannel(b.cluster, "turns")
   return { a, b, channel, inbox }
 })
 

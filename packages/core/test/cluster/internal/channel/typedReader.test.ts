@@ -8,7 +8,6 @@ import * as SchemaGetter from "effect/SchemaGetter"
 import * as Stream from "effect/Stream"
 import { Mailboxes } from "../../../../src/cluster/internal/channel/mailboxes.ts"
 import { messageCodec } from "../../../../src/cluster/internal/channel/messageCodec.ts"
-import { setMessageSource } from "../../../../src/cluster/internal/channel/messageSource.ts"
 import { typedMessages } from "../../../../src/cluster/internal/channel/typedReader.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
 
@@ -47,7 +46,6 @@ const opened = (schema: AnySchema) => {
   )
   const mailbox = mailboxes.open("typed")
   if (mailbox === undefined) throw new Error("the channel is open already")
-  setMessageSource(mailbox.take, mailbox)
   const credit = { released: 0 }
   const deliver = (bytes: Uint8Array): void => {
     const memory = Uint8Array.from(bytes)
@@ -60,7 +58,7 @@ const opened = (schema: AnySchema) => {
   }
   const codec = messageCodec(schema)
   let decoded = 0
-  const messages = typedMessages({ name: "typed", receive: mailbox.take }, (bytes) => {
+  const messages = typedMessages({ name: "typed", mailbox }, (bytes) => {
     decoded++
     return codec.decode(bytes)
   })
