@@ -3,7 +3,7 @@
  *
  * @since 0.1.0
  */
-import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
+import { expectKnown } from "@gc/core/unstable/KnownOptions"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -66,7 +66,7 @@ interface Run {
 export const make = Effect.fnUntraced(function* (
   options: { readonly name?: string | undefined; readonly peers?: ReadonlyArray<Peer> | undefined } = {}
 ): Effect.fn.Return<TestDiscovery> {
-  yield* warnOfOptions("TestDiscovery.make", options, ["name", "peers"])
+  expectKnown(options, ["name", "peers"])
   const name = options.name ?? "test"
   const runs = yield* SubscriptionRef.make<ReadonlyArray<Run>>([])
   let last: Discovery.Lookup | undefined = options.peers === undefined ? undefined : Discovery.peers(options.peers)

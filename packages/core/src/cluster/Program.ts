@@ -11,7 +11,7 @@ import * as Option from "effect/Option"
 import * as Runtime from "effect/Runtime"
 import type * as Scope from "effect/Scope"
 import { constants } from "node:os"
-import { warnOfOptions } from "../options/internal/unknownNames.ts"
+import { expectKnown } from "../errors/internal/knownOptions.ts"
 import { signalExitListeners } from "../os/internal/signalExit.ts"
 import * as LocalMachine from "../os/internal/localMachine.ts"
 import { IsStopping } from "./internal/stopping.ts"
@@ -135,10 +135,10 @@ export const run = <A, E, R = Scope.Scope>(
       "Program.run expects an effect; wrap a layer in Layer.launch, or call the function that returns your effect"
     )
   }
+  expectKnown(options, ["logger"])
   surviveOutputErrors()
   runMain(
-    warnOfOptions("Program.run", options, ["logger"]).pipe(
-      Effect.andThen(Effect.scoped(program as Effect.Effect<A, E, Scope.Scope>)),
+    Effect.scoped(program as Effect.Effect<A, E, Scope.Scope>).pipe(
       Effect.tapCause((cause) =>
         Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logFatal(failureMessage(cause))
       ),

@@ -85,6 +85,7 @@ import { keepSchedule } from "./internal/keepSchedule.ts"
 import { participate } from "./internal/participate.ts"
 import { afterDiscovery } from "../cluster/internal/layers.ts"
 import { spread } from "../safeguards/internal/foreign.ts"
+import { expectUnwrapped } from "../errors/internal/knownOptions.ts"
 
 /**
  * Controls when a node may become the leader, and how it hands over.
@@ -350,6 +351,7 @@ export const layerSchedule = <A, E, R, R2 = never>(
   options: LayerScheduleOptions<R2>,
   run: (due: Date) => Effect.Effect<A, E, R>
 ): Layer.Layer<never, OptionInvalid, Cluster | Exclude<R | R2, Scope.Scope>> => {
+  expectUnwrapped(options, "options")
   const { store, ...rest } = spread(options)
   const kept = Layer.effectDiscard(keepSchedule<A, E, R, R2>(name, rest, run, store))
   return afterDiscovery(kept) as Layer.Layer<never, OptionInvalid, Cluster | Exclude<R | R2, Scope.Scope>>

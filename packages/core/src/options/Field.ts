@@ -31,7 +31,7 @@ import {
   type Untyped
 } from "./internal/optionValues.ts"
 import { trimText } from "./internal/freeText.ts"
-import { optionSentence, unknownOption, withReason } from "./internal/optionSentence.ts"
+import { optionSentence, withReason } from "./internal/optionSentence.ts"
 import * as OptionKeys from "./internal/optionKeys.ts"
 
 export {
@@ -547,6 +547,8 @@ export const record = <Given, Value, A extends About<Readonly<Record<string, Giv
 ): Of<A, Readonly<Record<string, Given>>, Readonly<Record<string, Value>>> =>
   field(about, { _tag: "Record", item }, "an object", (given, refuse, key) => {
     if (!isRecord(given)) return refuse("")
+    const wrapper = OptionKeys.wrapped(given, key)
+    if (wrapper !== undefined) return Result.fail({ ...wrapper, why: "" })
     const entries = Object.entries(given).map(([name, value]) =>
       Result.map(item.read(value, `${key}.${name}`), (read) => [name, read] as const)
     )
@@ -646,8 +648,8 @@ export const struct = <F extends Fields>(
     if (!isRecord(given)) {
       return Result.fail({ key: "options", value: show(given), expected: "an object of options", why: "" })
     }
-    const unknown = OptionKeys.unknown(given, Object.keys(fields), prefix)
-    if (unknown !== undefined) return Result.fail({ ...unknown, value: unknownOption, why: "" })
+    const ignored = OptionKeys.ignored(given, Object.keys(fields), prefix)
+    if (ignored !== undefined) return Result.fail({ ...ignored, why: "" })
     const values: Record<string, unknown> = {}
     for (const [key, { read }] of Object.entries(fields)) {
       const value = read(given[key], `${prefix}${key}`)

@@ -12,7 +12,7 @@
  * @since 0.1.0
  */
 import type * as Effect from "effect/Effect"
-import * as Layer from "effect/Layer"
+import type * as Layer from "effect/Layer"
 import type * as Redacted from "effect/Redacted"
 import type * as Schema from "effect/Schema"
 import type { ConfigurationError, Problem } from "../errors/ConfigurationError.ts"
@@ -25,7 +25,7 @@ import {
 } from "../discovery/Discovery.ts"
 import type { Struct, StructOf } from "../options/Field.ts"
 import { schemaOf } from "../options/internal/describedSchema.ts"
-import { warnOfOptions } from "../options/internal/unknownNames.ts"
+import { expectKnown } from "../errors/internal/knownOptions.ts"
 import { isList, listOptionsOf, problemOf, registryOptionsOf } from "../discovery/internal/registryPluginOptions.ts"
 import type { SecurityMode, Transport } from "../transport/Transport.ts"
 
@@ -197,10 +197,6 @@ const lazySchema = <Settings>(options: StructOf<Settings>): (() => Schema.Decode
   return () => (schema ??= schemaOf(options))
 }
 
-/** Warns about the unknown keys of a plugin when a node uses it, because there is no log before that. */
-const layerWarnings = (plugin: { readonly key: string }, ...more: ReadonlyArray<string>): Layer.Layer<never> =>
-  Layer.effectDiscard(warnOfOptions(`the plugin ${plugin.key}`, plugin, ["key", "kind", "options", "layer", ...more]))
-
 /**
  * Creates a plugin for a discovery. Export it from your package as `plugin`.
  *
@@ -220,6 +216,7 @@ export const discovery = <Settings>(plugin: {
   readonly options: StructOf<Settings>
   readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<Discovery, DiscoveryError | ConfigurationError>
 }): DiscoveryPlugin<Settings> => {
+  expectKnown(plugin, ["key", "options", "layer"])
   const { options } = plugin
   const schema = lazySchema(options)
   return {
@@ -229,7 +226,7 @@ export const discovery = <Settings>(plugin: {
     get schema() {
       return schema()
     },
-    layer: (settings, boot) => Layer.provide(plugin.layer(settings as Settings, boot), layerWarnings(plugin))
+    layer: (settings, boot) => plugin.layer(settings as Settings, boot)
   }
 }
 
@@ -262,6 +259,7 @@ export const transport = <Settings>(plugin: {
   readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<Transport, ConfigurationError>
   readonly check?: ((settings: Settings, boot: Boot, security: SecurityMode) => Effect.Effect<Checked>) | undefined
 }): TransportPlugin<Settings> => {
+  expectKnown(plugin, ["key", "options", "layer", "check"])
   const { check, key, layer, options } = plugin
   const schema = lazySchema(options)
   return {
@@ -271,7 +269,7 @@ export const transport = <Settings>(plugin: {
     get schema() {
       return schema()
     },
-    layer: (settings, boot) => Layer.provide(layer(settings as Settings, boot), layerWarnings(plugin, "check")),
+    layer: (settings, boot) => layer(settings as Settings, boot),
     ...(check !== undefined && { check: (settings, boot, security) => check(settings as Settings, boot, security) })
   }
 }
@@ -287,6 +285,7 @@ export const resolver = <Settings>(plugin: {
   readonly options: StructOf<Settings>
   readonly layer: (settings: Settings, boot: Boot) => Layer.Layer<never, DiscoveryError | ConfigurationError>
 }): ResolverPlugin<Settings> => {
+  expectKnown(plugin, ["key", "options", "layer"])
   const { options } = plugin
   const schema = lazySchema(options)
   return {
@@ -296,6 +295,6 @@ export const resolver = <Settings>(plugin: {
     get schema() {
       return schema()
     },
-    layer: (settings, boot) => Layer.provide(plugin.layer(settings as Settings, boot), layerWarnings(plugin))
+    layer: (settings, boot) => plugin.layer(settings as Settings, boot)
   }
 }

@@ -46,6 +46,7 @@ export const check = (name: keyof typeof optionsOf, cluster: ClusterOfServers, g
   }
   if (typeof given === "string" || ArrayBuffer.isView(given))
     throw new TypeError(`the options of ${name} must be an object`)
+  if (given instanceof Promise) throw new TypeError('option "options" is a promise: expected its result; await it')
   for (const [key, value] of Object.entries(given)) {
     if (value === undefined) continue
     const [expected, isRight] = options[key] ?? [`one of ${Object.keys(options).join(", ")}`, undefined]

@@ -1,4 +1,4 @@
-import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
+import { expectKnown } from "@gc/core/unstable/KnownOptions"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -71,7 +71,7 @@ const makeEvents = (now: () => number, onEvent: ((event: NetworkEvent) => void) 
 }
 
 export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
-  yield* warnOfOptions("SimulatedNetwork", options, ["latency", "jitter", "loss", "seed", "window", "onEvent"])
+  expectKnown(options, ["latency", "jitter", "loss", "seed", "window", "onEvent"])
   const timeline = yield* makeTimeline
   const machines = makeMachines()
   const events = makeEvents(timeline.now, options.onEvent)
@@ -95,9 +95,8 @@ export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
   const note = (event: NetworkEvent["event"], from = "", to = "") => events.record({ event, from, to, bytes: 0 })
   const endpointsOf = (machine: Machine) => [...endpoints].filter((endpoint) => endpoint.machine === machine)
   const acknowledge = () => endpoints.forEach((endpoint) => endpoint.acknowledge())
-  const fork = Effect.runForkWith(yield* Effect.context<never>())
   const transport = (host = `host-${++unnamed}`, settings: { readonly port?: number | undefined } = {}) => {
-    fork(warnOfOptions("a simulated transport", settings, ["port"]))
+    expectKnown(settings, ["port"])
     return memoryTransport(simulation, machines.machine(host).name, settings.port ?? 0)
   }
 
@@ -208,7 +207,7 @@ export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
       machine.up = true
     }),
     flap: (route, settings) =>
-      warnOfOptions("flap", settings, ["down", "up", "times"]).pipe(
+      Effect.sync(() => expectKnown(settings, ["down", "up", "times"])).pipe(
         Effect.andThen(blackhole(route)),
         Effect.andThen(Effect.sleep(settings.down)),
         Effect.andThen(reopen(route)),

@@ -1,6 +1,6 @@
 import type { Discovery } from "@gc/core/Discovery"
 import { describe } from "@effect/vitest"
-import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
+import { expectKnown } from "@gc/core/unstable/KnownOptions"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
@@ -65,20 +65,18 @@ export const discoverySuite = (
         '"changes" to the capabilities'
     )
   }
-  Effect.runSync(
-    warnOfOptions("discoverySuite", capabilities, [
-      "peers",
-      "ends",
-      "changes",
-      "fails",
-      "hangs",
-      "announces",
-      "meets",
-      "polls",
-      "lease",
-      "patience"
-    ])
-  )
+  expectKnown(capabilities, [
+    "peers",
+    "ends",
+    "changes",
+    "fails",
+    "hangs",
+    "announces",
+    "meets",
+    "polls",
+    "lease",
+    "patience"
+  ])
   const makeWorld = Effect.isEffect(world) ? world : Effect.succeed<DiscoveryWorld>({ layer: world })
   describe(`${name}: ${format(capabilities)}`, () => {
     for (const section of discoverySections) {

@@ -1,6 +1,6 @@
 import { type SecurityMode, Transport } from "@gc/core/Transport"
 import { describe } from "@effect/vitest"
-import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
+import { expectKnown } from "@gc/core/unstable/KnownOptions"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 import { declareSection } from "./internal/declareSection.ts"
@@ -42,19 +42,17 @@ export const transportSuite = <E>(
   capabilities: TransportCapabilities
 ): void =>
   void describe(`${name}: ${format(capabilities)}`, () => {
-    Effect.runSync(
-      warnOfOptions("transportSuite", capabilities, [
-        "protocols",
-        "modes",
-        "refusal",
-        "remoteHost",
-        "buffered",
-        "patience",
-        "silent",
-        "stranger",
-        "raw"
-      ])
-    )
+    expectKnown(capabilities, [
+      "protocols",
+      "modes",
+      "refusal",
+      "remoteHost",
+      "buffered",
+      "patience",
+      "silent",
+      "stranger",
+      "raw"
+    ])
     const applies = (section: TransportSection, mode: SecurityMode) =>
       section.skip?.({ capabilities, mode }) === undefined
     for (const mode of capabilities.modes) {

@@ -44,7 +44,7 @@ const inLayers = (): ReadonlyArray<Row> => {
 
 const wrappedTransports = ["a promise", "a Redacted value"].map((form): Row => [
   `${form} around the transport's options`,
-  "warns",
+  "fails",
   observer(accesses["a cookie"]),
   { transport: awkwardForms[form] }
 ])

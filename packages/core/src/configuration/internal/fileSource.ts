@@ -9,7 +9,7 @@ import {
 } from "../../errors/ConfigurationError.ts"
 import { absolute, directoryOf, readBounded } from "../../os/internal/files.ts"
 import { decodeText, trimText } from "../../options/internal/freeText.ts"
-import { wrappedWarning } from "../../options/internal/wrappedOptions.ts"
+import { wrapped } from "../../options/internal/optionKeys.ts"
 import { type Environment, type Variable, scalarOf } from "./environment.ts"
 import { kindsOf } from "./schemaFacts.ts"
 import { maxDepth, readJsonc } from "./jsonc.ts"
@@ -92,7 +92,6 @@ const sourceOfObject = (given: object): Effect.Effect<Source, ConfigurationError
     return Effect.fail(new ConfigurationError({ reason }))
   }
   const problems: Array<Problem> = []
-  const warnings: Array<string> = []
   let room = maxObjectSize
   const copy = (value: unknown, path: ReadonlyArray<string>): unknown => {
     const refuse = (value: string, expected: string): undefined => {
@@ -103,19 +102,19 @@ const sourceOfObject = (given: object): Effect.Effect<Source, ConfigurationError
     if (path.length > maxDepth)
       return refuse(`nested more than ${maxDepth} levels deep`, "an object without circular references")
     if (Array.isArray(value)) return value.map((each, index) => copy(each, [...path, String(index)]))
-    warnings.push(...wrappedWarning(path.join(".") || name, value))
+    const wrapper = wrapped(value, name)
+    if (wrapper !== undefined) return refuse(wrapper.value, wrapper.expected)
     const entries = Object.entries(value).filter(([, each]) => each !== undefined)
     const tree: Record<string, unknown> = Object.create(null)
     for (const [key, each] of entries) tree[key] = copy(each, [...path, key])
     return tree
   }
-  const tree = copy(given, []) as Tree
+  const tree = (copy(given, []) ?? {}) as Tree
   return Effect.succeed({
     ...theEnvironment,
     name,
     tree,
     problems,
-    warnings,
     isEnvironment: false,
     whyEmpty: undefined
   })

@@ -1,6 +1,5 @@
-import { warnOfOptions } from "@gc/core/unstable/UnknownNames"
 import * as Duration from "effect/Duration"
-import * as Effect from "effect/Effect"
+import type * as Effect from "effect/Effect"
 import type { ResolveError } from "../../ResolveError.ts"
 import type { Answer, RecordType } from "./answers.ts"
 import { lookUp, type OnAaaa } from "./lookUp.ts"
@@ -32,16 +31,13 @@ export interface Resolver {
 export const makeResolver = ({ configuration, lookupTimeout }: ResolverSettings, onAaaa?: OnAaaa): Resolver => {
   const serverOrder = new ServerOrder()
   const resolveTypes: Resolver["resolveTypes"] = (name, types, options) =>
-    Effect.andThen(
-      warnOfOptions("the DNS resolver", options, ["timeout"]),
-      lookUp({
-        name,
-        types,
-        configuration,
-        serverOrder,
-        onAaaa,
-        timeout: Duration.fromInputUnsafe(options?.timeout ?? lookupTimeout)
-      })
-    )
+    lookUp({
+      name,
+      types,
+      configuration,
+      serverOrder,
+      onAaaa,
+      timeout: Duration.fromInputUnsafe(options?.timeout ?? lookupTimeout)
+    })
   return { resolveTypes }
 }
