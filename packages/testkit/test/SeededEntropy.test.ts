@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Entropy } from "@gc/core/unstable/Entropy"
-import { SeededEntropy } from "@gc/testkit"
+import * as SeededEntropy from "@gc/testkit/unstable/SeededEntropy"
 import * as Effect from "effect/Effect"
 
 describe("SeededEntropy", () => {

@@ -4,7 +4,7 @@
  * @since 0.1.0
  */
 import type { Discovery, RegistryClient } from "@gc/core/Discovery"
-import * as Peer from "@gc/core/Peer"
+import type * as Peer from "@gc/core/Peer"
 import type { NonEmptyReadonlyArray } from "effect/Array"
 import type * as Duration from "effect/Duration"
 import type * as Effect from "effect/Effect"
@@ -99,21 +99,3 @@ export interface DiscoveryCapabilities {
   /** How long the suite waits for a lookup, given an interval of 50 milliseconds. Default: 5 seconds. */
   readonly patience?: Duration.Input | undefined
 }
-
-/**
- * Summarises the capabilities in one line, which you can use in your plugin's documentation.
- *
- * @category conversions
- * @since 0.1.0
- */
-export const format = (capabilities: DiscoveryCapabilities): string =>
-  [
-    `finds ${capabilities.peers.map(Peer.format).join(", ")}`,
-    capabilities.ends ? "final set" : capabilities.changes ? "follows changes" : "fixed set",
-    capabilities.fails ? "can fail" : "cannot fail",
-    ...(capabilities.hangs === true ? ["has a timeout"] : []),
-    capabilities.announces ? "announces" : "does not announce",
-    ...(capabilities.meets === true ? ["lets nodes find each other"] : []),
-    ...(capabilities.lease === undefined ? [] : ["lets entries expire"]),
-    capabilities.polls ? "polls" : "receives changes"
-  ].join(" · ")

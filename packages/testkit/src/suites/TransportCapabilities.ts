@@ -68,18 +68,3 @@ export interface TransportCapabilities {
    */
   readonly raw?: ((address: Address) => Effect.Effect<RawStream, unknown, Scope.Scope>) | undefined
 }
-
-/**
- * Summarises the capabilities in one line, which you can use in your plugin's documentation.
- *
- * @category conversions
- * @since 0.1.0
- */
-export const format = (capabilities: TransportCapabilities): string =>
-  [
-    `protocols ${capabilities.protocols.join(", ")}`,
-    `security ${capabilities.modes.join(", ")}`,
-    capabilities.refusal ? "recognizes closed ports" : "does not recognize closed ports",
-    capabilities.remoteHost === false ? "does not know the peer's host" : "knows the peer's host",
-    `buffers at most ${Math.ceil((capabilities.buffered ?? 16_777_216) / 1024)} KiB for a peer that does not read`
-  ].join(" · ")

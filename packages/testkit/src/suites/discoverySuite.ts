@@ -2,13 +2,27 @@ import type { Discovery } from "@gc/core/Discovery"
 import { describe } from "@effect/vitest"
 import { expectKnown } from "@gc/core/unstable/KnownOptions"
 import * as Duration from "effect/Duration"
+import * as Peer from "@gc/core/Peer"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 import type * as Scope from "effect/Scope"
-import { type DiscoveryCapabilities, type DiscoveryWorld, format } from "./DiscoveryCapabilities.ts"
+import type { DiscoveryCapabilities, DiscoveryWorld } from "./DiscoveryCapabilities.ts"
 import { declareSection } from "./internal/declareSection.ts"
 import { discoverySections } from "./internal/discovery/sections.ts"
 import { makeSubject } from "./internal/discovery/subject.ts"
+
+/** Summarises the capabilities in one line, for the title of the suite. */
+const summaryOf = (capabilities: DiscoveryCapabilities): string =>
+  [
+    `finds ${capabilities.peers.map(Peer.format).join(", ")}`,
+    capabilities.ends ? "final set" : capabilities.changes ? "follows changes" : "fixed set",
+    capabilities.fails ? "can fail" : "cannot fail",
+    ...(capabilities.hangs === true ? ["has a timeout"] : []),
+    capabilities.announces ? "announces" : "does not announce",
+    ...(capabilities.meets === true ? ["lets nodes find each other"] : []),
+    ...(capabilities.lease === undefined ? [] : ["lets entries expire"]),
+    capabilities.polls ? "polls" : "receives changes"
+  ].join(" · ")
 
 /**
  * Declares vitest tests that check your discovery against the whole contract of `@gc/core/Discovery`.
@@ -78,7 +92,7 @@ export const discoverySuite = (
     "patience"
   ])
   const makeWorld = Effect.isEffect(world) ? world : Effect.succeed<DiscoveryWorld>({ layer: world })
-  describe(`${name}: ${format(capabilities)}`, () => {
+  describe(`${name}: ${summaryOf(capabilities)}`, () => {
     for (const section of discoverySections) {
       declareSection(
         section,

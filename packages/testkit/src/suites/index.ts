@@ -1,4 +1,4 @@
-export * as DiscoveryCapabilities from "./DiscoveryCapabilities.ts"
+export type * as DiscoveryCapabilities from "./DiscoveryCapabilities.ts"
 export { discoverySuite } from "./discoverySuite.ts"
-export * as TransportCapabilities from "./TransportCapabilities.ts"
+export type * as TransportCapabilities from "./TransportCapabilities.ts"
 export { transportSuite } from "./transportSuite.ts"

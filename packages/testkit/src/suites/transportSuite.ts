@@ -6,7 +6,17 @@ import type * as Layer from "effect/Layer"
 import { declareSection } from "./internal/declareSection.ts"
 import { transportSections } from "./internal/transport/sections.ts"
 import { makeSubject, type TransportSection } from "./internal/transport/subject.ts"
-import { format, type TransportCapabilities } from "./TransportCapabilities.ts"
+import type { TransportCapabilities } from "./TransportCapabilities.ts"
+
+/** Summarises the capabilities in one line, for the title of the suite. */
+const summaryOf = (capabilities: TransportCapabilities): string =>
+  [
+    `protocols ${capabilities.protocols.join(", ")}`,
+    `security ${capabilities.modes.join(", ")}`,
+    capabilities.refusal ? "recognizes closed ports" : "does not recognize closed ports",
+    capabilities.remoteHost === false ? "does not know the peer's host" : "knows the peer's host",
+    `buffers at most ${Math.ceil((capabilities.buffered ?? 16_777_216) / 1024)} KiB for a peer that does not read`
+  ].join(" · ")
 
 /**
  * Declares vitest tests that check your transport against the whole contract of `@gc/core/Transport`.
@@ -41,7 +51,7 @@ export const transportSuite = <E>(
   layer: Layer.Layer<Transport, E>,
   capabilities: TransportCapabilities
 ): void =>
-  void describe(`${name}: ${format(capabilities)}`, () => {
+  void describe(`${name}: ${summaryOf(capabilities)}`, () => {
     expectKnown(capabilities, [
       "protocols",
       "modes",

@@ -9,7 +9,7 @@
  * - Once the seeds have left, nodes only know their former members. The last node therefore never stops, and a node that
  *   has left, which the others forget, never returns.
  */
-import { SeededEntropy } from "@gc/testkit"
+import * as SeededEntropy from "@gc/testkit/unstable/SeededEntropy"
 
 type Listing =
   | { readonly kind: "complete" }

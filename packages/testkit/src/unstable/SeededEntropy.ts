@@ -1,11 +1,12 @@
 /**
- * Makes a node's instance ID, nonces and seeds deterministic, so that you can reproduce a simulation.
+ * Makes a node's instance ID, nonces and seeds deterministic, so that you can reproduce a simulation. Only gc's own tests may use
+ * this module.
  *
  * @since 0.1.0
  */
 import * as Layer from "effect/Layer"
 import { Entropy } from "@gc/core/unstable/Entropy"
-import { seededIntegers } from "./internal/seededRandom.ts"
+import { seededIntegers } from "../internal/seededRandom.ts"
 
 /**
  * Creates an `Entropy` service for `@gc/core` that always produces the same bytes for the same seed. Give each node its
