@@ -2,15 +2,13 @@
 
 // ---- @gc/transport-ws: Ws
 import * as Plugin from "@gc/core/Plugin";
-import type * as StreamOptions from "@gc/core/StreamOptions";
-import * as StreamTls from "@gc/core/StreamTls";
-import type { TlsMaterial } from "@gc/core/StreamTls";
+import type { StreamOptions, TlsFiles, TlsMaterial } from "@gc/core/StreamOptions";
 import * as Transport from "@gc/core/Transport";
 import type { SecurityMode } from "@gc/core/Transport";
 import * as Config from "effect/Config";
 import type * as Duration from "effect/Duration";
 import * as Layer from "effect/Layer";
-export type { TlsFiles, TlsMaterial } from "@gc/core/StreamTls";
+export type { TlsFiles, TlsMaterial } from "@gc/core/StreamOptions";
 export interface HttpServer {
     readonly listening: boolean;
     address(): {
@@ -22,7 +20,7 @@ export interface HttpServer {
     emit(event: "request", request: object, response: object): boolean;
     listenerCount(event: "upgrade"): number;
 }
-export interface Options extends StreamOptions.StreamOptions {
+export interface Options extends StreamOptions {
     readonly host?: string | undefined;
     readonly port?: number | undefined;
     readonly advertise?: string | undefined;
@@ -42,7 +40,7 @@ export declare const make: (options?: Options) => Transport.Transport["Service"]
 export declare const layer: (options?: Options) => Layer.Layer<Transport.Transport>;
 export declare const layerConfig: (options: Config.Wrap<Omit<Options, "server">>) => Layer.Layer<Transport.Transport, Config.ConfigError>;
 export interface FileOptions extends Omit<Options, "security" | "server" | "tls" | "ca"> {
-    readonly tls?: StreamTls.TlsFiles | undefined;
+    readonly tls?: TlsFiles | undefined;
     readonly caFile?: string | undefined;
 }
 export declare const plugin: Plugin.TransportPlugin<FileOptions>;

@@ -18,7 +18,7 @@ const maxNames = 4096
 /** The options for a request to epmd. */
 export interface Options {
   // queryOptions of "./options.ts", written by "npm run generate"
-  /** The port that epmd listens on. Default: 4369. */
+  /** The port that epmd listens on. Expected: an integer from 1 to 65535. Default: 4369. */
   readonly port?: number | undefined
   /** How long one query may take, including the time to connect. Default: 2 seconds. */
   readonly timeout?: Duration.Input | undefined
