@@ -20,7 +20,7 @@ export interface PeerFailure {
   readonly at: number
   /** The address that was tried. It is missing if the peer's name couldn't be resolved to an address. */
   readonly address?: Address | undefined
-  /** A code for your app to check. Pass it to `Reason.explain` to get its meaning. */
+  /** A code for your app to check. */
   readonly reason: DiagnosisReason
   /** A description of what went wrong. */
   readonly detail: string

@@ -1,7 +1,6 @@
-import type * as Duration from "effect/Duration"
 import * as Result from "effect/Result"
 import * as Schema from "effect/Schema"
-import type { Bounds, Field, Fields, Instead, Read, Refusal, Struct, StructOf } from "../Field.ts"
+import type { Bounds, Field, Instead, Read, Refusal, Struct, StructOf } from "../Field.ts"
 import { trimText } from "./freeText.ts"
 import * as schemas from "./optionSchemas.ts"
 
@@ -111,19 +110,8 @@ const schemaOfItem = (item: Field): Decoder => {
   return schema
 }
 
-type Decoded<Given> = Duration.Input extends Given ? Duration.Duration : Given
-
-/** The schemas of options, for `Schema.Struct`. */
-export type Schemas<F extends Fields> = {
-  readonly [K in keyof F]: F[K] extends Field<infer Given>
-    ? undefined extends Given
-      ? Schema.optionalKey<Schema.Decoder<Decoded<Exclude<Given, undefined>>>>
-      : Schema.Decoder<Decoded<Given>>
-    : never
-}
-
 /** Returns the schema of each option in a configuration file, leaving out the options that can only be set in code. */
-export const schemasOf = <F extends Fields>({ fields }: Struct<F>, fileForms: FileForms = {}): Schemas<F> =>
+const schemasOf = ({ fields }: Struct, fileForms: FileForms = {}): Readonly<Record<string, Decoder>> =>
   Object.fromEntries(
     Object.entries(fields).flatMap(([key, field]) => {
       const schema = schemaOfField(field, fileForms[key])
@@ -132,14 +120,14 @@ export const schemasOf = <F extends Fields>({ fields }: Struct<F>, fileForms: Fi
       if (isOptional) return []
       throw new Error(`option "${key}" is required, but cannot be set in a configuration file`)
     })
-  ) as Schemas<F>
+  )
 
 /** Returns the schema of an object of options in a file, with its rules. */
 export const schemaOf = <Given>(struct: StructOf<Given>, fileForms?: FileForms): Schema.Decoder<Given> => {
   const [first, ...others] = struct.rules.map((rule) =>
     Schema.makeFilter((given: object) => rule(given).map(toSchemaIssue))
   )
-  const schema = Schema.Struct<Readonly<Record<string, Decoder>>>(schemasOf(struct, fileForms))
+  const schema = Schema.Struct(schemasOf(struct, fileForms))
   // The schema decodes to the same type as the options in code, but TypeScript can't infer that.
   return (first === undefined
     ? schema

@@ -48,9 +48,6 @@ export const nonEmptyText = Schema.String.check(
 export const text = (about: About): Schema.decodeTo<Schema.String, Schema.String> =>
   trimmed(nonEmptyText.annotate(annotations(about, "a string")))
 
-export const secret = (about: About): Schema.RedactedFromValue<Schema.decodeTo<Schema.String, Schema.String>> =>
-  Schema.RedactedFromValue(trimmed(nonEmptyText.annotate(annotations(about, "a string", { [secretAnnotation]: true }))))
-
 export const flag = (about: About): Schema.Boolean => Schema.Boolean.annotate(annotations(about, "true or false"))
 
 export const integer = (about: About & { readonly minimum: number; readonly maximum: number }): Schema.Int =>

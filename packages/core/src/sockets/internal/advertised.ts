@@ -18,18 +18,6 @@ export const listenHost = (
   security: LinkSecurity
 ): string | undefined => settings.host ?? (mode === "plain" && !security.allowPlaintext ? "127.0.0.1" : undefined)
 
-/**
- * Works like `listenHost`, but returns `0.0.0.0` instead of `undefined`. Use it for servers that always need a host.
- *
- * @category options
- * @since 0.1.0
- */
-export const bindHost = (
-  settings: { readonly host: string | undefined },
-  mode: SecurityMode,
-  security: LinkSecurity
-): string => listenHost(settings, mode, security) ?? "0.0.0.0"
-
 const loopbackOf = (bound: string): string => (bound.includes(":") ? "::1" : "127.0.0.1")
 
 /**

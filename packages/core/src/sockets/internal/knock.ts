@@ -11,7 +11,7 @@ import { knockResult } from "./errors.ts"
  * @category models
  * @since 0.1.0
  */
-export interface KnockingSocket {
+interface KnockingSocket {
   on(event: "error", listener: (error: Error) => void): unknown
   once(event: "connect", listener: () => void): unknown
   destroy(): unknown
