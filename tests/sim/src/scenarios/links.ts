@@ -29,22 +29,28 @@ const proxy: Scenario = {
   }
 }
 
-const pause: Scenario = {
-  name: "pause",
-  title: "a node pauses for 30 s: the others publish one Down and one Up, the node itself nothing",
+/** A member only owes a reply after a probe, so only then can a pause make it look silent. */
+const pause = (name: string, isProbing: boolean): Scenario => ({
+  name,
+  title: `a node pauses for 30 s${isProbing ? " after a probe" : ""}: the others publish one Down and one Up, the node itself nothing`,
   measurements: () => [
     { name: "Up after", max: 2_000 },
     { name: "Down by the paused node", total: 0 },
     { name: "Suspected by the paused node", total: 0 },
     { name: "Down of others", total: 0 }
   ],
-  plan: usual,
+  plan: isProbing ? sparse : usual,
   run: (run) => {
     run.form()
-    const [host] = run.pick(1)
+    const [host, slow] = run.pick(2)
     if (host?.node === undefined) return
     const { index, node } = host
+    if (isProbing) {
+      slow?.node?.pause()
+      run.world.runFor(1_500)
+    }
     run.now(() => node.pause())
+    if (isProbing) slow?.node?.resume()
     run.world.runFor(30_000)
     const downs = run.count("Down", ({ subject }) => subject === index)
     run.expect(downs === run.size - 1, `${downs} Down of the paused node instead of ${run.size - 1}`)
@@ -62,7 +68,7 @@ const pause: Scenario = {
     run.countFalse("Down of others", "Down")
     run.quiet()
   }
-}
+})
 
 const blocked: Scenario = {
   name: "blocked",
@@ -274,7 +280,8 @@ const twin = (name: string, clockOffset: number): Scenario => ({
 
 export const links: ReadonlyArray<Scenario> = [
   proxy,
-  pause,
+  pause("pause", false),
+  pause("pause-after-probe", true),
   blocked,
   oneWay("one-way", true),
   oneWay("one-way-open", false),
