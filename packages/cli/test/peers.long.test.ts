@@ -1,6 +1,6 @@
 import { Child, node as nodeCommand } from "@gc/harness/Child"
 import { freePort } from "@gc/harness/ports"
-import { folderOf, unpackReleased } from "@gc/harness/released"
+import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { join } from "node:path"
 import { afterEach, assert, beforeEach, describe, it } from "vitest"
 import { cookie, startNodes, writeFile } from "./doctor/clusters.ts"
@@ -76,7 +76,7 @@ describe("gcluster peers", () => {
     )
   })
 
-  it("shows the search for a lost member, which doctor and the gcluster of 0.1.0 can read as well", async () => {
+  it("shows the search for a lost member, which doctor and the gcluster of the last release can read as well", async () => {
     const port = await freePort()
     const common = { cluster: "orders", cookie }
     writeFile(place, "a", { ...common, node: "a@127.0.0.1", transport: { tcp: { host: "127.0.0.1", port } } })
@@ -92,8 +92,8 @@ describe("gcluster peers", () => {
     await b.kill()
     await a.event("down", "b@127.0.0.1")
 
-    await unpackReleased("0.1.0")
-    const oldBin = join(folderOf("0.1.0"), "packages/cli/src/bin.ts")
+    await unpackReleased()
+    const oldBin = join(releasedFolder, "packages/cli/src/bin.ts")
     const [text, doctor, old] = await Promise.all([
       place.run(["peers", "--config", "a.json"]),
       place.run(["doctor", "--config", "a.json", "--json"]),
