@@ -1,4 +1,5 @@
 import * as Epmd from "@gc/discovery-epmd"
+import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
 import { freePort } from "@gc/harness/ports"
 import * as Effect from "effect/Effect"
 import { assert, describe, it } from "vitest"
@@ -6,15 +7,15 @@ import { freeName, namesInUse } from "../src/internal/try/names.ts"
 
 /** The functions that `gcluster try` calls before it starts a node. */
 const asked = (port: number) =>
-  namesInUse(Epmd.Client.names("127.0.0.1", { port }), Epmd.ensureDaemon({ port, daemon: { host: "127.0.0.1" } }))
+  namesInUse(Client.names("127.0.0.1", { port }), Epmd.ensureDaemon({ port, daemon: { host: "127.0.0.1" } }))
 
 describe("the default name of a node", () => {
   it("is the first letter that is not in use", () =>
     Effect.runPromise(
       Effect.scoped(
         Effect.gen(function* () {
-          const { port } = yield* Epmd.Daemon.serve({ port: 0 })
-          yield* Epmd.Client.register({ name: "a", port: 1 }, "127.0.0.1", { port })
+          const { port } = yield* Daemon.serve({ port: 0 })
+          yield* Client.register({ name: "a", port: 1 }, "127.0.0.1", { port })
           assert.strictEqual(freeName(yield* asked(port)), "b")
         })
       )
@@ -22,7 +23,7 @@ describe("the default name of a node", () => {
 
   it("is registered with an epmd that keeps running after the node has stopped", async () => {
     const port = await freePort()
-    const names = Epmd.Client.names("127.0.0.1", { port })
+    const names = Client.names("127.0.0.1", { port })
     const whileServed = Effect.gen(function* () {
       assert.strictEqual(freeName(yield* asked(port)), "a")
       return yield* names

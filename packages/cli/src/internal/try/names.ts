@@ -15,9 +15,7 @@ export type Names = Effect.Effect<
 
 /** The exports of `@gc/discovery-epmd` that are used here. The package is loaded by its name. */
 export interface EpmdPackage {
-  readonly Client: {
-    readonly names: (host: string, options: { readonly port: number | undefined }) => Names
-  }
+  readonly unstableNames: (host: string, options: { readonly port: number | undefined }) => Names
   readonly ensureDaemon: (options: { readonly port: number | undefined }) => Effect.Effect<void, unknown, Scope.Scope>
 }
 

@@ -75,7 +75,7 @@ export const runTry = Effect.fnUntraced(function* (
   const plugins = yield* loadNamed({ discovery: [{ key: "epmd" }], transport: [{ key: "tcp" }], resolver: [] }, places)
   const epmd = (yield* importPackage("@gc/discovery-epmd", places)) as unknown as EpmdPackage
   const port = epmdPort()
-  const names: Names = Effect.suspend(() => epmd.Client.names("127.0.0.1", { port }))
+  const names: Names = Effect.suspend(() => epmd.unstableNames("127.0.0.1", { port }))
   const used = namesInUse(names, epmd.ensureDaemon({ port }))
 
   const run = (name: string) =>
