@@ -152,7 +152,7 @@ describe("variables of the environment", () => {
       const said = yield* TestConfiguration.problems(TestConfiguration.fromEnvironment(plugins, wrong))
       assert.lengthOf(said, 2, said.join("\n"))
       assert.isTrue(
-        said.some((text) => text.startsWith("GC_DISCOVERY_EPMD_DAEMON_MAX_NAMES is 0: expected a whole number"))
+        said.some((text) => text.startsWith("GC_DISCOVERY_EPMD_DAEMON_MAX_NAMES is 0: expected an integer"))
       )
     })
   )
