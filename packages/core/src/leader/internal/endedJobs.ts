@@ -21,5 +21,5 @@ export const onJobEnded = (handle: NodeHandle, name: string): void => {
   if (names.size <= maxEnded) return
   const [oldest = name] = names
   names.delete(oldest)
-  removeSeries(handle.context, isOfJobs, oldest)
+  removeSeries(handle.context, isOfJobs, { name: oldest })
 }

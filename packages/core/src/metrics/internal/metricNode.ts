@@ -43,21 +43,25 @@ export const nameNode = (context: Context.Context<never>, attributes: NodeAttrib
   for (const update of node.waiting.splice(0)) update()
 }
 
-/** Removes the node's series that have this value in the attribute "name", from the metrics that `isOf` selects by their names. */
+/** Removes the node's series that have these attributes, from the metrics that `isOf` selects by their names. */
 export const removeSeries = (
   context: Context.Context<never>,
   isOf: (metric: string) => boolean,
-  name: string
+  having: Readonly<Record<string, string>>
 ): void => {
   const node = Context.get(context, MetricNode)
   if (node?.attributes === undefined) return
+  const matches = (key: string): boolean => {
+    const attributes = JSON.parse(key) as Readonly<Record<string, string>>
+    return Object.entries(having).every(([attribute, value]) => attributes[attribute] === value)
+  }
   for (const [metric, known] of node.series) {
     if (!isOf(metric.id)) continue
-    for (const key of known.keys()) if ((JSON.parse(key) as { name?: string }).name === name) known.delete(key)
+    for (const key of known.keys()) if (matches(key)) known.delete(key)
   }
   // Delete the series from the registry directly, because the functions that remove a metric are still unstable.
   const registry = Context.get(context, Metric.MetricRegistry)
-  const wanted = Object.entries({ ...node.attributes, name })
+  const wanted = Object.entries({ ...node.attributes, ...having })
   for (const [key, { attributes, id }] of registry) {
     if (isOf(id) && wanted.every(([attribute, value]) => attributes?.[attribute] === value)) registry.delete(key)
   }

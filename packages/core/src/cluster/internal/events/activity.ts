@@ -20,15 +20,15 @@ export const encodeActivity = (activity: Omit<Activity, "_tag">): string => {
     text.slice(0, 64)
   )
   const faults = fitted(activity.faults, 2_000)
-  // The frame has no room to spare, so the faults take theirs from the calls.
-  const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(faults)))
+  const pausedWork = activity.pausedWork && fitted(activity.pausedWork, 4_000)
+  // The frame has no room to spare, so the faults and the paused work take theirs from the calls.
+  const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify({ faults, pausedWork })))
   const topics = fitted(activity.topics)
   const discarded = activity.discarded.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
   const failingJobs = fitted(activity.failingJobs, 1_000)
   const contested = fitted(activity.contested, 600)
-  return JSON.stringify({
-    activity: { ...activity, hostname, script, runtime, calls, topics, discarded, failingJobs, contested, faults }
-  })
+  const lists = { calls, topics, discarded, failingJobs, contested, faults, pausedWork }
+  return JSON.stringify({ activity: { ...activity, hostname, script, runtime, ...lists } })
 }
 
 type Check = (value: unknown) => boolean
@@ -61,6 +61,12 @@ const faultFields = [
 ]
 const isFault: Check = (row) => pick(row, faultFields) !== undefined
 
+/** Whether a value is a time in milliseconds since 1970 that a `Date` can hold. */
+const isTime: Check = (value) => isAmount(value) && !Number.isNaN(new Date(value as number).getTime())
+
+const pauseFields = [...each("kind name", isText), ...each("deaths", isAmount), ...each("until", isTime)]
+const isPause: Check = (row) => pick(row, pauseFields) !== undefined
+
 const nodeFields = [
   ...each("at", (value) => isAmount(value) && Number.isInteger(value)),
   ...each("hostname script runtime", isText),
@@ -69,6 +75,7 @@ const nodeFields = [
   ...each("calls topics", Array.isArray),
   ...each("discarded", isListOf(isDiscard)),
   ...each("faults", isListOf(isFault)),
+  ...each("pausedWork", optional(isListOf(isPause))),
   ...each("failingJobs contested", isListOf(isText))
 ]
 const callFields = [

@@ -44,6 +44,22 @@ export interface TopicCounts {
 }
 
 /**
+ * Work that waits before its next attempt, because processes went down while they were running it.
+ *
+ * @category models
+ * @since 0.5.0
+ */
+export interface PausedWork {
+  /** What the work is, such as `job`, `schedule`, `message` or `singleton`. */
+  readonly kind: string
+  readonly name: string
+  /** How many processes in a row have gone down during the work. */
+  readonly deaths: number
+  /** When the work is tried again, in milliseconds since 1970 by the node's clock. */
+  readonly until: number
+}
+
+/**
  * What the node that you are watching has done since it started. To get rates, subtract the previous event. Times are
  * in milliseconds.
  *
@@ -76,6 +92,8 @@ export interface Activity {
   readonly discarded: ReadonlyArray<{ readonly cause: string; readonly channel: string; readonly count: number }>
   /** The jobs that have failed here in the last minute, and the schedules that it leads whose last run has failed. */
   readonly failingJobs: ReadonlyArray<string>
+  /** The work that is paused on this node. It is missing if there is none. */
+  readonly pausedWork?: ReadonlyArray<PausedWork>
   /** The names of members that a second running node has tried to join with in the last 10 seconds. */
   readonly contested: ReadonlyArray<string>
   /**

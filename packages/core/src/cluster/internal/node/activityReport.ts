@@ -1,5 +1,5 @@
 import { hostname } from "node:os"
-import type { CallCounts, Fault, TopicCounts } from "../events/reportTypes.ts"
+import type { CallCounts, Fault, PausedWork, TopicCounts } from "../events/reportTypes.ts"
 import { encodeActivity } from "../events/activity.ts"
 
 /**
@@ -16,6 +16,7 @@ export interface Counters {
   readonly discarded: Map<DiscardCause, { readonly channel: string; readonly count: number }>
   /** The time until which each job counts as failing. */
   readonly failingJobs: Map<string, number>
+  readonly pausedWork: Set<PausedWork>
 }
 
 /**
@@ -49,7 +50,7 @@ export const reportActivity = (
   contested: ReadonlyArray<string>,
   faults: ReadonlyArray<Fault>
 ): string => {
-  const { calls, discarded, failingJobs, topics } = counters
+  const { calls, discarded, failingJobs, pausedWork, topics } = counters
   const runtime = ["bun", "deno"].find((name) => name in process.versions) ?? "node"
   const busyTime = orElse(() => Math.round(performance.eventLoopUtilization().active), 0)
   return encodeActivity({
@@ -66,6 +67,7 @@ export const reportActivity = (
     discarded: Array.from(discarded, ([cause, row]) => ({ cause, ...row })),
     contested,
     faults,
+    ...(pausedWork.size > 0 && { pausedWork: [...pausedWork] }),
     failingJobs: [...failingJobs].flatMap(([name, until]) => (at < until ? [name] : []))
   })
 }

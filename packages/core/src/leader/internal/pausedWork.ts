@@ -1,0 +1,59 @@
+/** Tells the log, the metrics and the tools about work that waits, because it may have ended processes. */
+import * as Effect from "effect/Effect"
+import type * as Scope from "effect/Scope"
+import type { PausedWork } from "../../cluster/internal/events/reportTypes.ts"
+import { handles, type NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import { removeSeries } from "../../metrics/internal/metricNode.ts"
+import { gauge } from "../../metrics/NodeMetric.ts"
+import type { LocalNode } from "../../nodes/LocalNode.ts"
+
+const metric = "gc_work_paused_until_timestamp_seconds"
+
+const pausedUntil = gauge({
+  name: metric,
+  description:
+    'When work that waits because processes went down during it is tried again, by the attributes "kind" and "name"; the series only exists during the pause'
+})
+
+/** The most pauses that a node shows at once. One crash can pause all the messages that were in progress beside the culprit. */
+const maxShown = 64
+
+/** The most characters of a name that are shown. */
+const maxNameLength = 128
+
+const log = (handle: NodeHandle, { deaths, kind, name, until }: PausedWork): void => {
+  const seconds = Math.ceil((until - handle.clock.currentTimeMillisUnsafe()) / 1_000)
+  const text =
+    deaths === 1
+      ? `the ${kind} ${name} waits for up to ${seconds} s or until another node can take it over, because a process went down while running it`
+      : `the ${kind} ${name} is paused for ${seconds} s, because ${deaths} processes in a row went down while running it; look for the cause at the end of their logs`
+  const key = `paused ${kind} ${deaths} ${name.replaceAll(" ", "_")}`
+  handle.log.writeLimited(deaths === 1 ? "Warn" : "Error", key, text, {})
+}
+
+/** Sets the series for a kind and name to the end of its longest pause, or removes it if there is none. */
+const measure = (handle: NodeHandle, { kind, name }: PausedWork): void => {
+  const same = [...handle.counters.pausedWork].filter((each) => each.kind === kind && each.name === name)
+  if (same.length === 0) removeSeries(handle.context, (each) => each === metric, { kind, name })
+  else pausedUntil.set(handle.context, Math.max(...same.map(({ until }) => until)) / 1_000, { kind, name })
+}
+
+/** Logs that work is paused, and shows it in the node's metrics and to its observers until the scope closes. */
+export const reportPause = (self: LocalNode, given: PausedWork): Effect.Effect<void, never, Scope.Scope> =>
+  Effect.suspend(() => {
+    const handle = handles.get(self)
+    if (handle === undefined) return Effect.void
+    const { deaths, kind, name, until } = given
+    const work: PausedWork = { kind, name: name.slice(0, maxNameLength), deaths, until: Math.ceil(until) }
+    const shown = handle.counters.pausedWork
+    log(handle, work)
+    if (shown.size >= maxShown) return Effect.void
+    shown.add(work)
+    measure(handle, work)
+    return Effect.addFinalizer(() =>
+      Effect.sync(() => {
+        shown.delete(work)
+        measure(handle, work)
+      })
+    )
+  })
