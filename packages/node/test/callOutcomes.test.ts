@@ -13,9 +13,9 @@ const timed = async (net: TestCluster, promise: Promise<unknown>) => {
 
 describe("a call whose servers die while they handle it", () => {
   it.each([
-    ["runs once", false, 1],
-    ["runs on three of them if it is repeatable", true, 3]
-  ])("%s", async (_, repeatable, count) => {
+    ["runs once", false, 1, /went down during a call to "poison"; the handler/],
+    ["runs on two of them if it is repeatable", true, 2, /not repeated again, because node@. has already gone down/]
+  ])("%s", async (_, repeatable, count, text) => {
     const servers = ["a", "b", "c", "d"] as const
     const net = await simulate([...servers, "caller"])
     const handled: Array<string> = []
@@ -31,6 +31,7 @@ describe("a call whose servers die while they handle it", () => {
     const outcome = await timed(net, net.nodes.caller.call("poison", null, { repeatable }))
     await net.advance("10 seconds")
     expect(outcome).toMatchObject({ reason: { code: "down", mayHaveRun: true, retryable: false }, seconds: 0 })
+    expect(outcome).toMatchObject({ reason: { message: expect.stringMatching(text) } })
     expect([handled.length, new Set(handled).size]).toEqual([count, count])
   })
 })
