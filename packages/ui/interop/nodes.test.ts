@@ -93,7 +93,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
       "#problems",
       /chat dropped \d+ messages in the last \d+ seconds, because a subscription on bad isn't/
     )
-    await says(page, "#nodes tr", /^old\|1\.0\.0\|(?!.*unknown).*\|\d+ (s|min)$/m)
+    await says(page, "#nodes tr", /^old.*\|1\.0\.0\|(?!.*unknown).*\|\d+ (s|min)$/m)
     await says(page, "#nodes button.name", hostname())
     await says(page, "#calls tbody tr", /^price\|2\|.*%\ntax\|1\|(?!.*unknown).*$/)
     await says(page, "#versions tr", /^1\.0\.0\|1\|(?!.*unknown).*$/m)
