@@ -274,6 +274,14 @@ describe("a secret in a configuration file", () => {
     })
   )
 
+  it.effect("reaches a plugin without the quotes and the line ending around it", () =>
+    Effect.gen(function* () {
+      const text = JSON.stringify({ ...minimal, discovery: { registry: { url: "u", token: `"${s}"\r\n` } } })
+      const { discoveries } = yield* readSome(text)
+      assert.strictEqual(Redacted.value(discoveries[0].settings.token), s)
+    })
+  )
+
   it.effect("is redacted in the configuration", () =>
     Effect.gen(function* () {
       const text = JSON.stringify({

@@ -54,8 +54,9 @@ const readText =
   (given: string): Result.Result<unknown, Refusal> =>
     read(trimText(given))
 
-/** The schema of a secret. It doesn't trim the value, because `Field.secret` does that when the plugin reads its options. */
-const secretText = Schema.RedactedFromValue(schemas.nonEmptyText.annotate({ [schemas.secretAnnotation]: true }))
+const secretText = Schema.RedactedFromValue(
+  schemas.trimmed(schemas.nonEmptyText.annotate({ [schemas.secretAnnotation]: true }))
+)
 
 /** The schemas of the options that are written differently in a configuration file than in code, by name. */
 export type FileForms = Readonly<Record<string, Decoder>>
