@@ -51,7 +51,7 @@ const copyWith = async (versions) => {
   // Some tests run programs of the copy as other users.
   chmodSync(folder, 0o755)
   copyCheckout(folder)
-  // Long tests read the earlier releases from the history.
+  // Long tests read the last release from the history.
   symlinkSync(join(root, ".git"), join(folder, ".git"))
   const file = join(folder, "pnpm-workspace.yaml")
   const lines = Object.entries(versions).map(([name, version]) => `  "${name}": ${version}\n`)
