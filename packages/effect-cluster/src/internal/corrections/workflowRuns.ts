@@ -16,6 +16,11 @@ import { type Sharding, withSetups } from "./correction.ts"
 export type Engine = WorkflowEngine["Service"]
 type Run = Effect.Effect<Workflow.Result<unknown, unknown>>
 
+/** The stored request that has started an execution. */
+interface RunRequest {
+  readonly headers: Readonly<Record<string, string>>
+}
+
 /** The interruption by which Effect leaves a run to its next owner. */
 export const abandon: Effect.Effect<never> = Effect.failCause(Cause.annotate(Cause.interrupt(), Abandon.annotation))
 
@@ -36,14 +41,15 @@ export const isWorkflow = ({
  * `isMoving` is already true while Effect is still waiting.
  */
 export const withRuns =
-  (around: (run: Run, handlers: Scope.Scope, isMoving: () => boolean) => Run) =>
+  (around: (run: Run, handlers: Scope.Scope, isMoving: () => boolean, request: RunRequest) => Run) =>
   (base: Sharding): Pick<Sharding, "registerEntity"> => {
     const registerWorkflow = withSetups(base, (setup, { shardId }, scope) =>
       Effect.map(setup, (handlers) => {
-        const { run } = handlers as { readonly run: (...given: ReadonlyArray<unknown>) => Run }
+        const { run } = handlers as { readonly run: (request: RunRequest, ...more: ReadonlyArray<unknown>) => Run }
         return {
           ...handlers,
-          run: (...given: ReadonlyArray<unknown>) => around(run(...given), scope, () => !base.hasShardId(shardId))
+          run: (request: RunRequest, ...more: ReadonlyArray<unknown>) =>
+            around(run(request, ...more), scope, () => !base.hasShardId(shardId), request)
         }
       })
     )
