@@ -6,7 +6,16 @@
 import { TaggedError } from "@gc/core/unstable/TaggedError"
 import * as Schema from "effect/Schema"
 
-const SetupFailure = Schema.Literals(["client", "unreachable", "database", "connections", "pooler", "name", "metadata"])
+const SetupFailure = Schema.Literals([
+  "client",
+  "unreachable",
+  "database",
+  "encoding",
+  "connections",
+  "pooler",
+  "name",
+  "metadata"
+])
 
 /**
  * The reasons that a {@link SetupFailed} error can have.
@@ -16,6 +25,7 @@ const SetupFailure = Schema.Literals(["client", "unreachable", "database", "conn
  * - `client`: your app doesn't provide a SQL client.
  * - `unreachable`: the database can't be reached.
  * - `database`: the database user doesn't have permission to create tables and write to them.
+ * - `encoding`: a new PostgreSQL database doesn't use UTF-8, so it can't store every string.
  * - `connections`: the SQL client only opens one connection. It needs at least two, because one is reserved for the
  *   shard locks.
  * - `pooler`: PostgreSQL is behind a connection pooler in transaction mode. That doesn't work, because the shard locks
@@ -34,6 +44,7 @@ const texts: { readonly [Reason in SetupFailure]: string } = {
     '"shop.sqlite" }) from @effect/sql-sqlite-node',
   unreachable: "the database cannot be reached; check that it is running and that its address is correct",
   database: "the database cannot store entities; give its user permission to create tables and write to them",
+  encoding: "the database's encoding cannot store every character; create the database with ENCODING 'UTF8'",
   connections: "the SQL client only opens one connection; set maxConnections to 2 or more",
   pooler:
     "PostgreSQL is behind a pooler in transaction mode, which would lose the shard locks; connect to " +

@@ -3,6 +3,7 @@ import * as Option from "effect/Option"
 import { SqlClient } from "effect/sql/SqlClient"
 import { isSqlError } from "effect/sql/SqlError"
 import { SetupFailed } from "../../SetupFailed.ts"
+import { clientForStorages, isPostgres } from "../postgres/client.ts"
 import { innermost } from "./innermost.ts"
 
 export const databaseFailed = (cause: unknown): SetupFailed =>
@@ -18,7 +19,7 @@ export const databaseFailed = (cause: unknown): SetupFailed =>
 const timeout = "10 seconds"
 
 /**
- * Returns the program's SQL client, after checking that it can hold the locks of shards.
+ * Returns the SQL client for Effect's storages, after checking that the app's client can hold the locks of shards.
  *
  * If these locks belong to PostgreSQL sessions, each connection must keep a session of its own. An idle pooler in transaction
  * mode gives two connections the same session, and a busy one keeps changing them.
@@ -29,10 +30,10 @@ export const checkedClient = (hasSessionLocks: boolean): Effect.Effect<SqlClient
     // The types require a client, but Node also runs programs with type errors.
     if (Option.isNone(found)) return yield* new SetupFailed({ reason: "client" })
     const sql = found.value
-    const check = sql.onDialectOrElse({ pg: () => compareSessions(sql), orElse: () => Effect.void })
+    if (!isPostgres(sql)) return sql
     // PGlite only has one session, so Effect keeps its locks in rows.
-    if (hasSessionLocks && sql.driver !== "pglite") yield* check
-    return sql
+    if (hasSessionLocks && sql.driver !== "pglite") yield* compareSessions(sql)
+    return yield* Effect.catchTag(clientForStorages(sql), "SqlError", (cause) => Effect.fail(databaseFailed(cause)))
   })
 
 /** How many times each connection is asked for its PostgreSQL process ID, to detect a pooler. */

@@ -13,8 +13,8 @@
  * - A runner's address names one run of a node's process (`runnerAddress.ts`). Nothing listens there, because runners
  *   call each other through `@gc/rpc`.
  *
- * The package has two more folders. `corrections` changes what Effect does with calls, and `checks` reports a wrong
- * setup or a lasting problem that Effect would pass over in silence.
+ * Beside this folder, `corrections` changes what Effect does with calls, `postgres` has the safeguards that only that database
+ * needs, and `checks` reports a wrong setup or a lasting problem that Effect would pass over in silence.
  */
 import type * as Cluster from "@gc/core/Cluster"
 import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
@@ -31,6 +31,7 @@ import { awaitRunners } from "./awaitRunners.ts"
 import { healthAfterLeaving, healthOf } from "./health.ts"
 import { type Members, watchMembers } from "./members.ts"
 import { runnerAddressOf, formatAddress } from "./runnerAddress.ts"
+import { makeFindVanished } from "./vanishedRunners.ts"
 
 type Storage = RunnerStorage.RunnerStorage["Service"]
 
@@ -54,12 +55,14 @@ export type RunnerList = Pick<Storage, "getRunners" | "register" | "setRunnerHea
 
 /**
  * Creates the cached list of runners. `areLocksRows` says that a dead runner's locks stay in the
- * storage as rows, so this node has to remove them.
+ * storage as rows, so this node has to remove them. `areAllShardsFree` is for a storage whose
+ * locks end with their process.
  */
 export const makeRunnerList = (
   cluster: Cluster.Service,
   base: Storage,
-  areLocksRows: boolean
+  areLocksRows: boolean,
+  areAllShardsFree: Effect.Effect<boolean, PersistenceError> = Effect.succeed(false)
 ): Effect.Effect<RunnerList, never, Scope.Scope> =>
   Effect.gen(function* () {
     const self = formatAddress(runnerAddressOf(cluster.self))
@@ -97,6 +100,13 @@ export const makeRunnerList = (
       return new Map(addresses.map(({ host, port }) => [host, port]))
     })
 
+    const findVanished = makeFindVanished(areAllShardsFree)
+    const removeVanished = Effect.fnUntraced(function* (listed: ReadonlyArray<Runner>) {
+      const vanished = members.hasLeft() ? [] : yield* findVanished(yield* incarnations, listed)
+      for (const { address } of vanished) yield* base.unregister(address)
+      return listed.filter((runner) => !vanished.includes(runner))
+    })
+
     const warn = Effect.fnUntraced(function* (runners: ReadonlyArray<Runner>) {
       const live = yield* incarnations
       const minority = members.hasLeft() ? undefined : minorityWarning(live, healthOf(live, runners))
@@ -108,10 +118,11 @@ export const makeRunnerList = (
       const before = version
       const ends = new Map(members.ends)
       const listed = yield* base.getRunners
-      const runners = yield* removeEnded(
+      const remaining = yield* removeEnded(
         listed.map(([runner]) => runner),
         ends
       )
+      const runners = yield* removeVanished(remaining)
       const now = yield* monotonicMillis
       if (version === before) cached = { runners, until: now + maxAge }
       yield* warn(runners)

@@ -1,4 +1,5 @@
 import { Cluster } from "@gc/core/Cluster"
+import type { PersistenceError } from "effect/cluster/ClusterError"
 import { RunnerStorage } from "effect/cluster/RunnerStorage"
 import * as ShardingConfig from "effect/cluster/ShardingConfig"
 import * as Duration from "effect/Duration"
@@ -22,7 +23,8 @@ const requestTimeout = (config: ShardingConfig.ShardingConfig["Service"]): numbe
  * the registered runners and the shard locks.
  */
 export const makeRunnerStorage = (
-  areLocksRows: boolean
+  areLocksRows: boolean,
+  areAllShardsFree?: Effect.Effect<boolean, PersistenceError>
 ): Effect.Effect<
   RunnerStorage["Service"],
   never,
@@ -30,7 +32,7 @@ export const makeRunnerStorage = (
 > =>
   Effect.gen(function* () {
     const base = warnOfLostLocks(yield* warnOfFailures(yield* RunnerStorage))
-    const list = yield* makeRunnerList(yield* Cluster, base, areLocksRows)
+    const list = yield* makeRunnerList(yield* Cluster, base, areLocksRows, areAllShardsFree)
     const config = yield* ShardingConfig.ShardingConfig
     const locks = makeShardLocks(base, requestTimeout(config))
     const groups = [...ShardingConfig.shardGroupConfig(config).available]

@@ -1,0 +1,28 @@
+import { MessageStorage } from "effect/cluster/MessageStorage"
+import * as Effect from "effect/Effect"
+import * as Layer from "effect/Layer"
+import { SqlClient } from "effect/sql/SqlClient"
+import { isPostgres } from "./client.ts"
+import { dieIfUntranslatable } from "./encoding.ts"
+import { makeStandbyWatch } from "./standbys.ts"
+
+const make = Effect.gen(function* () {
+  const base = yield* MessageStorage
+  const sql = yield* SqlClient
+  if (!isPostgres(sql)) return base
+  const watched = yield* makeStandbyWatch(sql)
+  return MessageStorage.of({
+    ...base,
+    saveRequest: (...given) => dieIfUntranslatable(watched(base.saveRequest(...given))),
+    requestIdForPrimaryKey: (...given) => dieIfUntranslatable(base.requestIdForPrimaryKey(...given)),
+    saveEnvelope: (...given) => watched(base.saveEnvelope(...given)),
+    saveReply: (...given) => watched(base.saveReply(...given)),
+    clearReplies: (...given) => watched(base.clearReplies(...given)),
+    unprocessedMessages: (...given) => watched(base.unprocessedMessages(...given))
+  })
+})
+
+/** Adds the safeguards of `standbys.ts` and `encoding.ts` to a message storage, if its database is PostgreSQL. */
+export const withPostgresSafeguards = <E, R>(
+  storage: Layer.Layer<MessageStorage, E, R>
+): Layer.Layer<MessageStorage, E, R | SqlClient> => Layer.provide(Layer.effect(MessageStorage, make), storage)
