@@ -18,7 +18,7 @@ export interface Srv {
  * Maps each record type to the type of its value, which is an address, a host name or an `Srv`. An IPv6 address is
  * spelled as in RFC 5952 section 4, so it is hexadecimal even if it contains an IPv4 address.
  */
-export interface Records {
+interface Records {
   readonly A: string
   readonly AAAA: string
   readonly PTR: string
@@ -50,7 +50,7 @@ export interface Answer<Type extends RecordType = RecordType> {
 /**
  * An address that a server included in its response, for a name other than the one you asked for. `ttl` is in seconds.
  */
-export interface Additional {
+interface Additional {
   readonly name: string
   readonly type: "A" | "AAAA"
   readonly address: string
