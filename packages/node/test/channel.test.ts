@@ -160,11 +160,11 @@ describe("a channel", () => {
     const callback = (...args: [unknown]) => void sent.push(bound(...args))
     new Set([{ signal: "SIGTERM" }]).forEach(callback)
     new Map([["key", "value"]]).forEach(callback)
-    new EventEmitter().on("message", callback).emit("message", "datagram", { port: 4370 })
+    new EventEmitter().on("message", callback).emit("message", "frame", true)
     await Promise.all(sent)
     assert.deepStrictEqual(
       (await take(b.channel("chat"), 5)).map(({ message }) => message),
-      ["first", "second", { signal: "SIGTERM" }, "value", "datagram"]
+      ["first", "second", { signal: "SIGTERM" }, "value", "frame"]
     )
   })
 
