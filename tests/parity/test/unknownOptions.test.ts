@@ -10,7 +10,7 @@ import { SimulatedNetwork, TestNodes } from "@gc/testkit"
 import * as Tcp from "@gc/transport-tcp"
 import * as Ws from "@gc/transport-ws"
 import * as LivePage from "@gc/ui"
-import { Cause, Effect, Exit, Layer, Redacted, Schema } from "effect"
+import { Cause, Config, Effect, Exit, Layer, Redacted, Schema } from "effect"
 import { RpcGroup } from "effect/rpc"
 import { onTestFinished } from "vitest"
 
@@ -36,6 +36,13 @@ const group = RpcGroup.make()
 const cron = "@daily"
 const plugin = { key: "own", options: Field.struct({}), layer: () => Layer.empty }
 
+/** Applies a mistake to the options of a `layerConfig`, where each value is a `Config`. */
+const configured = (wrong, valid) => {
+  const given = wrong(valid)
+  if (given instanceof Promise || Redacted.isRedacted(given)) return given
+  return Object.fromEntries(Object.entries(given).map(([key, value]) => [key, Config.succeed(value)]))
+}
+
 const joining = (options, transport = Tcp.layer(local), discovery = Static.layer([])) =>
   Layer.build(Layer.fresh(Layer.provide(Cluster.layer(options), [transport, discovery])))
 
@@ -45,6 +52,8 @@ const withEffect = {
   "Cluster.layerEnvironment": (wrong) => Layer.build(Cluster.layerEnvironment(wrong({ transport: [Tcp.plugin] }))),
   "Tcp.layer": (wrong) => joining(node, Tcp.layer(wrong(local))),
   "Ws.layer": (wrong) => joining(node, Ws.layer(wrong(local))),
+  "Tcp.layerConfig": (wrong) => joining(node, Tcp.layerConfig(configured(wrong, local))),
+  "Ws.layerConfig": (wrong) => joining(node, Ws.layerConfig(configured(wrong, local))),
   "Static.layer": (wrong) => joining(node, undefined, Static.layer([], wrong({}))),
   awaitDiscovery: (wrong, cluster) => cluster.awaitDiscovery(wrong({})),
   awaitMembers: (wrong, cluster) => cluster.awaitMembers(1, wrong({})),

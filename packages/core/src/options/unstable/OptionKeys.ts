@@ -4,3 +4,4 @@
  * @since 0.5.0
  */
 export * from "../internal/optionKeys.ts"
+export { configOf } from "../internal/configOf.ts"
