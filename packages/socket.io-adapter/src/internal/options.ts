@@ -27,6 +27,9 @@ const optionsOf: Readonly<Record<"createAdapter" | "relaySessions", Readonly<Rec
   }
 }
 
+/** The property that marks a `Redacted` value. This package doesn't depend on Effect, so it can't use `Redacted.isRedacted`. */
+const redactedKey = "~effect/Redacted"
+
 const shown = (value: unknown): string => {
   if (typeof value === "string") return JSON.stringify(value.slice(0, 200))
   return typeof value === "number" || value === null ? String(value) : `of type ${typeof value}`
@@ -47,6 +50,8 @@ export const check = (name: keyof typeof optionsOf, cluster: ClusterOfServers, g
   if (typeof given === "string" || ArrayBuffer.isView(given))
     throw new TypeError(`the options of ${name} must be an object`)
   if (given instanceof Promise) throw new TypeError('option "options" is a promise: expected its result; await it')
+  if (redactedKey in Object(given))
+    throw new TypeError('option "options" is a Redacted value: expected its content; unwrap it')
   for (const [key, value] of Object.entries(given)) {
     if (value === undefined) continue
     const [expected, isRight] = options[key] ?? [`one of ${Object.keys(options).join(", ")}`, undefined]
