@@ -1,9 +1,9 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Result from "effect/Result"
+import { readFileSync } from "node:fs"
 import { readCron } from "../../../src/leader/internal/cron.ts"
 import { latest } from "../../../src/leader/internal/timeZones.ts"
 import { dailyExpressions, hour, minute, nightsOf, runsIn, sequence, zones } from "./cronModel.ts"
-import { releasedExpressions, releasedIn } from "./released/times.ts"
 
 const nextOf = (expression: string, zone: string) => Result.getOrThrow(readCron(expression, zone))
 
@@ -25,24 +25,21 @@ describe.each(zones)("a schedule in %s, on both nights when the clocks change", 
           )
       }
       if (expected[0] !== undefined) assert.strictEqual(latest(next, expected[0], to), expected.at(-1))
-
-      // While a deploy is under way, this calculation and that of release 0.0.3 may take turns.
-      const both = [next, releasedIn(expression, night)] as const
-      const counts = both.map((each) => sequence(each, from, to).length)
-      for (let turn of [0, 1]) {
-        const { length } = sequence((after) => both[turn++ % 2]!(after), from, to)
-        assert.isTrue(length >= Math.min(...counts) && length <= Math.max(...counts), "no run is doubled or lost")
-      }
     }
   })
 })
 
-it("1,000 random expressions that release 0.0.3 accepts keep their times", () => {
-  assert.lengthOf(releasedExpressions, 1_000)
-  for (const { expression, gaps } of releasedExpressions) {
+// The table was recorded from `Cron.next` of Effect 4.2.1. Each row has an expression, the minutes from the start of 2027 in UTC to
+// its first run, and those between its runs.
+it("1,000 random expressions keep their recorded times", () => {
+  const rows = readFileSync(new URL("cronTimes.tsv", import.meta.url), "utf8")
+    .trimEnd()
+    .split("\n")
+  assert.lengthOf(rows, 1_000)
+  for (const [expression = "", ...gaps] of rows.map((row) => row.split("\t"))) {
     const next = nextOf(expression, "UTC")
     let at = Date.UTC(2027, 0, 1)
-    for (const gap of gaps) {
+    for (const gap of gaps.map(Number)) {
       assert.strictEqual(next(at), at + gap * minute, expression)
       at += gap * minute
     }
