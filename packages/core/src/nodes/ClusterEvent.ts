@@ -31,8 +31,7 @@ import type { Member } from "./Member.ts"
  *
  * If a load balancer or a port mapping refuses a connection, a node tries the addresses that the member advertises before
  * it declares the member down. A crash can then take `downAfter` to notice if another program answers at such an address.
- * It can take as long if one of them never answers, and is a host name, belongs to a custom transport without TCP probes,
- * or belongs to a node that runs 0.0.2 or older.
+ * It can take as long if one of them never answers, and is a host name or belongs to a custom transport without TCP probes.
  *
  * @category models
  * @since 0.1.0

@@ -48,9 +48,9 @@ describe("the type of Program.run", () => {
     expectTypeOf<Effect.Effect<void, never, Transport>>().not.toExtend<Parameter<Transport>>()
   })
 
-  it("still accepts every program that it accepted in earlier releases", () => {
-    type Released = <A, E>(program: Effect.Effect<A, E, Scope.Scope>) => void
-    expectTypeOf<typeof Program.run>().toExtend<Released>()
+  it("accepts programs with a scope, with any services, and with explicit or generic types", () => {
+    type Scoped = <A, E>(program: Effect.Effect<A, E, Scope.Scope>) => void
+    expectTypeOf<typeof Program.run>().toExtend<Scoped>()
     expectTypeOf<Effect.Effect<void>>().toExtend<Parameter<never>>()
     // oxlint-disable-next-line typescript/no-explicit-any
     expectTypeOf<Effect.Effect<void, never, any>>().toExtend<Parameter<any>>()

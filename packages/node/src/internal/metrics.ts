@@ -4,10 +4,7 @@ import type * as Context from "effect/Context"
 import * as Metric from "effect/Metric"
 import type { OpenTelemetry, Sample } from "../Insight.ts"
 
-/**
- * Returns the counters and gauges of one node, sorted by name. Metrics under the names of earlier
- * releases have no `node` label, and are left out.
- */
+/** Returns the counters and gauges of one node, sorted by name. */
 export const samplesOf = (context: Context.Context<never>, self: LocalNode): ReadonlyArray<Sample> =>
   Metric.snapshotUnsafe(context)
     .flatMap((metric): ReadonlyArray<Sample> => {

@@ -10,7 +10,7 @@ const maxIdleTime = 2 ** 31 - 1
 
 /**
  * Pings the peer so that neither direction of a WebSocket is idle for longer than `idleTime`, in milliseconds. Proxies
- * close idle connections, and do not count the probes of TCP. Nodes of all releases answer pings, so one end is enough.
+ * close idle connections, and do not count the probes of TCP. Every node answers pings, so one end is enough.
  *
  * A timer compares the counters of the socket twice in that time, so reads and writes do no extra work.
  *

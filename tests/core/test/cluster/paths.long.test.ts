@@ -170,7 +170,7 @@ describe("a link that has carried as much as one key may", () => {
     )
   }
 
-  it.effect("is ended by the responder if the initiator does not replace it, as in older releases", () =>
+  it.effect("is ended by the responder if the initiator does not replace it", () =>
     Effect.gen(function* () {
       const { age, numbers } = yield* stream("a", "z", false)
       assert.isBelow(age, 12_000)

@@ -27,7 +27,7 @@ const isSchedule = (value: unknown): value is ScheduleReport =>
   typeof value["isStored"] === "boolean" &&
   typeof (value["hasFailed"] ?? false) === "boolean"
 
-/** Decodes the answer to the question. Returns `undefined` if it is invalid. Earlier releases report no schedules. */
+/** Decodes the answer to the question. Returns `undefined` if it is invalid. A node without schedules leaves out the list. */
 export const decodeSchedules = (text: string): ReadonlyArray<ScheduleReport> | undefined => {
   const report = parseReport(text)
   if (!isReadonlyObject(report)) return undefined

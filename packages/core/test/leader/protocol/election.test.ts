@@ -70,7 +70,7 @@ describe("the ranks of leaders", () => {
     expect(ranks.map((rank) => readEntry(entryOf(rank, true))?.since)).toEqual(ranks)
   })
 
-  it("are those of earlier releases during a pause, because their leaders compare them", () => {
+  it("are those of the previous release during a pause, because its leaders compare them", () => {
     expect([5_000, 1e15].map(rankInPause)).toEqual([9_000_000_005_000, 9_999_999_999_999])
   })
 })

@@ -108,7 +108,7 @@ describe("a typed channel", () => {
     })
   )
 
-  it.effect.each([...plain, ...kept])("writes and reads %s as older releases do", ([, schema, message]) =>
+  it.effect.each([...plain, ...kept])("writes and reads %s as the previous release does", ([, schema, message]) =>
     Effect.gen(function* () {
       const text = olderTextOf(schema, message)
       assert.strictEqual(yield* textOf(schema, message), text)
@@ -118,7 +118,7 @@ describe("a typed channel", () => {
 
   it.each(plain)("needs no conversion for %s", (_, schema) => assert.isUndefined(jsonConversion(schema)))
 
-  it.effect("reads the date of an older release, and writes one that a reader without a schema parses", () =>
+  it.effect("reads an unmarked date, and writes one that a reader without a schema parses", () =>
     Effect.gen(function* () {
       const message = { _tag: "Shipped", at }
       const older = olderTextOf(Event, message)
