@@ -20,12 +20,7 @@
  * - If a node calls itself during a break, and leaves without awaiting the call, that call can fail without having run.
  * - A caller whose requests wait behind the backlog for about 7 seconds or more can get the error `silent`.
  *
- * Yielding at the end of a handler doesn't help, because the handlers run concurrently. To avoid the pause altogether, make fewer calls
- * at once, or let the handlers take turns. In plain Node, call
- * `await (last = last.then(() => setImmediate()))` before the work, with one `last` promise for all handlers, and `setImmediate`
- * from `node:timers/promises`. With Effect, run `Effect.yieldNow` and then the work while you hold the only permit of a `Semaphore`.
- *
- * For other readers, see [A process pauses](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#a-process-pauses).
+ * [A process pauses](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#a-process-pauses) tells users how to avoid the pause.
  */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
