@@ -4,6 +4,7 @@
  * @since 0.1.0
  */
 import * as Schema from "effect/Schema"
+import { NotConnected } from "../cluster/ChannelError.ts"
 import { maxKeyLength } from "./protocol/entries.ts"
 import { TaggedError } from "../errors/internal/taggedError.ts"
 import { printable } from "../safeguards/internal/printable.ts"
@@ -23,7 +24,7 @@ export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/E
 }
 
 /**
- * The entry would take this node's entries over the limit of 1 MiB.
+ * The value would take this node's entries over the limit of 1 MiB. It appears once there is room, unless its scope has closed.
  *
  * @category errors
  * @since 0.1.0
@@ -46,7 +47,7 @@ export class PresenceFull extends TaggedError<PresenceFull>("@gc/core/PresenceFu
 export class PresenceError extends TaggedError<PresenceError>("@gc/core/PresenceError")("PresenceError", {
   presence: Schema.String,
   key: Schema.String,
-  reason: Schema.Union([EntryInvalid, PresenceFull])
+  reason: Schema.Union([EntryInvalid, PresenceFull, NotConnected])
 }) {
   override get message(): string {
     const key = this.key.length > maxKeyLength ? `${this.key.slice(0, 40)}…` : this.key

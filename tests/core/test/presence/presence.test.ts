@@ -26,11 +26,14 @@ describe("the presence entries of a member", () => {
       yield* atB.publish("ada", 5)
       const c = yield* world.start("c", { peers: ["a", "b"] })
       yield* until("c is a member", allSee([c], ["a", "b", "c"]))
-      const atC = yield* openNumbers(c)
-      const synced = yield* Effect.forkChild(Effect.andThen(atC.synced, atC.get("ada")), { startImmediately: true })
+      const opening = yield* on(c, Presence.make("x", Schema.Finite)).pipe(
+        Effect.flatMap((presence) => Effect.map(presence.get("ada"), (found) => ({ atC: presence, found }))),
+        Effect.forkChild({ startImmediately: true })
+      )
       yield* soon
+      const { atC, found } = yield* Fiber.join(opening)
       assert.sameDeepMembers<object>(
-        [...(yield* Fiber.join(synced))],
+        [...found],
         [
           { node: "a@a", key: "ada", value: 1 },
           { node: "b@b", key: "ada", value: 5 }
@@ -188,6 +191,24 @@ describe("the presence entries of a member", () => {
       yield* b.cluster.annotate("presence.x", self?.metadata["presence.x"] ?? "")
       yield* first.end
       yield* untilShown(yield* openNumbers(b), "a:x=1")
+    })
+  )
+})
+
+describe("a presence whose node has left", () => {
+  it.effect("fails to publish", () =>
+    Effect.gen(function* () {
+      const { a, atA } = yield* opened()
+      const stopping = yield* Effect.forkChild(a.stop)
+      yield* until(
+        "a has left",
+        Effect.sync(() => stopping.pollUnsafe() !== undefined)
+      )
+      const { message, reason } = yield* Effect.flip(atA.publish("ada", 1))
+      assert.deepStrictEqual(
+        [reason._tag, message],
+        ["NotConnected", 'presence x, key "ada": this node has left the cluster']
+      )
     })
   )
 })

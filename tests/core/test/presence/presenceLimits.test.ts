@@ -1,16 +1,16 @@
 import { assert, describe, it } from "@effect/vitest"
 import { openChannel } from "@gc/core/unstable/Channels"
-import * as Presence from "@gc/core/Presence"
+import type * as Presence from "@gc/core/Presence"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import * as TestClock from "effect/testing/TestClock"
-import { on, pair } from "../support/channels.ts"
-import { held, openNumbers } from "../support/presences.ts"
+import { pair } from "../support/channels.ts"
+import { held, openAtOnce, openNumbers } from "../support/presences.ts"
 import { eventsAbout, makeWorld, type TestNode, until } from "../support/world.ts"
 
 const soon = TestClock.adjust("100 millis")
 
-const openTexts = (node: TestNode, name = "x") => on(node, Presence.make(name, Schema.String))
+const openTexts = (node: TestNode, name = "x") => openAtOnce(node, name, Schema.String)
 
 const messageOf = <A, E extends Error, R>(effect: Effect.Effect<A, E, R>) =>
   Effect.map(Effect.flip(effect), ({ message }) => message)

@@ -31,14 +31,17 @@ describe("a presence key that one node has published several times", () => {
     })
   )
 
-  it.effect("keeps its value if the older value to fall back to no longer fits into the presence", () =>
+  it.effect("keeps its value until there is room for the older value to fall back to", () =>
     Effect.gen(function* () {
       const { own, seen } = yield* pair
       const large = yield* held(own.publish("ada", "x".repeat(4_000)))
       const small = yield* held(own.publish("ada", "small"))
       let key = 0
-      yield* Effect.flip(Effect.forever(Effect.suspend(() => own.publish(String(key++), "y".repeat(3_000)))))
+      const crowd = yield* held(
+        Effect.flip(Effect.forever(Effect.suspend(() => own.publish(String(key++), "y".repeat(3_000)))))
+      )
       assert.strictEqual(yield* Effect.andThen(small.end, seen), "small")
+      assert.lengthOf((yield* Effect.andThen(crowd.end, seen)) ?? "", 4_000)
       assert.isUndefined(yield* Effect.andThen(large.end, seen))
     })
   )

@@ -1,5 +1,6 @@
 import { assert } from "@effect/vitest"
-import * as Presence from "@gc/core/Presence"
+import type * as Presence from "@gc/core/Presence"
+import { openPresence } from "@gc/core/unstable/PresenceParts"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Schema from "effect/Schema"
@@ -10,7 +11,14 @@ import { type TestNode, until } from "./world.ts"
 
 export type Numbers = Presence.Presence<number>
 
-export const openNumbers = (node: TestNode) => on(node, Presence.make("x", Schema.Finite))
+/** Opens a presence without waiting for the other members, because the test has to advance the clock for that. */
+export const openAtOnce = <A, I>(node: TestNode, name: string, schema: Schema.Codec<A, I>) =>
+  on(
+    node,
+    Effect.map(openPresence(name, schema), ({ presence }) => presence)
+  )
+
+export const openNumbers = (node: TestNode) => openAtOnce(node, "x", Schema.Finite)
 
 /** Runs an effect in a scope of its own, which `end` closes. */
 export const held = Effect.fnUntraced(function* <A, E>(effect: Effect.Effect<A, E, Scope.Scope>) {

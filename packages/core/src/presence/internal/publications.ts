@@ -1,8 +1,11 @@
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
+import { NotConnected } from "../../cluster/ChannelError.ts"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Publication } from "../Presence.ts"
 import { EntryInvalid, PresenceError, PresenceFull } from "../PresenceError.ts"
-import { type Entries, maxMessageBytes, type Value } from "../protocol/entries.ts"
+import { type Entries, maxMapBytes, type Value } from "../protocol/entries.ts"
+import { WaitingRoom } from "../protocol/waitingRoom.ts"
 import { show } from "../../options/internal/optionValues.ts"
 import type { Mismatch } from "../../safeguards/internal/jsonValues.ts"
 import type { ValueCodec } from "./valueCodec.ts"
@@ -10,73 +13,108 @@ import type { ValueCodec } from "./valueCodec.ts"
 /**
  * One `publish` call that is still in effect. Those for the same key form a linked list, ordered by their last write.
  */
-interface Written<A> {
+export interface Written<A> {
+  readonly key: string
+  /** The value that was written last, or `undefined` once the publication has ended. */
   value: Value<A> | undefined
   older: Written<A> | undefined
   newer: Written<A> | undefined
 }
 
-/** Writes this node's entries. If a key is published several times, its entry has the value that was written last. */
+const failWith = (error: PresenceError | undefined): Effect.Effect<void, PresenceError> =>
+  error === undefined ? Effect.void : Effect.fail(error)
+
+/**
+ * Writes this node's entries. If a key is published several times, its entry has the value that was written last. A
+ * value for which there is no room waits until other entries have ended or shrunk.
+ */
 export class Publications<A> {
   readonly #name: string
-  readonly #entries: Entries<A | Mismatch>
+  readonly #room: WaitingRoom<A | Mismatch>
   readonly #codec: ValueCodec<A>
+  readonly #handle: NodeHandle
   readonly #newest = new Map<string, Written<A>>()
 
-  constructor(name: string, entries: Entries<A | Mismatch>, codec: ValueCodec<A>) {
+  constructor(name: string, entries: Entries<A | Mismatch>, codec: ValueCodec<A>, handle: NodeHandle) {
     this.#name = name
-    this.#entries = entries
+    this.#room = new WaitingRoom(entries, maxMapBytes)
     this.#codec = codec
+    this.#handle = handle
   }
 
+  /** Publishes an entry until the scope closes, and fails if it is invalid or has to wait. */
   publish(key: string, value: A): Effect.Effect<Publication<A>, PresenceError, Scope.Scope> {
-    return Effect.suspend(() => {
-      const written: Written<A> = { value: undefined, older: undefined, newer: undefined }
-      const update = (next: A) =>
-        Effect.suspend(() => (written.value === undefined ? Effect.void : this.#write(key, next, written)))
-      const begin = Effect.suspend(() => this.#write(key, value, written))
-      const end = () => Effect.sync(() => this.#end(key, written))
-      return Effect.as(Effect.acquireRelease(begin, end), { update })
+    const begin = Effect.suspend(() => {
+      const written = this.begin(key, value)
+      return written instanceof PresenceError ? Effect.fail(written) : Effect.succeed(written)
+    })
+    const end = (written: Written<A>) => Effect.sync(() => this.end(written))
+    return Effect.flatMap(Effect.acquireRelease(begin, end), (written) => {
+      const update = (next: A) => Effect.suspend(() => failWith(this.update(written, next) ?? this.refusalOf(written)))
+      const refusal = this.refusalOf(written)
+      return refusal === undefined ? Effect.succeed({ update }) : Effect.fail(refusal)
     })
   }
 
-  #write(key: string, given: A, written: Written<A>): Effect.Effect<void, PresenceError> {
+  /** Publishes an entry until `end`. Returns an error instead if the entry is invalid, or the node has left. */
+  begin(key: string, value: A): Written<A> | PresenceError {
+    if (this.#handle.hub.ended)
+      return this.#errorOf(key, new NotConnected({ detail: "this node has left the cluster" }))
+    const written: Written<A> = { key, value: undefined, older: undefined, newer: undefined }
+    return this.#write(written, value) ?? written
+  }
+
+  /** Replaces the value of a publication that hasn't ended. Returns an error if the value is invalid. */
+  update(written: Written<A>, value: A): PresenceError | undefined {
+    return written.value === undefined ? undefined : this.#write(written, value)
+  }
+
+  end(written: Written<A>): void {
+    if (written.value === undefined) return
+    this.#unlink(written)
+    written.value = written.older = written.newer = undefined
+    this.#set(written.key, this.#newest.get(written.key)?.value)
+  }
+
+  /** Returns a `PresenceFull` error for as long as the key of a publication is waiting for room. */
+  refusalOf({ key, value }: Written<A>): PresenceError | undefined {
+    const bytes = value && this.#room.bytesWanted(key)
+    return bytes === undefined ? undefined : this.#errorOf(key, new PresenceFull({ bytes, limit: maxMapBytes }))
+  }
+
+  #write(written: Written<A>, given: A): PresenceError | undefined {
+    const { key } = written
     const value = this.#codec.encode(key, given)
-    if (typeof value === "string") return this.#fail(key, new EntryInvalid({ detail: value }))
-    const bytes = this.#bytesWith(key, value)
-    if (bytes > maxMessageBytes) return this.#fail(key, new PresenceFull({ bytes, limit: maxMessageBytes }))
-    if (written.value !== undefined) this.#unlink(key, written)
+    if (typeof value === "string") return this.#errorOf(key, new EntryInvalid({ detail: value }))
+    if (written.value !== undefined) this.#unlink(written)
     const older = this.#newest.get(key)
     if (older !== undefined) older.newer = written
     Object.assign(written, { value, older, newer: undefined })
     this.#newest.set(key, written)
-    this.#entries.set(key, value)
-    return Effect.void
+    this.#set(key, value)
+    return undefined
   }
 
-  #end(key: string, written: Written<A>): void {
-    this.#unlink(key, written)
-    Object.assign(written, { value: undefined, older: undefined, newer: undefined })
-    const value = this.#newest.get(key)?.value
-    // Fall back to the previous publication's value, unless that no longer fits. The entry then keeps its current
-    // value.
-    if (this.#bytesWith(key, value) <= maxMessageBytes) this.#entries.set(key, value)
+  #set(key: string, value: Value<A> | undefined): void {
+    if (!this.#room.set(key, value)) this.#warnOfWaiting()
+    else if (!this.#room.isEmpty) this.#room.admit()
   }
 
-  #unlink(key: string, { newer, older }: Written<A>): void {
+  #warnOfWaiting(): void {
+    const text =
+      `new entries and values in the presence ${this.#name} stay invisible until there is room, because this node ` +
+      `has reached its limit of ${maxMapBytes / 2 ** 20} MiB; publish fewer keys or shorter values`
+    this.#handle.log.warn(`presence full ${this.#name}`, text, { presence: this.#name })
+  }
+
+  #unlink({ key, newer, older }: Written<A>): void {
     if (older !== undefined) older.newer = newer
     if (newer !== undefined) newer.older = older
     else if (older !== undefined) this.#newest.set(key, older)
     else this.#newest.delete(key)
   }
 
-  #bytesWith(key: string, value: Value<A> | undefined): number {
-    return this.#entries.bytes + this.#entries.growth(key, value)
-  }
-
-  #fail(key: unknown, reason: PresenceError["reason"]): Effect.Effect<never, PresenceError> {
-    return Effect.fail(
-      new PresenceError({ presence: this.#name, key: typeof key === "string" ? key : show(key), reason })
-    )
+  #errorOf(key: unknown, reason: PresenceError["reason"]): PresenceError {
+    return new PresenceError({ presence: this.#name, key: typeof key === "string" ? key : show(key), reason })
   }
 }

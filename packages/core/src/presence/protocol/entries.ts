@@ -6,8 +6,11 @@ export const maxKeyLength = 256
 /** The maximum number of characters of a key and its value as JSON. */
 export const maxEntryLength = 4_096
 
-/** The maximum size of a message in bytes, and so of all entries of a member. */
+/** The maximum size of a message in bytes. */
 export const maxMessageBytes = 1_048_576
+
+/** The maximum size of all entries of a member, in bytes. */
+export const maxMapBytes = 1_048_576
 
 /**
  * The size of a message with a whole map, without its entries, in bytes: the head and four brackets, minus one comma.
