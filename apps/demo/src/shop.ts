@@ -45,7 +45,7 @@ const serveCustomers = async (cluster: Cluster, isFaulty: boolean): Promise<void
   for (const subscription of [await chat.subscribe("room/red"), await cluster.topics("stock").subscribe("tea")]) {
     subscription.on("message", () => {})
   }
-  const online = cluster.presence("online")
+  const online = await cluster.presence("online")
   for (let user = Math.floor(20 + Math.random() * 20); user > 0; user--) online.publish(`user:${user}`, {})
   repeat(cluster, 20, () => cluster.call("price"))
   repeat(cluster, 6, () => cluster.call("checkout"))

@@ -11,7 +11,7 @@ describe("the recipe for devices keeps two commands in order while the device re
   it("with @gc/node", async ({ onTestFinished }) => {
     const net = await testCluster(["web"])
     onTestFinished(() => net.close())
-    const devices = openDevices(net.nodes.web)
+    const devices = await openDevices(net.nodes.web)
     const got: Array<string> = []
     // The recipe's own timers run in real time.
     const on = devices.command("lamp", "on")

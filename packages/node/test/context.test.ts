@@ -40,7 +40,7 @@ describe("AsyncLocalStorage", () => {
       const a = await joinTest(settings("a"), { log: note("log") })
       a.on("up", note("up")).on("updated", note("updated")).on("leaving", note("leaving"))
       a.channel("news").on("message", note("message"))
-      a.presence("online").on("change", note("presence")).publish("ada")
+      ;(await a.presence("online")).on("change", note("presence")).publish("ada")
       a.leader("mail", { settle: 10 }).on("change", note("leader"))
       const lastRun = () => (note("lastRun")(), Date.now() - 2_000)
       const job = a.schedule("report", { cron: "* * * * * *", settle: 10, lastRun }, note("run"))

@@ -68,10 +68,10 @@ describe("the log of a node", () => {
     const a = await logging(settings("a"))
     const b = await joinTest(settings("b", [a.node]))
     a.node.channel("rooms", { schema }).on("message", () => {})
-    a.node.presence("online", { schema })
+    await a.node.presence("online", { schema })
     await b.awaitMembers(2)
     await b.channel("rooms").broadcast({ room: 1 })
-    b.presence("online").publish("user\n7", { room: 1 })
+    ;(await b.presence("online")).publish("user\n7", { room: 1 })
     const [message, entry] = [await a.line(/^skipped a message/), await a.line(/^skipped an entry/)]
     for (const line of [message, entry]) assert.include(line.message, 'Expected string at ["room"]')
     assert.strictEqual(entry.fields["key"], "user\\u000a7")

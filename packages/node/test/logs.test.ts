@@ -13,9 +13,9 @@ const schema: StandardSchema<never> = {
 describe("text that a user has typed", () => {
   it("stays on its line in the warnings of presences and channels", async () => {
     const { a, b } = await joinPair()
-    b.presence("online", { schema })
+    await b.presence("online", { schema })
     b.channel("news", { schema }).on("message", () => {})
-    a.presence("online").publish(typed, typed)
+    ;(await a.presence("online")).publish(typed, typed)
     await a.channel("news").broadcast(typed)
     const warnings = () => b.warnings.filter((line) => line.includes("a second line"))
     await expect.poll(warnings, { timeout: 20_000 }).toHaveLength(2)

@@ -24,7 +24,7 @@ describe("a node that serves many names", () => {
   it("serves thousands beside a presence, a leader and metadata of its own", async () => {
     const { a, b } = await joinPair()
     serveMany(a, 2_000)
-    a.presence("online").publish("ada")
+    ;(await a.presence("online")).publish("ada")
     a.leader("mail")
     await a.updateMetadata({ text: "x".repeat(3_900) })
     const indexes = [0, 119, 120, 1_999]
@@ -91,7 +91,7 @@ describe("a node without room in its metadata", () => {
     let error: Error | undefined
     for (let index = 0; error === undefined; index++) {
       try {
-        open(a, `room${index}`)
+        await open(a, `room${index}`)
       } catch (thrown) {
         error = thrown as Error
       }

@@ -6,7 +6,7 @@ import { joinTest, settings } from "./support/nodes.ts"
 it("a presence shares its entries and their changes with a node of the last release", async () => {
   await unpackReleased()
   const a = await joinTest(settings("a"))
-  const online = a.presence<number>("online")
+  const online = await a.presence<number>("online")
   const entry = online.publish("ada", 1)
   const program = new URL("programs/released.mjs", import.meta.url)
   const child = new Child(asReleased(node(program, settings("a").cookie as string, ...a.self.addresses)))

@@ -24,7 +24,7 @@ describe("an error", () => {
       () => a.channel("news").send(name, 1),
       () => a.topics(name),
       () => a.presence(name),
-      () => a.presence("users").publish(name, "x".repeat(5_000)),
+      async () => (await a.presence("users")).publish(name, "x".repeat(5_000)),
       () => a.leader(name),
       () => a.annotate(name, "x")
     ]

@@ -16,10 +16,13 @@ describe("a function that is generic in its zod schema", () => {
   it("can send and publish what the schema produces", () => {
     const announce = <S extends z.ZodType>(cluster: Cluster, schema: S, value: z.infer<S>) =>
       cluster.channel("news", { schema }).broadcast(value)
-    const show = <S extends z.ZodType>(cluster: Cluster, schema: S, value: z.infer<S>): Publication<z.infer<S>> =>
-      cluster.presence("users", { schema }).publish("7", value)
+    const show = async <S extends z.ZodType>(
+      cluster: Cluster,
+      schema: S,
+      value: z.infer<S>
+    ): Promise<Publication<z.infer<S>>> => (await cluster.presence("users", { schema })).publish("7", value)
     expectTypeOf(announce).returns.resolves.toEqualTypeOf<ReadonlyArray<string>>()
-    expectTypeOf(show<z.ZodString>).returns.toEqualTypeOf<Publication<string>>()
+    expectTypeOf(show<z.ZodString>).returns.resolves.toEqualTypeOf<Publication<string>>()
   })
 
   it("returns a channel that only accepts the input of a transforming schema", () => {
@@ -39,9 +42,9 @@ describe("the return types of channel() and presence()", () => {
       parsingPresence: cluster.presence<number, string>
     })
     expectTypeOf<ReturnType<Opened["channel"]>>().toEqualTypeOf<Channel<number>>()
-    expectTypeOf<ReturnType<Opened["presence"]>>().toEqualTypeOf<Presence<number>>()
+    expectTypeOf<ReturnType<Opened["presence"]>>().resolves.toEqualTypeOf<Presence<number>>()
     expectTypeOf<ReturnType<Opened["parsingChannel"]>>().toEqualTypeOf<TransformingChannel<string, number>>()
-    expectTypeOf<ReturnType<Opened["parsingPresence"]>>().toEqualTypeOf<TransformingPresence<string, number>>()
+    expectTypeOf<ReturnType<Opened["parsingPresence"]>>().resolves.toEqualTypeOf<TransformingPresence<string, number>>()
   })
 })
 

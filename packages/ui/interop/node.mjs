@@ -19,7 +19,7 @@ const cluster = await join(
 )
 
 for (const [each, keys] of Object.entries(presences)) {
-  const presence = cluster.presence(each)
+  const presence = await cluster.presence(each)
   for (const key of keys) presence.publish(key, "personal data")
 }
 if (job !== undefined) cluster.leader(job, { settle: 0 })

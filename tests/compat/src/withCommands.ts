@@ -66,7 +66,7 @@ writeFileSync("gc.json", JSON.stringify({ cluster: "shop", node: "b@127.0.0.1", 
 a.serve("price", () => 250)
 await a.call("price")
 await a.topics("chat").subscribe("lobby")
-a.presence("online").publish("ada")
+;(await a.presence("online")).publish("ada")
 await new Promise((resolve) => a.schedule("report", { cron: "* * * * * *", settle: 0 }, resolve))
 
 assertRow(await run("config check", 0), { ok: true })

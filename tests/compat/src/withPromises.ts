@@ -47,8 +47,8 @@ const channels = async (a: Cluster, b: Cluster): Promise<void> => {
 }
 
 const presence = async (a: Cluster, b: Cluster): Promise<void> => {
-  const online = a.presence<number>("online")
-  const publication = b.presence<number>("online").publish("ada", 1)
+  const online = await a.presence<number>("online")
+  const publication = (await b.presence<number>("online")).publish("ada", 1)
   publication.update(2)
   await until("the entry", () => online.get("ada")[0]?.value === 2)
   assert.deepEqual(online.entries, [{ node: b.self.name, key: "ada", value: 2 }])

@@ -64,10 +64,11 @@ const nodePaths: Readonly<Record<string, (scene: NodeScene, arrive: Arrive) => S
     ;(await net.run(b.topics("news").subscribe("x"))).on("message", ({ message }) => arrive(message))
     return (value) => topics.publish("x", value)
   },
-  "a presence": ({ a, b }, arrive) => {
-    b.presence("news").on("change", (changes) => changes.forEach(({ value }) => arrive(value)))
+  "a presence": async ({ a, b, net }, arrive) => {
+    const [from, to] = [await net.run(a.presence("news")), await net.run(b.presence("news"))]
+    to.on("change", (changes) => changes.forEach(({ value }) => arrive(value)))
     let keys = 0
-    return (value) => a.presence("news").publish(`${keys++}`, value)
+    return (value) => from.publish(`${keys++}`, value)
   }
 }
 

@@ -215,7 +215,10 @@ describe("a presence", () => {
   /** Returns whether two parts of an app get the same presence, or the error. */
   const openedTwice = async (api: Api, effect: Code<unknown>["effect"]): Promise<unknown> =>
     (await simulate(api, ["a"]))
-      .on("a", { node: (cluster) => new Set([1, 2].map(() => cluster.presence("online"))).size, effect })
+      .on("a", {
+        node: async (cluster) => new Set(await Promise.all([1, 2].map(() => cluster.presence("online")))).size,
+        effect
+      })
       .catch(String)
 
   same("is shared by two parts of an app", 1, (api) => {
@@ -233,18 +236,17 @@ describe("a presence", () => {
     (api) => openedTwice(api, Effect.replicateEffect(Presence.make("online", Schema.String), 2))
   )
 
-  differs(
-    "how a full presence is reported",
-    {
-      node: { error: "PresenceFull", logs: logged(/^rejected an entry/) },
-      effect: { error: "PresenceFull", logs: [] },
-      because: "publish() would throw in the handler of a connection, whereas Effect has a typed error"
-    },
+  same(
+    "reports that it is full",
+    { error: "PresenceFull", logs: logged(/^new entries and values in the presence online stay invisible/) },
     async (api) => {
       const net = await simulate(api, ["a"])
-      const [keys, value] = [Array.from({ length: 2_000 }, (_, index) => `user ${index}`), "x".repeat(900)]
+      const [keys, value] = [Array.from({ length: 4_300 }, (_, index) => `user ${index}`), "x".repeat(4_000)]
       const error = await net.on<unknown>("a", {
-        node: (cluster) => keys.map((key) => cluster.presence("online").publish(key, value)).at(-1)?.error?.code,
+        node: async (cluster) => {
+          const online = await cluster.presence("online")
+          return keys.map((key) => online.publish(key, value)).at(-1)?.error?.code
+        },
         effect: Online.use((online) => Effect.flip(Effect.forEach(keys, (key) => online.publish(key, value)))).pipe(
           Effect.map(({ reason }) => reason._tag),
           Effect.provide(Online.layer)

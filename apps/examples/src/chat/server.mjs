@@ -24,7 +24,7 @@ io.engine.on("connection", (connection) => {
   })
 })
 
-const online = cluster.presence("online")
+const online = await cluster.presence("online")
 online.on("change", () => io.local.emit("online", online.entries))
 
 io.on("connection", (socket) => {

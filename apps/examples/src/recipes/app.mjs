@@ -9,7 +9,7 @@ const cluster = await join({
   discovery: { epmd: {} }
 })
 const feed = cluster.topics("feed")
-const online = cluster.presence("online")
+const online = await cluster.presence("online")
 const counts = new Map()
 
 cluster.serve("say", ({ room, text }) => {

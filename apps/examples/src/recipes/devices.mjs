@@ -3,8 +3,8 @@ import { randomUUID } from "node:crypto"
 import { setTimeout as sleep } from "node:timers/promises"
 import { aborted } from "node:util"
 
-export function openDevices(cluster) {
-  const holders = cluster.presence("devices")
+export async function openDevices(cluster) {
+  const holders = await cluster.presence("devices")
   const held = new Map()
   const byAge = (a, b) => b.value - a.value || (a.node < b.node ? -1 : 1)
   const newest = (device) => holders.get(device).toSorted(byAge)[0]
@@ -21,7 +21,11 @@ export function openDevices(cluster) {
     // This outranks the known entries, even if this server's clock is behind.
     const since = Math.max(Date.now(), (newest(device)?.value ?? 0) + 1)
     const entry = holders.publish(device, since)
-    if (entry.error) throw entry.error
+    const { error } = entry
+    if (error) {
+      entry.end()
+      throw error
+    }
     held.get(device)?.close()
     held.set(device, connection)
     return () => {

@@ -5,7 +5,7 @@ const cluster = await join({
   transport: { tcp: { host: "127.0.0.1", port: 0 } },
   discovery: { epmd: {} }
 })
-const online = cluster.presence("online")
+const online = await cluster.presence("online")
 
 online.on("change", () =>
   console.log(

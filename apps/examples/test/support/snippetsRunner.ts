@@ -70,11 +70,9 @@ const makePreamble = async (peers: ReadonlyArray<Cluster>) => {
     app: express(),
     cache: new Map<unknown, unknown>(),
     saveOrder: (): Promise<void> => Promise.resolve(),
+    online: await cluster.presence("visitors"),
     get orders() {
       return cluster.channel("orders")
-    },
-    get online() {
-      return cluster.presence("online")
     },
     get leader() {
       return cluster.leader("leader")

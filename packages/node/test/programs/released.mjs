@@ -12,7 +12,7 @@ const cluster = await join({
   discovery: { static: { nodes } }
 })
 
-const online = cluster.presence("online")
+const online = await cluster.presence("online")
 online.on("change", (changes) => {
   for (const { key, type, value } of changes) console.log(`${type} ${key} ${value}`)
 })

@@ -127,7 +127,8 @@ const media: Readonly<Record<string, Open>> = {
     return { send: (message) => from.publish("x", message), emitter: to, event: "message", close: () => to.close() }
   },
   "a presence": async ({ a, b, net }, schemas) => {
-    const [from, to] = [a.presence<unknown>("news", { schema: schemas.a }), b.presence("news", { schema: schemas.b })]
+    const from = await net.run(a.presence<unknown>("news", { schema: schemas.a }))
+    const to = await net.run(b.presence("news", { schema: schemas.b }))
     await net.advance(100)
     let keys = 0
     const close = () => Promise.all([from.close(), to.close()])
@@ -318,11 +319,13 @@ export const nodePlaces: Places<NodeScene> = {
   ...options("subscribe", ["signal"], ({ a }, given) => a.topics("other").subscribe("x", given)),
   ...options("drain", [], ({ a }, given) => a.topics("other").drain(given)),
   "a message of byte topics": argument(({ a }, message) => a.topics("bytes", { bytes: true }).publish("x", message)),
-  "the name of a presence": argument(({ a }, name) => a.presence(name).close()),
-  ...options("presence", [], ({ a }, given) => a.presence("closed", given).close()),
-  "the key of an entry": argument(({ a }, key) => a.presence("other").publish(key, 1).end()),
-  "the key of get": argument(({ a }, key) => a.presence("other").get(key)),
-  "the update of an entry": argument(({ a }, value) => a.presence("other").publish("key", 1).update(value)),
+  "the name of a presence": argument(async ({ a }, name) => (await a.presence(name)).close()),
+  ...options("presence", [], async ({ a }, given) => (await a.presence("closed", given)).close()),
+  "the key of an entry": argument(async ({ a }, key) => (await a.presence("other")).publish(key, 1).end()),
+  "the key of get": argument(async ({ a }, key) => (await a.presence("other")).get(key)),
+  "the update of an entry": argument(async ({ a }, value) =>
+    (await a.presence("other")).publish("key", 1).update(value)
+  ),
 
   "the metadata": argument(({ a }, metadata) => a.updateMetadata(metadata)),
   "an entry of the metadata": argument(({ a }, role) => a.updateMetadata({ role })),

@@ -4,7 +4,7 @@ import { join } from "@gc/node"
 
 const [file = "", port] = process.argv.slice(2)
 const cluster = await join(file)
-cluster.presence("online")
+await cluster.presence("online")
 const subscription = await cluster.topics("news").subscribe("all")
 subscription.on("message", () => report.messages++)
 setInterval(() => (report.members = cluster.members.length - 1), 100)

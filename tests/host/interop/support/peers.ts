@@ -13,7 +13,7 @@ if (role === "spare") {
 const nodes = await Promise.all(Array.from({ length: Number(count) }, () => join(JSON.parse(configuration))))
 process.stdout.write("joined\n")
 for (const node of role === "busy" ? nodes : []) {
-  const online = node.presence("online")
+  const online = await node.presence("online")
   for (let index = 0; index < 20_000; index++) online.publish(`${index}`)
   const news = node.topics("news")
   setInterval(() => {

@@ -119,14 +119,22 @@ export const appOf = (cluster: Cluster, leave: App["leave"]): App => ({
     }),
   callAll: (name, request) => calling((signal) => cluster.callAll(name, request, { signal })),
   presence: (name, onChange) => {
-    const presence = cluster.presence<number>(name)
-    presence.on("change", (changes) => changes.forEach((change) => onChange(change, change.type === "set")))
+    const ready = cluster
+      .presence<number>(name)
+      .then((presence) =>
+        presence.on("change", (changes) => changes.forEach((change) => onChange(change, change.type === "set")))
+      )
     return {
-      ...thing(() => presence.close()),
-      entries: async () => presence.entries,
+      ready,
+      close: async () => (await ready).close(),
+      entries: async () => (await ready).entries,
       publish: (key, value) => {
-        const entry = presence.publish(key, value)
-        return { ...thing(() => entry.end()), update: async (next) => entry.update(next) }
+        const entry = ready.then((presence) => presence.publish(key, value))
+        return {
+          ready: entry,
+          close: async () => (await entry).end(),
+          update: async (next) => (await entry).update(next)
+        }
       }
     }
   },

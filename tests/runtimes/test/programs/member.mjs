@@ -39,7 +39,7 @@ cluster.serve("greet", (name) => `${self} greets ${String(name)}`)
 cluster.serve("count", async function* (to) {
   for (let number = 1; number <= to; number++) yield number
 })
-const online = cluster.presence("online")
+const online = await cluster.presence("online")
 online.publish(self)
 
 const page = await livePage(cluster, { token: "the token of the test" })

@@ -55,8 +55,8 @@ const start = async ({ name, port }: Slot, { isLight = false, seeds, waits = fal
   return cluster
 }
 
-const open = (node: Node): void => {
-  node.presence = node.cluster.presence("online")
+const open = async (node: Node): Promise<void> => {
+  node.presence = await node.cluster.presence("online")
   for (let user = 1; user < entriesEach; user++) node.presence.publish(`${node.cluster.self.name}:${user}`)
   node.presence.publish(lastKey)
   node.leader = node.cluster.leader("job").on("change", (isSelf) => {
@@ -78,7 +78,7 @@ const orders = {
   },
   /** Lets each node publish its entries and stand for leader. */
   open: async () => {
-    nodes.forEach(open)
+    await Promise.all(nodes.map(open))
     return true
   },
   /** Announces that the members with these names are about to be killed. */

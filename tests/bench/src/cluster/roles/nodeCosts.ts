@@ -46,8 +46,9 @@ const messageBatches = async (sender: Cluster, receiver: Cluster) => {
   const channel = sender.channel("notes")
   receiver.channel("notes").on("message", () => arrivals.add(1))
 
-  receiver.presence("online").on("change", ({ length }) => arrivals.add(length))
-  const entries = keys.map((key) => sender.presence("online").publish(key, 0))
+  const [online, seen] = [await sender.presence("online"), await receiver.presence("online")]
+  seen.on("change", ({ length }) => arrivals.add(length))
+  const entries = keys.map((key) => online.publish(key, 0))
   await arrivals.take(keys.length)
   let updates = 0
 

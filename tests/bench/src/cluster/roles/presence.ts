@@ -1,5 +1,5 @@
 /** A process with members of `@gc/node` that share a presence, over TLS. */
-import { type Cluster, join, type Publication } from "@gc/node"
+import { type Cluster, join, type Presence, type Publication } from "@gc/node"
 import { setImmediate, setTimeout } from "node:timers/promises"
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
@@ -10,13 +10,14 @@ setFlagsFromString("--expose-gc")
 const collectGarbage = runInNewContext("gc") as () => void
 
 let nodes: ReadonlyArray<Cluster> = []
+const presences = new Map<Cluster, Presence<unknown>>()
 let probe: Publication<unknown> | undefined
 let writes = 0
 /** The number of probes and broadcasts that have arrived, and the time of the last one. */
 const arrivals = { count: 0, at: 0 }
 
 const first = (): Cluster => nodes[0] as Cluster
-const online = (node: Cluster) => node.presence("online")
+const online = (node: Cluster) => presences.get(node) as Presence<unknown>
 
 const cpuMillis = (): number => {
   const { system, user } = process.cpuUsage()
@@ -58,6 +59,7 @@ const orders = {
   },
   open: async ({ members }: { members: number }) => {
     await Promise.all(nodes.map((node) => node.awaitMembers(members, { timeout: "5 minutes" })))
+    await Promise.all(nodes.map(async (node) => presences.set(node, await node.presence("online"))))
     for (const node of nodes) online(node).publish("opened")
     await until(() => nodes.every((node) => online(node).get("opened").length === members))
     return true

@@ -19,7 +19,7 @@ const cluster = await join({
 cluster.serve(Quote, (item) => receive("procedure input", item))
 if (isNew) cluster.serve(Discount, (item) => receive("new procedure", item))
 
-const presence = cluster.presence("shelves", { schema })
+const presence = await cluster.presence("shelves", { schema })
 presence.on("change", (changes) => {
   for (const { type, value } of changes) if (type === "set") receive("presence", value)
 })

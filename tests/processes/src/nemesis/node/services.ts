@@ -29,11 +29,11 @@ export const call = (cluster: Cluster) => {
 const stateOf = (numbers: Iterable<number>): string => [...numbers].toSorted((one, other) => one - other).join(" ")
 
 /** Publishes, updates and ends entries, one at a time, and records those of all members. */
-export const publish = (cluster: Cluster) => {
-  const presence = cluster.presence<Numbered>("numbers")
+export const publish = Effect.fnUntraced(function* (cluster: Cluster) {
+  const presence = yield* Effect.promise(() => cluster.presence<Numbered>("numbers"))
   const publications = new Map<string, ReturnType<typeof presence.publish>>()
   const own = new Map<string, number>()
-  return repeat(1_500, (n) =>
+  return yield* repeat(1_500, (n) =>
     Effect.sync(() => {
       const key = `key-${n % 5}`
       const publication = publications.get(key)
@@ -52,4 +52,4 @@ export const publish = (cluster: Cluster) => {
       write({ is: "present", by, states })
     })
   )
-}
+})

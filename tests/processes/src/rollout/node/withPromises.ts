@@ -40,7 +40,7 @@ cluster.serve<Numbered>("echo", handle)
 const channel = cluster.channel<Numbered>("numbers")
 channel.on("message", ({ message }) => hear("channel", message))
 
-const presence = cluster.presence<number>("online")
+const presence = await cluster.presence<number>("online")
 presence.on("change", (changes) => {
   for (const { key, type, value } of changes) record({ is: "entry", owner: key, ...(type === "set" && { n: value }) })
 })
