@@ -18,7 +18,10 @@ const make = Effect.gen(function* () {
     saveEnvelope: (...given) => watched(base.saveEnvelope(...given)),
     saveReply: (...given) => watched(base.saveReply(...given)),
     clearReplies: (...given) => watched(base.clearReplies(...given)),
-    unprocessedMessages: (...given) => watched(base.unprocessedMessages(...given))
+    // The messages are answered with the `saveReply` of the storage on which they were read.
+    unprocessedMessages(...given) {
+      return watched(base.unprocessedMessages.apply(this, given))
+    }
   })
 })
 

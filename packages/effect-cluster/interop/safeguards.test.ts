@@ -1,0 +1,213 @@
+/** Checks the files in `src/internal/postgres`. The nodes have real servers, and clients with default options. */
+import * as PgClient from "@effect/sql-pg/PgClient"
+import { assert, describe, it } from "@effect/vitest"
+import { freePort } from "@gc/harness/ports"
+import { clientOf, handOver, postgres, runProgram, serve, type Server } from "@gc/harness/postgres"
+import { folder } from "@gc/harness/start"
+import { until } from "@gc/harness/until"
+import * as Cause from "effect/Cause"
+import * as ClusterSchema from "effect/cluster/ClusterSchema"
+import * as Entity from "effect/cluster/Entity"
+import * as Runner from "effect/cluster/Runner"
+import * as RunnerAddress from "effect/cluster/RunnerAddress"
+import { RunnerStorage } from "effect/cluster/RunnerStorage"
+import * as ShardId from "effect/cluster/ShardId"
+import * as ShardingConfig from "effect/cluster/ShardingConfig"
+import * as SqlMessageStorage from "effect/cluster/SqlMessageStorage"
+import * as SqlRunnerStorage from "effect/cluster/SqlRunnerStorage"
+import * as Context from "effect/Context"
+import * as Digest from "effect/crypto/Digest"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Layer from "effect/Layer"
+import * as Rpc from "effect/rpc/Rpc"
+import * as Schema from "effect/Schema"
+import * as Scope from "effect/Scope"
+import { SqlClient } from "effect/sql/SqlClient"
+import { rmSync, symlinkSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import * as EffectCluster from "../src/index.ts"
+import { areAllShardsFree } from "../src/internal/postgres/sessionLocks.ts"
+import { makeNodes, type TestNode } from "../test/support/nodes.ts"
+
+const Echo = Entity.make("Echo", [
+  Rpc.make("Say", { payload: { text: Schema.String }, success: Schema.String }).annotate(ClusterSchema.Persisted, true)
+])
+const EchoLive = Echo.toLayer({ Say: ({ payload }) => Effect.succeed(payload.text) })
+
+type Client = NonNullable<Parameters<TestNode["build"]>[1]>
+
+/** Runs the entity on a node, and returns its client. */
+const echoOn = (node: TestNode, sql: Client, shardingConfig: EffectCluster.Options["shardingConfig"] = {}) =>
+  Effect.flatMap(
+    node.build(Layer.provideMerge(EchoLive, EffectCluster.layer({ shardingConfig })), Layer.fresh(sql)),
+    (context) => Effect.provideContext(Echo.client, context)
+  )
+
+/** Effect's storages without any of gc's changes, with the tables that they create. */
+const plainStorage = (url: string, config: Partial<ShardingConfig.ShardingConfig["Service"]> = {}) =>
+  Layer.merge(SqlRunnerStorage.layer, SqlMessageStorage.layer).pipe(
+    Layer.provide([clientOf(url), ShardingConfig.layer(config), Digest.layerWebCrypto]),
+    Layer.fresh,
+    Layer.build,
+    Effect.map(Context.get(RunnerStorage))
+  )
+
+/** A runner that is no member, and whose name wins every tie. */
+const stranger = Runner.make({ address: RunnerAddress.make("a@a", 1), groups: ["default"], weight: 1 })
+const shard = ShardId.make("default", 1)
+
+describe.concurrent("after a switchover of PostgreSQL", () => {
+  it.live("a runner and a client leave the standby to which the database's name has led them", () =>
+    Effect.gen(function* () {
+      const first = yield* postgres()
+      const copy = yield* folder
+      handOver(copy)
+      yield* runProgram("pg_basebackup", "-d", first.url, "-D", copy, "-R", "-N", "-c", "fast")
+      const second = yield* serve(copy, yield* Effect.promise(freePort))
+      // A link stands for the name, because it only decides where new connections go.
+      const path = join(yield* folder, "socket")
+      const leadTo = ({ socket }: Server) => {
+        rmSync(path, { force: true })
+        symlinkSync(socket, path)
+      }
+      leadTo(first)
+
+      const { a, b } = yield* makeNodes("a", "b")
+      const sql = PgClient.layer({ path, username: "owner", database: "postgres" })
+      const local = yield* echoOn(a, sql, { shardLockRefreshInterval: 1_000, entityMessagePollInterval: 1_000 })
+      const context = yield* b.build(EffectCluster.layerClientOnly(), Layer.fresh(sql))
+      const clients = [local, yield* Effect.provideContext(Echo.client, context)]
+      const sayAll = Effect.forEach(
+        clients.flatMap((client) => ["1", "2", "3", "4"].map((id) => client(id).Say({ text: id }))),
+        (call) => Effect.exit(Effect.timeout(call, "3 seconds")),
+        { concurrency: "unbounded" }
+      )
+      const areAllAnswered = Effect.map(sayAll, (exits) => exits.every(Exit.isSuccess))
+      yield* until("the calls are answered", () => areAllAnswered)
+      const hasTables = second.query("SELECT to_regclass('cluster_replies') IS NOT NULL AS has")
+      yield* until("the tables have been copied", () => Effect.map(hasTables, ([row]) => row?.["has"] === true))
+
+      yield* first.kill
+      yield* second.query("SELECT pg_promote()")
+      writeFileSync(join(first.data, "standby.signal"), "")
+      yield* first.start
+      const refusals = () => first.log().split("in a read-only transaction").length
+      yield* until("the nodes write to the standby", () => Effect.map(sayAll, () => refusals() > 20))
+      leadTo(second)
+      yield* until("the calls are answered again", () => areAllAnswered, { timeout: "50 seconds" })
+    })
+  )
+})
+
+describe.concurrent("a database whose encoding lacks some characters", () => {
+  const western = Effect.gen(function* () {
+    const server = yield* postgres()
+    yield* server.query("CREATE DATABASE western ENCODING 'WIN1252' TEMPLATE template0")
+    return server.url.replace(/postgres$/, "western")
+  })
+
+  it.live("is rejected every time if it is new", () =>
+    Effect.gen(function* () {
+      const url = yield* western
+      const { a } = yield* makeNodes("a")
+      for (const layer of [EffectCluster.layer(), EffectCluster.layerClientOnly()]) {
+        const { message } = yield* Effect.flip(a.build(layer, Layer.fresh(clientOf(url))))
+        assert.match(message, /^the database's encoding cannot store every character; .*WIN1252/)
+      }
+    })
+  )
+
+  it.live("stores any payload and result if it has the tables, and ends a call whose ID it can't store", () =>
+    Effect.gen(function* () {
+      const url = yield* western
+      yield* Effect.scoped(plainStorage(url))
+      const { a } = yield* makeNodes("a")
+      const echo = yield* echoOn(a, clientOf(url))
+      const text = "merci \\é \u{1F600} \u4e16"
+      assert.strictEqual(yield* echo("café").Say({ text }), text)
+      const cause = yield* Effect.flip(Effect.sandbox(echo("\u{1F600}").Say({ text: "" })))
+      assert.isTrue(Cause.hasDies(cause))
+      assert.match(Cause.pretty(cause), /the database's encoding lacks a character/)
+    })
+  )
+})
+
+describe.concurrent("in the hour before the database's clocks go back", () => {
+  /** A zone whose summer time ends in half an hour. Its days count from 0, and its times are local. */
+  const endingZone = () => {
+    const end = new Date(Date.now() + 30 * 60_000)
+    const day = Math.floor((end.getTime() - Date.UTC(end.getUTCFullYear(), 0)) / 86_400_000)
+    return `STD0DST,${(day + 181) % 365}/0,${day}/${end.getUTCHours() + 1}:${end.getUTCMinutes()}`
+  }
+  const countAhead = (server: Server) =>
+    Effect.map(
+      server.query(`SELECT FROM cluster_runners WHERE last_heartbeat > NOW()
+        UNION ALL SELECT FROM cluster_locks WHERE acquired_at > NOW()`),
+      (rows) => rows.length
+    )
+
+  it.live(
+    "no heartbeat or lock lies ahead once nodes have started, not even those of a runner without the change",
+    () =>
+      Effect.gen(function* () {
+        const server = yield* postgres({ timezone: endingZone() })
+        const config = { shardLockDisableAdvisory: true }
+        const plain = yield* plainStorage(server.url, config)
+        yield* plain.register(stranger, true)
+        yield* plain.acquire(stranger.address, [shard])
+        yield* plain.refresh(stranger.address, [shard])
+        assert.strictEqual(yield* countAhead(server), 2)
+
+        const { a, b, c } = yield* makeNodes("a", "b", "c")
+        yield* Effect.forEach([a, b, c], (node) => echoOn(node, clientOf(server.url), config), { concurrency: 3 })
+        assert.strictEqual(yield* countAhead(server), 0)
+        assert.notMatch([a, b, c].flatMap(({ log }) => log).join(), /timestamptz/)
+
+        const afterRollback = yield* plainStorage(server.url, config)
+        for (const storage of [plain, afterRollback]) {
+          yield* storage.register(stranger, true)
+          assert.lengthOf(yield* storage.refresh(stranger.address, [shard]), 1)
+        }
+        assert.strictEqual(yield* countAhead(server), 0)
+      })
+  )
+
+  it.live("a node starts with a warning if a table is in use, and the next one changes it", () =>
+    Effect.gen(function* () {
+      const server = yield* postgres({ timezone: endingZone() })
+      yield* Effect.scoped(plainStorage(server.url))
+      const { a, b } = yield* makeNodes("a", "b")
+      const backup = Context.get(yield* Layer.build(Layer.fresh(clientOf(server.url))), SqlClient)
+      yield* backup.withTransaction(
+        Effect.andThen(backup`SELECT FROM cluster_runners`, echoOn(a, clientOf(server.url)))
+      )
+      assert.match(a.log.join(), /cannot change cluster_runners.last_heartbeat to timestamptz/)
+      yield* echoOn(b, clientOf(server.url))
+      assert.strictEqual(yield* countAhead(server), 0)
+    })
+  )
+})
+
+describe("a runner that is registered but is no member", () => {
+  it.live("keeps its shards while it has its session, and loses them with it", () =>
+    Effect.gen(function* () {
+      const { url } = yield* postgres()
+      const session = yield* Scope.fork(yield* Effect.scope)
+      const plain = yield* Scope.provide(plainStorage(url), session)
+      const areFree = Effect.provide(SqlClient.use(areAllShardsFree), Layer.fresh(clientOf(url)))
+      assert.isTrue(yield* areFree)
+      yield* plain.register(stranger, true)
+      yield* plain.acquire(stranger.address, [shard])
+      assert.isFalse(yield* areFree)
+
+      const { z } = yield* makeNodes("z")
+      // The registration outlasts the test, so only the end of the session can remove it.
+      const echo = yield* echoOn(z, clientOf(url), { shardLockExpiration: "1 hour" })
+      yield* until("the node gives way", () => z.log.some((line) => line.includes("this node is not running entities")))
+      assert.lengthOf(yield* plain.getRunners, 2)
+      yield* Scope.close(session, Exit.void)
+      assert.strictEqual(yield* echo("one").Say({ text: "hello" }), "hello")
+    })
+  )
+})
