@@ -13,7 +13,7 @@ const maxStopTime = 30_000
 export const isBeyondRepair = (violation: string) =>
   /without end|was compensated|ended as .*PersistenceError/.test(violation)
 
-const judgePlan = (id: number, plan: Plan, { faults, log, moments, results }: History, report: Report) => {
+const judgePlan = (id: number, plan: Plan, { faults, moments, results }: History, report: Report) => {
   const execution = executionOf(id)
   const own = moments.filter((moment) => moment.plan === id)
   const all = (what: Moment["what"], step?: string) =>
@@ -29,12 +29,6 @@ const judgePlan = (id: number, plan: Plan, { faults, log, moments, results }: Hi
   /** Whether such a fault began before the workflow's last moment, or just after it. */
   const met = (kinds: ReadonlyArray<Event["fault"]>) =>
     faults.some(({ fault, from }) => kinds.includes(fault) && from <= own.at(-1)!.at + 1_000)
-  const isDisturbed = isInterrupted && met(["join", "stop", "kill", ...databaseFaults])
-  const isWarnedOf = log.some(
-    ({ fields, text }) =>
-      text.includes("compensation") && fields["workflow"] === "Planned" && fields["executionId"] === execution
-  )
-  if (isWarnedOf && !isDisturbed) report(`${execution} got a warning without a reason`)
 
   /** Whether the workflow has had to interrupt another one during an outage, and has stored that defect. */
   const couldNotInterrupt = ({ kind, name }: (typeof steps)[number]) =>
@@ -42,24 +36,10 @@ const judgePlan = (id: number, plan: Plan, { faults, log, moments, results }: Hi
     met(databaseFaults) &&
     (kind === "subscription" ? has("undoing", name) : isInterrupted && executionOf(id, name, kind) in results)
 
-  /** Whether a timer or a deferred in the stage of this step has been answered, which interrupts that whole stage. */
-  const isBesideAnAnswer = (name: string) =>
-    namedStages(plan)
-      .find((stage) => stage.some((step) => step.name === name))!
-      .some((step) => {
-        const dueAt = (all("start", step.name)[0]?.at ?? Infinity) + step.takes
-        return (
-          ["timer", "deferred"].includes(step.kind) &&
-          all("suspension").some(({ at }) => at >= Math.max(dueAt, cancelledAt))
-        )
-      })
-
-  const hasMetCancelledChild = isInterrupted && has("replay") && result.includes("was interrupted")
   const ownEnding = plan.fails ? "failed" : "succeeded"
   if (result !== ownEnding && !(has("cancellation") && result === (isInterrupted ? "interrupted" : "cancelled"))) {
     report(`${execution} ended as ${result}`, {
-      "interrupt ends with a defect if the database fails": steps.some(couldNotInterrupt),
-      "a cancelled workflow that is played again sees its cancelled child as a defect": hasMetCancelledChild
+      "interrupt ends with a defect if the database fails": steps.some(couldNotInterrupt)
     })
   }
   if (result === ownEnding && cancelledAt + 1_000 < (all("start", "last")[0]?.at ?? 0) && faults.length === 0) {
@@ -69,14 +49,7 @@ const judgePlan = (id: number, plan: Plan, { faults, log, moments, results }: Hi
     report(`${execution} didn't run its finalizer`)
   }
   if (result === "succeeded") {
-    const undoneAt = all("undoing")[0]?.at
-    if (undoneAt !== undefined) {
-      report(`${execution} succeeded, and was compensated`, {
-        "a move lets an interrupted workflow succeed, with a warning": isDisturbed && isWarnedOf,
-        "the next owner sees an interrupt too late, and runs a further step":
-          isDisturbed && cancelledAt <= undoneAt && all("start", "last").some(({ at }) => at > undoneAt)
-      })
-    }
+    if (has("undoing")) report(`${execution} succeeded, and was compensated`)
     for (const { name } of steps) if (!has("finish", name)) report(`${execution} succeeded without step ${name}`)
     return
   }
@@ -86,23 +59,13 @@ const judgePlan = (id: number, plan: Plan, { faults, log, moments, results }: Hi
     const outage = { "interrupt ends with a defect if the database fails": couldNotInterrupt(step) }
     if (undo !== undefined && has("finish", name) && !has("undone", name)) {
       const isStored = kind !== "activity" || results[`${execution} ${name}`] === "succeeded"
-      report(`${execution} didn't compensate the ${isStored ? "stored" : "unstored"} step ${name}`, {
-        "interrupt skips a compensation during a move, with a warning": isDisturbed && isWarnedOf,
-        "interrupt skips the compensation of a step that wasn't stored": isDisturbed && !isStored,
-        "interrupt skips the compensation of a step that an answer has cut short":
-          isInterrupted && isBesideAnAnswer(name),
-        "the defect of a cancelled child ends the next owner's play before it reaches a step":
-          hasMetCancelledChild &&
-          has("takeover") &&
-          all("finish", name).every(({ at }) => at < all("takeover").at(-1)!.at),
-        ...(kind === "subscription" && outage)
-      })
+      report(
+        `${execution} didn't compensate the ${isStored ? "stored" : "unstored"} step ${name}`,
+        kind === "subscription" ? outage : {}
+      )
     }
     if (results[executionOf(id, name, kind)] === "pending") {
-      report(`${execution} was outlived by its child ${name}`, {
-        "interrupt misses a child during a move or an outage": isDisturbed,
-        ...outage
-      })
+      report(`${execution} was outlived by its child ${name}`, outage)
     }
   }
 }

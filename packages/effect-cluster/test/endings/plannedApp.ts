@@ -34,7 +34,11 @@ const activity = <R>(name: string, execute: Effect.Effect<void, never, R>) => Ac
 
 const executeChild = (payload: typeof Child.payloadSchema.Type) => {
   const [executionId, detached] = [executionOf(payload.id, payload.name, payload.kind), payload.kind === "subscription"]
-  return WorkflowEngine.use((engine) => engine.execute(Child, { executionId, payload, discard: detached, detached }))
+  const execute = WorkflowEngine.use((engine) =>
+    engine.execute(Child, { executionId, payload, discard: detached, detached })
+  )
+  // `Child.execute` counts as a running step until its request is stored, so the steps beside it don't suspend before that.
+  return detached ? Workflow.wrapActivityResult(execute, () => false) : execute
 }
 
 export const layerPlanned = (plans: ReadonlyArray<Plan>, { moments }: History, note: Note) => {

@@ -1,32 +1,178 @@
 /**
- * The workflow engine applies a pending cancellation even to a run that a move has cut short. That run hasn't registered the
- * compensations of all its stored steps, but its result is final. If the move cuts its compensations short too, it has no result,
- * and the next owner may find every step stored and succeed.
+ * A cancelled workflow only undoes the steps that its last run has passed, and the workflow engine can end that run too early:
  *
- * This only warns, because the next owner would have to know of the cancellation before it plays the workflow, and reordering its
- * messages loses other compensations.
+ * - It applies the cancellation to a run that a move or an answer has cut short (`shortRuns`).
+ * - A new owner overlooks a cancellation that has no reply yet, and goes on with steps that may have been undone (`earlyCancellations`).
+ * - It refuses an activity that has begun but has no stored result, although that activity may have had its effect (`begunActivities`).
+ * - When it plays the workflow again, a child that it has cancelled is a defect, which ends the steps beside it (`cancelledChildren`).
+ *
+ * These repairs belong together. The first two make the engine refuse more activities, so they would lose other compensations without
+ * the third. None of them reorders messages or changes a run that nobody has cancelled.
  */
+import * as Cause from "effect/Cause"
+import type { EntityAddress } from "effect/cluster/EntityAddress"
+import { MessageStorage } from "effect/cluster/MessageStorage"
+import type * as Reply from "effect/cluster/Reply"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
+import * as Option from "effect/Option"
+import { ClientAbort } from "effect/rpc/RpcSchema"
+import type * as Scope from "effect/Scope"
+import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
-import type { Correction } from "./correction.ts"
+import { type Correction, type Sharding, type Storage, withSetups } from "./correction.ts"
+import { abandon, type Engine, isClosed, isWorkflow, withEngine, withRuns } from "./workflowRuns.ts"
 
-const warning =
-  "a workflow was interrupted while it moved, so it may skip compensations, or run them and still succeed; once it has " +
-  "ended, compare its result with the steps that were undone"
+/** The name of the deferred that cancels a workflow, and the type of the entity that has its timers. */
+const signal = "Workflow/InterruptSignal"
+const clockType = "Workflow/-/DurableClock"
 
-const warnIfCutShort: Effect.Effect<void> = Effect.withFiber((fiber) => {
-  const instance = Context.getOrUndefined(fiber.context, WorkflowInstance)
-  if (instance?.abandoned !== true) return Effect.void
-  return Effect.annotateLogs(Effect.logWarning(warning), {
-    workflow: instance.workflow._tag,
-    executionId: instance.executionId
-  })
+/** Milliseconds between two attempts to read from a database that is failing. */
+const retryDelay = 500
+
+const IsInSetup = Context.Reference<boolean>("@gc/effect-cluster/IsInWorkflowSetup", { defaultValue: () => false })
+
+/** Whether something other than the workflow's own code may have ended the current run. */
+const IsCutShort = Context.Reference<() => boolean>("@gc/effect-cluster/IsCutShort", {
+  defaultValue: () => () => false
 })
 
-export const skippedCompensations: Correction = () => ({
-  engineStorage: (base) => ({
-    // The engine clears a workflow's timers when it applies a cancellation, and then forgets that the run was abandoned.
-    clearAddress: (...given) => Effect.andThen(warnIfCutShort, base.clearAddress(...given))
-  })
+/** Abandons a run that was cut short, so that its next play applies the cancellation. */
+const shortRuns = (base: Storage): Partial<Storage> => ({
+  // Clearing the timers is the first thing that the engine does when it applies a cancellation.
+  clearAddress: (address, ...rest) =>
+    Effect.withFiber((fiber) => {
+      const instance = Context.getOrUndefined(fiber.context, WorkflowInstance)
+      const isCancelling = address.entityType === clockType && instance?.interrupted === true
+      if (!isCancelling || !(instance.abandoned || fiber.getRef(IsCutShort)()))
+        return base.clearAddress(address, ...rest)
+      instance.interrupted = false
+      instance.abandoned = true
+      return abandon
+    })
 })
+
+/** Gives the setup, which only reads the replies of its cancellation, the reply that this message is going to get. */
+const earlyCancellations = (base: Storage): Partial<Storage> => ({
+  repliesForUnfiltered: (ids, ...rest) =>
+    IsInSetup.use((isInSetup) => {
+      if (!isInSetup) return base.repliesForUnfiltered(ids, ...rest)
+      const exit = { _tag: "Success", value: { _tag: "Success", value: null } } as const
+      return Effect.succeed([...ids].map((id) => ({ _tag: "WithExit", id: `${id}`, requestId: `${id}`, exit })))
+    })
+})
+
+/** Reads the stored messages of one execution. */
+interface Messages {
+  readonly isCancelled: Effect.Effect<boolean>
+  /** Whether an activity has been requested, and hasn't suspended by itself. */
+  readonly hasBegun: (name: string, attempt: number) => Effect.Effect<boolean>
+}
+
+/** The engine also stores `Suspended` for an activity that was interrupted or found no run, but then without the field `cause`. */
+const hasSuspendedItself = (reply: Reply.Encoded): boolean => {
+  if (reply._tag !== "WithExit" || reply.exit._tag !== "Success") return false
+  const result = reply.exit.value as Workflow.ResultEncoded<unknown, unknown>
+  return result._tag === "Suspended" && "cause" in result
+}
+
+const messagesOf = (storage: Storage, address: EntityAddress, handlers: Scope.Scope): Messages => {
+  const insist = <A, E>(read: Effect.Effect<A, E>): Effect.Effect<A> =>
+    Effect.matchEffect(read, {
+      onSuccess: Effect.succeed,
+      onFailure: () => (isClosed(handlers) ? abandon : Effect.delay(insist(read), retryDelay))
+    })
+  const find = (tag: string, id: string) => insist(storage.requestIdForPrimaryKey({ address, tag, id }))
+  return {
+    isCancelled: Effect.suspend(() => Effect.map(find("deferred", signal), Option.isSome)),
+    hasBegun: Effect.fnUntraced(function* (name, attempt) {
+      const request = yield* find("activity", `${name}/${attempt}`)
+      if (Option.isNone(request)) return false
+      return !(yield* insist(storage.repliesForUnfiltered([request.value]))).some(hasSuspendedItself)
+    })
+  }
+}
+
+/** Requests a refused activity again if it has begun. Only the engine's check reads the copy of the run's state. */
+const begunActivities = (base: Engine, messages: Messages): Partial<Engine> => ({
+  activityExecute: (activity, attempt) =>
+    Effect.flatMap(base.activityExecute(activity, attempt), (result) => {
+      if (result._tag !== "Suspended") return Effect.succeed(result)
+      const admitted = Effect.updateService(base.activityExecute(activity, attempt), WorkflowInstance, (instance) => ({
+        ...instance,
+        interrupted: true
+      }))
+      return Effect.flatMap(messages.hasBegun(activity.name, attempt), (has) =>
+        has ? admitted : Effect.succeed(result)
+      )
+    })
+})
+
+/** Suspends a cancelled run at its interrupted child, once the steps beside that child have ended. */
+const cancelledChildren = (base: Engine, messages: Messages): Partial<Engine> => ({
+  execute: (child, options) =>
+    Effect.catchDefect(
+      base.execute(child, options),
+      Effect.fnUntraced(function* (defect) {
+        const parent = Option.getOrUndefined(yield* Effect.serviceOption(WorkflowInstance))
+        const isInterrupted = defect === `${child._tag}.execute: execution "${options.executionId}" was interrupted`
+        if (!isInterrupted || parent === undefined || isClosed(parent.scope) || !(yield* messages.isCancelled)) {
+          return yield* Effect.die(defect)
+        }
+        // The copy shares the count of running steps, but not the child's own entry in it, which can only be used once.
+        const awaitOthers = Workflow.wrapActivityResult(Effect.void, () => true)
+        yield* Effect.provideService(awaitOthers, WorkflowInstance, { ...parent })
+        return yield* Workflow.suspend(parent)
+      })
+    )
+})
+
+const isAborted = ({ reasons }: Cause.Cause<unknown>): boolean =>
+  reasons.some((reason) => Cause.isInterruptReason(reason) && reason.annotations.has(ClientAbort.key))
+
+type DeferredHandler = (request: { readonly payload: { readonly name: string } }, ...more: Array<unknown>) => unknown
+
+export const skippedCompensations: Correction = ({ context }) => {
+  const storage = Context.getUnsafe(context, MessageStorage)
+  /** The handlers whose latest run has received the answer to a deferred or a timer, which can interrupt it at any point. */
+  const answered = new WeakSet<Scope.Scope>()
+  /** The handlers whose run was ended with `interruptUnsafe`, which is meant to give up on an activity that hangs. */
+  const aborted = new WeakSet<Scope.Scope>()
+
+  const watchSetups = (base: Sharding): Sharding => {
+    const registerWorkflow = withSetups(base, (setup, _address, scope) =>
+      Effect.map(Effect.provideService(setup, IsInSetup, true), (handlers) => {
+        const { deferred } = handlers as { readonly deferred: DeferredHandler }
+        const watched: DeferredHandler = (request, ...more) => {
+          if (request.payload.name !== signal) answered.add(scope)
+          return deferred(request, ...more)
+        }
+        return { ...handlers, deferred: watched }
+      })
+    )
+    return {
+      ...base,
+      registerEntity: (entity, ...rest) =>
+        (isWorkflow(entity) ? registerWorkflow : base.registerEntity)(entity, ...rest)
+    }
+  }
+
+  const watchRuns = withRuns((run, handlers, isMoving, { address }) =>
+    Effect.suspend(() => {
+      answered.delete(handlers)
+      const messages = messagesOf(storage, address, handlers)
+      return withEngine(run, (base) => ({
+        ...(!aborted.has(handlers) && begunActivities(base, messages)),
+        ...cancelledChildren(base, messages)
+      })).pipe(
+        Effect.provideService(IsCutShort, () => isMoving() || answered.has(handlers)),
+        Effect.onError((cause) => Effect.sync(() => isAborted(cause) && aborted.add(handlers)))
+      )
+    })
+  )
+
+  return {
+    sharding: (base) => watchRuns(watchSetups(base)),
+    engineStorage: (base) => ({ ...shortRuns(base), ...earlyCancellations(base) })
+  }
+}

@@ -6,6 +6,7 @@
  */
 import * as Cause from "effect/Cause"
 import { Abandon } from "effect/cluster/ClusterSchema"
+import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
@@ -18,6 +19,7 @@ type Run = Effect.Effect<Workflow.Result<unknown, unknown>>
 
 /** The stored request that has started an execution. */
 interface RunRequest {
+  readonly address: EntityAddress
   readonly headers: Readonly<Record<string, string>>
 }
 
