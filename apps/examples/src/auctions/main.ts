@@ -34,9 +34,7 @@ const DatabaseLive = Layer.unwrap(
         ? PgClient.layer({
             url: url.value,
             // A stored message that the client refuses to read would block all the others.
-            maxMessageSize: 2 ** 30,
-            // After a switchover, the pool could otherwise stay on a read-only standby.
-            connectionTTL: "30 seconds"
+            maxMessageSize: 2 ** 30
           })
         : SqliteClient.layer({ filename: "auctions.sqlite" })
   )
