@@ -1,7 +1,7 @@
 /** Adds the manual's starting time, and its counter for crashes, to the nightly report from the guide to schedules. */
 import { assert, describe, it } from "@effect/vitest"
 import { node } from "@gc/harness/Child"
-import { Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import { Daemon } from "@gc/discovery-epmd"
 import { start, type Started } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
 import { Effect } from "effect"

@@ -1,5 +1,6 @@
 import * as Epmd from "@gc/discovery-epmd"
-import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import { Daemon } from "@gc/discovery-epmd"
+import * as Client from "@gc/discovery-epmd/unstable/Client"
 import { freePort } from "@gc/harness/ports"
 import * as Effect from "effect/Effect"
 import { assert, describe, it } from "vitest"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import { Daemon } from "@gc/discovery-epmd"
 import * as Effect from "effect/Effect"
 import { registerNames, observe, rows } from "../test/behaviour.ts"
 import { freePort } from "../test/processes.ts"

@@ -1,4 +1,4 @@
-import { Client } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import * as Client from "@gc/discovery-epmd/unstable/Client"
 import { start } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"

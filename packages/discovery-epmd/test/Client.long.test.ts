@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import { Daemon } from "@gc/discovery-epmd"
+import * as Client from "@gc/discovery-epmd/unstable/Client"
 import type { EpmdError } from "../src/EpmdError.ts"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"

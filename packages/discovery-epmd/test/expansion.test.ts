@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
-import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import { Daemon } from "@gc/discovery-epmd"
+import * as Client from "@gc/discovery-epmd/unstable/Client"
 import * as Effect from "effect/Effect"
 import { Expansion, isLimited } from "../src/internal/expansion.ts"
 

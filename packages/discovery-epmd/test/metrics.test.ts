@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Epmd from "@gc/discovery-epmd"
-import { Client } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import * as Client from "@gc/discovery-epmd/unstable/Client"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"

@@ -1,4 +1,4 @@
-import { Client } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import * as Client from "@gc/discovery-epmd/unstable/Client"
 import { node } from "@gc/harness/Child"
 import * as Ports from "@gc/harness/ports"
 import { start } from "@gc/harness/start"

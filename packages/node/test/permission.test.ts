@@ -5,7 +5,7 @@ import { settings } from "./support/nodes.ts"
 
 const program = `
   import { join } from "@gc/node"
-  import { Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+  import { Daemon } from "@gc/discovery-epmd"
   import * as Effect from "effect/Effect"
   const report = (error) => console.log(error.message)
   await join(${JSON.stringify(settings("a"))}, { environment: false }).catch(report)

@@ -1,4 +1,4 @@
-import { Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import { Daemon } from "@gc/discovery-epmd"
 import { node } from "@gc/harness/Child"
 import { folder, start, type Started } from "@gc/harness/start"
 import * as Effect from "effect/Effect"

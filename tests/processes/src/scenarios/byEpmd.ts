@@ -1,4 +1,4 @@
-import { Client } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import * as Client from "@gc/discovery-epmd/unstable/Client"
 import { now } from "@gc/harness/clock"
 import { freePort } from "@gc/harness/ports"
 import { HarnessError, loopbackSlots } from "@gc/harness/slots"

@@ -1,5 +1,6 @@
 /** The rows of the table of mistakes: single changes to a working set-up, and the set-ups that are healthy. */
-import { Client, Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import { Daemon } from "@gc/discovery-epmd"
+import * as Client from "@gc/discovery-epmd/unstable/Client"
 import { failing, type Handler, silent } from "@gc/harness/dnsServer"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"

@@ -4,7 +4,7 @@
  */
 import { Cluster } from "@gc/core/Cluster"
 import * as Configuration from "@gc/core/Configuration"
-import { Daemon } from "@gc/discovery-epmd/unstable/ClientAndDaemon"
+import { Daemon } from "@gc/discovery-epmd"
 import { node } from "@gc/harness/Child"
 import { a, dnsServer, srv, zone } from "@gc/harness/dnsServer"
 import { freePort } from "@gc/harness/ports"

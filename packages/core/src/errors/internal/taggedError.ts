@@ -32,18 +32,6 @@ type Define = (...definition: ReadonlyArray<unknown>) => ErrorClass
  *
  * Effect's own errors only show their fields, so a nested reason ends up as `[Object]`. With this version, the console
  * shows `ClusterError: cannot listen for connections: …`, and the JSON form contains `message` next to the fields.
- *
- * **Example**
- *
- * ```ts
- * export class Unreadable extends TaggedError.TaggedError<Unreadable>("gc-discovery-list/Unreadable")("Unreadable", {
- *   path: Schema.String
- * }) {
- *   override get message(): string {
- *     return `${this.path} cannot be read`
- *   }
- * }
- * ```
  */
 export const TaggedError = ((identifier?: string): Define => {
   const define = Schema.TaggedError<never>(identifier) as unknown as Define
