@@ -5,7 +5,7 @@ import * as Plugin from "@gc/core/Plugin";
 import type { StreamOptions, TlsFiles, TlsMaterial } from "@gc/core/StreamOptions";
 import * as Transport from "@gc/core/Transport";
 import type { SecurityMode } from "@gc/core/Transport";
-import * as Config from "effect/Config";
+import type * as Config from "effect/Config";
 import type * as Duration from "effect/Duration";
 import * as Layer from "effect/Layer";
 export type { TlsFiles, TlsMaterial } from "@gc/core/StreamOptions";

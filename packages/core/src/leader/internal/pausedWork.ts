@@ -10,7 +10,7 @@ import type { LocalNode } from "../../nodes/LocalNode.ts"
 const metric = "gc_work_paused_until_timestamp_seconds"
 
 const pausedUntil = gauge({
-  name: metric,
+  name: "gc_work_paused_until_timestamp_seconds",
   description:
     'When work that waits because processes went down during it is tried again, by the attributes "kind" and "name"; the series only exists during the pause'
 })
