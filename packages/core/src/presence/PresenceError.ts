@@ -24,7 +24,7 @@ export class EntryInvalid extends TaggedError<EntryInvalid>("@gc/core/Presence/E
 }
 
 /**
- * The value would take this node's entries over the limit of 1 MiB. It appears once there is room, unless its scope has closed.
+ * The value would take this node's entries over the limit of 16 MiB. It appears once there is room, unless its scope has closed.
  *
  * @category errors
  * @since 0.1.0

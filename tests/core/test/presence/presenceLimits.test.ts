@@ -76,24 +76,52 @@ describe("publishing an entry", () => {
     })
   )
 
-  it.effect("fails beyond 1 MiB of UTF-8, and a map of exactly that size reaches a new reader", () =>
+  it.effect("fails beyond 16 MiB of UTF-8, and a map of exactly that size reaches a new reader", () =>
     Effect.gen(function* () {
       const { a, b } = yield* pair({ maxMessageSize: 1_048_576 })
       const texts = yield* openTexts(a)
       const first = yield* held(texts.publish("999", "€".repeat(4_000)))
-      for (let key = 100; key < 186; key++) yield* texts.publish(`${key}`, "€".repeat(4_000))
-      const { reason } = yield* Effect.flip(texts.publish("end", "€".repeat(4_000)))
+      for (let key = 1_000; key < 2_395; key++) yield* texts.publish(`${key}`, "€".repeat(4_000))
+      const { reason } = yield* Effect.flip(Effect.scoped(texts.publish("end", "€".repeat(4_000))))
       assert(reason._tag === "PresenceFull")
       const room = 12_000 - (reason.bytes - reason.limit)
-      const last = yield* texts.publish("end", "x".repeat(room))
-      assert.include(yield* messageOf(last.update("x".repeat(room + 1))), "1048577 bytes, but the limit is 1048576")
+      const filling = "€".repeat(Math.floor(room / 3)) + "x".repeat(room % 3)
+      const last = yield* texts.publish("end", filling)
+      assert.include(yield* messageOf(last.update(`${filling}x`)), "16777217 bytes, but the limit is 16777216")
       const reader = yield* openTexts(b)
       yield* until(
         "b has all",
-        Effect.map(count(reader), (entries) => entries === 88)
+        Effect.map(count(reader), (entries) => entries === 1_397)
       )
       yield* first.end
-      yield* last.update("x".repeat(room + 1))
+      yield* until(
+        "b has the refused value",
+        Effect.map(reader.get("end"), ([entry]) => entry?.value === `${filling}x`)
+      )
+    })
+  )
+})
+
+describe("a map that takes several messages", () => {
+  it.effect("appears as a whole, even if the link breaks while it is on its way", () =>
+    Effect.gen(function* () {
+      const { a, b, network } = yield* pair()
+      const texts = yield* openTexts(a)
+      for (let key = 0; key < 1_500; key++) yield* texts.publish(`${key}`, "x".repeat(4_000))
+      yield* soon
+      yield* network.latency({ latency: "20 millis" })
+      const reader = yield* openTexts(b)
+      // This is enough for the announcement and the first part, but not for the credit that the others need.
+      yield* TestClock.adjust("70 millis")
+      const counts = new Set([yield* count(reader)])
+      yield* network.cut("a", "b")
+      yield* until(
+        "b has all",
+        Effect.map(count(reader), (entries) => counts.add(entries).has(1_500)),
+        20_000,
+        5
+      )
+      assert.deepStrictEqual([...counts], [0, 1_500])
     })
   )
 })
@@ -119,7 +147,7 @@ describe("a node that reads a presence", () => {
   const many = (prefix: string) => Array.from({ length: 150 }, (_, key) => [prefix + key, "x".repeat(4_000)]).flat()
 
   it.effect.each<readonly [string, unknown, string]>([
-    ["exceed 1 MiB together", [many("more")], "the limit is 1048576"],
+    ["have too many parts", [[], [], [0, 18]], "a count of up to 17"],
     ["have a value that is too long", [["k", "x".repeat(4_091)]], "the limit is 4096"],
     ["have a key that is too long", [["k".repeat(257), ""]], "keys of 1 to 256 characters"],
     ["are malformed", { k: "" }, "expected a list"]

@@ -15,7 +15,7 @@ import type { View } from "./view.ts"
 interface Parts<A> {
   readonly name: string
   readonly view: View<A>
-  readonly readers: Readers
+  readonly readers: Readers<A | Mismatch>
   readonly codec: ValueCodec<A>
   readonly log: NodeHandle["log"]
   /** Counts a message that was discarded in whole or in part. */

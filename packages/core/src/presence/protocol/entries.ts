@@ -9,8 +9,8 @@ export const maxEntryLength = 4_096
 /** The maximum size of a message in bytes. */
 export const maxMessageBytes = 1_048_576
 
-/** The maximum size of all entries of a member, in bytes. */
-export const maxMapBytes = 1_048_576
+/** The maximum size of all entries of a member, in bytes. That is room for 100,000 entries of 167 bytes. */
+export const maxMapBytes = 16_777_216
 
 /**
  * The size of a message with a whole map, without its entries, in bytes: the head and four brackets, minus one comma.

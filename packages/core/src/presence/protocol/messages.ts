@@ -1,27 +1,39 @@
 import { type Parsed, parsed, refused, utf8Length } from "../../protocol/wire/bytes.ts"
-import { isKey, maxKeyLength, maxMessageBytes, measure, type Value } from "./entries.ts"
+import { isKey, mapOverhead, maxKeyLength, maxMessageBytes, measure, type Value } from "./entries.ts"
 
 /** The size of a message's head, which is `session u32 · from u48 · to u48`. */
 const headBytes = 16
 
-/** An update of a node's map from version `from` to version `to`. If `from` is 0, it contains the whole map. */
+/** The size up to which a message is filled, in bytes. The rest is for its list of removed keys and its place. */
+export const partRoom = maxMessageBytes - 32
+
+/** The maximum number of messages for one update. The largest map needs this many, because no entry is split. */
+export const maxParts = 17
+
+/**
+ * An update of a node's map from version `from` to version `to`, or a part of one. If `from` is 0, the update contains
+ * the whole map.
+ */
 export interface Message {
   readonly session: number
   readonly from: number
   readonly to: number
   /** The new value of each key, or `undefined` if it is removed. */
   readonly changes: ReadonlyMap<string, Value<unknown> | undefined>
+  /** If the update consists of several messages, the index of this one, and their number. */
+  readonly place?: readonly [index: number, count: number]
 }
 
-/** Encodes a message: its head, and `[[key, value, …], [removed key, …]]` as JSON. */
-export const encodeMessage = ({ changes, from, session, to }: Message): Uint8Array => {
+/** Encodes a message: its head, and `[[key, value, …], [removed key, …], [index, count]]` as JSON. */
+export const encodeMessage = ({ changes, from, place, session, to }: Message): Uint8Array => {
   const set: Array<string> = []
   const removed: Array<string> = []
   for (const [key, value] of changes) {
     if (value === undefined) removed.push(key)
     else set.push(JSON.stringify(key), value.json)
   }
-  const json = `[[${set.join()}]${removed.length === 0 ? "" : `,${JSON.stringify(removed)}`}]`
+  const end = place === undefined ? "" : `,${JSON.stringify(place)}`
+  const json = `[[${set.join()}]${removed.length === 0 && end === "" ? "" : `,${JSON.stringify(removed)}`}${end}]`
   const bytes = Buffer.allocUnsafe(headBytes + utf8Length(json))
   bytes.writeUInt32BE(session, 0)
   bytes.writeUIntBE(from, 4, 6)
@@ -30,15 +42,45 @@ export const encodeMessage = ({ changes, from, session, to }: Message): Uint8Arr
   return bytes
 }
 
+/** Encodes an update as one message, or as several if it is too large for one. */
+export const encodeUpdate = (update: Message): ReadonlyArray<Uint8Array> => {
+  /** The number of changes in each message. */
+  const lengths: Array<number> = []
+  let length = 0
+  let bytes = mapOverhead
+  for (const [key, value] of update.changes) {
+    const more = value?.bytes ?? utf8Length(JSON.stringify(key)) + 1
+    if (bytes + more > partRoom) {
+      lengths.push(length)
+      length = 0
+      bytes = mapOverhead
+    }
+    length++
+    bytes += more
+  }
+  if (lengths.length === 0) return [encodeMessage(update)]
+  const rest = [...update.changes]
+  return [...lengths, length].map((each, index, all) =>
+    encodeMessage({ ...update, changes: new Map(rest.splice(0, each)), place: [index, all.length] })
+  )
+}
+
+const isPlace = (place: unknown): place is NonNullable<Message["place"]> => {
+  if (!Array.isArray(place) || place.length !== 2 || !place.every(Number.isInteger)) return false
+  const [index, count] = place as [number, number]
+  return index >= 0 && index < count && count <= maxParts
+}
+
 const decoder = new TextDecoder("utf-8", { fatal: true })
 
 /** Reads the JSON of a message. Throws if it is invalid, or nested too deeply. */
-const readChanges = (json: string): Message["changes"] | string => {
+const readBody = (json: string): Pick<Message, "changes" | "place"> | string => {
   const lists: unknown = JSON.parse(json)
-  const [set, removed = [], more]: ReadonlyArray<unknown> = Array.isArray(lists) ? lists : []
+  const [set, removed = [], place, more]: ReadonlyArray<unknown> = Array.isArray(lists) ? lists : []
   if (!Array.isArray(set) || set.length % 2 !== 0 || !Array.isArray(removed) || more !== undefined) {
     return "expected a list of keys and values, and a list of removed keys"
   }
+  if (place !== undefined && !isPlace(place)) return `expected the index of a part, and a count of up to ${maxParts}`
   const changes = new Map<string, Value<unknown> | undefined>()
   const isNew = (key: unknown): key is string => isKey(key) && !changes.has(key)
   const wrongKey = `expected unique keys of 1 to ${maxKeyLength} characters`
@@ -53,7 +95,7 @@ const readChanges = (json: string): Message["changes"] | string => {
     if (!isNew(key)) return wrongKey
     changes.set(key, undefined)
   }
-  return changes
+  return place === undefined ? { changes } : { changes, place }
 }
 
 /** Decodes a message, and checks the limits of each entry. It keeps no reference to the bytes. */
@@ -67,8 +109,8 @@ export const decodeMessage = (bytes: Uint8Array): Parsed<Message> => {
   const to = head.readUIntBE(10, 6)
   if (to <= from) return refused(`a message goes from state ${from} to state ${to}, but must lead to a later state`)
   try {
-    const changes = readChanges(decoder.decode(bytes.subarray(headBytes)))
-    return typeof changes === "string" ? refused(changes) : parsed({ session: head.readUInt32BE(0), from, to, changes })
+    const body = readBody(decoder.decode(bytes.subarray(headBytes)))
+    return typeof body === "string" ? refused(body) : parsed({ session: head.readUInt32BE(0), from, to, ...body })
   } catch {
     return refused("a message is not valid UTF-8 encoded JSON, or is nested too deeply")
   }

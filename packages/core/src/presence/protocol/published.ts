@@ -1,5 +1,5 @@
-import { Entries, maxMessageBytes, type OnChange, type Value } from "./entries.ts"
-import { encodeMessage } from "./messages.ts"
+import { Entries, type OnChange, type Value } from "./entries.ts"
+import { encodeUpdate, maxParts } from "./messages.ts"
 
 /** The log of changes keeps at least this many changes, plus one for each entry in the map. */
 const spareChanges = 1_024
@@ -15,15 +15,18 @@ export const sendInterval = (readers: number): number => Math.max(20, 2 * reader
  */
 export class Published<A> {
   readonly entries: Entries<A>
-  readonly #session: number
+  readonly session: number
+  readonly #maxMessages: number
   #log: Array<string> = []
   /** The version that the map had before the oldest change in the log. */
   #first = 1
   /** A cache of encoded updates, keyed by the version that they start from. Most readers need the same one. */
-  readonly #messages = new Map<number, Uint8Array>()
+  readonly #messages = new Map<number, ReadonlyArray<Uint8Array>>()
 
-  constructor(session: number, onChange: OnChange<A>) {
-    this.#session = session
+  /** `maxMessages` is the number of messages that the readers accept for one update. */
+  constructor(session: number, onChange: OnChange<A>, maxMessages: number = maxParts) {
+    this.#maxMessages = maxMessages
+    this.session = session
     this.entries = new Entries((key, before) => {
       this.#record(key)
       onChange(key, before)
@@ -35,19 +38,19 @@ export class Published<A> {
   }
 
   /**
-   * Returns the update for a reader that has this version of the map: the changed keys, or the whole map if the log
+   * Returns the messages for a reader that has this version of the map: the changed keys, or the whole map if the log
    * doesn't go back that far.
    */
-  since(state: number): Uint8Array {
+  since(state: number): ReadonlyArray<Uint8Array> {
     const from = state < this.#first ? 0 : state
     const known = this.#messages.get(from)
     if (known !== undefined) return known
     const changes = from === 0 ? this.entries.values : this.#changesSince(from)
-    const encoded = encodeMessage({ session: this.#session, from, to: this.state, changes })
+    const encoded = encodeUpdate({ session: this.session, from, to: this.state, changes })
     // Removed keys can make changes larger than the whole map.
-    const message = from > 0 && encoded.length > maxMessageBytes ? this.since(0) : encoded
-    this.#messages.set(from, message)
-    return message
+    const messages = encoded.length > this.#maxMessages ? this.since(0) : encoded
+    this.#messages.set(from, messages)
+    return messages
   }
 
   #changesSince(state: number): ReadonlyMap<string, Value<A> | undefined> {

@@ -1,7 +1,14 @@
 import { describe, expect, it } from "vitest"
 import { makeRandom, type Random } from "../../../src/protocol/node/base/random.ts"
-import { maxMessageBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
-import { decodeMessage, encodeMessage, type Message } from "../../../src/presence/protocol/messages.ts"
+import { maxMapBytes, maxMessageBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
+import {
+  decodeMessage,
+  encodeMessage,
+  encodeUpdate,
+  maxParts,
+  type Message,
+  partRoom
+} from "../../../src/presence/protocol/messages.ts"
 import { announce, announcedSession, sessionFor } from "../../../src/presence/protocol/names.ts"
 import { Published } from "../../../src/presence/protocol/published.ts"
 import { Replica } from "../../../src/presence/protocol/replica.ts"
@@ -83,7 +90,7 @@ describe("a message of a presence", () => {
     ["invalid UTF-8", Buffer.concat([withHead('[["'), Buffer.of(255), Buffer.from('",1]]')]), /UTF-8/],
     ["an object", withHead("{}"), /expected a list/],
     ["a key without a value", withHead('[["a"]]'), /expected a list/],
-    ["three lists", withHead("[[],[],[]]"), /expected a list/],
+    ["four lists", withHead("[[],[],[0,1],[]]"), /expected a list/],
     ["an empty key", withHead('[["",1]]'), /keys of 1 to 256/],
     ["a key of 257 characters", withHead(`[["${"k".repeat(257)}",1]]`), /keys of 1 to 256/],
     ["a number as removed key", withHead("[[],[1]]"), /keys of 1 to 256/],
@@ -117,12 +124,12 @@ describe("the replica of a member's presence entries", () => {
         published.entries.set(key, random.next() < 0.3 ? undefined : valueOf(key, [writes, textOf(random)]))
       }
       if (published.state === state) continue
-      const message = published.since(state)
+      const [message] = published.since(state) as [Uint8Array]
       if (round > 0) kinds.add(fromOf(message) === 0)
       expect(read(replica, message)).toBeUndefined()
       state = published.state
       expect(replica.entries.values).toEqual(published.entries.values)
-      expect([replica.entries.bytes, published.entries.bytes]).toEqual(Array(2).fill(published.since(0).length))
+      expect([replica.entries.bytes, published.entries.bytes]).toEqual(Array(2).fill(published.since(0)[0]?.length))
     }
     expect(kinds.size).toBe(2)
   })
@@ -137,16 +144,16 @@ describe("the replica of a member's presence entries", () => {
     expect(replica.entries.values.get("a")?.value).toBe(3)
   })
 
-  it("gets the whole map if the removed keys exceed the size of a message", () => {
-    const { published } = pair()
+  it("gets the whole map if the removed keys exceed the messages that it accepts", () => {
+    const published = new Published<unknown>(7, () => {}, 1)
     const keys = (prefix: string) => Array.from({ length: 500 }, (_, index) => `${prefix}${index}`.padEnd(256))
     for (const key of keys("old")) published.entries.set(key, valueOf(key, 0))
     const { state } = published
     published.entries.clear()
-    expect(fromOf(published.since(state))).toBe(state)
+    expect(published.since(state).map(fromOf)).toEqual([state])
     for (const key of keys("new")) published.entries.set(key, valueOf(key, "x".repeat(1_800)))
-    expect(fromOf(published.since(state))).toBe(0)
-    expect(published.since(state).length).toBeLessThanOrEqual(maxMessageBytes)
+    expect(published.since(state).map(fromOf)).toEqual([0])
+    expect(published.since(state)[0]?.length).toBeLessThanOrEqual(maxMessageBytes)
   })
 })
 
@@ -155,5 +162,70 @@ describe("the removed keys of a message", () => {
     const head = encodeMessage({ session: 7, from: 1, to: 2, changes: new Map() }).subarray(0, 16)
     const isRead = (json: string) => decodeMessage(Buffer.concat([head, Buffer.from(json)])).ok
     expect(['[[],["a"]]', '[[],"a"]'].map(isRead)).toEqual([true, false])
+  })
+})
+
+describe("an update of a presence that is too large for one message", () => {
+  const part = (json: string, place: string, to = 2) =>
+    withHead(`[[${json}],[],[${place}]]`, `00000007 000000000000 00000000000${to}`)
+  const keysAfter = (...messages: ReadonlyArray<Uint8Array>) => {
+    const { replica } = pair()
+    for (const message of messages) read(replica, message)
+    return replica.isAwaited ? "awaited" : [...replica.entries.values.keys()].join()
+  }
+
+  it("fits into the allowed parts with the largest map and entries, and is applied with the last one", () => {
+    const { published, replica } = pair()
+    for (let index = 0; ; index++) {
+      const value = valueOf(`${index}`, "€".repeat(4_087))
+      if (published.entries.bytes + value.bytes > maxMapBytes) break
+      published.entries.set(`${index}`, value)
+    }
+    const parts = published.since(0)
+    const sizes = parts.map((each) => (expect(read(replica, each)).toBeUndefined(), replica.entries.values.size))
+    expect(sizes).toEqual([...Array(maxParts - 1).fill(0), published.entries.values.size])
+  })
+
+  it("is split as soon as its entries and removed keys exceed the room of a message", () => {
+    const countFor = (bytes: number) => {
+      const changes = new Map([
+        ["a", { json: "0", bytes, value: 0 }],
+        ["é", undefined],
+        ["b", { json: "0", bytes: 0, value: 0 }]
+      ])
+      return encodeUpdate({ session: 7, from: 1, to: 2, changes }).map((each) =>
+        Buffer.from(each.subarray(16)).toString()
+      )
+    }
+    expect(countFor(partRoom - 24)).toEqual(['[["a",0,"b",0],["é"]]'])
+    expect(countFor(partRoom - 23)).toEqual(['[["a",0],[],[0,2]]', '[["b",0],["é"],[1,2]]'])
+  })
+
+  it("stays within the size of a message if it is full of removed keys", () => {
+    const changes = new Map(Array.from({ length: 300_000 }, (_, index) => [index.toString(36), undefined]))
+    const parts = encodeUpdate({ session: 7, from: 1, to: 2, changes })
+    expect(parts.map((each) => decodeMessage(each).ok)).toEqual([true, true])
+  })
+
+  it("is only continued by the next part of the same update", () => {
+    const [first, second, third] = [part('"a",1', "0,3"), part('"b",1', "1,3"), part('"c",1', "2,3")]
+    expect(keysAfter(first, second, third)).toBe("a,b,c")
+    expect([keysAfter(second, third), keysAfter(first, third)]).toEqual(["awaited", "awaited"])
+    expect(keysAfter(first, part('"x",1', "1,3", 3), part('"y",1', "1,2"), second, third)).toBe("a,b,c")
+  })
+
+  it("is forgotten when another update begins, or a message is malformed", () => {
+    const [first, second] = [part('"a",1', "0,2"), part('"b",1', "1,2")]
+    expect(keysAfter(first, part('"x",1', "0,2"), second)).toBe("x,b")
+    expect(keysAfter(first, withHead('[["x",1]]'), second)).toBe("x")
+    expect(keysAfter(first, withHead("{}"), second)).toBe("")
+    expect(keysAfter(first, second, part('"x",1', "1,2"))).toBe("a,b")
+  })
+
+  it("needs a valid place in each part", () => {
+    const isRead = (place: string) => decodeMessage(withHead(`[[],[],${place}]`)).ok
+    expect(["[0,1]", "[16,17]"].map(isRead)).toEqual([true, true])
+    const wrong = ["[0,18]", "[2,2]", "[-1,2]", "[0.5,2]", '["0",2]', "[0]", "[0,2,3]", '"ab"', "[0,2],1"]
+    expect(wrong.filter(isRead)).toEqual([])
   })
 })

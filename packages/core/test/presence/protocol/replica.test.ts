@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest"
-import { isKey, mapOverhead, maxMessageBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
-import { encodeMessage } from "../../../src/presence/protocol/messages.ts"
+import { isKey, mapOverhead, maxMapBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
+import { Excerpt } from "../../../src/presence/protocol/excerpt.ts"
+import { encodeUpdate } from "../../../src/presence/protocol/messages.ts"
 import { isPresenceName, metadataKeyOf } from "../../../src/presence/protocol/names.ts"
 import { Published, sendInterval } from "../../../src/presence/protocol/published.ts"
 import { Replica } from "../../../src/presence/protocol/replica.ts"
@@ -14,7 +15,9 @@ const makeReplica = () => {
       const value = length === undefined ? undefined : measure(key, JSON.stringify("x".repeat(length)), "")
       return [key, value as Value<string> | undefined] as const
     })
-    return read(encodeMessage({ session: 7, from, to: from + 1, changes: new Map(changes) }))
+    return encodeUpdate({ session: 7, from, to: from + 1, changes: new Map(changes) })
+      .map(read)
+      .at(-1)
   }
   return { replica, read, change, keys: () => [...replica.entries.values.keys()] }
 }
@@ -30,21 +33,36 @@ describe("the replica of a member's presence entries", () => {
     expect([keys(), replica.isKnown]).toEqual([["c"], true])
   })
 
-  it("refuses changes that make its entries larger than a message", () => {
+  it("refuses changes that make its entries larger than the limit", () => {
     const { change, keys, replica } = makeReplica()
     expect(replica.entries.bytes).toBe(mapOverhead)
-    change(0, Object.fromEntries(Array.from({ length: 261 }, (_, index) => [`k${index}`, 4_000])))
-    const room = maxMessageBytes - replica.entries.bytes - '"z","",'.length
-    expect([change(1, { z: room }), replica.entries.bytes]).toEqual([undefined, maxMessageBytes])
-    expect(change(2, { z: room + 1 })).toBe("the entries take up 1048577 bytes, but the limit is 1048576")
+    change(0, Object.fromEntries(Array.from({ length: 4_182 }, (_, index) => [`k${index}`, 4_000])))
+    change(1, { filler: 1_000 })
+    const room = maxMapBytes - replica.entries.bytes - '"z","",'.length
+    expect([change(2, { z: room }), replica.entries.bytes]).toEqual([undefined, maxMapBytes])
+    expect(change(3, { z: room + 1 })).toBe("the entries take up 16777217 bytes, but the limit is 16777216")
     expect(keys()).toEqual([])
   })
 
   it("doesn't count the entries that a whole map replaces towards the size limit", () => {
     const { change, keys } = makeReplica()
-    const large = Object.fromEntries(Array.from({ length: 200 }, (_, index) => [`k${index}`, 4_000]))
+    const large = Object.fromEntries(Array.from({ length: 3_000 }, (_, index) => [`k${index}`, 4_000]))
     change(0, large)
-    expect([change(0, large), keys().length]).toEqual([undefined, 200])
+    expect([change(0, large), keys().length]).toEqual([undefined, 3_000])
+  })
+})
+
+describe("the excerpt of a presence", () => {
+  it("has as many entries as fit into one message, and never needs more than one", () => {
+    const valueOf = (key: string) => measure(key, JSON.stringify("x".repeat(3_000)), "") as Value<string>
+    const keys = Array.from({ length: 1_000 }, (_, index) => `${index}`.padEnd(256))
+    const { published, room } = new Excerpt(7, new Map(keys.map((key) => [key, valueOf(key)])))
+    const { state } = published
+    expect([published.entries.values.size, published.since(0).length]).toEqual([321, 1])
+    for (const key of keys.slice(0, 321)) room.set(key, undefined)
+    room.admit()
+    expect([...published.entries.values.keys()]).toEqual(keys.slice(321, 642))
+    expect(published.since(state)).toHaveLength(1)
   })
 })
 
