@@ -19,7 +19,6 @@ const costs: Readonly<Record<string, number>> = {
   flap: 0.9,
   listener: 0.3,
   duplicates: 1,
-  "used-up": 0.2,
   "cut-off": 0.8,
   "seed-firewalled": 0.2,
   "seed-unadvertised": 0.2,

@@ -21,13 +21,12 @@ const messageOf = (number: number, length = lengths[(number * 31) % lengths.leng
   return bytes
 }
 
-/** The ways in which a program transfers the memory of its bytes. */
+/** The ways in which a program transfers or reuses the memory of its bytes. */
 const ways: ReadonlyArray<(bytes: Uint8Array<ArrayBuffer>) => unknown> = [
   ({ buffer }) => structuredClone(buffer, { transfer: [buffer] }),
-  ({ buffer }) => buffer.transfer()
+  ({ buffer }) => buffer.transfer(),
+  (bytes) => bytes.fill(0xff)
 ]
-
-const everyThird = 3
 
 /** Sends resizable memory until V8 has optimised the code for it. Node.js 22 then misreports the `length` of transferred bytes. */
 const warmUpWithResizable = Effect.fnUntraced(function* (
@@ -57,7 +56,7 @@ export const transferring = (subject: TransportUnderTest): void => {
     for (const security of ["plain", "psk"] as const) {
       for (const together of [1, 7]) {
         const how = together === 1 ? "one by one" : "many at once"
-        it.live(`damages no other message if it sends them ${how} in ${security} mode`, () => {
+        it.live(`damages no message if it sends them ${how} in ${security} mode`, () => {
           const { keep, lines } = warnings()
           const check = Effect.gen(function* () {
             const { a, b } = yield* healthy(subject, security)
@@ -72,7 +71,7 @@ export const transferring = (subject: TransportUnderTest): void => {
                 yield* together === 1 ? outgoing.send(to, batch[0]!) : outgoing.sendAll(to, batch)
                 batch.forEach((bytes, index) => {
                   const number = first + index
-                  if (number % everyThird === 1) ways[number % ways.length]?.(bytes)
+                  ways[number % ways.length]?.(bytes)
                 })
               }
             })
@@ -89,25 +88,19 @@ export const transferring = (subject: TransportUnderTest): void => {
             yield* Effect.all([sending, reading], { concurrency: 2, discard: true })
             assert.deepStrictEqual(
               came,
-              [...new Set(came)].toSorted((one, other) => one - other),
-              "each message once and in order"
-            )
-            const missing = Array.from({ length: count }, (_, number) => number).filter(
-              (number) => !came.includes(number)
+              Array.from({ length: count }, (_, number) => number)
             )
             assert.deepStrictEqual(
-              missing.filter((number) => number % everyThird !== 1),
-              [],
-              "no message is missing whose memory was kept"
+              lines.filter((line) => line.includes("memory")),
+              []
             )
-            if (missing.length > 0) assert.include(lines.join(), "memory was transferred")
           })
           return keep(check)
         })
       }
     }
 
-    it.live("gets an error if a message is only partly sent, and continues over another link", () => {
+    it.live("still sends the rest of a message that is only partly sent", () => {
       const { keep, lines } = warnings()
       const check = Effect.gen(function* () {
         const { a, b } = yield* healthy(subject, "psk")
@@ -115,17 +108,19 @@ export const transferring = (subject: TransportUnderTest): void => {
         const outgoing = yield* a.cluster.openSender("bytes")
         const long = messageOf(1, 16_000_000)
         // The message needs about 60 round trips for its credit, so a few turns send only a part.
-        const waiting = yield* Effect.forkChild(Effect.exit(outgoing.send(to, long)), { startImmediately: true })
+        const waiting = yield* Effect.forkChild(outgoing.send(to, long), { startImmediately: true })
         yield* turns
         long.buffer.transfer()
         const next = yield* Effect.forkChild(outgoing.send(to, messageOf(2, 500)), { startImmediately: true })
         const incoming = yield* openChannel(b.cluster, "bytes")
-        const [first, ...others] = yield* incoming.receive
-        assert.lengthOf(others, 0)
-        assert.strictEqual(Buffer.compare(first.message, messageOf(2, 500)), 0)
-        yield* Fiber.join(next)
-        assert.include(String(yield* Fiber.join(waiting)), "send a copy made with slice()")
-        assert.include(lines.join(), "a message was only partly sent")
+        const came: Array<Uint8Array> = []
+        while (came.length < 2) for (const { message } of yield* incoming.receive) came.push(message)
+        assert.strictEqual(
+          Buffer.compare(Buffer.concat(came), Buffer.concat([messageOf(1, 16_000_000), messageOf(2, 500)])),
+          0
+        )
+        yield* Fiber.joinAll([waiting, next])
+        assert.deepStrictEqual(lines, [])
       })
       return keep(check)
     })

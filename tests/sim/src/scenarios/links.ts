@@ -212,39 +212,6 @@ const duplicates: Scenario = {
   }
 }
 
-/** Simulates a program that opens a channel for each job, towards a node that never frees a channel number. */
-const usedUp: Scenario = {
-  name: "used-up",
-  title: "one end of a link needs another one, repeatedly: time until it exists",
-  measurements: () => [
-    { name: "another link", max: 4_000 },
-    { name: "Down", total: 0 },
-    { name: "Suspected", total: 0 }
-  ],
-  // Only two nodes matter.
-  plan: { short: { 10: 10 }, default: { 10: 20 }, long: { 10: 100 } },
-  run: (run) => {
-    run.form()
-    run.now(() => undefined)
-    for (let round = 0; round < 30; round++) {
-      const [one, other] = run.pick(2)
-      if (one?.node === undefined || other?.node === undefined) return
-      const [asking, peer] = [one.node, other.node]
-      const link = asking.state.current.get(other.name)?.id ?? 0
-      const isAnother = (): boolean => {
-        if (asking.state.current.get(other.name)?.id !== link) return run.world.isLinked(asking, peer)
-        asking.ask({ _tag: "UsedUp", link, isQuiet: true })
-        return false
-      }
-      run.measure("another link", run.world.runUntil(isAnother, 10_000, 100))
-      run.world.runFor(1_000 * run.world.random.next())
-    }
-    run.countFalse("Down", "Down")
-    run.countFalse("Suspected", "Suspected")
-    run.quiet()
-  }
-}
-
 const twin = (name: string, clockOffset: number): Scenario => ({
   name,
   title: `a second live node with the name of another${clockOffset < 0 ? " and an older clock" : ""}: the first one stays`,
@@ -288,7 +255,6 @@ export const links: ReadonlyArray<Scenario> = [
   flap,
   listener,
   duplicates,
-  usedUp,
   twin("twin", 0),
   twin("twin-clock", -3_600_000)
 ]

@@ -9,20 +9,6 @@ export const minFreedBytes = 4 * 1024
 
 const none: ReadonlyArray<ArrayBuffer> = []
 
-/** The owner of each buffer that unreleased messages currently point into. */
-const lentBy = new WeakMap<ArrayBufferLike, LentMemory>()
-
-/** How many `LentMemory` objects have unreleased messages. While it is 0, `noteSent` can skip its lookup. */
-let lentNow = 0
-
-/**
- * Call this for every message that the app sends. If the app is forwarding bytes that it has only borrowed, their
- * memory is left to the garbage collector, because they may be written after they are released.
- */
-export const noteSent = (bytes: Uint8Array): void => {
-  if (lentNow > 0) lentBy.get(bytes.buffer)?.keep()
-}
-
 /** Counts the bytes of a connection's received memory that borrowed messages are keeping alive. */
 export interface Lending {
   bytes: number
@@ -62,8 +48,6 @@ export class LentMemory {
     if (this.#lent === 0) {
       if (this.#lending.bytes >= maxLent) return false
       this.#lending.bytes += this.#bytes
-      lentNow++
-      for (const buffer of this.#buffers) lentBy.set(buffer, this)
     }
     this.#lent += cost
     return true
@@ -85,8 +69,6 @@ export class LentMemory {
     this.#lent -= cost
     if (this.#lent > 0) return
     this.#lending.bytes -= this.#bytes
-    lentNow--
-    for (const buffer of this.#buffers) lentBy.delete(buffer)
     this.#free()
   }
 

@@ -1,7 +1,6 @@
 /**
- * The memory of outgoing messages. The app's bytes aren't copied, so if it transfers their buffer to a worker before
- * they have been sent, gc skips the message and logs it (see `changedMemory.ts`). What gc encodes itself goes into the
- * buffers of this file, which are reused.
+ * The memory of outgoing messages. A link only gets bytes that belong to gc, because it may hold them for as long as the
+ * receiver isn't reading. What gc encodes itself or copies from the app goes into the buffers of this file, which are reused.
  */
 import { worthSending } from "./sendWindow.ts"
 
@@ -30,6 +29,14 @@ export const takeMemory = (size: number): Buffer<ArrayBuffer> => {
   return memory
 }
 
+/** Copies a message of the app, which may then reuse, transfer or resize its own memory. */
+export const copyOf = (bytes: Uint8Array): Uint8Array => {
+  const { length } = bytes
+  const copy = length > maxShared ? takeMemory(length).subarray(0, length) : Buffer.allocUnsafe(length)
+  copy.set(bytes)
+  return copy
+}
+
 /**
  * Returns a buffer to the pool, and frees the oldest ones if the pool is full. Leaving them to the garbage collector
  * would make V8 collect its whole heap again and again.
@@ -47,7 +54,7 @@ export const giveMemory = (memory: Buffer<ArrayBuffer>): void => {
 
 /**
  * Returns a large message's buffer to the pool once all of it has been written. The message must come from a
- * `ValueWriter`, be sent over only one link, and not be used by any other code.
+ * `ValueWriter` or `copyOf`, be sent over only one link, and not be used by any other code.
  */
 export const reuseOnceWritten = ({ buffer, length }: Uint8Array): void => {
   if (length > maxShared) unwritten.set(buffer, length)

@@ -1,5 +1,4 @@
 import type { NonEmptyReadonlyArray } from "effect/Array"
-import { lengthNow } from "../../protocol/channel/changedMemory.ts"
 import { copied, written } from "../../protocol/channel/sentMemory.ts"
 import type { OutboundFrame } from "../../transport/Transport.ts"
 import type { ByteStream } from "./byteStream.ts"
@@ -73,12 +72,6 @@ export interface Waiter {
   readonly refused: () => void
 }
 
-const lengthOf = (pieces: ReadonlyArray<Uint8Array>): number => {
-  let bytes = 0
-  for (const piece of pieces) bytes += lengthNow(piece)
-  return bytes
-}
-
 /**
  * The sending half of a connection. At most one write is in progress, and frames that are sent meanwhile are collected
  * for the next one. A peer that doesn't read therefore costs at most `highWaterMark` bytes plus one batch.
@@ -97,22 +90,13 @@ export class Outbox {
   /** The write buffers that are full and queued. They return to their pool after the write. */
   #full: Array<Uint8Array> = []
   #closed = false
-  /**
-   * The batches that are waiting for room, each with its original length, which reveals if the app transfers its
-   * memory.
-   */
-  readonly #waiting = new Map<Waiter, number>()
+  /** The batches that are waiting for room. */
+  readonly #waiting = new Set<Waiter>()
   /** Called once, when the write in progress is done. */
   #more: (() => void) | undefined
-  readonly #changed: () => void
 
-  /**
-   * `changed` is called if the app transfers or resizes a large message before it has been written. It must end the
-   * stream.
-   */
-  constructor(socket: ByteStream, highWaterMark: number, changed: () => void) {
+  constructor(socket: ByteStream, highWaterMark: number) {
     this.#socket = socket
-    this.#changed = changed
     this.#highWaterMark = highWaterMark
     this.#maxCopied = socket.copies === true ? maxCopiedTwice : maxCopied
   }
@@ -141,7 +125,7 @@ export class Outbox {
   }
 
   wait(waiter: Waiter): void {
-    this.#waiting.set(waiter, batchLength(waiter.batch))
+    this.#waiting.add(waiter)
   }
 
   forget(waiter: Waiter): void {
@@ -153,9 +137,7 @@ export class Outbox {
     if (this.#closed) return
     this.#seal()
     const pieces = this.#queue
-    const isChanged = lengthOf(pieces) !== this.#queued
     this.#close()
-    if (isChanged) return this.#changed()
     for (const piece of pieces) this.#socket.write(piece)
     this.#socket.end()
   }
@@ -187,7 +169,7 @@ export class Outbox {
     this.#full = []
     this.#slab = undefined
     this.#more = undefined
-    const waiting = [...this.#waiting.keys()]
+    const waiting = [...this.#waiting]
     this.#waiting.clear()
     for (const waiter of waiting) waiter.refused()
   }
@@ -230,8 +212,7 @@ export class Outbox {
         continue
       }
       for (let byte = 0; byte < head.length; byte++) slab[at + prefixLength + byte] = head[byte] as number
-      // The memory of an empty body may have been transferred, and cannot be read then.
-      if (body.length > 0) slab.set(body, at + before)
+      slab.set(body, at + before)
       this.#end = at + before + body.length
       this.#queued += head.length + body.length
       copied(body)
@@ -283,15 +264,11 @@ export class Outbox {
     const last = pieces.length - 1
     if (last < 0) return
     const slabs = this.#full
-    const bytes = this.#queued
-    if (lengthOf(pieces) !== bytes) return this.#changed()
-    this.#inFlight = bytes
+    this.#inFlight = this.#queued
     this.#queue = []
     this.#queued = 0
     this.#full = []
-    let isReadLater = false
     const done = (error?: Error | null) => {
-      if (isReadLater && lengthOf(pieces) !== bytes) return this.#changed()
       if (error !== undefined && error !== null) return
       for (const piece of pieces) written(piece)
       this.#written(slabs)
@@ -300,9 +277,6 @@ export class Outbox {
     for (let index = 0; index < last; index++) this.#socket.write(pieces[index]!)
     this.#socket.write(pieces[last]!, done)
     if (last > 0) this.#socket.uncork()
-    // If the kernel couldn't take everything, Node.js reads the rest from these pieces later, so `done` has to check
-    // them again.
-    isReadLater = this.#socket.encrypted !== true && (this.#socket.writableLength ?? 0) > 0
   }
 
   #written(slabs: ReadonlyArray<Uint8Array>): void {
@@ -328,20 +302,13 @@ export class Outbox {
   }
 
   #admit(): void {
-    for (const [waiter, length] of this.#waiting) {
+    for (const waiter of this.#waiting) {
       if (this.#closed || !this.#hasRoom()) return
-      if (batchLength(waiter.batch) !== length) return this.#changed()
       this.#waiting.delete(waiter)
       this.#take(waiter.batch)
       waiter.accepted()
     }
   }
-}
-
-const batchLength = (batch: Batch): number => {
-  let bytes = 0
-  for (const frame of batch) bytes += frame instanceof Uint8Array ? lengthNow(frame) : lengthOf(frame)
-  return bytes
 }
 
 /**

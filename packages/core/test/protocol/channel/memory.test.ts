@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest"
 import { ValueWriter } from "../../../src/protocol/channel/valueWriter.ts"
-import { ChangedBytes } from "../../../src/protocol/channel/changedMemory.ts"
-import { LentMemory, maxLent, minFreedBytes, noteSent } from "../../../src/protocol/channel/lentMemory.ts"
+import { LentMemory, maxLent, minFreedBytes } from "../../../src/protocol/channel/lentMemory.ts"
 import { Pieces, Slab } from "../../../src/protocol/channel/messageMemory.ts"
 import { worthSending } from "../../../src/protocol/channel/sendWindow.ts"
 import {
   copied,
+  copyOf,
   giveMemory,
   keepOnceWritten,
   maxShared,
@@ -48,20 +48,6 @@ describe("the memory of received chunks that readers borrow", () => {
     expect(isFreed(buffer)).toBe(false)
     memory.end()
     expect(isFreed(buffer)).toBe(true)
-  })
-
-  it.for([true, false])("stays allocated only if a part is sent on while it is borrowed: %s", (isBorrowed) => {
-    const buffer = new ArrayBuffer(minFreedBytes)
-    const [memory, other] = [new LentMemory([buffer]), new LentMemory([])]
-    other.lend(1)
-    memory.lend(10)
-    if (isBorrowed) noteSent(new Uint8Array(buffer, 5, 5))
-    memory.giveBack(10)
-    noteSent(new Uint8Array(buffer))
-    other.giveBack(1)
-    noteSent(new Uint8Array(buffer))
-    memory.end()
-    expect(isFreed(buffer)).toBe(!isBorrowed)
   })
 
   it("is limited to 1 MiB per connection, and counts a chunk only once for all its messages", () => {
@@ -172,9 +158,18 @@ describe("the memory of a sent message", () => {
     expect([isFreed(large.buffer), takeMemory(100) === small]).toEqual([true, true])
   })
 
-  it("causes an error that advises sending a copy if it changes while it is written", () => {
-    expect(String(new ChangedBytes())).toMatch(/^ChangedBytes: .* send a copy/)
-  })
+  it.for([1, maxShared, maxShared + 1])(
+    "holds a copy of the app's %i bytes, which only has a buffer to itself if it is large",
+    (length) => {
+      const pooled = Buffer.allocUnsafeSlow(length + 1)
+      giveMemory(pooled)
+      const bytes = new Uint8Array(length).fill(7)
+      const copy = copyOf(bytes)
+      bytes.fill(0)
+      expect([copy.length, copy.every((byte) => byte === 7)]).toEqual([length, true])
+      expect(copy.buffer === pooled.buffer).toBe(length > maxShared)
+    }
+  )
 })
 
 describe("the buffer of a message that is being encoded", () => {

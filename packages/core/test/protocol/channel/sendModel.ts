@@ -1,5 +1,4 @@
-import type { Changed } from "../../../src/protocol/channel/changedMemory.ts"
-import { costOf, type DataFrames, type Outgoing, SendWindow } from "../../../src/protocol/channel/sendWindow.ts"
+import { type DataFrames, frameCost, type Outgoing, SendWindow } from "../../../src/protocol/channel/sendWindow.ts"
 
 /** A piece of a message, and the messages that are complete with it. */
 export interface Chunk {
@@ -7,6 +6,10 @@ export interface Chunk {
   readonly more: boolean
   readonly completes: Outgoing | undefined
 }
+
+/** The credit that messages cost if each takes one frame. */
+export const costOf = (messages: ReadonlyArray<Uint8Array>): number =>
+  messages.reduce((cost, { length }) => cost + length + frameCost, 0)
 
 export const outgoingOf = (...messages: ReadonlyArray<Uint8Array>): Outgoing => ({ messages, cost: costOf(messages) })
 
@@ -16,19 +19,11 @@ export const outgoing = (...sizes: ReadonlyArray<number>): Outgoing =>
 /** A window from which tests take one frame at a time. */
 export class Sender extends SendWindow<Outgoing> {
   readonly #completed: Array<Outgoing>
-  /** The reports about messages whose memory has changed. */
-  readonly changed: Array<Changed>
 
   constructor() {
     const completed: Array<Outgoing> = []
-    const changed: Array<Changed> = []
-    super(
-      7,
-      (sent) => completed.push(sent),
-      (_messages, how) => changed.push(how)
-    )
+    super(7, (sent) => completed.push(sent))
     this.#completed = completed
-    this.changed = changed
   }
 
   next(): Chunk | undefined {

@@ -116,11 +116,7 @@ describe("the sending half of a channel", () => {
 describe("messages that are sent together", () => {
   it("share one frame header unless they have to be split, and are reported as sent together", () => {
     const done: Array<Outgoing> = []
-    const window = new SendWindow<Outgoing>(
-      3,
-      (sent) => done.push(sent),
-      () => assert.fail("none has changed")
-    )
+    const window = new SendWindow<Outgoing>(3, (sent) => done.push(sent))
     const batch = outgoing(1, 2, 70_000, 3, 4)
     window.push(batch)
     const frames: Array<DataFrames | Uint8Array> = []
@@ -173,78 +169,6 @@ describe("messages that are sent together", () => {
       assert.deepStrictEqual(window.takeUnsent(), isCancelled ? [] : [batch])
       if (!isCancelled) assert.deepStrictEqual(batch.messages, left)
     }
-  })
-})
-
-describe("messages whose memory is transferred or resized before they are sent", () => {
-  const take = (bytes: Uint8Array): void => void (bytes.buffer as ArrayBuffer).transfer()
-
-  it("are dropped, and the others are sent", () => {
-    for (const gone of [[0], [1], [2], [0, 1], [0, 2], [0, 1, 2]]) {
-      const window = new Sender()
-      const batch = outgoing(10, 20_000, 30)
-      const kept = batch.messages.filter((_, index) => !gone.includes(index))
-      const sizes = kept.map(({ length }) => length)
-      for (const index of gone) take(batch.messages[index] as Uint8Array)
-      window.push(batch)
-      window.push(outgoing(5))
-      assert.deepStrictEqual(
-        drain(window).map(({ bytes }) => bytes.length),
-        [...sizes, 5]
-      )
-      assert.deepStrictEqual(window.changed, ["dropped"])
-      assert.deepStrictEqual([window.queued, window.waiting], [0, 0])
-      assert.strictEqual(window.sent, kept.length + 1)
-    }
-  })
-
-  it("are dropped between others of their batch, and empty messages are not affected", () => {
-    const window = new Sender()
-    const batch = outgoing(initialWindow - 5 * frameCost, 0, 40, 0, 50)
-    window.push(batch)
-    drain(window)
-    assert.strictEqual(window.waiting, 3)
-    take(batch.messages[2] as Uint8Array)
-    window.grant(initialWindow)
-    assert.deepStrictEqual(
-      drain(window).map(({ bytes }) => bytes.length),
-      [0, 50]
-    )
-    assert.deepStrictEqual([window.changed, window.queued, window.waiting], [["dropped"], 0, 0])
-  })
-
-  it("are dropped if they are shorter than before", () => {
-    const window = new Sender()
-    const buffer = new ArrayBuffer(100, { maxByteLength: 100 })
-    window.push(outgoingOf(new Uint8Array(buffer)))
-    buffer.resize(50)
-    assert.isUndefined(window.next())
-    assert.deepStrictEqual([window.changed, window.queued, window.waiting], [["dropped"], 0, 0])
-  })
-
-  it("are dropped if they were shortened after others of their batch were sent", () => {
-    const window = new Sender()
-    const buffer = new ArrayBuffer(100, { maxByteLength: 100 })
-    window.push(outgoingOf(new Uint8Array(initialWindow - 5 * frameCost), new Uint8Array(buffer)))
-    drain(window)
-    assert.strictEqual(window.waiting, 1)
-    buffer.resize(50)
-    window.grant(initialWindow)
-    assert.isUndefined(window.next())
-    assert.deepStrictEqual([window.changed, window.queued, window.waiting], [["dropped"], 0, 0])
-  })
-
-  it("stop the channel from sending anything more if one was already partly sent", () => {
-    const window = new Sender()
-    const [long, next] = [outgoing(initialWindow * 2), outgoing(5)]
-    window.push(long)
-    window.push(next)
-    assert.isNotEmpty(drain(window))
-    take(long.messages[0] as Uint8Array)
-    window.grant(initialWindow)
-    assert.isUndefined(window.next())
-    assert.deepStrictEqual(window.changed, ["cut"])
-    assert.deepStrictEqual(window.takeUnsent(), [next])
   })
 })
 

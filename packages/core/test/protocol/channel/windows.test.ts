@@ -11,7 +11,7 @@ import {
 import { concat } from "../../../src/protocol/wire/bytes.ts"
 import { withPrefix } from "../../../src/protocol/wire/frames.ts"
 import { dataHead, decodeLinkFrame } from "../../../src/protocol/wire/linkFrames.ts"
-import { outgoing, outgoingOf, Sender } from "./sendModel.ts"
+import { outgoing, Sender } from "./sendModel.ts"
 
 const data = (channel: number, length: number, more = false) =>
   withPrefix(concat(dataHead(channel, more), new Uint8Array(length)))
@@ -155,24 +155,6 @@ describe("the sending half of a channel", () => {
     expect(sent).toEqual([1, spanFrame, 2, spanFrame, 65_536, 4_464])
   })
 
-  it("sends nothing more after the buffer of a partly sent message was transferred", () => {
-    const window = new Sender()
-    const message = new Uint8Array(70_000)
-    window.push(outgoingOf(message))
-    window.push(outgoing(1))
-    window.next()
-    message.buffer.transfer()
-    expect([window.next(), window.next(), window.ready, window.changed]).toEqual([undefined, undefined, false, ["cut"]])
-  })
-
-  it("drops a message that was shortened in the middle of its batch", () => {
-    const window = new Sender()
-    const memory = new ArrayBuffer(10, { maxByteLength: 10 })
-    window.push(outgoingOf(new Uint8Array(1), new Uint8Array(memory), new Uint8Array(3)))
-    memory.resize(5)
-    expect([window.next()?.bytes.length, window.next()?.bytes.length, window.changed]).toEqual([1, 3, ["dropped"]])
-  })
-
   it("is empty after its unsent messages were taken", () => {
     const window = new Sender()
     window.push(outgoing(1, 2))
@@ -185,15 +167,6 @@ describe("the sending half of a channel", () => {
     for (const each of all) window.push(each)
     expect(all.every((each) => window.next()?.completes === each)).toBe(true)
     expect(window.ready).toBe(false)
-  })
-
-  it("aborts a message in the middle of its batch if it shrinks after its first piece was sent", () => {
-    const window = new Sender()
-    const memory = new ArrayBuffer(70_000, { maxByteLength: 70_000 })
-    window.push(outgoingOf(new Uint8Array(1), new Uint8Array(memory), new Uint8Array(3)))
-    expect([window.next()?.bytes.length, window.next()?.bytes.length]).toEqual([1, 65_536])
-    memory.resize(66_000)
-    expect([window.next(), window.changed]).toEqual([undefined, ["cut"]])
   })
 
   it("starts the next message at its first byte after takeUnsent removed a partly sent one", () => {

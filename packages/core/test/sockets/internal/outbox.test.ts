@@ -41,8 +41,6 @@ const slowStream = () => {
   return { stream, written, drain }
 }
 
-const notChanged = () => assert.fail("no bytes have changed")
-
 const sendAll = (outbox: Outbox, frame: NonEmptyReadonlyArray<OutboundFrame>): number => {
   let count = 0
   while (outbox.trySend(frame)) count++
@@ -56,7 +54,7 @@ describe("the outbox of a process that is expected to exit", () => {
     expectExit(true)
     onTestFinished(() => expectExit(false))
     const { stream, written } = slowStream()
-    return { written, outbox: new Outbox(Object.assign(stream, { encrypted }), 1_000, notChanged) }
+    return { written, outbox: new Outbox(Object.assign(stream, { encrypted }), 1_000) }
   }
   const frames = [numbered(1, 10), numbered(2, 10)] as const
 
@@ -89,7 +87,7 @@ describe("the outbox of a stream", () => {
   for (const length of [60, 4096, 8192, 8193, 65_536]) {
     it(`accepts at most its high water mark and one batch of ${length} bytes`, async () => {
       const { stream, drain, written } = slowStream()
-      const outbox = new Outbox(stream, 262_144, notChanged)
+      const outbox = new Outbox(stream, 262_144)
       const frames = sendAll(outbox, [numbered(1, length)])
       const held = frames * (length + 4)
       assert.isAbove(held, 262_144)
@@ -102,7 +100,7 @@ describe("the outbox of a stream", () => {
 
   it("gathers small frames of several batches during a write", async () => {
     const { stream, drain, written } = slowStream()
-    const outbox = new Outbox(stream, 262_144, notChanged)
+    const outbox = new Outbox(stream, 262_144)
     const frames = Array.from({ length: 1000 }, (_, number) => numbered(number, 60))
     for (const frame of frames) outbox.trySend([frame])
     await drain()
@@ -113,7 +111,7 @@ describe("the outbox of a stream", () => {
 
   it("has no room while more than its high water mark is unwritten, also between two writes", async () => {
     const { stream, drain } = slowStream()
-    const outbox = new Outbox(stream, 262_144, notChanged)
+    const outbox = new Outbox(stream, 262_144)
     assert.strictEqual(outbox.room(assert.fail), Infinity)
     const small = numbered(1, 60)
     outbox.trySend([small])
@@ -126,18 +124,6 @@ describe("the outbox of a stream", () => {
     assert.deepStrictEqual(rooms, [-1, -1, Infinity])
   })
 
-  it("accepts empty bodies whose memory was transferred", async () => {
-    const { stream, drain, written } = slowStream()
-    const outbox = new Outbox(stream, 262_144, notChanged)
-    const gone = new Uint8Array(100)
-    const empty = gone.subarray(50, 50)
-    structuredClone(gone, { transfer: [gone.buffer] })
-    const head = numbered(1, 4)
-    outbox.trySend([[head, empty], empty])
-    await drain()
-    assert.isTrue(Buffer.concat(written).equals(allOf([head, new Uint8Array(0)])))
-  })
-
   it("does not copy large bodies", async () => {
     const chunks: Array<Uint8Array> = []
     const stream = new Duplex({
@@ -147,7 +133,7 @@ describe("the outbox of a stream", () => {
         callback()
       }
     })
-    const outbox = new Outbox(stream, 262_144, notChanged)
+    const outbox = new Outbox(stream, 262_144)
     const body = Buffer.from(numbered(3, 30_000))
     outbox.trySend([[numbered(1, 4), body], numbered(2, 8)])
     await new Promise((resolve) => setImmediate(resolve))
@@ -166,7 +152,7 @@ describe("the outbox of a stream", () => {
         }
       })
       const body = numbered(3, length)
-      new Outbox(Object.assign(stream, { copies }), 262_144, notChanged).trySend([[numbered(1, 4), body]])
+      new Outbox(Object.assign(stream, { copies }), 262_144).trySend([[numbered(1, 4), body]])
       assert.strictEqual(
         chunks.reduce((sum, chunk) => sum + chunk.length, 0),
         length + 8
@@ -192,7 +178,7 @@ describe("the outbox of a stream", () => {
         callback()
       }
     })
-    const outbox = new Outbox(stream, 262_144, notChanged)
+    const outbox = new Outbox(stream, 262_144)
     for (const length of [10, 1020, 1021, 8188, 8189, 10]) {
       outbox.trySend([numbered(1, length)])
       await new Promise((resolve) => setImmediate(resolve))
@@ -210,8 +196,8 @@ describe("the outbox of a stream", () => {
   it("reuses a pooled buffer only after its bytes were written", async () => {
     const { stream, drain, written } = slowStream()
     const other = slowStream()
-    const outbox = new Outbox(stream, 262_144, notChanged)
-    const neighbour = new Outbox(other.stream, 262_144, notChanged)
+    const outbox = new Outbox(stream, 262_144)
+    const neighbour = new Outbox(other.stream, 262_144)
     const frames: Array<Uint8Array> = []
     const neighbours: Array<Uint8Array> = []
     for (let number = 0; number < 3000; number++) {
@@ -231,7 +217,7 @@ describe("the outbox of a stream", () => {
 
   it("accepts large bodies only between writes, and notifies the sender when it has room", async () => {
     const { drain, stream } = slowStream()
-    const outbox = new Outbox(stream, 100_000, notChanged)
+    const outbox = new Outbox(stream, 100_000)
     const notified: Array<string> = []
     const room = (what: string) => outbox.room(() => notified.push(what))
     assert.strictEqual(room("never"), Infinity)
@@ -249,29 +235,9 @@ describe("the outbox of a stream", () => {
     assert.deepStrictEqual(notified, ["none"])
   })
 
-  it("reports a body whose ArrayBuffer was transferred before or during its write", async () => {
-    for (const isWritten of [true, false]) {
-      const { drain, stream, written } = slowStream()
-      let changed = 0
-      const outbox = new Outbox(stream, 262_144, () => {
-        changed++
-        outbox.abort()
-      })
-      const body = new Uint8Array(numbered(1, 50_000))
-      if (!isWritten) outbox.trySend([numbered(1, 10)])
-      outbox.trySend([[numbered(1, 4), body]])
-      body.buffer.transfer()
-      assert.strictEqual(changed, 0)
-      await drain()
-      assert.strictEqual(changed, 1)
-      assert.lengthOf(written, 1, "nothing more is written")
-      assert.isTrue(outbox.closed)
-    }
-  })
-
   it("writes the accepted frames when it finishes, and refuses others", async () => {
     const { stream, drain, written } = slowStream()
-    const outbox = new Outbox(stream, 1000, notChanged)
+    const outbox = new Outbox(stream, 1000)
     const frames = [numbered(1, 900), numbered(2, 900)]
     for (const frame of frames) assert.isTrue(outbox.trySend([frame]))
     let refused = 0

@@ -19,8 +19,6 @@ const anyMessage = (random: Random) => {
   return codec.encode(texts) ?? assert.fail("it has no compact form")
 }
 
-const notChanged = () => assert.fail("no message has changed")
-
 /**
  * An outbox over a stream that reads its bytes only when the test drains it, as a socket does. `messages` parses the
  * written messages of one channel.
@@ -59,7 +57,7 @@ const makeEnd = () => {
     return whole
   }
   return {
-    outbox: new Outbox(stream as never, 262_144, notChanged),
+    outbox: new Outbox(stream as never, 262_144),
     drain,
     messages,
     isIdle: () => pending.length === 0
@@ -75,7 +73,7 @@ const move = (window: SendWindow<Outgoing>, { drain, outbox }: End): void => {
   while (!outbox.trySend(frames as never)) drain()
 }
 
-const newWindow = () => new SendWindow<Outgoing>(1, () => {}, notChanged)
+const newWindow = () => new SendWindow<Outgoing>(1, () => {})
 
 describe("the memory of a sent message", () => {
   it("is reused once the whole message was written", () => {

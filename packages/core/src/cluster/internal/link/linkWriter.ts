@@ -94,8 +94,7 @@ export class LinkWriter {
 
   /**
    * Puts the frames queued so far, and those that `add` queues, into a separate write. The peer then delivers them to
-   * its app before anything that is sent later. The messages must be copies, because the app may reuse its memory
-   * meanwhile.
+   * its app before anything that is sent later.
    */
   setApart(add: (() => void) | undefined): void {
     const mayHaveOthers = this.#isScheduled

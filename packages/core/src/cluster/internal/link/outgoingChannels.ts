@@ -1,4 +1,3 @@
-import type { Changed } from "../../../protocol/channel/changedMemory.ts"
 import { frameCost, maxChannelsPerLink, type Outgoing, SendWindow } from "../../../protocol/channel/sendWindow.ts"
 import { encodeLinkFrame, type SpanContext } from "../../../protocol/wire/linkFrames.ts"
 import type { OutboundFrame } from "../../../transport/Transport.ts"
@@ -8,9 +7,8 @@ import type { OutboundFrame } from "../../../transport/Transport.ts"
  *
  * - `sent`: they are written, or the queue has room for more.
  * - `lost`: the link ended before they were sent.
- * - `changed`: the app transferred or resized their memory.
  */
-export type Outcome = "sent" | "lost" | "changed"
+export type Outcome = "sent" | "lost"
 
 /** Messages that are sent together. `settle` and `cancel` are set while their sender waits. */
 export interface Outbound extends Outgoing {
@@ -97,16 +95,8 @@ export class OutgoingChannels {
    * channels doesn't delay calls.
    */
   readonly #waitingFirst = new Set<string>()
-  /**
-   * The messages in the current batch whose senders are waiting, each with the outcome to report once it is written.
-   */
-  #taken: Array<readonly [messages: Outbound, outcome: Outcome]> = []
-  readonly #onChanged: (channel: string, how: Changed) => void
-
-  /** `onChanged` is called for messages that can't be sent, because the app has transferred or resized their memory. */
-  constructor(onChanged: (channel: string, how: Changed) => void) {
-    this.#onChanged = onChanged
-  }
+  /** The messages in the current batch whose senders are waiting. */
+  #taken: Array<Outbound> = []
 
   /** Whether there are frames to send. */
   get ready(): boolean {
@@ -177,16 +167,9 @@ export class OutgoingChannels {
     this.#freeIdle(spareNumbers)
     const id = this.#free.pop() ?? this.#byId.length
     if (id >= maxChannelsPerLink) return undefined
-    const window = new SendWindow<Outbound>(
-      id,
-      (messages) => {
-        if (messages.settle !== undefined) this.#taken.push([messages, "sent"])
-      },
-      (messages, how) => {
-        if (messages.settle !== undefined) this.#taken.push([messages, "changed"])
-        this.#onChanged(name, how)
-      }
-    )
+    const window = new SendWindow<Outbound>(id, (messages) => {
+      if (messages.settle !== undefined) this.#taken.push(messages)
+    })
     const sending: OutgoingChannel = { id, name, announced: false, used: true, isDraining: false, window }
     this.#byName.set(name, sending)
     this.#byId[id] = sending
@@ -288,15 +271,12 @@ export class OutgoingChannels {
     return completed
   }
 
-  /**
-   * Resumes the senders of the last batch. Call it only after the batch is written, because a sender may then transfer
-   * the memory of its messages.
-   */
+  /** Resumes the senders of the last batch. Call it once that batch is written. */
   settleTaken(): void {
     if (this.#taken.length === 0) return
     const taken = this.#taken
     this.#taken = []
-    for (const [messages, outcome] of taken) settle(messages, outcome)
+    for (const messages of taken) settle(messages, "sent")
   }
 
   #fillFrom(batch: Array<OutboundFrame>, sending: OutgoingChannel, longest: number): number {

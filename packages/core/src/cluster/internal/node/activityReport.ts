@@ -3,10 +3,10 @@ import type { CallCounts, Fault, PausedWork, TopicCounts } from "../events/repor
 import { encodeActivity } from "../events/activity.ts"
 
 /**
- * Why a node has discarded messages: nothing read their channel, they couldn't be read, the app changed their memory,
+ * Why a node has discarded messages: nothing read their channel, they couldn't be read,
  * their sender had restarted, or the socket.io adapter couldn't send them. Topics count their own.
  */
-export type DiscardCause = "unclaimed" | "invalid" | "changed" | "stale" | "unsent"
+export type DiscardCause = "unclaimed" | "invalid" | "stale" | "unsent"
 
 /** What the features of a node have counted for its observers. */
 export interface Counters {

@@ -14,7 +14,7 @@ const bySubject = {
   looks: "failed",
   members: "gone",
   message: "gaps",
-  messages: "changed invalid stale unclaimed unsent",
+  messages: "invalid stale unclaimed unsent",
   observers: "came silent violation"
 }
 

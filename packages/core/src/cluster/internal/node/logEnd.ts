@@ -2,7 +2,6 @@ import * as Cause from "effect/Cause"
 import { errorMessage } from "../../../os/internal/localMachine.ts"
 import { TransportError } from "../../../errors/TransportError.ts"
 import type { Engine } from "./engine.ts"
-import { ChangedBytes } from "../../../protocol/channel/changedMemory.ts"
 import type { Link } from "../link/link.ts"
 
 /** The message of the error in a cause. */
@@ -16,16 +15,9 @@ export const logEnd = (engine: Engine, text: string, cause: Cause.Cause<unknown>
     return engine.log.write("Error", `${text} with an unexpected error: ${Cause.pretty(cause)}`, fields)
   const line = `${text}: ${detailOf(cause)}`
   const error = Cause.squash(cause)
-  if (isChangedBytes(error)) engine.log.warn(`changed ${link.name}`, line, fields)
-  else if (isInvalidFrame(error)) engine.log.warn(`no frame ${link.name}`, line, fields)
+  if (isInvalidFrame(error)) engine.log.warn(`no frame ${link.name}`, line, fields)
   else engine.log.write("Debug", line, fields)
 }
-
-/** Whether the program transferred the memory of a message during the write. */
-const isChangedBytes = (error: unknown): boolean =>
-  error instanceof TransportError &&
-  error.reason._tag === "TransportFailed" &&
-  error.reason.cause instanceof ChangedBytes
 
 /** Whether the peer sent an invalid frame, because of a bug, or because it is another program. */
 const isInvalidFrame = (error: unknown): boolean =>

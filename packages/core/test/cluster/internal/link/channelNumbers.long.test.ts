@@ -5,7 +5,8 @@ import {
   type Outcome,
   OutgoingChannels
 } from "../../../../src/cluster/internal/link/outgoingChannels.ts"
-import { costOf, frameCost, maxChannelsPerLink } from "../../../../src/protocol/channel/sendWindow.ts"
+import { costOf } from "../../../protocol/channel/sendModel.ts"
+import { frameCost, maxChannelsPerLink } from "../../../../src/protocol/channel/sendWindow.ts"
 import { concat, utf8 } from "../../../../src/protocol/wire/bytes.ts"
 import { frameType } from "../../../../src/protocol/wire/frames.ts"
 import { decodeLinkFrame, type LinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
@@ -14,7 +15,7 @@ import { property, type Random } from "../../../protocol/random.ts"
 
 /** The outgoing and the incoming channels of a link, connected by two wires with a delay. */
 class Wires {
-  readonly sender = new OutgoingChannels(() => assert.fail("no message has changed"))
+  readonly sender = new OutgoingChannels()
   /** The received messages by the name of their channel, in order. */
   readonly came = new Map<string, Array<string>>()
   readonly #there: Array<Uint8Array> = []

@@ -47,10 +47,8 @@ const makeNode = Effect.fnUntraced(function* () {
         channel.release(length + frameCost)
       },
       onDelivered: () => seen.onDelivered(),
-      onViolation: (_link, reason) => seen.violations.push(reason),
-      onChanged: nothing
+      onViolation: (_link, reason) => seen.violations.push(reason)
     },
-    nothing,
     2_000_000,
     fork,
     (_member, since) => Object.assign(seen, { gaps: seen.gaps + 1, since })

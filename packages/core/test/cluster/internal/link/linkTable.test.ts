@@ -50,10 +50,8 @@ const emptyTable = Effect.gen(function* () {
       onControl: nothing,
       onMessage: (_channel, _from, bytes) => messages.push(bytes.length),
       onDelivered: nothing,
-      onViolation: nothing,
-      onChanged: nothing
+      onViolation: nothing
     },
-    nothing,
     1_000_000,
     (effect) => Effect.runForkWith(context)(effect),
     (member) => gaps.push(member)

@@ -1,10 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
 import { OutgoingChannels } from "../../../../src/cluster/internal/link/outgoingChannels.ts"
-import { costOf, maxChannelsPerLink } from "../../../../src/protocol/channel/sendWindow.ts"
+import { costOf } from "../../../protocol/channel/sendModel.ts"
+import { maxChannelsPerLink } from "../../../../src/protocol/channel/sendWindow.ts"
 
 describe("unsent messages", () => {
   it("are counted, also while their channel waits for a free channel number on the link", () => {
-    const channels = new OutgoingChannels(() => assert.fail("no message has changed"))
+    const channels = new OutgoingChannels()
     const bytes = 10
     const without = 6
     for (let index = 0; index < maxChannelsPerLink + without; index++) {
@@ -17,7 +18,7 @@ describe("unsent messages", () => {
   })
 
   it("stay in order when a sender resumes as soon as its channel gets a number", () => {
-    const channels = new OutgoingChannels(() => assert.fail("no message has changed"))
+    const channels = new OutgoingChannels()
     const push = (channel: string, length: number, settle?: () => void): void => {
       const messages = [new Uint8Array(length)]
       channels.push(channel, { messages, cost: costOf(messages), settle, cancel: undefined })

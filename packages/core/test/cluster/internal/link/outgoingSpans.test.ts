@@ -1,6 +1,6 @@
 import { assert, describe, it } from "vitest"
 import { OutgoingChannels } from "../../../../src/cluster/internal/link/outgoingChannels.ts"
-import { costOf } from "../../../../src/protocol/channel/sendWindow.ts"
+import { costOf } from "../../../protocol/channel/sendModel.ts"
 import { decodeLinkFrame } from "../../../../src/protocol/wire/linkFrames.ts"
 import type { OutboundFrame } from "../../../../src/transport/Transport.ts"
 
@@ -8,7 +8,7 @@ const span = { traceId: "0af7651916cd43dd8448eb211c80319c", spanId: "b7ad6b71692
 
 /** The frames of two messages that were sent in a span, the second one in parts. */
 const sent = (): ReadonlyArray<string> => {
-  const channels = new OutgoingChannels(() => assert.fail("no message has changed"))
+  const channels = new OutgoingChannels()
   const messages = [new Uint8Array(1), new Uint8Array(100_000)]
   channels.push("chat", { messages, cost: costOf(messages), span, settle: undefined, cancel: undefined })
   assert.isTrue(channels.tryPush("chat", [new Uint8Array(2)], 66, span))

@@ -4,7 +4,7 @@ import * as Option from "effect/Option"
 import { Link, type LinkListener } from "../../../../src/cluster/internal/link/link.ts"
 import { Pacer, type Timing } from "../../../../src/cluster/internal/link/pacer.ts"
 import { setDirectSender } from "../../../../src/transport/internal/fastPath.ts"
-import { costOf } from "../../../../src/protocol/channel/sendWindow.ts"
+import { costOf } from "../../../protocol/channel/sendModel.ts"
 import type { Connection } from "../../../../src/transport/Transport.ts"
 import { seeded } from "../../../protocol/random.ts"
 
@@ -14,10 +14,8 @@ const deaf: LinkListener = {
   now: () => 0,
   onControl: nothing,
   onMessage: nothing,
-  onUsedUp: nothing,
   onDelivered: nothing,
   onStopped: nothing,
-  onChanged: nothing,
   onViolation: nothing
 }
 
