@@ -8,6 +8,7 @@ import type { Finding } from "@gc/core/Plugin"
 import { ok } from "@gc/core/unstable/Findings"
 import * as Effect from "effect/Effect"
 import * as Redacted from "effect/Redacted"
+import { databaseOf } from "./internal/server.ts"
 import { readSettings } from "./internal/settings.ts"
 import type { Options } from "./Redis.ts"
 
@@ -19,8 +20,9 @@ import type { Options } from "./Redis.ts"
  */
 export const unstableCompare = (options: Options): Effect.Effect<ReadonlyArray<Finding>, DiscoveryError> =>
   Effect.map(readSettings(options), ({ prefix, url }) => {
-    const { hostname, pathname, port } = new URL(Redacted.value(url))
+    const parsed = new URL(Redacted.value(url))
+    const { hostname, port } = parsed
     return [
-      ok("compare", "redis", `server ${hostname}:${port || 6379}, database ${pathname.slice(1) || 0}, prefix ${prefix}`)
+      ok("compare", "redis", `server ${hostname}:${port || 6379}, database ${databaseOf(parsed)}, prefix ${prefix}`)
     ]
   })
