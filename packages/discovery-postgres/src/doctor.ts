@@ -10,6 +10,7 @@ import * as Effect from "effect/Effect"
 import * as Redacted from "effect/Redacted"
 import { environmentUrl } from "./internal/client.ts"
 import { entry } from "./internal/options.ts"
+import { tableAt } from "./internal/table.ts"
 import type { Entry } from "./Postgres.ts"
 
 /** Describes the database of a URL without its password. The user matters too, because the search path may depend on it. */
@@ -32,6 +33,10 @@ export const unstableCompare = (options: Entry): Effect.Effect<ReadonlyArray<Fin
     // If there is no URL, the lookup fails and says so.
     const url = settings.url ?? (yield* Effect.orElseSucceed(environmentUrl, () => undefined))
     return [
-      ok("compare", "postgres", `${url === undefined ? "" : describe(Redacted.value(url))}table ${settings.table}`)
+      ok(
+        "compare",
+        "postgres",
+        `${url === undefined ? "" : describe(Redacted.value(url))}table ${tableAt(url, settings.table)}`
+      )
     ]
   })

@@ -1,12 +1,25 @@
 import type { SqlClient } from "effect/sql/SqlClient"
 import type { SqlError } from "effect/sql/SqlError"
 import * as Effect from "effect/Effect"
+import * as Redacted from "effect/Redacted"
 
-/** Quotes the name of a table for SQL: `"ops"."gc_nodes"`. */
+/** Puts a table into the schema that a URL names with Prisma's `?schema=`, unless the table has its own. The driver ignores that parameter. */
+export const tableAt = (url: Redacted.Redacted | undefined, table: string): string => {
+  const schema = (url && URL.parse(Redacted.value(url))?.searchParams.get("schema")) ?? ""
+  return schema === "" || table.includes(".") ? table : `${schema}.${table}`
+}
+
+/** Returns the URL from which a client of `@effect/sql-pg` was created, if any. */
+export const urlOf = (sql: SqlClient): Redacted.Redacted | undefined => {
+  const { config } = sql as { readonly config?: { readonly url?: unknown } }
+  return Redacted.isRedacted(config?.url) ? (config.url as Redacted.Redacted) : undefined
+}
+
+/** Quotes the name of a table for SQL: `"ops"."gc_nodes"`. The schema of a URL can contain any character, even a dot. */
 export const quoted = (table: string): string =>
   table
-    .split(".")
-    .map((part) => `"${part}"`)
+    .split(/\.(?=[^.]*$)/)
+    .map((part) => `"${part.replaceAll('"', '""')}"`)
     .join(".")
 
 /**
@@ -30,6 +43,7 @@ const versions: ReadonlyArray<(table: string) => string> = [
  */
 export const migrationOf = (table: string): string => {
   const name = quoted(table)
+  const literal = `'${name.replaceAll("'", "''")}'`
   const steps = versions.map(
     (step, index) => `IF version < ${index + 1} THEN
 ${step(name)};
@@ -39,8 +53,8 @@ END IF;`
   return `DO $gc$
 DECLARE version integer;
 BEGIN
-PERFORM pg_advisory_xact_lock(hashtext('${name}'));
-version := coalesce(substring(obj_description(to_regclass('${name}'), 'pg_class') FROM 'version (\\d+)$')::integer, 0);
+PERFORM pg_advisory_xact_lock(hashtext(${literal}));
+version := coalesce(substring(obj_description(to_regclass(${literal}), 'pg_class') FROM 'version (\\d+)$')::integer, 0);
 ${steps.join("\n")}
 END $gc$`
 }
