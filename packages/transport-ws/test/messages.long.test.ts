@@ -192,6 +192,28 @@ describe("the end of a connection", () => {
     })
   )
 
+  it.live.each([
+    [1009, "", "close code 1009"],
+    [1008, "no\n\u001b[2Jentry", String.raw`close code 1008 and the reason "no\n\u001b[2Jentry"`],
+    [4000, Buffer.alloc(123, 0xff), `close code 4000 and the reason "${"\ufffd".repeat(123)}"`]
+  ] as const)(
+    "is reported with the close code %i and its escaped reason, after earlier frames",
+    ([code, text, detail]) =>
+      Effect.gen(function* () {
+        const { raw, server } = yield* rawPair()
+        raw.on("error", () => {})
+        raw.send(onWire(numbered(1, 50)))
+        raw.close(code, text)
+        assertSameFrames(yield* receiveFrames(server, 1), [numbered(1, 50)])
+        const reason = yield* reasonOf(server.receive)
+        assert.strictEqual(reason._tag, "Closed")
+        assert.strictEqual(
+          reason.message,
+          `the connection was closed by the peer or a proxy, with the WebSocket ${detail}`
+        )
+      })
+  )
+
   it.live("is noticed at once if the peer sends a Close frame but keeps its socket open", () =>
     Effect.gen(function* () {
       const { connection, socket } = yield* upgraded(true)

@@ -101,8 +101,12 @@ export class ConnectTimeout extends TaggedError<ConnectTimeout>("@gc/core/Connec
  * @category errors
  * @since 0.1.0
  */
-export class Closed extends TaggedError<Closed>("@gc/core/Closed")("Closed", {}) {
+export class Closed extends TaggedError<Closed>("@gc/core/Closed")("Closed", {
+  /** What the other end gave as its reason, such as the close code of a WebSocket. */
+  detail: Schema.optionalKey(Schema.String)
+}) {
   override get message(): string {
+    if (this.detail !== undefined) return `the connection was closed by the peer or a proxy, with ${this.detail}`
     return "the connection was closed by this node or the peer; check the logs of both for the reason"
   }
 }

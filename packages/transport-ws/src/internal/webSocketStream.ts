@@ -1,5 +1,6 @@
-import { FrameMalformed } from "@gc/core/Transport"
+import { Closed, FrameMalformed } from "@gc/core/Transport"
 import type { ByteStream } from "@gc/core/StreamTransport"
+import { quoted } from "@gc/core/unstable/Printable"
 import { EventEmitter } from "node:events"
 import type { Socket } from "node:net"
 import type { WebSocket } from "ws"
@@ -12,6 +13,23 @@ const toStreamError = (error: Error): Error =>
   "code" in error && typeof error.code === "string" && malformed.test(error.code)
     ? new FrameMalformed({ detail: `${error.message} (${error.code})` })
     : error
+
+/** Where `ws` keeps the content of a Close frame. Its `close` event only reports that once the socket has closed. */
+interface CloseFrame {
+  readonly _closeCode?: number
+  readonly _closeMessage?: Buffer
+}
+
+/** The codes of a normal end, of a Close frame without a code, and of a socket that ended without that frame. */
+const silentCodes: ReadonlySet<number> = new Set([1000, 1005, 1006])
+
+/** Describes the Close frame that has arrived, unless it says nothing. A reason has at most 123 bytes (RFC 6455 section 5.5). */
+const closeDetailOf = (ws: WebSocket): string | undefined => {
+  const { _closeCode: code, _closeMessage: reason } = ws as CloseFrame
+  if (code === undefined || silentCodes.has(code)) return undefined
+  const text = reason?.toString() ?? ""
+  return `the WebSocket close code ${code}${text === "" ? "" : ` and the reason ${quoted(text)}`}`
+}
 
 /**
  * The binary messages of a WebSocket as a byte stream. It ends at the Close frame of the peer. `ws` itself emits
@@ -110,6 +128,8 @@ export class WebSocketStream extends EventEmitter implements ByteStream {
 
   #end(): void {
     if (this.#ended) return
+    const detail = closeDetailOf(this.#ws)
+    if (detail !== undefined) return this.#fail(new Closed({ detail }))
     this.#ended = true
     this.emit("end")
   }

@@ -98,11 +98,11 @@ export const knockResult = (error: unknown): KnockResult => {
 }
 
 /**
- * Converts the error that broke an open connection into a `TransportReason`. You can pass either an error from Node.js
- * or a `FrameMalformed` from your transport.
+ * Converts the error that broke an open connection into a `TransportReason`. You can pass either an error from Node.js,
+ * or a `FrameMalformed` or `Closed` from your transport.
  */
 export const streamReason = (error: unknown): Transport.TransportReason => {
-  if (error instanceof Transport.FrameMalformed) return error
+  if (error instanceof Transport.FrameMalformed || error instanceof Transport.Closed) return error
   const code = systemCode(error)
   if (resetCodes.has(code) || unreachable.has(code)) return new Transport.Reset({ code })
   return otherReason(error, code)

@@ -89,6 +89,7 @@ export const unintelligible = (step: StepName, proof: LinkProof, error: unknown)
     if (found !== undefined) return broken(step, "no_gc_node", found)
   }
   if (reason?._tag !== "Closed" && reason?._tag !== "Reset") return brokenBy(step, "no_gc_node", error)
+  if (reason._tag === "Closed" && reason.detail !== undefined) return broken(step, "hung_up", reason.detail)
   // With TLS 1.3, the dialing node completes its handshake before the peer has verified its certificate.
   return broken(step, proof._tag === "Mtls" && step === "hello" ? "own_certificate_refused" : "hung_up")
 }
