@@ -10,8 +10,8 @@ describe("leaving", () => {
     const [dial] = node.take("Dial")
     node.outputs = []
     node.feed({ _tag: "Leave" })
-    for (const link of links)
-      expect(node.sent(link)).toEqual([{ _tag: "Leave", generation: node.state.self.generation }])
+    const goodbye = [{ _tag: "Peers" }, { _tag: "Leave", generation: node.state.self.generation }]
+    for (const link of links) expect(node.sent(link)).toMatchObject(goodbye)
     expect(node.take("Close").map(({ link }) => link)).toEqual(links)
     expect(node.take("CancelDial")).toEqual([{ _tag: "CancelDial", dial: dial!.dial }])
     node.lookup([{ address: "tcp://y:1" }])
