@@ -34,17 +34,20 @@ export class ClusterInsight {
   readonly #cluster: Service
   readonly #runner: Runner
   readonly #trying: Fiber.Fiber<void>
+  readonly #becomingReady: Fiber.Fiber<void>
 
   constructor(cluster: Service, runner: Runner, { openTelemetry, settle }: InsightOptions) {
     this.#cluster = cluster
     this.#runner = runner
     this.#trying = runner.fork(NodeReadiness.tryFirstPeers(cluster, settle))
     runner.own(this.#trying)
+    this.#becomingReady = runner.fork(NodeReadiness.becomeReady(cluster, this.firstPeersTried))
+    runner.own(this.#becomingReady)
     if (openTelemetry) runner.lifetime.onEnd(observe(openTelemetry, () => samplesOf(runner.context, cluster.self)))
   }
 
   get isReady(): boolean {
-    return NodeReadiness.isReady(this.#cluster, this.#trying)
+    return NodeReadiness.isReady(this.#cluster, this.#becomingReady)
   }
 
   /**

@@ -52,6 +52,35 @@ describe("a server with Readiness.around", () => {
     })
   )
 
+  const otherCookie = `hex:${"5a".repeat(32)}`
+
+  it.effect("isn't ready while its only peer refuses its cookie, but becomes ready with its first member", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      yield* world.start("a", { cookie: otherCookie })
+      const { cluster } = yield* world.start("b", { peers: ["a"] })
+      const { isReady } = yield* serve(Layer.provide(around(ServerLive), Layer.succeed(Cluster, cluster)))
+      yield* TestClock.adjust("2 minutes")
+      assert.isFalse(yield* isReady)
+      yield* world.start("c", { peers: ["b"] })
+      yield* until("ready", isReady, 1_000)
+    })
+  )
+
+  it.effect("stays ready when a newcomer with another cookie is listed", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      const { cluster } = yield* world.start("b", { peers: ["a"] })
+      const { isReady } = yield* serve(Layer.provide(around(ServerLive), Layer.succeed(Cluster, cluster)))
+      yield* until("ready", isReady)
+      yield* world.start("a", { cookie: otherCookie })
+      const isRefused = Effect.map(cluster.peers, ([peer]) => peer?.failure?.reason === "wrong_cookie")
+      yield* until("a refusal", isRefused)
+      yield* TestClock.adjust("1 second")
+      assert.isTrue(yield* isReady)
+    })
+  )
+
   it.effect("stays ready when a temporary node that it has started leaves", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()

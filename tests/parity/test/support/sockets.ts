@@ -107,7 +107,8 @@ export const memberCount: Code<number> = {
 /** Waits until the node has tried its peers, and returns how many members it has. */
 export const membersAfterDiscovery: Code<number> = {
   node: async (cluster) => {
-    await vi.waitUntil(() => cluster.isReady, 40_000)
+    const isRefused = () => cluster.peers().some(({ failure }) => failure?.reason === "wrong_cookie")
+    await vi.waitUntil(() => cluster.isReady || isRefused(), 40_000)
     return memberCount.node(cluster)
   },
   effect: Effect.andThen(

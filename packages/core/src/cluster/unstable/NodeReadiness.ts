@@ -3,4 +3,4 @@
  *
  * @since 0.2.0
  */
-export { isReady, tryFirstPeers } from "../internal/nodeReadiness.ts"
+export { becomeReady, isReady, tryFirstPeers } from "../internal/nodeReadiness.ts"
