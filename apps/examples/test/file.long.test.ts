@@ -51,11 +51,12 @@ describe.concurrent("a node with a configuration file", () => {
     })
   )
 
-  it.live("runs without a cluster if the file is missing, and reports all errors of an invalid file", () =>
+  it.live("fails if the file is missing, and reports all errors of an invalid file", () =>
     Effect.gen(function* () {
       const place = yield* folder
-      const alone = yield* run("file", [join(place, "none.json")], { GC_COOKIE: "" })
-      yield* alone.said("running without a cluster")
+      const missing = yield* run("file", [join(place, "none.json")], { GC_COOKIE: "" })
+      assert.strictEqual((yield* missing.ended).code, 1)
+      assert.include(missing.child.stdout, "none.json cannot be read (it does not exist)")
       writeFileSync(join(place, "wrong.json"), '{ "clutser": "files", "transport": { "tcp": { "port": 70000 } } }')
       const wrong = yield* run("file", [join(place, "wrong.json")])
       assert.strictEqual((yield* wrong.ended).code, 1)

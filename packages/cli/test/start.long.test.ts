@@ -141,6 +141,13 @@ describe("a configuration that cannot be started", () => {
     assert.include(misspelt.stderr, `${place.folder}/orders.json does not exist`)
   })
 
+  it.each(["start", "doctor"])("isn't printed by %s if it is given in place of its path", async (command) => {
+    const GC_CONFIG = JSON.stringify({ cluster: "orders", cookie: "correct horse battery staple" })
+    const { code, stderr, stdout } = await place.run([command], { GC_CONFIG })
+    assert.strictEqual(code, 4)
+    assert.notInclude(stdout + stderr, "horse")
+  })
+
   it("exits with 3 if it has invalid values, and lists them all", async () => {
     place.write("gc.json", {
       cluster: "",

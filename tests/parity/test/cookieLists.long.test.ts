@@ -104,10 +104,10 @@ describe.each(["node", "effect"] as const)("with the %s API", (api) => {
     ["has a misspelt first key", "cookieFile", last.replace("label", "lable")],
     ["is cut short", "cookieFile", last.slice(0, -9)],
     ["has a trailing comma", "home", last.replace("}]", "},]")]
-  ])("a list that %s causes one warning", async (_, place, text) => {
-    const { logs } = await startWith(api, { [place]: text })
-    expect(logs).toEqual([expect.stringContaining("passphrase")])
-    expect(logs.join()).not.toMatch(secrets)
+  ])("a list that %s stops the start, and isn't quoted", async (_, place, text) => {
+    const error = await startWith(api, { [place]: text }).catch((error) => error)
+    expect(error.message).toContain("looks like a list")
+    expect(inspect(error, { depth: 9 })).not.toMatch(secrets)
   })
 
   it.each([
@@ -226,7 +226,7 @@ describe("gcluster", () => {
       .split("\n")
       .map((line) => JSON.parse(line))
     expect(findings).toContainEqual(
-      expect.objectContaining({ status: "warning", detail: expect.stringContaining("passphrase") })
+      expect.objectContaining({ status: "failed", detail: expect.stringContaining("looks like a list") })
     )
   })
 })

@@ -5,6 +5,7 @@ import { Context, Effect, Layer, Option, Schema } from "effect"
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { inspect } from "node:util"
 import { afterEach, beforeEach, describe, expect, vi } from "vitest"
 import { simulate } from "./support/simulated.ts"
 import { type Api, type Code, differs, logged, same } from "./support/situations.ts"
@@ -113,14 +114,74 @@ describe("the environment", () => {
     meetsWithVariable(api, "GC_COOKIE_FILE", inHome("secret", cookie))
   )
 
-  same(
-    "a cookie that is a placeholder causes a warning",
-    [expect.stringMatching(/cookie is easy to guess.*placeholder/)],
-    async (api) => {
-      vi.stubEnv("GC_COOKIE", "${CLUSTER_COOKIE}")
-      return (await start(api, [], { options: {} })).logs
-    }
+  for (const [text, reason] of [
+    ["${CLUSTER_COOKIE}", "placeholder"],
+    ["@Microsoft.KeyVault(VaultName=shop;SecretName=cluster)", "reference to a secret"],
+    ["/run/secrets/cluster", "path of a file"]
+  ] as const) {
+    const inList = (): string => JSON.stringify([{ label: "k1", cookie: text }])
+    same(
+      `the cookie ${text} is an error in every place`,
+      Array(6).fill(expect.stringContaining(reason)),
+      async (api) => {
+        const startWith = (options: object) => start(api, [], { options }).catch(String)
+        const errors = [
+          await startWith({ cookie: text }),
+          await startWith({ cookie: JSON.parse(inList()) }),
+          await startWith({ cookieFile: inHome("secret", inList()) })
+        ]
+        inHome(".gc.cookie", text)
+        errors.push(await startWith({}))
+        for (const value of [text, inList()]) {
+          vi.stubEnv("GC_COOKIE", value)
+          errors.push(await startWith({}))
+        }
+        return errors
+      }
+    )
+  }
+
+  same("a placeholder in the cluster's name is an error", expect.stringMatching(/"cluster".*placeholder/), (api) =>
+    start(api, [], { options: { cookie, cluster: "shop-$(PREVIEW)" } }).catch(String)
   )
+
+  same("a secret in place of a path isn't printed", [], async (api) => {
+    const secret = "vK3mQ8xT2pLr9WzB5nHc7JdY"
+    const launchFrom = (path: string) => launch(api, { node: [path], effect: Cluster.layerFile(path, plugins) })
+    const attempts = [
+      () => launchFrom(secret),
+      () => launchFrom(JSON.stringify({ cluster: "parity", cookie: secret })),
+      () => start(api, [], { options: { cookieFile: `/${secret}` } }),
+      () => start(api, [], { options: { cookieFile: [{ label: "k1", cookie: secret }] as never } }),
+      () => (vi.stubEnv("GC_COOKIE_FILE", secret), start(api, [], { options: {} }))
+    ]
+    const outcomes: Array<string> = []
+    for (const attempt of attempts) {
+      outcomes.push(
+        await attempt().then(
+          () => `started with ${secret}`,
+          (error) => `${error} ${inspect(error, { depth: 9 })}`
+        )
+      )
+    }
+    return outcomes.filter((outcome) => outcome.includes(secret))
+  })
+
+  same("a missing file is an error if no variable is set", expect.stringMatching(/gc\.json.*does not exist/), (api) => {
+    const path = join(home, "gc.json")
+    return launch(api, { node: [path], effect: Cluster.layerFile(path, plugins) }).catch(String)
+  })
+
+  same("a node whose only peer refuses its cookie isn't ready until it has a member", [false, true], async (api) => {
+    const app = await start(api, [await start(api, [], { options: { cookie: `hex:${"0b".repeat(32)}` } })])
+    const isReady = await app.on(healthCheck)
+    // The health check waits for discovery too, so the second wait ends after it.
+    await app.on(membersAfterDiscovery)
+    await app.on(membersAfterDiscovery)
+    const before = isReady()
+    await start(api, [app])
+    return [before, await vi.waitUntil(isReady, 40_000)]
+  })
 
   same("an invalid GC_COOKIE is an error", expect.stringContaining('"GC_COOKIE"'), (api) => {
     vi.stubEnv("GC_COOKIE", "too short")

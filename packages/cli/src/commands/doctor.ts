@@ -51,7 +51,7 @@ export const doctor = Command.make("doctor", { config, for: listenFor, json }).p
       const read = yield* Effect.result(requireConfiguration(given.config))
       if (Result.isFailure(read)) {
         const { kind, message } = read.failure
-        const { path } = placeOf(given.config)
+        const { shown: path } = placeOf(given.config)
         // Most messages begin with the file, which the finding names already.
         const named = [`${path}: `, `${path} `].find((start) => message.startsWith(start)) ?? ""
         const finding = failed("configuration", path, reasons[kind] ?? "configuration_wrong")

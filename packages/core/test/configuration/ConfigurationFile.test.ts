@@ -285,8 +285,6 @@ describe("the cookieFile of a configuration", () => {
       assert.deepStrictEqual((yield* readSome(text, { mode: 0o600 })).warnings, [])
       const env = { GC_COOKIE: "another one of many words" }
       assert.deepStrictEqual((yield* readSome(text, { mode: 0o644, env })).warnings, [])
-      const placeholder = yield* readSome(text.replace(minimal.cookie, "${CLUSTER_COOKIE}"), { mode: 0o600 })
-      assert.match(placeholder.warnings.join(), /^the cookie is easy to guess/)
     })
   )
 })

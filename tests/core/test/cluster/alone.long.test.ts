@@ -38,19 +38,18 @@ describe("a program without a configuration", () => {
   it.effect("starts no cluster, and logs one warning", () =>
     Effect.gen(function* () {
       const home = yield* emptyHome
-      const starts: ReadonlyArray<readonly [string | undefined, string]> = [
-        [undefined, "gc.json does not exist and no GC_* variables are set"],
+      const starts: ReadonlyArray<readonly [string, string]> = [
         ["", "gc.json is empty and no GC_* variables are set"],
         ["// later", "gc.json is empty and no GC_* variables are set"],
         ["{}", "gc.json contains no settings and no GC_* variables are set"]
       ]
       for (const [content, reason] of starts) {
         const machine = yield* makeMachine()
-        const path = content === undefined ? join(machine.folder, "gc.json") : machine.write("gc.json", content)
+        const path = machine.write("gc.json", content)
         const { cluster, stop } = yield* machine.boot(Cluster.layerFile(path, machine.plugins))
         assert.deepStrictEqual(machine.lines, [`Warn running without a cluster, because ${machine.folder}/${reason}`])
         assert.deepStrictEqual([machine.modes, machine.happened, machine.lookups()], [[], [], 0])
-        assert.deepStrictEqual(readdirSync(machine.folder), content === undefined ? [] : ["gc.json"])
+        assert.deepStrictEqual(readdirSync(machine.folder), ["gc.json"])
         assert.strictEqual(cluster.self.name, "nonode@nohost")
         assert.deepStrictEqual(cluster.self.addresses, [])
         yield* stop
@@ -72,11 +71,11 @@ describe("a program without a configuration", () => {
   it.effect("is told that only gcluster reads GC_CONFIG, unless it has passed a path", () =>
     Effect.gen(function* () {
       const machine = yield* makeMachine()
-      const GC_CONFIG = join(machine.folder, "gc.json")
+      const GC_CONFIG = machine.write("gc.json", "")
       yield* machine.boot(Cluster.layerEnvironment(machine.plugins), { GC_CONFIG })
       yield* machine.boot(Cluster.layerFile(GC_CONFIG, machine.plugins), { GC_CONFIG })
       assert.include(machine.lines[0], "only gcluster reads GC_CONFIG")
-      assert.match(machine.lines[1], /gc\.json does not exist and no known GC_\* variables are set$/)
+      assert.match(machine.lines[1], /gc\.json is empty and no known GC_\* variables are set$/)
     })
   )
 

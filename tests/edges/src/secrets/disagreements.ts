@@ -38,7 +38,7 @@ const inLayers = (): ReadonlyArray<Row> => {
     ["certificates in psk mode over WebSocket", "warns", ws, { "cluster.security": undefined }],
     ["a plain transport in an mtls cluster", "warns", tcp, { "transport.security": "plain" }],
     ["a plain transport without any secret", "refuses everyone", tcp, { transport: { ...local, security: "plain" } }],
-    ["a promise that has become the cookie's text", "warns", psk, { "cluster.cookie": "[object Promise]" }]
+    ["a promise that has become the cookie's text", "fails", psk, { "cluster.cookie": "[object Promise]" }]
   ]
 }
 
@@ -78,8 +78,12 @@ const inConfiguration = (reader: Reader): ReadonlyArray<Row> => {
     ["a whole entry in a variable, without the host", "warns", file, { "env.GC_TRANSPORT_TCP": "{}" }],
     ["a whole entry in a variable, without mtls", "warns", mtls, { ...inEntry, ...onlyHost }],
     ["the cookie as cookieFile", "fails", file, { "configuration.cookieFile": cookie }],
+    ["a reference to a vault as GC_COOKIE", "fails", psk, { "env.GC_COOKIE": "op://shop/cluster/cookie" }],
+    ["a password as GC_COOKIE_FILE", "fails", psk, { "env.GC_COOKIE_FILE": password }],
+    ["a password as keyFile", "fails", mtls, { "env.GC_TRANSPORT_TCP_TLS_KEY_FILE": password }],
     ["the private key as keyFile", "fails", mtls, { "env.GC_TRANSPORT_TCP_TLS_KEY_FILE": key }],
     ["the private key as PGSSLKEY", "fails", postgres, { ...withTls, "env.PGSSLKEY": key }],
+    ["a password as PGSSLKEY", "fails", postgres, { ...withTls, "env.PGSSLKEY": password }],
     ["a password beside PGPASSWORD", "works", postgres, { "env.PGPASSWORD": `${password}2` }]
   ]
 }

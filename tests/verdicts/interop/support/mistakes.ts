@@ -129,6 +129,16 @@ const particular: Readonly<Record<Discovery, ReadonlyArray<Row>>> = {
     ["a misspelled host", warns(unknownHost), options(({ port }) => ({ nodes: [`wbe.invalid:${port}`] }))],
     ["a wrong protocol", warns(/none of this node's transports/), options(() => ({ protocol: "http" }))],
     ["an invalid entry", { refused: /nodes/ }, options(() => ({ nodes: ["web-1:43700000"] }))],
+    [
+      "a reference to a vault as the cookie",
+      { refused: /reference to a secret/ },
+      everywhere(() => ({ settings: { cookie: "op://shop/cluster/cookie" } }))
+    ],
+    [
+      "a placeholder in the cluster name",
+      { refused: /placeholder/ },
+      everywhere(() => ({ settings: { cluster: "shop-$(PREVIEW)" } }))
+    ],
     ["an empty list", "cannotKnow", options(() => ({ nodes: [] }))],
     [
       "only the node's own address",

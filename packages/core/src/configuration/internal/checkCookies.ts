@@ -4,14 +4,11 @@
  */
 import * as Result from "effect/Result"
 import { cookiesIn, defaultCookieFile, type Labelled, readCookies } from "../../cluster/internal/options/cookies.ts"
-import {
-  aCookie,
-  type CookieOfText,
-  isAboutMistake,
-  parseCookieFile
-} from "../../cluster/internal/options/cookieText.ts"
+import { aCookie, parseCookieFile } from "../../cluster/internal/options/cookieText.ts"
 import { howToConvert, trimText } from "../../options/internal/freeText.ts"
 import { absolute, readBounded, readSecret } from "../../os/internal/files.ts"
+import { shownPath } from "../../os/internal/pathOrSecret.ts"
+import type { Cookie } from "../../protocol/handshake/keys.ts"
 import type { SecurityMode } from "../../transport/Transport.ts"
 import type { Source, Tree } from "./fileSource.ts"
 import type { Findings } from "./problems.ts"
@@ -25,7 +22,7 @@ type Cookies = ReadonlyArray<Labelled>
 const inOption = (tree: Tree): Cookies => Result.getOrElse(readCookies(tree["cookie"]), () => [])
 
 /** Reads the text of a cookie file. `setting` describes the value of `cookieFile`, for the error. */
-const inText = (text: CookieOfText, setting: string, { locate, problems }: Findings): Cookies =>
+const inText = (text: Cookie, setting: string, { locate, problems }: Findings): Cookies =>
   Result.getOrElse(cookiesIn(text), ({ expected }) => {
     const value = `${setting}, which contains an invalid list of cookies`
     problems.push({ key: locate(["cookieFile"]), value, expected })
@@ -38,8 +35,9 @@ const inNamedFile = (given: unknown, source: Source, findings: Findings): Cookie
   const key = locate(["cookieFile"])
   const path = absolute(trimText(given), source.directory)
   const file = readBounded(path)
-  if (file._tag === "Missing") problems.push(unreadable(key, path, "it does not exist"))
-  if (file._tag === "Failed") problems.push(unreadable(key, path, file.detail))
+  const shown = shownPath(trimText(given), source.directory)
+  if (file._tag === "Missing") problems.push(unreadable(key, shown, "it does not exist"))
+  if (file._tag === "Failed") problems.push(unreadable(key, shown, file.detail))
   if (file._tag !== "Read") return []
   if (file.isExposed) problems.push(exposed(key, path, file.mode))
   const text = parseCookieFile(file.bytes)
@@ -47,7 +45,7 @@ const inNamedFile = (given: unknown, source: Source, findings: Findings): Cookie
   if (text === undefined) {
     problems.push(unreadable(key, path, howToConvert(path)))
   } else {
-    const expected = `a file that contains ${aCookie}`
+    const expected = `a file that contains ${aCookie} (${text.reason})`
     problems.push({ key, value: `${JSON.stringify(path)}, which does not contain a valid cookie`, expected })
   }
   return []
@@ -87,7 +85,5 @@ const overrideWarnings = ({ name, tree }: Source, used: Cookies, variable: strin
 }
 
 /** Returns the warnings about the cookies in use. `variable` is the environment variable that supplied them, if one did. */
-export const cookieWarnings = (source: Source, used: Cookies, variable: string | undefined): ReadonlyArray<string> => [
-  ...(variable === undefined ? exposureWarnings(source) : overrideWarnings(source, used, variable)),
-  ...new Set(used.flatMap(({ warning }) => warning ?? []).filter(isAboutMistake))
-]
+export const cookieWarnings = (source: Source, used: Cookies, variable: string | undefined): ReadonlyArray<string> =>
+  variable === undefined ? exposureWarnings(source) : overrideWarnings(source, used, variable)

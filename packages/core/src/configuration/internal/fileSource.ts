@@ -8,6 +8,7 @@ import {
   ValuesInvalid
 } from "../../errors/ConfigurationError.ts"
 import { absolute, directoryOf, readBounded } from "../../os/internal/files.ts"
+import { shownPath } from "../../os/internal/pathOrSecret.ts"
 import { decodeText, trimText } from "../../options/internal/freeText.ts"
 import { wrapped } from "../../options/internal/optionKeys.ts"
 import { type Environment, type Variable, scalarOf } from "./environment.ts"
@@ -40,6 +41,8 @@ export interface Source {
    * counts as a configuration even if it is empty.
    */
   readonly whyEmpty: string | undefined
+  /** The path of the file as a message may show it, if that file doesn't exist. */
+  readonly missingFile?: string
 }
 
 const emptyTree: Tree = Object.create(null)
@@ -55,10 +58,11 @@ const theEnvironment: Source = {
   whyEmpty: "no configuration file was specified"
 }
 
-/** A missing file isn't an error, because some apps only have theirs in development. It may have restricted access, though. */
+/** Variables can take the place of a missing file, because some apps only have theirs in development. It may have restricted access, though. */
 const missingFile = (path: string): Source => ({
   ...theEnvironment,
   whyEmpty: `${path} does not exist`,
+  missingFile: path,
   warnings: [
     `${path} does not exist, so this node only uses environment variables and defaults; add the file, or if your app doesn't need one, call join() without a path or use Cluster.layerEnvironment`
   ]
@@ -126,13 +130,16 @@ export const readSource = (given: Input): Effect.Effect<Source, ConfigurationErr
     if (given === undefined) return Effect.succeed(theEnvironment)
     if (typeof given !== "string") return sourceOfObject(given)
     const path = absolute(trimText(given))
+    const shown = shownPath(trimText(given))
     const fail = (detail: string, remedy: string) =>
-      Effect.fail(new ConfigurationError({ reason: new FileUnreadable({ path, detail, remedy }) }))
+      Effect.fail(new ConfigurationError({ reason: new FileUnreadable({ path: shown, detail, remedy }) }))
     const malformed = (line: number, column: number, detail: string) =>
       Effect.fail(new ConfigurationError({ reason: new FileMalformed({ path, line, column, detail }) }))
     const from = { ...theEnvironment, name: path, directory: directoryOf(path) }
     const file = readBounded(path)
-    if (file._tag === "Missing") return Effect.succeed(missingFile(path))
+    if (file._tag !== "Read" && trimText(given).startsWith("{"))
+      return fail("it is JSON instead of a path", "save the text in a file, or parse it and pass the object")
+    if (file._tag === "Missing") return Effect.succeed(missingFile(shown))
     if (file._tag === "Failed")
       return fail(file.detail, "use a file of at most 1 MiB that this process is allowed to read")
     const text = decodeText(file.bytes)

@@ -4,6 +4,7 @@ import type { ConfigurationError, Problem } from "../../errors/ConfigurationErro
 import type { Files } from "../../plugin/Plugin.ts"
 import { readOptionFile } from "../../os/internal/backgroundReads.ts"
 import { absolute } from "../../os/internal/files.ts"
+import { shownPath } from "../../os/internal/pathOrSecret.ts"
 import { valuesInvalid } from "./problems.ts"
 import { shellPath } from "../../options/internal/shellPath.ts"
 
@@ -34,9 +35,9 @@ export const makeFiles = (source: string, directory: string | undefined): Files 
       const file = yield* readOptionFile(path)
       switch (file._tag) {
         case "Missing":
-          return yield* refuse(unreadable(key, path, "it does not exist"))
+          return yield* refuse(unreadable(key, shownPath(given, directory), "it does not exist"))
         case "Failed":
-          return yield* refuse(unreadable(key, path, file.detail))
+          return yield* refuse(unreadable(key, shownPath(given, directory), file.detail))
         case "Read":
           return secret && file.isExposed ? yield* refuse(exposed(key, path, file.mode)) : file.bytes
       }

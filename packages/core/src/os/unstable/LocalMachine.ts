@@ -4,3 +4,4 @@
  * @since 0.5.0
  */
 export * from "../internal/localMachine.ts"
+export { shownPath } from "../internal/pathOrSecret.ts"

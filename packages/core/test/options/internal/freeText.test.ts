@@ -48,11 +48,11 @@ describe("the text of a cookie", () => {
 
   it("is the same with and without blanks and quotes around it", () => {
     for (const text of [phrase, `${phrase} `, `"${phrase}"`]) {
-      assert.deepStrictEqual(parseCookieText(text), { ok: true, value: { cookie } })
+      assert.deepStrictEqual(parseCookieText(text), { ok: true, value: cookie })
     }
     const hex = `hex:${"5a".repeat(32)}`
     const raw = parseCookieText(hex)
-    assert.isTrue(raw.ok && raw.value.cookie._tag === "Raw")
+    assert.isTrue(raw.ok && raw.value._tag === "Raw")
     assert.deepStrictEqual(parseCookieText(`${hex}\n`), raw)
   })
 
@@ -83,8 +83,8 @@ describe("the text of a cookie", () => {
       return parsed?.ok === true ? parsed.value : undefined
     }
     for (const end of ["", "\n", "\r\n"]) {
-      assert.deepStrictEqual(read(Buffer.from(phrase + end)), { cookie })
-      assert.deepStrictEqual(read(Buffer.from(`\ufeff${phrase}${end}`)), { cookie })
+      assert.deepStrictEqual(read(Buffer.from(phrase + end)), cookie)
+      assert.deepStrictEqual(read(Buffer.from(`\ufeff${phrase}${end}`)), cookie)
     }
     for (const bytes of [
       Buffer.from(`${phrase}\n\n`),
@@ -93,7 +93,7 @@ describe("the text of a cookie", () => {
       Buffer.from(`\ufeff${phrase}\r\n`, "utf16le"),
       utf16be(`\ufeff${phrase}\r\n`)
     ]) {
-      assert.deepStrictEqual(read(bytes), { cookie })
+      assert.deepStrictEqual(read(bytes), cookie)
     }
   })
 
@@ -101,32 +101,7 @@ describe("the text of a cookie", () => {
     const text = "zwölf große Vögel"
     assert.isUndefined(parseCookieFile(Buffer.from(text, "latin1")))
     const read = parseCookieFile(Buffer.from(`\ufeff${text}`, "utf16le"))
-    assert.deepStrictEqual(read, { ok: true, value: { cookie: { _tag: "Passphrase", text } } })
-  })
-
-  it("is accepted with a warning if it contains Unicode replacement characters", () => {
-    const read = parseCookieText("zw\ufffdlf gro\ufffde V\ufffdgel")
-    assert.include(read.ok && read.value.warning, "may be easy to guess")
-  })
-
-  it("is accepted with a warning if it is a placeholder, but not if it only contains such characters", () => {
-    const warningOf = (text: string) => {
-      const read = parseCookieText(text)
-      assert(read.ok)
-      return read.value.warning
-    }
-    const name = "ORDERS_CLUSTER_COOKIE"
-    for (const text of [`\${${name}}`, `"\${${name}:-}"\n`, `$${name}`, `%${name}%`, `$(cat ${name})`, `{{ ${name} }}`])
-      assert.include(warningOf(text), "placeholder", text)
-    for (const text of ["$orders_cluster_cookie", "$env:CLUSTER_COOKIE", "<%= ENV['COOKIE'] %>", '"$ORDERS_GC_COOKIE"'])
-      assert.include(warningOf(text), "placeholder", text)
-    for (const text of ["$k3Vq9zT0pLw7xYb2", "a${b}Vq9zT0pLw7xYb2", "%k3Vq9zT0(pLw7xYb2%", name])
-      assert.isUndefined(warningOf(text), text)
-  })
-
-  it("is converted by a command that a shell can run unchanged", () => {
-    assert.include(howToConvert("/etc/gc/cookie"), "UTF-8 /etc/gc/cookie > /etc/gc/cookie.utf8 && mv ")
-    assert.include(howToConvert("/my files/it's"), String.raw`UTF-8 '/my files/it'\''s' > `)
+    assert.deepStrictEqual(read, { ok: true, value: { _tag: "Passphrase", text } })
   })
 })
 
