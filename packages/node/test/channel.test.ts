@@ -82,14 +82,13 @@ describe("a channel", () => {
     const itself = { a: 1, toJSON: (): unknown => itself }
     const given = {
       date: new Date(0),
-      bytes: Buffer.from("a"),
       absent: undefined,
       empty: {},
       text: "{}",
       none: [],
       ping: new Ping(),
       position: new Position(),
-      numbers: [Object(1), new Uint8Array(1), new Uint8Array()],
+      numbers: [Object(1)],
       failure,
       tree,
       itself

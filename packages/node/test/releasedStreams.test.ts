@@ -87,9 +87,17 @@ describe("the stream that a handler returns", () => {
 describe("call()", () => {
   const rows = [{ id: 1 }]
   const iterable = { [Symbol.asyncIterator]: () => Readable.from(rows)[Symbol.asyncIterator]() }
+  class Page {
+    async next(): Promise<null> {
+      return null
+    }
+    [Symbol.asyncIterator](): AsyncIterator<unknown> {
+      return iterable[Symbol.asyncIterator]()
+    }
+  }
 
   it.each<[string, object]>([
-    ["a method named next", { ...iterable, rows, next: async (): Promise<null> => null }],
+    ["a method named next", Object.assign(new Page(), { rows })],
     ["a cursor named next", { ...iterable, rows, next: "c2" }],
     ["a field named pipe", { ...iterable, rows, pipe: "sales" }],
     ["toJSON", { ...iterable, next: async (): Promise<null> => null, toJSON: () => ({ rows }) }]

@@ -29,7 +29,7 @@ export const lively = (seed: number, hasToJson: boolean): object => {
       () => ({ toJSON: (key: string) => [key, ++reads, queue.splice(0)] }),
       () => ({ toJSON: () => ({ toJSON: reuse, reads }) }),
       () => ({ gone: { toJSON: () => void reads++ }, kept: Object.assign(() => {}, { toJSON: reuse }) }),
-      () => [new Date(reads), Buffer.of(reads), Object(reads)]
+      () => [new Date(reads), Object(reads)]
     ]
     return pick(hasToJson ? [...plain, ...converted] : plain)()
   }

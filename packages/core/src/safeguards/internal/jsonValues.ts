@@ -1,8 +1,10 @@
 import * as Cause from "effect/Cause"
 import * as Exit from "effect/Exit"
 import * as Schema from "effect/Schema"
-import { copyOf, jsonWithin, muteStreams, type Oversize } from "./foreign.ts"
+import { copyOf, muteStreams, type Oversize } from "./foreign.ts"
+import { jsonWithin } from "./jsonLoss.ts"
 import { tooDeep } from "./nesting.ts"
+import { jsonCodecOf } from "./openTypes.ts"
 
 /** Stands for a value that does not match the schema of this node. */
 export class Mismatch {
@@ -32,7 +34,7 @@ const attempt = <A>(run: () => Exit.Exit<A, unknown>): A | Mismatch => {
 }
 
 export const jsonValues = <A, I>(schema: Schema.Codec<A, I>): JsonValues<A> => {
-  const codec = Schema.toCodecJson(schema)
+  const codec = jsonCodecOf(schema)
   const toJson = Schema.encodeUnknownExit(codec)
   const fromParsed = Schema.decodeUnknownExit(codec)
   return {

@@ -1,6 +1,6 @@
 /** Converts the values of an RPC from and to the JSON of procedures. */
 import { errorMessage } from "@gc/core/unstable/LocalMachine"
-import { jsonWithin, Oversize } from "@gc/core/unstable/Foreign"
+import { jsonCodecOf, jsonWithin, Oversize } from "@gc/core/unstable/Foreign"
 import { tooDeep } from "@gc/core/unstable/Nesting"
 import { maxReason } from "@gc/core/unstable/ProcedureFormat"
 import * as Cause from "effect/Cause"
@@ -33,7 +33,7 @@ export interface Codecs {
 }
 
 const codecOf = (schema: Schema.Top, options?: SchemaAST.ParseOptions): Codec => {
-  const json = () => Schema.toCodecJson(schema as Schema.Codec<unknown, unknown>)
+  const json = () => jsonCodecOf(schema as Schema.Codec<unknown, unknown>)
   let encode: Codec["encode"] | undefined
   let decode: Codec["decode"] | undefined
   // An empty payload stands for `undefined`, whose JSON form in Effect is `null`.

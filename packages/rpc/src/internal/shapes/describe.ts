@@ -12,7 +12,7 @@
  * - A shape can't describe the function of a `Schema.makeFilter`. If a struct has several index signatures, and you edit a filter
  *   that selects their keys, a key that moves to another signature can get a wrong value.
  * - Two kinds of value change even between equal schemas. Half of a surrogate pair in a string becomes U+FFFD, and `Schema.Unknown`
- *   or `Schema.Any` delivers what `JSON.stringify` writes, such as `null` for `NaN`. In a union, these two can also take the values
+ *   or `Schema.Any` delivers the result of a `toJSON`, such as a string for a `Date`. In a union, these two can also take the values
  *   of later members, as `../unions.ts` explains.
  *
  * Two rare schemas cause an error after a change that is otherwise safe. One is a `TupleWithRest` whose first and repeated elements
