@@ -1,7 +1,6 @@
 import type { Served } from "@gc/core/unstable/Calls"
 import { attempt, copyOf, peek, releaseStreams } from "@gc/core/unstable/Foreign"
 import { Parts } from "@gc/core/unstable/ProcedureFormat"
-import { jsonOf } from "../codecs.ts"
 
 /**
  * A uniform reader for the stream or iterable that a handler has returned. `close` ends it even
@@ -44,13 +43,14 @@ export const discardItems = (items: AsyncIterable<unknown>): void => attempt(() 
 
 /**
  * Sends the items of a handler, and settles once the caller has confirmed the last part, so that items arrive before an error. An item that
- * JSON can't represent ends the call as `unsendable`.
+ * `encode` refuses ends the call as `unsendable`.
  */
 export const sendItems = async (
   call: Served,
   items: AsyncIterable<unknown>,
   signal: AbortSignal,
-  maxMessageSize: number
+  maxMessageSize: number,
+  encode: (item: unknown) => string | Promise<string>
 ): Promise<void> => {
   const parts = new Parts(call, maxMessageSize)
   const confirmation = () => new Promise<void>((resolve) => parts.awaitConfirmation(resolve))
@@ -78,13 +78,15 @@ export const sendItems = async (
       if (done === true || !call.isOpen) break
       let json: string
       try {
-        json = jsonOf(value, maxMessageSize)
+        const encoded = encode(value)
+        json = typeof encoded === "string" ? encoded : await encoded
       } catch (error) {
         releaseStreams(value)
         await drain()
         call.stop("unsendable", copyOf(error).message)
         break
       }
+      if (!call.isOpen) break
       if (!parts.fits(json)) await confirmation()
       parts.add(json)
       if (parts.isFull) await confirmation()
