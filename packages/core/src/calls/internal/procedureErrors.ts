@@ -7,6 +7,9 @@ export const maxErrors = 8
 /** The maximum number of characters in one stack, and in the JSON of all fields of one error. */
 export const maxText = 4_096
 
+/** The message for a thrown object that has none. Its fields must stay out of the message, which frameworks show to browsers. */
+export const noMessage = "the handler threw an object without a message"
+
 /** The maximum number of issues that the error about an input lists. */
 const maxIssues = 20
 

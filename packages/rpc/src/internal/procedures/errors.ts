@@ -5,13 +5,14 @@
  * travels with its tag in both places, and with its encoded form as `fields`. A defect has the field `defect`, so that a
  * caller doesn't mistake an error that a handler has passed to `Effect.orDie` for the declared error of that name.
  */
-import { clip, jsonWithin, peek, textOf } from "@gc/core/unstable/Foreign"
+import { clip, isError, jsonWithin, peek, textOf } from "@gc/core/unstable/Foreign"
 import {
   callFrame,
   decodeError,
   inputInvalid,
   maxReason,
   maxText,
+  noMessage,
   type Origin
 } from "@gc/core/unstable/ProcedureFormat"
 import * as Cause from "effect/Cause"
@@ -26,7 +27,7 @@ import { type Codec, type Codecs, reasonOf, write } from "./codecs.ts"
 export interface WireError {
   readonly message: string
   readonly name?: string | undefined
-  readonly code?: string | undefined
+  readonly code?: string | number | undefined
   readonly stack?: string | undefined
   readonly fields: object
   readonly cause?: WireError | undefined
@@ -43,7 +44,16 @@ const describeDeclared = (error: unknown, json: unknown): WireError => {
   return { name: tag, code: tag, message: text, fields }
 }
 
+/** Describes a thrown object that isn't an error. Effect would put all its fields into the message if it has none. */
+const describeObject = (thrown: object): WireError => {
+  const textAt = (key: string) => [peek(thrown, key)].find(Predicate.isString)?.slice(0, maxText)
+  const code = textAt("code") ?? [peek(thrown, "code")].find(Predicate.isNumber)
+  return { name: textAt("name"), code, message: textAt("message") ?? noMessage, fields: { defect: true } }
+}
+
 const describeDefect = (cause: Cause.Cause<unknown>): WireError => {
+  const thrown = Cause.hasDies(cause) ? Cause.squash(cause) : undefined
+  if (Predicate.isObjectOrArray(thrown) && !isError(thrown)) return describeObject(thrown)
   const error = Cause.hasDies(cause) ? Cause.prettyErrors(cause)[0] : undefined
   const message = error?.message ?? "the handler was interrupted"
   return { name: error?.name, message, stack: error?.stack?.slice(0, maxText), fields: { defect: true } }
