@@ -46,7 +46,8 @@ describe("a call that gets no answer", () => {
     const net = await simulate(["a", "b"])
     net.nodes.b.serve("hang", hang)
     await net.advance("1 second")
-    expect(await timed(net, net.nodes.a.call(name, null, { node }))).toMatchObject({ reason: { code }, seconds })
+    const options = node === undefined ? {} : { node }
+    expect(await timed(net, net.nodes.a.call(name, null, options))).toMatchObject({ reason: { code }, seconds })
   })
 })
 
@@ -80,16 +81,16 @@ it("calls with the same key go to the same node, even if they call different pro
 describe("the answer of a handler", () => {
   it("travels as JSON, also to a caller on the same node", async () => {
     const { a, b } = (await simulate(["a", "b"])).nodes
-    b.serve("values", () => [new Date(0), Uint8Array.of(7)])
-    for (const node of [a, b]) expect(await node.call("values")).toStrictEqual(["1970-01-01T00:00:00.000Z", { 0: 7 }])
+    b.serve("values", () => [new Date(0), undefined])
+    for (const node of [a, b]) expect(await node.call("values")).toStrictEqual(["1970-01-01T00:00:00.000Z", null])
   })
 
-  it("is sent with extra fields, which only a caller with the output schema strips", async () => {
+  it("has only the fields of the output schema, whether or not its caller uses that schema", async () => {
     const { a, b } = (await simulate(["a", "b"])).nodes
     const User = procedure("user", { input: z.void(), output: z.object({ name: z.string() }) })
     const user = { name: "ada", hash: "secret" }
     b.serve(User, () => user)
-    expect([await a.call(User, undefined), await a.call("user")]).toEqual([{ name: "ada" }, user])
+    expect([await a.call(User, undefined), await a.call("user")]).toEqual([{ name: "ada" }, { name: "ada" }])
   })
 
   it("is not logged on the server if it is an error", async () => {

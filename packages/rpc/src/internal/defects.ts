@@ -1,4 +1,5 @@
-import { muteStreams } from "@gc/core/unstable/Foreign"
+import { EncodeFailed } from "@gc/core/ChannelError"
+import { JsonLoss, muteStreams, peek } from "@gc/core/unstable/Foreign"
 import { logCause, tamed } from "@gc/core/unstable/LogLines"
 import { tooDeep } from "@gc/core/unstable/Nesting"
 import * as Cause from "effect/Cause"
@@ -42,3 +43,17 @@ export const withTameDefects = (exit: Exit.Exit<unknown, unknown>, limit: number
   muteStreams(exit.cause.reasons)
   return Cause.hasDies(exit.cause) ? Exit.failCause(tamed(exit.cause, limit)) : exit
 }
+
+/** Returns `EncodeFailed` for the error about a request that is too deep or that JSON would change, and any other error as it is. */
+export const explained = (error: unknown): unknown => {
+  // The constructor of a schema wraps the overflow of the stack.
+  const cause = peek(error, "cause")
+  const detail = JsonLoss.is(error) ? error.message : tooDeep(Cause.isCause(cause) ? Cause.squash(cause) : error)
+  return detail === undefined ? error : new EncodeFailed({ detail })
+}
+
+/** Turns the failure to encode a request into a defect, as `effect/rpc` does. */
+export const orDieExplained = <A, E>(encoding: Effect.Effect<A, E>): Effect.Effect<A> =>
+  Effect.catchCause(encoding, (cause) =>
+    Cause.hasInterruptsOnly(cause) ? Effect.interrupt : Effect.die(explained(Cause.squash(cause)))
+  )

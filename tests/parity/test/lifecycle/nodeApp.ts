@@ -110,9 +110,10 @@ export const appOf = (cluster: Cluster, leave: App["leave"]): App => ({
   },
   call: (name, node, request, onItem) =>
     calling(async (signal) => {
-      if (onItem === undefined) return cluster.call(name, request, { node, signal }).catch(asThrown)
+      const options = node === undefined ? { signal } : { node, signal }
+      if (onItem === undefined) return cluster.call(name, request, options).catch(asThrown)
       try {
-        for await (const item of cluster.stream<number>(name, request, { node, signal })) onItem(item)
+        for await (const item of cluster.stream<number>(name, request, options)) onItem(item)
       } catch (error) {
         asThrown(error)
       }
