@@ -15,6 +15,12 @@ interface Sample {
 /** The maximum number of served names that an error message lists as examples. */
 export const maxSamples = 3
 
+const kindsOfCalls = [ownKeys.procedure, ownKeys.group, ownKeys.nameList]
+
+/** Whether a member serves anything. Only then can we be sure that it reads the frames of calls, and doesn't warn of them. */
+export const hasCalls = ({ metadata }: MemberView): boolean =>
+  kindsOfCalls.some((kind) => keysOfKind(metadata, kind).length > 0)
+
 /**
  * Tracks the live members and the names that each serves. A member publishes those as metadata keys, or in a separate
  * list if they don't all fit into its metadata.
@@ -60,10 +66,7 @@ export class Members {
 
   /** Returns the members that are known to read the replies to calls, because they serve a name themselves. */
   get withCalls(): ReadonlyArray<MemberView> {
-    const kinds = [ownKeys.procedure, ownKeys.group, ownKeys.nameList]
-    return [...this.#members.values()].filter(({ metadata }) =>
-      kinds.some((kind) => keysOfKind(metadata, kind).length > 0)
-    )
+    return [...this.#members.values()].filter(hasCalls)
   }
 
   /** Returns the members that serve a name, sorted. */
