@@ -17,7 +17,9 @@ const rare = [
 ]
 
 /** Seeds of `generateWorkflows`, each of which fails without one of the corrections to workflows. */
-const telling = [61, 67, 70, 98, 161, 1_003, 1_015, 1_034, 1_112, 1_264, 1_798_855_700, 1_798_855_799, 1_798_855_848]
+const telling = [
+  61, 67, 70, 98, 161, 278, 996, 1_003, 1_015, 1_034, 1_112, 1_264, 1_798_855_700, 1_798_855_799, 1_798_855_848
+]
 
 describe("calls to entities and workflows keep their promise", () => {
   const excused: Record<string, number> = {}
