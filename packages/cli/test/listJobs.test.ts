@@ -1,7 +1,7 @@
 import type { ScheduleStatus } from "@gc/core/Observer"
 import { assert, describe, it } from "vitest"
 import { stripVTControlCharacters } from "node:util"
-import { listJobs } from "../src/internal/listings.ts"
+import { listJobs, withPauses } from "../src/internal/listings.ts"
 
 const now = Date.parse("2027-05-12T03:00:12Z")
 const [last, next] = [Date.parse("2027-05-11T03:00:00Z"), Date.parse("2027-05-12T03:00:00Z")]
@@ -38,4 +38,21 @@ describe("the list of jobs", () => {
     assert.include(hint, "cannot ask c@web-3 about its schedules: it does not answer")
     assert.isEmpty(problems)
   })
+})
+
+describe("the list of paused work", () => {
+  const listing = listJobs(jobs.slice(3), { schedules: [], failures: [] }, "b@web-2", now)
+
+  it("follows the jobs, and names each piece of work with its pause", () => {
+    const paused = [{ kind: "message", name: "Cart/7\nAdd", node: "b@web-2", deaths: 3, until: now + 90_000 }]
+    const { hint, lines, records } = withPauses(listing, { paused, unasked: ["c@web-3"] }, now)
+    const cells = lines.slice(2).map((line) => stripVTControlCharacters(line).split(/ {2,}/))
+    assert.deepStrictEqual(cells.slice(0, 2), [[""], ["PAUSED", "NODE", "DEATHS", "RESUMES"]])
+    assert.match(cells[2]?.join("|") ?? "", /^message Cart\/7.+Add\|b@web-2\|3\|in 90 s$/)
+    assert.deepInclude(records[1], { paused: "Cart/7\nAdd", kind: "message", deaths: 3, until: "2027-05-12T03:01:42Z" })
+    assert.include(hint, "cannot ask c@web-3 about paused work")
+  })
+
+  it("adds nothing if no work is paused", () =>
+    assert.deepStrictEqual(withPauses(listing, { paused: [], unasked: [] }, now), listing))
 })

@@ -1,8 +1,9 @@
-/** A node that opens presences and participates in the job `report`. Prints a line once it has all entries. */
+/** A node that opens presences, participates in the job `report` and has paused work. Prints a line once it has all entries. */
 import * as Cluster from "@gc/core/Cluster"
 import * as Leader from "@gc/core/Leader"
 import * as Presence from "@gc/core/Presence"
 import * as Program from "@gc/core/Program"
+import { reportPause } from "@gc/core/unstable/CrashingWork"
 import * as Static from "@gc/discovery-static"
 import * as Tcp from "@gc/transport-tcp"
 import * as Effect from "effect/Effect"
@@ -28,7 +29,8 @@ const program = Effect.gen(function* () {
     for (const key of keys) yield* presence.publish(key, "personal data")
     yield* Effect.repeat(presence.entries, { until: ({ length }) => length === total, schedule: Schedule.spaced(20) })
   }
-  const { members } = yield* Cluster.Cluster
+  const { members, self } = yield* Cluster.Cluster
+  yield* reportPause(self, { kind: "singleton", name: "mailer", deaths: 5, until: Date.now() + 600_000 })
   yield* Effect.repeat(members, {
     until: (all) => all.filter(({ metadata }) => metadata["oldest.report"]?.endsWith("runs")).length === 1,
     schedule: Schedule.spaced(20)

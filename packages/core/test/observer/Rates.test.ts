@@ -3,7 +3,7 @@ import type { NodeName } from "../../src/nodes/NodeName.ts"
 import type { Activity, CallCounts, TopicCounts } from "../../src/observer/Observer.ts"
 import * as Rates from "../../src/observer/unstable/Rates.ts"
 
-interface Totals extends Partial<Pick<Activity, "busyTime" | "stalledTime" | "memory">> {
+interface Totals extends Partial<Pick<Activity, "busyTime" | "stalledTime" | "memory" | "pausedWork">> {
   readonly call?: Partial<CallCounts>
   readonly topics?: Partial<TopicCounts>
 }
@@ -211,5 +211,19 @@ describe("the problems of a cluster", () => {
     expect(wordsOf(figures)[2]?.detail).toBe(
       "chat dropped 2,140 messages in the last 10 seconds, because a subscription on a isn't read in time."
     )
+  })
+})
+
+describe("paused work", () => {
+  it("is a problem that names the work, its node and the end of its pause", () => {
+    const pausedWork = [{ kind: "job", name: "mailbox", deaths: 2, until: 29_500 }]
+    const words = measure([member("a@web"), { pausedWork }]).problems.map((problem) => Rates.describe(problem))
+    expect(words).toMatchObject([
+      {
+        headline: "The job mailbox is paused on a@web",
+        detail:
+          "The job mailbox is paused until 1970-01-01T00:00:30Z, because 2 processes in a row went down while running it."
+      }
+    ])
   })
 })

@@ -42,6 +42,7 @@ const topicFiguresOf = (row: Rates.TopicsRow | Rates.TopicsOnNode, latest?: numb
 const prefixes = {
   failing: "",
   failingJob: "job.",
+  paused: "paused.",
   failingDiscovery: "discovery.",
   dropping: topicsPrefix,
   discarding: "channel."

@@ -183,6 +183,7 @@ export interface Trouble {
     | "failingDiscovery"
     | "failing"
     | "failingJob"
+    | "paused"
     | "dropping"
     | "discarding"
   /** The name of the node, or the key of the call, the set of topics, the job or the channel. */

@@ -17,7 +17,7 @@ export interface Figures extends Rows {
   /** The number of members that are missing from the sums, because they haven't reported enough. */
   readonly unknown: number
   /**
-   * Duplicate names come first, then overloaded nodes, overdue reports, recurring faults, failing calls and jobs, and
+   * Duplicate names come first, then overloaded nodes, overdue reports, paused work, recurring faults, failing calls and jobs, and
    * dropped messages. Within each kind, the worst comes first.
    */
   readonly problems: ReadonlyArray<Problem>

@@ -7,6 +7,7 @@
  * - A member is not reporting if its reports are 10 seconds overdue, or if `stats` times out while connecting to it.
  * - A job is failing if it has failed in the last minute. A schedule is also failing if its last run has failed, or if
  *   its `lastRun` or store hasn't answered for 30 seconds.
+ * - Work is paused while its node says so, because processes went down during it.
  * - Messages are being dropped if a node discards any, whether they belong to topics, a channel, a presence, a call or
  *   the socket.io adapter. That includes an answer that its caller can't read, although the server counts the call as
  *   answered. If several channels lose messages for the same reason, all are counted under the channel of the latest.
@@ -115,8 +116,28 @@ interface FailingJob {
   readonly nodes: ReadonlyArray<string>
 }
 
+interface Paused {
+  readonly kind: "paused"
+  /** The kind and the name of the work, such as `job mailbox`. */
+  readonly name: string
+  readonly period: number
+  readonly deaths: number
+  /** When the work is tried again, in milliseconds since 1970. */
+  readonly until: number
+  readonly nodes: ReadonlyArray<string>
+}
+
 /** Something that needs an operator's attention, although the nodes are up. `period` is the measured time. */
-export type Problem = Duplicate | Overloaded | Overdue | Recurring | Failing | FailingJob | Dropping | Discarding
+export type Problem =
+  | Duplicate
+  | Overloaded
+  | Overdue
+  | Recurring
+  | Paused
+  | Failing
+  | FailingJob
+  | Dropping
+  | Discarding
 
 const descending = <A>(list: ReadonlyArray<A>, valueOf: (each: A) => number | undefined): ReadonlyArray<A> =>
   list.toSorted((one, other) => (valueOf(other) ?? 0) - (valueOf(one) ?? 0))
@@ -182,6 +203,16 @@ const failingJobsOf = (samples: ReadonlyArray<Sample>, period: number): Readonly
   return Array.from(regroup(byNode), ([name, nodes]) => ({ kind: "failingJob", name, period, nodes }))
 }
 
+const pausedOn = ({ last, member }: Sample, period: number): ReadonlyArray<Paused> =>
+  (last?.pausedWork ?? []).map(({ deaths, kind, name, until }) => ({
+    kind: "paused",
+    name: `${kind} ${name}`,
+    period,
+    deaths,
+    until,
+    nodes: [member.name]
+  }))
+
 export const problemsOf = (
   samples: ReadonlyArray<Sample>,
   { calls, callsByNode, nodes, topicsByNode }: Rows,
@@ -196,6 +227,10 @@ export const problemsOf = (
     ...Array.from(contested, (node): Duplicate => ({ kind: "duplicate", node, period })),
     ...descending(nodes.flatMap(overloadOf), (each) => (each.busy ?? 0) + each.blockedTime / each.period),
     ...descending(late, (each) => each.period),
+    ...descending(
+      samples.flatMap((sample) => pausedOn(sample, period)),
+      ({ deaths }) => deaths
+    ),
     ...recurringOf(samples, period),
     ...descending(failing, ({ failures }) => failures),
     ...failingJobsOf(samples, period),
@@ -291,6 +326,15 @@ export const describe = (problem: Problem, labelOf: (node: string) => string = (
           : `${percent(problem.failing)} of the calls to ${name} are failing`,
       detail: `${name} failed ${counted(problem.failures, "time")} in ${period}${version}.${causes[problem.cause]}`,
       fix: fixOf(problem)
+    }
+  }
+  if (problem.kind === "paused") {
+    const until = new Date(Math.ceil(problem.until / 1_000) * 1_000).toISOString().replace(".000Z", "Z")
+    const dead = problem.deaths === 1 ? "a process" : `${problem.deaths} processes in a row`
+    return {
+      headline: `The ${problem.name} is paused on ${where}`,
+      detail: `The ${problem.name} is paused until ${until}, because ${dead} went down while running it.`,
+      fix: "Look for the cause at the end of the logs of the processes that went down. The work is tried again by itself."
     }
   }
   if (problem.kind === "failingJob") {
