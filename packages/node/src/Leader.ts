@@ -55,11 +55,24 @@ export interface Leader
    * takes, and `leave()` for at most `stopTimeout`. Clean up inside the job, because gc doesn't wait for a listener of
    * the signal. If the job returns early, your node stays the leader, and nobody starts the job again until that changes.
    *
-   * Resolves when your node is no longer a candidate. If the job fails, your node withdraws, and the promise rejects
-   * with the job's error. If it fails after its signal has aborted, gc logs the error instead, unless it is an
-   * `AbortError`. Once one `run()` has settled, further calls reject with `Left`, so call `cluster.leader()` again.
+   * If the job throws, gc logs the error, and your node withdraws so that another member takes over. It becomes a candidate
+   * again after 1 to 30 seconds. If the job fails after its signal has aborted, gc only logs the error, unless it is an
+   * `AbortError`. After leaders have gone down during the job, it only starts after
+   * [a pause](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process).
+   *
+   * Resolves after `end()`, or when your node has left. Further calls then reject with `Left`.
    */
   run(job: (context: { readonly signal: AbortSignal }) => unknown): Promise<void>
+}
+
+/**
+ * Storage that all nodes share, in which gc keeps how far a schedule has got. Keys and values are strings. Both methods can be
+ * async, so a Redis client fits as it is.
+ */
+export interface ScheduleStore {
+  /** Returns the value of a key, or `undefined` or `null` if there is none. */
+  get(key: string): string | null | undefined | PromiseLike<string | null | undefined>
+  set(key: string, value: string): unknown
 }
 
 /** The options for `schedule()`. */
@@ -67,9 +80,17 @@ export interface ScheduleOptions extends LeaderOptions {
   /** When to run, as a cron expression such as `"0 3 * * *"`. You can add a field for seconds at the front. */
   readonly cron: string
   /**
-   * Returns the `due` time of the most recent run, or `undefined` or `null` if there hasn't been one. Read it from
-   * storage that all nodes share. Without it, the candidates remember the last run themselves, and skip the runs that
-   * fall due while all of them are down.
+   * Where gc stores the time of each successful run, so that it can catch up after an outage. Without this or `lastRun`, the
+   * candidates remember the last run themselves, and skip the runs that fall due while all of them are down.
+   *
+   * The keys are the same as in an Effect app: `gc/schedule/CLUSTER/NAME` has the last run, and `gc/deaths/CLUSTER/NAME` counts
+   * the processes that went down during a run. If a method throws, gc logs the error and tries again. No run starts while the last
+   * run can't be read.
+   */
+  readonly store?: ScheduleStore | undefined
+  /**
+   * Returns the `due` time that your own `run` function has stored last, or `undefined` or `null` if there is none. Use it in place
+   * of `store` if you write that time in the same transaction as the result. Until it returns a time, the schedule counts from now.
    *
    * gc calls `lastRun` before each run, and retries it if it throws or takes more than 30 seconds. After a minute without
    * a result, another candidate takes over, if there is one. If `lastRun` returns something that isn't a time, gc logs
@@ -78,9 +99,12 @@ export interface ScheduleOptions extends LeaderOptions {
   readonly lastRun?:
     | (() => Date | number | null | undefined | PromiseLike<Date | number | null | undefined>)
     | undefined
-  /** The time zone in which `cron` is interpreted, such as `"Europe/Berlin"`. Default: the machine's time zone. */
+  /** The time zone in which `cron` is interpreted, such as `"Europe/Berlin"`. Default: `"UTC"`. */
   readonly timeZone?: string | undefined
-  /** How late a run may start. Runs that are later than this are skipped, with a warning. Default: 1 day. */
+  /**
+   * How late a run may start. Runs that are later than this are skipped, with a warning. Default: 1 day, or until the next run is
+   * due if that is longer.
+   */
   readonly catchUp?: string | number | undefined
   /**
    * Which runs to do if several are overdue: `"all"` does each of them in order, and `"latest"` only the newest.

@@ -6,16 +6,16 @@ const fail = (): never => {
 }
 
 describe("a leader that has ended", () => {
-  it("rejects another run after a failure, and a new leader runs the job", async () => {
+  it("rejects another run after end(), and a new leader runs the job", async () => {
     const net = await simulate(["a"])
     const { a } = net.nodes
     const leader = a.leader("mail", { settle: 0 })
-    await expect(net.run(leader.run(fail))).rejects.toThrow("restarting")
+    await net.run(leader.run(() => void leader.end()))
     await expect(leader.run(fail)).rejects.toMatchObject({
       code: "Left",
       message: expect.stringContaining('call cluster.leader("mail") again')
     })
-    await expect(net.run(a.leader("mail").run(fail))).rejects.toThrow("restarting")
+    await net.run(new Promise((started) => void a.leader("mail").run(started)))
   })
 
   it("resolves the first run() after the node has left, and rejects the second", async () => {

@@ -3,7 +3,7 @@ import { join } from "@gc/node"
 import { once } from "node:events"
 import { setTimeout as sleep } from "node:timers/promises"
 import { assert, describe, it, onTestFinished, vi } from "vitest"
-import { failureOf, joinPair, joinTest, settings } from "./support/nodes.ts"
+import { joinPair, joinTest, settings } from "./support/nodes.ts"
 
 describe("leader", () => {
   it("moves to the next candidate after end() and after leave(), and emits each change", async () => {
@@ -98,7 +98,11 @@ describe("leader", () => {
       () => a.schedule("report", { ...options, lastRun: null as never }, () => {}),
       /"lastRun" is of type object/
     )
-    assert.throws(() => a.schedule("report", { cron: "* * * * *", store: new Map() } as never, () => {}), /"store"/)
+    assert.throws(
+      () => a.schedule("report", { cron: "* * * * *", store: new Set() } as never, () => {}),
+      /"get" of the option "store"/
+    )
+    assert.throws(() => a.schedule("report", { ...options, store: new Map() }, () => {}), /"store".*not both/)
     assert.throws(() => a.schedule("report", options, undefined as never), /third argument/)
     a.leader("report")
     assert.throws(() => a.schedule("report", options, () => {}), /no other job on this node/)
@@ -110,7 +114,7 @@ describe("leader.run", () => {
     const { a, b } = await joinPair()
     const events: Array<string> = []
     let fail: ((error: Error) => void) | undefined
-    const failed = a.leader("job", { settle: 0 }).run(() => new Promise((_, reject) => (fail = reject)))
+    void a.leader("job", { settle: 0 }).run(() => new Promise((_, reject) => (fail = reject)))
     await eventually(() => fail && b.members.some(({ metadata }) => metadata["oldest.job"]?.endsWith("runs")))
     const leader = b.leader("job")
     const done = leader.run(async ({ signal }) => {
@@ -120,8 +124,8 @@ describe("leader.run", () => {
       events.push(`b stops as ${b.self.metadata["oldest.job"]?.slice(-4)}`)
     })
     fail?.(new Error("broken"))
-    assert.strictEqual((await failureOf(failed)).message, "broken")
     await eventually(() => events.length > 0)
+    assert.match(a.warnings.join(), /the job job failed.*broken/s)
     await leader.end()
     assert.deepStrictEqual(events, ["b begins", "b stops as runs"])
     await done

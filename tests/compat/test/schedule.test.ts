@@ -7,20 +7,28 @@ import { KeyValueStore } from "effect/persistence"
 import { TestClock } from "effect/testing"
 import { readFileSync } from "node:fs"
 
-const recorded = Object.entries(
-  JSON.parse(readFileSync(new URL("../data/schedule.json", import.meta.url), "utf8")) as Record<string, string>
-)
+const entriesOf = (file: string) =>
+  Object.entries(
+    JSON.parse(readFileSync(new URL(`../data/${file}`, import.meta.url), "utf8")) as Record<string, string>
+  )
+
+const recorded = entriesOf("schedule.json")
 
 const StoreLive = Layer.provide(KeyValueStore.layerSql(), Sqlite.layer({ filename: ":memory:" }))
 
 /** Runs a nightly report for 20 seconds from a time, and returns the runs that it did. */
-const runFrom = Effect.fnUntraced(function* (time: string) {
+const runFrom = Effect.fnUntraced(function* (time: string, work: Effect.Effect<void> = Effect.void) {
   yield* TestClock.setTime(Date.parse(time))
   const { nodes } = yield* TestNodes.make(["a"], { cluster: { cluster: "shop" } })
   const runs: Array<string> = []
   const options = { cron: "0 3 * * *", timeZone: "UTC", catchUp: "7 days", store: KeyValueStore.KeyValueStore } as const
   yield* nodes.a.build(
-    Leader.layerSchedule("report", options, (due) => Effect.sync(() => runs.push(due.toISOString())))
+    Leader.layerSchedule("report", options, (due) =>
+      Effect.andThen(
+        Effect.sync(() => runs.push(due.toISOString())),
+        work
+      )
+    )
   )
   yield* TestClock.adjust("20 seconds")
   return runs
@@ -42,6 +50,30 @@ describe("the last run that a schedule has stored", () => {
       yield* runFrom("2027-01-02T02:59:50Z")
       assert.strictEqual(yield* store.size, recorded.length)
       for (const [key, value] of recorded) assert.strictEqual(yield* store.get(key), value)
+    }).pipe(Effect.provide(StoreLive))
+  )
+})
+
+describe("the deaths that a schedule has stored", () => {
+  const deaths = entriesOf("deaths.json")
+
+  it.effect.each([
+    ["03:01:00", []],
+    ["03:02:00", ["2027-01-03T03:00:00.000Z"]]
+  ] as const)("pause the run for two minutes (restart at %s)", ([time, expected]) =>
+    Effect.gen(function* () {
+      const store = yield* KeyValueStore.KeyValueStore
+      for (const [key, value] of [...recorded, ...deaths]) yield* store.set(key, value)
+      assert.deepStrictEqual<unknown>(yield* runFrom(`2027-01-03T${time}Z`), expected)
+    }).pipe(Effect.provide(StoreLive))
+  )
+
+  it.effect("are still written in the same way", () =>
+    Effect.gen(function* () {
+      const store = yield* KeyValueStore.KeyValueStore
+      for (const [key, value] of [...recorded, ...deaths]) yield* store.set(key, value)
+      yield* runFrom("2027-01-03T03:02:00Z", Effect.never)
+      for (const [key] of deaths) assert.match((yield* store.get(key)) ?? "", /^3 17989453\d{5} busy$/)
     }).pipe(Effect.provide(StoreLive))
   )
 })

@@ -9,7 +9,6 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   "node/Cluster": {
     "the receiver of send": "Channel.send",
     "a message of a channel": "Channel.broadcast",
-    "the job of a leader": "Leader.run",
     "the name of a channel": "Cluster.channel",
     "a message of a byte channel": "Cluster.bytes",
     "the name of topics": "Cluster.topics",
@@ -25,6 +24,11 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "the peer of diagnose": "Cluster.diagnose",
     "the metadata": "Cluster.updateMetadata",
     "the value of annotate": "Cluster.annotate"
+  },
+  "node/Leader": {
+    "the job of a leader": "Leader.run",
+    "get of the store of a schedule": "ScheduleStore.get",
+    "set of the store of a schedule": "ScheduleStore.set"
   },
   "node/Plugin": {
     "announce of a registry": "RegistryClient.announce",

@@ -62,6 +62,73 @@ describe("a schedule", () => {
   })
 })
 
+describe("a schedule with a store", () => {
+  const stored = { runs: ["00:01:00"], values: [["gc/schedule/test/report", "2026-01-01T00:01:00.000Z"]], logs: [] }
+
+  same("catches up on a first run that fell due while no node was up", stored, async (api) => {
+    const values = new Map<string, string>()
+    const store = Effect.succeed<Leader.Store>({
+      get: (key) => Effect.sync(() => values.get(key)),
+      set: (key, value) => Effect.sync(() => void values.set(key, value))
+    })
+    const runs: Array<string> = []
+    const run = (due: Date): unknown => runs.push(due.toISOString().slice(11, 19))
+    const net = await simulate(api, ["a", "b"])
+    for (const host of ["a", "b"] as const) {
+      await net.on<unknown>(host, {
+        node: (cluster) =>
+          cluster.schedule(
+            "report",
+            {
+              cron: "* * * * *",
+              store: { get: async (key) => values.get(key) ?? null, set: async (key, value) => values.set(key, value) }
+            },
+            run
+          ),
+        effect: Layer.build(
+          Leader.layerSchedule("report", { cron: "* * * * *", store }, (due) => Effect.sync(() => run(due)))
+        )
+      })
+      await net.advance(10)
+      await net.kill(host)
+      await net.advance(60)
+    }
+    return {
+      runs,
+      values: [...values].filter(([key]) => key.startsWith("gc/schedule")),
+      logs: net.logs.filter((line) => /\breport\b/.test(line))
+    }
+  })
+})
+
+describe("a wrong result of lastRun", () => {
+  for (const [result, shown] of [
+    ["1970", '"1970"'],
+    [NaN, "NaN"]
+  ] as const) {
+    const cause = new RegExp(`the job report failed.*"lastRun" is ${shown}: expected it to return a Date`, "s")
+
+    same(
+      `is logged with its cause if it is ${shown}, and starts no run`,
+      { runs: 0, logs: logged(cause) },
+      async (api) => {
+        const net = await simulate(api, ["a"])
+        let runs = 0
+        await net.on<unknown>("a", {
+          node: (cluster) => cluster.schedule("report", { cron, lastRun: () => result as never }, () => runs++),
+          effect: Layer.build(
+            Leader.layerSchedule("report", { cron, lastRun: Effect.succeed(result as never) }, () =>
+              Effect.sync(() => runs++)
+            )
+          )
+        })
+        await net.advance(20)
+        return { runs, logs: net.logs }
+      }
+    )
+  }
+})
+
 describe("the job of a leader", () => {
   /** Runs a job that fails at its first start, and returns the hosts that have started it. */
   const failingOnce = async (api: Api, on: ReadonlyArray<"a" | "b">) => {
@@ -86,13 +153,9 @@ describe("the job of a leader", () => {
     (api) => failingOnce(api, ["a", "b"])
   )
 
-  differs(
-    "whether it restarts on the only node after it has failed there",
-    {
-      node: ["a"],
-      effect: ["a", "a"],
-      because: "run() rejects so that the app can decide, but a layer has no caller to tell"
-    },
+  same(
+    "restarts on the only node after it has failed there",
+    ["a", "a"],
     async (api) => (await failingOnce(api, ["a"])).starts
   )
 

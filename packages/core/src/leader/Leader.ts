@@ -35,21 +35,29 @@
  *
  * **Work that crashes its process**
  *
- * If you [count its attempts](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process), don't leave
- * the cluster after an uncaught exception. Leaving stops the work as a deploy does, so the work would delete its counter.
+ * gc [pauses such work](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process) between its attempts.
+ *
+ * - A leader counts as dead if it is declared down during the work, so an endless loop or a partition counts too. The death is taken back
+ *   if the same process reconnects. A leader that was waiting for a run doesn't count.
+ * - A process that stops the work within 30 seconds after an uncaught exception counts as dead too. One that leaves from a handler for
+ *   `unhandledRejection`, or that calls `process.exit(0)`, looks like a deploy.
+ * - The candidates keep the count, and so does a schedule's `store`. Without a store, it is lost if all candidates are down at once.
+ *   If a process finds no other leader, and dies during a run that was already overdue, that counts as the second death.
+ * - Only jobs and scheduled runs are paused. Work that you start after checking `isSelf`, or in a listener, isn't.
  *
  * **How far a schedule has got**
  *
  * - The candidates keep track of the runs even if you store the last one, so they also know about runs that failed before
  *   storing anything. If no last run is stored and no reachable candidate remembers one, the schedule begins when its
- *   leader became a candidate, and doesn't catch up on earlier times. To catch up on a first run that falls due while no node
- *   is up, store a starting time as if it were a run. If that time is a whole second that the expression doesn't match, gc logs a
- *   warning, because it looks like the run of a node with another expression.
+ *   leader became a candidate, and doesn't catch up on earlier times. gc writes that time into an empty `store`, as the
+ *   starting time. It can't write to `lastRun`, so let that return a time from the beginning if no node may be up for the first run.
  * - The leader needs up to a second on a working network to tell its successor about a run. If it goes away before that,
  *   the successor only has the stored run to go by, and may repeat a later one. The same is true if the successor's clock is more
  *   than a minute behind, or if all candidates restart or withdraw at once.
- * - Without a stored run, a node that was suspended and resumes alone repeats the runs that others did in the meantime. Setting the
- *   leader's clock back by more than a minute repeats runs too. `lastRun` prevents both.
+ * - Without a stored run, a node that was suspended and resumes alone assumes that the others have done the runs in the meantime,
+ *   and logs a warning that names them.
+ * - If the leader's clock was ahead and is set back, that process leaves out the runs that it has done early. Another one repeats
+ *   them, unless they are stored.
  * - The leader announces its progress in its metadata, so a schedule takes the space of two jobs. If that space is scarce,
  *   your schedules take turns using it. If there is none, gc logs a warning, and the next leader may repeat or skip a run.
  * - If a deploy changes `cron` or `timeZone`, and the new leader only has the stored run to go by, it catches up on the times of the
@@ -79,8 +87,6 @@ import type * as Scope from "effect/Scope"
 import type * as Stream from "effect/Stream"
 import type { Cluster } from "../cluster/Cluster.ts"
 import type { OptionInvalid } from "../errors/ClusterError.ts"
-import { isolated } from "../safeguards/internal/background.ts"
-import { keepCandidate } from "./internal/keepCandidate.ts"
 import { keepSchedule } from "./internal/keepSchedule.ts"
 import { participate } from "./internal/participate.ts"
 import { afterDiscovery } from "../cluster/internal/layers.ts"
@@ -133,9 +139,9 @@ export interface Leader {
   readonly changes: Stream.Stream<boolean>
   /**
    * Runs a job whenever your node is the leader, and interrupts it when that ends, as {@link run} does. If the job fails,
-   * this effect fails too, but your node stays the leader until the scope of `make` closes.
+   * gc logs the error, and your node withdraws for a while. That also interrupts the other jobs of this leader.
    */
-  readonly run: <A, E, R>(job: Effect.Effect<A, E, R>) => Effect.Effect<never, E, R>
+  readonly run: <A, E, R>(job: Effect.Effect<A, E, R>) => Effect.Effect<never, never, R>
 }
 
 /**
@@ -153,7 +159,13 @@ export interface Leader {
 export const make = (
   name: string,
   options: Options = {}
-): Effect.Effect<Leader, OptionInvalid, Cluster | Scope.Scope> => participate(name, options)
+): Effect.Effect<Leader, OptionInvalid, Cluster | Scope.Scope> =>
+  Effect.map(participate(name, options), ({ changes, isSelf, isSelfUnsafe, run }) => ({
+    isSelf,
+    isSelfUnsafe,
+    changes,
+    run
+  }))
 
 /**
  * Runs a job on only one of the members that call `run` with the same name. The member that has been a candidate the
@@ -175,8 +187,11 @@ export const make = (
  * - If nodes start and don't find each other within `settle`, each of them runs the job. In a cluster of three,
  *   `minMembers: 2` prevents a node from starting the job alone. A node that is already running the job carries on,
  *   even if it ends up alone.
- * - If the job succeeds, no other member starts it for as long as this effect keeps running. If the job fails, `run`
- *   fails too, and another member starts the job.
+ * - If the job succeeds, no other member starts it for as long as this effect keeps running.
+ * - If the job fails, gc logs the error, and your node withdraws so that another member takes over. It becomes a candidate
+ *   again after a second. That delay doubles with each failure, up to 30 seconds, and starts from the beginning after a
+ *   minute without one.
+ * - After leaders have gone down during the job, the next one pauses before it starts the job, as the comment of this module explains.
  * - The job is interrupted as soon as your node starts to leave. The node stays the leader until the job has stopped.
  *   `cluster.leave` waits for at most `stopTimeout`. If you interrupt this effect instead, as `Program.run` does on a
  *   signal, it waits for the job's finalizers however long they take, and logs a warning after `stopTimeout`.
@@ -189,10 +204,9 @@ export const make = (
  * that the sides declare each other down until just after they reconnect. If that isn't acceptable, take a database
  * lock inside the job, or use a singleton from `@gc/effect-cluster`.
  *
- * If you fork this effect, the first failure ends the job on your node for good. For a job in the background, use
- * {@link layer}. If the job itself runs `cluster.leave`, fork that, because a leaving node waits for its jobs.
+ * If the job itself runs `cluster.leave`, fork that, because a leaving node waits for its jobs.
  *
- * **Example** (A worker that exits if its job fails)
+ * **Example** (A worker that polls a mailbox)
  *
  * ```ts
  * const poll = Effect.repeat(Effect.log("polling the mailbox"), Schedule.spaced("1 minute"))
@@ -206,7 +220,7 @@ export const run = <A, E, R>(
   name: string,
   job: Effect.Effect<A, E, R>,
   options: Options = {}
-): Effect.Effect<never, E | OptionInvalid, R | Cluster> =>
+): Effect.Effect<never, OptionInvalid, R | Cluster> =>
   Effect.scoped(Effect.flatMap(participate(name, options), (leader) => leader.run(job)))
 
 /**
@@ -227,11 +241,11 @@ export type LastRun = Date | number | null | undefined
 export interface ScheduleOptions extends Options {
   /** When to run, as a cron expression such as `"0 3 * * *"`. You can add a sixth field at the front for seconds. */
   readonly cron: string
-  /** The time zone for `cron`, such as `"Europe/Berlin"`. Default: the machine's time zone. */
+  /** The time zone for `cron`, such as `"Europe/Berlin"`. Default: `"UTC"`. */
   readonly timeZone?: string | undefined
   /**
    * How late a run may start. Runs that are overdue by more than this are skipped, and gc logs a warning. Default: 1
-   * day.
+   * day, or until the next run is due if that is longer.
    */
   readonly catchUp?: Duration.Input | undefined
   /**
@@ -243,10 +257,6 @@ export interface ScheduleOptions extends Options {
 
 /**
  * Creates a layer that runs a job on one member at a time, by the rules of {@link run}.
- *
- * If the job fails, gc logs the error, and your node withdraws so that another member takes over. It becomes a candidate
- * again after a second. That delay doubles with each failure, up to 30 seconds, and starts from the beginning after a
- * minute without one.
  *
  * The layer first waits up to 3 seconds for the nodes from the first lookups. It only fails if an option is invalid, or if
  * your node already uses the name.
@@ -267,8 +277,8 @@ export const layer = <A, E, R>(
 ): Layer.Layer<never, OptionInvalid, Cluster | Exclude<R, Scope.Scope>> =>
   afterDiscovery(
     Layer.effectDiscard(
-      keepCandidate(name, participate(name, options), (leader) =>
-        leader.run(isolated(Effect.andThen(job, Effect.never)))
+      Effect.flatMap(participate(name, options), (leader) =>
+        Effect.forkScoped(leader.run(job), { startImmediately: true })
       )
     )
   ) as Layer.Layer<never, OptionInvalid, Cluster | Exclude<R, Scope.Scope>>
@@ -296,6 +306,7 @@ export type LayerScheduleOptions<R = never> = ScheduleOptions &
         /**
          * Where gc stores the time of each successful run, such as `KeyValueStore.KeyValueStore`. All nodes should share
          * that store. The key is `gc/schedule/CLUSTER/NAME`, and the value is the ISO time at which the run was due.
+         * `gc/deaths/CLUSTER/NAME` counts the processes that went down during a run.
          */
         readonly store?: Effect.Effect<Store, never, R> | undefined
         readonly lastRun?: undefined
@@ -326,7 +337,7 @@ export type LayerScheduleOptions<R = never> = ScheduleOptions &
  * - The runs continue while a write to `store` is being retried. If the stored value isn't an ISO time, gc logs an error
  *   and continues as if nothing were stored. The next successful run replaces the value.
  * - With `KeyValueStore.layerSql`, a new process can't start while the database is down, because that layer first creates its table.
- * - Until a run or a starting time is stored, the schedule counts from the moment that the layer starts.
+ * - If nothing is stored, the schedule counts from the moment that the layer starts, and writes that time to `store`.
  * - A run that has succeeded isn't started again, even if it wasn't stored, for as long as one of the candidates stays up.
  * - Each run has its own scope, and a root span with the name of the schedule.
  * - The layer starts and fails as {@link layer} does.

@@ -57,7 +57,7 @@ describe("Leader.layer", () => {
     })
   )
 
-  it.effect("waits for its name if something else has taken it in the meantime", () =>
+  it.effect("keeps its name while it has withdrawn, and waits if its metadata has filled up in the meantime", () =>
     Effect.gen(function* () {
       const { nodes } = yield* TestNodes.make(["a"])
       const lines: Array<string> = []
@@ -65,9 +65,14 @@ describe("Leader.layer", () => {
       const job = Effect.suspend(() => (starts++ === 0 ? Effect.fail("away") : Effect.void))
       yield* build(nodes.a, Leader.layer("import", job, { settle: 0 }), lines)
       yield* TestClock.adjust(100)
-      const holding = Effect.scoped(Effect.andThen(Leader.make("import"), Effect.sleep("2 seconds")))
-      yield* nodes.a.build(Layer.effectDiscard(holding))
-      assert.deepStrictEqual([starts, count(lines, "no other job on this node")], [1, 1])
+      assert.strictEqual((yield* Effect.flip(nodes.a.build(Leader.layer("import", job)))).key, "name")
+      yield* Effect.scoped(
+        Effect.gen(function* () {
+          for (let index = 0; yield* Effect.isSuccess(nodes.a.cluster.annotate(`filler${index}`, "x")); index++);
+          yield* TestClock.adjust("1500 millis")
+        })
+      )
+      assert.deepStrictEqual([starts, count(lines, "cannot make this node a candidate")], [1, 1])
       yield* TestClock.adjust("2 seconds")
       assert.strictEqual(starts, 2)
     })
@@ -176,7 +181,8 @@ describe("Leader.layerSchedule", () => {
       yield* TestClock.adjust("5 seconds")
       isCutOff = false
       yield* TestClock.adjust("3 seconds")
-      assert.deepStrictEqual(writes, ["1970-01-01T00:00:10.000Z"])
+      // The new leader finds the store empty, and first writes a starting time.
+      assert.deepStrictEqual(writes.slice(1), ["1970-01-01T00:00:10.000Z"])
     })
   )
 
@@ -284,7 +290,7 @@ describe("Leader.layerSchedule", () => {
     })
   )
 
-  it.effect("doesn't repeat all runs since its start if it has no store and the clock is set back", () =>
+  it.effect("repeats no run if it has no store and the clock is set back", () =>
     Effect.gen(function* () {
       const { jump, on, pass } = yield* scheduling("2027-01-01T00:00:30Z")
       const runs: Array<string> = []
@@ -295,7 +301,7 @@ describe("Leader.layerSchedule", () => {
         jump(minutes * 60_000)
         yield* pass(15)
       }
-      assert.deepStrictEqual(runs, ["00:10", "00:20", "00:30", "00:30"])
+      assert.deepStrictEqual(runs, ["00:10", "00:20", "00:30"])
     })
   )
 })

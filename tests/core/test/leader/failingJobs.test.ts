@@ -32,10 +32,11 @@ describe.each<[string, Entry]>([
     ["fails", Effect.fail("hung up"), /hung up/],
     ["dies", Effect.die("hung up"), /hung up/],
     ["interrupts itself", Effect.interrupt, /interrupt/i]
-  ] as const)("logs one error if the job %s", ([, job, cause]) =>
+  ] as const)("logs an error and starts the job again if it %s", ([, job, cause]) =>
     Effect.gen(function* () {
-      const errors = yield* errorsOf(start(job))
-      assert.lengthOf(errors, 1)
+      let starts = 0
+      const errors = yield* errorsOf(start(Effect.suspend(() => (starts++ === 0 ? job : Effect.never))))
+      assert.deepStrictEqual([errors.length, starts], [1, 2])
       assert.match(errors[0] ?? "", /^the job mail failed/)
       assert.match(errors[0] ?? "", cause)
     })

@@ -6,6 +6,7 @@ import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Scheduler from "effect/Scheduler"
 import * as Stream from "effect/Stream"
+import { vi } from "vitest"
 import { type Host, hosts, runSchedule, scheduling, table } from "../support/schedules.ts"
 import { on } from "../support/topics.ts"
 
@@ -264,6 +265,65 @@ describe("a schedule", () => {
         yield* pass(15)
       }
       assert.strictEqual(runs.started.at(-1), "12:00:30 a")
+    })
+  )
+
+  it.effect("repeats no run after its clock has been two hours ahead, and says which ones it leaves out", () =>
+    Effect.gen(function* () {
+      const { jump, pass, schedule, warnings } = yield* scheduling(noon)
+      const runs = table()
+      yield* schedule("a", "tick", { cron: "0 * * * *" }, (due) => runs.begin("a", due))
+      for (const hours of [0, 2, -2, 1, 1, 1]) {
+        jump(hours * 3_600_000)
+        yield* pass(15)
+      }
+      assert.deepStrictEqual(runs.started, ["13:00:00 a", "14:00:00 a", "15:00:00 a"])
+      assert.lengthOf(warnings, 1)
+      assert.match(warnings.join(), /^skipping the runs of tick from \S+13:00:00.000Z until \S+15:00:00.000Z/)
+    })
+  )
+
+  it.effect.each([
+    ["follower", "b", "a"],
+    ["leader", "a", "b"]
+  ] as const)("repeats no run on a %s that was suspended, and resumes alone", ([, suspended, other]) =>
+    Effect.gen(function* () {
+      const { network, nodes, pass, schedule, warnings } = yield* scheduling(noon)
+      const runs = table()
+      for (const host of ["a", "b"] as const)
+        yield* schedule(host, "tick", { cron: "*/5 * * * * *" }, (due) => runs.begin(host, due))
+      yield* pass(12)
+      yield* network.pause(suspended)
+      yield* pass(30)
+      yield* nodes[other].stop
+      yield* network.resume(suspended)
+      yield* pass(30)
+      const times = runs.started.map((run) => run.slice(0, 8))
+      assert.deepStrictEqual(
+        times,
+        Array.from({ length: times.length }, (_, index) =>
+          new Date(Date.parse(noon) + 5_000 * (index + 1)).toISOString().slice(11, 19)
+        )
+      )
+      assert.strictEqual(runs.started.at(-1), `12:01:10 ${suspended}`)
+      assert.match(warnings.join(), /skipped the runs of tick .* because another node may have done them/)
+    })
+  )
+
+  it.effect("does a monthly run until the next one is due, and reads its expression in UTC", () =>
+    Effect.gen(function* () {
+      vi.stubEnv("TZ", "Asia/Tokyo")
+      yield* Effect.addFinalizer(() => Effect.sync(() => vi.unstubAllEnvs()))
+      const { pass, schedule, warnings } = yield* scheduling("2027-05-20T12:00:00Z")
+      const dues: Array<string> = []
+      const options = { cron: "0 3 1 * *", timeZone: undefined, lastRun: table("2027-03-01T03:00:00Z").lastRun }
+      yield* schedule("a", "invoices", options, (due) => Effect.sync(() => dues.push(due.toISOString())))
+      yield* pass(5)
+      assert.deepStrictEqual(dues, ["2027-05-01T03:00:00.000Z"])
+      assert.match(
+        warnings.join(),
+        /^skipped the runs of invoices from 2027-04-01T03:00:00.000Z to 2027-05-01T02:59:59.999Z/
+      )
     })
   )
 

@@ -203,6 +203,13 @@ const working = (begin: (b: Cluster, act: () => never) => { end(): Promise<void>
   }
 })
 
+const storing = (b: Cluster, methods: object) =>
+  b.schedule(
+    "job",
+    { ...everySecond, lastRun: undefined, store: { get: () => undefined, set: ignore, ...methods } },
+    ignore
+  )
+
 const leading = (b: Cluster, job: Parameters<Leader["run"]>[0]) => {
   const leader = b.leader("job", { settle: 0 })
   leader.run(job).catch(ignore)
@@ -383,6 +390,8 @@ export const nodePlaces: Places<NodeScene> = {
     await Promise.all([leader.run(job), leader.end()])
   }),
   lastRun: working((b, lastRun) => b.schedule("job", { ...everySecond, lastRun }, ignore), true),
+  "get of the store of a schedule": working((b, get) => storing(b, { get }), false),
+  "set of the store of a schedule": working((b, set) => storing(b, { set }), false),
   "a scheduled run": working((b, run) => b.schedule("job", everySecond, run), true),
   "the job of a leader": working(leading, false),
   "a job that is stopping": working((b, act) => leading(b, ({ signal }) => aborted(signal).then(act)), false)

@@ -67,7 +67,7 @@ const fieldsOf = (text: string): Result.Result<ReadonlyArray<string>, string> =>
 }
 
 /** Reads a cron expression, or says what is wrong with it. Whatever Effect's parser accepts keeps its meaning. */
-export const readCron = (text: string, timeZone?: string): Result.Result<Next, string> =>
+export const readCron = (text: string, timeZone: string = "UTC"): Result.Result<Next, string> =>
   Result.flatMap(fieldsOf(text), (given) => {
     const parts = given.map((part, at) => (part === "?" ? "*" : part === wholeSpans[at] ? "0" : part.toLowerCase()))
     const { date, isWanted, weekday } = readDays(parts[3] as string, parts[5] as string)

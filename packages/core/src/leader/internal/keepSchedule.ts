@@ -7,10 +7,9 @@ import type { LastRun, ScheduleOptions, Store } from "../Leader.ts"
 import { isolated, logFailure, untilSuccess } from "../../safeguards/internal/background.ts"
 import { handles } from "../../cluster/internal/nodeHandle.ts"
 import { show } from "../../options/internal/optionValues.ts"
-import { keepCandidate } from "./keepCandidate.ts"
 import { appMemory, type Memory, refuseLastRun } from "./lastRun.ts"
 import { checkJobName } from "./participants.ts"
-import { makeSchedule } from "./runSchedule.ts"
+import { startSchedule } from "./runSchedule.ts"
 import { storedRuns } from "./storedRuns.ts"
 import { yielding } from "./yielding.ts"
 import { spread } from "../../safeguards/internal/foreign.ts"
@@ -87,6 +86,5 @@ export const keepSchedule = <A, E, R, R2 = never>(
         )
       )
     }
-    const { enter, work } = yield* makeSchedule(name, given, yield* yielding(name, memory), perform)
-    yield* keepCandidate(name, enter, work)
+    yield* startSchedule(name, given, yield* yielding(name, memory), perform)
   })

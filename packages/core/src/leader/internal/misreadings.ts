@@ -4,7 +4,7 @@
 const isAmbiguous = (zone: string): boolean => /^[a-z]{2}t$/i.test(zone) && !/^(gm|uc|ce|ee|me|we)t$/i.test(zone)
 
 /** Returns a warning for each option that is probably a mistake. Each text continues the words "the schedule NAME". */
-export const misreadings = (cron: string, timeZone: string | undefined): ReadonlyArray<string> => {
+export const misreadings = (cron: string, timeZone: string): ReadonlyArray<string> => {
   const texts: Array<string> = []
   const fields = cron.trim().split(/\s+/)
   // AWS demands a "?" for one of the two kinds of day, which are its third and fifth fields.
@@ -13,7 +13,7 @@ export const misreadings = (cron: string, timeZone: string | undefined): Readonl
       `has the expression "${fields.join(" ")}", which looks like AWS's syntax, but gc reads the first of six fields as the second; if the last field is a year, remove it, and write days of the week as names`
     )
   }
-  if (timeZone !== undefined && isAmbiguous(timeZone)) {
+  if (isAmbiguous(timeZone)) {
     const meaning = new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone
     texts.push(
       `has the time zone "${timeZone}", which is ambiguous, and which gc takes to be ${meaning}; use a name such as "Europe/London" instead`

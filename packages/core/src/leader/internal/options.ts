@@ -41,14 +41,14 @@ export const scheduleOptions = () =>
     }),
     timeZone: Field.text({
       description: "The time zone for `cron`.",
-      otherwise: "the machine's time zone",
+      default: "UTC",
       expected: 'a time zone such as "Europe/Berlin" or "UTC"',
       read: (zone) => (Result.isSuccess(Cron.parse("* * * * *", clip(zone))) ? Result.succeed(zone) : Result.fail(""))
     }),
     catchUp: Field.duration({
       description:
         "How late a run may start. Runs that are overdue by more than this are skipped, and gc logs a warning.",
-      default: "1 day",
+      otherwise: "1 day, or until the next run is due if that is longer",
       read: Result.liftPredicate(Duration.isPositive, () => "")
     }),
     missed: Field.oneOf(["all", "latest"], {

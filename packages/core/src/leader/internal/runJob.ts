@@ -6,8 +6,11 @@ import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
 import * as Stream from "effect/Stream"
 import type { Leader } from "../Leader.ts"
-import { maxDelay, onFailure } from "../../safeguards/internal/background.ts"
+import { isolated, maxDelay, onFailure } from "../../safeguards/internal/background.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { Rest } from "./rest.ts"
+
+type Role = Pick<Leader, "changes" | "isSelf">
 
 /**
  * How long a job's timers are delayed once this node has lost the lead, so that the interruption reaches the job first.
@@ -22,7 +25,7 @@ const failingFor = 2 * maxDelay
  * Runs a job with a clock whose timers only fire once this node is sure that it is still the leader. After a pause of
  * the process, an overdue timer would otherwise repeat work that the new leader has done.
  */
-const withLeaderCheckedTimers = <A, E, R>(leader: Leader, job: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+const withLeaderCheckedTimers = <A, E, R>(leader: Role, job: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.clockWith((clock) => {
     const confirm = Effect.flatMap(leader.isSelf, (leads) => (leads ? Effect.void : clock.sleep(interruptionTime)))
     const sleep = (duration: Duration.Duration) =>
@@ -34,36 +37,36 @@ const withLeaderCheckedTimers = <A, E, R>(leader: Leader, job: Effect.Effect<A, 
 export const ownStop = (name: string): Context.Reference<Effect.Effect<void>> =>
   Context.Reference(`@gc/core/ownStop/${name}`, { defaultValue: () => Effect.void })
 
-/** The settings for stopping a job when its node leaves the cluster. */
+/** Runs the app's job, and keeps its scope and the fibers that it has forked until it is interrupted. */
+export const wholeTerm = <A, E, R>(job: Effect.Effect<A, E, R>): Effect.Effect<never, E, R> =>
+  Effect.scoped(isolated(Effect.andThen(job, Effect.never)))
+
+/** The settings for stopping a job when it fails, or when its node leaves the cluster. */
 interface Stopping {
   readonly name: string
   readonly handle: NodeHandle | undefined
+  readonly rest: Rest
   readonly stopTimeout: Duration.Duration | undefined
   /** The effects that stop the jobs of this candidate when its scope closes or its node leaves. */
   readonly stops: Set<Effect.Effect<void>>
 }
 
-/** Runs a job whenever this node leads, and interrupts it when that ends. The node only leaves once the job has stopped. */
+/**
+ * Runs a job whenever this node leads, and interrupts it when that ends. If the job fails, the node withdraws for a while. The node
+ * only leaves once the job has stopped.
+ */
 export const runJob = <A, E, R>(
-  leader: Leader,
+  leader: Role,
   job: Effect.Effect<A, E, R>,
-  { handle, name, stops, stopTimeout }: Stopping
-): Effect.Effect<never, E, R> => {
-  // Log a failure here, because jobs usually run in a forked fiber that nobody observes. The cause is wrapped, or the
-  // stream would mistake a `Done` failure for its own end.
-  const logged = onFailure(
-    Effect.scoped(Effect.andThen(job, Effect.never)),
-    `the job ${name} failed, and is no longer running on this node`,
-    (cause) =>
-      Effect.andThen(
-        Effect.sync(() => handle?.setFailing(name, failingFor)),
-        Effect.fail({ cause })
-      )
-  )
-  const term = Stream.fromEffect(withLeaderCheckedTimers(leader, logged))
-  const terms = Stream.runDrain(Stream.switchMap(leader.changes, (leads) => (leads ? term : Stream.empty))).pipe(
-    Effect.catch(({ cause }) => Effect.failCause(cause))
-  )
+  { handle, name, rest, stops, stopTimeout }: Stopping
+): Effect.Effect<never, never, R> => {
+  const onFailed = Effect.sync(() => {
+    handle?.setFailing(name, failingFor)
+    rest.onFailure()
+  })
+  const logged = onFailure(job, `the job ${name} failed, and is no longer running on this node`, () => onFailed)
+  const term = Stream.fromEffect(rest.track(withLeaderCheckedTimers(leader, logged)))
+  const terms = Stream.runDrain(Stream.switchMap(leader.changes, (leads) => (leads ? term : Stream.empty)))
   if (handle === undefined) return Effect.andThen(terms, Effect.never)
   const millis = stopTimeout === undefined ? handle.drainTimeout : Duration.toMillis(stopTimeout)
   return Effect.scoped(
@@ -86,7 +89,7 @@ export const runJob = <A, E, R>(
       // This finalizer is added first so that it runs last. A leaving node then also waits for a job that is being
       // interrupted.
       yield* Effect.addFinalizer(() => Effect.sync(() => stops.delete(stop)))
-      const running: Fiber.Fiber<void, E> = yield* Effect.forkScoped(
+      const running: Fiber.Fiber<void> = yield* Effect.forkScoped(
         Effect.raceFirst(Effect.provideService(terms, ownStop(name), stop), leaving.await)
       )
       // Warn if the job is slow to stop. Closing the scope waits for it without a limit, and the node stays the leader.

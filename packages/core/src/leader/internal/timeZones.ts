@@ -26,10 +26,10 @@ const firstWhere = (low: number, high: number, holds: (time: number) => boolean)
 
 /**
  * Turns a schedule of wall-clock times into one of real times. The result doesn't depend on when it is asked, so a new
- * leader finds the same next run as the old one. Without a zone, it uses the machine's.
+ * leader finds the same next run as the old one.
  */
-export const inZone = (nextOnWall: Next, zone: string | undefined, { runsIfSkipped, runsOnce }: AtChanges): Next => {
-  const timeZone = zone === undefined ? DateTime.zoneMakeLocal() : Option.getOrThrow(DateTime.zoneFromString(zone))
+export const inZone = (nextOnWall: Next, zone: string, { runsIfSkipped, runsOnce }: AtChanges): Next => {
+  const timeZone = Option.getOrThrow(DateTime.zoneFromString(zone))
   const offsetAt = (time: number): number => DateTime.zonedOffset(DateTime.makeZonedUnsafe(time, { timeZone }))
   const isRepeat = (time: number, offset: number): boolean => {
     const setBack = offsetAt(time - day) - offset

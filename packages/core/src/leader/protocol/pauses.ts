@@ -8,8 +8,11 @@ const firstPause = 30_000
 
 const maxPause = 600_000
 
-/** Work that never ends, such as a job, counts as healthy once it has run for this many milliseconds. */
-export const healthyAfter = 600_000
+/**
+ * Work that never ends, such as a job, counts as healthy once it has run for this many milliseconds. That is shorter than the
+ * longest pause, so that healthy work can recover between two attempts of a neighbour that crashes their process.
+ */
+export const healthyAfter = 300_000
 
 /**
  * Returns the pause before the next attempt, in milliseconds since the last death. `deaths` is the number of processes

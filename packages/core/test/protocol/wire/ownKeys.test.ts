@@ -10,6 +10,7 @@ describe("the table of gc's metadata keys", () => {
     ["topics", "topics.news", "1"],
     ["job", "oldest.mail", "1798262300120 runs"],
     ["mark", "passed.mail", "1798262300120"],
+    ["deaths", "deaths.mail", "2 1798262300120 wait"],
     ["runner", "effect-cluster.runner", "12"],
     ["shards", "effect-cluster.shards", "300 default"],
     ["socketIo", "socket.io", "1"],

@@ -1,0 +1,84 @@
+import type { Cluster } from "@gc/core/Cluster"
+import { TestNodes } from "@gc/testkit"
+import { Clock, Effect, Layer, type Scope } from "effect"
+import { TestClock } from "effect/testing"
+import { logging } from "./background.ts"
+
+/** One run of a server's process. */
+export interface Process {
+  readonly host: string
+  /** Ends the process without warning, and never returns. */
+  readonly crash: Effect.Effect<never>
+}
+
+/** How long the supervisor takes to start a process again, in milliseconds. */
+const restartDelay = 2_000
+
+/** Servers that run an app in virtual time, and that a supervisor starts again whenever they have ended. */
+export const supervised = Effect.fnUntraced(function* (
+  hosts: ReadonlyArray<string>,
+  app: (process: Process) => Layer.Layer<never, unknown, Cluster>,
+  seed = 1
+) {
+  const clock = yield* Clock.Clock
+  const now = () => clock.currentTimeMillisUnsafe()
+  const lines: Array<string> = []
+  const logged = Effect.provide(logging(lines))
+  const world = yield* logged(TestNodes.make(hosts, { network: { seed } }))
+  const up = new Map<string, TestNodes.TestNode>()
+  const endedAt = new Map<string, number>()
+  /** The servers that are down because of their work. */
+  const crashed = new Set<string>()
+  let [fewest, mostCrashed] = [hosts.length, 0]
+
+  const end = (host: string, how: "kill" | "stop" | "crash"): Effect.Effect<void> =>
+    Effect.suspend(() => {
+      const node = up.get(host)
+      if (node === undefined) return Effect.void
+      up.delete(host)
+      endedAt.set(host, now())
+      fewest = Math.min(fewest, up.size)
+      if (how === "crash") mostCrashed = Math.max(mostCrashed, crashed.add(host).size)
+      return how === "stop" ? node.stop : node.kill
+    })
+  const launch = (host: string, node: TestNodes.TestNode): Effect.Effect<unknown, unknown, Scope.Scope> => {
+    up.set(host, node)
+    crashed.delete(host)
+    // What the process has written before it dies is still delivered.
+    const crash = Effect.sleep(5).pipe(
+      Effect.andThen(Effect.suspend(() => (up.get(host) === node ? end(host, "crash") : Effect.void))),
+      Effect.andThen(Effect.never)
+    )
+    return node.build(Layer.provide(app({ host, crash }), logging(lines)))
+  }
+  /** Lets time pass, and restarts the servers that have ended. */
+  const pass = Effect.fnUntraced(function* (seconds: number) {
+    for (const until = now() + seconds * 1_000; now() < until;) {
+      yield* TestClock.adjust(Math.min(1_000, until - now()))
+      for (const [host, at] of endedAt) {
+        if (now() - at < restartDelay) continue
+        endedAt.delete(host)
+        yield* launch(host, yield* logged(world.start(host)))
+      }
+    }
+  })
+  for (const host of hosts) yield* launch(host, world.nodes[host] as TestNodes.TestNode)
+  /** Returns the most servers that were down at once because of their work, since the last call. */
+  const takeMostCrashed = (): number => {
+    const most = mostCrashed
+    mostCrashed = 0
+    return most
+  }
+  const linesAbout = (name: string) => lines.filter((line) => line.includes(name))
+  return {
+    network: world.network,
+    run: world.run,
+    up,
+    linesAbout,
+    now,
+    end,
+    pass,
+    fewest: () => fewest,
+    takeMostCrashed
+  }
+})
