@@ -46,7 +46,7 @@ export const mistakes = [
   ],
   [
     named("core"),
-    "Don't fork a job or a loop over messages, because the first failure would end that work for good. Use `Leader.layer`, `Leader.layerSchedule` and the `layerHandler` of a `Topics.Service` or `Channel.Service`."
+    "Don't fork a loop over messages, because the first failure would end it for good. Use the `layerHandler` of a `Topics.Service` or `Channel.Service`. For jobs, use `Leader.layer` and `Leader.layerSchedule`."
   ],
   [named("node"), "Call `join` once per process and share the result. Every call starts another node."],
   [

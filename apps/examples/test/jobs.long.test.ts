@@ -2,8 +2,6 @@ import { assert, describe, it } from "@effect/vitest"
 import type { Started } from "@gc/harness/start"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
-import { join } from "node:path"
-import { DatabaseSync } from "node:sqlite"
 import { extensions, found, kill, makeCluster } from "./support/recipes.ts"
 
 const runsOf = (node: Started) => found(node, /(reads the mailbox|report of \S+)\s/g)
@@ -26,23 +24,15 @@ const onlyRunner = Effect.fnUntraced(function* (nodes: ReadonlyArray<Started>, c
 
 /** Starts three nodes, and waits until one of them has done `runs` in a row. */
 const three = Effect.fnUntraced(function* (file: string, args: ReadonlyArray<string> = [], runs = 2) {
-  const { home, registered, start } = yield* makeCluster
+  const { registered, start } = yield* makeCluster
   const first = yield* start(file, args)
   yield* first.until("its first run", () => runsOf(first).length > 0)
   const nodes = [first, yield* start(file, args), yield* start(file, args)]
   const count = Effect.map(registered, (names) => names === 3)
   yield* until("three nodes are registered", () => count, { interval: "20 millis", timeout: "2 minutes" })
   const leader = yield* onlyRunner(nodes, runs)
-  return { home, leader, others: nodes.filter((node) => node !== leader) }
+  return { leader, others: nodes.filter((node) => node !== leader) }
 })
-
-/** The runs from `since` on that nightly.mjs has written to its table. */
-const storedIn = (home: string, since: number): ReadonlyArray<unknown> => {
-  const db = new DatabaseSync(join(home, "reports.sqlite"))
-  const rows = db.prepare("SELECT due FROM reports WHERE due >= ? ORDER BY due").all(since)
-  db.close()
-  return rows.map((row) => row["due"])
-}
 
 /** A number of runs that lasts longer than `settle`, after which a node that does not see the leader would lead, too. */
 const beyondSettle = 5
@@ -63,7 +53,7 @@ describe("three processes of the examples for jobs", { concurrent: true }, () =>
     (extension) =>
       Effect.gen(function* () {
         // A node that has not found the others yet would repeat runs.
-        const { home, leader, others } = yield* three(`nightly.${extension}`, ["* * * * * *"], beyondSettle)
+        const { leader, others } = yield* three(`nightly.${extension}`, ["* * * * * *"], beyondSettle)
         const since = Date.parse(runsOf(leader).at(-1)?.replace("report of ", "") ?? "")
         leader.child.signal("SIGSTOP")
         // Two runs become due while no node does them.
@@ -79,9 +69,9 @@ describe("three processes of the examples for jobs", { concurrent: true }, () =>
           .filter((due) => due >= since)
         // gc writes to a `store` after the run, so it repeats the last run of a leader that stops in between.
         const last = runsOf(leader).filter((run) => Date.parse(run.slice(10)) >= since).length - 1
-        if (extension === "ts" && printed.lastIndexOf(printed[last] ?? 0) !== last) printed.splice(last, 1)
+        if (printed.lastIndexOf(printed[last] ?? 0) !== last) printed.splice(last, 1)
         assert.deepStrictEqual(printed, [...new Set(printed)])
-        const done = extension === "ts" ? printed.toSorted((a, b) => a - b) : storedIn(home, since)
+        const done = printed.toSorted((a, b) => a - b)
         assert.isAbove(done.length, beyondSettle)
         assert.deepStrictEqual(
           done,

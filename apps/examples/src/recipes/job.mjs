@@ -14,4 +14,4 @@ async function poll({ signal }) {
   }
 }
 
-cluster.leader("mailbox").run(poll).catch(console.error)
+cluster.leader("mailbox").run(poll)

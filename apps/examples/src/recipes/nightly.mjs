@@ -7,17 +7,17 @@ const cluster = await join({
   discovery: { epmd: {} }
 })
 const db = new DatabaseSync("reports.sqlite", { timeout: 5_000 })
-db.exec("CREATE TABLE IF NOT EXISTS reports (due integer PRIMARY KEY)")
+db.exec("CREATE TABLE IF NOT EXISTS store (key text PRIMARY KEY, value text)")
 
-const lastRun = () =>
-  db.prepare("SELECT max(due) AS due FROM reports").get().due
+const store = {
+  get: (key) =>
+    db.prepare("SELECT value FROM store WHERE key = ?").get(key)?.value,
+  set: (key, value) =>
+    db.prepare("REPLACE INTO store VALUES (?, ?)").run(key, value)
+}
 
 cluster.schedule(
   "report",
-  { cron: process.argv[2] ?? "0 3 * * *", lastRun },
-  (due) => {
-    const insert = "INSERT INTO reports VALUES (?) ON CONFLICT DO NOTHING"
-    db.prepare(insert).run(due.getTime())
-    console.log(`report of ${due.toISOString()}`)
-  }
+  { cron: process.argv[2] ?? "0 3 * * *", store },
+  (due) => console.log(`report of ${due.toISOString()}`)
 )
