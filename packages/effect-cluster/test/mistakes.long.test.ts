@@ -2,7 +2,6 @@ import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
 import { assert, describe, it } from "@effect/vitest"
 import * as Cluster from "@gc/core/Cluster"
 import type { NodeName } from "@gc/core/NodeName"
-import { logTo } from "@gc/harness/logs"
 import { until } from "@gc/harness/until"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
@@ -28,17 +27,15 @@ describe("EffectCluster.layer", () => {
     })
   )
 
-  it.live("warns about unknown options, even if it then cannot start", () =>
+  it.live.each([
+    ["shardingConfig", { shardConfig: {} }],
+    ["shardsPerGroup", { shardingConfig: { shardPerGroup: 1 } }]
+  ])("rejects an unknown option, and suggests %s", ([meant, options]) =>
     Effect.gen(function* () {
       const { a } = yield* makeNodes("a")
-      const lines = []
-      const layer = EffectCluster.layer({ shardConfig: {}, shardingConfig: { shardPerGroup: 1, shardsPerGroup: 2 } })
-      yield* Layer.build(layer).pipe(
-        Effect.provideService(Cluster.Cluster, a.cluster),
-        Effect.provide(logTo(lines)),
-        Effect.flip
-      )
-      assert.sameMembers(lines.join().match(/(?<=did you mean ")\w+/g), ["shardingConfig", "shardsPerGroup"])
+      const building = Effect.provideService(Layer.build(EffectCluster.layer(options)), Cluster.Cluster, a.cluster)
+      const defect = yield* Effect.catchDefect(building, Effect.succeed)
+      assert.include(defect.message, `did you mean "${meant}"?`)
     })
   )
 

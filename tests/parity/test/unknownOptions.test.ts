@@ -1,12 +1,24 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Channel, Cluster, Discovery, Field, Leader, Observer, Plugin, Presence, Program, Topics } from "@gc/core"
+import {
+  Channel,
+  Cluster,
+  Configuration,
+  Discovery,
+  Field,
+  Leader,
+  Observer,
+  Plugin,
+  Presence,
+  Program,
+  Topics
+} from "@gc/core"
 import * as Static from "@gc/discovery-static"
-import { join } from "@gc/node"
+import { join, procedure } from "@gc/node"
 import { livePage } from "@gc/node/page"
 import { testCluster } from "@gc/node/testing"
 import * as ClusterRpc from "@gc/rpc"
 import * as Procedures from "@gc/rpc/Procedures"
-import { SimulatedNetwork, TestNodes } from "@gc/testkit"
+import { SimulatedNetwork, TestDiscovery, TestNodes } from "@gc/testkit"
 import * as Tcp from "@gc/transport-tcp"
 import * as Ws from "@gc/transport-ws"
 import * as LivePage from "@gc/ui"
@@ -71,6 +83,8 @@ const withEffect = {
   "Observer.presences": (wrong, cluster) =>
     Effect.flatMap(Observer.fromCluster(cluster), ({ observer }) => observer.presences([], wrong({}))),
   "LivePage.fromCluster": (wrong, cluster) => LivePage.fromCluster(cluster, wrong({})),
+  "Configuration.read": (wrong) => Configuration.read(undefined, wrong({})),
+  "TestDiscovery.make": (wrong) => TestDiscovery.make(wrong({})),
   "Discovery.make": (wrong) => Discovery.make(wrong({ name: "own" })),
   "Discovery.poll": (wrong) => Discovery.poll(wrong({ name: "own" })),
   "Discovery.registry": (wrong) => Discovery.registry(wrong({ name: "own" })),
@@ -129,4 +143,10 @@ describe.each(mistakes)("%s", (_, wrong, expected) => {
     assert.include(["OptionInvalid", "ValuesInvalid"], error?.code)
     assert.match(error.message, expected)
   })
+})
+
+it("a procedure whose schema has a misspelt name is rejected, with the name that was meant", async () => {
+  const cluster = await testCluster(["a"])
+  onTestFinished(() => cluster.close())
+  assert.throws(() => cluster.nodes.a.serve(procedure("price", { ouput: {} }), () => 1), 'did you mean "output"?')
 })
