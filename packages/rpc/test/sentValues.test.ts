@@ -86,14 +86,15 @@ describe.each(openSchemas)("with %s, only a value that JSON keeps", (_, schema, 
     )
   )
 
-  it.effect("travels in a topic and a presence", () =>
+  it.effect("travels in a channel, a topic and a presence", () =>
     Effect.gen(function* () {
-      const { a } = yield* makeNodesWith("lan", "a", "b")
+      const { a, b } = yield* makeNodesWith("lan", "a", "b")
+      const channel = yield* a.run(Channel.make("values", schema))
       const topics = yield* a.run(Topics.make("values", schema))
       const presence = yield* yield* exitOf(a.run(Presence.make("values", schema)))
       for (const [data, isKept] of samples) {
         const value = wrap(data)
-        const sends = [topics.publish("x", value), presence.publish("x", value)]
+        const sends = [channel.send(b.name, value), topics.publish("x", value), presence.publish("x", value)]
         for (const send of sends) assert.strictEqual(Exit.isSuccess(yield* exitOf(Effect.asVoid(send))), isKept)
       }
     })

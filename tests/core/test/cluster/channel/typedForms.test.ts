@@ -8,9 +8,9 @@ import * as Scope from "effect/Scope"
 import { collect, nameOf, nodes, on, openBytes, pair, settle } from "../../support/channels.ts"
 import type { TestNode } from "../../support/world.ts"
 
-/** JSON cannot represent NaN, so that a message with it arrives only in the compact form. */
+/** JSON turns -0 into 0, so that a message with it arrives only in the compact form. */
 const Sample = Schema.Struct({ at: Schema.Number })
-const odd = { at: Number.NaN }
+const odd = { at: -0 }
 
 const openSamples = (node: TestNode) => on(node, Channel.make("samples", Sample))
 
@@ -109,7 +109,7 @@ describe("typed messages", () => {
       const message = {
         get at() {
           reads++
-          return Number.NaN
+          return -0
         }
       }
       assert.lengthOf(yield* from.broadcast(message), 4)
@@ -117,7 +117,7 @@ describe("typed messages", () => {
       assert.deepStrictEqual(compact.map(messagesOf), [[odd], [odd]])
       for (const { receive } of raw) {
         const [received] = yield* receive
-        assert.strictEqual(new TextDecoder().decode(received.message), '{"at":null}')
+        assert.strictEqual(new TextDecoder().decode(received.message), '{"at":0}')
       }
       assert.strictEqual(reads, 2)
     })

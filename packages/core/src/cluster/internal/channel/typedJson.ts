@@ -1,7 +1,9 @@
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
-import { jsonWithin, Oversize } from "../../../safeguards/internal/foreign.ts"
+import { Oversize } from "../../../safeguards/internal/foreign.ts"
+import { jsonWithin } from "../../../safeguards/internal/jsonLoss.ts"
+import { jsonCodecOf } from "../../../safeguards/internal/openTypes.ts"
 
 /**
  * Converts the values that JSON lacks, such as dates and bigints, with Effect's JSON codec of the schema (GC/1 section 4.6).
@@ -26,7 +28,7 @@ export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConver
   const encoded = Schema.toEncoded(schema)
   if (!hasNonJsonTypes(encoded.ast)) return undefined
   const matches = Schema.is(encoded)
-  const codec = Schema.toCodecJson(encoded)
+  const codec = jsonCodecOf(encoded)
   const encode = Schema.encodeUnknownEffect(codec)
   const decode = Schema.decodeUnknownEffect(codec)
   /** Returns the plain JSON of a value, if the schema accepts it. */

@@ -60,6 +60,7 @@ const converted: ReadonlyArray<Row> = [
   ["a class", Order, new Order({ at, cents: 1n })],
   ["a map", Schema.ReadonlyMap(Schema.String, Order), new Map([["a", new Order({ at, cents: 1n })]])],
   ["a set", Schema.ReadonlySet(Schema.Number), new Set([1, Infinity])],
+  ["a number that JSON lacks", Schema.Struct({ a: Schema.NullOr(Schema.Number) }), { a: -Infinity }],
   ["a hash map", Schema.HashMap(Schema.String, Schema.Date), HashMap.make(["a", at])],
   ["a duration", Schema.Duration, Duration.seconds(3)],
   ["a moment", Schema.DateTimeUtc, DateTime.fromDateUnsafe(at)],
@@ -83,7 +84,7 @@ const converted: ReadonlyArray<Row> = [
 const plain: ReadonlyArray<Row> = [
   ["a class", Note, new Note({ text: undefined })],
   ["a recursive schema", List, { next: { next: undefined } }],
-  ["a record", Schema.Record(Schema.String, Schema.NullOr(Schema.Number)), { a: Number.NaN }],
+  ["a record", Schema.Record(Schema.String, Schema.NullOr(Schema.Number)), { a: null }],
   ["an unknown value", Schema.Unknown, { at, none: undefined }],
   ["any JSON", Schema.Json, { a: [1] }],
   ["a defect", Schema.Defect(), "a"],
