@@ -16,6 +16,7 @@ const maxPrototypes = 100
 /** JSON of more parts than this wouldn't fit into a string. */
 const maxParts = 2 ** 28
 
+const { hasOwnProperty } = Object.prototype
 const { toJSON: bufferToJson } = Buffer.prototype as { readonly toJSON: unknown }
 
 /** The built-in classes whose content JSON keeps. Names also identify those of another realm, as in Jest. */
@@ -30,6 +31,7 @@ interface Traits {
   readonly hidesContent: boolean
   /** Whether the class has a getter, which an instance without fields can only answer from somewhere else. */
   readonly hasGetter: boolean
+  readonly isStream: boolean
 }
 
 const knownTraits = new WeakMap<object, Traits>()
@@ -46,7 +48,7 @@ const readTraits = (first: object): Traits => {
     hasGetter ||= Object.values(members).some((member) => "get" in member)
     prototype = Object.getPrototypeOf(prototype) as object | null
   }
-  const traits = { hidesContent, hasGetter }
+  const traits = { hidesContent, hasGetter, isStream: isNodeStream(first) }
   knownTraits.set(first, traits)
   return traits
 }
@@ -66,11 +68,17 @@ const lossDespiteToJson = (instance: object): string | undefined => {
   return peek(instance, "toJSON") === bufferToJson ? `would turn ${nameOf(instance)} into a plain object` : undefined
 }
 
+/** Unlike `Object.keys`, this allocates nothing. */
+const hasFields = (instance: object): boolean => {
+  for (const name in instance) if (hasOwnProperty.call(instance, name)) return true
+  return false
+}
+
 const lossOfInstance = (instance: object, prototype: object): string | undefined => {
   if (ArrayBuffer.isView(instance)) return `would turn ${nameOf(instance)} into a plain object`
-  if (isNodeStream(instance)) return `would drop the content of ${nameOf(instance)}`
-  const { hasGetter, hidesContent } = knownTraits.get(prototype) ?? readTraits(prototype)
-  const isEmpty = Object.keys(instance).length === 0
+  const { hasGetter, hidesContent, isStream } = knownTraits.get(prototype) ?? readTraits(prototype)
+  if (isStream) return `would drop the content of ${nameOf(instance)}`
+  const isEmpty = !hasFields(instance)
   if (!hidesContent && !isEmpty) return undefined
   if (isError(instance)) return `would drop the message of ${nameOf(instance)}`
   if (!isEmpty) return `would drop the private content of ${nameOf(instance)}`
@@ -114,34 +122,73 @@ export const jsonWithin = (given: unknown, limit: number): string | Oversize | u
   return obstacle.kind === "large" ? new Oversize(obstacle.bytes, limit) : json()
 }
 
+/** Whether a value is a primitive that needs no closer look. */
+const isKept = (value: unknown): boolean =>
+  typeof value === "string" ||
+  typeof value === "boolean" ||
+  Number.isFinite(value) ||
+  value === null ||
+  value === undefined
+
+/** Asks `lossOf` about every part of a value, without writing its JSON. */
+class Search {
+  /** The keys that lead to the loss, once one has been found. */
+  readonly path: Array<string | number> = []
+  #room = maxParts
+
+  visit(given: unknown, key: string | number): string | undefined {
+    const { toJSON } = given as { readonly toJSON?: unknown }
+    if (typeof toJSON !== "function") return this.#visitWritten(given)
+    return lossOf(given, true) ?? this.#visitWritten(Reflect.apply(toJSON, given, [String(key)]))
+  }
+
+  #visitWritten(value: unknown): string | undefined {
+    if (typeof value !== "object" || value === null) return lossOf(value, false)
+    if (Array.isArray(value)) return this.#visitItems(value)
+    return (value.constructor === Object ? undefined : lossOf(value, false)) ?? this.#visitFields(value)
+  }
+
+  #visitItems(items: ReadonlyArray<unknown>): string | undefined {
+    this.#count(items.length)
+    for (let index = 0; index < items.length; index++) {
+      const item = items[index]
+      const why = isKept(item) ? undefined : this.visit(item, index)
+      if (why !== undefined) return this.#foundAt(index, why)
+    }
+    return undefined
+  }
+
+  #visitFields(fields: object): string | undefined {
+    this.#count(1)
+    for (const name in fields) {
+      if (!hasOwnProperty.call(fields, name)) continue
+      const part: unknown = fields[name as never]
+      const why = isKept(part) || name === "toJSON" ? undefined : this.visit(part, name)
+      if (why !== undefined) return this.#foundAt(name, why)
+    }
+    return undefined
+  }
+
+  #count(parts: number): void {
+    if ((this.#room -= parts) < 0) throw new RangeError("the value is too large")
+  }
+
+  #foundAt(key: string | number, why: string): string {
+    this.path.unshift(key)
+    return why
+  }
+}
+
 /**
  * Says what JSON would lose from a value or any of its parts, for a value that other code converts. It leaves it to that code to
  * report a value for which `JSON.stringify` throws.
  */
-export const findLoss = (root: unknown): string | undefined => {
-  const path: Array<string | number> = []
-  let room = maxParts
-  const visit = (given: unknown, key: string | number): string | undefined => {
-    if (--room < 0) throw new RangeError("the value is too large")
-    if (typeof given === "string" || typeof given === "boolean" || given === null || given === undefined)
-      return undefined
-    if (typeof given === "function" && key === "toJSON") return undefined
-    const toJSON = typeof given === "number" ? undefined : (given as { readonly toJSON?: unknown }).toJSON
-    let why = typeof toJSON === "function" ? lossOf(given, true) : undefined
-    const value: unknown =
-      typeof toJSON === "function" && why === undefined ? Reflect.apply(toJSON, given, [String(key)]) : given
-    if (typeof value !== "object" || value?.constructor !== Object) why ??= lossOf(value, false)
-    if (why === undefined && Array.isArray(value)) {
-      for (let index = 0; why === undefined && index < value.length; index++) why = visit(value[index], index)
-    } else if (why === undefined && typeof value === "object" && value !== null) {
-      for (const name of Object.keys(value)) if ((why = visit(value[name as never], name)) !== undefined) break
-    }
-    if (why !== undefined) path.unshift(key)
-    return why
-  }
+export const findLoss = (value: unknown): string | undefined => {
+  if (isKept(value)) return undefined
+  const search = new Search()
   try {
-    const why = visit(root, "")
-    return why === undefined ? undefined : sentenceOf(why, path.slice(1))
+    const why = search.visit(value, "")
+    return why === undefined ? undefined : sentenceOf(why, search.path)
   } catch {
     return undefined
   }
