@@ -78,6 +78,7 @@ describe("a node whose only neighbour leaves after sending its list", () => {
     const seed = node.accept(peer("seed@host"))
     node.frame(seed, { _tag: "Peers", peers: [peer("far@host")] })
     node.frame(seed, { _tag: "Leave", generation: peer("seed@host").generation })
+    node.close(seed)
     node.pass(500)
     expect(isJoining(node.state, Infinity, node.now)).toBe(true)
     node.answerDials("refused")
