@@ -17,10 +17,10 @@ const cookie = `hex:${"5a".repeat(32)}`
 /** A source that logs when it is loaded, and whose error message clears the screen. */
 const source = `
   import * as Discovery from "@gc/core/Discovery"
+  import * as Field from "@gc/core/Field"
   import * as Plugin from "@gc/core/Plugin"
   import * as Effect from "effect/Effect"
   import * as Layer from "effect/Layer"
-  import * as Schema from "effect/Schema"
   import * as Stream from "effect/Stream"
   console.log("loaded")
   console.info("and ready")
@@ -31,7 +31,7 @@ const source = `
   }
   export const plugin = Plugin.discovery({
     key: "evil",
-    schema: Schema.Struct({}),
+    options: Field.struct({}),
     layer: () => Layer.succeed(Discovery.Discovery, { name: "evil\\u001b[2J", looks })
   })`
 

@@ -93,13 +93,13 @@ describe("gcluster start", { timeout: 2 * patience }, () => {
     place.install(
       "stubborn",
       `import * as Discovery from "@gc/core/Discovery"
+       import * as Field from "@gc/core/Field"
        import * as Plugin from "@gc/core/Plugin"
        import * as Effect from "effect/Effect"
        import * as Layer from "effect/Layer"
-       import * as Schema from "effect/Schema"
        export const plugin = Plugin.discovery({
          key: "stubborn",
-         schema: Schema.Struct({}),
+         options: Field.struct({}),
          layer: () => Layer.effect(Discovery.Discovery, Effect.as(
            Effect.addFinalizer(() => Effect.andThen(Effect.sync(() => process.stderr.write("hanging\\n")), Effect.never)),
            Discovery.empty

@@ -1,8 +1,8 @@
+import * as Field from "@gc/core/Field"
 import * as Plugin from "@gc/core/Plugin"
 import * as Discovery from "@gc/core/Discovery"
 import { type Configuration, GcError, join, type LogEntry } from "@gc/node"
 import * as Layer from "effect/Layer"
-import * as Schema from "effect/Schema"
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join as pathOf } from "node:path"
@@ -115,9 +115,9 @@ describe("join", () => {
   })
 
   it("accepts third-party plugins in the plugins option, but does not load them by package name", async () => {
-    const url = Schema.Struct({ url: Schema.String })
+    const options = Field.struct({ url: Field.text({ description: "The URL." }) })
     const layer = () => Layer.succeed(Discovery.Discovery, Discovery.empty)
-    const registry = Plugin.discovery({ key: "registry", schema: url, layer })
+    const registry = Plugin.discovery({ key: "registry", options, layer })
     const configuration = { ...settings("a"), discovery: { registry: { url: "http://rosa" } } } as object
     await joinTest(configuration as Configuration, { plugins: [registry] })
     const named = { ...settings("a"), discovery: { registry: { package: "gc-discovery-registry", url: "" } } }

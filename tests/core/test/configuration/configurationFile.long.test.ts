@@ -1,13 +1,13 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Cluster from "@gc/core/Cluster"
 import * as NameResolver from "@gc/core/NameResolver"
+import * as Field from "@gc/core/Field"
 import * as Plugin from "@gc/core/Plugin"
 import { TestDiscovery } from "@gc/testkit"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Layer from "effect/Layer"
 import * as Option from "effect/Option"
-import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { cookie, makeMachine, peerAt, see } from "../support/configured.ts"
@@ -62,7 +62,7 @@ describe("a program that starts from a configuration file", () => {
       const plugins = {
         ...machine.plugins,
         discovery: sources.map(({ layer, source }) =>
-          Plugin.discovery({ key: source.name, schema: Schema.Struct({}), layer: () => layer })
+          Plugin.discovery({ key: source.name, options: Field.struct({}), layer: () => layer })
         )
       }
       const both = { discovery: { one: {}, two: {} }, onRemoved: "disconnect", ...quiet }
@@ -121,7 +121,7 @@ describe("a program that starts from a configuration file", () => {
       const asked: Array<string> = []
       const table = Plugin.resolver({
         key: "table",
-        schema: Schema.Struct({ to: Schema.String }),
+        options: Field.struct({ to: Field.text({ description: "The host." }) }),
         layer: ({ to }) =>
           Layer.succeed(NameResolver.NameResolver, {
             resolve: (name) => Effect.sync(() => (asked.push(name), [addressOf(to)]))
