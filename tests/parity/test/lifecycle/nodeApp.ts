@@ -12,6 +12,9 @@ const thing = (close: () => unknown, ended: Promise<unknown> = done): Thing => (
   close: async () => close()
 })
 
+/** The last closing of each presence, by node and name. A presence can only be closed once it is open, and reopened after that. */
+const closings = new Map<string, Promise<unknown>>()
+
 const schema = <T>() => ({
   "~standard": {
     version: 1 as const,
@@ -120,14 +123,19 @@ export const appOf = (cluster: Cluster, leave: App["leave"]): App => ({
     }),
   callAll: (name, request) => calling((signal) => cluster.callAll(name, request, { signal })),
   presence: (name, onChange) => {
-    const ready = cluster
-      .presence<number>(name)
+    const key = `${cluster.self.instance} ${name}`
+    const ready = (closings.get(key) ?? done)
+      .then(() => cluster.presence<number>(name))
       .then((presence) =>
         presence.on("change", (changes) => changes.forEach((change) => onChange(change, change.type === "set")))
       )
     return {
       ready,
-      close: async () => (await ready).close(),
+      close: () => {
+        const closing = ready.then((presence) => presence.close())
+        closings.set(key, Promise.allSettled([closing]))
+        return closing
+      },
       entries: async () => (await ready).entries,
       publish: (key, value) => {
         const entry = ready.then((presence) => presence.publish(key, value))

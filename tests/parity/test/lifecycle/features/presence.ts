@@ -62,7 +62,11 @@ export const presence = (scene: Scene): Feature => {
       update: (run, { name }, { pick }) => {
         const entry = pick([...open(run, name).own.values()])
         if (entry !== undefined)
-          void scene.settles("an update", () => entry.held.thing.update((entry.value = ++lastValue)))
+          void scene.settles(
+            "an update",
+            () => entry.held.thing.update((entry.value = ++lastValue)),
+            () => (run.isLeaving ? ["Left"] : [])
+          )
       },
       end: (run, { name }, { pick }) => {
         const { own } = open(run, name)
