@@ -13,7 +13,7 @@ interface Running {
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8")
 
 describe("three processes with Express and socket.io", () => {
-  it("reach all clients throughout a rolling deploy, and fetch sockets while one of them is frozen", async () => {
+  it("reach all clients throughout a rolling deploy", async () => {
     // All processes load their modules at the same time, and start one by one.
     const prepared = ["a", "b", "c", "d", "e", "f"].map((name) => [name, new Server(name, [], "express")] as const)
     const running: Array<Running> = []
@@ -40,14 +40,11 @@ describe("three processes with Express and socket.io", () => {
 
     while (running.length < 3) await startNext()
 
-    const [asked, other, frozen] = running as [Running, Running, Running]
-    frozen.server.child.signal("SIGSTOP")
-    const response = await fetch(`http://127.0.0.1:${asked.port}/sockets`)
+    const response = await fetch(`http://127.0.0.1:${running[0]?.port}/sockets`)
     assert.sameMembers(
       (await response.json()) as Array<string>,
-      [asked, other].map(({ client }) => client.socket.id ?? "")
+      running.map(({ client }) => client.socket.id ?? "")
     )
-    frozen.server.child.signal("SIGCONT")
 
     while (prepared.length > 0) {
       await startNext()

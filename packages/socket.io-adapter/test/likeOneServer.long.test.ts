@@ -219,9 +219,11 @@ describe("two servers, compared with a single server", () => {
   })
 
   it("deliver the same values when serverSideEmit makes each server emit to its own clients", async () => {
+    const refused = ["numbers without a form in JSON", "a Map, a Set and an Error"]
+    const accepted = Object.entries(values).filter(([name]) => !refused.includes(name))
     const heard = await same(
       ({ all, io }) => {
-        for (const [name, value] of Object.entries(values)) {
+        for (const [name, value] of accepted) {
           io.local.emit(name, value)
           // A single server without an adapter does not support `serverSideEmit`.
           if (all.length > 1) io.serverSideEmit("tell", name, value)
@@ -234,7 +236,7 @@ describe("two servers, compared with a single server", () => {
         }
       }
     )
-    for (const each of heard) assert.lengthOf(each, Object.keys(values).length)
+    for (const each of heard) assert.lengthOf(each, accepted.length)
   })
 
   it("pass the same acknowledgements to a callback, even if one is missing", async () => {

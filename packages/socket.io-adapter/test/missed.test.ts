@@ -10,6 +10,7 @@ import { Effect, Layer, Logger, ManagedRuntime, Scope } from "effect"
 import { once } from "node:events"
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
+import { setImmediate } from "node:timers/promises"
 import { Server } from "socket.io"
 import { io as connect } from "socket.io-client"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
@@ -17,8 +18,14 @@ import { describe, expect, it, onTestFinished, vi } from "vitest"
 const patience = { timeout: 20_000 }
 const maxMessageSize = 65_536
 
+interface Network {
+  refuses: boolean
+  /** While this is set, the adapters don't hear that a member is `up`, as if its metadata were late. */
+  hidesUp: boolean
+}
+
 /** Starts a server with one client. Its dials are refused while `network.refuses` is set. */
-const startServer = async (network: { refuses: boolean }, seeds: ReadonlyArray<string>) => {
+const startServer = async (network: Network, seeds: ReadonlyArray<string>) => {
   const refusal = new TransportError({ transport: "tcp", address: "127.0.0.1", reason: new Refused({}) })
   const refusing = Transport.useSync((tcp): Transport["Service"] => ({
     ...tcp,
@@ -38,6 +45,9 @@ const startServer = async (network: { refuses: boolean }, seeds: ReadonlyArray<s
   const http = createServer().listen(0, "127.0.0.1")
   await once(http, "listening")
   const io = new Server(http, { adapter: createAdapter(cluster) })
+  for (const listener of cluster.listeners("up")) {
+    cluster.off("up", listener).on("up", (member) => network.hidesUp || listener(member))
+  }
   const client = connect(`http://127.0.0.1:${(http.address() as AddressInfo).port}`, { transports: ["websocket"] })
   onTestFinished(() => (client.close(), io.close()))
   await vi.waitUntil(() => client.connected, patience)
@@ -56,7 +66,7 @@ const giveUpLinks = async (untilDone: () => Promise<unknown>) => {
 
 /** Starts two servers, and makes each declare the other down. They meet again after `reconnect`. */
 const startSeparated = async () => {
-  const network = { refuses: false }
+  const network = { refuses: false, hidesUp: false }
   const first = await startServer(network, [])
   const servers = [first, await startServer(network, first.cluster.self.addresses)]
   const allCount = (count: number) =>
@@ -70,7 +80,7 @@ const startSeparated = async () => {
     network.refuses = false
     return allCount(2)
   }
-  return { reconnect, servers }
+  return { network, reconnect, servers }
 }
 
 describe("a server that was declared down", { timeout: 60_000 }, () => {
@@ -84,6 +94,18 @@ describe("a server that was declared down", { timeout: 60_000 }, () => {
     await reconnect()
     await vi.waitFor(() => {
       for (const { seen } of servers) expect(seen).not.toEqual([])
+    }, patience)
+  })
+
+  it("gets the emits that follow its gap, even before it is up again", async () => {
+    const { network, servers } = await startSeparated()
+    for (const { emit } of servers) emit("lost")
+    await setImmediate()
+    Object.assign(network, { refuses: false, hidesUp: true })
+    await vi.waitUntil(() => servers.every(({ seen }) => seen.length > 0), patience)
+    for (const { emit } of servers) for (const text of ["first", "second"]) emit(text)
+    await vi.waitFor(() => {
+      for (const { seen } of servers) expect(seen.slice(-2)).toEqual(["first", "second"])
     }, patience)
   })
 

@@ -114,14 +114,83 @@ describe("a socket.io server in a cluster", () => {
     }
   })
 
-  it("gets only local acknowledgements if the broadcast exceeds maxMessageSize", async () => {
+  it("fails with only the local acknowledgements if the broadcast exceeds maxMessageSize", async () => {
     const { clients, io } = await start(2, { clients: 2, maxMessageSize: 10_000 })
-    const answers = (await io.timeout(60_000).emitWithAck("question", "x".repeat(20_000))) as Array<{ from: number }>
-    assert.deepStrictEqual(
-      answers.map(({ from }) => from),
-      [0]
-    )
+    await expect(io.timeout(2_000).emitWithAck("question", "x".repeat(20_000))).rejects.toMatchObject({
+      message: "operation has timed out",
+      responses: [{ from: 0 }]
+    })
     assert.deepStrictEqual(clients[1]?.heard, [])
+  })
+
+  it("fails to ask a fetched socket that has gone", async () => {
+    const { all, io } = await start(2, { clients: 2 })
+    const remote = (await io.fetchSockets()).find(({ id }) => !io.sockets.sockets.has(id))
+    assert.deepStrictEqual(await remote?.timeout(20_000).emitWithAck("question"), { from: 1, got: 1 })
+    all[1]?.local.disconnectSockets()
+    await expect(remote?.timeout(500).emitWithAck("question")).rejects.toThrow("operation has timed out")
+  })
+
+  it("frees the questions that another server's clients have ignored", async () => {
+    const { all, clients, io } = await start(2, { clients: 2 })
+    for (const { socket } of clients) socket.offAny()
+    const [socket] = all[1]?.sockets.sockets.values() ?? []
+    const { acks } = socket as unknown as { readonly acks: Map<number, unknown> }
+    const whenAsked = new Promise((resolve) => socket?.onAnyOutgoing(() => resolve(acks.size)))
+    await expect(io.timeout(1_000).emitWithAck("ignored")).rejects.toThrow("operation has timed out")
+    assert.strictEqual(await whenAsked, 1)
+    await expect.poll(() => acks.size, { timeout: 20_000 }).toBe(0)
+  })
+
+  it("leaves out the parts of socket.data that JSON would lose, with a warning", async () => {
+    const { all, io } = await start(2, { clients: 2 })
+    const [socket = assert.fail("no socket")] = all[1]?.sockets.sockets.values() ?? []
+    const fetchWith = async (data: unknown): Promise<unknown> => {
+      socket.data = data
+      return (await io.in(socket.id).fetchSockets())[0]?.data
+    }
+    const warned = once(process, "warning") as Promise<[Error]>
+    const user = { name: "ada", roles: new Set(["editor"]), score: Number.NaN, since: new Date(0) }
+    assert.deepStrictEqual(await fetchWith({ user }), { user: { name: "ada", since: "1970-01-01T00:00:00.000Z" } })
+    assert.include((await warned)[0].message, "without data.user.roles, because JSON would turn this Set into {}")
+    assert.deepStrictEqual(await fetchWith(new Map([[1, 2]])), {})
+  })
+})
+
+describe("an onAnyOutgoing listener of another server", () => {
+  const buffers = Array.from({ length: 12 }, (_, index) => Buffer.from([index]))
+
+  it.for<[string, ReadonlyArray<unknown>]>([
+    ["more than ten buffers", ["gallery", { buffers }]],
+    ["more than a hundred arguments", ["list", ...Array.from({ length: 150 }, (_, index) => index)]],
+    ["no event name", [{ note: "[" }]]
+  ])("gets a broadcast with %s", async ([, values]) => {
+    const namespace = "/news"
+    const { all, io } = await start(2, { clients: 2, namespace, prepare: (server) => void server.of(namespace) })
+    const [socket] = all[1]?.of(namespace).sockets.values() ?? []
+    const heard = new Promise((resolve) => socket?.onAnyOutgoing((...given) => resolve(given)))
+    io.of(namespace).emit(...(values as [string]))
+    assert.deepStrictEqual(await heard, values)
+  })
+})
+
+describe("serverSideEmit", () => {
+  it.for<[string, unknown]>([
+    ["this Set into {} (at 1.roles)", { roles: new Set([1]) }],
+    ["NaN into null (at 1)", Number.NaN],
+    ["this invalid Date into null (at 1.0)", [new Date(Number.NaN)]]
+  ])("throws if JSON would turn %s", async ([text, value]) => {
+    const { io } = await start(2, { clients: 0 })
+    assert.throws(() => io.serverSideEmit("news", value), `JSON would turn ${text}`)
+    await expect(io.serverSideEmitWithAck("news", value)).rejects.toThrow(`JSON would turn ${text}`)
+  })
+
+  it("drops a reply that JSON would change, with a warning, and doesn't throw in its listener", async () => {
+    const { all, io } = await start(2, { clients: 0 })
+    all[1]?.on("ask", (answer: (value: Error) => void) => answer(new Error("no")))
+    const warned = once(process, "warning") as Promise<[Error]>
+    await expect(io.serverSideEmitWithAck("ask")).rejects.toMatchObject({ missing: ["1@127.0.0.1"] })
+    assert.match((await warned)[0].message, /^dropped a reply to serverSideEmit for 0@.*the message of this Error/)
   })
 })
 

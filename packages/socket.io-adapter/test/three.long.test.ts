@@ -1,4 +1,4 @@
-import { assert, describe, expect, it } from "vitest"
+import { assert, describe, it } from "vitest"
 import { behaveAsOne } from "./support/behaviour.ts"
 import { Server, three } from "./support/servers.ts"
 
@@ -78,66 +78,34 @@ describe("three servers of socket.io over gc", () => {
     assert.deepStrictEqual(await asked, { error: "operation has timed out", responses: [] })
   })
 
-  it("stop waiting for a hung server once it is suspected, but still send it the requests", async () => {
-    // With these settings, the hung server is suspected but never declared down, and requests don't
-    // time out.
+  it("fail their requests instead of leaving out a hung server, which still gets them", async () => {
     const detector = { heartbeat: "1 second", suspectAfter: "3 seconds", downAfter: "10 minutes" }
-    const { clients, servers } = await three("gc", "", "600000", JSON.stringify(detector))
+    const { clients, servers } = await three("gc", "", "4000", JSON.stringify(detector))
     const [a, b, c] = servers
     c.child.signal("SIGSTOP")
-    const sockets = await a.call<ReadonlyArray<{ at: string }>>("fetch")
-    assert.sameMembers(
-      sockets.map(({ at }) => at),
-      ["a", "b"]
-    )
-    assert.deepStrictEqual(await b.call("askServers", { values: ["this"] }), ["a heard this"])
-    const answers = await b.call<Array<string>>("ask", { values: ["question"], timeout: 60_000 })
-    assert.sameMembers(
-      answers,
-      clients.slice(0, 2).map(({ socket }) => socket.id ?? "")
-    )
-    assert.strictEqual(await a.call("members"), 3)
-    c.child.signal("SIGCONT")
-    await clients[2].hears(1)
-    assert.deepStrictEqual(clients[2].heard, [["question"]])
-    assert.deepStrictEqual(await c.call("asked"), ["this"])
-  })
-
-  it.for([0, 20])(
-    "return the others' answers if a hung server times out, after a stall of %i ms",
-    async (blockedFor) => {
-      // The slow "erlang" detector keeps the hung server from being suspected before the requests
-      // time out.
-      const { clients, servers } = await three("gc", "", "3000", JSON.stringify("erlang"))
-      const [a, b, c] = servers
-      c.child.signal("SIGSTOP")
-      const asked = a.call<{ outcome: Array<string> | { responses: Array<string> }; timersTook: number }>(
-        "askAndTime",
-        { values: ["question"], timeout: 3_000, blockedFor }
-      )
-      const askedServers = b.call<Record<string, unknown>>("askServers", { values: ["this"] })
-      const sockets = await a.call<ReadonlyArray<{ at: string }>>("fetch")
+    const missing = ["c@127.0.0.1"]
+    // The server is suspected during the first round, and so before the second.
+    for (const value of ["alive", "suspected"]) {
+      const [sockets, answers, acknowledged] = await Promise.all([
+        a.call("fetch"),
+        b.call("askServers", { values: [value] }),
+        a.call<{ error: string; responses: Array<string> }>("ask", { values: ["question"], timeout: 4_000 })
+      ])
+      assert.deepStrictEqual(sockets, { error: "timeout reached while waiting for fetchSockets response", missing })
+      const error = "timeout reached: only 1 responses received out of 2"
+      assert.deepStrictEqual(answers, { error, missing, responses: [`a heard ${value}`] })
+      assert.strictEqual(acknowledged.error, "operation has timed out")
       assert.sameMembers(
-        sockets.map(({ at }) => at),
-        ["a", "b"]
-      )
-      assert.match(a.warnings.join("\n"), /fetchSockets finished without a reply from c@127\.0\.0\.1/)
-      const { error, missing, responses } = await askedServers
-      assert.strictEqual(error, "timeout reached: only 1 responses received out of 2")
-      assert.deepStrictEqual(missing, ["c@127.0.0.1"])
-      assert.deepStrictEqual(responses, ["a heard this"])
-      const { outcome, timersTook } = await asked
-      // The call may only fail if a stall has used up the adapter's lead of 10 ms (`beforeTimeout`). Timers round to whole milliseconds.
-      if (timersTook < 8) assert.isArray(outcome)
-      assert.sameMembers(
-        Array.isArray(outcome) ? outcome : outcome.responses,
+        acknowledged.responses,
         clients.slice(0, 2).map(({ socket }) => socket.id ?? "")
       )
-      await expect
-        .poll(() => a.warnings.join("\n"), { timeout: 20_000 })
-        .toMatch(/emitWithAck finished without a reply from c@127\.0\.0\.1/)
     }
-  )
+    const fetched = a.call<ReadonlyArray<unknown>>("fetch")
+    c.child.signal("SIGCONT")
+    assert.lengthOf(await fetched, 3)
+    await clients[2].hears(2)
+    await c.until("asked", ["alive", "suspected"])
+  })
 
   it("fetch all sockets even if the caller's event loop is blocked for longer than the timeout", async () => {
     const { servers } = await three("gc", "", "1000")

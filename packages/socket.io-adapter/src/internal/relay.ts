@@ -6,7 +6,7 @@
 import { randomBytes } from "node:crypto"
 import type { IncomingMessage } from "node:http"
 import { clientOf, createAccept } from "./accept.ts"
-import { asOwn, type ClusterOfServers, membersOf } from "./clusterOfServers.ts"
+import { asOwn, type ClusterOfServers, membersOf, sendWithoutCopies } from "./clusterOfServers.ts"
 import type { Engine, Handlers } from "./engine.ts"
 import { forwardRequest, forwardUpgrade } from "./forward.ts"
 import { Tunnels } from "./tunnels.ts"
@@ -27,6 +27,7 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
         "per server, and give each server in this process its own channel"
     )
   }
+  sendWithoutCopies(channel)
   const tag = randomBytes(6).toString("base64url")
   const warn = createWarn(channel)
   const generateId = engine.generateId.bind(engine)

@@ -121,12 +121,23 @@ const margin = 1024 * 1024
 export class TooLarge extends RangeError {}
 
 /**
+ * Judges each part of a value, apart from strings and bytes. It may throw, or return what to send `instead`. `hasToJson` says
+ * whether the part is about to be replaced by the result of its `toJSON`.
+ */
+export type Screen = (
+  part: unknown,
+  hasToJson: boolean,
+  path: ReadonlyArray<string | number>
+) => { readonly instead: unknown } | undefined
+
+/**
  * Removes all bytes from a value, and returns them with their paths. Throws if the value exceeds one of the limits above, and
  * `TooLarge` as soon as it has far more than `limit` bytes.
  */
 export const takeBytes = (
   value: unknown,
-  limit = Infinity
+  limit = Infinity,
+  screen?: Screen
 ): { readonly rest: unknown; readonly paths: ReadonlyArray<Path>; readonly parts: ReadonlyArray<Uint8Array> } => {
   const paths: Array<Path> = []
   const parts: Array<Uint8Array> = []
@@ -156,10 +167,17 @@ export const takeBytes = (
   // Use only one stack frame per level of nesting, so that `maxDepth` is reached long before the
   // stack overflows.
   const visit = (at: unknown): unknown => {
-    if (typeof at === "string") count(at.length)
-    if (typeof at !== "object" || at === null) return at
-    if (bytesOf(at) !== undefined || at instanceof Blob) return take(at)
-    if ("toJSON" in at && typeof at.toJSON === "function") return visit(at.toJSON() as unknown)
+    if (typeof at === "string") {
+      count(at.length)
+      return at
+    }
+    const isObject = typeof at === "object" && at !== null
+    if (isObject && (bytesOf(at) !== undefined || at instanceof Blob)) return take(at)
+    const hasToJson = isObject && "toJSON" in at && typeof at.toJSON === "function"
+    const verdict = screen?.(at, hasToJson, keys)
+    if (verdict !== undefined) return verdict.instead
+    if (!isObject) return at
+    if (hasToJson) return visit((at as { readonly toJSON: () => unknown }).toJSON())
     const depth = keys.length
     if (depth >= maxDepth) {
       throw new RangeError(`cannot send a value that is circular, or nested more than ${maxDepth} levels deep`)

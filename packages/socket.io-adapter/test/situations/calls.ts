@@ -134,6 +134,8 @@ export const makeCall = (fixture: Fixture, host: Host, place: string, context: C
   }
   const onError = (error: Error & { readonly responses?: Replies }) => {
     onReplies(error.responses ?? [])
+    // A `fetchSockets` that fails has no result, and the judge asks why it has timed out.
+    if (method === "fetchSockets") delete call.result
     if (/timeout reached|timed out/.test(error.message)) call.hasTimedOut = true
     else fixture.faults.push(`${call.description} failed with ${error.message}`)
   }
