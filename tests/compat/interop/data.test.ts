@@ -4,6 +4,7 @@ import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { copyFileSync, existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
+import { DatabaseSync } from "node:sqlite"
 import { startProgram } from "../test/support/programs.ts"
 import { dataOf, redis } from "./stored.ts"
 
@@ -95,6 +96,32 @@ describe.each(commitsWith("shop"))("the tables of Effect Cluster that %s stored"
           stderr
         )
       })
+  )
+})
+
+describe.each(commitsWith("crashed"))("the count of deaths that %s stored", (commit) => {
+  /** A count expires after a day. */
+  const renew = () => `UPDATE cluster_deaths SET died_at = ${Date.now()}`
+  const renewed = {
+    PostgreSQL: Effect.fnUntraced(function* () {
+      const { query, url } = yield* restored(new URL("crashed.postgres.sql", dataOf(commit)))
+      yield* query(renew())
+      return url
+    }),
+    SQLite: Effect.fnUntraced(function* () {
+      const file = yield* databases.SQLite(dataOf(commit), "crashed")
+      const database = new DatabaseSync(file)
+      database.exec(renew())
+      database.close()
+      return file
+    })
+  }
+
+  it.live.each(Object.entries(renewed))("pauses the message that has ended two processes in %s", ([, database]) =>
+    Effect.gen(function* () {
+      const node = yield* program("crashed", [yield* database()])
+      yield* node.said("because 2 processes in a row went down while running it")
+    })
   )
 })
 

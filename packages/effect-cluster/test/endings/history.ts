@@ -66,6 +66,8 @@ export interface History {
   readonly runs: Array<Run>
   readonly copies: Array<Copy>
   readonly faults: Array<Span & Pick<Event, "fault">>
+  /** The pauses that nodes have announced for work during which processes went down. */
+  readonly pauses: Array<Omit<Span, "node">>
   /** The warnings and errors of Effect Cluster and of this package. */
   readonly log: Array<{
     readonly at: number

@@ -32,7 +32,7 @@ const firstGap = ({ from, to }: Omit<Span, "node">, others: ReadonlyArray<Omit<S
 
 const judge = (situation: Situation, history: History) => {
   const { calls, config, entityOptions, saveTime, troubles } = situation
-  const { attempts, copies, endedAt, log, runs } = history
+  const { attempts, copies, endedAt, log, pauses, runs } = history
   const violations: Array<string> = []
   /** The name of a limit, for each time that it has excused something. */
   const excuses: Array<string> = []
@@ -66,6 +66,8 @@ const judge = (situation: Situation, history: History) => {
     [attempt, ...runs.filter(({ entity }) => entity === calls[attempt.id]!.entity)].some(({ node }) =>
       met(["cut", "partition", "freeze"], attempt, node, 5_000)
     )
+  /** The faults after which a node can be declared down. */
+  const deaths = history.faults.filter(({ fault }) => ["kill", "powerLoss", "freeze", "partition"].includes(fault))
   /** Whether enough calls had been made to fill the entity's mailbox, or a node. */
   const mayBeFull = ({ id, to }: Attempt) => {
     const earlier = attempts.filter(({ from }) => from <= to).map((each) => ({ ...calls[each.id]!, id: each.id }))
@@ -137,7 +139,11 @@ const judge = (situation: Situation, history: History) => {
     report(`${nameOf(id)} failed with ${String(error)}`, {
       PersistenceError: isPersisted(kind) && hasLostDatabase,
       MailboxFull: is("MailboxFull") && !isPersisted(kind) && mayBeFull(attempt),
-      AlreadyProcessingMessage: is("AlreadyProcessingMessage") && !isPersisted(kind) && mayHaveLostLink(attempt)
+      AlreadyProcessingMessage: is("AlreadyProcessingMessage") && !isPersisted(kind) && mayHaveLostLink(attempt),
+      "an ordinary call ends at the second death":
+        String(error).includes("is not repeated again") &&
+        !isPersisted(kind) &&
+        deaths.filter(({ from, to }) => from <= attempt.to && to >= attempt.from - 50_000).length >= 2
     })
   }
 
@@ -163,6 +169,7 @@ const judge = (situation: Situation, history: History) => {
   const checkSilence = ({ from, id, node, to }: Attempt) => {
     const explained = [
       ...runs.filter(({ entity }) => entity === entityOf(calls[id]!, id)),
+      ...pauses,
       // A caller that is frozen isn't waiting.
       ...history.faults.filter((each) => each.fault === "freeze" && each.node === node),
       ...log.filter(({ text }) => reasons.test(text)).map(({ at }) => ({ from: at, to: at + warningInterval }))
@@ -183,6 +190,7 @@ const judge = (situation: Situation, history: History) => {
     const to = Math.min(startedAt, isPosted ? Infinity : attempt.to)
     const explained = [
       ...ownRuns,
+      ...pauses,
       ...copies
         .filter((copy) => copy.entity === entity)
         .flatMap((copy) => [
@@ -287,7 +295,11 @@ const judge = (situation: Situation, history: History) => {
   }
   const feed = runs.findLast(({ entity }) => entity === "Feed")
   const hasLoggedFailure = log.some(({ at, text }) => at >= (feed?.from ?? 0) && text.includes('singleton "Feed"'))
-  if (!runs.some(({ entity, to }) => entity === "Feed" && to === Infinity) && !hasLoggedFailure) {
+  if (
+    !runs.some(({ entity, to }) => entity === "Feed" && to === Infinity) &&
+    !hasLoggedFailure &&
+    !pauses.some(({ to }) => to > endedAt)
+  ) {
     report("the singleton has stopped in silence")
   }
   for (const { node, to } of history.faults) if (to === Infinity) report(`${node} never stopped`)

@@ -59,8 +59,15 @@ const playOut = Effect.fnUntraced(function* (
     ...(situation.hasClient ? ["client"] : []),
     ...Array.from({ length: situation.runners }, (_, n) => `r${n}`)
   ]
+  const pauseLogger = Logger.make(({ message }) => {
+    const seconds = /(?:is paused for|waits for up to) (\d+) s.* went down while/.exec(String(message))?.[1]
+    if (seconds !== undefined) history.pauses.push({ from: now(), to: now() + Number(seconds) * 1_000 })
+  })
+  const withPauses = Effect.provide([Logger.layer([pauseLogger]), Layer.succeed(MinimumLogLevel, "Warn")])
   // New nodes find the others through this one, which runs no app.
-  const { network, nodes, start } = yield* TestNodes.make(["seed", ...hosts], { network: { latency, seed } })
+  const { network, nodes, start } = yield* withPauses(
+    TestNodes.make(["seed", ...hosts], { network: { latency, seed } })
+  )
   const clock = yield* Clock.Clock
   const zero = clock.currentTimeMillisUnsafe() + warmUp
   const now = () => clock.currentTimeMillisUnsafe() - zero
@@ -69,6 +76,7 @@ const playOut = Effect.fnUntraced(function* (
     runs: [],
     copies: [],
     faults: [],
+    pauses: [],
     log: [],
     moments: [],
     results: {},
@@ -141,7 +149,7 @@ const playOut = Effect.fnUntraced(function* (
   const join = Effect.suspend(() => {
     const host = `r${situation.runners + history.faults.filter(({ fault }) => fault === "join").length}`
     history.faults.push({ fault: "join", node: host, from: now(), to: now() })
-    return Effect.flatMap(Effect.orDie(start(host)), (node) => launch(host, node))
+    return Effect.flatMap(Effect.orDie(withPauses(start(host))), (node) => launch(host, node))
   })
 
   const leave = ({ host }: Process, left: Attempt["left"]) => {
@@ -275,6 +283,7 @@ const playOut = Effect.fnUntraced(function* (
     Math.max(
       healedAt,
       timers.at,
+      ...history.pauses.map(({ to }) => to),
       history.moments.at(-1)?.at ?? 0,
       ...Object.values(situation.troubles).map(({ until }) => until),
       ...[...history.attempts, ...history.runs].flatMap(({ from, to }) => [from, to]).filter(Number.isFinite)
@@ -290,12 +299,13 @@ const playOut = Effect.fnUntraced(function* (
   // Closing the nodes would change the history, so this returns a copy.
   for (const { awake } of processes) awake.closeUnsafe()
   const copy = <A>(all: Array<A>) => all.map((each) => ({ ...each }))
-  const { attempts, copies, endedAt, faults, log, moments, results, runs } = history
+  const { attempts, copies, endedAt, faults, log, moments, pauses, results, runs } = history
   return {
     attempts: copy(attempts),
     runs: copy(runs),
     copies: copy(copies),
     faults: copy(faults),
+    pauses: copy(pauses),
     log: copy(log),
     moments: copy(moments),
     results,

@@ -7,7 +7,7 @@ import * as Rpc from "effect/rpc/Rpc"
 import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
 import { innermost } from "../checks/innermost.ts"
-import { keyOf, type Sharding, withSetups } from "./correction.ts"
+import { isFatal, keyOf, type Sharding, withSetups } from "./correction.ts"
 
 export interface EntityState {
   readonly address: EntityAddress
@@ -22,8 +22,6 @@ export const isReady = (state: EntityState | undefined): boolean =>
   state?.phase === "ready" && state.scope.state._tag !== "Closed"
 
 type Handler = (request: unknown, options: unknown) => object
-
-const isFatal = (cause: Cause.Cause<unknown>): boolean => Cause.hasDies(cause) && !Cause.hasInterrupts(cause)
 
 /** Wraps a handler so that `state` shows a defect before Effect begins the restart, which it doesn't announce. */
 const watched = (handler: Handler, { middlewares }: Rpc.AnyWithProps, state: EntityState): Handler => {

@@ -1,0 +1,191 @@
+/**
+ * Keeps a persisted message, an activity, an entity's setup or a singleton that ends its process from ending one runner after another.
+ *
+ * The runners count the processes that die in a row during such work, and pause before the next attempt, as the candidates of a job do.
+ * Nothing is dropped, because a kill looks just like a crash.
+ *
+ * Healthy work writes nothing, so the first death is inferred. A node that takes shards over just after a runner has gone down suspects
+ * their singletons, the entities whose messages that runner had claimed, and the first setups that are asked for (`suspects.ts`).
+ * Before a suspect starts, its row in `deathTable.ts` names this runner. Whoever finds the row of a runner that has gone counts one more
+ * death. A move keeps the count and the pause, but adds nothing.
+ *
+ * The count belongs to the entity, and the pause comes before its setup. That covers the setup itself and every kind of handler, keeps the
+ * row out of a handler's transaction, and adds nothing to a call. The count is cleared when the entity's oldest claimed message has been
+ * answered, or without such a message when its setup has ended. Work that doesn't end is cleared after `healthyAfter`.
+ *
+ * An ordinary call has a caller who can be told, so `lostCalls.ts` ends it instead.
+ */
+import { healthyAfter, pauseAfter, reportPause } from "@gc/core/unstable/CrashingWork"
+import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
+import { EntityId } from "effect/cluster/EntityId"
+import * as ShardId from "effect/cluster/ShardId"
+import * as Clock from "effect/Clock"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Option from "effect/Option"
+import * as Predicate from "effect/Predicate"
+import * as Scope from "effect/Scope"
+import { innermost } from "../checks/innermost.ts"
+import { makeWarning } from "../checks/warning.ts"
+import { type Correction, type Incoming, withRespond, withSetups } from "../corrections/correction.ts"
+import { formatAddress } from "../runners/runnerAddress.ts"
+import { deleteRow, releaseRow, saveRow } from "./deathTable.ts"
+import { makeSuspects, type Suspect } from "./suspects.ts"
+
+/** Milliseconds between two checks whether a pause can end early. */
+const checkInterval = 250
+
+/** How long a statement may delay the start of work, and how long it may delay its end, for which a stopping node waits. */
+const timeouts = { start: "4 seconds", end: "1 second" } as const
+
+/** The share by which a pause can be longer. That separates the culprit from the healthy work that has died together with it. */
+const maxJitter = 0.1
+
+/** Returns the pause in milliseconds. The jitter comes from the row's ID, so that all nodes agree on it. */
+const pauseOf = ({ isGuess, row: { deaths, id } }: Suspect, isLast: boolean): number => {
+  const pause = pauseAfter(deaths, isLast && !isGuess)
+  const digits = (2 * deaths) % id.length
+  return deaths < 2 ? pause : pause * (1 + (maxJitter * Number.parseInt(id.slice(digits, digits + 2), 16)) / 256)
+}
+
+/** Interrupts the current fiber. Effect would repeat a setup that only fails with an interruption. */
+const giveUp: Effect.Effect<never> = Effect.withFiber((fiber) => {
+  fiber.interruptUnsafe()
+  return Effect.never
+})
+
+const failureWarning = (error: unknown): string =>
+  `work that crashes its process may not be paused, because this node couldn't use the table cluster_deaths (${innermost(error)})`
+
+export const crashingWork: Correction = (node) => {
+  const { cluster, config, context, down, sql, withSharding } = node
+  if (Option.isNone(config.runnerAddress)) return {}
+  const self = formatAddress(config.runnerAddress.value)
+  const suspects = makeSuspects(node)
+  const warn = makeWarning()
+  /** The shards that this node has locked, but not examined yet. */
+  const locked = new Set<string>()
+
+  /** Runs statements whose failure must not stop any work. */
+  const tolerate = (statements: Effect.Effect<unknown, unknown>, at: keyof typeof timeouts): Effect.Effect<void> =>
+    Effect.interruptible(statements).pipe(
+      Effect.timeout(timeouts[at]),
+      Effect.catch((error) => warn(failureWarning(error))),
+      Effect.withTracerEnabled(false),
+      Effect.setContext(context),
+      Effect.asVoid
+    )
+
+  const isOwner = ({ shardId }: Suspect): Effect.Effect<boolean> =>
+    withSharding(({ hasShardId }) => Effect.succeed(hasShardId(shardId)))
+
+  /** Waits until the pause is over. If the shard moves first, it interrupts the work, whose callers then go to the next owner. */
+  const pause = Effect.fnUntraced(function* (suspect: Suspect) {
+    const { kind, name, row, shardId } = suspect
+    const now = yield* Clock.currentTimeMillis
+    const diedAt = (yield* monotonicMillis) - Math.max(0, now - row.diedAt)
+    const remaining = Effect.gen(function* () {
+      const isLast = row.deaths === 1 && (yield* down.isLastIn(shardId.group))
+      return diedAt + pauseOf(suspect, isLast) - (yield* monotonicMillis)
+    })
+    let left = yield* remaining
+    if (left <= 0) return
+    if (suspect.phase === "found") yield* tolerate(saveRow(sql, { ...row, runner: null }), "start")
+    suspect.phase = "waiting"
+    yield* reportPause(cluster.self, { kind, name, deaths: row.deaths, until: now + left })
+    for (left = yield* remaining; left > 0; left = yield* remaining) {
+      yield* Effect.sleep(Math.min(Math.ceil(left), checkInterval))
+      if (!(yield* isOwner(suspect))) return yield* giveUp
+    }
+  }, Effect.scoped)
+
+  /** Waits for the pause, and then records the work as running until it is cleared or `scope` closes. Returns an effect that clears it. */
+  const admit = Effect.fnUntraced(function* (suspect: Suspect, scope: Scope.Scope) {
+    const { cleared, row } = suspect
+    yield* pause(suspect)
+    const end = Effect.gen(function* () {
+      suspect.phase = "waiting"
+      // Work that ends for any reason but a move has left its process alive.
+      if (yield* isOwner(suspect)) cleared.openUnsafe()
+      yield* tolerate((cleared.isOpen() ? deleteRow : releaseRow)(sql, row.id, self), "end")
+    })
+    const attempt = Scope.forkUnsafe(scope)
+    suspect.phase = "running"
+    yield* Scope.addFinalizer(attempt, end)
+    yield* tolerate(saveRow(sql, { ...row, runner: self }), "start")
+    return Effect.uninterruptible(Effect.andThen(cleared.open, Scope.close(attempt, Exit.void)))
+  })
+
+  /** Admits work that goes on after its start. */
+  const admitLasting = Effect.fnUntraced(function* (suspect: Suspect, scope: Scope.Scope) {
+    const clear = yield* admit(suspect, scope)
+    yield* Effect.forkIn(Effect.andThen(Effect.timeoutOption(suspect.cleared.await, healthyAfter), clear), scope)
+  })
+
+  /** Lets the answer to a claimed message clear its entity. */
+  const watched = (message: Incoming): Incoming => {
+    if (message._tag !== "IncomingRequest") return message
+    const { address, requestId } = message.envelope
+    const suspect = suspects.claimedBy(address)
+    if (suspect === undefined) return message
+    const isActivity = requestId === suspect.claimed?.activity
+    if (!isActivity && requestId !== suspect.claimed?.request) return message
+    return withRespond(message, (answer) => {
+      const { reply } = answer
+      if (reply._tag === "Chunk") return message.respond(answer)
+      // The engine suspends an activity without running it, until its workflow has been played up to that step.
+      const isPostponed = isActivity && Exit.isSuccess(reply.exit) && Predicate.isTagged(reply.exit.value, "Suspended")
+      return isPostponed ? message.respond(answer) : Effect.tap(message.respond(answer), suspect.cleared.open)
+    })
+  }
+  const allWatched = (messages: Array<Incoming>): Array<Incoming> =>
+    suspects.isActive() ? messages.map(watched) : messages
+
+  return {
+    runnerStorage: (base) => ({
+      register: (...given) => Effect.andThen(Effect.ignore(suspects.beforeRegistration), base.register(...given)),
+      acquire: (...given) =>
+        Effect.map(base.acquire(...given), (shards) => {
+          for (const shard of shards) locked.add(ShardId.toString(shard))
+          return shards
+        })
+    }),
+    storage: (base) => ({
+      // Effect resets the claims of the shards that it has locked, before it starts anything on them.
+      resetShards: Effect.fnUntraced(function* (shardIds, ...rest) {
+        const all = [...shardIds]
+        const fresh = all.map(ShardId.toString).filter((shard) => locked.delete(shard))
+        if (fresh.length > 0) yield* tolerate(suspects.takeOver(fresh), "start")
+        yield* base.resetShards(all, ...rest)
+      }),
+      unregisterShardReplyHandlers: (shardId, ...rest) =>
+        Effect.suspend(() => {
+          suspects.forget(ShardId.toString(shardId))
+          return base.unregisterShardReplyHandlers(shardId, ...rest)
+        }),
+      unprocessedMessages: (...given) => Effect.map(base.unprocessedMessages(...given), allWatched),
+      unprocessedMessagesById: (...given) => Effect.map(base.unprocessedMessagesById(...given), allWatched)
+    }),
+    sharding: (base) => ({
+      registerEntity: withSetups(base, (setup, address, scope) => {
+        if (!suspects.isActive()) return setup
+        return Effect.flatMap(Clock.currentTimeMillis, (now) => {
+          const suspect = suspects.entity(address, now)
+          if (suspect === undefined || suspect.phase === "running") return setup
+          if (suspect.claimed !== undefined) return Effect.andThen(admitLasting(suspect, scope), setup)
+          return Effect.flatMap(admit(suspect, scope), (clear) =>
+            Effect.flatMap(Effect.exit(setup), (exit) => Effect.andThen(clear, exit))
+          )
+        })
+      }),
+      registerSingleton: (name, run, options) => {
+        const shardId = base.getShardId(EntityId.make(name), options?.shardGroup ?? "default")
+        const guarded = Effect.flatMap(Effect.scope, (scope) => {
+          const suspect = suspects.singleton(shardId, name)
+          return suspect === undefined ? run : Effect.andThen(admitLasting(suspect, scope), run)
+        })
+        return base.registerSingleton(name, guarded, options)
+      }
+    })
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * The table `cluster_deaths`, which has a row for each entity or singleton that is suspected of ending its process.
+ * A row without a shard is a notice that a runner has died, for a successor that couldn't see that itself.
+ *
+ * Later releases have to read these rows, so the columns and `idOf` must not change. The statements work in every dialect of SQL.
+ */
+import * as Effect from "effect/Effect"
+import type { SqlClient } from "effect/sql/SqlClient"
+import type { SqlError } from "effect/sql/SqlError"
+import { createHash } from "node:crypto"
+
+/** After how many milliseconds a row is deleted, in case nobody asks for its entity again. */
+const maxAge = 24 * 60 * 60 * 1_000
+
+export interface DeathRow {
+  readonly id: string
+  readonly shard: string
+  /** How many processes in a row have died during the work, not counting `runner`. */
+  readonly deaths: number
+  /** When the last of them died, in milliseconds since 1970. */
+  readonly diedAt: number
+  /** The address of the runner that is doing the work, or `null` while the work waits. */
+  readonly runner: string | null
+}
+
+/** Returns the ID of a row. It is a hash, because an entity's ID can be longer than a column or have characters that it rejects. */
+export const idOf = (key: string): string => createHash("sha256").update(key).digest("hex")
+
+/** Creates the table unless it exists. If several nodes try that at once, all but one can fail, so a failure only counts if no table is there. */
+export const createDeathTable = (sql: SqlClient): Effect.Effect<void, SqlError> => {
+  const find = sql`SELECT id FROM cluster_deaths WHERE 1 = 0`.unprepared
+  const create = sql`
+    CREATE TABLE cluster_deaths (
+      id VARCHAR(64) NOT NULL PRIMARY KEY,
+      shard_id VARCHAR(255) NOT NULL,
+      deaths INT NOT NULL,
+      died_at BIGINT NOT NULL,
+      runner VARCHAR(255)
+    )`.unprepared
+  const createOrFind = Effect.catchTag(create, "SqlError", (error) => Effect.mapError(find, () => error))
+  return Effect.asVoid(Effect.catchTag(find, "SqlError", () => createOrFind))
+}
+
+/** Returns all rows, and deletes those that have expired. */
+export const readRows = (sql: SqlClient, now: number): Effect.Effect<ReadonlyArray<DeathRow>, SqlError> =>
+  Effect.gen(function* () {
+    const found = yield* sql`SELECT id, shard_id, deaths, died_at, runner FROM cluster_deaths`.values
+    const rows = found.map(
+      ([id, shard, deaths, diedAt, runner]) =>
+        ({ id, shard, deaths: Number(deaths), diedAt: Number(diedAt), runner }) as DeathRow
+    )
+    const current = rows.filter(({ diedAt }) => diedAt >= now - maxAge)
+    if (current.length < rows.length) yield* sql`DELETE FROM cluster_deaths WHERE died_at < ${now - maxAge}`
+    return current
+  })
+
+export const saveRow = (sql: SqlClient, row: DeathRow): Effect.Effect<unknown, SqlError> =>
+  sql.withTransaction(
+    Effect.andThen(
+      sql`DELETE FROM cluster_deaths WHERE id = ${row.id}`,
+      sql`
+        INSERT INTO cluster_deaths (id, shard_id, deaths, died_at, runner)
+        VALUES (${row.id}, ${row.shard}, ${row.deaths}, ${Math.floor(row.diedAt)}, ${row.runner})`
+    )
+  )
+
+/** Leaves a notice that a runner has died. It fails if another node has already left it. */
+export const saveNotice = (sql: SqlClient, runner: string, at: number): Effect.Effect<unknown, SqlError> =>
+  sql`INSERT INTO cluster_deaths (id, shard_id, deaths, died_at) VALUES (${idOf(runner)}, '', 1, ${Math.floor(at)})`
+
+/** Returns the time of the latest notice among some rows, or `-Infinity` if there is none. */
+export const latestNotice = (rows: ReadonlyArray<DeathRow>): number =>
+  rows.reduce((latest, { diedAt, shard }) => (shard === "" ? Math.max(latest, diedAt) : latest), -Infinity)
+
+/** Records that a runner has stopped the work without dying. It does nothing if another runner has taken over. */
+export const releaseRow = (sql: SqlClient, id: string, runner: string): Effect.Effect<unknown, SqlError> =>
+  sql`UPDATE cluster_deaths SET runner = NULL WHERE id = ${id} AND runner = ${runner}`
+
+/** Clears the count of work that a runner has finished. It does nothing if another runner has taken over. */
+export const deleteRow = (sql: SqlClient, id: string, runner: string): Effect.Effect<unknown, SqlError> =>
+  sql`DELETE FROM cluster_deaths WHERE id = ${id} AND runner = ${runner}`

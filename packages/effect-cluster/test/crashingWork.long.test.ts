@@ -1,0 +1,274 @@
+import { assert, describe, it } from "@effect/vitest"
+import { healthyAfter } from "@gc/core/unstable/CrashingWork"
+import { seeds } from "@gc/harness/size"
+import { Persisted } from "effect/cluster/ClusterSchema"
+import * as Entity from "effect/cluster/Entity"
+import * as Singleton from "effect/cluster/Singleton"
+import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
+import * as Layer from "effect/Layer"
+import * as Metric from "effect/Metric"
+import * as Rpc from "effect/rpc/Rpc"
+import * as TestClock from "effect/testing/TestClock"
+import * as Activity from "effect/workflow/Activity"
+import * as Workflow from "effect/workflow/Workflow"
+import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
+import { diceOf } from "./endings/situation.ts"
+import { supervised } from "./support/supervised.ts"
+import { withLog } from "./support/virtualNodes.ts"
+
+const Importer = Entity.make("Importer", [Rpc.make("Ask"), Rpc.make("Import").annotate(Persisted, true)])
+
+const Import = Workflow.make("Import", { payload: {}, idempotencyKey: () => "" })
+
+type Kind = "message" | "activity" | "singleton" | "setup" | "call"
+
+/** What each kind of work is called while it is paused. */
+const names = {
+  message: "message Importer/bad Import",
+  activity: "activity Import/bad Read",
+  singleton: "singleton Feed",
+  setup: "entity Importer/bad"
+} as const
+
+const kinds = ["message", "activity", "singleton", "setup"] as const
+
+/** Starts servers on which one piece of work does what `state.mode` says. All other entities are healthy. */
+const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number) {
+  const state = { mode: "crashes" as "crashes" | "lasts" | "works", isOn: false, starts: 0, isDone: false }
+  const handled = new Set<string>()
+  const world = yield* supervised(servers, (crash) => {
+    const work = Effect.suspend(() => {
+      state.starts++
+      if (state.mode === "crashes") return crash
+      return state.mode === "lasts" ? Effect.never : Effect.sync(() => void (state.isDone = true))
+    })
+    const setup = Effect.gen(function* () {
+      const { entityId } = yield* Entity.CurrentAddress
+      if (kind === "setup" && entityId === "bad") yield* work
+      const handle = () =>
+        entityId === "bad" && kind !== "setup" ? work : Effect.sync(() => void handled.add(entityId))
+      return Importer.of({ Ask: handle, Import: handle })
+    })
+    const whenOn = Effect.repeat(Effect.sleep(250), { until: () => state.isOn })
+    return Layer.mergeAll(
+      Importer.toLayer(setup),
+      Import.toLayer(() => Activity.make({ name: "Read", execute: work })),
+      kind === "singleton"
+        ? Singleton.make(
+            "Feed",
+            Effect.suspend(() => (state.isOn ? work : Effect.andThen(whenOn, work)))
+          )
+        : Layer.empty
+    )
+  })
+  const importer = yield* Effect.provide(Importer.client, world.client)
+  const post = (id: string) => world.run(importer(id).Import(undefined, { discard: true }))
+  const starts = {
+    message: importer("bad").Import(undefined, { discard: true }),
+    activity: WorkflowEngine.use((engine) =>
+      engine.execute(Import, { executionId: "bad", payload: {}, discard: true })
+    ),
+    singleton: Effect.sync(() => void (state.isOn = true)),
+    // This caller never gives up.
+    setup: Effect.eventually(importer("bad").Ask()),
+    call: importer("bad").Ask()
+  }
+  const start: Effect.Effect<unknown, unknown, WorkflowEngine> = starts[kind]
+  // Cancelling a call takes time, so the clock has to advance meanwhile.
+  const begin = Effect.acquireRelease(Effect.forkDetach(Effect.provide(start, world.client)), (fiber) =>
+    world.run(Fiber.interrupt(fiber))
+  )
+  const rows = world.run(world.sql`SELECT deaths, runner FROM cluster_deaths WHERE shard_id <> ''`)
+  /** The seconds between one crash and the next. */
+  const gaps = () => world.crashes.slice(1).map(({ at }, index) => (at - world.crashes[index]!.at) / 1_000)
+  return { ...world, begin, gaps, handled, post, rows, state }
+})
+
+const test = <A, E, R>(body: (log: ReadonlyArray<string>) => Effect.Effect<A, E, R>) =>
+  withLog(body).pipe(Effect.provideService(Metric.MetricRegistry, new Map()), Effect.withTracerEnabled(false))
+
+describe.each(kinds)("crashing work of the kind %s", (kind) => {
+  it.effect.each([2, 3])("is paused, leaves one of %i servers up, and is done after a fix", (servers) =>
+    test(
+      Effect.fnUntraced(function* (log) {
+        const { begin, crashes, gaps, handled, pass, post, rows, state } = yield* withWork(kind, servers)
+        yield* begin
+        yield* pass(45)
+        assert.lengthOf(crashes, 3)
+        assert.isBelow(gaps()[0]!, 5)
+        assert.closeTo(gaps()[1]!, 32.5, 2.5)
+        assert.isAbove(Math.min(...crashes.map(({ left }) => left)), 0)
+        assert.include(log.join("\n"), `the ${names[kind]} is paused for`)
+        const metrics = (yield* Metric.snapshot).filter(({ id }) => id === "gc_work_paused_until_timestamp_seconds")
+        assert.include(
+          metrics.map(({ attributes }) => `${attributes?.["kind"]} ${attributes?.["name"]}`),
+          names[kind]
+        )
+
+        for (const id of "12345") yield* post(id)
+        yield* pass(2)
+        assert.strictEqual(handled.size, 5)
+        if (servers === 3) return
+
+        state.mode = "works"
+        yield* pass(100)
+        assert.isFalse(state.isDone)
+        yield* pass(25)
+        assert.isTrue(state.isDone)
+        if (kind !== "singleton") assert.isEmpty(yield* rows)
+      })
+    )
+  )
+
+  it.effect("is neither paused nor stored when deploys interrupt it", () =>
+    test(
+      Effect.fnUntraced(function* (log) {
+        const { begin, deploy, hosts, pass, rows, state } = yield* withWork(kind, 2)
+        state.mode = "lasts"
+        yield* begin
+        for (const host of [...hosts, ...hosts]) {
+          yield* pass(3)
+          assert.isEmpty(yield* rows)
+          yield* deploy(host)
+        }
+        assert.isAbove(state.starts, 1)
+        assert.notMatch(log.join("\n"), /went down/)
+      })
+    )
+  )
+})
+
+describe("a message that ends its process", () => {
+  it.effect.each([true, false])("is paused on a single server (another node sees it die: %s)", (isSeen) =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, crashes, gaps, killClient, pass } = yield* withWork("message", 1)
+        yield* begin
+        if (!isSeen) {
+          while (crashes.length === 0) yield* TestClock.adjust(1)
+          yield* killClient
+        }
+        while (crashes.length < 3) yield* pass(1)
+        assert.isAbove(gaps()[1]!, 30)
+        // A server that nobody has seen die keeps its locks for a while, so the gap alone proves nothing.
+        yield* pass(110)
+        assert.lengthOf(crashes, 3)
+      })
+    )
+  )
+
+  it.effect("keeps its pause through a deploy, which adds no death", () =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, crashes, deploy, gaps, hosts, pass, rows } = yield* withWork("message", 3)
+        yield* begin
+        yield* pass(6)
+        for (const host of hosts) yield* Effect.andThen(deploy(host), pass(2))
+        assert.deepEqual(yield* rows, [{ deaths: 2, runner: null }])
+        while (crashes.length < 3) yield* pass(1)
+        assert.closeTo(gaps()[1]!, 32.5, 2.5)
+      })
+    )
+  )
+})
+
+describe("the count of deaths", () => {
+  it.effect("is cleared for a singleton that has run for long enough", () =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, hosts, kill, pass, rows, state } = yield* withWork("singleton", 1)
+        state.mode = "lasts"
+        yield* begin
+        yield* kill(hosts[0]!)
+        yield* pass(healthyAfter / 1_000 - 10)
+        assert.lengthOf(yield* rows, 1)
+        yield* pass(60)
+        assert.isEmpty(yield* rows)
+      })
+    )
+  )
+
+  it.effect("expires after a day if nobody asks for its entity", () =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { deploy, hosts, now, pass, rows, run, sql } = yield* withWork("message", 1)
+        const hoursAgo = (hours: number) => now() - hours * 3_600_000
+        yield* run(sql`INSERT INTO cluster_deaths VALUES ('old', 'default:1', 3, ${hoursAgo(25)}, NULL)`)
+        yield* run(sql`INSERT INTO cluster_deaths VALUES ('new', 'default:1', 4, ${hoursAgo(23)}, NULL)`)
+        yield* Effect.andThen(deploy(hosts[0]!), pass(2))
+        assert.deepEqual(yield* rows, [{ deaths: 4, runner: null }])
+      })
+    )
+  )
+})
+
+describe("an ordinary call", () => {
+  it.effect.each([2, 3])("fails once it has ended two processes, and leaves one of %i servers up", (servers) =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, crashes, pass, run } = yield* withWork("call", servers)
+        const call = yield* begin
+        yield* pass(10)
+        const error = yield* run(Effect.flip(Fiber.join(call)))
+        assert.match(
+          String(error),
+          /the call Ask to Importer "bad" is not repeated again, because node@web-\d and node@web-\d went down/
+        )
+        assert.lengthOf(crashes, 2)
+        assert.isAbove(crashes[1]!.left, 0)
+      })
+    )
+  )
+
+  it.effect("is repeated through any number of deploys and one crash", () =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, crashes, deploy, hosts, pass, run, state } = yield* withWork("call", 1)
+        const call = yield* begin
+        while (crashes.length === 0) yield* pass(0.25)
+        state.mode = "lasts"
+        yield* pass(8)
+        for (let deploys = 0; deploys < 3; deploys++) yield* Effect.andThen(deploy(hosts[0]!), pass(3))
+        state.mode = "works"
+        yield* deploy(hosts[0]!)
+        yield* run(Fiber.join(call))
+        assert.strictEqual(state.starts, 6)
+      })
+    )
+  )
+})
+
+describe("crashing work among kills, deploys and partitions", () => {
+  it.effect.each(seeds("1-3", "1-60"))(
+    "drops no healthy message and spares the last server, with the seed %i",
+    (seed) =>
+      test(
+        Effect.fnUntraced(function* () {
+          const { below, pick } = diceOf(`crashing work ${seed}`)
+          const world = yield* withWork(pick(kinds), 2 + below(2))
+          const { begin, crashes, deploy, handled, hosts, kill, network, now, pass, post } = world
+          const faults = {
+            deploy,
+            kill,
+            partition: (host: string) => Effect.all([network.partition([[host]]), pass(15), network.heal])
+          }
+          /** The times at which a fault, and not the work, was keeping a server down. */
+          const outages: Array<readonly [from: number, to: number]> = []
+          yield* begin
+          for (let step = 0; step < 6; step++) {
+            yield* pass(4 + below(8))
+            yield* post(`${step}`)
+            const from = now()
+            yield* faults[pick(["deploy", "deploy", "kill", "partition"] as const)](pick(hosts))
+            outages.push([from, now() + 2_500])
+          }
+          for (let waited = 0; handled.size < 6 && waited < 200; waited++) yield* pass(1)
+          assert.strictEqual(handled.size, 6)
+          const isExcused = (at: number) => outages.some(([from, to]) => at >= from && at <= to)
+          assert.isEmpty(crashes.filter(({ at, left }) => left === 0 && !isExcused(at)))
+          assert.isAtMost(crashes.length, 4)
+        })
+      )
+  )
+})

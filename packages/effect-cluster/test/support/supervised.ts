@@ -1,0 +1,103 @@
+/** Servers in virtual time that a supervisor restarts, and work that can end their process. */
+import type { Cluster } from "@gc/core/Cluster"
+import { TestNodes } from "@gc/testkit"
+import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
+import * as Clock from "effect/Clock"
+import * as Effect from "effect/Effect"
+import * as Latch from "effect/Latch"
+import * as Layer from "effect/Layer"
+import { SqlClient } from "effect/sql/SqlClient"
+import * as TestClock from "effect/testing/TestClock"
+import type { WorkflowEngine } from "effect/workflow/WorkflowEngine"
+import * as EffectCluster from "../../src/index.ts"
+import { makeDatabase } from "../endings/database.ts"
+
+/** How many milliseconds the supervisor needs to replace a process. */
+const restartDelay = 2_000
+
+const options = { shardingConfig: { shardsPerGroup: 8, refreshAssignmentsInterval: 250 } }
+
+/** `crash` ends the process that runs it. */
+export type App = (
+  crash: Effect.Effect<never>
+) => Layer.Layer<never, never, Cluster | EffectCluster.Provided | SqlClient | WorkflowEngine>
+
+interface Server {
+  readonly node: TestNodes.TestNode
+  /** Closed once the process has died, so that it can't reach the database. */
+  readonly awake: Latch.Latch
+}
+
+export const supervised = Effect.fnUntraced(function* (count: number, app: App) {
+  yield* TestClock.setTime(Date.UTC(2030, 0))
+  const clock = yield* Clock.Clock
+  const now = () => clock.currentTimeMillisUnsafe()
+  const hosts = Array.from({ length: count }, (_, index) => `web-${index + 1}`)
+  const { clientOf } = yield* makeDatabase(2)
+  const { network, nodes, run, start } = yield* TestNodes.make(["client", ...hosts])
+  const connect = (awake: Effect.Effect<void>) => clientOf({ refuse: 0, hang: 0, loseAnswers: 0 }, awake)
+  const servers = new Map<string, Server>()
+  /** When each dead server is replaced. */
+  const restarts = new Map<string, number>()
+  /** The deaths that the work has caused, with the number of servers that were left. */
+  const crashes: Array<{ readonly at: number; readonly left: number }> = []
+  let isOver = false
+
+  const kill = (host: string) =>
+    Effect.suspend(() => {
+      const server = servers.get(host)
+      if (server === undefined) return Effect.void
+      servers.delete(host)
+      restarts.set(host, now() + restartDelay)
+      return Effect.andThen(server.awake.close, server.node.kill)
+    })
+
+  const launch = Effect.fnUntraced(function* (host: string, node: TestNodes.TestNode) {
+    const server = { node, awake: Latch.makeUnsafe(true) }
+    servers.set(host, server)
+    // The finalizers of a dead process run when the test ends.
+    yield* Effect.addFinalizer(() => Effect.suspend(() => ((isOver = true), server.awake.open)))
+    const crash = Effect.suspend(() => {
+      if (isOver || servers.get(host) !== server) return Effect.never
+      crashes.push({ at: now(), left: servers.size - 1 })
+      return Effect.andThen(Effect.forkDetach(kill(host), { startImmediately: true }), Effect.never)
+    })
+    yield* node.build(
+      app(crash).pipe(
+        Layer.provide(ClusterWorkflowEngine.layer),
+        Layer.provide(EffectCluster.layer(options)),
+        Layer.provide(Layer.effect(SqlClient, connect(server.awake.await)))
+      )
+    )
+  })
+
+  const replace = (host: string) => Effect.flatMap(start(host), (node) => launch(host, node))
+
+  /** Lets time pass, and restarts the servers that die. */
+  const pass = Effect.fnUntraced(function* (seconds: number) {
+    for (const until = now() + seconds * 1_000; now() < until;) {
+      yield* TestClock.adjust(250)
+      for (const [host, at] of restarts) if (at <= now() && restarts.delete(host)) yield* replace(host)
+    }
+  })
+
+  /** Stops a server cleanly, and starts its successor. */
+  const deploy = Effect.fnUntraced(function* (host: string) {
+    const server = servers.get(host)
+    if (server === undefined) return
+    servers.delete(host)
+    yield* server.node.stop
+    yield* replace(host)
+  })
+
+  for (const host of hosts) yield* launch(host, nodes[host]!)
+  const sql = yield* connect(Effect.void)
+  const client = yield* nodes.client!.build(
+    ClusterWorkflowEngine.layer.pipe(
+      Layer.provideMerge(EffectCluster.layerClientOnly(options)),
+      Layer.provide(Layer.succeed(SqlClient, sql))
+    )
+  )
+  yield* pass(4)
+  return { client, crashes, deploy, hosts, kill, killClient: nodes.client!.kill, network, now, pass, run, sql }
+})
