@@ -99,7 +99,6 @@ withPostgres("an auction on PostgreSQL", (it) => {
       const bidding = yield* Effect.forkChild(bid("bob", 1_000_000))
       yield* until("the bid has been rejected", () => refusals() > 0)
       yield* Fiber.interrupt(bidding)
-      // Each rejection restarts the auction, which then repeats its open calls before it accepts new ones.
       let amount = 10
       const bidHigher = Effect.suspend(() => bid("eve", ++amount))
       yield* until("three bids in a row are accepted without another rejection", () => {

@@ -39,12 +39,15 @@ const giveUp = Effect.fnUntraced(function* (tag: "Rows" | "Export" | "Print") {
     return Stream.ensuring(Stream.fromEffectRepeat(Effect.delay(Effect.succeed(1), "1 second")), close)
   }
   let throws = 0
-  const ReportLive = Report.toLayer({
-    Rows: stream,
-    Export: stream,
-    Print: stream,
-    Throw: () => Rpc.fork(throws++ === 0 ? Effect.die("a bug") : Effect.void)
-  })
+  const ReportLive = Report.toLayer(
+    {
+      Rows: stream,
+      Export: stream,
+      Print: stream,
+      Throw: () => Rpc.fork(throws++ === 0 ? Effect.die("a bug") : Effect.void)
+    },
+    { disableFatalDefects: false }
+  )
   const onWorker = yield* nodes.worker.build(Layer.provideMerge(ReportLive, EffectCluster.layer(settings())))
   const onWeb = yield* nodes.web.build(EffectCluster.layerClientOnly(settings()))
   const remote = (yield* Effect.provide(Report.client, onWeb))("sales")

@@ -197,6 +197,7 @@ export const generate = (seed: number): Situation => {
   if (chance(0.25)) return base
   const desks = [...new Set(base.calls.map(({ entity }) => entity))]
   const [calls, config, entityOptions] = [[...base.calls], { ...base.config }, { ...base.entityOptions }]
+  if (seed % 2 === 0 && entityOptions.disableFatalDefects === false) delete entityOptions.disableFatalDefects
   // A fault excuses a wait for a while, so some situations have none.
   const events = chance(0.3) ? [] : [...base.events]
   const store = (at: number, entity: string, more?: Partial<Call>) =>
