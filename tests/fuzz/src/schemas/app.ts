@@ -165,9 +165,19 @@ const measure = Effect.fnUntraced(function* <R>(
   }
 })
 
+/** Throws if the server can't read a stored payload. Such a message would wait for another version, so it counts as rejected. */
+const checkReadable = (schemaOf: (side: Side) => Schema.Top, payload: unknown): void => {
+  const codecOf = (side: Side) => Schema.toCodecJson(schemaOf(side)) as Schema.Codec<unknown>
+  const stored = JSON.stringify(Schema.encodeUnknownSync(codecOf(calling))(payload))
+  Schema.decodeUnknownSync(codecOf(serving))(JSON.parse(stored))
+}
+
 const measureCalls = Effect.fnUntraced(function* (name: string, client: unknown) {
   const call = (tag: string, payload: unknown) => ((client as Methods)[tag] as Methods[string])(payload)
-  yield* measure(`${name} payload`, (index, n, { values }) => call(`payload${index}`, values[n]))
+  yield* measure(`${name} payload`, (index, n, trial) => {
+    if (name === "persisted entity") checkReadable(([request]) => trial[request].schema, trial.values[n])
+    return call(`payload${index}`, trial.values[n])
+  })
   yield* measure(`${name} result`, (index, n) => Effect.map(call(`result${index}`, { n }), show))
   yield* measure(`${name} error`, (index, n) =>
     Effect.map(Effect.flip(call(`error${index}`, { n })), (error) =>
@@ -203,9 +213,11 @@ const measureMessages = Effect.gen(function* () {
 const measureEntities = Effect.gen(function* () {
   for (const name of ["volatile", "persisted"])
     yield* measureCalls(`${name} entity`, (yield* entityOf(name, calling).client)("one"))
-  yield* measure("workflow payload", (index, n, trial) =>
-    workflowsOf(trial, index, calling).payload.execute({ n, v: trial.values[n] })
-  )
+  yield* measure("workflow payload", (index, n, trial) => {
+    const payload = { n, v: trial.values[n] }
+    checkReadable((side) => workflowsOf(trial, index, side).payload.payloadSchema, payload)
+    return workflowsOf(trial, index, calling).payload.execute(payload)
+  })
   yield* measure("workflow result", (index, n, trial) =>
     Effect.map(workflowsOf(trial, index, calling).result.execute({ n }), show)
   )
