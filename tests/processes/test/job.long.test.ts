@@ -20,15 +20,16 @@ describe("a job on one of three processes", () => {
     Effect.gen(function* () {
       const fleet = yield* loopbackFleet(nodeCount)
       yield* startWith(fleet, 2)
-      for (const how of ["kill", "terminate"] as const) {
+      const { none, two } = yield* freezeHolder(fleet)
+      assert.isAbove(none, 0)
+      assert.isAbove(two, 0, "the continued node runs the job until it learns that another one does")
+      // The kill comes last, because a freeze after it would be the second death in a row, and pause the job.
+      for (const how of ["terminate", "kill"] as const) {
         const [before] = yield* untilRunning(fleet, 1)
         yield* endHolder(fleet, how)
         const [after] = yield* untilRunning(fleet, 1)
         assert.notStrictEqual(after.name, before.name)
       }
-      const { none, two } = yield* freezeHolder(fleet)
-      assert.isAbove(none, 0)
-      assert.isAbove(two, 0, "the continued node runs the job until it learns that another one does")
     })
   )
 

@@ -147,10 +147,14 @@ export const job: Scenario = {
         amount(`the same, from the first contact: two nodes run it`, two, "ms", reconnectBound)
       )
     }
+    progress("SIGKILL")
+    // Each kill gets a new cluster, because gc pauses a job whose leaders keep dying.
+    const killed = Effect.flatMap(makeFleet(network.slots), (fresh) =>
+      Effect.andThen(startWith(fresh, 2), endHolder(fresh, "kill"))
+    )
+    rows.push(...rowsOf("SIGKILL", yield* repeat(rounds, Effect.scoped(killed)), { none: 1_000, two: 0 }))
     const fleet: NodeFleet = yield* makeFleet(network.slots)
     yield* startWith(fleet, 2)
-    progress("SIGKILL")
-    rows.push(...rowsOf("SIGKILL", yield* repeat(rounds, endHolder(fleet, "kill")), { none: 1_000, two: 0 }))
     progress("SIGTERM")
     rows.push(...rowsOf("SIGTERM", yield* repeat(rounds, endHolder(fleet, "terminate")), { none: 250, two: 250 }))
     progress("SIGSTOP until another node runs it, then SIGCONT")

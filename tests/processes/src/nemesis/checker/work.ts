@@ -1,4 +1,5 @@
 /** The job, each run of the schedule and each entity have one process, except where the pages say otherwise. */
+import { healthyAfter, pauseAfter } from "@gc/core/unstable/CrashingWork"
 import { carts, type Id, runInterval } from "../history.ts"
 import { aftermath, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
 import type { World } from "./world.ts"
@@ -41,10 +42,25 @@ const checkDivided = ({ checkLater, world }: Court, pair: [Id, Id], since: numbe
 
 export const job = (court: Court): Rule => {
   const runners = runnersIn(court.world)
+  /** When each process that hasn't stopped the job began it, since the job was last healthy. */
+  const unstopped = new Map<Id, number>()
+  let now = 0
+  /** Whether gc may be pausing the job, because processes have died in a row while they ran it. */
+  const mayBePaused = (): boolean => {
+    const { processes } = court.world
+    const deaths = [...unstopped.keys()].map((id) => processes.get(id)?.endedAt ?? now)
+    return deaths.length >= 2 && now - Math.max(...deaths) < 1.5 * pauseAfter(deaths.length, false) + aftermath
+  }
   return {
     read: (line) => {
+      now = line.at
+      if (line.is === "pulse" && now - (unstopped.get(line.by) ?? now) > healthyAfter + aftermath) {
+        for (const id of unstopped.keys()) if (id !== line.by) unstopped.delete(id)
+      }
       if (line.is !== "runs" || line.what !== "job") return
       const { at, by, runs } = line
+      if (runs) unstopped.set(by, at)
+      else unstopped.delete(by)
       if (runs) {
         court.count("starts of the job")
         for (const other of runners.of("job")) {
@@ -56,8 +72,12 @@ export const job = (court: Court): Rule => {
       }
       runners.set("job", by, runs)
     },
-    lacks: () =>
-      runners.of("job").length === 1 ? [] : [`one runner of the job, not [${runners.of("job").join(", ")}]`]
+    lacks: () => {
+      const all = runners.of("job")
+      return all.length === 1 || (all.length === 0 && mayBePaused())
+        ? []
+        : [`one runner of the job, not [${all.join(", ")}]`]
+    }
   }
 }
 
