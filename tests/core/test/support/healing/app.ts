@@ -1,5 +1,5 @@
 import { Call, callsOf, type Failure } from "@gc/core/unstable/Calls"
-import * as Leader from "@gc/core/Leader"
+import { participate } from "@gc/core/unstable/Schedules"
 import * as Topics from "@gc/core/Topics"
 import type { TopicLedger } from "@gc/harness/TopicLedger"
 import * as Effect from "effect/Effect"
@@ -36,13 +36,14 @@ export const startApp = Effect.fnUntraced(function* (node: TestNode, ledger: Top
   const fork = (effect: Effect.Effect<unknown, unknown>) =>
     Effect.forkScoped(Effect.ignoreCause(effect, { log: "Error" }), { startImmediately: true })
 
-  const leader = yield* on(node, Leader.make(job))
+  const leader = yield* on(node, participate(job, {}))
   const terms = { begun: 0, ended: 0 }
   const term = Effect.acquireRelease(
     Effect.sync(() => terms.begun++),
     () => Effect.sync(() => terms.ended++)
   )
-  yield* fork(leader.run(Effect.scoped(Effect.andThen(term, Effect.never))))
+  // The terms have to follow the election, which is what heals, so they skip the pauses after crashes.
+  yield* fork(leader.runUnguarded(Effect.scoped(Effect.andThen(term, Effect.never))))
 
   const presence = yield* openNumbers(node)
   const changes = yield* follow(presence)
