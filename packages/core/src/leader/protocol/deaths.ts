@@ -106,6 +106,11 @@ export class Tally {
     this.#isAssumed = false
   }
 
+  /** Moves the last death to a later time. */
+  postpone(at: number): void {
+    this.#deaths = { ...this.#deaths, at }
+  }
+
   /** Takes back an assumed death if the next run only fell due after it, because that leader was idle. */
   onNextRun(due: number): void {
     if (this.#isAssumed && due > this.#deaths.at) this.clear()

@@ -107,6 +107,12 @@ describe("a tally", () => {
     expect(cleared.deaths.count).toBe(2)
   })
 
+  it("can move the last death to a later time", () => {
+    const tally = after(waiting(2), lost)
+    tally.postpone(50)
+    expect(tally.deaths).toEqual({ count: 2, at: 50 })
+  })
+
   it("only adopts a higher count", () => {
     const tally = after(undefined, lost)
     tally.raise({ count: 1, at: 5 })
