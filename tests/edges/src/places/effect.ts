@@ -171,6 +171,13 @@ const own = { cluster: "edges", node: "node@c", cookie: `hex:${"5a".repeat(32)}`
 
 const reactivity = Effect.map(Layer.build(ClusterReactivity.layer()), Context.get(Reactivity.Reactivity))
 
+/** A place in the stream of a discovery, on a node of its own. */
+const looking = (use: (value: never, context: Discovery.DiscoveryContext) => Stream.Stream<Discovery.Lookup>) =>
+  step((value) => {
+    const looks = (context: Discovery.DiscoveryContext) => Stream.concat(use(value, context), Stream.never)
+    return Effect.andThen(alone(own, Discovery.make({ name: "own", looks })), Effect.sleep(100))
+  })
+
 export const effectPlaces: Places<EffectScene> = {
   ...each(media, (name, medium) => ({
     [`the name of ${name}`]: step((given) => medium(given, Schema.String).sender),
@@ -309,6 +316,16 @@ export const effectPlaces: Places<EffectScene> = {
     (scene, lookup) => scene.open("a", alone(own, Discovery.poll({ name: "own", lookup, interval: 100 }))),
     []
   ),
+  "looks of a discovery": repeated((scene, look) => {
+    const looks = () => Stream.fromEffect(Effect.as(Effect.orDie(look()), Discovery.peers([])))
+    return scene.open("a", alone(own, Discovery.make({ name: "own", looks })))
+  }),
+  "a lookup of a discovery": looking((found) => Stream.make(Discovery.peers(found), Discovery.unknown(found))),
+  "the purpose of a key": looking((purpose, { key, keys }) => {
+    key(purpose)
+    keys(purpose)
+    return Stream.empty
+  }),
   "a peer of Discovery.poll": step((peer) =>
     Effect.andThen(alone(own, Discovery.poll({ name: "own", lookup: () => Effect.succeed([peer]) })), Effect.sleep(100))
   ),
