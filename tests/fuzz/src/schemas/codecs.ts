@@ -5,16 +5,7 @@ import { setImmediate } from "node:timers/promises"
 import { messageCodec, rpcCodecs } from "../internals.ts"
 import { mixedPairOf } from "./mixedUnions.ts"
 import { grownPairOf, pairOf, type Trial } from "./pairs.ts"
-import {
-  type Arrival,
-  arrivalOf,
-  hasInfinity,
-  judge,
-  noResults,
-  type Results,
-  show,
-  strictVerdictOf
-} from "./verdicts.ts"
+import { type Arrival, arrivalOf, judge, noResults, type Results, show, strictVerdictOf } from "./verdicts.ts"
 
 const throughCall = ({ reader, writer }: Trial, value: unknown): unknown =>
   Schema.decodeUnknownSync(rpcCodecs.codecFor(reader.schema))(
@@ -55,12 +46,11 @@ export const tryCodecs = async (firstSeed: number, pairs: number): Promise<Resul
     const [edited, grown] = [pairOf(seed), grownPairOf(seed)]
     for (const [name, through] of Object.entries(codecs)) {
       const send = (trial: Trial, value: unknown): Arrival => arrivalOf(() => through(trial, value))
-      const valuesOf = ({ values }: Trial) => values.filter((value) => name === "calls" || !hasInfinity(value))
       for (const trial of edited) {
-        for (const value of valuesOf(trial)) judge(results, `codec of ${name}`, trial, value, send(trial, value))
+        for (const value of trial.values) judge(results, `codec of ${name}`, trial, value, send(trial, value))
       }
       for (const trial of grown) {
-        for (const value of valuesOf(trial)) {
+        for (const value of trial.values) {
           const arrival = send(trial, value)
           const unchanged = grown.map(({ writer }) => send({ ...trial, writer, reader: writer }, value))
           judge(results, `added field in ${name}`, trial, value, arrival, strictVerdictOf(arrival, unchanged))

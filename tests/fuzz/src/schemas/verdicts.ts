@@ -39,7 +39,7 @@ const throughJson = ({ reader, writer }: Trial, value: unknown): Arrival =>
     return Schema.decodeSync(Schema.toCodecJson(reader.schema))(JSON.parse(json))
   })
 
-/** Whether a value has a number that JSON lacks. The manual excludes those from the promise for channels. */
+/** Whether a value has a number that JSON lacks. The channels of the last release write it as `null`. */
 export const hasInfinity = (value: unknown): boolean => show(value).includes("Infinity")
 
 /**
@@ -64,13 +64,23 @@ const readBy = ({ reader }: Trial, encoded: unknown): Arrival =>
 
 const isBinary = (carrier: string): boolean => !/channel|topic|presence|Procedures/.test(carrier)
 
+/** Whether a member such as `Schema.Any` takes a part of the value that JSON would change, which its sender has to refuse. */
+const isLostInJson = ({ writer }: Trial, value: unknown): boolean => {
+  let isLost = false
+  JSON.stringify(Schema.encodeSync(Schema.toCodecJson(writer.schema))(value), (_, part: unknown) => {
+    isLost ||= part instanceof Uint8Array || part instanceof Map || part === Infinity || part === -Infinity
+    return part
+  })
+  return isLost
+}
+
 /**
  * Whether an error would be needless. The JSON codecs take `null` and `undefined` for each other, which a channel needn't.
  * It leaves out a field that is `undefined`, so a reader that requires the field is right to fail.
  */
 export const mustArrive = (carrier: string, trial: Trial, value: unknown): boolean => {
   const [encoded, expected] = [Schema.encodeSync(trial.writer.schema)(value), throughJson(trial, value)]
-  if (expected === null || (isBinary(carrier) && !fitsBinary(trial))) return false
+  if (expected === null || isLostInJson(trial, value) || (isBinary(carrier) && !fitsBinary(trial))) return false
   return !(
     carrier.includes("channel") &&
     (show(encoded) + expected).includes("null") &&
