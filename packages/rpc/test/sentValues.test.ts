@@ -101,6 +101,21 @@ describe.each(openSchemas)("with %s, only a value that JSON keeps", (_, schema, 
   )
 })
 
+describe("a Date in a union that starts with ObjectKeyword", () => {
+  it.effect("makes a channel and a topic fail, instead of arriving empty", () =>
+    Effect.gen(function* () {
+      const { a, b } = yield* makeNodesWith("lan", "a", "b")
+      const schema = Schema.Union([Schema.ObjectKeyword, Schema.Date])
+      const channel = yield* a.run(Channel.make("values", schema))
+      const topics = yield* a.run(Topics.make("values", schema))
+      for (const send of [channel.send(b.name, new Date(0)), topics.publish("x", new Date(0))]) {
+        const { reason } = yield* yield* exitOf(Effect.flip(Effect.asVoid(send)))
+        assert.include(reason.message, "JSON would turn this Date into {}")
+      }
+    })
+  )
+})
+
 const Nested: Plain = Schema.Array(Schema.suspend(() => Nested))
 
 describe.each(formats)("in %s", (format) => {

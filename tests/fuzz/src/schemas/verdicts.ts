@@ -65,8 +65,10 @@ const readBy = ({ reader }: Trial, encoded: unknown): Arrival =>
 const isBinary = (carrier: string): boolean => !/channel|topic|presence|Procedures/.test(carrier)
 
 /** Whether a member such as `Schema.Any` takes a part of the value that JSON would change, which its sender has to refuse. */
-const isLostInJson = ({ writer }: Trial, value: unknown): boolean => {
-  let isLost = false
+const isLostInJson = (trial: Trial, value: unknown): boolean => {
+  const { writer } = trial
+  // The codec itself copies the fields of an `ObjectKeyword`.
+  let isLost = writer.text.includes("ObjectKeyword") && throughJson({ ...trial, reader: writer }, value) !== show(value)
   JSON.stringify(Schema.encodeSync(Schema.toCodecJson(writer.schema))(value), (_, part: unknown) => {
     isLost ||= part instanceof Uint8Array || part instanceof Map || part === Infinity || part === -Infinity
     return part

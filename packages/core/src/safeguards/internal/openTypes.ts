@@ -7,7 +7,7 @@
 import { memoize } from "effect/Function"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
-import { findLoss, lossOf } from "./jsonLoss.ts"
+import { findLoss, JsonLoss, lossOf } from "./jsonLoss.ts"
 
 /** The properties through which a type or a field refers to other types. */
 const edges = /^(types?|typeParameters|elements|rest|propertySignatures|indexSignatures|to)$/
@@ -59,7 +59,9 @@ export const guardedForBinary = (schema: Schema.Top): Schema.Top =>
 
 const guardObjects = guarding(["ObjectKeyword"], (value) => {
   const why = lossOf(value, false)
-  return why === undefined ? undefined : `JSON ${why}`
+  // If the check only failed, a union would try a later member, whose JSON the reader would take for a plain object.
+  if (why !== undefined) throw new JsonLoss(`JSON ${why}`)
+  return undefined
 })
 
 /** Works like `Schema.toCodecJson`, but the codec rejects an object whose content it would lose. */
