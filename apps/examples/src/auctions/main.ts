@@ -30,13 +30,7 @@ const DatabaseLive = Layer.unwrap(
   Effect.map(
     Config.option(Config.Redacted("DATABASE_URL")),
     (url): Layer.Layer<SqlClient.SqlClient, SqlError.SqlError> =>
-      Option.isSome(url)
-        ? PgClient.layer({
-            url: url.value,
-            // A stored message that the client refuses to read would block all the others.
-            maxMessageSize: 2 ** 30
-          })
-        : SqliteClient.layer({ filename: "auctions.sqlite" })
+      Option.isSome(url) ? PgClient.layer({ url: url.value }) : SqliteClient.layer({ filename: "auctions.sqlite" })
   )
 )
 
