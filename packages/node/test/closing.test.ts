@@ -63,7 +63,7 @@ describe("a message that a schema is still checking", () => {
   })
 
   it("causes a warning if the node leaves before its listener has got it", async () => {
-    const a = await joinTest(settings("a"))
+    const a = await joinTest({ ...settings("a"), drainTimeout: 50 })
     const { open, schema, started } = gated()
     const listener = vi.fn<() => void>()
     await a.channel("orders", { schema }).on("message", listener).send(a.self.name, "first")
@@ -72,7 +72,10 @@ describe("a message that a schema is still checking", () => {
     open()
     await turn()
     expect(listener).not.toHaveBeenCalled()
-    expect(a.warnings).toEqual([expect.stringContaining("dropped 1 messages, because this node left")])
+    expect(a.warnings).toEqual([
+      expect.stringContaining("has not finished its messages"),
+      expect.stringContaining("dropped 1 messages, because this node left")
+    ])
   })
 })
 

@@ -78,7 +78,7 @@ describe("the events of a cluster", () => {
     assert.deepStrictEqual(names(b.members), ["b"])
     const late = await failureOf(b.channel("chat").send("a@127.0.0.1", "hi"))
     assert.strictEqual(late.code, "Left")
-    assert.deepStrictEqual(await b.channel("chat").broadcast("hi"), [])
+    assert.strictEqual((await failureOf(b.channel("chat").broadcast("hi"))).code, "Left")
     await left
     assert.deepStrictEqual(names(a.members), ["a"])
   })

@@ -186,12 +186,14 @@ describe("a node that leaves", () => {
       await net.start("a", sending(Infinity))
       await net.advance(1)
       if (fate === "stays silent") await net.partition("a", "b")
-      await net.advance(5)
+      await net.advance(3)
+      // It first waits for its own reader.
+      if (fate === "leaves too") await net.start("b", leave)
+      await net.advance(2)
       const leaving = await net.start("a", leave)
       await net.advance(0.1)
       const before = leaving.outcome
       if (fate === "is killed") await net.kill("b")
-      if (fate === "leaves too") await net.start("b", leave)
       await net.advance(2.4)
       return {
         before,
@@ -201,11 +203,14 @@ describe("a node that leaves", () => {
     })
   }
 
-  same("doesn't wait for its own reader", 0, async (api) => {
+  same("gives up on its own reader after drainTimeout", 3, async (api) => {
     const { net, sending } = await withReader(api, Infinity, "a")
     await net.start("a", sending(Infinity))
     await net.advance(1)
-    return net.stop("a")
+    const leaving = await net.start("a", leave)
+    let seconds = 0
+    for (await net.advance(0.5); leaving.outcome === "pending"; await net.advance(1)) seconds++
+    return seconds
   })
 
   same("sends what a job sends while it stops", { read: 400, logs: [] }, async (api) => {

@@ -11,8 +11,8 @@ import { clip } from "../safeguards/internal/foreign.ts"
 import { printable } from "../safeguards/internal/printable.ts"
 
 /**
- * There is currently no link to the node. If the cause is an invalid node name, `detail` explains what is wrong with
- * it.
+ * There is currently no link to the node. `detail` explains any other cause: the name is invalid, that node is stopping, or your
+ * own has left.
  *
  * @category errors
  * @since 0.1.0

@@ -14,7 +14,7 @@ import { constants } from "node:os"
 import { expectKnown } from "../errors/internal/knownOptions.ts"
 import { signalExitListeners } from "../os/internal/signalExit.ts"
 import * as LocalMachine from "../os/internal/localMachine.ts"
-import { IsStopping } from "./internal/stopping.ts"
+import { BeforeStop, IsStopping } from "./internal/stopping.ts"
 
 /** The milliseconds within which a second signal is ignored: npm repeats the Ctrl-C that the terminal also sends. */
 const signalEcho = 500
@@ -25,15 +25,20 @@ const exitDelay = 1_000
 /** Whether this process has received a signal to stop. */
 let isStopping = false
 
+const beforeStop = new Set<Effect.Effect<void>>()
+
 const runMain = Runtime.makeRunMain(({ fiber, teardown }) => {
   let signalledAt: number | undefined
   const onSignal = (signal: "SIGBREAK" | "SIGHUP" | "SIGINT" | "SIGTERM"): void => {
     if (signalledAt !== undefined && performance.now() - signalledAt > signalEcho) {
       process.exit(128 + constants.signals[signal])
     }
-    signalledAt ??= performance.now()
+    if (signalledAt !== undefined) return
+    signalledAt = performance.now()
     isStopping = true
-    fiber.interruptUnsafe()
+    if (beforeStop.size === 0) return fiber.interruptUnsafe()
+    const finishing = Effect.runFork(Effect.all([...beforeStop], { concurrency: "unbounded", discard: true }))
+    finishing.addObserver(() => fiber.interruptUnsafe())
   }
   // Shuts down on SIGHUP, unless the app has its own listener, which may want to reload its configuration instead.
   const onHangUp = (): void =>
@@ -101,6 +106,7 @@ interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknow
  * - SIGINT (Ctrl-C) and SIGTERM interrupt the effect, so that your node leaves the cluster, and the process then exits
  *   with code 0. So does SIGHUP, unless your app has its own handler for it. This also works when the process is PID 1
  *   in a container. On Windows, Ctrl-Break (SIGBREAK) acts like Ctrl-C.
+ * - Before that, the fibers that read a channel or a subscription get up to `drainTimeout` to finish their messages.
  * - A second signal exits immediately. The exit code is then 128 plus the number of the signal.
  * - If the effect fails, for example because a port is in use, the error's message is logged and the process exits with
  *   code 1.
@@ -143,6 +149,7 @@ export const run = <A, E, R = Scope.Scope>(
         Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logFatal(failureMessage(cause))
       ),
       Effect.provideService(IsStopping, () => isStopping),
+      Effect.provideService(BeforeStop, beforeStop),
       Effect.provide(options.logger ?? Layer.empty)
     ),
     { disableErrorReporting: true }

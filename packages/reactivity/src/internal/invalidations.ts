@@ -44,7 +44,8 @@ export const publish = (engine: TopicEngine, keys: ReadonlyArray<string>): void 
     typeof json === "string" &&
     Buffer.byteLength(json) <= maxKeyBytes &&
     typeof engine.publish(topic, json) === "boolean"
-  if (!isSent) engine.publish(topic, "null")
+  // This small message can only fail because the node has left.
+  if (!isSent && typeof engine.publish(topic, "null") !== "boolean") engine.reportUnpublished("Warn")
 }
 
 /**

@@ -38,7 +38,10 @@ const linkFrames: { readonly [Tag in protocol.LinkFrame["_tag"]]: fc.Arbitrary<p
   MorePeers: tagged("MorePeers", { peers }),
   Unanswered: tagged("Unanswered", { instance, silenceMs: u32 }),
   PeersDigest: tagged("PeersDigest", { digest: v.hex(16) }),
-  Position: tagged("Position", { number: fc.maxSafeNat(), first: fc.maxSafeNat() })
+  Position: tagged("Position", { number: fc.maxSafeNat(), first: fc.maxSafeNat() }),
+  Gate: tagged("Gate", { seq: u32, state: fc.constantFrom("open", "paused", "closed"), name: word }),
+  GateAck: tagged("GateAck", { seq: u32 }),
+  Receipt: tagged("Receipt", { next: fc.maxSafeNat(), hasLoss: fc.boolean() })
 }
 
 export const identities: fc.Arbitrary<protocol.Identity> = fc.record(

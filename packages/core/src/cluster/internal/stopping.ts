@@ -1,4 +1,5 @@
 import * as Context from "effect/Context"
+import type * as Effect from "effect/Effect"
 
 /**
  * Whether a signal has told the program to stop. `Program.run` provides it, so that a finalizer can tell a stop from any
@@ -7,3 +8,8 @@ import * as Context from "effect/Context"
 export const IsStopping: Context.Reference<() => boolean> = Context.Reference<() => boolean>("@gc/core/IsStopping", {
   defaultValue: () => () => false
 })
+
+/** The effects that `Program.run` waits for after a signal, before it interrupts the program. */
+export const BeforeStop: Context.Reference<Set<Effect.Effect<void>> | undefined> = Context.Reference<
+  Set<Effect.Effect<void>> | undefined
+>("@gc/core/BeforeStop", { defaultValue: () => undefined })

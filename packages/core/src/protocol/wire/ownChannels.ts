@@ -8,3 +8,10 @@ export const presencePrefix = "gc/presence/"
 
 /** The start of the names of all channels of topics. */
 export const topicsPrefix = "gc/topics/"
+
+/** Whether a channel carries the app's own messages, and not those of a feature. */
+export const isAppChannel = (channel: string): boolean =>
+  channel !== channels.requests &&
+  channel !== channels.replies &&
+  !channel.startsWith(presencePrefix) &&
+  !channel.startsWith(topicsPrefix)

@@ -29,17 +29,29 @@ export class Backlog {
 
   /** Adds an item. Returns the number of messages that were discarded to make room. */
   push(item: Item): number {
-    let discarded = 0
-    if (this.#bytes + costOf(item) > stretched(this.#maxBytes, Math.max(this.#largest, costOf(item)))) {
-      const publishers = new Set<string>()
-      for (let lost = this.shift(); lost !== undefined; lost = this.shift()) {
-        publishers.add(lost.from)
-        if (lost.payload !== undefined) discarded++
-      }
-      for (const from of publishers) this.#add({ from, payload: undefined })
-    }
+    const isFull = this.#bytes + costOf(item) > stretched(this.#maxBytes, Math.max(this.#largest, costOf(item)))
+    const discarded = isFull ? this.discard() : 0
     this.#add(item)
     return discarded
+  }
+
+  /** Replaces all items by one gap for each of their publishers. Returns the number of messages among them. */
+  discard(): number {
+    const { publishers } = this
+    let discarded = 0
+    for (let lost = this.shift(); lost !== undefined; lost = this.shift()) if (lost.payload !== undefined) discarded++
+    for (const from of publishers) this.#add({ from, payload: undefined })
+    return discarded
+  }
+
+  /** The number of items. */
+  get size(): number {
+    return this.#items.length - this.#next
+  }
+
+  /** The publishers of the items, in the order of their first ones. */
+  get publishers(): ReadonlySet<string> {
+    return new Set(this.#items.slice(this.#next).map((item) => (item as Item).from))
   }
 
   /** Removes and returns the oldest item. */

@@ -5,7 +5,7 @@
  * @since 0.1.0
  */
 export { engineOf } from "../internal/engineOf.ts"
-export type { Subscription } from "../internal/subscription.ts"
+export type { Reader, Subscription } from "../internal/subscription.ts"
 export type { TopicEngine } from "../internal/topicEngine.ts"
 export { isBytes } from "../../protocol/wire/bytes.ts"
 export type { Payload } from "../protocol/frames.ts"

@@ -2,6 +2,7 @@ import { assert, describe, it } from "@effect/vitest"
 import { concat, fromHex, toHex, utf8 } from "../../../src/protocol/wire/bytes.ts"
 import { type Frame, frameType, maxLinkFrame, maxPayload } from "../../../src/protocol/wire/frames.ts"
 import {
+  allChannels,
   dataHead,
   decodeLinkFrame,
   encodeLinkFrame,
@@ -50,7 +51,12 @@ const examples: ReadonlyArray<readonly [hex: string, frame: LinkFrame]> = [
   ["230000", { _tag: "MorePeers", peers: [] }],
   [`24${instance}00000abe`, { _tag: "Unanswered", instance, silenceMs: 2_750 }],
   [`25${instance}`, { _tag: "PeersDigest", digest: instance }],
-  ["26000000010000004c000000000000003f", { _tag: "Position", number: 2 ** 32 + 76, first: 63 }]
+  ["26000000010000004c000000000000003f", { _tag: "Position", number: 2 ** 32 + 76, first: 63 }],
+  ["270000000702c3bc", { _tag: "Gate", seq: 7, state: "closed", name: "ü" }],
+  ["270000000701", { _tag: "Gate", seq: 7, state: "paused", name: allChannels }],
+  ["270000000700", { _tag: "Gate", seq: 7, state: "open", name: "" }],
+  ["2800000007", { _tag: "GateAck", seq: 7 }],
+  ["29000000000000004c01", { _tag: "Receipt", next: 76, hasLoss: true }]
 ]
 
 const malformed: ReadonlyArray<readonly [what: string, hex: string]> = [
@@ -134,7 +140,7 @@ describe("a link frame", () => {
     assert.isFalse(decoded(hex).ok)
   })
 
-  const openEnded = new Set(["Inquire", "Report", "Event", "Data", "Channel", "Layout"])
+  const openEnded = new Set(["Gate", "Inquire", "Report", "Event", "Data", "Channel", "Layout"])
   it.for(examples)("%s is malformed if it is cut or has an additional byte", ([hex, frame]) => {
     const bytes = encodeLinkFrame(frame)
     if (!openEnded.has(frame._tag)) {

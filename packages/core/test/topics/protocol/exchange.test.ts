@@ -308,3 +308,21 @@ describe("a node's record of unwanted topics", () => {
     assert.strictEqual(exchange.droppedFilters, 1)
   })
 })
+
+it("knows whether it has yet to deliver the frames that it has sent to itself", () => {
+  const tasks: Array<() => void> = []
+  const exchange: Exchange = new Exchange(
+    {
+      send: (node, frame) => exchange.receive(node, frame) === undefined,
+      later: (_node, action) => void tasks.push(action),
+      hurry: () => {}
+    },
+    limits,
+    makeBudgets(topicTableBytes)
+  )
+  const states = [exchange.hasOwnFrames("a")]
+  exchange.onPeer("a", 7)
+  states.push(exchange.hasOwnFrames("a"))
+  for (const task of tasks) task()
+  assert.deepStrictEqual([...states, exchange.hasOwnFrames("a")], [false, true, false])
+})

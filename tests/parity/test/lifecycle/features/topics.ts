@@ -48,7 +48,11 @@ export const topics = (scene: Scene): Feature => {
     for (; count > 0; count--) {
       const number = (counts.get(run.name) ?? 0) + 1
       counts.set(run.name, number)
-      void scene.settles(`a publish of ${run.name}`, () => run.publish(topic, { number, padding: "x".repeat(500) }))
+      void scene.settles(
+        `a publish of ${run.name}`,
+        () => run.publish(topic, { number, padding: "x".repeat(500) }),
+        () => (run.isLeaving ? ["Left", "NotConnected"] : [])
+      )
     }
   }
 

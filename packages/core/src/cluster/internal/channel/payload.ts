@@ -1,8 +1,11 @@
 import type * as Effect from "effect/Effect"
 import type { ByteSender } from "../../Channel.ts"
-import { type ChannelError, EncodeFailed, MessageTooLarge } from "../../ChannelError.ts"
+import { type ChannelError, EncodeFailed, MessageTooLarge, NotConnected } from "../../ChannelError.ts"
 import type { NodeName } from "../../../nodes/NodeName.ts"
 import type { Link } from "../link/link.ts"
+
+/** The reason why a node that has left can't send or publish. */
+export const hasLeft = (): NotConnected => new NotConnected({ detail: "this node has left the cluster" })
 
 /** Why a message couldn't be encoded. */
 export type Refusal = EncodeFailed | MessageTooLarge

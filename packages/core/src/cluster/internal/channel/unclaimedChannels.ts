@@ -1,6 +1,7 @@
 import { frameCost } from "../../../protocol/channel/sendWindow.ts"
 import { remember } from "../../../protocol/node/base/emit.ts"
 import type { SpanContext } from "../../../protocol/wire/linkFrames.ts"
+import { isAppChannel } from "../../../protocol/wire/ownChannels.ts"
 import type { CreditSource } from "../link/incomingChannels.ts"
 import { type CreditAdvance, UnreadMessages } from "./unreadMessages.ts"
 
@@ -22,6 +23,8 @@ const maxUnclaimed = 65_536
  */
 const maxHolding = 256
 
+type OnDropped = (channel: string, count: number, senders: Iterable<string>) => void
+
 interface Unclaimed {
   readonly messages: UnreadMessages
   until: number
@@ -34,13 +37,13 @@ interface Unclaimed {
  */
 export class UnclaimedChannels {
   readonly #advance: CreditAdvance
-  readonly #dropped: (channel: string, count: number) => void
+  readonly #dropped: OnDropped
   readonly #waiting = new Map<string, Unclaimed>()
   /** The channels that weren't opened in time. Their messages are dropped on arrival until the app opens them. */
   readonly #expired = new Map<string, true>()
   readonly #holding = new Set<string>()
 
-  constructor(advance: CreditAdvance, dropped: (channel: string, count: number) => void) {
+  constructor(advance: CreditAdvance, dropped: OnDropped) {
     this.#advance = advance
     this.#dropped = dropped
   }
@@ -52,6 +55,11 @@ export class UnclaimedChannels {
     this.#expired.delete(channel)
     this.#holding.delete(channel)
     return messages
+  }
+
+  /** The senders of the app's messages that are waiting. */
+  get senders(): ReadonlyArray<string> {
+    return [...this.#waiting].flatMap(([channel, { messages }]) => (isAppChannel(channel) ? [...messages.senders] : []))
   }
 
   /** Keeps a message for the app, or drops it. */
@@ -75,7 +83,7 @@ export class UnclaimedChannels {
       // Later messages are dropped too, so that a reader never finds a hole between two of them.
       waiting.until = now
     }
-    this.#dropped(channel, 1)
+    this.#dropped(channel, 1, [from])
     origin.release(cost)
   }
 
@@ -92,7 +100,7 @@ export class UnclaimedChannels {
       if (now < until) continue
       this.claim(channel)
       remember(this.#expired, channel, true, maxUnclaimed)
-      if (messages.count > 0) this.#dropped(channel, messages.count)
+      if (messages.count > 0) this.#dropped(channel, messages.count, messages.senders)
       messages.drop()
     }
   }

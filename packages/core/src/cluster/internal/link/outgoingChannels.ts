@@ -1,5 +1,6 @@
 import { frameCost, maxChannelsPerLink, type Outgoing, SendWindow } from "../../../protocol/channel/sendWindow.ts"
 import { encodeLinkFrame, type SpanContext } from "../../../protocol/wire/linkFrames.ts"
+import { isAppChannel } from "../../../protocol/wire/ownChannels.ts"
 import type { OutboundFrame } from "../../../transport/Transport.ts"
 
 /**
@@ -33,6 +34,7 @@ const spareNumbers = 128
 interface OutgoingChannel {
   readonly id: number
   readonly name: string
+  readonly isOfApp: boolean
   announced: boolean
   /** Whether the channel has had messages since the last search for idle channels. */
   used: boolean
@@ -97,6 +99,9 @@ export class OutgoingChannels {
   readonly #waitingFirst = new Set<string>()
   /** The messages in the current batch whose senders are waiting. */
   #taken: Array<Outbound> = []
+
+  /** How many messages the last `fill` has completed, up to the last one of the app. It is 0 if there was none. */
+  completedForApp = 0
 
   /** Whether there are frames to send. */
   get ready(): boolean {
@@ -170,7 +175,15 @@ export class OutgoingChannels {
     const window = new SendWindow<Outbound>(id, (messages) => {
       if (messages.settle !== undefined) this.#taken.push(messages)
     })
-    const sending: OutgoingChannel = { id, name, announced: false, used: true, isDraining: false, window }
+    const sending: OutgoingChannel = {
+      id,
+      name,
+      isOfApp: isAppChannel(name),
+      announced: false,
+      used: true,
+      isDraining: false,
+      window
+    }
     this.#byName.set(name, sending)
     this.#byId[id] = sending
     return sending
@@ -258,6 +271,7 @@ export class OutgoingChannels {
     let bytes = 0
     let idle = 0
     let completed = 0
+    this.completedForApp = 0
     const count = this.#byId.length
     while (bytes < batchBytes && idle < count) {
       const sending = this.#byId[this.#turn] as OutgoingChannel
@@ -265,6 +279,7 @@ export class OutgoingChannels {
       const before = sending.window.sent
       const taken = this.#fillFrom(batch, sending, longest)
       completed += (sending.window.sent - before) >>> 0
+      if (sending.isOfApp && sending.window.sent !== before) this.completedForApp = completed
       idle = taken === 0 ? idle + 1 : 0
       bytes += taken
     }

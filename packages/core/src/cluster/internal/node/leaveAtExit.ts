@@ -6,6 +6,7 @@
  * usual ones, in the usual order, so a member that misses some of them reports a gap or `down`, as it does after a crash.
  */
 import type { NodeHandle } from "../nodeHandle.ts"
+import { awaitingMessages } from "./drain.ts"
 import type { Engine } from "./engine.ts"
 
 /**
@@ -31,7 +32,11 @@ const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {
   const abandoned = [...atExit.last].flatMap((action) => action() ?? [])
   links.flush()
   if (links.waiting > 0) abandoned.push("messages that are still queued")
-  if (state.phase === "running") engine.dispatch({ _tag: "Leave" })
+  if (state.phase === "running") {
+    engine.readers.abandon()
+    engine.readers.prepareGoodbye(awaitingMessages(engine))
+    engine.dispatch({ _tag: "Leave" })
+  }
   const untold = write()
   if (abandoned.length > 0) {
     log.warn("exit abandons", `the process is exiting without waiting for ${abandoned.join(" and ")}; ${fix}`, {})

@@ -6,7 +6,7 @@ import * as Fiber from "effect/Fiber"
 import * as Scheduler from "effect/Scheduler"
 import type { Message } from "../../../../src/cluster/Channel.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
-import { Mailboxes } from "../../../../src/cluster/internal/channel/mailboxes.ts"
+import { quietMailboxes } from "./quietMailboxes.ts"
 
 /** Counts the operations that fibers run. */
 class CountingScheduler extends Scheduler.MixedScheduler {
@@ -23,11 +23,7 @@ const passes = async (count: number): Promise<void> => {
 }
 
 const opened = () => {
-  const mailboxes = new Mailboxes(
-    () => {},
-    () => true,
-    () => false
-  )
+  const mailboxes = quietMailboxes()
   const mailbox = mailboxes.open("chat")
   if (mailbox === undefined) throw new Error("the channel is open already")
   const credit = { released: 0 }

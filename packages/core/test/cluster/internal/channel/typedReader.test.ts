@@ -6,7 +6,8 @@ import * as Logger from "effect/Logger"
 import * as Schema from "effect/Schema"
 import * as SchemaGetter from "effect/SchemaGetter"
 import * as Stream from "effect/Stream"
-import { Mailboxes } from "../../../../src/cluster/internal/channel/mailboxes.ts"
+import { Breaks } from "../../../../src/safeguards/internal/breaks.ts"
+import { quietMailboxes } from "./quietMailboxes.ts"
 import { messageCodec } from "../../../../src/cluster/internal/channel/messageCodec.ts"
 import { typedMessages } from "../../../../src/cluster/internal/channel/typedReader.ts"
 import { frameCost } from "../../../../src/protocol/channel/sendWindow.ts"
@@ -39,11 +40,7 @@ const encoded = (schema: AnySchema, message: unknown, compact: boolean): Uint8Ar
 
 /** A channel whose messages are lent. Their memory is freed as soon as it is released. */
 const opened = (schema: AnySchema) => {
-  const mailboxes = new Mailboxes(
-    () => {},
-    () => true,
-    () => false
-  )
+  const mailboxes = quietMailboxes()
   const mailbox = mailboxes.open("typed")
   if (mailbox === undefined) throw new Error("the channel is open already")
   const credit = { released: 0 }
@@ -58,7 +55,7 @@ const opened = (schema: AnySchema) => {
   }
   const codec = messageCodec(schema)
   let decoded = 0
-  const messages = typedMessages({ name: "typed", mailbox }, (bytes) => {
+  const messages = typedMessages({ name: "typed", mailbox, breaks: new Breaks(() => 0, Infinity) }, (bytes) => {
     decoded++
     return codec.decode(bytes)
   })

@@ -142,15 +142,24 @@ describe("incoming channels", () => {
     const nothing = () => {}
     const unclaimed = new UnclaimedChannels(new CreditAdvance(), nothing)
     let isOpen = true
-    const channels = new IncomingChannels(1_000, true, nothing, nothing, (origin, message) =>
-      isOpen ? origin.release(size + frameCost, true) : unclaimed.add("bytes", "a@host", message, origin, undefined, 0)
+    let drained = 0
+    const channels = new IncomingChannels(
+      1_000,
+      true,
+      nothing,
+      () => drained++,
+      (origin, message) =>
+        isOpen
+          ? origin.release(size + frameCost, true)
+          : unclaimed.add("bytes", "a@host", message, origin, undefined, 0)
     )
     channels.open(1, "bytes")
     for (const chunk of [chunkOf(1), chunkOf(3)]) {
       const memory = new LentMemory([chunk.buffer as ArrayBuffer])
       assert.isUndefined(channels.data(chunk, prefixLength, prefixLength + dataHeadLength + size, memory))
       memory.end()
-      assert.deepStrictEqual([channels.isDrained, chunk.length], [true, 0])
+      channels.drain(1)
+      assert.deepStrictEqual([drained, chunk.length], [isOpen ? 1 : 2, 0])
       isOpen = false
     }
   })
@@ -158,7 +167,14 @@ describe("incoming channels", () => {
   it("release a chunk once its messages are released, even if something else referred to it", async () => {
     const origins: Array<Origin> = []
     const nothing = () => {}
-    const channels = new IncomingChannels(1_000, true, nothing, nothing, (origin) => void origins.push(origin))
+    let drained = 0
+    const channels = new IncomingChannels(
+      1_000,
+      true,
+      nothing,
+      () => drained++,
+      (origin) => void origins.push(origin)
+    )
     const read = (id: number): void => {
       const chunk = chunkOf(1)
       chunk[prefixLength + 2] = id
@@ -175,6 +191,7 @@ describe("incoming channels", () => {
     // The first message of a channel is copied, the second one borrowed.
     for (const id of [...ids, ...ids]) read(id)
     assert.isAtMost(await survivors(chunks), 5)
-    assert.isTrue(channels.isDrained)
+    for (const id of ids) channels.drain(id)
+    assert.strictEqual(drained, ids.length)
   })
 })

@@ -23,7 +23,7 @@ const calls: Record<FailureReason | "timeout", 0> = {
   unsendable: 0
 }
 
-const discards: Record<DiscardCause, 0> = { changed: 0, invalid: 0, stale: 0, unclaimed: 0, unsent: 0 }
+const discards: Record<DiscardCause, 0> = { invalid: 0, stale: 0, unclaimed: 0, unsent: 0 }
 
 const tags: Record<MemberEvent["_tag"], 0> = {
   Down: 0,
