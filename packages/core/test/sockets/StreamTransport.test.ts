@@ -167,10 +167,7 @@ describe("a transport with its own bind", () => {
         makers,
         bind: (server: net.Server, host, port) => {
           servers.push(server)
-          return Effect.andThen(
-            bind(server, host, port),
-            Effect.fail(new Transport.AddressUnavailable({}))
-          )
+          return Effect.andThen(bind(server, host, port), Effect.fail(new Transport.AddressUnavailable({})))
         }
       })
       assert.strictEqual((yield* reasonOf(make(local).listen(plain)))._tag, "AddressUnavailable")
