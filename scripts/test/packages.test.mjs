@@ -50,8 +50,8 @@ describe.each(packages())("the README of $folder", ({ folder }) => {
 
 describe.each(packages())("the package in $folder", ({ manifest }) => {
   it("depends on ranges, so that users get fixes of its dependencies without a release", () => {
-    // The check of the manifests decides which packages need the exact version of core.
-    const { "@gc/core": _core, ...others } = { ...manifest.dependencies, ...manifest.peerDependencies }
+    // The check of the manifests decides which packages need the exact version of core or rpc.
+    const { "@gc/core": _core, "@gc/rpc": _rpc, ...others } = { ...manifest.dependencies, ...manifest.peerDependencies }
     const ranges = Object.values(others)
     expect(ranges.filter((range) => !/^([~^]|\*$)/.test(range))).toEqual([])
   })
