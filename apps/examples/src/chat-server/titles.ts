@@ -19,9 +19,9 @@ export class Titles extends Context.Service<Titles>()("app/Titles", {
     return {
       get: (room: string) => Cache.get(cache, room),
       set: (room: string, title: string) =>
-        Effect.ensuring(
+        Reactivity.mutation(
           sql`UPDATE rooms SET title = ${title} WHERE name = ${room}`,
-          Reactivity.invalidate(["rooms"])
+          ["rooms"]
         )
     }
   })

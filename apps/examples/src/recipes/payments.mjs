@@ -12,5 +12,5 @@ const payments = cluster.channel("payments", {
 
 payments.on("message", ({ message }) => console.log(`payment ${message.id}`))
 
-await payments.send(cluster.self.name, { id: "one" })
+await payments.send(cluster.self.name, { id: "one" }).catch(console.error)
 await payments.send(cluster.self.name, { id: 2 })
