@@ -9,10 +9,11 @@ import { setImmediate as turn } from "node:timers/promises"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
 import { joinTest, settings } from "./support/nodes.ts"
 
-/** A schema that checks nothing until the test lets it. */
+/** A schema that passes its first value, for the sender, and then checks nothing until the test lets it. */
 const gated = () => {
   const [started, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
-  const validate = (value: unknown) => (started.resolve(), gate.promise.then(() => ({ value })))
+  let calls = 0
+  const validate = (value: unknown) => ++calls === 1 ? { value } : (started.resolve(), gate.promise.then(() => ({ value })))
   const schema: StandardSchema<unknown> = { "~standard": { version: 1, vendor: "tests", validate } }
   return { schema, started: started.promise, open: gate.resolve }
 }
@@ -52,7 +53,9 @@ describe("a message that a schema is still checking", () => {
   it("doesn't keep other loops from having theirs checked", async () => {
     const a = await joinTest(settings("a"))
     const [checked, gate] = [new Set(), Promise.withResolvers<void>()]
+    const sent = new Set()
     const validate = (value: unknown) => {
+      if (!sent.has(value)) return (sent.add(value), { value })
       if (checked.add(value).size === 3) gate.resolve()
       return gate.promise.then(() => ({ value }))
     }

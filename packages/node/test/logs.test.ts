@@ -35,11 +35,11 @@ describe("text that a user has typed", () => {
 describe("the fields of a log line", () => {
   it("name the cluster and the node for a failed run and a skipped message", async () => {
     const records: Array<LogRecord> = []
-    const net = await simulate(["a"], { log: (record) => void records.push(record) })
-    const { a } = net.nodes
+    const net = await simulate(["a", "b"], { log: (record) => void records.push(record) })
+    const { a, b } = net.nodes
     a.schedule("report", { cron: "* * * * * *", settle: 0 }, () => Promise.reject(new Error("no paper")))
     a.channel("news", { schema }).on("message", () => {})
-    await a.channel("news", { schema }).send(a.self.name, 1 as never)
+    await b.channel("news").send(a.self.name, 1)
     await net.advance("2 seconds")
     for (const part of ["report", "news"]) {
       const record = records.find(({ message }) => message.includes(part))

@@ -50,6 +50,14 @@ describe("the memory of received chunks that readers borrow", () => {
     expect(isFreed(buffer)).toBe(true)
   })
 
+  it("stays allocated if something else still points into it", () => {
+    const buffer = new ArrayBuffer(minFreedBytes)
+    const memory = new LentMemory([buffer])
+    memory.keep()
+    memory.end()
+    expect(isFreed(buffer)).toBe(false)
+  })
+
   it("is limited to 1 MiB per connection, and counts a chunk only once for all its messages", () => {
     const lending = { bytes: 0 }
     const first = new LentMemory([new ArrayBuffer(maxLent - 1), new ArrayBuffer(1)], lending)

@@ -155,6 +155,12 @@ describe("the sending half of a channel", () => {
     expect(sent).toEqual([1, spanFrame, 2, spanFrame, 65_536, 4_464])
   })
 
+  it("counts a message as sent once its last piece is", () => {
+    const window = new Sender()
+    window.push(outgoing(1, 70_000))
+    expect([1, 2, 3].map(() => window.next() && window.sent)).toEqual([1, 1, 2])
+  })
+
   it("is empty after its unsent messages were taken", () => {
     const window = new Sender()
     window.push(outgoing(1, 2))
