@@ -9,11 +9,12 @@ import { setImmediate as turn } from "node:timers/promises"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
 import { joinTest, settings } from "./support/nodes.ts"
 
-/** A schema that passes its first value, for the sender, and then checks nothing until the test lets it. */
-const gated = () => {
+/** A schema that checks nothing until the test lets it, apart from the `free` first values, which a sender checks. */
+const gated = (free = 0) => {
   const [started, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   let calls = 0
-  const validate = (value: unknown) => ++calls === 1 ? { value } : (started.resolve(), gate.promise.then(() => ({ value })))
+  const validate = (value: unknown) =>
+    ++calls <= free ? { value } : (started.resolve(), gate.promise.then(() => ({ value })))
   const schema: StandardSchema<unknown> = { "~standard": { version: 1, vendor: "tests", validate } }
   return { schema, started: started.promise, open: gate.resolve }
 }
@@ -40,7 +41,7 @@ const effectNode = async () => {
 describe("a message that a schema is still checking", () => {
   it("waits for the next listener if its own is removed", async () => {
     const a = await joinTest(settings("a"))
-    const { open, schema, started } = gated()
+    const { open, schema, started } = gated(1)
     const channel = a.channel("orders", { schema }).on("message", () => expect.unreachable())
     await channel.send(a.self.name, "first")
     await started
@@ -67,7 +68,7 @@ describe("a message that a schema is still checking", () => {
 
   it("causes a warning if the node leaves before its listener has got it", async () => {
     const a = await joinTest({ ...settings("a"), drainTimeout: 50 })
-    const { open, schema, started } = gated()
+    const { open, schema, started } = gated(1)
     const listener = vi.fn<() => void>()
     await a.channel("orders", { schema }).on("message", listener).send(a.self.name, "first")
     await started
