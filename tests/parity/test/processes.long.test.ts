@@ -1,6 +1,5 @@
 import { Child, node } from "@gc/harness/Child"
-import { type Address, Channel, Cluster, type Member, Peer } from "@gc/core"
-import { Effect, Stream } from "effect"
+import { Effect } from "effect"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
 import { same } from "./support/situations.ts"
 import { cookie, start } from "./support/sockets.ts"
@@ -52,40 +51,6 @@ describe.each(["tcp", "ws"] as const)("over %s, a script that waits for its serv
     })
   }
 })
-
-same(
-  "a script that exits right after a reconnection delivers its message, or causes a second gap",
-  true,
-  async (api) => {
-    const server = await start("effect", [])
-    const seen: Array<string> = []
-    const serve = Effect.gen(function* () {
-      const cluster = yield* Cluster.Cluster
-      const jobs = yield* Channel.bytes("jobs")
-      const note = (what: string) => Effect.sync(() => seen.push(what))
-      yield* Effect.forkScoped(Effect.andThen(jobs.receive, note("message")))
-      yield* Effect.forkScoped(Stream.runForEach(cluster.messageGaps, () => note("gap")))
-      yield* cluster.awaitMembers(2, { timeout: "1 minute" })
-      const [, { addresses, name }] = (yield* cluster.members) as readonly [Member.Member, Member.Member]
-      yield* cluster.disconnect(name)
-      yield* Effect.eventually(
-        Effect.delay(cluster.connect(Peer.fromAddress(addresses[0] as Address.Address)), "50 millis")
-      )
-    })
-    const command = node(
-      new URL("programs/script.mjs", import.meta.url),
-      api,
-      "tcp",
-      "send",
-      ...server.addresses,
-      "reconnects"
-    )
-    const script = new Child(command, { name: api, env: { GC_COOKIE: cookie } })
-    onTestFinished(async () => void (await script.kill()))
-    await server.on({ node: () => expect.unreachable("the server uses Effect"), effect: serve })
-    return vi.waitUntil(() => seen.includes("message") || seen.filter((each) => each === "gap").length === 2, 40_000)
-  }
-)
 
 describe("a signal ends a process without an error", () => {
   const launch = (...args: ReadonlyArray<string>): Child => {

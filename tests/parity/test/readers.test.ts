@@ -201,6 +201,22 @@ describe("a gap on a channel", () => {
     return withoutRecovered(seen)
   })
 
+  // Such a process can lose its last write, and never connects again.
+  same("is repeated if the sender exits right after the reconnection, but not later", [2, 1], async (api) => {
+    const gapsAfter = async (seconds: number): Promise<number> => {
+      const net = await simulate(api, ["a", "b"])
+      const seen: Seen = []
+      await net.on("b", watchGaps(seen))
+      await net.cut("a", "b")
+      while (!seen.includes("gap")) await net.advance(0.05)
+      await net.advance(seconds)
+      await net.kill("a")
+      await net.advance(10)
+      return withoutRecovered(seen).length
+    }
+    return [await gapsAfter(0), await gapsAfter(2)]
+  })
+
   same("tells a late reader of the messages that were dropped", [[], ["gap", 2]], async (api) => {
     const net = await simulate(api, ["a", "b"])
     const seen: Seen = []

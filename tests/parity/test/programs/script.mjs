@@ -1,14 +1,12 @@
 // Waits for its server, sends one message and exits. The arguments are the API, the transport, the method and the server's address.
-// With a fifth argument, it first waits until it has lost its server and found it again.
 import { Channel, Cluster } from "@gc/core"
 import * as Static from "@gc/discovery-static"
 import { join } from "@gc/node"
 import * as Tcp from "@gc/transport-tcp"
 import * as Ws from "@gc/transport-ws"
-import { Effect, Layer, Stream } from "effect"
-import { once } from "node:events"
+import { Effect, Layer } from "effect"
 
-const [api, transport, method, address, reconnects] = process.argv.slice(2)
+const [api, transport, method, address] = process.argv.slice(2)
 const listen = { host: "127.0.0.1", port: 0 }
 const message = Uint8Array.of(7)
 
@@ -21,10 +19,6 @@ if (api === "node") {
   )
   const jobs = cluster.bytes("jobs")
   await cluster.awaitMembers(2)
-  if (reconnects) {
-    await once(cluster, "down")
-    await cluster.awaitMembers(2)
-  }
   void sendTo(cluster.members, jobs)
   process.exit(0)
 }
@@ -33,10 +27,6 @@ const script = Effect.gen(function* () {
   const cluster = yield* Cluster.Cluster
   const jobs = yield* Channel.bytes("jobs")
   yield* cluster.awaitMembers(2)
-  if (reconnects) {
-    yield* Stream.runHead(Stream.filter(cluster.events, ({ _tag }) => _tag === "Down"))
-    yield* cluster.awaitMembers(2)
-  }
   yield* sendTo(yield* cluster.members, jobs)
   process.exit(0)
 })
