@@ -27,7 +27,7 @@ describe("EffectCluster.layer", () => {
     })
   )
 
-  it.live.each([
+  it.live.each<readonly [meant: string, options: object]>([
     ["shardingConfig", { shardConfig: {} }],
     ["shardsPerGroup", { shardingConfig: { shardPerGroup: 1 } }]
   ])("rejects an unknown option, and suggests %s", ([meant, options]) =>
