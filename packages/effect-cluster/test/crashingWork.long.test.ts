@@ -14,7 +14,7 @@ import * as Activity from "effect/workflow/Activity"
 import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
 import { diceOf } from "./endings/situation.ts"
-import { supervised } from "./support/supervised.ts"
+import { type App, type Ending, supervised } from "./support/supervised.ts"
 import { withLog } from "./support/virtualNodes.ts"
 
 const Importer = Entity.make("Importer", [Rpc.make("Ask"), Rpc.make("Import").annotate(Persisted, true)])
@@ -34,10 +34,10 @@ const names = {
 const kinds = ["message", "activity", "singleton", "setup"] as const
 
 /** Starts servers on which one piece of work does what `state.mode` says. All other entities are healthy. */
-const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number) {
+const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number, ending?: Ending) {
   const state = { mode: "crashes" as "crashes" | "lasts" | "works", isOn: false, starts: 0, isDone: false }
   const handled = new Set<string>()
-  const world = yield* supervised(servers, (crash) => {
+  const app: App = (crash) => {
     const work = Effect.suspend(() => {
       state.starts++
       if (state.mode === "crashes") return crash
@@ -61,7 +61,8 @@ const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number) {
           )
         : Layer.empty
     )
-  })
+  }
+  const world = yield* supervised(servers, app, ending)
   const importer = yield* Effect.provide(Importer.client, world.client)
   const post = (id: string) => world.run(importer(id).Import(undefined, { discard: true }))
   const starts = {
@@ -117,6 +118,19 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
         yield* pass(25)
         assert.isTrue(state.isDone)
         if (kind !== "singleton") assert.isEmpty(yield* rows)
+      })
+    )
+  )
+
+  it.effect.each([1, 3])("is paused if each of %i servers stops cleanly after its uncaught exception", (servers) =>
+    test(
+      Effect.fnUntraced(function* (log) {
+        const { begin, crashes, gaps, pass } = yield* withWork(kind, servers, "stops")
+        yield* begin
+        yield* pass(65)
+        assert.lengthOf(crashes, 3)
+        assert.isAbove(gaps()[1]!, 30)
+        assert.include(log.join("\n"), `the ${names[kind]} is paused for`)
       })
     )
   )

@@ -28,7 +28,10 @@ interface Server {
   readonly awake: Latch.Latch
 }
 
-export const supervised = Effect.fnUntraced(function* (count: number, app: App) {
+/** How a crash ends its process: at once, or with an uncaught exception, which the app handles by stopping cleanly. */
+export type Ending = "dies" | "stops"
+
+export const supervised = Effect.fnUntraced(function* (count: number, app: App, ending: Ending = "dies") {
   yield* TestClock.setTime(Date.UTC(2030, 0))
   const clock = yield* Clock.Clock
   const now = () => clock.currentTimeMillisUnsafe()
@@ -39,6 +42,8 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App) 
   const servers = new Map<string, Server>()
   /** When each dead server is replaced. */
   const restarts = new Map<string, number>()
+  /** The servers that are about to stop after an uncaught exception. */
+  const stopping = new Map<string, TestNodes.TestNode>()
   /** The deaths that the work has caused, with the number of servers that were left. */
   const crashes: Array<{ readonly at: number; readonly left: number }> = []
   let isOver = false
@@ -52,6 +57,14 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App) 
       return Effect.andThen(server.awake.close, server.node.kill)
     })
 
+  /** Makes a server stop after an uncaught exception. The other servers see that exception too, because they share this process. */
+  const throwUncaught = (host: string, { node }: Server) =>
+    Effect.sync(() => {
+      servers.delete(host)
+      stopping.set(host, node)
+      process.emit("uncaughtExceptionMonitor", new Error("a bug"), "uncaughtException")
+    })
+
   const launch = Effect.fnUntraced(function* (host: string, node: TestNodes.TestNode) {
     const server = { node, awake: Latch.makeUnsafe(true) }
     servers.set(host, server)
@@ -60,7 +73,8 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App) 
     const crash = Effect.suspend(() => {
       if (isOver || servers.get(host) !== server) return Effect.never
       crashes.push({ at: now(), left: servers.size - 1 })
-      return Effect.andThen(Effect.forkDetach(kill(host), { startImmediately: true }), Effect.never)
+      const end = ending === "dies" ? kill(host) : throwUncaught(host, server)
+      return Effect.andThen(Effect.forkDetach(end, { startImmediately: true }), Effect.never)
     })
     yield* node.build(
       app(crash).pipe(
@@ -77,6 +91,11 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App) 
   const pass = Effect.fnUntraced(function* (seconds: number) {
     for (const until = now() + seconds * 1_000; now() < until;) {
       yield* TestClock.adjust(250)
+      for (const [host, node] of stopping) {
+        stopping.delete(host)
+        yield* node.stop
+        restarts.set(host, now() + restartDelay)
+      }
       for (const [host, at] of restarts) if (at <= now() && restarts.delete(host)) yield* replace(host)
     }
   })

@@ -7,7 +7,8 @@
  * Healthy work writes nothing, so the first death is inferred. A node that takes shards over just after a runner has gone down suspects
  * their singletons, the entities whose messages that runner had claimed, and the first setups that are asked for (`suspects.ts`).
  * Before a suspect starts, its row in `deathTable.ts` names this runner. Whoever finds the row of a runner that has gone counts one more
- * death. A move keeps the count and the pause, but adds nothing.
+ * death. A move keeps the count and the pause, but adds nothing. A runner that gives up its shards just after an uncaught exception leaves
+ * a notice of its own death instead.
  *
  * The count belongs to the entity, and the pause comes before its setup. That covers the setup itself and every kind of handler, keeps the
  * row out of a handler's transaction, and adds nothing to a call. The count is cleared when the entity's oldest claimed message has been
@@ -29,7 +30,7 @@ import { innermost } from "../checks/innermost.ts"
 import { makeWarning } from "../checks/warning.ts"
 import { type Correction, type Incoming, withRespond, withSetups } from "../corrections/correction.ts"
 import { formatAddress } from "../runners/runnerAddress.ts"
-import { deleteRow, releaseRow, saveRow } from "./deathTable.ts"
+import { deleteRow, releaseRow, saveNotice, saveRow } from "./deathTable.ts"
 import { makeSuspects, type Suspect } from "./suspects.ts"
 
 /** Milliseconds between two checks whether a pause can end early. */
@@ -58,7 +59,7 @@ const failureWarning = (error: unknown): string =>
   `work that crashes its process may not be paused, because this node couldn't use the table cluster_deaths (${innermost(error)})`
 
 export const crashingWork: Correction = (node) => {
-  const { cluster, config, context, down, sql, withSharding } = node
+  const { cluster, config, context, crashedAt, down, sql, withSharding } = node
   if (Option.isNone(config.runnerAddress)) return {}
   const self = formatAddress(config.runnerAddress.value)
   const suspects = makeSuspects(node)
@@ -75,6 +76,15 @@ export const crashingWork: Correction = (node) => {
       Effect.setContext(context),
       Effect.asVoid
     )
+
+  let notice: { readonly at: number; readonly save: Effect.Effect<void> } | undefined
+  /** Leaves one notice after an uncaught exception. Every release waits for it, because the next owner only looks once. */
+  const confess = Effect.gen(function* () {
+    const at = crashedAt()
+    if (at === undefined) return
+    if (notice?.at !== at) notice = { at, save: yield* Effect.cached(tolerate(saveNotice(sql, self, at), "end")) }
+    yield* notice.save
+  })
 
   const isOwner = ({ shardId }: Suspect): Effect.Effect<boolean> =>
     withSharding(({ hasShardId }) => Effect.succeed(hasShardId(shardId)))
@@ -105,6 +115,8 @@ export const crashingWork: Correction = (node) => {
     yield* pause(suspect)
     const end = Effect.gen(function* () {
       suspect.phase = "waiting"
+      // The row keeps naming this runner, so the next owner counts its death.
+      if (crashedAt() !== undefined && !cleared.isOpen()) return
       // Work that ends for any reason but a move has left its process alive.
       if (yield* isOwner(suspect)) cleared.openUnsafe()
       yield* tolerate((cleared.isOpen() ? deleteRow : releaseRow)(sql, row.id, self), "end")
@@ -148,7 +160,9 @@ export const crashingWork: Correction = (node) => {
         Effect.map(base.acquire(...given), (shards) => {
           for (const shard of shards) locked.add(ShardId.toString(shard))
           return shards
-        })
+        }),
+      release: (...given) => Effect.andThen(confess, base.release(...given)),
+      releaseAll: (...given) => Effect.andThen(confess, base.releaseAll(...given))
     }),
     storage: (base) => ({
       // Effect resets the claims of the shards that it has locked, before it starts anything on them.

@@ -1,6 +1,6 @@
 /**
  * The table `cluster_deaths`, which has a row for each entity or singleton that is suspected of ending its process.
- * A row without a shard is a notice that a runner has died, for a successor that couldn't see that itself.
+ * A row without a shard is a notice that a runner has died, or is stopping after an uncaught exception, for a successor that couldn't see that.
  *
  * Later releases have to read these rows, so the columns and `idOf` must not change. The statements work in every dialect of SQL.
  */
@@ -64,9 +64,15 @@ export const saveRow = (sql: SqlClient, row: DeathRow): Effect.Effect<unknown, S
     )
   )
 
-/** Leaves a notice that a runner has died. It fails if another node has already left it. */
+/** Leaves a notice that a runner has died. It can fail if another node is leaving it at the same time. */
 export const saveNotice = (sql: SqlClient, runner: string, at: number): Effect.Effect<unknown, SqlError> =>
-  sql`INSERT INTO cluster_deaths (id, shard_id, deaths, died_at) VALUES (${idOf(runner)}, '', 1, ${Math.floor(at)})`
+  saveRow(sql, { id: idOf(runner), shard: "", deaths: 1, diedAt: at, runner: null })
+
+/** Returns the time of the notice about a runner, if there is one among some rows. */
+export const noticeOf = (rows: ReadonlyArray<DeathRow>, runner: string): number | undefined => {
+  const id = idOf(runner)
+  return rows.find((row) => row.id === id)?.diedAt
+}
 
 /** Returns the time of the latest notice among some rows, or `-Infinity` if there is none. */
 export const latestNotice = (rows: ReadonlyArray<DeathRow>): number =>

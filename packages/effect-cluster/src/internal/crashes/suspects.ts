@@ -9,7 +9,7 @@ import * as Latch from "effect/Latch"
 import type { SqlError } from "effect/sql/SqlError"
 import { keyOf, type Node } from "../corrections/correction.ts"
 import { type ClaimedWork, readClaimedWork } from "./claimedWork.ts"
-import { type DeathRow, idOf, latestNotice, readRows } from "./deathTable.ts"
+import { type DeathRow, idOf, latestNotice, noticeOf, readRows } from "./deathTable.ts"
 
 /** How many milliseconds after a death, or after its locks have expired, a shard can still come from the dead runner. */
 const takeoverTime = 30_000
@@ -85,10 +85,13 @@ export const makeSuspects = ({ config, down, sql }: Node): Suspects => {
     const alive = yield* down.alive
     const all = yield* readRows(sql, now)
     const recent = recentDeath(alive, latestNotice(all), now)
-    const counted = (row: DeathRow): DeathRow =>
-      row.runner === null || alive.has(row.runner)
-        ? row
-        : { ...row, deaths: row.deaths + 1, diedAt: down.deathOf(row.runner)?.at ?? now }
+    const counted = (row: DeathRow): DeathRow => {
+      if (row.runner === null) return row
+      // A runner that is stopping after an uncaught exception can still be a member.
+      const noticeAt = noticeOf(all, row.runner) ?? -Infinity
+      if (alive.has(row.runner) && noticeAt <= row.diedAt) return row
+      return { ...row, deaths: row.deaths + 1, diedAt: down.deathOf(row.runner)?.at ?? now }
+    }
     const rows = all.filter(({ shard }) => shards.includes(shard)).map(counted)
     const affected = recent === undefined ? [...new Set(rows.map(({ shard }) => shard))] : shards
     if (affected.length === 0) return
