@@ -167,7 +167,7 @@ const measure = Effect.fnUntraced(function* <R>(
 
 /** Throws if the server can't read a stored payload. Such a message would wait for another version, so it counts as rejected. */
 const checkReadable = (schemaOf: (side: Side) => Schema.Top, payload: unknown): void => {
-  const codecOf = (side: Side) => Schema.toCodecJson(schemaOf(side)) as Schema.Codec<unknown>
+  const codecOf = (side: Side) => Schema.toCodecJson(schemaOf(side) as Schema.Codec<unknown>)
   const stored = JSON.stringify(Schema.encodeUnknownSync(codecOf(calling))(payload))
   Schema.decodeUnknownSync(codecOf(serving))(JSON.parse(stored))
 }
