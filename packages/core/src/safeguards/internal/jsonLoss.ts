@@ -45,7 +45,8 @@ const readTraits = (first: object): Traits => {
     const isClass = typeof owner === "function"
     if (isClass && openClasses.has(owner.name)) break
     hidesContent ||= isClass && (owner === Blob || hidingSource.test(Function.prototype.toString.call(owner)))
-    hasGetter ||= Object.values(members).some((member) => "get" in member)
+    // Effect marks its classes with getters whose names begin with a tilde.
+    hasGetter ||= Object.entries(members).some(([name, member]) => "get" in member && !name.startsWith("~"))
     prototype = Object.getPrototypeOf(prototype) as object | null
   }
   const traits = { hidesContent, hasGetter, isStream: isNodeStream(first) }
@@ -79,7 +80,8 @@ const lossOfInstance = (instance: object, prototype: object): string | undefined
   const { hasGetter, hidesContent, isStream } = knownTraits.get(prototype) ?? readTraits(prototype)
   if (isStream) return `would drop the content of ${nameOf(instance)}`
   const isEmpty = !hasFields(instance)
-  if (!hidesContent && !isEmpty) return undefined
+  // The class of `process.env` is built in, but all its content is in fields.
+  if ((!hidesContent && !isEmpty) || instance === process.env) return undefined
   if (isError(instance)) return `would drop the message of ${nameOf(instance)}`
   if (!isEmpty) return `would drop the private content of ${nameOf(instance)}`
   const tag = tagOf(instance)
