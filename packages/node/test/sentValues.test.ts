@@ -1,4 +1,5 @@
 import { procedure, type RemoteError } from "@gc/node"
+import * as Schema from "effect/Schema"
 import { describe, expect, it } from "vitest"
 import * as z from "zod"
 import { simulate } from "./support/simulated.ts"
@@ -32,6 +33,19 @@ describe("a value that JSON would change", () => {
   })
 })
 
+class Filter extends Schema.Class<Filter>("Filter")({ name: Schema.optionalKey(Schema.String) }) {}
+
+describe("an instance whose whole content is in its fields", () => {
+  it.each([
+    ["a Schema.Class without fields", new Filter({})],
+    ["process.env", process.env]
+  ])("arrives if it is %s", async (_, value) => {
+    const { a, b, net } = await start()
+    b.serve("count", (fields: object) => Object.keys(fields).length)
+    expect(await net.run(a.call("count", value))).toBe(Object.keys(value).length)
+  })
+})
+
 const user = z.object({ name: z.string(), teams: z.array(z.object({ id: z.int() })) })
 const row = { name: "Ada", hash: "secret", teams: [{ id: 1, token: "secret" }] }
 const visible = { name: "Ada", teams: [{ id: 1 }] }
@@ -40,6 +54,7 @@ let count = 0
 describe("the schema of an answer", () => {
   describe.each<[string, z.ZodType, unknown, unknown]>([
     ["lists fields", user, row, visible],
+    ["lacks a field whose name every object inherits", user, { ...visible, constructor: "secret" }, visible],
     ["is asynchronous", user.refine(async () => true), row, visible],
     ["renames fields", user.transform(({ name }) => ({ label: name })), row, visible],
     ["renames fields asynchronously", user.transform(async ({ name }) => name), row, visible],

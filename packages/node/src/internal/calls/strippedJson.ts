@@ -9,7 +9,7 @@ import { attempt, jsonWithin, lossOf, measure, peek } from "@gc/core/unstable/Fo
 import type { StandardSchema } from "../../Cluster.ts"
 import { type Decoded, payloadOf, validate } from "../codecs.ts"
 
-type Fields = Readonly<Record<string, unknown>>
+type Fields = Record<string, unknown>
 
 const isObject = (value: unknown): value is Fields => typeof value === "object" && value !== null
 
@@ -19,14 +19,22 @@ const after = <A, B>(value: A | Promise<A>, proceed: (value: A) => B | Promise<B
 
 const parse = (json: string): unknown => (json === "" ? undefined : JSON.parse(json))
 
-/** Returns parsed JSON without the fields that `kept` lacks. It returns the same object if there are none. */
-const keptOf = (value: unknown, kept: unknown): unknown => {
-  if (!isObject(value) || value === kept) return value
-  const names = Object.keys(value)
-  const listed = Array.isArray(value) ? names : names.filter((name) => isObject(kept) && name in kept)
-  const parts = listed.map((name) => keptOf(value[name], peek(kept, name)))
-  if (listed.length === names.length && names.every((name, at) => parts[at] === value[name])) return value
-  return Array.isArray(value) ? parts : Object.fromEntries(listed.map((name, at) => [name, parts[at]]))
+/** Sets the fields of parsed JSON that `kept` lacks to `undefined`, which is quicker than deleting them. Returns whether there were any. */
+const clearOthers = (value: unknown, kept: unknown): boolean => {
+  if (!isObject(value)) return false
+  const keptFields = isObject(kept) ? kept : {}
+  let hasCleared = false
+  if (Array.isArray(value)) {
+    for (let at = 0; at < value.length; at++) if (clearOthers(value[at], keptFields[at])) hasCleared = true
+    return hasCleared
+  }
+  for (const name in value) {
+    if (!Object.hasOwn(keptFields, name)) {
+      value[name] = undefined
+      hasCleared = true
+    } else if (clearOthers(value[name], keptFields[name])) hasCleared = true
+  }
+  return hasCleared
 }
 
 /** The names that code reads from any object, to find out what kind of value it is. */
@@ -64,10 +72,23 @@ const valueOf = (checked: Decoded<unknown>): unknown => {
   throw new Error(`it does not match the procedure's schema: ${checked.why}`)
 }
 
+const isPlain = (value: unknown): value is Fields => isObject(value) && value.constructor === Object
+
+/** Compares plain objects and arrays part by part, and anything else by its JSON. It throws if JSON would lose a part. */
+const isEqual = (one: unknown, other: unknown): boolean => {
+  if (Object.is(one, other)) return true
+  if (Array.isArray(one) && Array.isArray(other))
+    return one.length === other.length && one.every((item, at) => isEqual(item, other[at]))
+  if (!isPlain(one) || !isPlain(other)) return jsonWithin(one, Infinity) === jsonWithin(other, Infinity)
+  for (const name in one) if (!isEqual(one[name], other[name])) return false
+  for (const name in other) if (!(name in one)) return false
+  return true
+}
+
 /** Whether two results of a schema are certainly equal. We can't tell if JSON would lose a part of them, such as a private field. */
 const isSame = (one: unknown, other: unknown): boolean => {
   try {
-    return jsonWithin(one, Infinity) === jsonWithin(other, Infinity)
+    return isEqual(one, other)
   } catch {
     return false
   }
@@ -89,10 +110,9 @@ const strip = (json: string, schema: StandardSchema<unknown>): string | Promise<
     // Some schemas modify their input, so it is parsed again.
     const whole = parse(json)
     const kept = valueOf(checked)
-    const less = keptOf(whole, kept)
-    if (less === whole) return json
-    const shorter = JSON.stringify(less)
-    return after(validate(schema, less), (again) =>
+    if (!clearOthers(whole, kept)) return json
+    const shorter = JSON.stringify(whole)
+    return after(validate(schema, parse(shorter)), (again) =>
       "value" in again && isSame(again.value, kept) ? shorter : onlyRead(json, schema)
     )
   })
