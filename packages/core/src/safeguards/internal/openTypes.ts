@@ -4,9 +4,12 @@
  * `SchemaBinary` passes the values of `Unknown`, `Any` and `ObjectKeyword` to `JSON.stringify`. Effect's JSON codec checks `Unknown` and
  * leaves `Any` to gc, but copies the fields of an `ObjectKeyword`. These types get a check for what JSON would lose.
  */
+import * as Exit from "effect/Exit"
 import { memoize } from "effect/Function"
+import * as Predicate from "effect/Predicate"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
+import { peek } from "./foreign.ts"
 import { findLoss, JsonLoss, lossOf } from "./jsonLoss.ts"
 
 /** The properties through which a type or a field refers to other types. */
@@ -56,6 +59,50 @@ const guardOpenTypes = guarding(openTags, findLoss)
 /** Returns the schema with which to write values with `SchemaBinary`. It is the same schema if that has no type that accepts any value. */
 export const guardedForBinary = (schema: Schema.Top): Schema.Top =>
   hasOpenType(schema.ast, new Set()) ? guardOpenTypes(schema) : schema
+
+/** Returns `true` only if JSON keeps all the parts of a value that belong to open types. */
+type Screen = (value: unknown) => boolean
+
+/** Returns the screen for a value that has one of these types. */
+const screenOfAll = (types: ReadonlyArray<SchemaAST.AST>): Screen => {
+  const screens = types.filter((type) => hasOpenType(type, new Set())).map(screenOf)
+  return (value) => screens.every((screen) => screen(value))
+}
+
+const screenOfFields = ({ indexSignatures, propertySignatures }: SchemaAST.Objects): Screen => {
+  const fields = propertySignatures
+    .filter(({ type }) => hasOpenType(type, new Set()))
+    .map(({ name, type }) => ({ name, screen: screenOf(type) }))
+  const screenNamed: Screen = (value) => fields.every(({ name, screen }) => screen(peek(value, name)))
+  if (indexSignatures.length === 0) return screenNamed
+  const screenOther = screenOfAll(indexSignatures.map(({ type }) => type))
+  // In a union, the value can also be a long string or bytes, whose keys would take long to list.
+  return (value) =>
+    Predicate.isObject(value) &&
+    !ArrayBuffer.isView(value) &&
+    screenNamed(value) &&
+    Reflect.ownKeys(value).every((name) => screenOther(peek(value, name)))
+}
+
+/**
+ * Returns a quick test for the values that don't need the guarded schema. Any check makes `SchemaBinary` validate the whole value
+ * before writing it, whereas this test only visits the open types. It gives up at a transformation, a class or a lazy type.
+ */
+export const screenOf = (ast: SchemaAST.AST): Screen => {
+  if (ast.encoding !== undefined) return () => false
+  if (openTags.includes(ast._tag)) return (value) => findLoss(value) === undefined
+  if (ast._tag === "Objects") return screenOfFields(ast)
+  if (ast._tag === "Union") return screenOfAll(ast.types)
+  if (ast._tag === "Arrays") {
+    const screenItem = screenOfAll([...ast.elements, ...ast.rest])
+    return (value) => !Array.isArray(value) || value.every(screenItem)
+  }
+  if (ast._tag === "Declaration" && peek(ast.annotations?.["representation"], "id") === "effect/schema/Exit") {
+    const screenSuccess = screenOfAll(ast.typeParameters.slice(0, 1))
+    return (value) => Exit.isExit(value) && Exit.isSuccess(value) && screenSuccess(value.value)
+  }
+  return () => false
+}
 
 const guardObjects = guarding(["ObjectKeyword"], (value) => {
   const why = lossOf(value, false)
