@@ -14,7 +14,7 @@ import { saveNotice } from "./deathTable.ts"
 /** How many deaths are remembered. Only the calls that were in progress during a death ask for it. */
 const maxDeaths = 1_024
 
-export interface Death {
+interface Death {
   /** How many deaths this node had seen before this one. */
   readonly index: number
   /** When this node saw it, in milliseconds since 1970. */
