@@ -30,8 +30,11 @@ const world = Effect.fnUntraced(function* (culprit: "job" | "schedule", seed: nu
   const tell = (text: string) => void story.push(`${now() / 1_000} ${text}`)
   let isBuggy = false
   let crashes = 0
-  /** Without a store, a process that starts out of reach of all other candidates can't know what is overdue. */
-  let forgottenUntil = 0
+  /**
+   * Without a store, a process that starts out of reach of the other candidates can't know what is overdue, and begins afresh. These are
+   * the periods from the last run before such a partition until it has healed.
+   */
+  const forgotten: Array<{ readonly after: number; readonly until: number }> = []
 
   const app = ({ crash, host }: Process) => {
     const exporting = Effect.suspend(() => {
@@ -73,11 +76,11 @@ const world = Effect.fnUntraced(function* (culprit: "job" | "schedule", seed: nu
     tell(`${fault} ${host}`)
     if (fault === "partition") {
       checkCrashes()
-      const [before, wereUp] = [crashes, servers.up.size]
+      const [before, wereUp, after] = [crashes, servers.up.size, seenAt.billing]
       yield* servers.network.partition([[host], hosts.filter((each) => each !== host)])
       yield* servers.pass(yield* Random.nextIntBetween(3, 20))
       yield* servers.network.heal
-      if (!hasStore && (crashes > before || wereUp < hosts.length)) forgottenUntil = now()
+      if (!hasStore && (crashes > before || wereUp < hosts.length)) forgotten.push({ after, until: now() })
       yield* servers.pass(15)
       // Each side has a leader of its own. With two servers, that is all of them.
       return checkCrashes(hosts.length === 2)
@@ -101,7 +104,7 @@ const world = Effect.fnUntraced(function* (culprit: "job" | "schedule", seed: nu
 
   const context = `${hosts.length} servers, ${hasStore ? "a" : "no"} store, a fuse of ${fuse} ms:\n${story.join("\n")}\n`
   const dropped = Array.from({ length: seenAt.billing / interval }, (_, index) => (index + 1) * interval).filter(
-    (due) => due > forgottenUntil && !billed.has(due)
+    (due) => !billed.has(due) && !forgotten.some(({ after, until }) => after < due && due <= until)
   )
   assert.isAbove(crashes, 0, context)
   checkCrashes()
