@@ -51,6 +51,8 @@
  *   storing anything. If no last run is stored and no reachable candidate remembers one, the schedule begins when its
  *   leader became a candidate, and doesn't catch up on earlier times. gc writes that time into an empty `store`, as the
  *   starting time. It can't write to `lastRun`, so let that return a time from the beginning if no node may be up for the first run.
+ * - Without a store, a process that starts during a partition, and becomes the leader of its side, begins the schedule afresh in that way.
+ *   When the sides meet, the later position wins. If the other side was behind, for example because of a pause, it skips its overdue runs.
  * - The leader needs up to a second on a working network to tell its successor about a run. If it goes away before that,
  *   the successor only has the stored run to go by, and may repeat a later one. The same is true if the successor's clock is more
  *   than a minute behind, or if all candidates restart or withdraw at once.
@@ -139,7 +141,8 @@ export interface Leader {
   readonly changes: Stream.Stream<boolean>
   /**
    * Runs a job whenever your node is the leader, and interrupts it when that ends, as {@link run} does. If the job fails,
-   * gc logs the error, and your node withdraws for a while. That also interrupts the other jobs of this leader.
+   * gc logs the error, and your node withdraws for a while. That also interrupts the other jobs of this leader, and
+   * waits up to `stopTimeout` for them.
    */
   readonly run: <A, E, R>(job: Effect.Effect<A, E, R>) => Effect.Effect<never, never, R>
 }

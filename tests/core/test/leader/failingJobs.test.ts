@@ -3,11 +3,13 @@ import type { Cluster } from "@gc/core/Cluster"
 import * as Leader from "@gc/core/Leader"
 import { TestNodes } from "@gc/testkit"
 import * as Cause from "effect/Cause"
+import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Logger from "effect/Logger"
 import type * as Scope from "effect/Scope"
 import * as TestClock from "effect/testing/TestClock"
+import { supervised } from "../support/supervised.ts"
 
 type Entry = (job: Effect.Effect<unknown, unknown>) => Effect.Effect<unknown, unknown, Cluster | Scope.Scope>
 
@@ -44,5 +46,31 @@ describe.each<[string, Entry]>([
 
   it.effect("logs no error if the node stops a healthy job", () =>
     Effect.map(errorsOf(start(Effect.never)), (errors) => assert.deepStrictEqual(errors, []))
+  )
+})
+
+describe("a job that fails beside another job of the same leader", () => {
+  it.effect("moves to the next candidate after stopTimeout, with a warning, if the other one doesn't stop", () =>
+    Effect.gen(function* () {
+      const starts: Array<{ readonly host: string; readonly at: number }> = []
+      const servers = yield* supervised(["a", "b"], ({ host }) =>
+        Layer.effectDiscard(
+          Effect.gen(function* () {
+            const leader = yield* Leader.make("mail", { stopTimeout: "4 seconds" })
+            const stubborn = Effect.uninterruptible(Effect.sleep("30 seconds"))
+            const failsOnce = Effect.flatMap(Clock.currentTimeMillis, (at) =>
+              starts.push({ host, at }) === 1 ? Effect.delay(Effect.fail("hung up"), "1 second") : Effect.never
+            )
+            yield* Effect.forkScoped(leader.run(stubborn))
+            yield* Effect.forkScoped(leader.run(failsOnce))
+          })
+        )
+      )
+      yield* servers.pass(60)
+      const [first, second] = starts
+      assert.deepStrictEqual([first?.host, second?.host], ["a", "b"])
+      assert.closeTo((second?.at ?? NaN) - (first?.at ?? NaN), 5_000, 100)
+      assert.lengthOf(servers.linesAbout("another job of the leader mail did not stop within 4 s"), 1)
+    })
   )
 })

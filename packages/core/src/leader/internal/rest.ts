@@ -33,7 +33,7 @@ export class Rest {
     this.#failed.openUnsafe()
   }
 
-  /** Runs a job. The node doesn't withdraw until it has stopped, so that the next leader doesn't start beside it. */
+  /** Runs a job. The node waits for it to stop before it withdraws, so that the next leader doesn't start beside it. */
   track<A, E, R>(job: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> {
     return Effect.acquireUseRelease(
       Effect.sync(() => void (this.#jobs++ === 0 && this.#idle.closeUnsafe())),
@@ -42,16 +42,21 @@ export class Rest {
     )
   }
 
-  /** Handles each failure, until it is interrupted. */
-  run(name: string, { enter, onChange, withdraw }: Steps): Effect.Effect<never> {
+  /** Handles each failure, until it is interrupted. It waits at most `stopTimeout` milliseconds for the leader's other jobs. */
+  run(name: string, stopTimeout: number, { enter, onChange, withdraw }: Steps): Effect.Effect<never> {
     return Effect.gen({ self: this }, function* () {
       const now = Effect.clockWith((clock) => clock.currentTimeMillis)
+      const giveUp = (): Effect.Effect<void> =>
+        logSafely(
+          "Warn",
+          `a job has failed, and another job of the leader ${name} did not stop within ${stopTimeout / 1_000} s, so the next leader may start it while it is still running here; stop the job when it is told to, or raise its stopTimeout option`
+        )
       for (let delay = minDelay; ; delay = nextDelay(delay)) {
         const enteredAt = yield* now
         yield* this.#failed.await
         if ((yield* now) - enteredAt >= stableAfter) delay = minDelay
         onChange()
-        yield* this.#idle.await
+        yield* Effect.timeoutOrElse(this.#idle.await, { duration: stopTimeout, orElse: giveUp })
         yield* withdraw
         yield* logSafely(
           "Warn",

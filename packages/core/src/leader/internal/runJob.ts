@@ -46,7 +46,8 @@ interface Stopping {
   readonly name: string
   readonly handle: NodeHandle | undefined
   readonly rest: Rest
-  readonly stopTimeout: Duration.Duration | undefined
+  /** How long a job has for stopping, in milliseconds. */
+  readonly stopTimeout: number
   /** The effects that stop the jobs of this candidate when its scope closes or its node leaves. */
   readonly stops: Set<Effect.Effect<void>>
 }
@@ -68,16 +69,15 @@ export const runJob = <A, E, R>(
   const term = Stream.fromEffect(rest.track(withLeaderCheckedTimers(leader, logged)))
   const terms = Stream.runDrain(Stream.switchMap(leader.changes, (leads) => (leads ? term : Stream.empty)))
   if (handle === undefined) return Effect.andThen(terms, Effect.never)
-  const millis = stopTimeout === undefined ? handle.drainTimeout : Duration.toMillis(stopTimeout)
   return Effect.scoped(
     Effect.gen(function* () {
       /** Waits up to `stopTimeout` for the job to stop, and otherwise logs a warning that names the consequence. */
       const stopped = (consequence: string): Effect.Effect<void> => {
-        const text = `the job ${name} did not stop within ${millis / 1_000} s, so ${consequence}; stop the job when it is told to, or raise its stopTimeout option`
+        const text = `the job ${name} did not stop within ${stopTimeout / 1_000} s, so ${consequence}; stop the job when it is told to, or raise its stopTimeout option`
         const orElse = (): Effect.Effect<void> => Effect.sync(() => void handle.log.warn(`stop ${name}`, text, {}))
         return Effect.timeoutOrElse(
           Effect.suspend(() => Effect.asVoid(Fiber.await(running))),
-          { duration: millis, orElse }
+          { duration: stopTimeout, orElse }
         )
       }
       const leaving = Latch.makeUnsafe()
@@ -95,7 +95,7 @@ export const runJob = <A, E, R>(
       // Warn if the job is slow to stop. Closing the scope waits for it without a limit, and the node stays the leader.
       yield* Effect.addFinalizer(() => Effect.sync(() => handle.fork(stopped("no other node can take it over yet"))))
       stops.add(stop)
-      handle.stopTimeout = Math.max(handle.stopTimeout, millis)
+      handle.stopTimeout = Math.max(handle.stopTimeout, stopTimeout)
       return yield* Effect.andThen(Fiber.join(running), Effect.never)
     })
   )
