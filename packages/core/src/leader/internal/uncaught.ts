@@ -2,6 +2,10 @@
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 
+/** Work that is stopped within this many milliseconds after an uncaught exception counts as having ended its process. */
+export const crashWindow = 30_000
+
+/** All nodes of a process share one listener, because Node.js warns of more than ten. */
 const watchers = new Set<() => void>()
 
 const onUncaught = (): void => {

@@ -5,4 +5,5 @@
  * @since 0.5.0
  */
 export { reportPause } from "../internal/pausedWork.ts"
+export { crashWindow, watchUncaught } from "../internal/uncaught.ts"
 export { healthyAfter, pauseAfter } from "../protocol/pauses.ts"
