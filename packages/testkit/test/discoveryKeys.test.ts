@@ -48,7 +48,7 @@ it.effect("a discovery gets a key for each active cookie, starting with the cook
   })
 )
 
-it.effect("a discovery gets two keys for a cookie with surrounding spaces: the trimmed cookie's key comes first", () =>
+it.effect("a discovery gets the same key for a cookie with or without surrounding spaces", () =>
   Effect.gen(function* () {
     const keysOf = Effect.fnUntraced(function* (host: string, cookie: string) {
       let context: Discovery.DiscoveryContext | undefined
@@ -70,8 +70,6 @@ it.effect("a discovery gets two keys for a cookie with surrounding spaces: the t
     const clean = yield* keysOf("h", "correct horse battery staple")
     const padded = yield* keysOf("i", "correct horse battery staple ")
     assert.lengthOf(clean, 1)
-    assert.lengthOf(padded, 2)
-    assert.strictEqual(padded[0], clean[0])
-    assert.match(padded[1]!, /^k0 /)
+    assert.deepStrictEqual(padded, clean)
   })
 )

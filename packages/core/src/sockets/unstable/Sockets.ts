@@ -11,7 +11,7 @@ export { type CertificateProblem, certificateProblems } from "../internal/certif
 export { streamReason } from "../internal/errors.ts"
 export { followFiles } from "../internal/followFiles.ts"
 export { readAdvertise } from "../internal/hostOptions.ts"
-export { enqueue } from "../internal/incoming.ts"
+export { bind, enqueue } from "../internal/incoming.ts"
 export { Notices } from "../internal/notices.ts"
 export {
   type Checked,
