@@ -21,12 +21,16 @@ const lowerCasePath = /^(\.{1,2}|~|\/[a-z\d_.-]+)(\/[a-z\d_.-]+)+$/
 /** Matches a path that says what its file is for. */
 const secretPath = /^(\.{0,2}|~)\/(.*[/._-])?(secret|cookie)|^secrets?\/|^[\w./-]+\.cookie$/
 
+/** Matches a character that no text in base64 has together with a slash. */
+const beyondBase64 = /[_.~-]/
+
 /** Whether a text is certainly a path. A random secret in hex or either alphabet of base64 isn't taken for one. */
 export const isPath = (text: string): boolean =>
   pathCharacters.test(text) &&
   (windowsPath.test(text) ||
     secretPath.test(text) ||
-    (lowerCasePath.test(text) && (inUsualDirectory.test(text) || /[_.~-]/.test(text))))
+    // Each of these signs can occur in a secret, so it takes two.
+    [lowerCasePath, inUsualDirectory, beyondBase64].filter((sign) => sign.test(text)).length >= 2)
 
 const usualExtension = /\.(cer|conf|cookie|crt|der|env|js|json[c5]?|key|pem|toml|ts|txt|ya?ml)$/i
 

@@ -43,6 +43,8 @@ const mistakes: Readonly<Record<string, ReadonlyArray<string>>> = {
     "/run/secrets/cluster",
     "/run/secrets/GC_COOKIE",
     "/var/lib/orders/key",
+    "/etc/orders/GC_COOKIE",
+    "/Users/Kim/orders/cluster.key",
     "/production/gc/shared_key",
     "/Users/Kim/orders/cookie",
     "./config/cluster.txt",
