@@ -54,10 +54,13 @@ describe("a server with Readiness.around", () => {
 
   const otherCookie = `hex:${"5a".repeat(32)}`
 
-  it.effect("isn't ready while its only peer refuses its cookie, but becomes ready with its first member", () =>
+  it.effect.each([
+    ["differs", otherCookie],
+    ["has another label", [{ label: "k2", cookie: otherCookie }]]
+  ] as const)("isn't ready until it has a member, if the cookie of its only peer %s", ([, cookie]) =>
     Effect.gen(function* () {
       const world = yield* makeWorld()
-      yield* world.start("a", { cookie: otherCookie })
+      yield* world.start("a", { cookie })
       const { cluster } = yield* world.start("b", { peers: ["a"] })
       const { isReady } = yield* serve(Layer.provide(around(ServerLive), Layer.succeed(Cluster, cluster)))
       yield* TestClock.adjust("2 minutes")
