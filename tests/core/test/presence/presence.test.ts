@@ -211,6 +211,25 @@ describe("a presence whose node has left", () => {
       )
     })
   )
+
+  it.effect("fails to open, instead of showing nobody", () =>
+    Effect.gen(function* () {
+      const { a, b } = yield* pair()
+      // This member says that it has opened the presence, but never sends its entries, as if it were paused.
+      yield* b.cluster.annotate("presence.x", "1 1")
+      yield* soon
+      const opening = yield* Effect.forkChild(on(a, Presence.make("x", Schema.Finite)), { startImmediately: true })
+      yield* Effect.forkChild(a.stop)
+      yield* until(
+        "the opening has ended",
+        Effect.sync(() => opening.pollUnsafe() !== undefined)
+      )
+      assert.strictEqual(
+        (yield* Effect.flip(Fiber.join(opening))).message,
+        "channel gc/presence/x: this node has left the cluster"
+      )
+    })
+  )
 })
 
 describe("a presence whose link has broken", () => {
