@@ -1,8 +1,10 @@
 /** What the readers of channels and topics can rely on at a gap, and when their node stops. */
 import { Channel, Cluster, Topics } from "@gc/core"
 import { survivors } from "@gc/harness/survivors"
+import { make as wrap } from "@gc/node/effect"
 import { testCluster } from "@gc/node/testing"
 import { Effect, Layer, Schedule, Schema, Stream } from "effect"
+import { once } from "node:events"
 import { beforeEach, describe, expect, it, vi } from "vitest"
 import { type Net, simulate } from "./support/simulated.ts"
 import { type Code, logged, same } from "./support/situations.ts"
@@ -160,6 +162,35 @@ describe("a node that stops", () => {
     })
     await net.stop("b")
     return [...done]
+  })
+
+  it("lets a busy reader get its replies on another channel, when one owner stops both", async () => {
+    const net = await simulate("effect", ["a", "b"])
+    const done: Seen = []
+    await net.on("a", {
+      node: () => expect.unreachable("only Effect stops its readers before its node"),
+      effect: Effect.map(wrap, (cluster) => {
+        const replies = cluster.channel("replies")
+        cluster.channel("questions").on("message", ({ from, message }) => void replies.send(from, message))
+      })
+    })
+    await net.on("b", {
+      node: () => expect.unreachable("only Effect stops its readers before its node"),
+      effect: Effect.map(wrap, (cluster) => {
+        const replies = cluster.channel("replies").on("message", () => {})
+        void (async () => {
+          for await (const { message } of cluster.channel<number>("jobs")) {
+            await net.sleep(0.2)
+            await Promise.all([once(replies, "message"), cluster.channel("questions").send("node@a", message)])
+            done.push(message)
+          }
+        })()
+      })
+    })
+    await net.on("a", send("node@b", 1, 2, 3))
+    await net.advance(0.1)
+    await net.stop("b")
+    expect([done, net.logs]).toEqual([[1, 2, 3], []])
   })
 
   same("leaves at once if its reader is idle", 0, async (api) => {
