@@ -193,6 +193,29 @@ describe("a node that stops", () => {
     expect([done, net.logs]).toEqual([[1, 2, 3], []])
   })
 
+  it.for(["channel", "subscription"])("doesn't wait for the listener of a %s that awaits leave()", async (kind) => {
+    await using net = await testCluster(["a"])
+    const { a } = net.nodes
+    const seen: Seen = []
+    const work = Promise.withResolvers<void>()
+    const listener = async ({ message }: { readonly message: unknown }): Promise<void> => {
+      await (message === "stop" ? a.leave() : work.promise)
+      seen.push(String(message))
+    }
+    const [channel, subscription] = [a.channel("jobs"), await net.run(a.topics("news").subscribe("x"))]
+    const source: NodeJS.EventEmitter = kind === "channel" ? channel : subscription
+    // oxlint-disable-next-line typescript/no-misused-promises -- a leaving node waits for an async listener
+    source.on("message", listener)
+    for (const message of ["work", "stop", "stop"]) {
+      if (kind === "channel") void channel.send(a.self.name, message)
+      else a.topics("news").publish("x", message)
+    }
+    await net.advance(500)
+    work.resolve()
+    await net.advance(500)
+    expect(seen).toEqual(["work", "stop", "stop"])
+  })
+
   same("leaves at once if its reader is idle", 0, async (api) => {
     const net = await simulate(api, ["a", "b"])
     await net.on("b", read(net, 0.1, []))
