@@ -61,7 +61,12 @@ describe("a signal ends a process without an error", () => {
     return child
   }
 
-  it.for(["publishes and broadcasts all the time", "is still joining"])("if it %s", async (situation) => {
+  it.for([
+    "publishes and broadcasts all the time",
+    "is still joining",
+    "is waiting for members",
+    "subscribes and opens a presence too late"
+  ])("if it %s", async (situation) => {
     const { signal, stderr } = await launch(situation).endWithin(60_000)
     expect([signal, stderr]).toEqual(["SIGINT", expect.not.stringContaining("Error")])
   })

@@ -13,6 +13,18 @@ if (process.argv[2] === "is still joining") {
   await once(silent.listen(0, "127.0.0.1"), "listening")
   const cluster = await start([`127.0.0.1:${silent.address().port}`])
   cluster.serve("price", () => 250)
+} else if (process.argv[2] === "is waiting for members") {
+  const cluster = await start([])
+  interrupt()
+  await cluster.awaitMembers(2)
+} else if (process.argv[2] === "subscribes and opens a presence too late") {
+  const cluster = await start([])
+  const chat = cluster.topics("chat")
+  cluster.on("closed", () => {
+    chat.subscribe("lobby").catch(console.error)
+    cluster.presence("online").catch(console.error)
+  })
+  interrupt()
 } else {
   const cluster = await start([])
   const [chat, channel] = [cluster.topics("chat"), cluster.channel("chat")]
