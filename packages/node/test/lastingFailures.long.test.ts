@@ -33,7 +33,7 @@ const makeLedger = () => {
   const made = {}
   const note = (kind, object) => void (made[kind] ??= []).push(new WeakRef(object))
   // A spy of vitest would keep the handles in memory.
-  const { handles } = globalThis[Symbol.for("@gc/core/unstable/KeepAlive")]
+  const { handles } = globalThis[Symbol.for("@gc/core/KeepAlive")]
   handles.add = (handle) => {
     note("listen" in handle ? "servers" : "connections", handle)
     return Set.prototype.add.call(handles, handle)
