@@ -67,7 +67,7 @@ export type Problem = typeof Problem.Type
 export class ValuesInvalid extends TaggedError<ValuesInvalid>("@gc/core/ValuesInvalid")("ValuesInvalid", {
   /**
    * Where the configuration came from: the path of the file, `"the configuration"` for an object, or
-   * `"the environment"`.
+   * `"the environment"`. If the variables stand in for a file that doesn't exist, a note in brackets says so.
    */
   source: Schema.String,
   problems: Schema.Array(Problem),

@@ -166,6 +166,14 @@ describe("a configuration file", () => {
     })
   )
 
+  it.effect("is named in the error if it is missing and the variables aren't enough", () =>
+    Effect.gen(function* () {
+      const path = join(yield* folder, "none.json")
+      const error = yield* Effect.flip(inEnvironment({ GC_COOKIE: secretText })(Configuration.read(path, plugins)))
+      assert.include(error.message, `the environment (${path} does not exist): option "GC_CLUSTER" is missing`)
+    })
+  )
+
   it.effect("can start with a byte order mark", () =>
     Effect.map(readSome(`\ufeff${sample}`), (found) => assert.strictEqual(found.options.cluster, "orders"))
   )

@@ -56,6 +56,23 @@ describe("an object as the configuration", () => {
     })
   )
 
+  it.effect("only fails with the promise if it is one, or contains one", () =>
+    Effect.gen(function* () {
+      const said = (key: string): string =>
+        `the configuration: option "${key}" is a promise: expected its result; await it`
+      assert.strictEqual(yield* message(Promise.resolve(minimal)), said("configuration"))
+      assert.strictEqual(yield* message({ ...minimal, transport: { tcp: Promise.resolve({}) } }), said("transport.tcp"))
+    })
+  )
+
+  it.effect("fails with the cause first if a variable overrides its cookie with a placeholder", () =>
+    Effect.gen(function* () {
+      const said = yield* message(minimal, { GC_COOKIE: "${ORDERS_SECRET}" })
+      assert.match(said, /option "GC_COOKIE" is unusable \(it contains a placeholder .* replace it with the secret/)
+      assert.notMatch(said, /ORDERS_SECRET|in GC_COOKIE/)
+    })
+  )
+
   it.effect("is refused if it is a list, or has a cycle", () =>
     Effect.gen(function* () {
       const own: Record<string, unknown> = { ...minimal }

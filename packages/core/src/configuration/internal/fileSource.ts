@@ -14,7 +14,7 @@ import { wrapped } from "../../options/internal/optionKeys.ts"
 import { type Environment, type Variable, scalarOf } from "./environment.ts"
 import { kindsOf } from "./schemaFacts.ts"
 import { maxDepth, readJsonc } from "./jsonc.ts"
-import { kindOf, type Path } from "./problems.ts"
+import { kindOf, type Path, valuesInvalid } from "./problems.ts"
 
 /** An object of the configuration file, with any keys. */
 export type Tree = Readonly<Record<string, unknown>>
@@ -114,11 +114,12 @@ const sourceOfObject = (given: object): Effect.Effect<Source, ConfigurationError
     return tree
   }
   const tree = (copy(given, []) ?? {}) as Tree
+  // The copy lacks what was refused, so checking it would report options as missing that the app has set.
+  if (problems.length > 0) return Effect.fail(valuesInvalid(name, problems))
   return Effect.succeed({
     ...theEnvironment,
     name,
     tree,
-    problems,
     isEnvironment: false,
     whyEmpty: undefined
   })

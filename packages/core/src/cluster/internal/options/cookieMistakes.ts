@@ -37,7 +37,7 @@ const mistakes: ReadonlyArray<readonly [applies: (text: string) => boolean, reas
   ],
   [
     isPlaceholderSecret,
-    "it contains a placeholder such as ${NAME} that nothing has expanded; gc doesn't expand variables, so pass the secret itself, for example in GC_COOKIE"
+    "it contains a placeholder such as ${NAME} that nothing has expanded; gc doesn't expand variables, so let your shell or platform fill it in, or replace it with the secret itself"
   ],
   [
     (text) => vaultReferences.some((reference) => reference.test(text)),
