@@ -149,6 +149,7 @@ describe.each(formats)("in %s", (format) => {
         for (const call of [Effect.asVoid(client.give()), Stream.runDrain(client.list({}))]) {
           const error = yield* yield* exitOf(Effect.flip(call))
           assert.strictEqual(ClusterRpc.failureOf(error)?.reason, "notSent")
+          assert.match(ClusterRpc.failureOf(error)?.message ?? "", /its (key|node) is (undefined|null); pass /)
         }
       }
     })
