@@ -89,6 +89,7 @@ describe.each(["local", "remote"] as const)("a handler's bug in a %s call", (cal
         for (const call of calls) assert.include(yield* run(defectOf(call)), "no such price")
         assert.strictEqual(yield* run(cart.Add()), 2)
         assert.include(log[0], 'the call InEffect to Cart "ada" has ended with a defect')
+        assert.lengthOf(log, calls.length)
       })
     )
   )

@@ -3,9 +3,15 @@ import { JsonLoss, muteStreams, peek } from "@gc/core/unstable/Foreign"
 import { logCause, tamed } from "@gc/core/unstable/LogLines"
 import { tooDeep } from "@gc/core/unstable/Nesting"
 import * as Cause from "effect/Cause"
+import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as ErrorReporter from "effect/ErrorReporter"
 import * as Exit from "effect/Exit"
+
+/** Annotates a cause whose defect the handler has already logged, so that the server doesn't log it again. */
+export const AlreadyLogged: Context.Reference<boolean> = Context.Reference<boolean>("@gc/rpc/AlreadyLogged", {
+  defaultValue: () => false
+})
 
 /**
  * Logs the defects of a server's handlers. The callers receive them too, but the bug has to be
@@ -21,7 +27,8 @@ export const withLoggedDefects = <A, E, R>(served: string, requests: Effect.Effe
     const reporter: ErrorReporter.ErrorReporter = {
       ...logging,
       report: (options) => {
-        if (Cause.hasDies(options.cause)) logging.report({ ...options, cause: tamed(options.cause) })
+        if (!Cause.hasDies(options.cause) || Context.get(Cause.annotations(options.cause), AlreadyLogged)) return
+        logging.report({ ...options, cause: tamed(options.cause) })
       }
     }
     const others = yield* ErrorReporter.CurrentErrorReporters

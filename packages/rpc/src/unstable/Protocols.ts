@@ -1,2 +1,3 @@
-/** The client protocols on which `@gc/effect-cluster` calls its runners. Only gc's own packages may use this module. */
+/** What `@gc/effect-cluster` needs to call and serve its runners. Only gc's own packages may use this module. */
 export { makeProtocols } from "../internal/clientProtocol.ts"
+export { AlreadyLogged } from "../internal/defects.ts"

@@ -10,6 +10,7 @@
  * state again.
  */
 import { printable } from "@gc/core/unstable/Printable"
+import { AlreadyLogged } from "@gc/rpc/unstable/Protocols"
 import type * as Envelope from "effect/cluster/Envelope"
 import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
@@ -35,6 +36,8 @@ type OnFailure = (request: Request, cause: Cause.Cause<never>) => Effect.Effect<
 /** The interrupting fiber of the mark. No real fiber has this ID. */
 const markId = -1
 
+const mark: Cause.Cause<never> = Cause.annotate(Cause.interrupt(markId), Context.make(AlreadyLogged, true))
+
 const isMark = (reason: Cause.Reason<unknown>): boolean => Cause.isInterruptReason(reason) && reason.fiberId === markId
 
 /** Removes the mark from a reply that Effect has just created. */
@@ -54,7 +57,7 @@ const makeOnFailure =
     // The move may have caused the defect, because a stopping node can't call entities. An interrupted call goes to the next owner.
     if (!hasShardId(address.shardId)) return Effect.interrupt
     const text = `the call ${tag} to ${address.entityType} ${JSON.stringify(address.entityId)} has ended with a defect:`
-    const result = Cause.combine(cause, Cause.interrupt(markId))
+    const result = Cause.combine(cause, mark)
     return Effect.andThen(Effect.logError(printable(text), cause), Effect.failCause(result))
   }
 
