@@ -25,6 +25,8 @@ describe("a value that JSON would change", () => {
     })
     await expect(net.run(a.call("get", { value }))).rejects.toMatchObject({ code: "EncodeFailed" })
     await expect(net.run(a.call("get"))).rejects.toThrow(why)
+    await expect(net.run(a.call("get", { value }))).rejects.not.toThrow("byte channel")
+    await expect(net.run(a.call("get"))).rejects.not.toThrow("byte channel")
     await expect(net.run(all(a.stream("list")))).rejects.toThrow(why)
     await expect(a.channel("news").send(b.self.name, { value })).rejects.toThrow(why)
     expect(() => a.topics("news").publish("x", { value })).toThrow(why)
