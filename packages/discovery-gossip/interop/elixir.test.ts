@@ -78,7 +78,7 @@ describe("an Elixir node in the same group", () => {
       assert.isUndefined(elixir.child.outcome, elixir.child.stdout)
       yield* running.stop
       const junk = yield* counts("gc_gossip_ignored_packets_total", "reason", "a@127.0.0.1")
-      assert.deepStrictEqual([...junk], [])
+      assert.deepStrictEqual(new Set(junk.values()), new Set([0]))
       const heard = yield* counts("gc_gossip_accepted_beacons_total", "from", "a@127.0.0.1")
       assert.isAtLeast(heard.get("peer") ?? 0, 2)
     })
