@@ -23,7 +23,6 @@ import {
   problems,
   read,
   registryPlugin,
-  secretText,
   tcpPlugin
 } from "../support/configurations.ts"
 

@@ -2,10 +2,10 @@
 import { type Cluster, type Configuration, join, type JoinOptions } from "@gc/node"
 import { type TestCluster, testCluster } from "@gc/node/testing"
 import { setImmediate as turn, setTimeout as sleep } from "node:timers/promises"
-import { ignore, never } from "../awkward.ts"
+import { ignore } from "../awkward.ts"
 import { expectShort, expectThat, maxMessageSize, type Outcome, start } from "../checks.ts"
 import type { NodeScene } from "../nodeScene.ts"
-import { only, type Place as AnyPlace, type Places, placesOn } from "../place.ts"
+import { type Place as AnyPlace, type Places, placesOn } from "../place.ts"
 
 type Place = AnyPlace<NodeScene>
 
