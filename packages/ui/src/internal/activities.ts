@@ -1,6 +1,6 @@
 import type { Member } from "@gc/core/Member"
 import type { Activity } from "@gc/core/Observer"
-import * as Rates from "@gc/core/unstable/Rates"
+import * as Rates from "../unstable/Rates.ts"
 import type { Breakdown, CallFigures, Figures, Part, TopicFigures, Trouble } from "./update.ts"
 
 /** The maximum number of calls, of sets of topics and of problems that a page receives. */

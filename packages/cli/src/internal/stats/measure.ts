@@ -1,7 +1,7 @@
 import type { Member } from "@gc/core/Member"
 import type { Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
-import { type Figures, History } from "@gc/core/unstable/Rates"
+import { type Figures, History } from "@gc/ui/unstable/Rates"
 import * as Cause from "effect/Cause"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"

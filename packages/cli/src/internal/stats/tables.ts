@@ -5,7 +5,7 @@ import {
   type Problem,
   type TopicsOnNode,
   type TopicsRow
-} from "@gc/core/unstable/Rates"
+} from "@gc/ui/unstable/Rates"
 import { nameOf, recordOfPeer } from "../print/printPeerStatus.ts"
 import { type Listing, tableOf } from "../listings.ts"
 import { paint, printable } from "../output.ts"

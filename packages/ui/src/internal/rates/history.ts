@@ -1,5 +1,5 @@
-import type { Member } from "../../../nodes/Member.ts"
-import type { Activity } from "../../Observer.ts"
+import type { Member } from "@gc/core/Member"
+import type { Activity } from "@gc/core/Observer"
 import { type Problem, problemsOf } from "./problems.ts"
 import { type Rows, rowsOf, type Sample } from "./rows.ts"
 

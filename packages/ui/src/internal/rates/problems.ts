@@ -12,7 +12,7 @@
  *   the socket.io adapter. That includes an answer that its caller can't read, although the server counts the call as
  *   answered. If several channels lose messages for the same reason, all are counted under the channel of the latest.
  */
-import { entityCalls } from "../../../calls/internal/callMetrics.ts"
+import { entityCalls } from "@gc/core/unstable/Calls"
 import { describeRecurring, type Recurring, recurringOf } from "./faults.ts"
 import {
   type CallOnNode,

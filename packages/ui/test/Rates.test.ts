@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
-import type { NodeName } from "../../src/nodes/NodeName.ts"
-import type { Activity, CallCounts, TopicCounts } from "../../src/observer/Observer.ts"
-import * as Rates from "../../src/observer/unstable/Rates.ts"
+import type { NodeName } from "@gc/core/NodeName"
+import type { Activity, CallCounts, TopicCounts } from "@gc/core/Observer"
+import * as Rates from "../src/unstable/Rates.ts"
 
 interface Totals extends Partial<Pick<Activity, "busyTime" | "stalledTime" | "memory" | "pausedWork">> {
   readonly call?: Partial<CallCounts>
