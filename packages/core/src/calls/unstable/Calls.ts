@@ -4,3 +4,4 @@
  * @since 0.5.0
  */
 export * from "../internal/calls.ts"
+export { entityCalls } from "../internal/callMetrics.ts"

@@ -5,4 +5,4 @@
  * @since 0.1.0
  */
 export { summarise } from "../internal/ownMetadata.ts"
-export { ownKeys, ownValue } from "../../protocol/wire/ownKeys.ts"
+export { keysOfKind, type OwnKey, ownKeys, ownValue } from "../../protocol/wire/ownKeys.ts"
