@@ -1,4 +1,4 @@
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { freePort } from "@gc/harness/ports"
 import { execFileSync } from "node:child_process"
 import { type Browser, chromium, type Page } from "playwright-core"

@@ -1,5 +1,5 @@
 import * as NodeName from "@gc/core/NodeName"
-import type { PeerStatus } from "@gc/core/PeerStatus"
+import type { PeerStatus } from "@gc/core/Cluster"
 import { describe, expect, it } from "vitest"
 import { makeChangeFilter } from "../src/internal/print/printPeerStatus.ts"
 

@@ -1,4 +1,4 @@
-import { sentence } from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { chmodSync } from "node:fs"
 import { assert, beforeEach, describe, it } from "vitest"
 import type { Finding } from "../src/internal/doctor/finding.ts"
@@ -55,7 +55,9 @@ describe.concurrent("a path that drops packets above 1,300 bytes", () => {
       const peer = findings.find(({ step }) => step === "peer")
       assert.deepStrictEqual([code, peer?.status], [1, "failed"])
       assert.match(`${peer?.detail}; ${peer?.remedy}`, /drops large ones.*MTU/)
-      await expect.poll(() => node.stderr + other.stderr, { timeout: 60_000 }).toContain(sentence("large_packets_lost"))
+      await expect
+        .poll(() => node.stderr + other.stderr, { timeout: 60_000 })
+        .toContain(Reason.sentence("large_packets_lost"))
     }
   )
 })

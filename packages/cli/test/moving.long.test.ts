@@ -1,4 +1,4 @@
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { inside, ip } from "@gc/harness/namespaces"
 import { eventually } from "@gc/harness/until"
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"

@@ -1,4 +1,4 @@
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { patience } from "@gc/harness/Child"
 import { existsSync, statSync } from "node:fs"
 import { createServer } from "node:net"

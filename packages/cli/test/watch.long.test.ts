@@ -1,4 +1,4 @@
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { patience } from "@gc/harness/Child"
 import { afterEach, assert, beforeEach, describe, it } from "vitest"
 import { cookie, startNodes, told } from "./doctor/clusters.ts"

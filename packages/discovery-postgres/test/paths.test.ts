@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { readInTurn } from "@gc/core/unstable/BackgroundReads"
+import { readInTurn } from "@gc/core/unstable/Machine"
 import { folder } from "@gc/harness/start"
 import * as Effect from "effect/Effect"
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs"

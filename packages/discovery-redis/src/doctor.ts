@@ -5,7 +5,7 @@
  */
 import type { DiscoveryError } from "@gc/core/Discovery"
 import type { Finding } from "@gc/core/Plugin"
-import { ok } from "@gc/core/unstable/Findings"
+import { ok } from "@gc/core/unstable/Errors"
 import * as Effect from "effect/Effect"
 import * as Redacted from "effect/Redacted"
 import { databaseOf } from "./internal/server.ts"

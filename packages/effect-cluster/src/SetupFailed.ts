@@ -3,7 +3,7 @@
  *
  * @since 0.1.0
  */
-import { TaggedError } from "@gc/core/unstable/TaggedError"
+import { TaggedError } from "@gc/core/unstable/Errors"
 import * as Schema from "effect/Schema"
 
 const SetupFailure = Schema.Literals([

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { healthyAfter } from "@gc/core/unstable/CrashingWork"
+import { healthyAfter } from "@gc/core/unstable/Features"
 import { seeds } from "@gc/harness/size"
 import { Persisted } from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"

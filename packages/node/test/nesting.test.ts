@@ -1,4 +1,4 @@
-import { decodeError } from "@gc/core/unstable/ProcedureFormat"
+import { decodeError } from "@gc/core/unstable/Calls"
 import { describe, expect, it } from "vitest"
 import { z } from "zod"
 import { simulate } from "./support/simulated.ts"

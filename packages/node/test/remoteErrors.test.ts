@@ -1,4 +1,4 @@
-import { decodeError } from "@gc/core/unstable/ProcedureFormat"
+import { decodeError } from "@gc/core/unstable/Calls"
 import { type Cluster, GcError, procedure, type RemoteError } from "@gc/node"
 import type { TestClusterOptions } from "@gc/node/testing"
 import { Socket } from "node:net"

@@ -3,7 +3,7 @@
  *
  * @since 0.1.0
  */
-import { expectKnown } from "@gc/core/unstable/KnownOptions"
+import { expectKnown } from "@gc/core/unstable/Errors"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"

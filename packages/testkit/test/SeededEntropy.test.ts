@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Entropy } from "@gc/core/unstable/Entropy"
+import { Entropy } from "@gc/core/unstable/Machine"
 import * as SeededEntropy from "@gc/testkit/unstable/SeededEntropy"
 import * as Effect from "effect/Effect"
 

@@ -2,7 +2,7 @@
  * The page of real processes. On a busy machine, any of them may really be overloaded or silent for a while, which the
  * page then says. The tests therefore wait for the sentences that they expect, and never rule out such a problem.
  */
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
 import { hostname } from "node:os"
 import { pathToFileURL } from "node:url"

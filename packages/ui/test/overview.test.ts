@@ -5,7 +5,7 @@ import type { Member } from "@gc/core/Member"
 import type { Activity } from "@gc/core/Observer"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { changes } from "../src/internal/changes.ts"
 import { Overview } from "../src/internal/overview.ts"
 

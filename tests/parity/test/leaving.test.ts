@@ -1,5 +1,5 @@
 import { Channel, Cluster, Leader } from "@gc/core"
-import { IsStopping } from "@gc/core/unstable/Exiting"
+import { IsStopping } from "@gc/core/unstable/Node"
 import * as Procedures from "@gc/rpc/Procedures"
 import { Effect, Layer, Schema, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import type { SecurityMode } from "@gc/core/Transport"
 import { roundRobin } from "@gc/harness/roundRobin"
 import { until } from "@gc/harness/until"

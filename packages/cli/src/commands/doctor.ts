@@ -1,5 +1,5 @@
-import * as LocalMachine from "@gc/core/unstable/LocalMachine"
-import type { Reason } from "@gc/core/unstable/Reason"
+import type { Reason } from "@gc/core/unstable/Errors"
+import * as Machine from "@gc/core/unstable/Machine"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Result from "effect/Result"
@@ -10,7 +10,7 @@ import { type CliFailure, failure } from "../internal/failure.ts"
 import { config, json } from "../internal/flags.ts"
 import { note, print, printJson } from "../internal/output.ts"
 
-const reasons: Partial<Record<CliFailure["kind"], Reason>> = {
+const reasons: Partial<Record<CliFailure["kind"], Reason.Reason>> = {
   nothingConfigured: "nothing_configured",
   package: "package_missing"
 }
@@ -39,7 +39,7 @@ export const doctor = Command.make("doctor", { config, for: listenFor, json }).p
   Command.withHandler(
     Effect.fnUntraced(function* (given) {
       const length = yield* lengthOf(given.for)
-      const lack = LocalMachine.descriptorShortage(descriptors)
+      const lack = Machine.descriptorShortage(descriptors)
       if (Option.isSome(lack)) return yield* failure("failed", `cannot run the checks: ${lack.value}`)
       const { linesOf, lineOfSummary } = yield* Effect.promise(() => import("../internal/doctor/print.ts"))
       const { failed } = yield* Effect.promise(() => import("../internal/doctor/finding.ts"))

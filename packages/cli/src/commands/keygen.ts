@@ -1,4 +1,5 @@
-import * as LocalMachine from "@gc/core/unstable/LocalMachine"
+import * as Machine from "@gc/core/unstable/Machine"
+import { errorCode } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Command from "effect/cli/Command"
@@ -23,10 +24,10 @@ const store = (path: string, cookie: string) =>
     catch: (error) =>
       failure(
         "failed",
-        LocalMachine.errorCode(error) === "EEXIST"
+        errorCode(error) === "EEXIST"
           ? `${path} already exists, and gcluster never overwrites a cookie; choose another path, or delete the ` +
               "file if no node uses it"
-          : `cannot write the cookie: ${Option.getOrElse(LocalMachine.shortage(error), () => messageOf(error))}`
+          : `cannot write the cookie: ${Option.getOrElse(Machine.shortage(error), () => messageOf(error))}`
       )
   })
 

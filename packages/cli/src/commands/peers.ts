@@ -1,5 +1,4 @@
-import type { LinkStatus } from "@gc/core/LinkStatus"
-import type { PeerStatus } from "@gc/core/PeerStatus"
+import type { LinkStatus, PeerStatus } from "@gc/core/Cluster"
 import * as Effect from "effect/Effect"
 import * as Command from "effect/cli/Command"
 import * as Flag from "effect/cli/Flag"

@@ -1,7 +1,7 @@
 /**
  * The failures of commands, and their exit codes.
  */
-import { TaggedError } from "@gc/core/unstable/TaggedError"
+import { TaggedError } from "@gc/core/unstable/Errors"
 import * as Schema from "effect/Schema"
 
 /** The exit codes. If a signal ends the program before it is done, the code is 128 plus the number of the signal. */

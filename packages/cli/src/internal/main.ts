@@ -1,4 +1,4 @@
-import * as LocalMachine from "@gc/core/unstable/LocalMachine"
+import * as Machine from "@gc/core/unstable/Machine"
 import * as Cause from "effect/Cause"
 import * as EffectConsole from "effect/Console"
 import * as Effect from "effect/Effect"
@@ -71,7 +71,7 @@ const environment = Layer.mergeAll(
 /** The explanation of a failed system call; `undefined` for any other error. */
 const systemError = (error: unknown): string | undefined =>
   error instanceof Error && "syscall" in error
-    ? Option.getOrElse(LocalMachine.shortage(error), () => `a system call failed: ${error.message}`)
+    ? Option.getOrElse(Machine.shortage(error), () => `a system call failed: ${error.message}`)
     : undefined
 
 const codeOfFailure = (cause: Cause.Cause<unknown>): number => {

@@ -1,7 +1,7 @@
 /**
  * Output: results go to stdout, as text or one JSON object per line. Logs, hints and failures go to stderr.
  */
-import { printable } from "@gc/core/unstable/Printable"
+import { printable } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 import { stopped } from "./stopping.ts"
 

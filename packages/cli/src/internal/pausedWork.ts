@@ -1,7 +1,7 @@
 import type { Member } from "@gc/core/Member"
 import { jobsOf, type Observer, type PausedWork } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
-import { ownKeys, ownValue } from "@gc/core/unstable/OwnMetadata"
+import { ownKeys, ownValue } from "@gc/core/unstable/Node"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Stream from "effect/Stream"

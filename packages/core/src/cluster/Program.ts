@@ -14,6 +14,7 @@ import { constants } from "node:os"
 import { expectKnown } from "../errors/internal/knownOptions.ts"
 import { signalExitListeners } from "../os/internal/signalExit.ts"
 import * as LocalMachine from "../os/internal/localMachine.ts"
+import { isError } from "../safeguards/internal/foreign.ts"
 import { BeforeStop, IsStopping } from "./internal/stopping.ts"
 
 /** The milliseconds within which a second signal is ignored: npm repeats the Ctrl-C that the terminal also sends. */
@@ -61,7 +62,7 @@ const runMain = Runtime.makeRunMain(({ fiber, teardown }) => {
 /** The message of an error, and that of its innermost cause: database clients, for one, put the reason there. */
 const errorMessage = (error: Error): string => {
   let innermost = error.message
-  for (let cause = error.cause; LocalMachine.isError(cause); cause = cause.cause) innermost = cause.message || innermost
+  for (let cause = error.cause; isError(cause); cause = cause.cause) innermost = cause.message || innermost
   return error.message.includes(innermost) ? error.message : `${error.message}: ${innermost}`
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { decodeReport, encodeReport } from "../../src/cluster/internal/events/reports.ts"
 import * as NodeName from "../../src/nodes/NodeName.ts"
-import type { PeerStatus } from "../../src/cluster/PeerStatus.ts"
+import type { PeerStatus } from "../../src/cluster/internal/types/peerStatus.ts"
 
 const peer = (name: string, source: string, state: PeerStatus["state"], since = 0): PeerStatus => ({
   name: NodeName.make(`${name}@web`),

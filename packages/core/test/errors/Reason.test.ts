@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import type { DiagnosisReason } from "@gc/core/Cluster"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { SecurityFailed, SecurityProblem } from "@gc/core/Transport"
 import { codes } from "@gc/core/protocol"
 import { broken, rejection } from "../../src/cluster/internal/diagnosis/steps.ts"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { ClusterError, ListenFailed } from "@gc/core/Cluster"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { AddressInUse, TransportError } from "@gc/core/Transport"
 import * as Cause from "effect/Cause"
 import * as Console from "effect/Console"

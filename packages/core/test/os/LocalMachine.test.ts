@@ -9,6 +9,7 @@ import os from "node:os"
 import { afterEach } from "vitest"
 import * as LocalAddress from "../../src/os/internal/localAddress.ts"
 import * as LocalMachine from "../../src/os/internal/localMachine.ts"
+import { errorCode } from "../../src/safeguards/internal/errorText.ts"
 import { absolute, readSecret } from "../../src/os/internal/files.ts"
 
 const { homedir, networkInterfaces, userInfo } = os
@@ -81,7 +82,7 @@ describe("LocalMachine", () => {
     ["a string", "a string"],
     [undefined, "undefined"]
   ])("returns the code of %o, or else its message", (error, code) => {
-    assert.strictEqual(LocalMachine.errorCode(error), code)
+    assert.strictEqual(errorCode(error), code)
   })
 
   it.effect("measures elapsed milliseconds with a monotonic clock", () =>
@@ -102,7 +103,7 @@ describe("LocalMachine", () => {
 
   it("checks whether a number of files can be opened, and closes them", () => {
     const script = `
-      import * as LocalMachine from "@gc/core/unstable/LocalMachine"
+      import * as LocalMachine from "@gc/core/unstable/Machine"
       for (let round = 0; round < 10; round++) console.log(JSON.stringify(LocalMachine.descriptorShortage(20)))
       console.log(JSON.stringify(LocalMachine.descriptorShortage(64)))`
     const command = [process.execPath, "--input-type=module", "--eval", script]
@@ -117,7 +118,7 @@ describe("LocalMachine", () => {
 
   it("doesn't take a denial by Node's permission model for a shortage of descriptors", () => {
     const script = `
-      import * as LocalMachine from "@gc/core/unstable/LocalMachine"
+      import * as LocalMachine from "@gc/core/unstable/Machine"
       console.log(LocalMachine.descriptorShortage(1)._tag)`
     const flags = ["--permission", `--allow-fs-read=${resolve(import.meta.dirname, "../../../..")}`]
     const { stderr, stdout } = spawnSync(process.execPath, [...flags, "--input-type=module", "--eval", script], {

@@ -1,8 +1,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Address from "@gc/core/Address"
-import * as LocalAddress from "@gc/core/unstable/LocalAddress"
+import * as Machine from "@gc/core/unstable/Machine"
+import { LocalAddress } from "@gc/core/unstable/Machine"
 import * as Sockets from "@gc/core/unstable/Sockets"
-import * as LocalMachine from "@gc/core/unstable/LocalMachine"
 import * as Option from "effect/Option"
 import * as Result from "effect/Result"
 import { syncBuiltinESMExports } from "node:module"
@@ -59,7 +59,7 @@ describe("the option advertise with a network", () => {
 
 describe("the options that hold an address", () => {
   const [loopback = ""] =
-    Object.entries(Option.getOrThrow(LocalMachine.interfaces())).find(([, all]) =>
+    Object.entries(Option.getOrThrow(Machine.interfaces())).find(([, all]) =>
       all.some(({ address }) => address === "127.0.0.1")
     ) ?? []
 

@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { runInNewContext } from "node:vm"
-import * as LocalMachine from "../../src/os/internal/localMachine.ts"
+import { errorCode, errorMessage } from "../../src/safeguards/internal/errorText.ts"
+import { isError } from "../../src/safeguards/internal/foreign.ts"
 import { openReason, streamReason } from "../../src/sockets/internal/errors.ts"
 
 /** An error as Node's modules throw it in Jest, whose tests run in a realm of their own. */
@@ -14,10 +15,10 @@ describe("an error from another JavaScript realm", () => {
   it("has a code and a message", () => {
     const error = failed("ENOENT")
     assert.isFalse(error instanceof Error)
-    assert.isTrue(LocalMachine.isError(error))
-    assert.strictEqual(LocalMachine.errorCode(error), "ENOENT")
-    assert.strictEqual(LocalMachine.errorMessage(error), "it failed: ENOENT")
-    assert.strictEqual(LocalMachine.errorMessage(severalFailed(error)), "ENOENT")
+    assert.isTrue(isError(error))
+    assert.strictEqual(errorCode(error), "ENOENT")
+    assert.strictEqual(errorMessage(error), "it failed: ENOENT")
+    assert.strictEqual(errorMessage(severalFailed(error)), "ENOENT")
   })
 
   it("is mapped to the same transport reason as an error from this realm", () => {
@@ -35,7 +36,7 @@ describe("an error from another JavaScript realm", () => {
   })
 })
 
-describe("LocalMachine.errorMessage", () => {
+describe("errorMessage", () => {
   it.each([
     [new Error("a message"), "a message"],
     [new TypeError(), "TypeError"],
@@ -44,6 +45,6 @@ describe("LocalMachine.errorMessage", () => {
     [Object.create(null), "{}"],
     [undefined, "undefined"]
   ])("describes %o", (value, message) => {
-    assert.strictEqual(LocalMachine.errorMessage(value), message)
+    assert.strictEqual(errorMessage(value), message)
   })
 })

@@ -1,4 +1,4 @@
-import { decodeText } from "@gc/core/unstable/FileText"
+import { decodeText } from "@gc/core/unstable/Machine"
 // oxlint-disable-next-line no-restricted-imports -- only the doctor reads this file
 import { readFileSync } from "node:fs"
 import { canonical } from "./resolver/names.ts"

@@ -1,7 +1,7 @@
 /** Warns if DNS lists nothing. A node expects to find at least itself, so the domain is then most likely wrong. */
 import { RefreshInterval } from "@gc/core/Discovery"
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import type { Settings } from "./settings.ts"

@@ -2,8 +2,8 @@
  * Finds out that the `nodes` option matches nothing. A listed node may simply not be running, so that only counts as a
  * mistake while epmd has other nodes of the cluster, which the option keeps this node from meeting.
  */
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import * as Effect from "effect/Effect"
 
 /** For how many milliseconds nothing has to match. The listed nodes may start a little later than the others. */

@@ -1,6 +1,6 @@
 /** Plays a situation with real nodes in virtual time, and returns its history. */
 import { Cluster } from "@gc/core/Cluster"
-import { IsStopping } from "@gc/core/unstable/Exiting"
+import { IsStopping } from "@gc/core/unstable/Node"
 import { TestNodes } from "@gc/testkit"
 import * as Clock from "effect/Clock"
 import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"

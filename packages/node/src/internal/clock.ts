@@ -1,4 +1,4 @@
-import * as KeepAlive from "@gc/core/unstable/KeepAlive"
+import { KeepAlive } from "@gc/core/unstable/Machine"
 import * as Clock from "effect/Clock"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"

@@ -2,7 +2,7 @@ import * as Address from "@gc/core/Address"
 import type { Service } from "@gc/core/Cluster"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
-import * as NodeReadiness from "@gc/core/unstable/NodeReadiness"
+import { becomeReady, isReady, tryFirstPeers } from "@gc/core/unstable/Node"
 import type * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
@@ -39,15 +39,15 @@ export class ClusterInsight {
   constructor(cluster: Service, runner: Runner, { openTelemetry, settle }: InsightOptions) {
     this.#cluster = cluster
     this.#runner = runner
-    this.#trying = runner.fork(NodeReadiness.tryFirstPeers(cluster, settle))
+    this.#trying = runner.fork(tryFirstPeers(cluster, settle))
     runner.own(this.#trying)
-    this.#becomingReady = runner.fork(NodeReadiness.becomeReady(cluster, this.firstPeersTried))
+    this.#becomingReady = runner.fork(becomeReady(cluster, this.firstPeersTried))
     runner.own(this.#becomingReady)
     if (openTelemetry) runner.lifetime.onEnd(observe(openTelemetry, () => samplesOf(runner.context, cluster.self)))
   }
 
   get isReady(): boolean {
-    return NodeReadiness.isReady(this.#cluster, this.#becomingReady)
+    return isReady(this.#cluster, this.#becomingReady)
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { LocalNode } from "@gc/core/LocalNode"
-import * as DeclaredMetrics from "@gc/core/unstable/DeclaredMetrics"
+import { declaredMetrics } from "@gc/core/unstable/Node"
 import type * as Context from "effect/Context"
 import * as Metric from "effect/Metric"
 import type { OpenTelemetry, Sample } from "../Insight.ts"
@@ -64,6 +64,6 @@ export const observe = ({ metrics }: OpenTelemetry, read: () => ReadonlyArray<Sa
     }
     instrument.addCallback(report)
   }
-  for (const metric of [...read(), ...DeclaredMetrics.list()]) register(metric)
+  for (const metric of [...read(), ...declaredMetrics()]) register(metric)
   return () => void (isOver = true)
 }

@@ -1,6 +1,6 @@
 /** Warns about a listener for an event that gc never emits, which would otherwise wait for ever in silence. */
-import { nearest } from "@gc/core/unstable/OptionKeys"
-import { quoted } from "@gc/core/unstable/Printable"
+import { nearest } from "@gc/core/unstable/Errors"
+import { quoted } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 import { CurrentLoggers } from "effect/References"
 

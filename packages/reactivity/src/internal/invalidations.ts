@@ -2,9 +2,8 @@
  * Carries invalidations between nodes. Each is a message on the topic `keys`: a JSON array of strings, or `null` for all
  * keys. A gap also stands for all keys, which is why messages that arrive at most once are enough.
  */
-import { jsonWithin } from "@gc/core/unstable/Foreign"
-import { withoutContext } from "@gc/core/unstable/NoContext"
-import type { Payload, TopicEngine } from "@gc/core/unstable/TopicEngine"
+import type { Payload, TopicEngine } from "@gc/core/unstable/Features"
+import { jsonWithin, withoutContext } from "@gc/core/unstable/Safeguards"
 
 const topic = "keys"
 

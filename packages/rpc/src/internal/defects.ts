@@ -1,7 +1,5 @@
 import { EncodeFailed } from "@gc/core/ChannelError"
-import { JsonLoss, muteStreams, peek } from "@gc/core/unstable/Foreign"
-import { logCause, tamed } from "@gc/core/unstable/LogLines"
-import { tooDeep } from "@gc/core/unstable/Nesting"
+import { JsonLoss, logCause, muteStreams, peek, tamed, tooDeep } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"

@@ -1,4 +1,4 @@
-import { logSafely } from "@gc/core/unstable/LogLines"
+import { logSafely } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 import type * as Rpc from "effect/rpc/Rpc"
 import type * as RpcGroup from "effect/rpc/RpcGroup"

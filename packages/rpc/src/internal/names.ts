@@ -1,7 +1,6 @@
 import { ChannelError, ChannelUnavailable } from "@gc/core/ChannelError"
-import { aProcedureName, groupPrefix, isProcedureName, prefix } from "@gc/core/unstable/ProcedureFormat"
-import { textOf } from "@gc/core/unstable/Foreign"
-import { quoted } from "@gc/core/unstable/Printable"
+import { aProcedureName, groupPrefix, isProcedureName, prefix } from "@gc/core/unstable/Calls"
+import { quoted, textOf } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 
 /**

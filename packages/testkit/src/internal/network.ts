@@ -1,4 +1,4 @@
-import { expectKnown } from "@gc/core/unstable/KnownOptions"
+import { expectKnown } from "@gc/core/unstable/Errors"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"

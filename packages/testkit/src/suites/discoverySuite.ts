@@ -1,6 +1,6 @@
 import type { Discovery } from "@gc/core/Discovery"
 import { describe } from "@effect/vitest"
-import { expectKnown } from "@gc/core/unstable/KnownOptions"
+import { expectKnown } from "@gc/core/unstable/Errors"
 import * as Duration from "effect/Duration"
 import * as Peer from "@gc/core/Peer"
 import * as Effect from "effect/Effect"

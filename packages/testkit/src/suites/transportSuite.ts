@@ -1,6 +1,6 @@
 import { type SecurityMode, Transport } from "@gc/core/Transport"
 import { describe } from "@effect/vitest"
-import { expectKnown } from "@gc/core/unstable/KnownOptions"
+import { expectKnown } from "@gc/core/unstable/Errors"
 import * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 import { declareSection } from "./internal/declareSection.ts"

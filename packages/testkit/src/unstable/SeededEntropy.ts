@@ -5,7 +5,7 @@
  * @since 0.1.0
  */
 import * as Layer from "effect/Layer"
-import { Entropy } from "@gc/core/unstable/Entropy"
+import { Entropy } from "@gc/core/unstable/Machine"
 import { seededIntegers } from "../internal/seededRandom.ts"
 
 /**

@@ -1,6 +1,6 @@
 import { Closed, FrameMalformed } from "@gc/core/Transport"
 import type { ByteStream } from "@gc/core/StreamTransport"
-import { quoted } from "@gc/core/unstable/Printable"
+import { quoted } from "@gc/core/unstable/Safeguards"
 import { EventEmitter } from "node:events"
 import type { Socket } from "node:net"
 import type { WebSocket } from "ws"

@@ -1,12 +1,11 @@
 import * as Address from "@gc/core/Address"
-import type { Diagnosis } from "@gc/core/Cluster"
+import type { Diagnosis, PeerStatus } from "@gc/core/Cluster"
 import type { ClusterEvent, DownReason } from "@gc/core/ClusterEvent"
 import type { DiscoveryError } from "@gc/core/Discovery"
 import type { Member } from "@gc/core/Member"
 import { type Activity, type Heard, jobsOf, type ScheduleStatus, type Silent, type Synced } from "@gc/core/Observer"
 import type * as Peer from "@gc/core/Peer"
-import type { PeerStatus } from "@gc/core/PeerStatus"
-import * as OwnMetadata from "@gc/core/unstable/OwnMetadata"
+import { summarise } from "@gc/core/unstable/Node"
 import { Incidents } from "./incidents.ts"
 import { Processes } from "./processes.ts"
 import { type DetailedObstacle, causeOf, findFailedStep, obstacleOf } from "./reasons.ts"
@@ -492,7 +491,7 @@ const isOutdated = (gone: Gone, memberCount: number, expires: (time: number) => 
 }
 
 const appEntriesOf = (metadata: Member["metadata"]): ReadonlyArray<readonly [string, string]> =>
-  OwnMetadata.summarise(metadata).entries
+  summarise(metadata).entries
 
 /** Checks whether the app's entries in the metadata are the same as before. */
 const hasSameEntries = (now: Member, before: Member | undefined): boolean => {

@@ -1,6 +1,5 @@
-import type { Diagnosis, DiagnosisReason } from "@gc/core/Cluster"
-import type { PeerStatus } from "@gc/core/PeerStatus"
-import * as Reason from "@gc/core/unstable/Reason"
+import type { Diagnosis, DiagnosisReason, PeerStatus } from "@gc/core/Cluster"
+import { Reason } from "@gc/core/unstable/Errors"
 import type { Obstacle } from "./update.ts"
 
 /** Why a peer cannot be reached: an obstacle, with the details of the step that failed. */

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Channels"
+import { openChannel } from "@gc/core/unstable/Node"
 import * as Discovery from "@gc/core/Discovery"
 import { NameResolver } from "@gc/core/NameResolver"
 import * as NodeName from "@gc/core/NodeName"

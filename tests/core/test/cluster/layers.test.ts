@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Channels"
+import { openChannel } from "@gc/core/unstable/Node"
 import { Channel, Cluster, Leader, Presence, Topics } from "@gc/core"
 import { TestNodes } from "@gc/testkit"
 import { Clock, Context, Effect, Exit, Fiber, Layer, Metric, Schema, Scope, Stream, type Tracer } from "effect"

@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Observer from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { Transport } from "@gc/core/Transport"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { limits } from "@gc/core/protocol"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import type { Connection, Transport } from "@gc/core/Transport"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"

@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { PeerStatus } from "@gc/core/PeerStatus"
-import * as Reason from "@gc/core/unstable/Reason"
+import type { PeerStatus } from "@gc/core/Cluster"
+import { Reason } from "@gc/core/unstable/Errors"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"

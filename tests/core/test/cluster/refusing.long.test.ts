@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Peer from "@gc/core/Peer"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import type { Connection, LinkSecurity } from "@gc/core/Transport"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"

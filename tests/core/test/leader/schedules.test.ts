@@ -1,7 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Leader from "@gc/core/Leader"
 import * as Observer from "@gc/core/Observer"
-import { keepSchedule } from "@gc/core/unstable/Schedules"
+import { keepSchedule } from "@gc/core/unstable/Features"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Scheduler from "effect/Scheduler"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Channels"
+import { openChannel } from "@gc/core/unstable/Node"
 import type * as Presence from "@gc/core/Presence"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"

@@ -1,6 +1,6 @@
 import { assert } from "@effect/vitest"
 import type * as Presence from "@gc/core/Presence"
-import { openPresence } from "@gc/core/unstable/PresenceParts"
+import { openPresence } from "@gc/core/unstable/Features"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Schema from "effect/Schema"

@@ -1,6 +1,6 @@
 import type { Cluster } from "@gc/core/Cluster"
 import type * as Leader from "@gc/core/Leader"
-import { keepSchedule } from "@gc/core/unstable/Schedules"
+import { keepSchedule } from "@gc/core/unstable/Features"
 import { TestNodes } from "@gc/testkit"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"

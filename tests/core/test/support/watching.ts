@@ -1,6 +1,6 @@
 import type { ConnectError } from "@gc/core/ClusterError"
 import type { ClusterEvent } from "@gc/core/ClusterEvent"
-import { Entropy } from "@gc/core/unstable/Entropy"
+import { Entropy } from "@gc/core/unstable/Machine"
 import * as Observer from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
 import { Transport } from "@gc/core/Transport"

@@ -1,9 +1,8 @@
 /** The contents of EVENT, INQUIRE and REPORT. */
 import * as Address from "@gc/core/Address"
-import type { LinkStatus } from "@gc/core/LinkStatus"
+import type { LinkStatus, PeerFailure, PeerStatus } from "@gc/core/Cluster"
 import type { NodeName } from "@gc/core/NodeName"
 import type { Activity } from "@gc/core/Observer"
-import type { PeerFailure, PeerStatus } from "@gc/core/PeerStatus"
 import { describe, History } from "@gc/ui/unstable/Rates"
 import * as fc from "fast-check"
 import { ok } from "node:assert"

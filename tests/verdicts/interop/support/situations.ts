@@ -1,8 +1,7 @@
 /** The rows of the table: the faults that a cluster can have, and the changes after which it is still sound. */
 import * as Channel from "@gc/core/Channel"
-import type { Cluster } from "@gc/core/Cluster"
+import type { Cluster, PeerStatus } from "@gc/core/Cluster"
 import * as Leader from "@gc/core/Leader"
-import type { PeerStatus } from "@gc/core/PeerStatus"
 import * as Topics from "@gc/core/Topics"
 import { freePort } from "@gc/harness/ports"
 import * as Node from "@gc/node"

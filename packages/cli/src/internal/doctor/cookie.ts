@@ -1,5 +1,5 @@
 import type { Configuration } from "@gc/core/Configuration"
-import * as LocalMachine from "@gc/core/unstable/LocalMachine"
+import * as Machine from "@gc/core/unstable/Machine"
 import * as Option from "effect/Option"
 import { accessSync, constants, existsSync, statSync } from "node:fs"
 import { dirname, join } from "node:path"
@@ -19,7 +19,7 @@ const obstacleIn = (folder: string): Option.Option<string> => {
     accessSync(folder, constants.W_OK)
     return Option.none()
   } catch (error) {
-    return Option.orElse(LocalMachine.shortage(error), () => Option.some(messageOf(error)))
+    return Option.orElse(Machine.shortage(error), () => Option.some(messageOf(error)))
   }
 }
 
@@ -55,7 +55,7 @@ export const checkCookie = ({ configuration, exposed, problem }: Prepared): Find
       ? ok("cookie", about, "the cookie is set in the configuration")
       : failed("cookie", about, "cookie_wrong", problem)
   }
-  const home = LocalMachine.home()
+  const home = Machine.home()
   const path =
     cookieFile ??
     join(

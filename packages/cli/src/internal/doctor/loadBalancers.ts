@@ -1,5 +1,5 @@
 import * as Address from "@gc/core/Address"
-import type { DiagnosedNode } from "@gc/core/Diagnosis"
+import type { DiagnosedNode } from "@gc/core/Cluster"
 import type { Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
 import * as Effect from "effect/Effect"

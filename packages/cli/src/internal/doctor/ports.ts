@@ -3,7 +3,7 @@ import type { ConfiguredTransport } from "@gc/core/Configuration"
 import type { Diagnosis } from "@gc/core/Cluster"
 import type { Observer } from "@gc/core/Observer"
 import * as Peer from "@gc/core/Peer"
-import type { Reason } from "@gc/core/unstable/Reason"
+import type { Reason } from "@gc/core/unstable/Errors"
 import type { Connection, LinkSecurity, Listener, Transport } from "@gc/core/Transport"
 import { TransportError } from "@gc/core/TransportError"
 import * as Effect from "effect/Effect"
@@ -118,7 +118,7 @@ const leadsElsewhere = Effect.fnUntraced(function* ({ isUncertified, observer }:
 const unanswered = Effect.fnUntraced(function* (
   { entry }: Ports,
   address: Address.Address,
-  reason: Reason,
+  reason: Reason.Reason,
   seen: string
 ): Effect.fn.Return<Finding> {
   const local = Object.values(networkInterfaces()).flatMap((all = []) => all.map((each) => each.address))
@@ -255,7 +255,7 @@ const moved = (found: Found): Found => ({
 })
 
 /** The reasons why a transport cannot listen, by the tag of its error. */
-const listenReasons: Readonly<Record<string, Reason>> = {
+const listenReasons: Readonly<Record<string, Reason.Reason>> = {
   AddressInUse: "no_free_port",
   AddressUnavailable: "no_such_address",
   PlaintextRefused: "plaintext_refused",

@@ -1,5 +1,5 @@
 import type { Configuration, ConfiguredTransport } from "@gc/core/Configuration"
-import * as LocalMachine from "@gc/core/unstable/LocalMachine"
+import * as Machine from "@gc/core/unstable/Machine"
 import { pemText } from "@gc/core/unstable/Sockets"
 import * as Option from "effect/Option"
 import { readFileSync } from "node:fs"
@@ -20,7 +20,7 @@ const stringOption = (value: unknown, key: string): string | undefined => {
 const resolvePath = (path: string, source: string): string =>
   path.startsWith("~/")
     ? resolve(
-        Option.getOrElse(LocalMachine.home(), () => "~"),
+        Option.getOrElse(Machine.home(), () => "~"),
         path.slice(2)
       )
     : resolve(source.startsWith("/") ? dirname(source) : ".", path)

@@ -1,7 +1,6 @@
 import * as Address from "@gc/core/Address"
-import type { LinkStatus } from "@gc/core/LinkStatus"
-import type { PeerStatus } from "@gc/core/PeerStatus"
-import { isLost } from "@gc/core/unstable/LostMembers"
+import type { LinkStatus, PeerStatus } from "@gc/core/Cluster"
+import { isLost } from "@gc/core/unstable/Node"
 import { paint, printable } from "../output.ts"
 
 const timeOf = (at: number): string => new Date(at).toISOString().replace(/\.\d+Z$/, "Z")

@@ -1,5 +1,6 @@
 import * as Cause from "effect/Cause"
-import { errorMessage, isError } from "../../os/internal/localMachine.ts"
+import { isError } from "../../safeguards/internal/foreign.ts"
+import { errorMessage } from "../../safeguards/internal/errorText.ts"
 import { peek, tame } from "../../safeguards/internal/foreign.ts"
 
 /** The maximum number of causes to follow: they may form a cycle. */

@@ -4,7 +4,7 @@
  */
 import type { ConnectError } from "../ClusterError.ts"
 import type { DownReason } from "../../nodes/ClusterEvent.ts"
-import type { DiagnosisReason } from "../Diagnosis.ts"
+import type { DiagnosisReason } from "./diagnosis.ts"
 import type { DiscoveryCode } from "../DiscoveryError.ts"
 import type { SecurityProblem } from "../TransportError.ts"
 import type { CodeName } from "../../protocol/handshake/decisions.ts"

@@ -66,3 +66,6 @@ export const removeSeries = (
     if (isOf(id) && wanted.every(([attribute, value]) => attributes?.[attribute] === value)) registry.delete(key)
   }
 }
+
+/** Returns the counters and gauges of all modules that have been loaded, for exporters that need to know them in advance. */
+export const declaredMetrics = (): ReadonlyArray<Declared> => [...declared.values()]

@@ -13,6 +13,7 @@ import {
 import { open } from "node:fs/promises"
 import { dirname, resolve, sep } from "node:path"
 import * as LocalMachine from "./localMachine.ts"
+import { errorCode } from "../../safeguards/internal/errorText.ts"
 
 /** The result of reading a secret file. */
 export type SecretFile =
@@ -22,7 +23,7 @@ export type SecretFile =
   | { readonly _tag: "Failed"; readonly detail: string }
 
 const describeFileError = (error: unknown): string =>
-  Option.getOrElse(LocalMachine.shortage(error), () => LocalMachine.errorCode(error))
+  Option.getOrElse(LocalMachine.shortage(error), () => errorCode(error))
 
 /** Reads a secret file, which other users must not be able to read. Windows has no such modes, so they are not checked there. */
 export const readSecret = (path: string): SecretFile => {
@@ -40,7 +41,7 @@ export const createSecret = (path: string, text: string, suffix: string): Secret
     linkIntoPlace(draft, path, text)
     return { _tag: "Read", bytes: new TextEncoder().encode(text) }
   } catch (error) {
-    if (LocalMachine.errorCode(error) === "EEXIST") return readSecret(path)
+    if (errorCode(error) === "EEXIST") return readSecret(path)
     return { _tag: "Failed", detail: `it does not exist and cannot be created: ${describeFileError(error)}` }
   } finally {
     try {
@@ -73,7 +74,7 @@ const linkIntoPlace = (draft: string, path: string, text: string): void => {
   try {
     linkSync(draft, path)
   } catch (error) {
-    if (!["EPERM", "ENOTSUP", "EOPNOTSUPP", "ENOSYS"].includes(LocalMachine.errorCode(error))) throw error
+    if (!["EPERM", "ENOTSUP", "EOPNOTSUPP", "ENOSYS"].includes(errorCode(error))) throw error
     writeNewFile(path, text)
   }
 }
@@ -112,9 +113,7 @@ const bounded = (status: Stats, bytes: Uint8Array): BoundedFile =>
     : { _tag: "Read", bytes, mode: status.mode & 0o777, isExposed: isExposed(status) }
 
 const failed = (error: unknown): BoundedFile =>
-  LocalMachine.errorCode(error) === "ENOENT"
-    ? { _tag: "Missing" }
-    : { _tag: "Failed", detail: describeFileError(error) }
+  errorCode(error) === "ENOENT" ? { _tag: "Missing" } : { _tag: "Failed", detail: describeFileError(error) }
 
 /** Reads a regular file of at most 1 MiB. It never blocks on pipes or devices, but does on a mount that hangs, so only use it at the start. */
 export const readBounded = (given: string): BoundedFile => {

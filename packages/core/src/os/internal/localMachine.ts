@@ -4,14 +4,13 @@
  */
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
-import { format } from "effect/Formatter"
 import * as Option from "effect/Option"
 import * as Predicate from "effect/Predicate"
 // oxlint-disable-next-line no-restricted-imports -- it only opens the null device, to check for free descriptors
 import { closeSync, openSync } from "node:fs"
 import { devNull, homedir, networkInterfaces, userInfo } from "node:os"
 import * as Reason from "../../errors/internal/reasons.ts"
-import * as Foreign from "../../safeguards/internal/foreign.ts"
+import { errorCode } from "../../safeguards/internal/errorText.ts"
 
 /** One address of a network interface. */
 export interface InterfaceAddress {
@@ -101,37 +100,6 @@ export const descriptorShortage = (count: number): Option.Option<string> => {
     opened.forEach((each) => closeSync(each))
   }
 }
-
-/**
- * Checks whether a value is an error, even if it was created in another realm.
- *
- * **Details**
- *
- * Use this instead of `instanceof Error`. Jest runs code in a separate realm, where `instanceof` doesn't recognise the
- * errors that Node's own modules throw.
- */
-export const isError = (value: unknown): value is Error => Foreign.isError(value)
-
-const codeOf = (error: Error): string | undefined => {
-  const code = Foreign.peek(error, "code")
-  return typeof code === "string" ? code : undefined
-}
-
-/**
- * Returns the message of an error. If the message is empty, it falls back to the error's code and then to its name. A
- * value that isn't an error is formatted as a string.
- */
-export const errorMessage = (error: unknown): string => {
-  if (!isError(error))
-    return typeof error === "string" ? error : (Foreign.ifSmall(error, format) ?? Foreign.textOf(error))
-  const texts = ["message", "code", "name"].map((key) => Foreign.peek(error, key))
-  return texts.find((text): text is string => typeof text === "string" && text !== "") ?? ""
-}
-
-/**
- * Returns the code of a system error, such as `ECONNREFUSED`. If the error has no code, it returns the message instead.
- */
-export const errorCode = (error: unknown): string => (isError(error) && codeOf(error)) || errorMessage(error)
 
 /**
  * Reads the monotonic clock, in milliseconds. Use it to measure elapsed time, because it doesn't jump when someone

@@ -1,5 +1,7 @@
 import * as Option from "effect/Option"
 import * as LocalMachine from "../../os/internal/localMachine.ts"
+import { errorMessage } from "../../safeguards/internal/errorText.ts"
+import { isError } from "../../safeguards/internal/foreign.ts"
 import * as Reason from "../../errors/internal/reasons.ts"
 import type { KnockResult } from "../../transport/Transport.ts"
 import * as Transport from "../../errors/TransportError.ts"
@@ -26,7 +28,7 @@ const resetCodes: ReadonlySet<string> = new Set(["ECONNRESET", "EPIPE", "ECONNAB
  * because the address that timed out may still have a listener.
  */
 const errorToReport = (error: unknown): unknown => {
-  if (!LocalMachine.isError(error) || !("errors" in error) || !Array.isArray(error.errors)) return error
+  if (!isError(error) || !("errors" in error) || !Array.isArray(error.errors)) return error
   const errors: ReadonlyArray<unknown> = error.errors
   return (
     errors.find((one) => systemCode(one) === "ETIMEDOUT") ??
@@ -52,8 +54,7 @@ export const tlsReason = (error: Error): Transport.SecurityFailed => {
   return insecure(Reason.explain(problem ?? "tls_failed", seen).detail, problem)
 }
 
-const isConnectError = (error: unknown): boolean =>
-  LocalMachine.isError(error) && "syscall" in error && error.syscall === "connect"
+const isConnectError = (error: unknown): boolean => isError(error) && "syscall" in error && error.syscall === "connect"
 
 /** The reason why sockets cannot be opened under Node's permission model. */
 export const networkDenied = (): Transport.TransportFailed =>
@@ -67,7 +68,7 @@ const otherReason = (error: unknown, code: string): Transport.TransportReason =>
   if (code === "EADDRINUSE") return new Transport.AddressInUse({})
   if (code === "EADDRNOTAVAIL") return new Transport.AddressUnavailable(isConnectError(error) ? { dialed: true } : {})
   if (hostUnknown.test(code)) return new Transport.HostUnknown({ code })
-  if (LocalMachine.isError(error) && (/^(ERR_SSL_|ERR_TLS_|EPROTO$)/.test(code) || isCertificateError(error))) {
+  if (isError(error) && (/^(ERR_SSL_|ERR_TLS_|EPROTO$)/.test(code) || isCertificateError(error))) {
     return tlsReason(error)
   }
   if (code === "ERR_ACCESS_DENIED") return networkDenied()
@@ -78,7 +79,7 @@ const otherReason = (error: unknown, code: string): Transport.TransportReason =>
       cause: error
     })
   }
-  const detail = Option.getOrElse(LocalMachine.shortage(error), () => LocalMachine.errorMessage(error))
+  const detail = Option.getOrElse(LocalMachine.shortage(error), () => errorMessage(error))
   return new Transport.TransportFailed({ detail, cause: error })
 }
 

@@ -1,7 +1,7 @@
 import * as Redacted from "effect/Redacted"
 import * as Result from "effect/Result"
 import { constants } from "node:crypto"
-import { errorMessage } from "../../os/internal/localMachine.ts"
+import { errorMessage } from "../../safeguards/internal/errorText.ts"
 import type { CertificateNames } from "../../protocol/handshake/certificates.ts"
 import type { LinkProof, Psk } from "../../transport/Transport.ts"
 import * as Reason from "../../errors/internal/reasons.ts"

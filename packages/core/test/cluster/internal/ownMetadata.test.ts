@@ -1,7 +1,7 @@
-import * as OwnMetadata from "@gc/core/unstable/OwnMetadata"
+import { summarise } from "@gc/core/unstable/Node"
 import { describe, expect, it } from "vitest"
 
-describe("OwnMetadata.summarise", () => {
+describe("summarise", () => {
   it("counts the entries of gc, and keeps those of the app", () => {
     const metadata = {
       "call.price": "3",
@@ -12,7 +12,7 @@ describe("OwnMetadata.summarise", () => {
       "call.centre": "north",
       zone: "1a"
     }
-    expect(OwnMetadata.summarise(metadata)).toEqual({
+    expect(summarise(metadata)).toEqual({
       counts: ["2 names", "1 presence", "1 leader or schedule"],
       entries: [
         ["call.centre", "north"],
@@ -29,11 +29,11 @@ describe("OwnMetadata.summarise", () => {
       "socket.io.relay": "Zk3-a_9Q",
       "gc.socket.io-adapter": "1"
     }
-    expect(OwnMetadata.summarise(metadata)).toEqual({ counts: ["entities", "socket.io"], entries: [] })
+    expect(summarise(metadata)).toEqual({ counts: ["entities", "socket.io"], entries: [] })
   })
 
   it('says "more than 2 names" if a node announces two names and a list of further ones', () => {
-    const summary = OwnMetadata.summarise({ "call.a": "3", "call.b": "3", "gc.names": "2 00000000" })
+    const summary = summarise({ "call.a": "3", "call.b": "3", "gc.names": "2 00000000" })
     expect(summary).toEqual({ counts: ["more than 2 names"], entries: [] })
   })
 })

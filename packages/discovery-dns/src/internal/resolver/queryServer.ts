@@ -1,4 +1,4 @@
-import { Entropy } from "@gc/core/unstable/Entropy"
+import { Entropy } from "@gc/core/unstable/Machine"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import { AnswerTruncated, type ResolveReason, ServerFailure, ServerUnreachable } from "../../ResolveError.ts"

@@ -1,4 +1,4 @@
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Queue from "effect/Queue"

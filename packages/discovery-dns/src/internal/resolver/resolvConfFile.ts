@@ -1,4 +1,5 @@
-import { errorCode, monotonicMillis } from "@gc/core/unstable/LocalMachine"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
+import { errorCode } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 // oxlint-disable-next-line no-restricted-imports -- lookups share one read
 import * as files from "node:fs/promises"

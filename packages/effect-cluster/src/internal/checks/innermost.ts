@@ -1,5 +1,4 @@
-import { isError } from "@gc/core/unstable/LocalMachine"
-import { oneLine } from "@gc/core/unstable/Printable"
+import { isError, oneLine } from "@gc/core/unstable/Safeguards"
 
 /** The message of an error's innermost cause, escaped for the log. Database clients wrap the message of the database in errors of their own. */
 export const innermost = (error: unknown): string => {

@@ -1,6 +1,6 @@
 import type * as Cluster from "@gc/core/Cluster"
-import { ownKeys, ownValue } from "@gc/core/unstable/OwnMetadata"
-import { printable } from "@gc/core/unstable/Printable"
+import { ownKeys, ownValue } from "@gc/core/unstable/Node"
+import { printable } from "@gc/core/unstable/Safeguards"
 import * as ShardingConfig from "effect/cluster/ShardingConfig"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"

@@ -1,4 +1,4 @@
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import type * as RunnerStorage from "effect/cluster/RunnerStorage"
 import * as Effect from "effect/Effect"
 import { makeWarning } from "./warning.ts"

@@ -1,6 +1,6 @@
 /** Decides when a problem is logged: once it has lasted long enough, and then once a minute. */
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
-import { printable } from "@gc/core/unstable/Printable"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
+import { printable } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 
 /** Milliseconds between two log lines about the same problem. */

@@ -2,7 +2,7 @@
  * If a persisted message was sent with `discard` and its handler fails, Effect stores the error as the message's result, where nobody sees
  * it. This logs that error. The receiver can't tell whether anybody waits for a result, so the sender adds a header.
  */
-import { printable } from "@gc/core/unstable/Printable"
+import { printable } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"

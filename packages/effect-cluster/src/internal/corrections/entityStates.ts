@@ -1,5 +1,5 @@
 /** Keeps track of which entities on a node can take a message without waiting for their own code. */
-import { printable } from "@gc/core/unstable/Printable"
+import { printable } from "@gc/core/unstable/Safeguards"
 import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"

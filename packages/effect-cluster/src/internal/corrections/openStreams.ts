@@ -1,5 +1,5 @@
 /** Lets a correction search Effect's tables for what the readers of this node's persisted streams have done. */
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import type { EntityAddress } from "effect/cluster/EntityAddress"
 import { IncomingEnvelope } from "effect/cluster/Message"
 import type { Snowflake } from "effect/cluster/Snowflake"

@@ -7,7 +7,7 @@
  * A finalizer may itself be waiting for the new copy, through a call that passes other fibers, entities and nodes. We can't follow
  * that chain, so the wait has a limit.
  */
-import { printable } from "@gc/core/unstable/Printable"
+import { printable } from "@gc/core/unstable/Safeguards"
 import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"

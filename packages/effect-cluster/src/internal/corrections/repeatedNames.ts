@@ -13,7 +13,7 @@
  * An execution that is waiting in the database may rely on a repeated name, and has to finish. A header on the request that starts an
  * execution therefore turns the check on, and executions without it only get a warning.
  */
-import { printable } from "@gc/core/unstable/Printable"
+import { printable } from "@gc/core/unstable/Safeguards"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"

@@ -9,7 +9,7 @@
  * A passing failure of the database isn't a bug, and still restarts the entity. Its write may have committed, so the setup has to load the
  * state again.
  */
-import { printable } from "@gc/core/unstable/Printable"
+import { printable } from "@gc/core/unstable/Safeguards"
 import { AlreadyLogged } from "@gc/rpc/unstable/Protocols"
 import type * as Envelope from "effect/cluster/Envelope"
 import * as Cause from "effect/Cause"

@@ -6,7 +6,7 @@
  * claimed them, so they stay out of the way until the shard's next owner resets the claims. This node also resets them once a minute, which
  * repeats the error, and lets the entity go on if somebody has deleted the message.
  */
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import { KeepAliveRpc } from "effect/cluster/Entity"
 import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as Reply from "effect/cluster/Reply"

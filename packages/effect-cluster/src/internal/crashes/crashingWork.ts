@@ -16,8 +16,8 @@
  *
  * An ordinary call has a caller who can be told, so `lostCalls.ts` ends it instead.
  */
-import { healthyAfter, pauseAfter, reportPause } from "@gc/core/unstable/CrashingWork"
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
+import { healthyAfter, pauseAfter, reportPause } from "@gc/core/unstable/Features"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import { EntityId } from "effect/cluster/EntityId"
 import * as ShardId from "effect/cluster/ShardId"
 import * as Clock from "effect/Clock"

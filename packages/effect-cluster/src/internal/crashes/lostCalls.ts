@@ -5,8 +5,8 @@
  * An attempt that fails is only remembered. It counts when the call is about to be sent again and that runner has gone down since the
  * attempt began, so a broken link, a move and a deploy count for nothing.
  */
-import { healthyAfter, pauseAfter } from "@gc/core/unstable/CrashingWork"
-import { printable } from "@gc/core/unstable/Printable"
+import { healthyAfter, pauseAfter } from "@gc/core/unstable/Features"
+import { printable } from "@gc/core/unstable/Safeguards"
 import { AlreadyProcessingMessage, EntityNotAssignedToRunner } from "effect/cluster/ClusterError"
 import { Persisted } from "effect/cluster/ClusterSchema"
 import type { RunnerAddress } from "effect/cluster/RunnerAddress"

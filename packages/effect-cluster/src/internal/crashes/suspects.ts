@@ -1,5 +1,5 @@
 /** Decides which entities and singletons may have ended the previous owner of their shard. `crashingWork.ts` explains the rules. */
-import { healthyAfter } from "@gc/core/unstable/CrashingWork"
+import { healthyAfter } from "@gc/core/unstable/Features"
 import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as ShardId from "effect/cluster/ShardId"
 import * as Clock from "effect/Clock"

@@ -1,5 +1,5 @@
 /** Notices uncaught exceptions, because many apps handle one by stopping cleanly, which looks just like a deploy. */
-import { crashWindow, watchUncaught as onUncaught } from "@gc/core/unstable/CrashingWork"
+import { crashWindow, watchUncaught as onUncaught } from "@gc/core/unstable/Features"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"

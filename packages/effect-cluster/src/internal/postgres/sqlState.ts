@@ -1,4 +1,4 @@
-import { isError } from "@gc/core/unstable/LocalMachine"
+import { isError } from "@gc/core/unstable/Safeguards"
 
 /** Whether an error or one of its causes has this error code of PostgreSQL. */
 export const hasSqlState = (error: unknown, code: string): boolean => {

@@ -1,6 +1,6 @@
 import type { Member } from "@gc/core/Member"
 import type * as Cluster from "@gc/core/Cluster"
-import { ownKeys, ownValue } from "@gc/core/unstable/OwnMetadata"
+import { ownKeys, ownValue } from "@gc/core/unstable/Node"
 import type { MachineId } from "effect/cluster/MachineId"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"

@@ -17,8 +17,8 @@
  * needs, and `checks` reports a wrong setup or a lasting problem that Effect would pass over in silence.
  */
 import type * as Cluster from "@gc/core/Cluster"
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
-import { ownKeys } from "@gc/core/unstable/OwnMetadata"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
+import { ownKeys } from "@gc/core/unstable/Node"
 import type { PersistenceError } from "effect/cluster/ClusterError"
 import type { Runner } from "effect/cluster/Runner"
 import type * as RunnerStorage from "effect/cluster/RunnerStorage"

@@ -6,7 +6,7 @@
  * longer than that, the winners therefore count as dead. A mistake is harmless, because a live runner registers again, and the locks
  * keep a shard from having two owners in the meantime.
  */
-import { monotonicMillis } from "@gc/core/unstable/LocalMachine"
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import type { PersistenceError } from "effect/cluster/ClusterError"
 import type { Runner } from "effect/cluster/Runner"
 import * as Effect from "effect/Effect"

@@ -1,5 +1,5 @@
 import type { Service } from "@gc/core/Cluster"
-import { startWaitingCalls } from "@gc/core/unstable/Exiting"
+import { startWaitingCalls } from "@gc/core/unstable/Node"
 import type { Sharding } from "effect/cluster/Sharding"
 import * as Effect from "effect/Effect"
 

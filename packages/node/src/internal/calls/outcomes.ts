@@ -1,5 +1,5 @@
 /** Handles what the app's functions return and throw. */
-import { peek } from "@gc/core/unstable/Foreign"
+import { peek } from "@gc/core/unstable/Safeguards"
 
 export const isPromise = (value: unknown): value is PromiseLike<unknown> =>
   typeof (value as Partial<PromiseLike<unknown>> | null | undefined)?.then === "function"

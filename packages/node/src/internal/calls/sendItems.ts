@@ -1,6 +1,5 @@
-import type { Served } from "@gc/core/unstable/Calls"
-import { attempt, copyOf, peek, releaseStreams } from "@gc/core/unstable/Foreign"
-import { Parts } from "@gc/core/unstable/ProcedureFormat"
+import { Parts, type Served } from "@gc/core/unstable/Calls"
+import { attempt, copyOf, peek, releaseStreams } from "@gc/core/unstable/Safeguards"
 
 /**
  * A uniform reader for the stream or iterable that a handler has returned. `close` ends it even

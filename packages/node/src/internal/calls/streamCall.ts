@@ -1,4 +1,4 @@
-import { decode, unreadablePart } from "@gc/core/unstable/ProcedureFormat"
+import { decode, unreadablePart } from "@gc/core/unstable/Calls"
 import { validate } from "../codecs.ts"
 import { PendingCall } from "./pendingCall.ts"
 

@@ -5,7 +5,7 @@
  * say which fields it lists. We therefore keep the fields that also appear in its result, provided that the schema gives the same
  * result for them. If it doesn't, because it renames fields or makes up a value, we keep the fields that it reads.
  */
-import { attempt, jsonWithin, lossOf, measure, peek } from "@gc/core/unstable/Foreign"
+import { attempt, jsonWithin, lossOf, measure, peek } from "@gc/core/unstable/Safeguards"
 import type { StandardSchema } from "../../Cluster.ts"
 import { type Decoded, payloadOf, validate } from "../codecs.ts"
 

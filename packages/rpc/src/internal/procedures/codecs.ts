@@ -1,8 +1,6 @@
 /** Converts the values of an RPC from and to the JSON of procedures. */
-import { errorMessage } from "@gc/core/unstable/LocalMachine"
-import { jsonCodecOf, jsonWithin, Oversize } from "@gc/core/unstable/Foreign"
-import { tooDeep } from "@gc/core/unstable/Nesting"
-import { maxReason } from "@gc/core/unstable/ProcedureFormat"
+import { maxReason } from "@gc/core/unstable/Calls"
+import { errorMessage, jsonCodecOf, jsonWithin, Oversize, tooDeep } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"

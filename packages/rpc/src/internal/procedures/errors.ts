@@ -5,7 +5,6 @@
  * travels with its tag in both places, and with its encoded form as `fields`. A defect has the field `defect`, so that a
  * caller doesn't mistake an error that a handler has passed to `Effect.orDie` for the declared error of that name.
  */
-import { clip, isError, jsonWithin, peek, textOf } from "@gc/core/unstable/Foreign"
 import {
   callFrame,
   decodeError,
@@ -14,7 +13,8 @@ import {
   maxText,
   noMessage,
   type Origin
-} from "@gc/core/unstable/ProcedureFormat"
+} from "@gc/core/unstable/Calls"
+import { clip, isError, jsonWithin, peek, textOf } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"

@@ -10,7 +10,7 @@
  *   doesn't fit as it is, it passes through the JSON codecs. Either way, the app's own schema runs once, afterwards.
  * - A value that only fits into `maxMessageSize` without its marks travels as a frame, which `bare` cuts out.
  */
-import { errorMessage } from "@gc/core/unstable/LocalMachine"
+import { errorMessage } from "@gc/core/unstable/Safeguards"
 import * as Exit from "effect/Exit"
 import { flow } from "effect/Function"
 import * as Schema from "effect/Schema"

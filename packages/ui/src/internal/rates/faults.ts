@@ -1,6 +1,6 @@
 /** Merges the recurring faults that the nodes report into one problem for each culprit, and puts them into words. */
 import type { Fault } from "@gc/core/Observer"
-import * as Reason from "@gc/core/unstable/Reason"
+import { Reason } from "@gc/core/unstable/Errors"
 import { regroup, type Sample } from "./rows.ts"
 
 /** The reason behind each kind of problem, in their order of priority. */

@@ -1,7 +1,7 @@
 /** The rows of nodes, calls and topics. `unstable/Rates.ts` describes their units. */
 import type { Member } from "@gc/core/Member"
 import type { Activity, CallCounts, TopicCounts } from "@gc/core/Observer"
-import { keysOfKind, type OwnKey, ownKeys } from "@gc/core/unstable/OwnMetadata"
+import { keysOfKind, type OwnKey, ownKeys } from "@gc/core/unstable/Node"
 
 /** A number, or `undefined` if it isn't known. */
 type Figure = number | undefined

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Channels"
+import { openChannel } from "@gc/core/unstable/Node"
 import type * as NodeName from "@gc/core/NodeName"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import type { MessageGap } from "@gc/core/MessageGap"
+import type { MessageGap } from "@gc/core/Cluster"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"

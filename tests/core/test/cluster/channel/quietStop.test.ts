@@ -1,6 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Channel } from "@gc/core"
-import { IsStopping } from "@gc/core/unstable/Exiting"
+import { IsStopping } from "@gc/core/unstable/Node"
 import { TestNodes } from "@gc/testkit"
 import { Effect, Layer, Logger, Schema, Stream } from "effect"
 import { TestClock } from "effect/testing"

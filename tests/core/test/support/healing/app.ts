@@ -1,5 +1,5 @@
 import { Call, callsOf, type Failure } from "@gc/core/unstable/Calls"
-import { participate } from "@gc/core/unstable/Schedules"
+import { participate } from "@gc/core/unstable/Features"
 import * as Topics from "@gc/core/Topics"
 import type { TopicLedger } from "@gc/harness/TopicLedger"
 import * as Effect from "effect/Effect"

@@ -1,5 +1,5 @@
 /** The job, each run of the schedule and each entity have one process, except where the pages say otherwise. */
-import { healthyAfter, pauseAfter } from "@gc/core/unstable/CrashingWork"
+import { healthyAfter, pauseAfter } from "@gc/core/unstable/Features"
 import { carts, type Id, runInterval } from "../history.ts"
 import { aftermath, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
 import type { World } from "./world.ts"

@@ -1,4 +1,4 @@
-import type { MessageGap } from "../../MessageGap.ts"
+import type { MessageGap } from "../types/messageGap.ts"
 
 interface Mark {
   /** The number of the channel's messages that precede the gap. */

@@ -1,7 +1,7 @@
 /** What a node knows about the app's readers of channels and topics, so that it can let them finish (see `node/readerDrain.ts`). */
 import * as Context from "effect/Context"
 import type * as Fiber from "effect/Fiber"
-import { remember } from "../../../protocol/node/base/emit.ts"
+import { remember } from "../../../protocol/wire/remember.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"
 
 export type AnyFiber = Fiber.Fiber<unknown, unknown>

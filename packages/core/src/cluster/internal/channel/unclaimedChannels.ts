@@ -1,5 +1,5 @@
 import { frameCost } from "../../../protocol/channel/sendWindow.ts"
-import { remember } from "../../../protocol/node/base/emit.ts"
+import { remember } from "../../../protocol/wire/remember.ts"
 import type { SpanContext } from "../../../protocol/wire/linkFrames.ts"
 import { isAppChannel } from "../../../protocol/wire/ownChannels.ts"
 import type { CreditSource } from "../link/incomingChannels.ts"

@@ -1,6 +1,6 @@
 import * as Cause from "effect/Cause"
-import type { DiagnosisReason, DiagnosisStep } from "../../../errors/Diagnosis.ts"
-import { errorMessage } from "../../../os/internal/localMachine.ts"
+import type { DiagnosisReason, DiagnosisStep } from "../../../errors/internal/diagnosis.ts"
+import { errorMessage } from "../../../safeguards/internal/errorText.ts"
 import { codeName, codes, isRejectCode } from "../../../protocol/handshake/decisions.ts"
 import * as Reason from "../../../errors/internal/reasons.ts"
 import type { LinkProof, SecurityMode } from "../../../transport/Transport.ts"

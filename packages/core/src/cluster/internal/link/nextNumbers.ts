@@ -1,4 +1,4 @@
-import { remember } from "../../../protocol/node/base/emit.ts"
+import { remember } from "../../../protocol/wire/remember.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"
 
 /** A run of a member. */

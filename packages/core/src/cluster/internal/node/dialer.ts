@@ -9,7 +9,7 @@ import { accepted, codeName, codes } from "../../../protocol/handshake/decisions
 import type { Identity } from "../../../protocol/wire/identity.ts"
 import type { DialFailure, Output } from "../../../protocol/node/base/inputsAndOutputs.ts"
 import { ConnectTimeout, TransportError } from "../../../errors/TransportError.ts"
-import type { DiagnosisStep } from "../../../errors/Diagnosis.ts"
+import type { DiagnosisStep } from "../../../errors/internal/diagnosis.ts"
 import { NameResolveError } from "../../../discovery/NameResolver.ts"
 import * as Reason from "../../../errors/internal/reasons.ts"
 import type { SecurityMode } from "../../../transport/Transport.ts"

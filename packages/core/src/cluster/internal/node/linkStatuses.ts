@@ -1,5 +1,5 @@
 import * as Effect from "effect/Effect"
-import type { LinkStatus } from "../../LinkStatus.ts"
+import type { LinkStatus } from "../types/linkStatus.ts"
 import type { NodeName } from "../../../nodes/NodeName.ts"
 import { linkViews } from "../../../protocol/node/detector/roundTrips.ts"
 import type { Engine } from "./engine.ts"

@@ -1,5 +1,5 @@
 import * as Cause from "effect/Cause"
-import { errorMessage } from "../../../os/internal/localMachine.ts"
+import { errorMessage } from "../../../safeguards/internal/errorText.ts"
 import { TransportError } from "../../../errors/TransportError.ts"
 import type { Engine } from "./engine.ts"
 import type { Link } from "../link/link.ts"

@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import * as Address from "../../../nodes/Address.ts"
 import type { ConnectError } from "../../../errors/ClusterError.ts"
-import type { DiagnosisStep } from "../../../errors/Diagnosis.ts"
+import type { DiagnosisStep } from "../../../errors/internal/diagnosis.ts"
 import type { Member } from "../../../nodes/Member.ts"
 import type * as NodeName from "../../../nodes/NodeName.ts"
 import type { Peer } from "../../../nodes/Peer.ts"

@@ -1,5 +1,5 @@
 import * as Effect from "effect/Effect"
-import { remember } from "../../../protocol/node/base/emit.ts"
+import { remember } from "../../../protocol/wire/remember.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"
 import type { LinkRecord } from "../../../protocol/node/base/state.ts"
 import { parseAddress } from "../../../protocol/wire/addresses.ts"

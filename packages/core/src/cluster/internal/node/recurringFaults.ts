@@ -12,7 +12,7 @@
  * reported once it has left, or has outlasted the runs that left before it.
  */
 import * as Reason from "../../../errors/internal/reasons.ts"
-import { remember } from "../../../protocol/node/base/emit.ts"
+import { remember } from "../../../protocol/wire/remember.ts"
 import type { MemberEvent, MemberView } from "../../../protocol/node/base/inputsAndOutputs.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"
 import type { NodeState } from "../../../protocol/node/base/state.ts"

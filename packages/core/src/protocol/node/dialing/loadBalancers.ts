@@ -12,7 +12,8 @@
  * This file owns `state.answers`, `state.checksLeft` and `state.checkedAt`.
  */
 import type { Identity } from "../../wire/identity.ts"
-import { log, remember } from "../base/emit.ts"
+import { log } from "../base/emit.ts"
+import { remember } from "../../wire/remember.ts"
 import { limits } from "../base/limits.ts"
 import type { DialRecord, NodeState } from "../base/state.ts"
 import { isAdvertised } from "./dialTargets.ts"

@@ -20,7 +20,8 @@
  * A listed address that may belong to a load balancer takes one of those four places (`loadBalancers.ts`). This file
  * owns `state.search`.
  */
-import { log, remember } from "../base/emit.ts"
+import { log } from "../base/emit.ts"
+import { remember } from "../../wire/remember.ts"
 import { limits } from "../base/limits.ts"
 import type { MemberRecord, NodeState, TargetRecord } from "../base/state.ts"
 import { needsDial, startDial } from "./dialing.ts"

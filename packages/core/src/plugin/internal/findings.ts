@@ -1,18 +1,9 @@
-/**
- * Creates the findings of `gcluster doctor`, with the sentences of `Reason`. Only gc's own packages may use this module.
- *
- * @since 0.2.0
- */
+/** Creates the findings of `gcluster doctor`, with the sentences of `Reason`. */
 import type { Finding } from "../Plugin.ts"
 import * as Reason from "../../errors/internal/reasons.ts"
 import { shellPath } from "../../options/internal/shellPath.ts"
 
-/**
- * A finding that names its step.
- *
- * @category models
- * @since 0.2.0
- */
+/** A finding that names its step. */
 export type StepFinding = Finding & { readonly step: string }
 
 type Problem = (step: string, about: string, reason: Reason.Reason, seen?: string) => StepFinding
@@ -32,36 +23,16 @@ const problem =
     }
   }
 
-/**
- * Creates a finding for a check that has passed.
- *
- * @category constructors
- * @since 0.2.0
- */
+/** Creates a finding for a check that has passed. */
 export const ok = (step: string, about: string, detail: string): StepFinding => ({ step, about, status: "ok", detail })
 
-/**
- * Creates a finding for a failure. `seen` is what was observed, such as an address, an error code or a date.
- *
- * @category constructors
- * @since 0.2.0
- */
+/** Creates a finding for a failure. `seen` is what was observed, such as an address, an error code or a date. */
 export const failed: Problem = problem("failed")
 
-/**
- * Creates a finding for a problem that doesn't keep the node from working.
- *
- * @category constructors
- * @since 0.2.0
- */
+/** Creates a finding for a problem that doesn't keep the node from working. */
 export const warning: Problem = problem("warning")
 
-/**
- * Creates a finding for a check that couldn't run.
- *
- * @category constructors
- * @since 0.2.0
- */
+/** Creates a finding for a check that couldn't run. */
 export const skipped = (step: string, about: string, detail: string): StepFinding => ({
   step,
   about,

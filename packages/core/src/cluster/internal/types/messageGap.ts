@@ -3,7 +3,7 @@
  *
  * @since 0.1.0
  */
-import type { NodeName } from "../nodes/NodeName.ts"
+import type { NodeName } from "../../../nodes/NodeName.ts"
 
 /**
  * A notice that messages to or from a member may have been lost.

@@ -4,10 +4,10 @@
  *
  * @since 0.1.0
  */
-import type { Address } from "../nodes/Address.ts"
-import type { DiagnosisReason } from "../errors/Diagnosis.ts"
-import type { LinkStatus } from "./LinkStatus.ts"
-import type { NodeName } from "../nodes/NodeName.ts"
+import type { Address } from "../../../nodes/Address.ts"
+import type { DiagnosisReason } from "../../../errors/internal/diagnosis.ts"
+import type { LinkStatus } from "./linkStatus.ts"
+import type { NodeName } from "../../../nodes/NodeName.ts"
 
 /**
  * Describes why the last attempt to connect to a peer failed.

@@ -4,8 +4,8 @@
  *
  * @since 0.1.0
  */
-import type * as Address from "../nodes/Address.ts"
-import type { NodeName } from "../nodes/NodeName.ts"
+import type * as Address from "../../nodes/Address.ts"
+import type { NodeName } from "../../nodes/NodeName.ts"
 
 /**
  * A code that says why a step failed. The reference of errors lists the meaning and the fix of each.

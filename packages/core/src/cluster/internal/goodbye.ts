@@ -1,17 +1,8 @@
-/**
- * Lets packages act when a process stops, or exits without leaving the cluster. Only gc's own packages
- * may use this module.
- *
- * @since 0.2.0
- */
+/** Lets other packages act when a node leaves, or when its process exits without leaving. */
 import * as Effect from "effect/Effect"
 import { channels } from "../../protocol/wire/ownChannels.ts"
 import type { Service } from "../Cluster.ts"
-import { handles } from "../internal/nodeHandle.ts"
-
-export { signalExitListeners } from "../../os/internal/signalExit.ts"
-export { expectExit } from "../../os/internal/expectedExit.ts"
-export { IsStopping } from "../internal/stopping.ts"
+import { handles } from "./nodeHandle.ts"
 
 /**
  * Runs `action` when the node begins to leave, or when the process exits without leaving. Whatever it sends or publishes

@@ -3,7 +3,7 @@
  *
  * @since 0.1.0
  */
-import type { NodeName } from "../nodes/NodeName.ts"
+import type { NodeName } from "../../../nodes/NodeName.ts"
 
 /**
  * The state of the link that carries your messages to a member.

@@ -1,0 +1,14 @@
+/**
+ * The untyped engine behind the calls of `@gc/rpc` and `@gc/node`, and the JSON format of procedures that both speak.
+ * Only gc's own packages may use this module.
+ *
+ * @since 0.5.0
+ */
+export * from "../calls/internal/calls.ts"
+export { entityCalls } from "../calls/internal/callMetrics.ts"
+export * from "../calls/internal/procedureErrors.ts"
+export * from "../calls/internal/procedureParts.ts"
+export * from "../calls/internal/procedurePayloads.ts"
+export * from "../calls/internal/servedNames.ts"
+export * from "../calls/internal/spans.ts"
+export { discardAnswer } from "../calls/internal/unreadableAnswers.ts"

@@ -1,0 +1,15 @@
+/**
+ * Uses what gc shares with the app and its machine: files, host names, network interfaces, clocks and randomness.
+ * Only gc's own packages may use this module.
+ *
+ * @since 0.5.0
+ */
+export { decodeText } from "../options/internal/freeText.ts"
+export { readInTurn } from "../os/internal/backgroundReads.ts"
+export * from "../os/internal/entropy.ts"
+export { listenAddressOf, lookUpHost } from "../os/internal/lookUpHost.ts"
+export { hideCredentials } from "../protocol/wire/credentials.ts"
+export * from "../os/internal/localMachine.ts"
+export { shownPath } from "../os/internal/pathOrSecret.ts"
+export * as KeepAlive from "../os/internal/keepAlive.ts"
+export * as LocalAddress from "../os/internal/localAddress.ts"
