@@ -2,7 +2,7 @@
  * Writes the public API of each package to scripts/api: the declarations that its entry points export or use, in one file without comments.
  * `--check` compares instead. It needs a build.
  *
- * The unstable entries of core may change in any release, and are left out.
+ * The unstable entries of core and the handle of a node may change in any release, and are left out.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { basename, dirname, join, posix } from "node:path"
@@ -33,7 +33,7 @@ const reportOf = ({ folder, manifest }) => {
     const text = readFileSync(join(root, folder, path), "utf8")
     texts.set(path, withoutComments(text))
     for (const specifier of importsOf(text).concat(typeImports(text))) {
-      if (specifier.startsWith(".")) {
+      if (specifier.startsWith(".") && !specifier.endsWith("/nodeHandle.ts")) {
         visit(posix.join(posix.dirname(path), specifier.replace(/\.(ts|js)$/, ".d.ts")))
       }
     }

@@ -1,6 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Reason } from "@gc/core/unstable/Errors"
-import { openChannel } from "@gc/core/unstable/Node"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import { freePort } from "@gc/harness/ports"
@@ -21,8 +20,8 @@ const talking = Effect.fnUntraced(function* (one: Node, other: Node) {
     [one, other],
     [other, one]
   ] as const) {
-    const channel = yield* openChannel(from.cluster, `to-${to.cluster.self.name}`)
-    const inbox = yield* openChannel(to.cluster, `to-${to.cluster.self.name}`)
+    const channel = yield* from.cluster.unstableHandle().openChannel(`to-${to.cluster.self.name}`)
+    const inbox = yield* to.cluster.unstableHandle().openChannel(`to-${to.cluster.self.name}`)
     yield* channel.sendAll(to.cluster.self.name, [Uint8Array.of(1), large])
     const received: Array<Uint8Array> = []
     while (received.length < 2) received.push(...(yield* inbox.receive).map(({ message }) => message))

@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Node"
 import type * as Address from "@gc/core/Address"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
@@ -60,7 +59,10 @@ export const clusterStreams = (subject: TransportUnderTest): void => {
         )
         const a = yield* start(subject, "a", { security: "plain", peers: [slow.address], detector: "lan" })
         yield* sees(a, "a", "b")
-        const [from, to] = [yield* openChannel(a.cluster, "x"), yield* openChannel(target.cluster, "x")]
+        const [from, to] = [
+          yield* a.cluster.unstableHandle().openChannel("x"),
+          yield* target.cluster.unstableHandle().openChannel("x")
+        ]
         yield* from.send(b, new Uint8Array(2_000).fill(7))
         const [message] = yield* to.receive
         assert.deepStrictEqual(message.message, new Uint8Array(2_000).fill(7))
@@ -79,8 +81,8 @@ export const clusterStreams = (subject: TransportUnderTest): void => {
         )
         const a = yield* start(subject, "a", { security: "plain", peers: [stuck.address], detector: "erlang" })
         yield* sees(a, "a", "b")
-        yield* openChannel(target.cluster, "x")
-        const channel = yield* openChannel(a.cluster, "x")
+        yield* target.cluster.unstableHandle().openChannel("x")
+        const channel = yield* a.cluster.unstableHandle().openChannel("x")
         stopped = true
         const sending = yield* Effect.forkChild(
           Effect.flip(
@@ -106,7 +108,7 @@ export const clusterStreams = (subject: TransportUnderTest): void => {
           const { name } = a.cluster.self
           let received = 0
           for (const node of [a, other]) {
-            const channel = yield* openChannel(node.cluster, "x")
+            const channel = yield* node.cluster.unstableHandle().openChannel("x")
             const toAll = channel.broadcast(new Uint8Array(100_000))
             yield* Effect.forkScoped(Effect.repeat(toAll, { while: (handed) => handed.length > 0 }))
             yield* Effect.forkScoped(

@@ -29,8 +29,9 @@ const program = Effect.gen(function* () {
     for (const key of keys) yield* presence.publish(key, "personal data")
     yield* Effect.repeat(presence.entries, { until: ({ length }) => length === total, schedule: Schedule.spaced(20) })
   }
-  const { members, self } = yield* Cluster.Cluster
-  yield* reportPause(self, { kind: "singleton", name: "mailer", deaths: 5, until: Date.now() + 600_000 })
+  const cluster = yield* Cluster.Cluster
+  const { members, self } = cluster
+  yield* reportPause(cluster, { kind: "singleton", name: "mailer", deaths: 5, until: Date.now() + 600_000 })
   yield* Effect.repeat(members, {
     until: (all) => all.filter(({ metadata }) => metadata["oldest.report"]?.endsWith("runs")).length === 1,
     schedule: Schedule.spaced(20)

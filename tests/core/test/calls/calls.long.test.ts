@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Node"
 import * as Discovery from "@gc/core/Discovery"
 import { NameResolver } from "@gc/core/NameResolver"
 import * as NodeName from "@gc/core/NodeName"
@@ -198,7 +197,7 @@ describe("leave", () => {
       const nodes = yield* world.startAll(["a", "b"])
       yield* until("a link", allSee(nodes, ["a", "b"]))
       const [a] = nodes
-      const channel = yield* openChannel(a!.cluster, "c")
+      const channel = yield* a!.cluster.unstableHandle().openChannel("c")
       yield* world.network.pause("b")
       const sending = yield* Effect.forkChild(channel.send(name("b@b"), new Uint8Array(1_000_000)))
       yield* TestClock.adjust("100 millis")

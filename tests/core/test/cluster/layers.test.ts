@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Node"
 import { Channel, Cluster, Leader, Presence, Topics } from "@gc/core"
 import { TestNodes } from "@gc/testkit"
 import { Clock, Context, Effect, Exit, Fiber, Layer, Metric, Schema, Scope, Stream, type Tracer } from "effect"
@@ -435,7 +434,7 @@ describe("Channel.Service", () => {
       const { nodes } = yield* TestNodes.make(["a"])
       const [lines, read]: [Array<string>, Array<number>] = [[], []]
       const scope = yield* Scope.make()
-      yield* Scope.provide(openChannel(nodes.a.cluster, "audit"), scope)
+      yield* Scope.provide(nodes.a.cluster.unstableHandle().openChannel("audit"), scope)
       const handler = Audit.layerHandler(({ message }) => Effect.sync(() => read.push(message.id)))
       const audit = Context.get(yield* build(nodes.a, Layer.provideMerge(handler, Audit.layer), lines), Audit)
       yield* Scope.close(scope, Exit.void)

@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Node"
 import type * as Presence from "@gc/core/Presence"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
@@ -34,7 +33,10 @@ describe("opening a presence", () => {
   it.effect("is the only way to use its reserved channel, which openChannel refuses", () =>
     Effect.gen(function* () {
       const { cluster } = yield* alone
-      assert.include(yield* messageOf(openChannel(cluster, "gc/presence/x")), "gc reserves this channel for a presence")
+      assert.include(
+        yield* messageOf(cluster.unstableHandle().openChannel("gc/presence/x")),
+        "gc reserves this channel for a presence"
+      )
     })
   )
 

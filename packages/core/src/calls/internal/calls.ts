@@ -28,10 +28,9 @@ import type { ChannelError } from "../../cluster/ChannelError.ts"
 import type { Service } from "../../cluster/Cluster.ts"
 import { makeCalls } from "./makeCalls.ts"
 import type { Served } from "./served.ts"
-import { handleFor, type NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { NodeName } from "../../nodes/NodeName.ts"
 import type { Call } from "../protocol/call.ts"
-import { channels } from "../../protocol/wire/ownChannels.ts"
 import type { Body } from "../protocol/frames.ts"
 
 export type { Served } from "./served.ts"
@@ -97,8 +96,9 @@ const started = new WeakMap<NodeHandle, Calls>()
  * Returns the call engine of a cluster. Each node has a single engine, which starts when it is first used and stops
  * with the node.
  */
-export const callsOf = (cluster: Service): Effect.Effect<Calls, ChannelError> =>
-  Effect.map(handleFor(cluster.self, channels.requests), (handle) => {
+export const callsOf = (cluster: Service): Effect.Effect<Calls> =>
+  Effect.sync(() => {
+    const handle = cluster.unstableHandle()
     const calls = started.get(handle) ?? makeCalls(cluster, handle)
     started.set(handle, calls)
     return calls

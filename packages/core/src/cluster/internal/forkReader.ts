@@ -1,15 +1,14 @@
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import type { LocalNode } from "../../nodes/LocalNode.ts"
-import { finishReading } from "./nodeHandle.ts"
+import type { NodeHandle } from "./nodeHandle.ts"
 import { ConsumerOwner } from "./channel/intakes.ts"
 
 /** The node of each service for a channel or for topics. A `layerHandler` only requires that service, and not the cluster. */
-const nodes = new WeakMap<object, LocalNode>()
+const nodes = new WeakMap<object, NodeHandle>()
 
 /** Records the node of a service, and returns that service. */
-export const belongingTo = <Service extends object>(self: LocalNode, service: Service): Service => {
-  nodes.set(service, self)
+export const belongingTo = <Service extends object>(handle: NodeHandle, service: Service): Service => {
+  nodes.set(service, handle)
   return service
 }
 
@@ -20,7 +19,7 @@ export const forkReader = <R>(
 ): Effect.Effect<void, never, R | Scope.Scope> =>
   Effect.gen(function* () {
     const owner = {}
-    const self = nodes.get(service)
+    const handle = nodes.get(service)
     yield* Effect.forkScoped(Effect.provideService(read, ConsumerOwner, owner), { startImmediately: true })
-    if (self !== undefined) yield* Effect.addFinalizer(() => finishReading(self, owner))
+    if (handle !== undefined) yield* Effect.addFinalizer(() => handle.finishReading(owner))
   })

@@ -1,6 +1,6 @@
 /** Recognises and checks the plugins that are written without Effect, for the packages that load plugins. */
 import * as Result from "effect/Result"
-import type { RegistryPlugin } from "../Discovery.ts"
+import type { RegistryPlugin } from "./pluginTypes.ts"
 import { pluginCalls } from "./pluginCalls.ts"
 import { registryOptionsOf } from "./registryPluginOptions.ts"
 

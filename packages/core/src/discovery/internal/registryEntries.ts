@@ -1,6 +1,6 @@
 import * as Result from "effect/Result"
 import * as Address from "../../nodes/Address.ts"
-import type { OwnEntry, RegistryEntry } from "../Discovery.ts"
+import type { OwnEntry, RegistryEntry } from "./registryTypes.ts"
 import type { LocalNode } from "../../nodes/LocalNode.ts"
 import * as NodeName from "../../nodes/NodeName.ts"
 import type { Peer } from "../../nodes/Peer.ts"

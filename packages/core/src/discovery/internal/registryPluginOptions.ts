@@ -1,5 +1,5 @@
 import * as Result from "effect/Result"
-import type { ListPlugin, RegistryOption, RegistryPlugin } from "../Discovery.ts"
+import type { ListPlugin, RegistryOption, RegistryPlugin } from "./pluginTypes.ts"
 import * as Field from "../../options/Field.ts"
 import { optionSentence, withReason, type WrongOption } from "../../options/internal/optionSentence.ts"
 import { isRecord, show } from "../../options/internal/optionValues.ts"

@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import * as Schedule from "effect/Schedule"
 import * as Stream from "effect/Stream"
-import type { DiscoveryContext, Lookup, Source } from "../Discovery.ts"
+import type { DiscoveryContext, Lookup, Source } from "./service.ts"
 import { backoff } from "../../safeguards/internal/backoff.ts"
 import { leaf, lookupsOf } from "./source.ts"
 

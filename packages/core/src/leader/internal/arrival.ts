@@ -16,7 +16,7 @@ const listTimeout = 2_000
  * the members that it has heard of, and for the members to confirm their metadata.
  */
 export class Arrival {
-  readonly #handle: NodeHandle | undefined
+  readonly #handle: NodeHandle
   readonly #settle: number
   readonly #startedAt: number
   #isOver = false
@@ -25,10 +25,10 @@ export class Arrival {
   /** Whether `settle` has yet to pass. */
   isSettling = true
 
-  constructor(handle: NodeHandle | undefined, settle: number) {
+  constructor(handle: NodeHandle, settle: number) {
     this.#handle = handle
     this.#settle = settle
-    this.#startedAt = handle?.now() ?? -Infinity
+    this.#startedAt = handle.now()
   }
 
   get lacksAnswers(): boolean {
@@ -37,7 +37,7 @@ export class Arrival {
 
   /** Whether the node is still connecting to peers, one of which may be the leader. */
   lacksPeers(): boolean {
-    if (this.#isOver || this.#settle <= 0 || this.#handle === undefined) return false
+    if (this.#isOver || this.#settle <= 0) return false
     const now = this.#handle.now()
     // Wait a limited time for a link's list of peers. A link from before this candidacy isn't waited for at all.
     const since = Math.max(this.#startedAt, now - Math.min(this.#settle, listTimeout))
@@ -49,12 +49,12 @@ export class Arrival {
    * `settle` to arrive. Their answers usually cause no extra delay if they are asked halfway through.
    */
   onHalfway(): void {
-    if (!this.#isOver && this.#settle > 0) this.#unsureSince = this.#handle?.now()
+    if (!this.#isOver && this.#settle > 0) this.#unsureSince = this.#handle.now()
   }
 
   /** Pings the members that have yet to confirm their metadata. */
   ask(members: ReadonlyArray<Member>): void {
-    if (this.#handle === undefined || this.#unsureSince === undefined) return
+    if (this.#unsureSince === undefined) return
     if (haveConfirmed(this.#handle, members, this.#unsureSince)) this.#unsureSince = undefined
   }
 

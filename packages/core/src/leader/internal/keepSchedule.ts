@@ -5,7 +5,6 @@ import { Cluster } from "../../cluster/Cluster.ts"
 import { OptionInvalid } from "../../errors/ClusterError.ts"
 import type { LastRun, ScheduleOptions, Store } from "../Leader.ts"
 import { isolated, logFailure, untilSuccess } from "../../safeguards/internal/background.ts"
-import { handles } from "../../cluster/internal/nodeHandle.ts"
 import { show } from "../../options/internal/optionValues.ts"
 import { appMemory, type Memory, refuseLastRun } from "./lastRun.ts"
 import { checkJobName } from "./participants.ts"
@@ -67,7 +66,7 @@ export const keepSchedule = <A, E, R, R2 = never>(
     yield* checkJobName(name)
     const { lastRun, ...given } = spread(options)
     const memory = yield* memoryOf(name, lastRun, store)
-    const handle = handles.get((yield* Cluster).self)
+    const handle = (yield* Cluster).unstableHandle()
     const perform = (due: Date): Effect.Effect<void, never, R> => {
       // Read the date now, because the app's function may mutate it.
       const time = due.getTime()
@@ -77,10 +76,10 @@ export const keepSchedule = <A, E, R, R2 = never>(
           Effect.scoped,
           Effect.withSpan(name, { root: true, attributes: { "gc.due": iso } }, { captureStackTrace: false }),
           Effect.onError((cause) =>
-            Effect.sync(() => Cause.hasInterruptsOnly(cause) || handle?.setFailing(name, Infinity))
+            Effect.sync(() => Cause.hasInterruptsOnly(cause) || handle.setFailing(name, Infinity))
           ),
           Effect.map(() => {
-            handle?.setFailing(name, 0)
+            handle.setFailing(name, 0)
             memory.onSuccess?.(time)
           })
         )

@@ -24,9 +24,9 @@ export class Leadership {
   #role: Role = "settling"
 
   /** `isPaused` returns whether the role is in doubt, because the process has been paused. */
-  constructor(name: string, handle: NodeHandle | undefined, isPaused: () => boolean) {
+  constructor(name: string, handle: NodeHandle, isPaused: () => boolean) {
     this.#isPaused = () => !this.#isOver && isPaused()
-    this.#setGauge = () => handle && leading.set(handle.context, Number(this.leads), { name })
+    this.#setGauge = () => leading.set(handle.context, Number(this.leads), { name })
     this.#setGauge()
   }
 

@@ -13,7 +13,6 @@ import * as Semaphore from "effect/Semaphore"
 import { Cluster } from "../../cluster/Cluster.ts"
 import type { LocalNode } from "../../nodes/LocalNode.ts"
 import { markPrefix } from "../protocol/jobMetadata.ts"
-import { handles } from "../../cluster/internal/nodeHandle.ts"
 
 interface Shown {
   readonly time: number
@@ -45,7 +44,7 @@ export const markEntry = Effect.fnUntraced(function* (
   isOnlyRecord: boolean
 ): Effect.fn.Return<MarkEntry, never, Cluster | Scope.Scope> {
   const cluster = yield* Cluster
-  const handle = handles.get(cluster.self)
+  const handle = cluster.unstableHandle()
   const outer = yield* Scope.fork(yield* Effect.scope)
   const room = rooms.get(cluster.self) ?? { marks: new Set<Shown>(), turn: Semaphore.makeUnsafe(1) }
   rooms.set(cluster.self, room)
@@ -76,7 +75,7 @@ export const markEntry = Effect.fnUntraced(function* (
       const oldest = marks.find((mark) => !mark.isOnlyRecord) ?? marks[0]
       if (oldest === undefined) {
         const text = `cannot tell the other candidates how far the schedule ${name} has got, because this node's metadata is full, so the next leader may repeat or skip a run; use fewer leaders, schedules or metadata, or shorter names`
-        return void handle?.log.warn("no room for a mark", text, {})
+        return void handle.log.warn("no room for a mark", text, {})
       }
       // Yield so that the entry is sent before we evict it, because a link may only send the latest metadata.
       yield* Effect.yieldNow
@@ -99,6 +98,6 @@ export const markEntry = Effect.fnUntraced(function* (
         return update
       }),
     restore: update,
-    repeat: () => void (isCurrent() || handle?.fork(update))
+    repeat: () => void (isCurrent() || handle.fork(update))
   }
 })

@@ -22,7 +22,7 @@ const led = new WeakMap<NodeHandle, Set<Progress>>()
 /** Tracks what one schedule is doing on this node, for metrics and observers. Times are in milliseconds since 1970. */
 export class Progress {
   readonly #about: Pick<ScheduleReport, "cron" | "name" | "timeZone">
-  readonly #handle: NodeHandle | undefined
+  readonly #handle: NodeHandle
   readonly #clock: Clock.Clock
   #phase: Pick<ScheduleReport, "next" | "since" | "state"> = { state: "reading", since: 0 }
   #unknownSince: number | undefined
@@ -32,11 +32,7 @@ export class Progress {
   /** Whether another leader may have done runs that this node can't know of. */
   #isOutdated = false
 
-  constructor(
-    about: Pick<ScheduleReport, "cron" | "name" | "timeZone">,
-    handle: NodeHandle | undefined,
-    clock: Clock.Clock
-  ) {
+  constructor(about: Pick<ScheduleReport, "cron" | "name" | "timeZone">, handle: NodeHandle, clock: Clock.Clock) {
     this.#about = about
     this.#handle = handle
     this.#clock = clock
@@ -44,7 +40,6 @@ export class Progress {
 
   /** Creates the schedule's metrics. Call it once the name is known to be valid, and not in use by another job. */
   start(): void {
-    if (this.#handle === undefined) return
     runs.start(this.#handle.context, { name: this.#about.name })
     this.#setDue(0)
   }
@@ -59,7 +54,6 @@ export class Progress {
     this.#unknownSince = next === undefined ? (this.#unknownSince ?? since) : undefined
     this.#setDue(next ?? this.#unknownSince ?? since)
     const handle = this.#handle
-    if (handle === undefined) return
     const all = led.get(handle) ?? new Set<Progress>()
     led.set(handle, all.add(this))
     handle.onQuestion(() => encodeSchedules([...all].map((each) => each.#report())), schedulesQuestion)
@@ -81,8 +75,8 @@ export class Progress {
     this.#isOutdated = !hasStorage
     this.#unknownSince = undefined
     this.#setDue(0)
-    this.#handle?.setFailing(this.#about.name, 0)
-    if (this.#handle !== undefined) led.get(this.#handle)?.delete(this)
+    this.#handle.setFailing(this.#about.name, 0)
+    led.get(this.#handle)?.delete(this)
   }
 
   get #isStored(): boolean {
@@ -90,19 +84,19 @@ export class Progress {
   }
 
   #count(): void {
-    if (this.#ended?.isCounted !== false || this.#handle === undefined) return
+    if (this.#ended?.isCounted !== false) return
     this.#ended.isCounted = true
     runs.add(this.#handle.context, 1, { name: this.#about.name, result: this.#isStored ? "stored" : "unstored" })
   }
 
   #setDue(time: number): void {
-    if (this.#handle !== undefined) dueTime.set(this.#handle.context, time / 1_000, { name: this.#about.name })
+    dueTime.set(this.#handle.context, time / 1_000, { name: this.#about.name })
   }
 
   #report(): ScheduleReport {
     if (this.#isOutdated) return { ...this.#about, ...this.#phase, isStored: true }
     const last = this.#isStored ? this.#stored : this.#ended?.due
-    const hasFailed = this.#handle?.counters.failingJobs.get(this.#about.name) === Infinity
+    const hasFailed = this.#handle.counters.failingJobs.get(this.#about.name) === Infinity
     const known = { ...(last !== undefined && { last }), ...(hasFailed && { hasFailed }) }
     return { ...this.#about, ...this.#phase, ...known, isStored: this.#isStored }
   }

@@ -44,7 +44,7 @@ export const wholeTerm = <A, E, R>(job: Effect.Effect<A, E, R>): Effect.Effect<n
 /** The settings for stopping a job when it fails, or when its node leaves the cluster. */
 interface Stopping {
   readonly name: string
-  readonly handle: NodeHandle | undefined
+  readonly handle: NodeHandle
   readonly rest: Rest
   /** How long a job has for stopping, in milliseconds. */
   readonly stopTimeout: number
@@ -62,13 +62,12 @@ export const runJob = <A, E, R>(
   { handle, name, rest, stops, stopTimeout }: Stopping
 ): Effect.Effect<never, never, R> => {
   const onFailed = Effect.sync(() => {
-    handle?.setFailing(name, failingFor)
+    handle.setFailing(name, failingFor)
     rest.onFailure()
   })
   const logged = onFailure(job, `the job ${name} failed, and is no longer running on this node`, () => onFailed)
   const term = Stream.fromEffect(rest.track(withLeaderCheckedTimers(leader, logged)))
   const terms = Stream.runDrain(Stream.switchMap(leader.changes, (leads) => (leads ? term : Stream.empty)))
-  if (handle === undefined) return Effect.andThen(terms, Effect.never)
   return Effect.scoped(
     Effect.gen(function* () {
       /** Waits up to `stopTimeout` for the job to stop, and otherwise logs a warning that names the consequence. */

@@ -1,7 +1,6 @@
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import { Cluster } from "../../cluster/Cluster.ts"
-import { handles } from "../../cluster/internal/nodeHandle.ts"
 import { jobPrefix } from "../protocol/jobMetadata.ts"
 import type { Memory } from "./lastRun.ts"
 import { rivalsIn } from "./participants.ts"
@@ -39,6 +38,6 @@ export const yielding = <R>(
       return yield* Effect.fail(new Cause.TimeoutError(text))
     })
     const lastRun = Effect.tap(memory.lastRun, () => Effect.sync(() => (patience = firstPatience)))
-    const report = Effect.sync(() => handles.get(cluster.self)?.setFailing(name, 2 * failingAfter))
+    const report = Effect.sync(() => cluster.unstableHandle().setFailing(name, 2 * failingAfter))
     return { ...memory, lastRun, giveUp: Effect.raceFirst(giveUp, Effect.forever(Effect.delay(report, failingAfter))) }
   })

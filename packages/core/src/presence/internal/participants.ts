@@ -1,6 +1,6 @@
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
-import type { Message } from "../../cluster/Channel.ts"
+import type { Message } from "../../cluster/internal/types/channel.ts"
 import type { NodeName } from "../../nodes/NodeName.ts"
 import type { MemberEvent } from "../../protocol/node/base/inputsAndOutputs.ts"
 import { announcedSession, metadataKeyOf } from "../protocol/names.ts"

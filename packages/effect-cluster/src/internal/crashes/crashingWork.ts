@@ -102,7 +102,7 @@ export const crashingWork: Correction = (node) => {
     if (left <= 0) return
     if (suspect.phase === "found") yield* tolerate(saveRow(sql, { ...row, runner: null }), "start")
     suspect.phase = "waiting"
-    yield* reportPause(cluster.self, { kind, name, deaths: row.deaths, until: now + left })
+    yield* reportPause(cluster, { kind, name, deaths: row.deaths, until: now + left })
     for (left = yield* remaining; left > 0; left = yield* remaining) {
       yield* Effect.sleep(Math.min(Math.ceil(left), checkInterval))
       if (!(yield* isOwner(suspect))) return yield* giveUp

@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Node"
 import type * as NodeName from "@gc/core/NodeName"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -20,7 +19,7 @@ const numbered = (number: number, size: number) => {
 
 /** The numbers that a node received, by sender. */
 const receive = Effect.fnUntraced(function* (node: TestNode) {
-  const channel = yield* openChannel(node.cluster, "numbers")
+  const channel = yield* node.cluster.unstableHandle().openChannel("numbers")
   const received = new Map<string, Array<number>>()
   yield* Effect.forkScoped(
     Effect.forever(

@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { openChannel } from "@gc/core/unstable/Node"
 import type * as NodeName from "@gc/core/NodeName"
 import * as Effect from "effect/Effect"
 import * as Stream from "effect/Stream"
@@ -12,8 +11,8 @@ const two = Effect.gen(function* () {
   const [a, b] = yield* world.startAll(["a", "b"])
   assert(a !== undefined && b !== undefined)
   yield* until("a link", allSee([a, b], ["a", "b"]))
-  const inbox = yield* openChannel(a.cluster, "turns")
-  const channel = yield* openChannel(b.cluster, "turns")
+  const inbox = yield* a.cluster.unstableHandle().openChannel("turns")
+  const channel = yield* b.cluster.unstableHandle().openChannel("turns")
   return { a, b, channel, inbox }
 })
 

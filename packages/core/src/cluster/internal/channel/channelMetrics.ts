@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import type { LocalNode } from "../../../nodes/LocalNode.ts"
 import * as NodeMetric from "../../../metrics/NodeMetric.ts"
 import { MetricNode } from "../../../metrics/internal/metricNode.ts"
-import { countDiscarded } from "../nodeHandle.ts"
+import type { NodeHandle } from "../nodeHandle.ts"
 
 const undecodable = NodeMetric.counter({
   name: "gc_messages_undecodable_total",
@@ -19,7 +19,8 @@ const maxStarted = 64
 const startedChannels = new WeakMap<LocalNode, Set<string>>()
 
 /** Starts the count of undecodable messages of a channel, and returns the effect that counts one. */
-export const undecodableCounter = (self: LocalNode, channel: string): Effect.Effect<Effect.Effect<void>> => {
+export const undecodableCounter = (handle: NodeHandle, channel: string): Effect.Effect<Effect.Effect<void>> => {
+  const { self } = handle
   const node = { attributes: { cluster: self.cluster, node: self.name }, waiting: [], series: new Map() }
   const atNode = (update: (context: Context.Context<never>) => void) =>
     Effect.map(Effect.context<never>(), (context) => update(Context.add(context, MetricNode, node)))
@@ -33,7 +34,7 @@ export const undecodableCounter = (self: LocalNode, channel: string): Effect.Eff
     start,
     atNode((context) => {
       undecodable.add(context, 1, { channel })
-      countDiscarded(self, channel, "invalid")
+      handle.countDiscarded(channel, "invalid")
     })
   )
 }

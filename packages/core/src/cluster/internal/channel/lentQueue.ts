@@ -1,5 +1,5 @@
 import { frameCost } from "../../../protocol/channel/sendWindow.ts"
-import type { Message } from "../../Channel.ts"
+import type { Message } from "../types/channel.ts"
 import type { CreditSource } from "../link/incomingChannels.ts"
 
 /** Consecutive unread messages from one sender, and the total credit to release for them. */

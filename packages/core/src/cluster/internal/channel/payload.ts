@@ -1,5 +1,5 @@
 import type * as Effect from "effect/Effect"
-import type { ByteSender } from "../../Channel.ts"
+import type { ByteSender } from "../types/channel.ts"
 import { type ChannelError, EncodeFailed, MessageTooLarge, NotConnected } from "../../ChannelError.ts"
 import type { NodeName } from "../../../nodes/NodeName.ts"
 import type { Link } from "../link/link.ts"

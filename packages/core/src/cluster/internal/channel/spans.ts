@@ -2,7 +2,7 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import type * as Fiber from "effect/Fiber"
 import * as Tracer from "effect/Tracer"
-import type { Message } from "../../Channel.ts"
+import type { Message } from "../types/channel.ts"
 import type { SpanContext } from "../../../protocol/wire/linkFrames.ts"
 
 /** The default tracer, which does not export its spans. */

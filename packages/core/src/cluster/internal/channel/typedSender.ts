@@ -1,5 +1,5 @@
 import * as Effect from "effect/Effect"
-import type { ByteSender, Channel } from "../../Channel.ts"
+import type { ByteSender, Channel } from "../types/channel.ts"
 import { ChannelError } from "../../ChannelError.ts"
 import { noLayout } from "../../../protocol/channel/layouts.ts"
 import { reuseOnceWritten } from "../../../protocol/channel/sentMemory.ts"

@@ -1,5 +1,5 @@
 /** Sends and receives on a byte channel without a fiber, for `@gc/node`. */
-import type { ByteSender, Message } from "../../Channel.ts"
+import type { ByteSender, Message } from "../types/channel.ts"
 import type { OpenChannel } from "./mailboxes.ts"
 import { payloadSenderOf } from "./payload.ts"
 

@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Scope from "effect/Scope"
-import type { Service } from "../../Cluster.ts"
+import type { Service } from "../service.ts"
 import type { ClusterError } from "../../../errors/ClusterError.ts"
 import { Advice, explainPort, remember } from "./joinedTwice.ts"
 import { logSafely } from "../../../safeguards/internal/logLines.ts"
@@ -28,6 +28,6 @@ export const ownNode = Effect.fnUntraced(function* <E, R>(
   const cluster = yield* Effect.mapError(Scope.provide(joining, scope), (error) => explainPort(error, fix))
   // This finalizer runs first, outside `closeTimeout`, because leaving has its own timeout, which may be longer.
   yield* Effect.addFinalizer(() => cluster.leave)
-  yield* remember(cluster.self)
+  yield* remember(cluster.unstableHandle())
   return cluster
 })
