@@ -14,7 +14,7 @@ import * as ClusterRpc from "../src/index.ts"
 import { codecFor } from "../src/internal/codecs.ts"
 import { binary } from "../src/internal/serialization.ts"
 import { Exchange } from "../src/internal/shapes/exchange.ts"
-import { idAt } from "../src/internal/shapes/marks.ts"
+import { idAt } from "../src/internal/shapes/stamps.ts"
 import { findShape } from "../src/internal/shapes/store.ts"
 import { nodeOnSocket } from "./support/linked.ts"
 

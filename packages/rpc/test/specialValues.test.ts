@@ -148,7 +148,7 @@ describe("a value with a shape", () => {
     assert.deepStrictEqual(carry(codecFor, Schema.Struct(before), Schema.Struct(after), { a: "tea" }), { b: "tea" })
   })
 
-  it("can lose its marks, including those of an entity's message inside it", () => {
+  it("can lose its stamps, including those of an entity's message inside it", () => {
     const Outer = Schema.Struct({ payload: Envelope.OpaqueHole })
     const encode = (codecOf: (schema: Plain) => Plain) =>
       Schema.encodeSync(codecOf(Outer))({ payload: Schema.encodeSync(codecOf(Schema.String))("tea") }) as Uint8Array

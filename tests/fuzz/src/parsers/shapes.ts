@@ -1,4 +1,4 @@
-/** The shapes of `@gc/rpc`: the marks in front of a message, and the text of a shape together with a value. */
+/** The shapes of `@gc/rpc`: the stamps in front of a message, and the text of a shape together with a value. */
 import * as Exit from "effect/Exit"
 import * as Schema from "effect/Schema"
 import * as fc from "fast-check"
@@ -44,7 +44,7 @@ const baseAllocation = 16 << 20
 
 export const shapes = [
   parser({
-    name: "shape-marks",
+    name: "shape-stamps",
     values: samples,
     encode: ({ frame, shape }) => messageOf(shape, frame),
     decode: read,

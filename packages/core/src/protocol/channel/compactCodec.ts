@@ -4,9 +4,9 @@ import { ValueReader } from "./valueReader.ts"
 import { ValueWriter } from "./valueWriter.ts"
 
 /** The first byte of a compact message. JSON never begins with it. */
-const compactMark = 1
+const compactPrefix = 1
 
-/** The length of a compact message's header, in bytes: `compactMark`, followed by the layout's number. */
+/** The length of a compact message's header, in bytes: `compactPrefix`, followed by the layout's number. */
 const headLength = 5
 
 /** Writes and reads values of one type in the compact binary format. */
@@ -47,7 +47,7 @@ export const compactCodec = (layout: Layout): CompactCodec => {
       idle = undefined
       try {
         writer.begin(limit)
-        writer.u8(compactMark)
+        writer.u8(compactPrefix)
         writer.u32(number)
         return write(writer, value) ? writer.take() : undefined
       } finally {
@@ -66,7 +66,7 @@ export const compactCodec = (layout: Layout): CompactCodec => {
 }
 
 /** Whether a message is in the compact binary format rather than JSON. */
-export const isCompact = (message: Uint8Array): boolean => message[0] === compactMark
+export const isCompact = (message: Uint8Array): boolean => message[0] === compactPrefix
 
 const codecOf = (layout: Layout): ValueCodec => {
   switch (layout._tag) {

@@ -3,7 +3,7 @@ import { Exchange } from "../../../src/topics/protocol/exchange.ts"
 import {
   decodeFrame,
   encodeFrame,
-  encodeMarks,
+  encodeFingerprints,
   encodeMessage,
   encodeWish
 } from "../../../src/topics/protocol/frames.ts"
@@ -302,9 +302,9 @@ describe("a node's record of unwanted topics", () => {
 
   it("has room to replace a filter, even if a second one would not fit", () => {
     const { exchange, receive } = withPeer({}, makeBudgets(300))
-    receive([encodeMarks("only", 0, "a"), encodeMarks("only", 0, "b")])
+    receive([encodeFingerprints("only", 0, "a"), encodeFingerprints("only", 0, "b")])
     assert.strictEqual(exchange.droppedFilters, 0)
-    receive([encodeMarks("only", 1, "c")])
+    receive([encodeFingerprints("only", 1, "c")])
     assert.strictEqual(exchange.droppedFilters, 1)
   })
 })

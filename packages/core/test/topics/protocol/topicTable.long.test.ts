@@ -2,7 +2,13 @@ import { assert, describe, it } from "@effect/vitest"
 import { getHeapStatistics, setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
 import { Exchange, type Host } from "../../../src/topics/protocol/exchange.ts"
-import { encodeFrame, encodeMarks, encodeMessage, encodeWish, headLength } from "../../../src/topics/protocol/frames.ts"
+import {
+  encodeFrame,
+  encodeFingerprints,
+  encodeMessage,
+  encodeWish,
+  headLength
+} from "../../../src/topics/protocol/frames.ts"
 import { limits, topicTableBytes } from "../../../src/topics/protocol/limits.ts"
 import { makeBudgets } from "../../../src/topics/protocol/topicTable.ts"
 
@@ -43,7 +49,9 @@ describe("a node with 300 peers and two names", () => {
 
 it("a node keeps the full filters of 100 peers within the budget for mutes", () => {
   const exchange = new Exchange(host, limits, makeBudgets(topicTableBytes))
-  const records = Array.from({ length: 256 }, (_, group) => encodeMarks("only", group, "€".repeat(limits.maxMarks)))
+  const records = Array.from({ length: 256 }, (_, group) =>
+    encodeFingerprints("only", group, "€".repeat(limits.maxFingerprints))
+  )
   const length = records.reduce((sum, record) => sum + record.length, headLength)
   const frame = encodeFrame({ pair: 7, previous: 0, number: 1, read: 0 }, records, length)
   const before = usedBytes()

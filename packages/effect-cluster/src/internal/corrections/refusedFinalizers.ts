@@ -1,9 +1,9 @@
 /**
  * While a cancellation is pending, the workflow engine refuses new activities, unless their run has been marked as interrupted. A
- * run that fails or succeeds by itself never gets that mark. An activity in one of its compensations or finalizers is therefore
- * refused, and the workflow is played again without end. An activity inside such an activity is refused even with the mark.
+ * run that fails or succeeds by itself never gets that flag. An activity in one of its compensations or finalizers is therefore
+ * refused, and the workflow is played again without end. An activity inside such an activity is refused even with the flag.
  *
- * Such activities are therefore requested with a copy of the run's state that has the mark. Only the engine's check reads that copy,
+ * Such activities are therefore requested with a copy of the run's state that has the flag. Only the engine's check reads that copy,
  * so nothing changes unless it would have refused. The workflow keeps its result, and its children aren't cancelled.
  */
 import * as Context from "effect/Context"

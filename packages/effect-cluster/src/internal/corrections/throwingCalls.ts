@@ -2,8 +2,8 @@
  * When a handler throws, Effect restarts its entity and repeats the call. One bug therefore empties the entity's memory, and its call never
  * ends. That suits a persisted message, whose defect would be stored as its result. This lets an ordinary call end with its defect instead.
  *
- * `disableFatalDefects` can only do that for a whole entity. The defect of an ordinary call therefore gets an interruption as a mark, because
- * Effect doesn't restart an entity for such a cause. `movedCalls.ts` sees every reply to an ordinary call, and removes the mark. An entity
+ * `disableFatalDefects` can only do that for a whole entity. The defect of an ordinary call therefore gets an interruption as a sentinel, because
+ * Effect doesn't restart an entity for such a cause. `movedCalls.ts` sees every reply to an ordinary call, and removes the sentinel. An entity
  * that sets `disableFatalDefects` itself is left alone.
  *
  * A passing failure of the database isn't a bug, and still restarts the entity. Its write may have committed, so the setup has to load the
@@ -33,17 +33,18 @@ type Middleware = (
 /** Returns the cause with which a failed call ends. */
 type OnFailure = (request: Request, cause: Cause.Cause<never>) => Effect.Effect<never>
 
-/** The interrupting fiber of the mark. No real fiber has this ID. */
-const markId = -1
+/** The interrupting fiber of the sentinel. No real fiber has this ID. */
+const sentinelId = -1
 
-const mark: Cause.Cause<never> = Cause.annotate(Cause.interrupt(markId), Context.make(AlreadyLogged, true))
+const sentinel: Cause.Cause<never> = Cause.annotate(Cause.interrupt(sentinelId), Context.make(AlreadyLogged, true))
 
-const isMark = (reason: Cause.Reason<unknown>): boolean => Cause.isInterruptReason(reason) && reason.fiberId === markId
+const isSentinel = (reason: Cause.Reason<unknown>): boolean =>
+  Cause.isInterruptReason(reason) && reason.fiberId === sentinelId
 
-/** Removes the mark from a reply that Effect has just created. */
-export const removeMark = (reply: Extract<AnyReply, { _tag: "WithExit" }>): void => {
-  if (Exit.isSuccess(reply.exit) || !reply.exit.cause.reasons.some(isMark)) return
-  const reasons = reply.exit.cause.reasons.filter((reason) => !isMark(reason))
+/** Removes the sentinel from a reply that Effect has just created. */
+export const removeSentinel = (reply: Extract<AnyReply, { _tag: "WithExit" }>): void => {
+  if (Exit.isSuccess(reply.exit) || !reply.exit.cause.reasons.some(isSentinel)) return
+  const reasons = reply.exit.cause.reasons.filter((reason) => !isSentinel(reason))
   Object.assign(reply, { exit: Exit.failCause(Cause.fromReasons(reasons)) })
 }
 
@@ -57,7 +58,7 @@ const makeOnFailure =
     // The move may have caused the defect, because a stopping node can't call entities. An interrupted call goes to the next owner.
     if (!hasShardId(address.shardId)) return Effect.interrupt
     const text = `the call ${tag} to ${address.entityType} ${JSON.stringify(address.entityId)} has ended with a defect:`
-    const result = Cause.combine(cause, mark)
+    const result = Cause.combine(cause, sentinel)
     return Effect.andThen(Effect.logError(printable(text), cause), Effect.failCause(result))
   }
 

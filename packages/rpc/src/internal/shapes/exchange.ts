@@ -6,7 +6,7 @@
  * A lost message therefore does no harm, and no call needs another round trip.
  */
 import type { Calls } from "@gc/core/unstable/Calls"
-import { endOfValue, idAt, isMarkAt, markLength, marks, writeMark } from "./marks.ts"
+import { endOfValue, idAt, isStampAt, stampLength, stamps, writeStamp } from "./stamps.ts"
 import { maxShapeBytes } from "./parse.ts"
 import { addMemberShape, keptShape, type Shape } from "./store.ts"
 
@@ -18,11 +18,11 @@ const maxPending = 64
 
 /** Returns the IDs of the shapes that a message uses. The chunks of one stream all have the same shape. */
 const idsIn = (bytes: Uint8Array): ReadonlyArray<string> => {
-  if (!isMarkAt(marks.value, bytes, 0)) return []
+  if (!isStampAt(stamps.value, bytes, 0)) return []
   const ids = [idAt(bytes, 0)]
   if (keptShape(ids[0] as string)?.hasNested !== true) return ids
-  for (let at = markLength; at < bytes.length; at++) {
-    const id = isMarkAt(marks.value, bytes, at) ? idAt(bytes, at) : undefined
+  for (let at = stampLength; at < bytes.length; at++) {
+    const id = isStampAt(stamps.value, bytes, at) ? idAt(bytes, at) : undefined
     const shape = id === undefined ? undefined : keptShape(id)
     if (id === undefined || shape === undefined) continue
     if (!ids.includes(id)) ids.push(id)
@@ -48,7 +48,7 @@ export class Exchange {
     // Between nodes that know each other's shapes, nearly every message ends here.
     if (
       this.#pending.size === 0 &&
-      isMarkAt(marks.value, message, 0) &&
+      isStampAt(stamps.value, message, 0) &&
       this.#confirmed.get(idAt(message, 0))?.hasNested === false
     )
       return message
@@ -56,15 +56,15 @@ export class Exchange {
     let free = room - message.length
     for (const id of idsIn(message)) {
       const deflated = this.#confirmed.has(id) ? undefined : keptShape(id)?.deflated
-      if (deflated === undefined || deflated.length > Math.min(maxShapeBytes, free - markLength - 4)) continue
+      if (deflated === undefined || deflated.length > Math.min(maxShapeBytes, free - stampLength - 4)) continue
       const length = Buffer.alloc(4)
       length.writeUInt32BE(deflated.length)
-      notes.push(writeMark(marks.definition, id), length, deflated)
-      free -= markLength + 4 + deflated.length
+      notes.push(writeStamp(stamps.definition, id), length, deflated)
+      free -= stampLength + 4 + deflated.length
     }
     for (const id of this.#pending) {
-      if ((free -= markLength) < 0) break
-      notes.push(writeMark(marks.confirmation, id))
+      if ((free -= stampLength) < 0) break
+      notes.push(writeStamp(stamps.confirmation, id))
       this.#pending.delete(id)
     }
     return notes.length === 0 ? message : Buffer.concat([...notes, message])
@@ -74,15 +74,15 @@ export class Exchange {
   receive(message: Uint8Array): Uint8Array {
     let at = 0
     for (;;) {
-      if (isMarkAt(marks.confirmation, message, at)) {
+      if (isStampAt(stamps.confirmation, message, at)) {
         const id = idAt(message, at)
         const shape = keptShape(id)
         if (shape !== undefined) this.#confirmed.set(id, shape)
-        at += markLength
+        at += stampLength
         continue
       }
-      const from = at + markLength + 4
-      if (!isMarkAt(marks.definition, message, at) || from > message.length) break
+      const from = at + stampLength + 4
+      if (!isStampAt(stamps.definition, message, at) || from > message.length) break
       const length = new DataView(message.buffer, message.byteOffset).getUint32(from - 4)
       if (length > maxShapeBytes || from + length > message.length) break
       const id = idAt(message, at)

@@ -8,7 +8,7 @@
  * - A reader with the same shape decodes the frame as it is.
  * - Any other reader decodes the frame with the sender's shape, and encodes the value again in its own. If the value
  *   doesn't fit as it is, it passes through the JSON codecs. Either way, the app's own schema runs once, afterwards.
- * - A value that only fits into `maxMessageSize` without its marks travels as a frame, which `bare` cuts out.
+ * - A value that only fits into `maxMessageSize` without its stamps travels as a frame, which `bare` cuts out.
  */
 import { errorMessage } from "@gc/core/unstable/Safeguards"
 import * as Exit from "effect/Exit"
@@ -19,7 +19,7 @@ import { deflateRawSync } from "node:zlib"
 import { binary } from "../serialization.ts"
 import { build } from "./build.ts"
 import { describe, type Description, type Type, unnamedCheck } from "./describe.ts"
-import { frameOf, idAt, isMarkAt, markLength, marks, writeMark } from "./marks.ts"
+import { frameOf, idAt, isStampAt, stampLength, stamps, writeStamp } from "./stamps.ts"
 import { checkSize, inflate, parse, reject } from "./parse.ts"
 import { addOwnShape, findShape, keptShape } from "./store.ts"
 
@@ -60,9 +60,9 @@ const conversionOf = (id: string, conversions: Conversions, own: Types, compile:
 
 const unchanged: Convert = (frame) => frame
 
-/** Removes the mark from a value that this node has encoded, and from the values nested in it. */
+/** Removes the stamp from a value that this node has encoded, and from the values nested in it. */
 export const bare: Convert = (value) => {
-  if (!isMarkAt(marks.value, value, 0)) return value
+  if (!isStampAt(stamps.value, value, 0)) return value
   const id = idAt(value, 0)
   if (keptShape(id)?.hasNested !== true) return frameOf(value)
   const convert = conversionOf(id, toBare, [], (types) => {
@@ -74,7 +74,7 @@ export const bare: Convert = (value) => {
   return convert(frameOf(value))
 }
 
-/** Returns a value as it can be sent. It loses its marks if they don't fit into `room` bytes. */
+/** Returns a value as it can be sent. It loses its stamps if they don't fit into `room` bytes. */
 export const sendable = (value: Uint8Array, room: number): Uint8Array => (value.length <= room ? value : bare(value))
 
 const hasSymbols = (types: Types): boolean => types.some(([kind]) => kind === "symbol")
@@ -108,7 +108,7 @@ const translation = (types: Types, own: Description): Convert => {
 
 /** Converts between the frames of one schema and the values that travel. */
 export interface Shaping {
-  /** Puts the schema's mark in front of one of its frames. */
+  /** Puts the schema's stamp in front of one of its frames. */
   readonly wrap: Convert
   /** Turns a value of any shape into a frame of the schema. */
   readonly unwrap: (value: Uint8Array) => Exit.Exit<Uint8Array, SchemaIssue.Issue>
@@ -118,23 +118,23 @@ export const shapingOf = (schema: Schema.Constraint): Shaping => {
   const own = describe(schema)
   const hasNested = own.types.some(([kind]) => kind === "nested")
   const id = addOwnShape({ deflated: new Uint8Array(deflateRawSync(JSON.stringify(own.types))), hasNested })
-  const mark = writeMark(marks.value, id)
+  const stamp = writeStamp(stamps.value, id)
   // Schemas with the same shape may still have different rules for their keys, so those can't share their translations.
   const translations: Conversions = toOwn.get(id)?.deref() ?? new Map()
   if (own.keyRules.size === 0) toOwn.set(id, new WeakRef(translations))
   const isOwn = (value: Uint8Array): boolean => {
-    for (let index = 0; index < markLength; index++) if (value[index] !== mark[index]) return false
+    for (let index = 0; index < stampLength; index++) if (value[index] !== stamp[index]) return false
     return true
   }
   return {
     wrap: (frame) => {
-      const value = Buffer.allocUnsafe(markLength + frame.length)
-      value.set(mark)
-      value.set(frame, markLength)
+      const value = Buffer.allocUnsafe(stampLength + frame.length)
+      value.set(stamp)
+      value.set(frame, stampLength)
       return value
     },
     unwrap: (value) => {
-      if (isOwn(value) || !isMarkAt(marks.value, value, 0) || own.types.length === 0)
+      if (isOwn(value) || !isStampAt(stamps.value, value, 0) || own.types.length === 0)
         return Exit.succeed(frameOf(value))
       try {
         const convert = conversionOf(idAt(value, 0), translations, own.types, (types) => translation(types, own))

@@ -21,7 +21,7 @@ export interface JsonConversion {
 }
 
 /** The first byte of converted JSON: a space, which every parser skips. */
-export const convertedMark = 32
+export const convertedPrefix = 32
 
 /** Returns the conversion of a schema, or `undefined` if JSON has all of its types. */
 export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConversion | undefined => {

@@ -20,13 +20,13 @@
  */
 import { count, emit } from "../base/emit.ts"
 import { isLive, type MemberRecord, type NodeState } from "../base/state.ts"
-import { creditDials } from "../dialing/nodeDialLimit.ts"
+import { excuseDials } from "../dialing/nodeDialLimit.ts"
 import { addLateness } from "../membership/lateness.ts"
-import { creditObservers } from "../membership/observers.ts"
+import { excuseObservers } from "../membership/observers.ts"
 import { isWatchedByOthers, ringOf } from "../membership/ring.ts"
 import { isExcused } from "../membership/silence.ts"
 import { sendHeartbeats } from "./heartbeats.ts"
-import { creditKnockProbes } from "./knocking.ts"
+import { excuseKnockProbes } from "./knocking.ts"
 
 /**
  * Handles a step that comes later than the timer was due. `isOver` is false while frames are read before that timer has
@@ -34,7 +34,7 @@ import { creditKnockProbes } from "./knocking.ts"
  */
 export const onPause = (state: NodeState, isOver: boolean, now: number): void => {
   const isRepeated = state.isCatchingUp
-  creditPause(state, pauseLength(state, now), now)
+  excusePause(state, pauseLength(state, now), now)
   state.nextTick = now + state.times.tick
   state.plannedWakeAt = isOver ? state.nextTick : now
   // No tick runs until the input is drained. If that takes long, the watchers of this node still need its heartbeats.
@@ -49,7 +49,7 @@ const pauseLength = ({ steppedAt, times, wakeAt }: NodeState, now: number): numb
   Math.min(2 * (now - wakeAt), now - Math.min(wakeAt, steppedAt + times.tick))
 
 /** Takes a pause out of every deadline and silence, and asks the shell to read the input that is waiting. */
-const creditPause = (state: NodeState, pause: number, now: number): void => {
+const excusePause = (state: NodeState, pause: number, now: number): void => {
   count(state, "stalls")
   state.pausedFor += pause
   if (!state.isCatchingUp) state.pausedAt = now - pause
@@ -63,9 +63,9 @@ const creditPause = (state: NodeState, pause: number, now: number): void => {
     link.ping.since += pause
     link.ping.until += pause
   }
-  creditDials(state, pause)
-  creditObservers(state, pause, now)
-  creditKnockProbes(state, pause, now)
+  excuseDials(state, pause)
+  excuseObservers(state, pause, now)
+  excuseKnockProbes(state, pause, now)
   for (const member of state.members.values()) {
     if (!isLive(member) || !isExcused(state, member) || isAwaitingProbe(state, member)) continue
     // After such a long pause, the member has given up the link, and needs all its time to answer on a new one.

@@ -1,6 +1,6 @@
 import type { MessageGap } from "../types/messageGap.ts"
 
-interface Mark {
+interface PlacedGap {
   /** The number of the channel's messages that precede the gap. */
   readonly at: number
   readonly gap: MessageGap
@@ -18,8 +18,8 @@ const maxStall = 5_000
  * The places of the gaps among a channel's unread messages. An app reloads its data at a gap, so older messages have to come
  * first, or they would overwrite the result.
  */
-export class GapMarks {
-  #marks: Array<Mark> = []
+export class WaitingGaps {
+  #gaps: Array<PlacedGap> = []
   /** The reader's position at the last check, and since when it has been there. */
   #progress: { readonly position: number; readonly at: number } | undefined
   readonly #report: (gap: MessageGap) => void
@@ -29,27 +29,27 @@ export class GapMarks {
   }
 
   get isEmpty(): boolean {
-    return this.#marks.length === 0
+    return this.#gaps.length === 0
   }
 
   /** Adds a gap. Only the first and the last of a member are kept, so that a link that keeps breaking fills no memory. */
   add(at: number, gap: MessageGap, isHeld: boolean): void {
-    const [, last] = this.#marks.filter((mark) => mark.gap.member === gap.member)
+    const [, last] = this.#gaps.filter((placed) => placed.gap.member === gap.member)
     const since = Math.min(gap.since, last?.gap.since ?? Infinity)
-    this.#marks = this.#marks.filter((mark) => mark !== last)
-    this.#marks.push({ at, gap: { ...gap, since }, isHeld: isHeld || last?.isHeld === true })
+    this.#gaps = this.#gaps.filter((placed) => placed !== last)
+    this.#gaps.push({ at, gap: { ...gap, since }, isHeld: isHeld || last?.isHeld === true })
   }
 
   /** Reports the gaps that a reader has reached, once it has finished this many messages. */
   pass(position: number): void {
-    while ((this.#marks[0]?.at ?? Infinity) <= position) this.#report((this.#marks.shift() as Mark).gap)
+    while ((this.#gaps[0]?.at ?? Infinity) <= position) this.#report((this.#gaps.shift() as PlacedGap).gap)
   }
 
   /** Reports the held gaps now. They keep their places. */
   release(): void {
-    for (const mark of this.#marks.filter(({ isHeld }) => isHeld)) {
-      mark.isHeld = false
-      this.#report(mark.gap)
+    for (const placed of this.#gaps.filter(({ isHeld }) => isHeld)) {
+      placed.isHeld = false
+      this.#report(placed.gap)
     }
   }
 
