@@ -197,7 +197,7 @@ describe("a package that cannot be used", () => {
     {
       what: "has no layer",
       code: 'export const plugin = { kind: "discovery", key: "registry" }',
-      says: "is missing a schema or a layer"
+      says: "is missing its options or its layer"
     },
     {
       what: "is a registry with a wrong field",

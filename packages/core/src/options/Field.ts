@@ -1,6 +1,6 @@
 /**
  * Lets you describe your package's options in one place. gc uses that description to validate the options that an app
- * passes, to build the schema of the configuration file (see `Plugin`), and to generate documentation.
+ * passes or a configuration file sets (see `Plugin`), and to generate documentation.
  *
  * **Example** (The options of a discovery)
  *
@@ -24,6 +24,7 @@ import {
   asFlag,
   asNumber,
   durationOf,
+  holdsSecret,
   isRecord,
   kindOf,
   revealed,
@@ -267,29 +268,14 @@ type Refuse = (refusal: Refusal) => Result.Result<never, Wrong>
 
 type Reader = (given: unknown, refuse: Refuse, key: string) => Result.Result<unknown, Wrong>
 
-const holdsSecret = (kind: Kind): boolean => {
-  switch (kind._tag) {
-    case "Secret":
-      return true
-    case "List":
-    case "OneOrMore":
-    case "Record":
-      return holdsSecret(kind.item.kind)
-    case "Struct":
-      return Object.values(kind.struct.fields).some((field) => holdsSecret(field.kind))
-    default:
-      return false
-  }
-}
-
 /**
  * Formats a value for an error message. It only shows the type if the value may hold a secret, or is one of the app's
  * objects.
  */
 const shown = (kind: Kind, given: unknown): string => {
   if (kind._tag === "Secret") return "wrong"
-  const isProgramObject = kind._tag === "Value" && typeof given === "object"
-  return isProgramObject || holdsSecret(kind) ? kindOf(given) : show(given)
+  const isHidden = kind._tag === "Value" ? typeof given === "object" : holdsSecret(kind)
+  return isHidden ? kindOf(given) : show(given)
 }
 
 /** Creates a field. The constructors declare the types that `reader` accepts and returns. */

@@ -14,7 +14,6 @@
 import type * as Effect from "effect/Effect"
 import type * as Layer from "effect/Layer"
 import type * as Redacted from "effect/Redacted"
-import type * as Schema from "effect/Schema"
 import type { ConfigurationError, Problem } from "../errors/ConfigurationError.ts"
 import {
   type Discovery,
@@ -23,8 +22,7 @@ import {
   type ListPlugin,
   type RegistryPlugin
 } from "../discovery/Discovery.ts"
-import type { Struct, StructOf } from "../options/Field.ts"
-import { schemaOf } from "../options/internal/describedSchema.ts"
+import type { StructOf } from "../options/Field.ts"
 import { expectKnown } from "../errors/internal/knownOptions.ts"
 import { isList, listOptionsOf, problemOf, registryOptionsOf } from "../discovery/internal/registryPluginOptions.ts"
 import type { SecurityMode, Transport } from "../transport/Transport.ts"
@@ -81,10 +79,8 @@ export interface DiscoveryPlugin<out Settings = unknown> {
   readonly kind: "discovery"
   /** The key of the plugin's entry in the file. No other discovery in the app may use the same key. */
   readonly key: string
-  /** The schema of the entry, not including the keys that gc reads itself. */
-  readonly schema: Schema.Decoder<Settings>
-  /** The description of the options that the schema was generated from. */
-  readonly options: Struct
+  /** The options of the entry, not including the keys that gc reads itself. */
+  readonly options: StructOf<Settings>
   /**
    * Builds the layer from the decoded entry. It is declared as a method so that plugins with different settings can
    * share a list.
@@ -145,8 +141,7 @@ export interface DoctorContext {
 export interface TransportPlugin<out Settings = unknown> {
   readonly kind: "transport"
   readonly key: string
-  readonly schema: Schema.Decoder<Settings>
-  readonly options: Struct
+  readonly options: StructOf<Settings>
   layer(settings: unknown, boot: Boot): Layer.Layer<Transport, ConfigurationError>
   /**
    * Checks the things that option descriptions can't, such as whether files exist and whether the security mode has
@@ -164,8 +159,7 @@ export interface TransportPlugin<out Settings = unknown> {
 export interface ResolverPlugin<out Settings = unknown> {
   readonly kind: "resolver"
   readonly key: string
-  readonly schema: Schema.Decoder<Settings>
-  readonly options: Struct
+  readonly options: StructOf<Settings>
   layer(settings: unknown, boot: Boot): Layer.Layer<never, DiscoveryError | ConfigurationError>
 }
 
@@ -191,12 +185,6 @@ export interface AnyPlugins extends Omit<Plugins, "discovery"> {
   readonly discovery?: ReadonlyArray<DiscoveryPlugin | RegistryPlugin | ListPlugin> | undefined
 }
 
-/** Creates the schema of the options when a configuration is first read, which most programs never do. */
-const lazySchema = <Settings>(options: StructOf<Settings>): (() => Schema.Decoder<Settings>) => {
-  let schema: Schema.Decoder<Settings> | undefined
-  return () => (schema ??= schemaOf(options))
-}
-
 /**
  * Creates a plugin for a discovery. Export it from your package as `plugin`.
  *
@@ -218,14 +206,10 @@ export const discovery = <Settings>(plugin: {
 }): DiscoveryPlugin<Settings> => {
   expectKnown(plugin, ["key", "options", "layer"])
   const { options } = plugin
-  const schema = lazySchema(options)
   return {
     kind: "discovery",
     key: plugin.key,
     options,
-    get schema() {
-      return schema()
-    },
     layer: (settings, boot) => plugin.layer(settings as Settings, boot)
   }
 }
@@ -261,14 +245,10 @@ export const transport = <Settings>(plugin: {
 }): TransportPlugin<Settings> => {
   expectKnown(plugin, ["key", "options", "layer", "check"])
   const { check, key, layer, options } = plugin
-  const schema = lazySchema(options)
   return {
     kind: "transport",
     key,
     options,
-    get schema() {
-      return schema()
-    },
     layer: (settings, boot) => layer(settings as Settings, boot),
     ...(check !== undefined && { check: (settings, boot, security) => check(settings as Settings, boot, security) })
   }
@@ -287,14 +267,10 @@ export const resolver = <Settings>(plugin: {
 }): ResolverPlugin<Settings> => {
   expectKnown(plugin, ["key", "options", "layer"])
   const { options } = plugin
-  const schema = lazySchema(options)
   return {
     kind: "resolver",
     key: plugin.key,
     options,
-    get schema() {
-      return schema()
-    },
     layer: (settings, boot) => plugin.layer(settings as Settings, boot)
   }
 }

@@ -1,4 +1,5 @@
 import { assert, describe, expectTypeOf, it } from "@effect/vitest"
+import * as Configuration from "@gc/core/Configuration"
 import * as Field from "@gc/core/Field"
 import * as Plugin from "@gc/core/Plugin"
 import * as Duration from "effect/Duration"
@@ -264,11 +265,14 @@ describe("a plugin's entry in a configuration file", () => {
     })
   )
 
-  it("has no schema if a required option cannot be in a file", () => {
+  it("is refused if a required option cannot be in a file", () => {
     const { value } = Field
     const clock = value<Date>()({ description: "Now.", expected: "a date", type: "Date", read: () => Result.fail("") })
     const plugin = Plugin.discovery({ key: "own", options: Field.struct({ clock }), layer: listPlugin.layer })
-    assert.throws(() => plugin.schema, 'option "clock" is required, but cannot be set in a configuration file')
+    assert.throws(
+      () => Configuration.reference({ discovery: [plugin] }),
+      'option "clock" is required, but cannot be set in a configuration file'
+    )
   })
 })
 

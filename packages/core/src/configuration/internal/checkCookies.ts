@@ -18,7 +18,7 @@ import { shellPath } from "../../options/internal/shellPath.ts"
 /** The cookies in one place. There are none if that place is unusable. */
 type Cookies = ReadonlyArray<Labelled>
 
-/** Reads the `cookie` option, whose problems the schema reports. */
+/** Reads the `cookie` option, whose problems its field reports. */
 const inOption = (tree: Tree): Cookies => Result.getOrElse(readCookies(tree["cookie"]), () => [])
 
 /** Reads the text of a cookie file. `setting` describes the value of `cookieFile`, for the error. */

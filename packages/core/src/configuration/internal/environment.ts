@@ -1,6 +1,5 @@
 import * as ConfigProvider from "effect/ConfigProvider"
 import * as Effect from "effect/Effect"
-import type * as SchemaAST from "effect/SchemaAST"
 import { ConfigurationError, FileUnreadable, type Problem } from "../../errors/ConfigurationError.ts"
 import * as OptionKeys from "../../options/internal/optionKeys.ts"
 import type { Plugins } from "../../plugin/Plugin.ts"
@@ -8,14 +7,15 @@ import { trimText } from "../../options/internal/freeText.ts"
 import { unknownOption } from "../../options/internal/optionSentence.ts"
 import { asFlag, asNumber } from "../../options/internal/optionValues.ts"
 import { readVariable } from "../../cluster/internal/options/variables.ts"
-import { expectedOf, fieldsOf, itemOf, type Kind, kindsOf } from "./schemaFacts.ts"
+import type { Field } from "../../options/Field.ts"
+import { accepts, fieldsOf, itemOf } from "./fileForms.ts"
 import { placesOf } from "./fileSchema.ts"
 
 /** An environment variable, and the path in the file that it sets. */
 export interface Variable {
   readonly name: string
   readonly path: ReadonlyArray<string>
-  readonly ast: SchemaAST.AST
+  readonly field: Field
 }
 
 /** Converts a key to the form of a variable: `multicastTtl` to `MULTICAST_TTL`. */
@@ -30,14 +30,14 @@ export const environmentName = (path: ReadonlyArray<string>): string =>
 
 const maxDepth = 8
 
-const variablesIn = (path: ReadonlyArray<string>, ast: SchemaAST.AST): ReadonlyArray<Variable> => [
-  { name: environmentName(path), path, ast },
-  ...(path.length < maxDepth ? fieldsOf(ast).flatMap(({ name, type }) => variablesIn([...path, name], type)) : [])
+const variablesIn = (path: ReadonlyArray<string>, field: Field): ReadonlyArray<Variable> => [
+  { name: environmentName(path), path, field },
+  ...(path.length < maxDepth ? fieldsOf(field).flatMap(([name, each]) => variablesIn([...path, name], each)) : [])
 ]
 
 /** Lists the environment variables for all options. The variable for an object comes before those for its fields. */
 export const variablesOf = (plugins: Plugins): ReadonlyArray<Variable> =>
-  placesOf(plugins).flatMap(({ ast, path }) => variablesIn(path, ast))
+  placesOf(plugins).flatMap(({ field, path }) => variablesIn(path, field))
 
 const parseJson = (text: string): { readonly value: unknown } | undefined => {
   try {
@@ -51,25 +51,23 @@ const parseJson = (text: string): { readonly value: unknown } | undefined => {
 const bracketedAddress = /^\[[\da-f]*:[\da-f:.]*(?:%[^\]]+)?\]/i
 
 /** Returns the number or the flag that a string stands for, if the option accepts one. */
-export const scalarOf = (kinds: ReadonlySet<Kind>, text: string): boolean | number | undefined => {
+export const scalarOf = (field: Field, text: string): boolean | number | undefined => {
   const flag = asFlag(text)
   const number = asNumber(text)
-  if (kinds.has("flag") && typeof flag === "boolean") return flag
-  return kinds.has("number") && typeof number === "number" ? number : undefined
+  if (accepts(field, "boolean") && typeof flag === "boolean") return flag
+  return accepts(field, "number") && typeof number === "number" ? number : undefined
 }
 
-/** Converts the trimmed text of a variable to the type that the schema expects. Other texts remain strings, which the schema refuses. */
-const parseVariable = (ast: SchemaAST.AST, text: string): { readonly value: unknown } | undefined => {
-  const kinds = kindsOf(ast)
-  const accepts = (kind: Kind): boolean => kinds.has(kind)
+/** Converts the trimmed text of a variable to the type that its option expects. Other texts remain strings, which the option refuses. */
+const parseVariable = (field: Field, text: string): { readonly value: unknown } | undefined => {
   const isJsonList = text.startsWith("[") && !bracketedAddress.test(text)
-  if ((accepts("object") && text.startsWith("{")) || (accepts("list") && isJsonList)) {
-    return parseJson(text) ?? (accepts("text") ? { value: text } : undefined)
+  if ((accepts(field, "object") && text.startsWith("{")) || (accepts(field, "array") && isJsonList)) {
+    return parseJson(text) ?? (accepts(field, "string") ? { value: text } : undefined)
   }
-  const scalar = scalarOf(kinds, text)
+  const scalar = scalarOf(field, text)
   if (scalar !== undefined) return { value: scalar }
-  const item = itemOf(ast)
-  if (item !== undefined && (text.includes(",") || !accepts("text")) && kindsOf(item).has("text")) {
+  const item = itemOf(field)
+  if (item !== undefined && (text.includes(",") || !accepts(field, "string")) && accepts(item, "string")) {
     const parts = text.split(",").map(trimText)
     return { value: parts.filter((part) => part !== "").map((part) => parseVariable(item, part)?.value) }
   }
@@ -95,10 +93,10 @@ export const readEnvironment = (variables: ReadonlyArray<Variable>): Effect.Effe
     for (const variable of variables) {
       const text = yield* Effect.mapError(readVariable(variable.name), (error) => unreadable(variable.name, error))
       if (text === undefined) continue
-      const read = parseVariable(variable.ast, trimText(text))
+      const read = parseVariable(variable.field, trimText(text))
       if (read !== undefined) values.push({ variable, value: read.value })
       else
-        problems.push({ key: variable.name, value: "not valid JSON", expected: `${expectedOf(variable.ast)}, as JSON` })
+        problems.push({ key: variable.name, value: "not valid JSON", expected: `${variable.field.expected}, as JSON` })
     }
     return { values, problems }
   })

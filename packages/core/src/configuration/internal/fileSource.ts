@@ -11,8 +11,7 @@ import { absolute, directoryOf, readBounded } from "../../os/internal/files.ts"
 import { shownPath } from "../../os/internal/pathOrSecret.ts"
 import { decodeText, trimText } from "../../options/internal/freeText.ts"
 import { wrapped } from "../../options/internal/optionKeys.ts"
-import { type Environment, type Variable, scalarOf } from "./environment.ts"
-import { kindsOf } from "./schemaFacts.ts"
+import { type Environment, type Variable } from "./environment.ts"
 import { maxDepth, readJsonc } from "./jsonc.ts"
 import { kindOf, type Path, valuesInvalid } from "./problems.ts"
 
@@ -210,14 +209,3 @@ export const overlay = (
     }
   }
 }
-
-/**
- * Converts quoted numbers and booleans, as `process.env` and templates produce them, for options that can't be strings.
- */
-export const unquoted = (tree: Tree, variables: ReadonlyArray<Variable>): Tree =>
-  variables.reduce((result, { ast, path }) => {
-    const value = path.reduce<unknown>((at, key) => (Object(at) as Tree)[key], result)
-    if (typeof value !== "string" || kindsOf(ast).has("text")) return result
-    const scalar = scalarOf(kindsOf(ast), value)
-    return scalar === undefined ? result : (put(result, path, scalar) as Tree)
-  }, tree)

@@ -1,7 +1,8 @@
 import * as Effect from "effect/Effect"
-import * as Schema from "effect/Schema"
 import type { Input, Named, NamedPlugin } from "../Configuration.ts"
 import type { ConfigurationError } from "../../errors/ConfigurationError.ts"
+import { entryOptions } from "../../cluster/internal/options/clusterOptions.ts"
+import * as Field from "../../options/Field.ts"
 import { trimText } from "../../options/internal/freeText.ts"
 import {
   constantCase,
@@ -11,6 +12,7 @@ import {
   readEnvironment,
   variablesOf
 } from "./environment.ts"
+import { objectOf } from "./fileForms.ts"
 import { type Group, groups } from "./fileSchema.ts"
 import { isTree, overlay, readSource, type Tree } from "./fileSource.ts"
 
@@ -32,7 +34,7 @@ const keysIn = (names: ReadonlyArray<string>, group: Group, inFile: ReadonlyArra
     .filter((key) => key !== "")
 }
 
-const anyEntry = Schema.Record(Schema.String, Schema.Unknown)
+const anyEntry = objectOf(Field.struct({}))
 
 const namedPlugin = (key: string, entry: unknown): NamedPlugin => {
   const from = isTree(entry) ? entry["package"] : undefined
@@ -50,8 +52,12 @@ export const namedIn = Effect.fnUntraced(function* (given: Input): Effect.fn.Ret
   }
   const entries = groups.flatMap((group) => keys(source.tree, group).map((key) => ({ group, key })))
   const packages = entries.flatMap(({ group, key }) => [
-    { name: environmentName([group, key]), path: [group, key], ast: anyEntry.ast },
-    { name: `${environmentName([group, key])}_PACKAGE`, path: [group, key, "package"], ast: Schema.String.ast }
+    { name: environmentName([group, key]), path: [group, key], field: anyEntry },
+    {
+      name: `${environmentName([group, key])}_PACKAGE`,
+      path: [group, key, "package"],
+      field: entryOptions.fields.package
+    }
   ])
   const environment = yield* readEnvironment([...variablesOf({}), ...packages])
   const { tree } = overlay(source.tree, environment)

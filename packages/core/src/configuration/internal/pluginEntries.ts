@@ -1,22 +1,17 @@
-import * as Result from "effect/Result"
-import * as Schema from "effect/Schema"
 import type { DiscoveryPlugin, Plugins, ResolverPlugin, TransportPlugin } from "../../plugin/Plugin.ts"
 import type { SecurityMode } from "../../transport/Transport.ts"
 import { unknownOption } from "../../options/internal/optionSentence.ts"
-import { type Findings, kindOf, maxProblems, problemsOf, unknownKey } from "./problems.ts"
-import { brokenRules } from "./crossFieldRules.ts"
-import { type AnyPlugin, entryKeys, entrySchema, type Group } from "./fileSchema.ts"
+import { type Findings, kindOf, maxProblems, unknownKey } from "./problems.ts"
+import { type AnyPlugin, type Group, ownOptions } from "./fileSchema.ts"
 import { isTree, type Tree } from "./fileSource.ts"
+import { readStruct } from "./readFields.ts"
 
-/** An entry, decoded by the schema of its plugin. */
+/** An entry, read with the options of its plugin. */
 export interface Decoded<Plugin extends AnyPlugin = AnyPlugin> {
   readonly plugin: Plugin
   readonly settings: unknown
   readonly security: SecurityMode | undefined
 }
-
-const strictly = { errors: "all", onExcessProperty: "error" } as const
-const decodeOwn = Schema.decodeUnknownResult(entrySchema, strictly)
 
 const nouns: Readonly<Record<Group, string>> = {
   transport: "a transport",
@@ -33,10 +28,10 @@ const example: Readonly<Record<Group, string>> = {
 
 const anEntry = "an object of options, or {} to use the defaults"
 
-/** Decodes an entry. If the schema throws, the error names the plugin. */
-const decodeSettings = (group: Group, { key, schema }: AnyPlugin, given: Tree) => {
+/** Reads the plugin's part of an entry. If one of its checks throws, the error names the plugin. */
+const readSettings = (group: Group, { key, options }: AnyPlugin, entry: Tree, findings: Findings) => {
   try {
-    return Schema.decodeUnknownResult(schema, strictly)(given)
+    return readStruct(options, entry, [group, key], findings, Object.keys(ownOptions(group).fields))
   } catch (cause) {
     const rule = `the checks of the ${group}.${key} plugin's options must not throw`
     const hint = "a correct check can also fail if the plugin uses a different version of effect from your app"
@@ -48,30 +43,16 @@ const decodeEntry = <Plugin extends AnyPlugin>(
   group: Group,
   plugin: Plugin,
   entry: unknown,
-  { locate, problems }: Findings
+  findings: Findings
 ): Decoded<Plugin> | undefined => {
   const prefix = [group, plugin.key]
   if (!isTree(entry)) {
-    problems.push({ key: locate(prefix), value: kindOf(entry), expected: anEntry })
+    findings.problems.push({ key: findings.locate(prefix), value: kindOf(entry), expected: anEntry })
     return undefined
   }
-  const coreKeys = entryKeys(group)
-  const core = decodeOwn(Object.fromEntries(Object.entries(entry).filter(([key]) => coreKeys.includes(key))))
-  const given = Object.fromEntries(Object.entries(entry).filter(([key]) => !coreKeys.includes(key)))
-  const settings = decodeSettings(group, plugin, given)
-  if (Result.isFailure(core)) {
-    problems.push(...problemsOf(core.failure.issue, { ast: entrySchema.ast, value: entry, prefix, locate }))
-  }
-  if (Result.isFailure(settings)) {
-    const { ast } = plugin.schema
-    const from = { ast, value: given, prefix, locate, alsoKnown: coreKeys }
-    const own = problemsOf(settings.failure.issue, from)
-    const broken = brokenRules(ast, given).flatMap((issue) => problemsOf(issue, from))
-    problems.push(...own, ...broken.filter(({ key }) => own.every((each) => each.key !== key)))
-  }
-  return Result.isSuccess(core) && Result.isSuccess(settings)
-    ? { plugin, settings: settings.success, security: core.success.security }
-    : undefined
+  const own = readStruct(ownOptions(group), entry, prefix, findings, Object.keys(entry))
+  const settings = readSettings(group, plugin, entry, findings)
+  return own && settings && { plugin, settings, security: own["security"] as SecurityMode | undefined }
 }
 
 const noneOf = (group: Group, known: ReadonlyArray<string>): string =>
@@ -151,7 +132,7 @@ const resolverOf = (tree: Tree, plugins: ReadonlyArray<ResolverPlugin>, findings
   return decoded
 }
 
-/** Decodes all entries with the schemas of their plugins. */
+/** Decodes all entries with the options of their plugins. */
 export const decodeEntries = (
   tree: Tree,
   plugins: Plugins,

@@ -1,6 +1,6 @@
 import type { ReferenceRow } from "../Configuration.ts"
 import type { Plugins } from "../../plugin/Plugin.ts"
-import { defaultOf, descriptionOf, expectedOf, isOptional } from "./schemaFacts.ts"
+import { defaultOf, descriptionOf, isRequired } from "./fileForms.ts"
 import { variablesOf } from "./environment.ts"
 
 const format = (value: unknown): string | undefined =>
@@ -8,13 +8,13 @@ const format = (value: unknown): string | undefined =>
 
 /** Lists all options with their keys in the file and their variables. */
 export const referenceOf = (plugins: Plugins): ReadonlyArray<ReferenceRow> =>
-  variablesOf(plugins).map(({ ast, name, path }) => ({
+  variablesOf(plugins).map(({ field, name, path }) => ({
     key: path.join("."),
     environment: name,
-    expected: expectedOf(ast),
-    default: format(defaultOf(ast)),
-    description: descriptionOf(ast),
-    required: !isEntry(path) && !isOptional(ast)
+    expected: field.expected,
+    default: format(defaultOf(field)),
+    description: descriptionOf(field),
+    required: !isEntry(path) && isRequired(field)
   }))
 
 const isEntry = (path: ReadonlyArray<string>): boolean =>
