@@ -1,6 +1,6 @@
 /** The types for channels and presences whose schema accepts other values than it produces, as one with a default does. */
 import type { Channel, SendOptions } from "./Cluster.ts"
-import type { Presence, Publication } from "./Presence.ts"
+import type { Group, Presence, Publication } from "./Presence.ts"
 
 /** The type that a value has after it has travelled as JSON. */
 type AfterJson<T> = T extends { toJSON(): infer Json }
@@ -43,6 +43,17 @@ export interface TransformingChannel<In, Out> extends Channel<Out> {
  * expected.
  */
 export interface TransformingPresence<In, Out> extends Presence<Out> {
+  publish(this: never, key: string, value?: Out): Publication<Out>
+  publish(key: string, value?: In): Publication<In>
+  group(name: string): TransformingGroup<In, Out>
+}
+
+/**
+ * A group of a {@link TransformingPresence}.
+ *
+ * @since 0.5.0
+ */
+export interface TransformingGroup<In, Out> extends Group<Out> {
   publish(this: never, key: string, value?: Out): Publication<Out>
   publish(key: string, value?: In): Publication<In>
 }

@@ -41,3 +41,25 @@ it("a node of the last release sees as much of a large presence as it can hold, 
   await child.matched(/^set last x/m)
   await child.matched(/^removed user-250 x/m)
 })
+
+it("a node of the last release only sees the entries outside groups", async () => {
+  await unpackReleased()
+  const a = await joinTest(settings("a"))
+  const online = await a.presence<string>("online")
+  const shop = online.group("shop")
+  // These would fill the room that the other node has.
+  const crowd = Array.from({ length: 750 }, (_, index) => shop.publish(`user-${index}`, "x".repeat(4_000)))
+  const ada = online.publish("ada", "here")
+  const program = new URL("programs/released.mjs", import.meta.url)
+  const child = new Child(asReleased(node(program, settings("a").cookie as string, ...a.self.addresses)))
+  onTestFinished(async () => void (await child.kill()))
+
+  await child.said("set ada here")
+  await expect.poll(() => online.get("grace"), { timeout: patience }).toHaveLength(1)
+  for (const entry of crowd) entry.end()
+  shop.publish("ada", "shopping")
+  ada.update("away")
+  await child.said("set ada away")
+  expect(child.lines.join("\n")).not.toMatch(/user-|shop|removed|dropped/)
+  expect([shop.get("grace"), a.warnings]).toEqual([[], []])
+})

@@ -9,6 +9,9 @@ import { maxKeyLength } from "./protocol/entries.ts"
 import { TaggedError } from "../errors/internal/taggedError.ts"
 import { printable } from "../safeguards/internal/printable.ts"
 
+const quoted = (text: string): string =>
+  printable(JSON.stringify(text.length > maxKeyLength ? `${text.slice(0, 40)}…` : text))
+
 /**
  * The key is invalid, the value is too long, or the value doesn't match the schema.
  *
@@ -39,18 +42,20 @@ export class PresenceFull extends TaggedError<PresenceFull>("@gc/core/PresenceFu
 }
 
 /**
- * Publishing or updating an entry failed. `presence` and `key` identify the entry, and `reason` says why.
+ * Publishing or updating an entry failed. `presence`, `key` and, for an entry in a group, `group` identify the
+ * entry, and `reason` says why.
  *
  * @category errors
  * @since 0.1.0
  */
 export class PresenceError extends TaggedError<PresenceError>("@gc/core/PresenceError")("PresenceError", {
   presence: Schema.String,
+  group: Schema.optionalKey(Schema.String),
   key: Schema.String,
   reason: Schema.Union([EntryInvalid, PresenceFull, NotConnected])
 }) {
   override get message(): string {
-    const key = this.key.length > maxKeyLength ? `${this.key.slice(0, 40)}…` : this.key
-    return `presence ${this.presence}, key ${printable(JSON.stringify(key))}: ${this.reason.message}`
+    const group = this.group === undefined ? "" : `, group ${quoted(this.group)}`
+    return `presence ${this.presence}${group}, key ${quoted(this.key)}: ${this.reason.message}`
   }
 }

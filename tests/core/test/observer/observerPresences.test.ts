@@ -57,6 +57,21 @@ describe("an observer that counts presences", () => {
     })
   )
 
+  it.effect("includes the entries of groups, and finds a key in any group", () =>
+    Effect.gen(function* () {
+      const { a, b, count } = yield* mesh()
+      yield* open(a, "online", "ann")
+      const online = yield* Effect.provideService(Presence.make("online", Schema.String), Cluster, b.cluster)
+      yield* online.group("shop").publish("ann", "a value")
+      yield* online.group("bank").publish("bob", "a value")
+      const [found] = yield* count({ name: "online", key: "bob" })
+      assert.deepStrictEqual<unknown>(found?.participants, [
+        { node: "a@a", entries: 1, hasKey: false },
+        { node: "b@b", entries: 2, hasKey: true }
+      ])
+    })
+  )
+
   it.effect("counts the entries of each participant, and looks up a key, at the node that it has reached", () =>
     Effect.gen(function* () {
       const { a, b, c, count } = yield* mesh()

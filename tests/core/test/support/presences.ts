@@ -29,7 +29,7 @@ export const held = Effect.fnUntraced(function* <A, E>(effect: Effect.Effect<A, 
 const placeOf = ({ key, node }: Presence.Entry<unknown>): string => `${node.split("@")[0]}:${key}`
 
 /** The entries of a presence, sorted: `a:key=1 b:key=2`. */
-export const textOf = (presence: Numbers): Effect.Effect<string> =>
+export const textOf = (presence: Presence.Group<number>): Effect.Effect<string> =>
   Effect.map(presence.entries, (entries) =>
     entries
       .map((entry) => `${placeOf(entry)}=${entry.value}`)
@@ -48,7 +48,7 @@ export const untilShown = (presence: Numbers, text: string) =>
 
 /** Subscribes to the changes of a presence. `onChunk` gets the entries that they add up to. */
 export const follow = Effect.fnUntraced(function* (
-  presence: Numbers,
+  presence: Presence.Group<number>,
   onChunk: (entries: ReadonlyMap<string, number>) => Effect.Effect<void> = () => Effect.void
 ) {
   const lines: Array<string> = []

@@ -3,6 +3,7 @@ import * as Latch from "effect/Latch"
 import type { Message } from "../../cluster/internal/types/channel.ts"
 import type { NodeName } from "../../nodes/NodeName.ts"
 import type { MemberEvent } from "../../protocol/node/base/inputsAndOutputs.ts"
+import { partsOf } from "../protocol/groups.ts"
 import { announcedSession, metadataKeyOf } from "../protocol/names.ts"
 import { Replica } from "../protocol/replica.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
@@ -72,10 +73,13 @@ export class Participants<A> {
     const replica = this.#replicas.get(from)
     if (replica === undefined) return
     const { codec, log, name } = this.#parts
-    let mismatch: { readonly key: string; readonly detail: string } | undefined
-    const problem = replica.read(message, (key, parsed) => {
+    let mismatch: { readonly group?: string; readonly key: string; readonly detail: string } | undefined
+    const problem = replica.read(message, (id, parsed) => {
       const value = codec.decode(parsed)
-      if (value instanceof Mismatch) mismatch ??= { key, detail: value.detail }
+      if (value instanceof Mismatch) {
+        const [group, key] = partsOf(id)
+        mismatch ??= { ...(group !== undefined && { group }), key, detail: value.detail }
+      }
       return value
     })
     if (!replica.isAwaited) this.#stopAwaiting(from)

@@ -4,17 +4,18 @@ import { NotConnected } from "../../cluster/ChannelError.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Publication } from "../Presence.ts"
 import { EntryInvalid, PresenceError, PresenceFull } from "../PresenceError.ts"
-import { type Entries, maxMapBytes, type Value } from "../protocol/entries.ts"
+import { type Entries, isKey, maxKeyLength, maxMapBytes, type Value } from "../protocol/entries.ts"
+import { type GroupName, idOf, partsOf } from "../protocol/groups.ts"
 import { WaitingRoom } from "../protocol/waitingRoom.ts"
 import { show } from "../../options/internal/optionValues.ts"
 import type { Mismatch } from "../../safeguards/internal/jsonValues.ts"
 import type { ValueCodec } from "./valueCodec.ts"
 
 /**
- * One `publish` call that is still in effect. Those for the same key form a linked list, ordered by their last write.
+ * One `publish` call that is still in effect. Those for the same entry form a linked list, ordered by their last write.
  */
 export interface Written<A> {
-  readonly key: string
+  readonly id: string
   /** The value that was written last, or `undefined` once the publication has ended. */
   value: Value<A> | undefined
   older: Written<A> | undefined
@@ -43,9 +44,9 @@ export class Publications<A> {
   }
 
   /** Publishes an entry until the scope closes, and fails if it is invalid or has to wait. */
-  publish(key: string, value: A): Effect.Effect<Publication<A>, PresenceError, Scope.Scope> {
+  publish(group: GroupName, key: string, value: A): Effect.Effect<Publication<A>, PresenceError, Scope.Scope> {
     const begin = Effect.suspend(() => {
-      const written = this.begin(key, value)
+      const written = this.begin(group, key, value)
       return written instanceof PresenceError ? Effect.fail(written) : Effect.succeed(written)
     })
     const end = (written: Written<A>) => Effect.sync(() => this.end(written))
@@ -57,10 +58,15 @@ export class Publications<A> {
   }
 
   /** Publishes an entry until `end`. Returns an error instead if the entry is invalid, or the node has left. */
-  begin(key: string, value: A): Written<A> | PresenceError {
+  begin(group: GroupName, key: string, value: A): Written<A> | PresenceError {
     if (this.#handle.hub.ended)
-      return this.#errorOf(key, new NotConnected({ detail: "this node has left the cluster" }))
-    const written: Written<A> = { key, value: undefined, older: undefined, newer: undefined }
+      return this.#errorOf(group, key, new NotConnected({ detail: "this node has left the cluster" }))
+    if (!isKey(key)) {
+      const type = typeof key === "string" ? "" : `, but is of type ${typeof key}`
+      const detail = `the key must be a string of 1 to ${maxKeyLength} characters${type}`
+      return this.#errorOf(group, key, new EntryInvalid({ detail }))
+    }
+    const written: Written<A> = { id: idOf(group, key), value: undefined, older: undefined, newer: undefined }
     return this.#write(written, value) ?? written
   }
 
@@ -73,30 +79,32 @@ export class Publications<A> {
     if (written.value === undefined) return
     this.#unlink(written)
     written.value = written.older = written.newer = undefined
-    this.#set(written.key, this.#newest.get(written.key)?.value)
+    this.#set(written.id, this.#newest.get(written.id)?.value)
   }
 
   /** Returns a `PresenceFull` error for as long as the key of a publication is waiting for room. */
-  refusalOf({ key, value }: Written<A>): PresenceError | undefined {
-    const bytes = value && this.#room.bytesWanted(key)
-    return bytes === undefined ? undefined : this.#errorOf(key, new PresenceFull({ bytes, limit: maxMapBytes }))
+  refusalOf({ id, value }: Written<A>): PresenceError | undefined {
+    const bytes = value && this.#room.bytesWanted(id)
+    return bytes === undefined
+      ? undefined
+      : this.#errorOf(...partsOf(id), new PresenceFull({ bytes, limit: maxMapBytes }))
   }
 
   #write(written: Written<A>, given: A): PresenceError | undefined {
-    const { key } = written
-    const value = this.#codec.encode(key, given)
-    if (typeof value === "string") return this.#errorOf(key, new EntryInvalid({ detail: value }))
+    const { id } = written
+    const value = this.#codec.encode(id, given)
+    if (typeof value === "string") return this.#errorOf(...partsOf(id), new EntryInvalid({ detail: value }))
     if (written.value !== undefined) this.#unlink(written)
-    const older = this.#newest.get(key)
+    const older = this.#newest.get(id)
     if (older !== undefined) older.newer = written
     Object.assign(written, { value, older, newer: undefined })
-    this.#newest.set(key, written)
-    this.#set(key, value)
+    this.#newest.set(id, written)
+    this.#set(id, value)
     return undefined
   }
 
-  #set(key: string, value: Value<A> | undefined): void {
-    if (!this.#room.set(key, value)) this.#warnOfWaiting()
+  #set(id: string, value: Value<A> | undefined): void {
+    if (!this.#room.set(id, value)) this.#warnOfWaiting()
     else if (!this.#room.isEmpty) this.#room.admit()
   }
 
@@ -107,14 +115,19 @@ export class Publications<A> {
     this.#handle.log.warn(`presence full ${this.#name}`, text, { presence: this.#name })
   }
 
-  #unlink({ key, newer, older }: Written<A>): void {
+  #unlink({ id, newer, older }: Written<A>): void {
     if (older !== undefined) older.newer = newer
     if (newer !== undefined) newer.older = older
-    else if (older !== undefined) this.#newest.set(key, older)
-    else this.#newest.delete(key)
+    else if (older !== undefined) this.#newest.set(id, older)
+    else this.#newest.delete(id)
   }
 
-  #errorOf(key: unknown, reason: PresenceError["reason"]): PresenceError {
-    return new PresenceError({ presence: this.#name, key: typeof key === "string" ? key : show(key), reason })
+  #errorOf(group: GroupName, key: unknown, reason: PresenceError["reason"]): PresenceError {
+    return new PresenceError({
+      presence: this.#name,
+      ...(group !== undefined && { group }),
+      key: typeof key === "string" ? key : show(key),
+      reason
+    })
   }
 }

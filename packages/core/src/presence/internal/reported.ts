@@ -1,5 +1,12 @@
 import { answerQuestion, type KeysByNode } from "./presenceReports.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import type { Entries } from "../protocol/entries.ts"
+
+/** Lets an observer count a member's entries, and find a key whichever group it is in. */
+export const keysOf = ({ groups, size }: Entries<unknown>["values"]): KeysByNode[number][1] => ({
+  size,
+  has: (key) => [...groups.values()].some((values) => values.has(key))
+})
 
 const reported = new WeakMap<NodeHandle, Map<string, () => KeysByNode>>()
 

@@ -1,12 +1,12 @@
 import type * as Schema from "effect/Schema"
-import { isKey, maxEntryLength, maxKeyLength, maxMessageBytes, measure, type Value } from "../protocol/entries.ts"
+import { maxEntryLength, maxMessageBytes, measure, type Value } from "../protocol/entries.ts"
 import { Oversize } from "../../safeguards/internal/foreign.ts"
 import { jsonValues, Mismatch } from "../../safeguards/internal/jsonValues.ts"
 
 /** Converts the values of a presence from and to JSON. */
 export interface ValueCodec<A> {
   /** Returns a value as all members will read it, or the reason why the entry is invalid. */
-  readonly encode: (key: string, value: A) => Value<A> | string
+  readonly encode: (id: string, value: A) => Value<A> | string
   readonly decode: (parsed: unknown) => A | Mismatch
 }
 
@@ -15,17 +15,13 @@ export const valueCodec = <A, I>(schema: Schema.Codec<A, I>): ValueCodec<A> => {
   const refuse = ({ detail }: Mismatch) => `the value does not match the schema: ${detail}`
   return {
     decode,
-    encode: (key, given) => {
-      if (!isKey(key)) {
-        const type = typeof key === "string" ? "" : `, but is of type ${typeof key}`
-        return `the key must be a string of 1 to ${maxKeyLength} characters${type}`
-      }
+    encode: (id, given) => {
       const json = stringify(given, maxMessageBytes)
       if (json instanceof Oversize)
         return `the value is at least ${json.bytes} characters long as JSON, but the limit is ${maxEntryLength}`
       if (json instanceof Mismatch) return refuse(json)
       const value = decode(JSON.parse(json))
-      return value instanceof Mismatch ? refuse(value) : measure(key, json, value)
+      return value instanceof Mismatch ? refuse(value) : measure(id, json, value)
     }
   }
 }

@@ -1,9 +1,10 @@
 import { utf8Length } from "../../protocol/wire/bytes.ts"
+import { GroupedMap, partsOf } from "./groups.ts"
 
 /** The maximum number of characters of a key. */
 export const maxKeyLength = 256
 
-/** The maximum number of characters of a key and its value as JSON. */
+/** The maximum number of characters of a key, its group and its value as JSON. */
 export const maxEntryLength = 4_096
 
 /** The maximum size of a message in bytes. */
@@ -29,20 +30,27 @@ export interface Value<A> {
 export const isKey = (key: unknown): key is string =>
   typeof key === "string" && key !== "" && key.length <= maxKeyLength
 
+/** Returns the JSON that names an entry in a message, which is `key` or `[group, key]`. */
+export const quote = (id: string): string => {
+  const parts = partsOf(id)
+  return JSON.stringify(parts[0] === undefined ? parts[1] : parts)
+}
+
 /** Wraps a value with its JSON and its size in a message. Returns an error text instead if the entry is too long. */
-export const measure = <A>(key: string, json: string, value: A): Value<A> | string => {
-  const quoted = JSON.stringify(key)
+export const measure = <A>(id: string, json: string, value: A): Value<A> | string => {
+  const quoted = quote(id)
   const length = quoted.length + 1 + json.length
   if (length <= maxEntryLength) return { json, bytes: utf8Length(quoted) + utf8Length(json) + 2, value }
-  return `the key and value are ${length} characters long as JSON, but the limit is ${maxEntryLength}`
+  const subject = partsOf(id)[0] === undefined ? "the key and value" : "the group's name, the key and the value"
+  return `${subject} are ${length} characters long as JSON, but the limit is ${maxEntryLength}`
 }
 
 /** Called after an entry has changed, with its previous value. */
-export type OnChange<A> = (key: string, before: Value<A> | undefined) => void
+export type OnChange<A> = (id: string, before: Value<A> | undefined) => void
 
 /** The entries of one member, and their size. */
 export class Entries<A> {
-  readonly #values = new Map<string, Value<A>>()
+  readonly #values = new GroupedMap<Value<A>>()
   readonly #onChange: OnChange<A>
   #bytes = mapOverhead
 
@@ -50,7 +58,7 @@ export class Entries<A> {
     this.#onChange = onChange
   }
 
-  get values(): ReadonlyMap<string, Value<A>> {
+  get values(): Omit<GroupedMap<Value<A>>, "set"> {
     return this.#values
   }
 
@@ -60,22 +68,21 @@ export class Entries<A> {
   }
 
   /** Returns the bytes that `set` would add. */
-  growth(key: string, next: Value<unknown> | undefined): number {
-    return (next?.bytes ?? 0) - (this.#values.get(key)?.bytes ?? 0)
+  growth(id: string, next: Value<unknown> | undefined): number {
+    return (next?.bytes ?? 0) - (this.#values.get(id)?.bytes ?? 0)
   }
 
   /** Sets an entry, or removes it. Returns whether it has changed. */
-  set(key: string, next: Value<A> | undefined): boolean {
-    const before = this.#values.get(key)
+  set(id: string, next: Value<A> | undefined): boolean {
+    const before = this.#values.get(id)
     if (before?.json === next?.json) return false
-    this.#bytes += this.growth(key, next)
-    if (next === undefined) this.#values.delete(key)
-    else this.#values.set(key, next)
-    this.#onChange(key, before)
+    this.#bytes += this.growth(id, next)
+    this.#values.set(id, next)
+    this.#onChange(id, before)
     return true
   }
 
   clear(): void {
-    for (const key of this.#values.keys()) this.set(key, undefined)
+    for (const [id] of this.#values) this.set(id, undefined)
   }
 }

@@ -1,5 +1,6 @@
 import { type Parsed, parsed, refused, utf8Length } from "../../protocol/wire/bytes.ts"
-import { isKey, mapOverhead, maxKeyLength, maxMessageBytes, measure, type Value } from "./entries.ts"
+import { isKey, mapOverhead, maxKeyLength, maxMessageBytes, measure, quote, type Value } from "./entries.ts"
+import { idOf } from "./groups.ts"
 
 /** The size of a message's head, which is `session u32 · from u48 · to u48`. */
 const headBytes = 16
@@ -18,22 +19,28 @@ export interface Message {
   readonly session: number
   readonly from: number
   readonly to: number
-  /** The new value of each key, or `undefined` if it is removed. */
+  /** The new value for each ID, or `undefined` if it is removed. */
   readonly changes: ReadonlyMap<string, Value<unknown> | undefined>
   /** If the update consists of several messages, the index of this one, and their number. */
   readonly place?: readonly [index: number, count: number]
 }
 
-/** Encodes a message: its head, and `[[key, value, …], [removed key, …], [index, count]]` as JSON. */
-export const encodeMessage = ({ changes, from, place, session, to }: Message): Uint8Array => {
+/** A message that is about to be encoded. Its changes are read more than once. */
+type Outgoing = Omit<Message, "changes"> & { readonly changes: Iterable<readonly [string, Value<unknown> | undefined]> }
+
+/**
+ * Encodes a message: its head, and `[[key, value, …], [removed key, …], [index, count]]` as JSON. A key in a group is
+ * written as `[group, key]`.
+ */
+export const encodeMessage = ({ changes, from, place, session, to }: Outgoing): Uint8Array => {
   const set: Array<string> = []
   const removed: Array<string> = []
-  for (const [key, value] of changes) {
-    if (value === undefined) removed.push(key)
-    else set.push(JSON.stringify(key), value.json)
+  for (const [id, value] of changes) {
+    if (value === undefined) removed.push(quote(id))
+    else set.push(quote(id), value.json)
   }
   const end = place === undefined ? "" : `,${JSON.stringify(place)}`
-  const json = `[[${set.join()}]${removed.length === 0 && end === "" ? "" : `,${JSON.stringify(removed)}`}${end}]`
+  const json = `[[${set.join()}]${removed.length === 0 && end === "" ? "" : `,[${removed.join()}]`}${end}]`
   const bytes = Buffer.allocUnsafe(headBytes + utf8Length(json))
   bytes.writeUInt32BE(session, 0)
   bytes.writeUIntBE(from, 4, 6)
@@ -43,13 +50,13 @@ export const encodeMessage = ({ changes, from, place, session, to }: Message): U
 }
 
 /** Encodes an update as one message, or as several if it is too large for one. */
-export const encodeUpdate = (update: Message): ReadonlyArray<Uint8Array> => {
+export const encodeUpdate = (update: Outgoing): ReadonlyArray<Uint8Array> => {
   /** The number of changes in each message. */
   const lengths: Array<number> = []
   let length = 0
   let bytes = mapOverhead
-  for (const [key, value] of update.changes) {
-    const more = value?.bytes ?? utf8Length(JSON.stringify(key)) + 1
+  for (const [id, value] of update.changes) {
+    const more = value?.bytes ?? utf8Length(quote(id)) + 1
     if (bytes + more > partRoom) {
       lengths.push(length)
       length = 0
@@ -61,7 +68,7 @@ export const encodeUpdate = (update: Message): ReadonlyArray<Uint8Array> => {
   if (lengths.length === 0) return [encodeMessage(update)]
   const rest = [...update.changes]
   return [...lengths, length].map((each, index, all) =>
-    encodeMessage({ ...update, changes: new Map(rest.splice(0, each)), place: [index, all.length] })
+    encodeMessage({ ...update, changes: rest.splice(0, each), place: [index, all.length] })
   )
 }
 
@@ -73,6 +80,13 @@ const isPlace = (place: unknown): place is NonNullable<Message["place"]> => {
 
 const decoder = new TextDecoder("utf-8", { fatal: true })
 
+/** Returns the ID for a `key` or a `[group, key]` in a message, or `undefined` if it is neither. */
+const readId = (name: unknown): string | undefined => {
+  if (isKey(name)) return idOf(undefined, name)
+  const [group, key, more]: ReadonlyArray<unknown> = Array.isArray(name) ? name : []
+  return typeof group === "string" && isKey(key) && more === undefined ? idOf(group, key) : undefined
+}
+
 /** Reads the JSON of a message. Throws if it is invalid, or nested too deeply. */
 const readBody = (json: string): Pick<Message, "changes" | "place"> | string => {
   const lists: unknown = JSON.parse(json)
@@ -82,18 +96,18 @@ const readBody = (json: string): Pick<Message, "changes" | "place"> | string => 
   }
   if (place !== undefined && !isPlace(place)) return `expected the index of a part, and a count of up to ${maxParts}`
   const changes = new Map<string, Value<unknown> | undefined>()
-  const isNew = (key: unknown): key is string => isKey(key) && !changes.has(key)
+  const isNew = (id: string | undefined): id is string => id !== undefined && !changes.has(id)
   const wrongKey = `expected unique keys of 1 to ${maxKeyLength} characters`
   for (let index = 0; index < set.length; index += 2) {
-    const key: unknown = set[index]
-    if (!isNew(key)) return wrongKey
-    const value = measure<unknown>(key, JSON.stringify(set[index + 1]), set[index + 1])
+    const id = readId(set[index])
+    if (!isNew(id)) return wrongKey
+    const value = measure<unknown>(id, JSON.stringify(set[index + 1]), set[index + 1])
     if (typeof value === "string") return value
-    changes.set(key, value)
+    changes.set(id, value)
   }
-  for (const key of removed) {
-    if (!isNew(key)) return wrongKey
-    changes.set(key, undefined)
+  for (const id of removed.map(readId)) {
+    if (!isNew(id)) return wrongKey
+    changes.set(id, undefined)
   }
   return place === undefined ? { changes } : { changes, place }
 }

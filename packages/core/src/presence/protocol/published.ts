@@ -10,7 +10,7 @@ const spareChanges = 1_024
 export const sendInterval = (readers: number): number => Math.max(20, 2 * readers)
 
 /**
- * This node's entries, and a log of the keys that changed. `state` is the map's version, which starts at 1 and grows by
+ * This node's entries, and a log of the IDs that changed. `state` is the map's version, which starts at 1 and grows by
  * one with each change.
  */
 export class Published<A> {
@@ -27,9 +27,9 @@ export class Published<A> {
   constructor(session: number, onChange: OnChange<A>, maxMessages: number = maxParts) {
     this.#maxMessages = maxMessages
     this.session = session
-    this.entries = new Entries((key, before) => {
-      this.#record(key)
-      onChange(key, before)
+    this.entries = new Entries((id, before) => {
+      this.#record(id)
+      onChange(id, before)
     })
   }
 
@@ -54,12 +54,12 @@ export class Published<A> {
   }
 
   #changesSince(state: number): ReadonlyMap<string, Value<A> | undefined> {
-    return new Map(this.#log.slice(state - this.#first).map((key) => [key, this.entries.values.get(key)]))
+    return new Map(this.#log.slice(state - this.#first).map((id) => [id, this.entries.values.get(id)]))
   }
 
-  #record(key: string): void {
+  #record(id: string): void {
     if (this.#messages.size > 0) this.#messages.clear()
-    this.#log.push(key)
+    this.#log.push(id)
     const kept = spareChanges + this.entries.values.size
     if (this.#log.length <= 2 * kept) return
     this.#first += this.#log.length - kept

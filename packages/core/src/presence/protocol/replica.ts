@@ -32,7 +32,7 @@ export class Replica<A> {
    * Applies an update completely once its last message has arrived, or not at all. `decode` is called for each changed
    * value. If the message is malformed or exceeds a limit, this removes all entries and returns the reason.
    */
-  read(bytes: Uint8Array, decode: (key: string, parsed: unknown) => A): string | undefined {
+  read(bytes: Uint8Array, decode: (id: string, parsed: unknown) => A): string | undefined {
     const message = decodeMessage(bytes)
     if (!message.ok) return this.#refuse(message.reason)
     const { from, session, to } = message.value
@@ -42,12 +42,12 @@ export class Replica<A> {
     if (changes === undefined) return undefined
     const { entries } = this
     let size = isWhole ? mapOverhead : entries.bytes
-    for (const [key, next] of changes) size += isWhole ? (next?.bytes ?? 0) : entries.growth(key, next)
+    for (const [id, next] of changes) size += isWhole ? (next?.bytes ?? 0) : entries.growth(id, next)
     if (size > maxMapBytes) return this.#refuse(`the entries take up ${size} bytes, but the limit is ${maxMapBytes}`)
-    if (isWhole) for (const key of entries.values.keys()) if (!changes.has(key)) entries.set(key, undefined)
-    for (const [key, next] of changes) {
-      if (next?.json === entries.values.get(key)?.json) continue
-      entries.set(key, next && { json: next.json, bytes: next.bytes, value: decode(key, next.value) })
+    if (isWhole) for (const [id] of entries.values) if (!changes.has(id)) entries.set(id, undefined)
+    for (const [id, next] of changes) {
+      if (next?.json === entries.values.get(id)?.json) continue
+      entries.set(id, next && { json: next.json, bytes: next.bytes, value: decode(id, next.value) })
     }
     this.#state = to
     this.isAwaited = false
@@ -65,7 +65,7 @@ export class Replica<A> {
     const earlier = this.#unfinished?.next === nameOf(index) ? this.#unfinished.changes : undefined
     const all: Unfinished["changes"] | undefined = index === 0 ? new Map() : earlier
     if (all === undefined) return undefined
-    for (const [key, value] of changes) all.set(key, value)
+    for (const [id, value] of changes) all.set(id, value)
     const isLast = index === count - 1
     this.#unfinished = isLast ? undefined : { next: nameOf(index + 1), changes: all }
     return isLast ? all : undefined

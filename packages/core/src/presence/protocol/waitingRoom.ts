@@ -17,28 +17,28 @@ export class WaitingRoom<A> {
   }
 
   /** Sets or removes an entry. Returns `false` if the value has to wait. */
-  set(key: string, value: Value<A> | undefined): boolean {
-    if (value !== undefined && this.#bytesWith(key, value) > this.#limit) {
-      this.#waiting.set(key, value)
+  set(id: string, value: Value<A> | undefined): boolean {
+    if (value !== undefined && this.#bytesWith(id, value) > this.#limit) {
+      this.#waiting.set(id, value)
       return false
     }
-    this.#waiting.delete(key)
-    this.#entries.set(key, value)
+    this.#waiting.delete(id)
+    this.#entries.set(id, value)
     return true
   }
 
   /** Sets the values that have waited longest, up to the first one that still doesn't fit. */
   admit(): void {
-    for (const [key, value] of this.#waiting) if (!this.set(key, value)) return
+    for (const [id, value] of this.#waiting) if (!this.set(id, value)) return
   }
 
   /** Returns the size that the map would have with the waiting value of this key, or `undefined` if none is waiting. */
-  bytesWanted(key: string): number | undefined {
-    const value = this.#waiting.get(key)
-    return value && this.#bytesWith(key, value)
+  bytesWanted(id: string): number | undefined {
+    const value = this.#waiting.get(id)
+    return value && this.#bytesWith(id, value)
   }
 
-  #bytesWith(key: string, value: Value<A>): number {
-    return this.#entries.bytes + this.#entries.growth(key, value)
+  #bytesWith(id: string, value: Value<A>): number {
+    return this.#entries.bytes + this.#entries.growth(id, value)
   }
 }

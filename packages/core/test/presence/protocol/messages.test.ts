@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { makeRandom, type Random } from "../../../src/protocol/node/base/random.ts"
 import { maxMapBytes, maxMessageBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
+import { idOf } from "../../../src/presence/protocol/groups.ts"
 import {
   decodeMessage,
   encodeMessage,
@@ -37,7 +38,9 @@ const valueOf = (key: string, value: unknown) => measure(key, JSON.stringify(val
 
 const messageOf = (random: Random): Message => {
   const from = below(random, 2) * below(random, 2 ** 47)
-  const keys = Array.from({ length: below(random, 8) }, () => textOf(random))
+  const keys = Array.from({ length: below(random, 8) }, () =>
+    idOf(random.next() < 0.5 ? undefined : textOf(random).slice(1), textOf(random))
+  )
   const changes = new Map(keys.map((key) => [key, random.next() < 0.3 ? undefined : valueOf(key, jsonOf(random))]))
   return { session: sessionFor(below(random, 2 ** 32)), from, to: from + 1 + below(random, 2 ** 46), changes }
 }
@@ -54,6 +57,18 @@ describe("a message of a presence", () => {
     const changes = new Map([["user:7", valueOf("user:7", { since: 1 })]])
     expect(encodeMessage({ session: 0x2a5f01c3, from: 1, to: 2, changes })).toEqual(
       withHead('[["user:7",{"since":1}]]', "2a5f01c3 000000000001 000000000002")
+    )
+  })
+
+  it("has a pair for a key in a group, and a string for any other key", () => {
+    const [grouped, marked] = [idOf("shop", "ada"), idOf(undefined, idOf("shop", "ada"))]
+    const changes = new Map([
+      [grouped, valueOf(grouped, 1)],
+      [marked, valueOf(marked, 2)],
+      [idOf("", "bob"), undefined]
+    ])
+    expect(encodeMessage({ session: 7, from: 0, to: 2, changes })).toEqual(
+      withHead(`[[["shop","ada"],1,${JSON.stringify(grouped)},2],[["","bob"]]]`)
     )
   })
 
@@ -94,8 +109,20 @@ describe("a message of a presence", () => {
     ["an empty key", withHead('[["",1]]'), /keys of 1 to 256/],
     ["a key of 257 characters", withHead(`[["${"k".repeat(257)}",1]]`), /keys of 1 to 256/],
     ["a number as removed key", withHead("[[],[1]]"), /keys of 1 to 256/],
+    ["a number as a group", withHead('[[[7,"a"],1]]'), /keys of 1 to 256/],
+    ["an empty key in a group", withHead('[[["g",""],1]]'), /keys of 1 to 256/],
+    ["more than a group and a key", withHead('[[["g","a","b"],1]]'), /keys of 1 to 256/],
+    [
+      "a group that makes its entry too long",
+      withHead(`[[["${"g".repeat(4_087)}","a"],1]]`),
+      /group's name.* 4097 char/
+    ],
     ["a key that is set and removed", withHead('[["a",1],["a"]]'), /unique keys/],
-    ["an entry of 4,097 characters", withHead(`[["a","${"x".repeat(4_091)}"]]`), /4097 characters/],
+    [
+      "an entry of 4,097 characters",
+      withHead(`[["a","${"x".repeat(4_091)}"]]`),
+      /^the key and value are 4097 characters/
+    ],
     ["deep nesting", withHead(`[["a",${"[".repeat(100_000)}${"]".repeat(100_000)}]]`), /too deeply|200004 characters/]
   ])("is refused with %s", ([, bytes, reason]) => {
     expect(decodeMessage(bytes)).toEqual({ ok: false, reason: expect.stringMatching(reason) as string })
@@ -120,7 +147,7 @@ describe("the replica of a member's presence entries", () => {
     const kinds = new Set<boolean>()
     for (let round = 0; round < 60; round++) {
       for (let writes = below(random, round % 10 === 9 ? 6_000 : 30); writes >= 0; writes--) {
-        const key = `é${below(random, 40)}`
+        const key = idOf([undefined, "", "é"][below(random, 3)], `é${below(random, 14)}`)
         published.entries.set(key, random.next() < 0.3 ? undefined : valueOf(key, [writes, textOf(random)]))
       }
       if (published.state === state) continue
@@ -128,7 +155,7 @@ describe("the replica of a member's presence entries", () => {
       if (round > 0) kinds.add(fromOf(message) === 0)
       expect(read(replica, message)).toBeUndefined()
       state = published.state
-      expect(replica.entries.values).toEqual(published.entries.values)
+      expect(replica.entries.values.groups).toEqual(published.entries.values.groups)
       expect([replica.entries.bytes, published.entries.bytes]).toEqual(Array(2).fill(published.since(0)[0]?.length))
     }
     expect(kinds.size).toBe(2)
@@ -171,7 +198,7 @@ describe("an update of a presence that is too large for one message", () => {
   const keysAfter = (...messages: ReadonlyArray<Uint8Array>) => {
     const { replica } = pair()
     for (const message of messages) read(replica, message)
-    return replica.isAwaited ? "awaited" : [...replica.entries.values.keys()].join()
+    return replica.isAwaited ? "awaited" : Array.from(replica.entries.values, ([id]) => id).join()
   }
 
   it("fits into the allowed parts with the largest map and entries, and is applied with the last one", () => {

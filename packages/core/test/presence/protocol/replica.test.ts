@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest"
 import { isKey, mapOverhead, maxMapBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
 import { Excerpt } from "../../../src/presence/protocol/excerpt.ts"
+import { idOf } from "../../../src/presence/protocol/groups.ts"
 import { encodeUpdate } from "../../../src/presence/protocol/messages.ts"
 import { isPresenceName, metadataKeyOf } from "../../../src/presence/protocol/names.ts"
 import { Published, sendInterval } from "../../../src/presence/protocol/published.ts"
@@ -19,7 +20,7 @@ const makeReplica = () => {
       .map(read)
       .at(-1)
   }
-  return { replica, read, change, keys: () => [...replica.entries.values.keys()] }
+  return { replica, read, change, keys: () => Array.from(replica.entries.values, ([id]) => id) }
 }
 
 describe("the replica of a member's presence entries", () => {
@@ -61,8 +62,19 @@ describe("the excerpt of a presence", () => {
     expect([published.entries.values.size, published.since(0).length]).toEqual([321, 1])
     for (const key of keys.slice(0, 321)) room.set(key, undefined)
     room.admit()
-    expect([...published.entries.values.keys()]).toEqual(keys.slice(321, 642))
+    expect(Array.from(published.entries.values, ([id]) => id)).toEqual(keys.slice(321, 642))
     expect(published.since(state)).toHaveLength(1)
+  })
+
+  it("leaves out the entries of groups", () => {
+    const value = measure("a", "1", 1) as Value<number>
+    const excerpt = new Excerpt(7, [
+      [idOf("shop", "a"), value],
+      ["b", value]
+    ])
+    excerpt.set(idOf("", "c"), value)
+    excerpt.set("d", value)
+    expect(Array.from(excerpt.published.entries.values, ([id]) => id)).toEqual(["b", "d"])
   })
 })
 
