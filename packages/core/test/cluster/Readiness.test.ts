@@ -43,6 +43,24 @@ describe("a server with Readiness.around", () => {
     })
   )
 
+  it.effect("begins to drain a whole drainDelay before it closes", () =>
+    Effect.gen(function* () {
+      const scope = yield* Scope.make()
+      const server = Layer.merge(ServerLive, Layer.effectContext(Effect.context<Readiness.Readiness>()))
+      const services = yield* Layer.buildWithScope(Readiness.around(server), scope)
+      const stateThen = Effect.provide(
+        Effect.andThen(Readiness.draining, Context.get(services, Server).state),
+        services
+      )
+      const waiting = yield* Effect.forkChild(stateThen)
+      yield* TestClock.adjust("1 hour")
+      assert.isUndefined(waiting.pollUnsafe())
+      yield* Effect.forkChild(Scope.close(scope, Exit.void))
+      assert.deepStrictEqual([yield* Fiber.join(waiting), yield* stateThen], ["draining", "draining"])
+      yield* TestClock.adjust("3 seconds")
+    })
+  )
+
   it.effect("fails without a delay if it cannot start", () =>
     Effect.gen(function* () {
       const failing = Readiness.around(Layer.effectDiscard(Effect.fail("the port is in use")))
