@@ -2,11 +2,13 @@ import * as Address from "@gc/core/Address"
 import type { Service } from "@gc/core/Cluster"
 import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
-import { becomeReady, isReady, tryFirstPeers } from "@gc/core/unstable/Node"
+import { becomeReady, isReady, onDraining, tryFirstPeers } from "@gc/core/unstable/Node"
+import { withoutContext } from "@gc/core/unstable/Safeguards"
 import type * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Result from "effect/Result"
+import { setMaxListeners } from "node:events"
 import type { Diagnosis, OpenTelemetry, PeerStatus, Sample } from "../Insight.ts"
 import { observe, samplesOf, toPrometheusText } from "./metrics.ts"
 import { invalidString } from "./options.ts"
@@ -35,6 +37,7 @@ export class ClusterInsight {
   readonly #runner: Runner
   readonly #trying: Fiber.Fiber<void>
   readonly #becomingReady: Fiber.Fiber<void>
+  readonly #draining = new AbortController()
 
   constructor(cluster: Service, runner: Runner, { openTelemetry, settle }: InsightOptions) {
     this.#cluster = cluster
@@ -43,11 +46,22 @@ export class ClusterInsight {
     runner.own(this.#trying)
     this.#becomingReady = runner.fork(becomeReady(cluster, this.firstPeersTried))
     runner.own(this.#becomingReady)
+    // Every open stream of the app may listen.
+    setMaxListeners(0, this.draining)
+    runner.lifetime.onEnd(onDraining(cluster, () => this.beginDraining()))
     if (openTelemetry) runner.lifetime.onEnd(observe(openTelemetry, () => samplesOf(runner.context, cluster.self)))
   }
 
   get isReady(): boolean {
-    return isReady(this.#cluster, this.#becomingReady)
+    return !this.draining.aborted && isReady(this.#cluster, this.#becomingReady)
+  }
+
+  get draining(): AbortSignal {
+    return this.#draining.signal
+  }
+
+  beginDraining(): void {
+    withoutContext(() => this.#draining.abort(new DOMException("this node is shutting down", "AbortError")))
   }
 
   /**
