@@ -23,22 +23,20 @@ export const webSocketOptions = {
 } as const
 
 /**
- * Wraps a WebSocket in a `Wire`, which turns it into a gc connection. Set `masks` if this end dialled, because a
- * WebSocket client has to mask its messages.
+ * Wraps a WebSocket in a `Wire`, which turns it into a gc connection.
  *
  * @internal
  */
 export const wireOver = (
   ws: WebSocket,
   socket: Socket,
-  masks: boolean,
   protocol: string,
   proof: LinkProof,
   settings: Settings
 ): Wire => {
   if (settings.keepAlive !== undefined) pingWhenIdle(ws, socket, settings.keepAlive)
   return new Wire(
-    new WebSocketStream(ws, socket, masks),
+    new WebSocketStream(ws, socket),
     remoteOf(transportName, protocol, socket),
     proof,
     settings.highWaterMark,

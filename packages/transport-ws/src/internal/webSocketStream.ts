@@ -4,7 +4,7 @@ import { quoted } from "@gc/core/unstable/Safeguards"
 import { EventEmitter } from "node:events"
 import type { Socket } from "node:net"
 import type { WebSocket } from "ws"
-import { writeMessages } from "./messageWriter.ts"
+import { maxMessage } from "./names.ts"
 
 /** The error codes of `ws` for a peer that violates the protocol. */
 const malformed = /^WS_ERR_/
@@ -41,14 +41,12 @@ export class WebSocketStream extends EventEmitter implements ByteStream {
   readonly copies = true
   readonly #ws: WebSocket
   readonly #socket: Socket
-  readonly #masks: boolean
   #ended = false
 
-  constructor(ws: WebSocket, socket: Socket, masks: boolean) {
+  constructor(ws: WebSocket, socket: Socket) {
     super()
     this.#ws = ws
     this.#socket = socket
-    this.#masks = masks
     ws.binaryType = "nodebuffer"
     ws.on("message", (data: Buffer, isBinary: boolean) => {
       if (this.#ended) return
@@ -65,12 +63,8 @@ export class WebSocketStream extends EventEmitter implements ByteStream {
     socket.on("close", () => this.emit("close"))
   }
 
-  /**
-   * The number of unwritten bytes that the socket may still read from the caller's memory. It is 0 for a client, which
-   * writes masked copies.
-   */
   get writableLength(): number {
-    return this.#masks ? 0 : this.#socket.writableLength
+    return this.#socket.writableLength
   }
 
   get encrypted(): boolean {
@@ -101,10 +95,13 @@ export class WebSocketStream extends EventEmitter implements ByteStream {
     this.#socket.uncork()
   }
 
+  /** `ws` may read the bytes until it calls `done`, as a socket does. After a Close frame, it passes an error to `done`. */
   write(bytes: Uint8Array, done?: (error?: Error | null) => void): void {
-    // Nothing may follow a Close frame. After one, `ws` passes an error to `done`.
-    if (this.#ws.readyState === this.#ws.OPEN) writeMessages(this.#socket, bytes, this.#masks, done)
-    else this.#ws.send(bytes, { binary: true }, done)
+    this.cork()
+    let at = 0
+    for (; bytes.length - at > maxMessage; at += maxMessage) this.#ws.send(bytes.subarray(at, at + maxMessage))
+    this.#ws.send(bytes.subarray(at), done)
+    this.uncork()
   }
 
   end(): void {

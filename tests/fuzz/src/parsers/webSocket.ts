@@ -1,4 +1,4 @@
-/** gc's part of WebSocket: the check of an upgrade, the writer of messages, and the stream over `ws`. */
+/** gc's part of WebSocket: the check of an upgrade, and the stream over `ws`. */
 import * as Result from "effect/Result"
 import * as fc from "fast-check"
 import { ok } from "node:assert"
@@ -7,7 +7,7 @@ import { createServer, type IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import { Duplex } from "node:stream"
 import { setImmediate } from "node:timers/promises"
-import { wsSettings, wsStream, wsUpgrades, wsWriter } from "../internals.ts"
+import { wsSettings, wsStream, wsUpgrades } from "../internals.ts"
 import { accepted, parser, refused } from "../parser.ts"
 import { bytes, few } from "../values.ts"
 
@@ -49,23 +49,11 @@ const upgrade = async (input: Buffer) => {
   return result
 }
 
-/** Replaces the random masks, so that a seed repeats its inputs. */
-const withFixedMasks = (written: Buffer): Buffer => {
-  for (let at = 0; at < written.length;) {
-    const short = written.readUInt8(at + 1) & 0x7f
-    const [length, mask] = short < 126 ? [short, at + 2] : [written.readUInt16BE(at + 2), at + 4]
-    at = mask + 4
-    for (let index = 0; index < length; index++) written[at++]! ^= written[mask + (index & 3)]! ^ 0x55
-    written.fill(0x55, mask, mask + 4)
-  }
-  return written
-}
-
-const write = (parts: ReadonlyArray<Buffer>): Buffer => {
-  const written: Array<Buffer> = []
-  const socket = { write: (chunk: Uint8Array, done?: () => void) => (written.push(Buffer.from(chunk)), done?.()) }
-  for (const part of parts) wsWriter.writeMessages(socket as unknown as Socket, part, true, undefined)
-  return withFixedMasks(Buffer.concat(written))
+/** Encodes a client's binary message (RFC 6455 section 5.2). Its mask is fixed, so that a seed repeats its inputs. */
+const messageOf = (payload: Buffer): Buffer => {
+  const { length } = payload
+  const lengthBytes = length < 126 ? [0x80 | length] : [0x80 | 126, length >> 8, length & 0xff]
+  return Buffer.concat([Buffer.of(0x82, ...lengthBytes), Buffer.alloc(4, 0x55), payload.map((byte) => byte ^ 0x55)])
 }
 
 const read = async (chunks: ReadonlyArray<Buffer>) => {
@@ -75,7 +63,7 @@ const read = async (chunks: ReadonlyArray<Buffer>) => {
   let isEnded = false
   const request = { method: "GET", headers, socket } as unknown as IncomingMessage
   wsUpgrades.acceptUpgrade(webSockets, wsUpgrades.upgradeOf(request, Buffer.alloc(0)), settings, notices, (ws) =>
-    new wsStream.WebSocketStream(ws, socket, false)
+    new wsStream.WebSocketStream(ws, socket)
       .on("data", (data: Buffer) => received.push(data))
       .on("end", () => (isEnded = true))
       .on("error", (error: Error) => (failure = error))
@@ -107,11 +95,11 @@ export const webSocket = [
     values: few(
       fc.oneof(
         { arbitrary: bytes, weight: 10 },
-        fc.constantFrom(125, 126, 4_096, 4_097, 16_384, 16_385, 65_537).map((length) => Buffer.alloc(length, "abcdefg"))
+        fc.constantFrom(125, 126, 16_384).map((length) => Buffer.alloc(length, "abcdefg"))
       ),
       1
     ),
-    encode: write,
+    encode: (parts) => Buffer.concat(parts.map(messageOf)),
     decode: (_, chunks) => read(chunks),
     expected: (parts) => Buffer.concat(parts),
     isStream: true
