@@ -1,3 +1,4 @@
+import { isIPv4, isIPv6 } from "node:net"
 import { type Parsed, parsed, refused } from "./bytes.ts"
 
 const hostName = /^[a-z0-9_-]+(\.[a-z0-9_-]+)*\.?$/
@@ -9,47 +10,9 @@ const endsInNumber = /(^|\.)([0-9]+|0x[0-9a-f]*)\.?$/
  */
 const digitsOnly = /^[0-9]{11,}\.?$/
 
-/** The 4 bytes of an IPv4 address in its strict form (no octal, no short forms), else `undefined`. */
-const ipv4Bytes = (text: string): ReadonlyArray<number> | undefined => {
-  const parts = text.split(".")
-  if (parts.length !== 4) return undefined
-  const bytes = parts.map((part) => (/^(0|[1-9][0-9]{0,2})$/.test(part) ? Number(part) : 256))
-  return bytes.every((byte) => byte <= 255) ? bytes : undefined
-}
-
-const ipv6Groups = (text: string, last: boolean): ReadonlyArray<number> | undefined => {
-  if (text === "") return []
-  const groups: Array<number> = []
-  const parts = text.split(":")
-  for (const [index, part] of parts.entries()) {
-    if (/^[0-9a-fA-F]{1,4}$/.test(part)) {
-      groups.push(Number.parseInt(part, 16))
-      continue
-    }
-    const quad = last && index === parts.length - 1 ? ipv4Bytes(part) : undefined
-    if (quad === undefined) return undefined
-    const [a = 0, b = 0, c = 0, d = 0] = quad
-    groups.push(a * 256 + b, c * 256 + d)
-  }
-  return groups
-}
-
-/** The 8 groups of an IPv6 literal (RFC 4291 section 2.2) without brackets and zone, else `undefined`. */
-const ipv6 = (text: string): ReadonlyArray<number> | undefined => {
-  const halves = text.split("::")
-  const [left = "", right] = halves
-  if (halves.length > 2) return undefined
-  const head = ipv6Groups(left, right === undefined)
-  const tail = right === undefined ? [] : ipv6Groups(right, true)
-  if (head === undefined || tail === undefined) return undefined
-  const missing = 8 - head.length - tail.length
-  if (right === undefined ? missing !== 0 : missing < 1) return undefined
-  return [...head, ...Array.from({ length: missing }, () => 0), ...tail]
-}
-
 const parseIpv6 = (text: string): Parsed<string> => {
   const [address = "", zone, ...rest] = text.split("%")
-  if (ipv6(address) === undefined) return refused(`"${text}" is not a valid IPv6 address`)
+  if (!isIPv6(address)) return refused(`"${text}" is not a valid IPv6 address`)
   if (zone === undefined) return parsed(address.toLowerCase())
   // A zone must not end with a dot, because node names drop a final dot from their host.
   if (rest.length > 0 || !/^[\w.~-]*[\w~-]$/.test(zone)) return refused(`"${text}" has a malformed zone`)
@@ -74,7 +37,7 @@ export const parseHost = (text: string): Parsed<string> => {
   if (text.includes(":")) return parseIpv6(text)
   const host = text.toLowerCase()
   if (!hostName.test(host)) return refused(`"${text}" is not a valid host name or IP address`)
-  if (endsInNumber.test(host) && !digitsOnly.test(host) && ipv4Bytes(host) === undefined)
+  if (endsInNumber.test(host) && !digitsOnly.test(host) && !isIPv4(host))
     return refused(`"${text}" is not a valid IPv4 address`)
   return parsed(host)
 }
@@ -89,15 +52,19 @@ export const bracketed = (host: string): string => (host.includes(":") && !host.
 export const unbracketed = (host: string): string =>
   host.startsWith("[") && host.endsWith("]") ? host.slice(1, -1) : host
 
+/** Returns the bytes of an IPv4 address, or of one group of an IPv6 address. */
+const partBytes = (part: string): ReadonlyArray<number> =>
+  isIPv4(part) ? part.split(".").map(Number) : [...Buffer.from(part.padStart(4, "0"), "hex")]
+
 const ipBytes = (host: string): ReadonlyArray<number> | undefined => {
   const bare = unbracketed(host)
-  const quad = ipv4Bytes(bare)
-  if (quad !== undefined) return quad
-  const groups = ipv6(bare.split("%")[0] as string)
-  if (groups === undefined) return undefined
-  const bytes = groups.flatMap((group) => [group >> 8, group & 0xff])
-  const mapped = groups.slice(0, 5).every((group) => group === 0) && groups[5] === 0xffff
-  return mapped ? bytes.slice(12) : bytes
+  if (isIPv4(bare)) return partBytes(bare)
+  const address = bare.split("%")[0] as string
+  if (!isIPv6(address)) return undefined
+  const [head = [], tail = []] = address.split("::").map((half) => half.match(/[^:]+/g)?.flatMap(partBytes))
+  const bytes = [...head, ...new Uint8Array(16 - head.length - tail.length), ...tail]
+  const isMapped = bytes.slice(0, 12).every((byte, index) => byte === (index < 10 ? 0 : 0xff))
+  return isMapped ? bytes.slice(12) : bytes
 }
 
 /**
