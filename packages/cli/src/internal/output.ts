@@ -3,28 +3,27 @@
  */
 import { printable } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
+import { styleText } from "node:util"
 import { stopped } from "./stopping.ts"
 
-const wantsColours = (stream: NodeJS.WriteStream): boolean => stream.isTTY && !process.env["NO_COLOR"]
-
-/** Whether to use colours: stdout is a terminal, and NO_COLOR is not set. */
-export const colours = wantsColours(process.stdout)
-
 const painted =
-  (code: number) =>
+  (style: Parameters<typeof styleText>[0]) =>
   (text: string): string =>
-    colours ? `\u001b[${code}m${text}\u001b[0m` : text
+    styleText(style, text, { stream: process.stdout })
 
 /** Colours for stdout. Without colours, the text is not changed. */
 export const paint = {
-  bold: painted(1),
-  dim: painted(2),
-  red: painted(31),
-  green: painted(32),
-  yellow: painted(33),
-  blue: painted(34),
-  cyan: painted(36)
+  bold: painted("bold"),
+  dim: painted("dim"),
+  red: painted("red"),
+  green: painted("green"),
+  yellow: painted("yellow"),
+  blue: painted("blue"),
+  cyan: painted("cyan")
 }
+
+/** Whether stdout gets colours, which depends on the terminal, NO_COLOR and FORCE_COLOR. */
+export const colours = paint.bold("text") !== "text"
 
 const drained = Effect.callback<void>((resume) => {
   const done = () => resume(Effect.void)
