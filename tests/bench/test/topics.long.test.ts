@@ -82,8 +82,7 @@ describe("the benchmark's other sections in which all nodes publish", () => {
   ])("measure $what", { timeout: 120_000 }, async ({ run, what }, { signal }) => {
     const context = { published: false, quick: true, rounds: 1, progress: () => {}, signal }
     const { measurements } = await run({ ...context, subjects: ["gc-topics"], nodes: [2] })
-    expect(measurements.map((one) => [one.what, one.samples.every((sample) => sample > 0)])).toStrictEqual([
-      [what, true]
-    ])
+    expect(new Set(measurements.map((one) => one.what))).toStrictEqual(new Set([what]))
+    expect(measurements.filter(({ samples }) => !samples.every((sample) => sample > 0))).toStrictEqual([])
   })
 })

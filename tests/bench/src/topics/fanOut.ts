@@ -14,15 +14,21 @@ import { flood, requests, type Trial } from "./trials.ts"
 
 type Traffic = Omit<Shape, "nodes">
 
-/** Whether a subject can have this traffic. With one publisher, most take part only if `--contestants` names them. */
+/** Apart from the sparse set, any other subject takes part only if `--contestants` names it. */
+const usualSubjects = ["gc-topics", "redis", "nats", "bare-tls"]
+
+/** Whether a subject can have this traffic. */
 const takesPart = (
   { isSparse, measures, name }: Subject,
   { allPublish, users }: Traffic,
   context: RunContext
-): boolean =>
-  allPublish
-    ? measures.includes("members") && (!isSparse || users !== undefined)
-    : measures.includes("messages") && (context.subjects !== undefined || ["gc-topics", "redis", "nats"].includes(name))
+): boolean => {
+  if (isSparse) return users !== undefined
+  return (
+    measures.includes(allPublish ? "members" : "messages") &&
+    (context.subjects !== undefined || usualSubjects.includes(name))
+  )
+}
 
 /** V8 optimises the code of each process separately, so processes that share the messages and the CPUs take longer. */
 const warmUpOf = ({ allPublish, nodes }: Shape, rate: Rate, isFirst: boolean): number => {

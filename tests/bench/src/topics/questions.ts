@@ -3,7 +3,7 @@
  * next question follows that answer. Such messages can't share writes, so holding them back only slows the loop down.
  */
 import { ask } from "../cluster/workers.ts"
-import { questionsLabel, questionsUnit } from "../labels.ts"
+import { fanOutUnits, questionsLabel, questionsUnit } from "../labels.ts"
 import { Samples } from "../samples.ts"
 import type { RunSection } from "../section.ts"
 import { available, measureTeams } from "./measure.ts"
@@ -15,8 +15,13 @@ const trialOf = (nodes: number): Trial => ({
   kind: "members",
   millis: 1_000,
   warmUp: 3_000,
-  run: async (team, millis) => ({ count: await ask(team.publisher, { order: "askQuestions", millis }) }),
-  figures: (_, { count, seconds }) => ({ [questionsUnit]: count / seconds })
+  run: (team, millis) => ask(team.publisher, { order: "askQuestions", millis }),
+  // The CPU time is for one message, of which a question and its answer are two. The delay is that of both together.
+  figures: (_, { count, delays, seconds }, { broker, subscribers }) => ({
+    [questionsUnit]: count / seconds,
+    [fanOutUnits.cpu]: (subscribers + broker) / (2 * count),
+    ...(delays !== undefined && { [fanOutUnits.p50]: delays.p50, [fanOutUnits.p99]: delays.p99 })
+  })
 })
 
 export const questions: RunSection = async (context) => {

@@ -34,13 +34,13 @@ export const subjects: ReadonlyArray<Subject> = [
     name: "gc-topics-schema",
     about: "the same with a schema of Effect",
     client: "gc-schema",
-    measures: ["messages"]
+    measures: ["messages", "members"]
   },
   {
     name: "gc-topics-effect",
     about: "@gc/core/Topics, with that schema and layerHandler",
     client: "gc-effect",
-    measures: ["messages"]
+    measures: ["messages", "members"]
   },
   { name: "gc-channel", about: "broadcasts on a channel of @gc/node", client: "gc-channel", measures: ["messages"] },
   {

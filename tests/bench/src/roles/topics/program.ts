@@ -210,13 +210,15 @@ const orders = {
     await Promise.all(Array.from({ length: concurrency }, (_, caller) => repeat(caller)))
     return { count: begun, delays: { p50: percentile(durations, 0.5), p99: percentile(durations, 0.99) } }
   },
-  /** Publishes one question after another for some time, and returns how many were answered. */
+  /** Publishes one question after another for some time, and returns their number and their durations in milliseconds. */
   askQuestions: async ({ millis }: { millis: number }) => {
-    let count = 0
-    for (const end = now() + millis; now() < end; count++) {
+    const durations: Array<number> = []
+    const end = now() + millis
+    for (let at = now(); at < end; at = now()) {
       await Promise.all([new Promise<void>((resolve) => (onAnswer = resolve)), publisher.publish([question])])
+      durations.push(now() - at)
     }
-    return count
+    return { count: durations.length, delays: { p50: percentile(durations, 0.5), p99: percentile(durations, 0.99) } }
   },
   /** The CPU time of this process since its start, in microseconds. */
   cpu: async () => {
