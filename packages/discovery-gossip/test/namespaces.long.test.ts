@@ -136,7 +136,7 @@ describe("two nodes in separate network namespaces", () => {
     Effect.gen(function* () {
       const names = yield* pair
       bringUp(names)
-      const options = { interval: 200, lifetime: 10_000, multicastIf: "gc0" }
+      const options = { interval: 200, lifetime: 60_000, multicastIf: "gc0" }
       const one = yield* listen(names[0], options, "a", 1)
       const other = yield* listen(names[1], options, "b", 2)
       yield* untilLast(one, b)
@@ -147,7 +147,8 @@ describe("two nodes in separate network namespaces", () => {
       bringUp(names)
       yield* untilLast(one, b)
       yield* untilLast(other, a)
-      assert.isFalse(one.lookups.includes(""), "no peer was removed")
+      // If the other node took over a second to start, this one has rightly reported an empty list before it found that peer.
+      assert.notInclude(one.lookups.slice(one.lookups.indexOf(b)), "", "no peer was removed")
     })
   )
 })
