@@ -1,4 +1,4 @@
-import { type ClusterOfServers, createAdapter } from "@gc/socket.io-adapter"
+import { createAdapter } from "@gc/socket.io-adapter"
 import { once } from "node:events"
 import { createServer } from "node:http"
 import { Server } from "socket.io"
@@ -238,14 +238,12 @@ describe("a broadcast with a callback", () => {
 })
 
 describe("two servers of socket.io in one process", () => {
-  it("can follow each other, even if the second one has its own view of the cluster", async () => {
+  it("can follow each other", async () => {
     const { all, clusters, io } = await start(2, { clients: 0 })
     await io.close()
     const cluster = clusters[0] ?? assert.fail("no cluster")
-    const methods = (["on", "off", "bytes", "annotate"] as const).map((name) => [name, cluster[name].bind(cluster)])
-    const view = { ...Object.fromEntries(methods), self: cluster.self, members: cluster.members } as ClusterOfServers
     const listeners = cluster.listenerCount("up")
-    const successor = new Server({ adapter: createAdapter(view) })
+    const successor = new Server({ adapter: createAdapter(cluster) })
     assert.strictEqual(cluster.listenerCount("up"), listeners)
     successor.on("ask", (reply: (value: string) => void) => setImmediate(reply, "successor"))
     await successor.fetchSockets()

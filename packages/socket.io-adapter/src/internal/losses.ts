@@ -1,5 +1,5 @@
 /** What happens to the parts of a message that JSON would lose, such as a `Set` or `NaN`. */
-import type { LossOf } from "./clusterOfServers.ts"
+import type { Access } from "./clusterOfServers.ts"
 import type { SocketDetails } from "./socketDetails.ts"
 import type { Warn } from "./warnings.ts"
 import type { Screen } from "./wire.ts"
@@ -14,7 +14,7 @@ export class Lossy extends TypeError {}
 
 /** Throws for such a part in the arguments of `serverSideEmit`, or in a reply. Their paths start with `data.packet`. */
 export const refuseLosses =
-  (lossOf: LossOf): Screen =>
+  (lossOf: Access["lossOf"]): Screen =>
   (value, hasToJson, path) => {
     const why = lossOf(value, hasToJson)
     if (why === undefined) return undefined
@@ -24,7 +24,7 @@ export const refuseLosses =
 
 /** Leaves such a part out of the `data` of these sockets, with a warning. Its path starts with `data.sockets.INDEX.data`. */
 export const omitLosses =
-  (lossOf: LossOf, sockets: ReadonlyArray<SocketDetails>, warn: Warn): Screen =>
+  (lossOf: Access["lossOf"], sockets: ReadonlyArray<SocketDetails>, warn: Warn): Screen =>
   (value, hasToJson, path) => {
     const why = path[3] === "data" ? lossOf(value, hasToJson) : undefined
     if (why === undefined) return undefined

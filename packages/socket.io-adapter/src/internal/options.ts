@@ -1,4 +1,4 @@
-import type { ClusterOfServers } from "./clusterOfServers.ts"
+import { type ClusterOfServers, hasAccess } from "./clusterOfServers.ts"
 
 /**
  * The validator of one option: a description of the accepted values, and a function that checks a
@@ -41,10 +41,15 @@ const shown = (value: unknown): string => {
  */
 export const check = (name: keyof typeof optionsOf, cluster: ClusterOfServers, given: object): void => {
   const options = optionsOf[name]
-  if (typeof (cluster as Partial<ClusterOfServers> | undefined)?.bytes !== "function") {
+  if (cluster instanceof Promise) {
     throw new TypeError(
-      `${name} expects a cluster from @gc/node; if you passed the promise from join(), await it first: ` +
-        `${name}(await join(…))`
+      `${name} expects a cluster from @gc/node, not a promise; await it first: ${name}(await join(…))`
+    )
+  }
+  if (!hasAccess(cluster)) {
+    throw new TypeError(
+      `${name} expects a cluster from @gc/node; pass the result of await join(…) itself, and install the same version of ` +
+        "@gc/node and @gc/socket.io-adapter"
     )
   }
   if (typeof given === "string" || ArrayBuffer.isView(given))

@@ -6,7 +6,7 @@
 import { randomBytes } from "node:crypto"
 import type { IncomingMessage } from "node:http"
 import { clientOf, createAccept } from "./accept.ts"
-import { asOwn, type ClusterOfServers, membersOf, sendWithoutCopies } from "./clusterOfServers.ts"
+import { accessTo, type ClusterOfServers } from "./clusterOfServers.ts"
 import type { Engine, Handlers } from "./engine.ts"
 import { forwardRequest, forwardUpgrade } from "./forward.ts"
 import { Tunnels } from "./tunnels.ts"
@@ -20,16 +20,16 @@ const tagPattern = /[?&]sid=([\w-]{8})/
  */
 export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: string, maxRelayed: number): void => {
   const name = `${channelName}.relay`
-  const channel = cluster.bytes(name)
-  if (channel.listenerCount("message") > 0) {
+  const access = accessTo(cluster, name)
+  if (access.channel.listenerCount("message") > 0) {
     throw new Error(
       `this process is already relaying sessions on the channel "${channelName}"; call relaySessions only once ` +
         "per server, and give each server in this process its own channel"
     )
   }
-  sendWithoutCopies(channel)
+  access.sendWithoutCopies()
   const tag = randomBytes(6).toString("base64url")
-  const warn = createWarn(channel)
+  const warn = createWarn(access)
   const generateId = engine.generateId.bind(engine)
   const close = engine.close.bind(engine)
   const local: Handlers = {
@@ -37,9 +37,9 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
     handleUpgrade: engine.handleUpgrade.bind(engine)
   }
   const accept = createAccept(local, engine.opts.transports.includes("websocket"))
-  const tunnels = new Tunnels(cluster, channel, maxRelayed, (tunnel, client, server) => {
+  const tunnels = new Tunnels(cluster, access, maxRelayed, (tunnel, client, server) => {
     // A member's last messages can follow the event that has closed its tunnels, and nothing would close this one.
-    if (membersOf(cluster).some((member) => member.name === server && member.state !== "unreachable"))
+    if (access.members().some((member) => member.name === server && member.state !== "unreachable"))
       accept(tunnel, client)
     else tunnel.destroy()
   })
@@ -55,7 +55,7 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
   const ownerOf = ({ url = "" }: IncomingMessage): string | undefined => {
     const wanted = tagPattern.exec(url)?.[1]
     if (wanted === undefined || wanted === tag || !isRelaying) return undefined
-    return membersOf(cluster).find(({ metadata }) => metadata[name] === wanted)?.name
+    return access.members().find(({ metadata }) => metadata[name] === wanted)?.name
   }
 
   const stop = (): void => {
@@ -94,6 +94,6 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
         "io.engine.generateId before you call relaySessions"
     )
   })
-  cluster.on("closed", asOwn(stop))
+  cluster.on("closed", access.asOwn(stop))
   annotate(tag)
 }

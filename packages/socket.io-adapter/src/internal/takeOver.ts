@@ -2,7 +2,7 @@
  * Keeps a node to one hub for each channel. A second one comes with another cluster object for the same node, as each
  * `make` of `@gc/node/effect` returns, or with another copy of this package, as after a hot reload.
  */
-import { type ClusterOfServers, nodeOf } from "./clusterOfServers.ts"
+import { accessTo, type ClusterOfServers } from "./clusterOfServers.ts"
 
 /** A hub as other copies of this package see it. */
 export interface Holder {
@@ -30,8 +30,7 @@ export const takeOver = <H extends Holder>(cluster: ClusterOfServers, name: stri
     object,
     Map<string, Held>
   >())
-  const channel = cluster.bytes(name)
-  const node = nodeOf(channel)
+  const { channel, node } = accessTo(cluster, name)
   const byName = byNode.get(node) ?? new Map<string, Held>()
   const held = byName.get(name)
   // A hot reload may leave the old server open. Both can then listen, but only to the same channel object.

@@ -1,6 +1,6 @@
-import type { Channel, Member, Message } from "@gc/node"
+import type { Member, Message } from "@gc/node"
 import { randomInt } from "node:crypto"
-import { asOwn, type ClusterOfServers, countDiscarded } from "./clusterOfServers.ts"
+import type { Access, ClusterOfServers } from "./clusterOfServers.ts"
 import { type Signal, Tunnel } from "./tunnel.ts"
 import { createWarn, type Warn } from "./warnings.ts"
 import { prepare, read, write } from "./wire.ts"
@@ -27,7 +27,7 @@ const maxRefusals = 10_000
 /** The tunnels between this server and the others, on one channel. */
 export class Tunnels {
   readonly #cluster: ClusterOfServers
-  readonly #channel: Channel<Uint8Array>
+  readonly #access: Access
   readonly #maxCount: number
   readonly #onTunnel: (tunnel: Tunnel, client: object, server: string) => void
   readonly #byServer = new Map<string, Map<number, Entry>>()
@@ -44,17 +44,17 @@ export class Tunnels {
   /** Calls `onTunnel` for each tunnel that another server opens. */
   constructor(
     cluster: ClusterOfServers,
-    channel: Channel<Uint8Array>,
+    access: Access,
     maxCount: number,
     onTunnel: (tunnel: Tunnel, client: object, server: string) => void
   ) {
     this.#cluster = cluster
-    this.#channel = channel
-    this.#warn = createWarn(channel)
+    this.#access = access
+    this.#warn = createWarn(access)
     this.#maxCount = maxCount
     this.#onTunnel = onTunnel
-    channel.on("message", asOwn(this.#onMessage))
-    for (const event of breaks) cluster.on(event, asOwn(this.#onBreak))
+    access.channel.on("message", access.asOwn(this.#onMessage))
+    for (const event of breaks) cluster.on(event, access.asOwn(this.#onBreak))
   }
 
   /** Opens a tunnel to a server. Returns `undefined` if there are too many. */
@@ -68,8 +68,8 @@ export class Tunnels {
   close(): void {
     for (const event of breaks) this.#cluster.off(event, this.#onBreak)
     for (const name of this.#byServer.keys()) this.#onBreak({ name })
-    this.#channel.off("message", this.#onMessage)
-    void this.#channel.close()
+    this.#access.channel.off("message", this.#onMessage)
+    void this.#access.channel.close()
   }
 
   #isFull(): boolean {
@@ -83,7 +83,7 @@ export class Tunnels {
 
   /** Closes the other end of a tunnel. If too many refusals are waiting for their links, that end is left to its client's timeout. */
   #refuse(server: string, id: number): void {
-    if (this.#refusals >= maxRefusals) return countDiscarded(this.#channel, "unsent")
+    if (this.#refusals >= maxRefusals) return this.#access.countDiscarded("unsent")
     this.#refusals++
     void this.#send(server, [id, 0, null]).then(() => this.#refusals--)
   }
@@ -108,11 +108,13 @@ export class Tunnels {
 
   /** Sends one message of a tunnel, and closes the tunnel if that fails. */
   #send(server: string, header: Header, ...parts: ReadonlyArray<Uint8Array>): Promise<void> {
-    return this.#channel.send(server, write([prepare(header, parts)])).catch(({ code }: { readonly code?: string }) => {
-      if (code === "MessageTooLarge")
-        this.#warn(code, "cannot relay a request, because maxMessageSize is too small; raise it to 16384 or more")
-      this.#byServer.get(server)?.get(header[0])?.tunnel.destroy()
-    })
+    return this.#access.channel
+      .send(server, write([prepare(header, parts)]))
+      .catch(({ code }: { readonly code?: string }) => {
+        if (code === "MessageTooLarge")
+          this.#warn(code, "cannot relay a request, because maxMessageSize is too small; raise it to 16384 or more")
+        this.#byServer.get(server)?.get(header[0])?.tunnel.destroy()
+      })
   }
 
   readonly #onBreak = ({ name }: Pick<Member, "name">): void => {
@@ -123,9 +125,9 @@ export class Tunnels {
     const decoded = decode(message)
     if (decoded === undefined) {
       const text =
-        `ignored a message from ${from} on the channel "${this.#channel.name}", because it did not come from ` +
+        `ignored a message from ${from} on the channel "${this.#access.channel.name}", because it did not come from ` +
         "relaySessions; use a different name for your own channel"
-      countDiscarded(this.#channel, "invalid")
+      this.#access.countDiscarded("invalid")
       return this.#warn("decode", text)
     }
     const [id, position, value] = decoded

@@ -57,13 +57,13 @@ const relay = (input: Buffer) => {
     send: () => (ok(++sent < 1_000, "the relay sends without end"), Promise.resolve()),
     close: () => Promise.resolve()
   })
-  const all = new tunnels.Tunnels(new EventEmitter() as never, channel as never, maxTunnels, (tunnel) => {
+  let hasWarned = false
+  const logWarning = () => (hasWarned = true)
+  const access = { channel, logWarning, countDiscarded: () => {}, asOwn: (listener: object) => listener }
+  const all = new tunnels.Tunnels(new EventEmitter() as never, access as never, maxTunnels, (tunnel) => {
     opened.push(tunnel)
     tunnel.write(response)
   })
-  const { emitWarning } = process
-  let hasWarned = false
-  process.emitWarning = () => (hasWarned = true)
   try {
     for (const each of splitMessages(input)) channel.emit("message", { from: "a@b", message: each })
     const open = opened.filter(({ destroyed }) => !destroyed)
@@ -72,7 +72,6 @@ const relay = (input: Buffer) => {
     if (hasWarned || open.length === 0) return refused
     return Buffer.concat(open.map((tunnel) => (tunnel.read(tunnel.readableLength) as Buffer | null) ?? Buffer.alloc(0)))
   } finally {
-    process.emitWarning = emitWarning
     all.close()
   }
 }
