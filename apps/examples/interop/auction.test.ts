@@ -1,7 +1,7 @@
 /** Serves the auction example on PostgreSQL, and lets its bidders and its queries fail. */
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import { assert, layer } from "@effect/vitest"
-import { Cluster } from "@gc/core"
+import { Cluster, Readiness } from "@gc/core"
 import * as Static from "@gc/discovery-static"
 import * as EffectCluster from "@gc/effect-cluster"
 import { logTo } from "@gc/harness/logs"
@@ -27,6 +27,7 @@ const startHouse = Effect.gen(function* () {
   const server = createServer()
   yield* HttpRouter.serve(RoutesLive).pipe(
     Layer.provide(NodeHttpServer.layer(() => server, { host: "127.0.0.1", port: 0, gracefulShutdownTimeout: 0 })),
+    (http) => Readiness.around(http, { drainDelay: 0 }),
     Layer.provide(AuctionLive),
     Layer.provide(EffectCluster.layer({ shardingConfig: { shardsPerGroup: 1 } })),
     Layer.provide(Cluster.layer({ cluster: "auctions", cookie: `hex:${"5a".repeat(32)}` })),

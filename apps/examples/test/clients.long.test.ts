@@ -2,6 +2,8 @@
 import { assert, describe, it } from "@effect/vitest"
 import { until } from "@gc/harness/until"
 import { Effect, Fiber } from "effect"
+import { once } from "node:events"
+import { request } from "node:http"
 import { connect } from "node:net"
 import { follow, linesOf } from "./support/http.ts"
 import { extensions, makeCluster } from "./support/recipes.ts"
@@ -71,7 +73,7 @@ describe.each([
     yield* until("the follower is connected", () =>
       Effect.map(say("hello"), () => following.pollUnsafe() !== undefined)
     )
-    return { ...(yield* Fiber.join(following)), say }
+    return { ...(yield* Fiber.join(following)), say, server, url }
   })
 
   it.live("doesn't let a message pass for a request to reload", () =>
@@ -85,6 +87,34 @@ describe.each([
         lines.slice(-3).map((line) => JSON.parse(line)),
         texts
       )
+    })
+  )
+
+  it.live("ends its streams on SIGTERM, and still answers a slow request after it has stopped listening", () =>
+    Effect.gen(function* () {
+      const { response, server, url } = yield* startChat
+      const headers = { "content-type": "text/plain", expect: "100-continue" }
+      const slow = request(`${url}/rooms/kitchen`, { agent: false, headers, method: "POST" })
+      const answered = once(slow, "response")
+      yield* Effect.promise(() => once(slow, "continue"))
+
+      server.child.signal("SIGTERM")
+      yield* until("the stream ends", () => response.closed)
+      assert.isTrue(response.complete)
+      const seen = new Set<string>()
+      const isRefused = () =>
+        fetch(`${url}/ready`).then(
+          ({ headers, status }) => !seen.add(`${status}, connection: ${headers.get("connection")}`),
+          () => true
+        )
+      yield* until("the server stops listening", () => Effect.promise(isRefused), { interval: "100 millis" })
+      assert.deepStrictEqual([...seen], ["503, connection: close"])
+
+      slow.end("hello")
+      assert.strictEqual((yield* Effect.promise(() => answered))[0].statusCode, 200)
+      const { code, stderr, stdout } = yield* server.ended
+      assert.strictEqual(code, 0)
+      assert.notMatch(stdout + stderr, /error/i)
     })
   )
 

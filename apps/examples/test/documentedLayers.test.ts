@@ -2,7 +2,7 @@
 import * as NodeFileSystem from "@effect/platform-node/NodeFileSystem"
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import { afterAll, assert, describe, it } from "@effect/vitest"
-import { Cluster, type Presence } from "@gc/core"
+import { Cluster, type Presence, Readiness } from "@gc/core"
 import * as Static from "@gc/discovery-static"
 import { logTo } from "@gc/harness/logs"
 import { freePort } from "@gc/harness/ports"
@@ -143,7 +143,8 @@ describe("the servers of the recipes for Effect", () => {
       type Exports = { Chat: Service; RoomRoutes: Layer.Layer<never, never, HttpRouter.HttpRouter> }
       const { Chat, RoomRoutes } = yield* load<Exports>("recipes/server-sent-events.md", "RoomRoutes")
       const { nodes } = yield* TestNodes.make(["a"])
-      const App = HttpRouter.serve(RoomRoutes, { disableLogger: true, disableListenLog: true }).pipe(
+      const HttpLive = HttpRouter.serve(RoomRoutes, { disableLogger: true, disableListenLog: true })
+      const App = Readiness.around(HttpLive, { drainDelay: 0 }).pipe(
         Layer.provideMerge([NodeHttpServer.layerTest, Chat.layer])
       )
       const client = Context.get(yield* nodes.a.build(App), HttpClient.HttpClient)

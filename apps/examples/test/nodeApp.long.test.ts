@@ -9,7 +9,7 @@ const say = (url: string, body: string) =>
   Effect.promise(async () => (await fetch(url, { method: "POST", body })).text())
 
 describe("two processes of the chat server in plain Node", () => {
-  it.live("relay a message, answer 503 on /ready after SIGTERM, and leave although a response is still streaming", () =>
+  it.live("relay a message, answer 503 on /ready after SIGTERM, and end a streaming response", () =>
     Effect.gen(function* () {
       const { start } = yield* makeCluster
       const startServer = Effect.gen(function* () {
@@ -40,7 +40,7 @@ describe("two processes of the chat server in plain Node", () => {
       const { code, stderr } = yield* leaver.server.ended
       assert.strictEqual(code, 0, stderr)
       assert.notInclude(stderr, "Error")
-      assert.strictEqual(yield* Effect.promise(() => following), "disconnected")
+      assert.strictEqual(yield* Effect.promise(() => following), undefined)
       assert.strictEqual(yield* say(`${other.url}/rooms/kitchen`, "hello"), "message 1\n")
     })
   )

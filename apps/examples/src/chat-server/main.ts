@@ -18,7 +18,7 @@ const keepAlive = { keepAlive: true, keepAliveInitialDelay: 15_000 }
 const ServerLive = NodeHttpServer.layer(() => createServer(keepAlive), {
   host: "127.0.0.1",
   port,
-  gracefulShutdownTimeout: "1 second"
+  gracefulShutdownTimeout: "5 seconds"
 })
 const BodyLimit = Layer.succeed(
   HttpServerRequest.MaxBodySize,

@@ -24,6 +24,11 @@ cluster.schedule("census", { cron: "*/10 * * * * *" }, () =>
 
 const app = express()
 
+app.use((_, response, next) => {
+  if (!cluster.isReady) response.set("connection", "close")
+  next()
+})
+
 app.post(
   "/rooms/:room",
   express.text({ type: "*/*" }),
@@ -42,7 +47,7 @@ app.get("/rooms/:room/:user", async ({ params }, response) => {
   if (response.closed) return
   const entry = online.publish(params.user)
   const closed = new AbortController()
-  const { signal } = closed
+  const signal = AbortSignal.any([closed.signal, cluster.draining])
   response.on("close", () => {
     entry.end()
     closed.abort()
@@ -58,15 +63,14 @@ app.get("/rooms/:room/:user", async ({ params }, response) => {
       if (!response.write(`${line}\n`))
         await once(response, "drain", { signal })
     }
-    response.end()
   } catch (error) {
     if (!signal.aborted) throw error
   }
+  response.end()
 })
 
-let isStopping = false
 app.get("/ready", (_, response) =>
-  response.sendStatus(cluster.isReady && !isStopping ? 200 : 503)
+  response.sendStatus(cluster.isReady ? 200 : 503)
 )
 
 const server = app.listen(process.env.PORT ?? 3000, "127.0.0.1")
@@ -75,9 +79,8 @@ await once(server, "listening")
 console.log(`http://127.0.0.1:${server.address().port}`)
 
 async function shutDown() {
-  isStopping = true
   await sleep(3_000) // Gives the load balancer time to notice.
-  setTimeout(() => server.closeAllConnections(), 1_000).unref()
+  setTimeout(() => server.closeAllConnections(), 5_000).unref()
   await new Promise((resolve) => server.close(resolve))
   await cluster.leave()
   process.exit()

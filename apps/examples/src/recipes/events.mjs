@@ -9,19 +9,16 @@ const cluster = await join({
 })
 const chat = cluster.topics("chat")
 const reload = "event: reload\ndata: {}\n\n"
-const streams = new Set()
 const app = express()
 
 app.get("/rooms/:room", async ({ params }, response) => {
-  if (response.closed || !server.listening) return void response.destroy()
-  const controller = new AbortController()
-  const { signal } = controller
-  streams.add(response)
-  response.on("close", () => {
-    streams.delete(response)
-    controller.abort()
-  })
+  if (response.closed) return
+  const closed = new AbortController()
+  const signal = AbortSignal.any([closed.signal, cluster.draining])
+  response.on("close", () => closed.abort())
+  response.set("connection", "close")
 
+  let heartbeat
   try {
     const subscription = await chat.subscribe(`room/${params.room}`, { signal })
     response.writeHead(200, {
@@ -30,6 +27,7 @@ app.get("/rooms/:room", async ({ params }, response) => {
       "x-accel-buffering": "no"
     })
     response.write(reload)
+    heartbeat = setInterval(() => response.write(":\n\n"), 30_000)
     for await (const event of subscription) {
       const chunk =
         event.type === "gap"
@@ -37,10 +35,12 @@ app.get("/rooms/:room", async ({ params }, response) => {
           : `data: ${JSON.stringify(event.message)}\n\n`
       if (!response.write(chunk)) await once(response, "drain", { signal })
     }
-    response.end()
   } catch (error) {
     if (!signal.aborted) throw error
+  } finally {
+    clearInterval(heartbeat)
   }
+  response.end()
 })
 
 app.post("/rooms/:room/:text", ({ params }, response) => {
@@ -57,5 +57,5 @@ server.on("connection", (socket) => socket.setKeepAlive(true, 15_000))
 
 process.once("SIGTERM", () => {
   server.close(() => cluster.leave())
-  for (const response of streams) response.destroy()
+  setTimeout(() => server.closeAllConnections(), 5_000).unref()
 })
