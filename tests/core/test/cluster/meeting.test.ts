@@ -33,6 +33,22 @@ describe("a node that joins through one seed", () => {
     )
   }
 
+  it.effect.each([1, 3])("only waits for a few round trips to meet %i running nodes", (count) =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld({ latency: "1 millis" })
+      const names = Array.from({ length: count }, (_, index) => `n${index}`)
+      const nodes = yield* world.startAll(names)
+      yield* until("a mesh", allSee(nodes, names))
+      yield* TestClock.adjust("6 seconds")
+      const script = yield* world.start("script", { peers: ["n0"] })
+      const seen = Effect.forEach([script, ...nodes], (node) => Effect.map(seenBy(node), ({ length }) => length))
+      const joining = yield* Effect.forkChild(Effect.andThen(script.cluster.awaitDiscovery(), seen))
+      yield* TestClock.adjust("90 millis")
+      assert.isDefined(joining.pollUnsafe())
+      assert.deepStrictEqual(new Set(yield* Fiber.join(joining)), new Set([count + 1]))
+    })
+  )
+
   it.effect.each([3, 16])("has met all of %i nodes when awaitDiscovery returns, if the seed is dialling", (count) =>
     Effect.gen(function* () {
       const world = yield* makeWorld({ latency: "5 millis" })
