@@ -1,6 +1,7 @@
 /** The sections of the benchmark, in the order of the report. */
 import { calls } from "./calls/calls.ts"
 import { changedSchemas, entities, schemas } from "./calls/costs.ts"
+import { largeRows, ownRunners } from "./calls/overheads/overheads.ts"
 import { streams } from "./calls/streams.ts"
 import { detection } from "./detection.ts"
 import { formation } from "./formation.ts"
@@ -15,6 +16,7 @@ import { presence } from "./presence.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
 import { startup } from "./startup/startup.ts"
+import { subscribed } from "./startup/subscribed.ts"
 import { allPublish, fanOut, rareTopics } from "./topics/fanOut.ts"
 import { loneMessage } from "./topics/loneMessage.ts"
 import { mixed } from "./topics/mixed.ts"
@@ -43,6 +45,8 @@ export const sections: ReadonlyArray<NamedSection> = [
     about: "the same for every kind of operation, beside the other build; only with --against",
     run: operations
   },
+  { name: "large-rows", about: "the CPU time of streamed rows of 10 KiB, beside plain HTTP", run: largeRows },
+  { name: "own-runners", about: "the CPU time of an entity call, beside Effect's own runners", run: ownRunners },
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },
   {
     name: "lone-message",
@@ -101,5 +105,6 @@ export const sections: ReadonlyArray<NamedSection> = [
     about: "the CPU time and memory that an Effect app needs to start, bundled and not",
     run: startup
   },
+  { name: "subscribed", about: "from the start of a process until it has subscribed, beside Redis", run: subscribed },
   { name: "import", about: "the import of @gc/core, compared with the modules of Effect that it uses", run: imports }
 ]

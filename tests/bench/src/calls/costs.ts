@@ -60,7 +60,7 @@ export const cpuUnit = "µs of CPU"
 const millis = { warmUp: 1_000, turn: 60 }
 
 /** The numbers of turns for each kind of operation. */
-interface Turns {
+export interface Turns {
   readonly warmUp: number
   readonly measured: number
 }
@@ -70,37 +70,51 @@ export type Plan =
   | { readonly api: "Effect"; readonly kinds: ReadonlyArray<EffectKind>; readonly turns: Turns }
   | { readonly api: "@gc/node"; readonly kinds: ReadonlyArray<NodeKind>; readonly turns: Turns }
 
+/** Warms the processes of the subjects up, and then lets them take turns with each kind of operation. */
+export const takeTurns = async <K>(
+  { quick }: RunContext,
+  all: ReadonlyArray<readonly [subject: string, process: Worker<Order<K>, Answers>]>,
+  { kinds, turns }: { readonly kinds: ReadonlyArray<K>; readonly turns: Turns },
+  onTurn: (subject: string, kind: K, costs: Answers["turn"]) => void
+): Promise<void> => {
+  // The kinds alternate here too, because a new one makes V8 discard code that it has optimised for the others.
+  for (let turn = 1; turn <= (quick ? 1 : turns.warmUp); turn++) {
+    for (const kind of kinds) {
+      await Promise.all(all.map(([, each]) => ask(each, { order: "turn", kind, millis: quick ? 0 : millis.warmUp })))
+    }
+  }
+  for (let turn = 1; turn <= (quick ? 1 : turns.measured); turn++) {
+    for (const kind of kinds) {
+      for (const [subject, each] of orderOf(all, turn)) {
+        onTurn(subject, kind, await ask(each, { order: "turn", kind, millis: millis.turn }))
+      }
+    }
+  }
+}
+
 export const measureCosts = async (
   context: RunContext,
   name: string,
   { api, kinds, turns }: Plan
 ): Promise<Samples> => {
   const source = sources[api]
-  const { progress, published, quick, signal } = context
+  const { progress, published, signal } = context
   const samples = new Samples(name)
   const chosen = chosenOf(subjects, context, ({ isReleased }) => !isReleased)
   if (chosen.some(({ isReleased }) => isReleased)) await unpackReleased()
   const programOf = (subject: Built): string =>
     published || subject.isReleased ? compiled(source, homeOf(subject)) : source
 
-  const round = async (spawn: (program: string) => Worker<Order<Kind>, Answers>): Promise<void> => {
-    const all = chosen.map((subject) => [subject.name, spawn(programOf(subject))] as const)
-    // The kinds alternate here too, because a new one makes V8 discard code that it has optimised for the others.
-    for (let turn = 1; turn <= (quick ? 1 : turns.warmUp); turn++) {
-      for (const kind of kinds) {
-        await Promise.all(all.map(([, each]) => ask(each, { order: "turn", kind, millis: quick ? 0 : millis.warmUp })))
+  const round = (spawn: (program: string) => Worker<Order<Kind>, Answers>): Promise<void> =>
+    takeTurns<Kind>(
+      context,
+      chosen.map((subject) => [subject.name, spawn(programOf(subject))]),
+      { kinds, turns },
+      (subject, kind, { bytes, cpu }) => {
+        samples.add(subject, labels[kind], cpuUnit, cpu)
+        if (kind !== "localEntity") samples.add(subject, labels[kind], "bytes", bytes)
       }
-    }
-    for (let turn = 1; turn <= (quick ? 1 : turns.measured); turn++) {
-      for (const kind of kinds) {
-        for (const [subject, each] of orderOf(all, turn)) {
-          const { bytes, cpu } = await ask(each, { order: "turn", kind, millis: millis.turn })
-          samples.add(subject, labels[kind], cpuUnit, cpu)
-          if (kind !== "localEntity") samples.add(subject, labels[kind], "bytes", bytes)
-        }
-      }
-    }
-  }
+    )
   for (let number = 1; number <= roundsOf(context, 1); number++) {
     progress(`${name}: round ${number}`)
     await withWorkers({ name: `process of ${name}`, program: source, signal }, round)

@@ -35,12 +35,16 @@ const bundle = async (app: string, cwd: string, signal: AbortSignal): Promise<st
   return output
 }
 
-/** Runs an app, and returns its figures in the order of `measures`. */
-const start = async (file: string, cwd: string, signal: AbortSignal): Promise<readonly [number, number]> => {
+/** Runs an app with its arguments, and returns the two figures that it prints. */
+export const start = async (
+  args: ReadonlyArray<string>,
+  cwd: string,
+  signal: AbortSignal
+): Promise<readonly [number, number]> => {
   // The empty environment keeps the process from using a compile cache.
-  const { stdout } = await run(process.execPath, [file], { cwd, env: {}, signal, timeout: 60_000 })
+  const { stdout } = await run(process.execPath, args, { cwd, env: {}, signal, timeout: 60_000 })
   const values = /^started (\S+) (\S+)$/m.exec(stdout)
-  if (values === null) throw new Error(`${file} did not start: ${stdout}`)
+  if (values === null) throw new Error(`${args[0]} did not start: ${stdout}`)
   return [Number(values[1]), Number(values[2])]
 }
 
@@ -52,7 +56,7 @@ export const measureStarts = async (context: RunContext, api: keyof typeof sourc
   const starts = quick ? 1 : 5 * rounds
   progress(`the start of ${api}: ${starts} new processes each`)
   for (const [, build] of schedule(builds, () => starts)) {
-    const [cpu] = await start(published ? compiled(sources[api], homeOf(build)) : sources[api], root, signal)
+    const [cpu] = await start([published ? compiled(sources[api], homeOf(build)) : sources[api]], root, signal)
     samples.add(build.name, "the start", "ms", cpu)
   }
   return samples
@@ -67,7 +71,7 @@ export const startup: RunSection = async ({ progress, published, quick, signal }
     const app = published ? compiled(source, rivals) : source
     const files = { unbundled: app, bundled: await bundle(app, cwd, signal) }
     for (const [, [name, file]] of schedule(Object.entries(files), () => rounds)) {
-      const values = await start(file, cwd, signal)
+      const values = await start([file], cwd, signal)
       for (const [index, [what, unit]] of measures.entries()) samples.add(name, what, unit, values[index] ?? NaN)
     }
   } finally {

@@ -1,10 +1,7 @@
 /** A process with two nodes on TLS, which performs one kind of operation at a time. It only uses what the last release has. */
 import * as SqliteClient from "@effect/sql-sqlite-node/SqliteClient"
-import * as Cluster from "@gc/core/Cluster"
-import * as Static from "@gc/discovery-static"
 import * as EffectCluster from "@gc/effect-cluster"
 import * as ClusterRpc from "@gc/rpc"
-import * as Tcp from "@gc/transport-tcp"
 import * as ClusterSchema from "effect/cluster/ClusterSchema"
 import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
 import * as Entity from "effect/cluster/Entity"
@@ -19,18 +16,9 @@ import * as Stream from "effect/Stream"
 import * as Activity from "effect/workflow/Activity"
 import * as Workflow from "effect/workflow/Workflow"
 import { order, type Sample, samples, shopOf } from "../../calls/costSchemas.ts"
+import { startEffectPair } from "./effectPair.ts"
 import { makeMessageBatches } from "./messageCosts.ts"
 import { type Batch as BatchOf, serveTurns } from "./turns.ts"
-
-const start = (name: string, peers: ReadonlyArray<string>) =>
-  Layer.build(
-    Cluster.layer({
-      cluster: "bench",
-      node: `${name}@127.0.0.1`,
-      detector: "wan",
-      cookie: `hex:${"5a".repeat(32)}`
-    }).pipe(Layer.provide([Static.layer(peers), Tcp.layer({ host: "127.0.0.1", port: 0 })]))
-  )
 
 type Batch = BatchOf<Effect.Effect<unknown, unknown>>
 
@@ -40,12 +28,8 @@ const repeated = (count: number, call: () => Effect.Effect<unknown, unknown>): B
 ]
 
 const makeBatches = Effect.gen(function* () {
-  const server = yield* start("server", [])
-  const onServer = Effect.provide(server)
-  const { self } = yield* onServer(Cluster.Cluster)
-  const caller = yield* start("caller", [`127.0.0.1:${self.addresses[0]?.port}`])
-  const onCaller = Effect.provide(caller)
-  yield* (yield* onCaller(Cluster.Cluster)).awaitMembers(2)
+  const { caller, server } = yield* startEffectPair
+  const [onCaller, onServer] = [Effect.provide(caller), Effect.provide(server)]
 
   const echo = Effect.fnUntraced(function* (name: string, { schema, value }: Sample, count: number) {
     const group = RpcGroup.make(

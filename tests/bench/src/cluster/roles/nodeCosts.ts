@@ -1,5 +1,5 @@
 /** A process with two nodes of `@gc/node` on TLS, which performs one kind of operation at a time. */
-import { type Cluster, join } from "@gc/node"
+import type { Cluster } from "@gc/node"
 import { createAdapter } from "@gc/socket.io-adapter"
 import { once } from "node:events"
 import { createServer } from "node:http"
@@ -7,24 +7,11 @@ import type { AddressInfo } from "node:net"
 import { setTimeout } from "node:timers/promises"
 import { Server } from "socket.io"
 import { io } from "socket.io-client"
+import { host, startNodePair } from "./nodePair.ts"
 import { Arrivals, type Batch, keys, serveTurns } from "./turns.ts"
 
-const host = "127.0.0.1"
 const value = { id: 7, name: "customer 7", cents: 250 }
 const arrivals = new Arrivals()
-
-const start = (name: string, nodes: ReadonlyArray<string>): Promise<Cluster> =>
-  join(
-    {
-      cluster: "bench",
-      node: `${name}@${host}`,
-      detector: "wan",
-      cookie: `hex:${"5a".repeat(32)}`,
-      transport: { tcp: { host, port: 0 } },
-      discovery: { static: { nodes } }
-    },
-    { environment: false, settle: 0, signals: false }
-  )
 
 /** A batch that performs an operation for each key. */
 const batch = (work: () => Promise<void>): Batch => [keys.length, work]
@@ -106,9 +93,7 @@ const socketIoBatches = async (sender: Cluster, receiver: Cluster) => {
 }
 
 const makeBatches = async () => {
-  const receiver = await start("receiver", [])
-  const sender = await start("sender", receiver.self.addresses)
-  await Promise.all([sender.awaitMembers(2), receiver.awaitMembers(2)])
+  const { receiver, sender } = await startNodePair()
   return {
     ...callBatches(sender, receiver),
     ...(await messageBatches(sender, receiver)),

@@ -1,0 +1,21 @@
+import { sized } from "@gc/harness/size"
+import { describe, expect, it } from "vitest"
+import { largeRows, ownRunners } from "../src/calls/overheads/overheads.ts"
+import { subscribed } from "../src/startup/subscribed.ts"
+
+describe("the benchmark's comparison with the alternatives", () => {
+  const all = [
+    ["subscribed", subscribed, 2],
+    ["large-rows", largeRows, 4],
+    ["own-runners", ownRunners, 4]
+  ] as const
+
+  it.for(all.slice(0, sized(1, all.length)))(
+    "returns the ratios of %s",
+    { timeout: 180_000 },
+    async ([, section, count], { signal }) => {
+      const { ratios } = await section({ published: false, quick: true, rounds: 1, progress: () => {}, signal })
+      expect(ratios.filter(({ value }) => value > 0 && Number.isFinite(value))).toHaveLength(count)
+    }
+  )
+})
