@@ -83,6 +83,15 @@ describe("a group of a presence", () => {
     expect([gone.lines.length, staying.lines.length, online.group("shop").entries]).toEqual([1, 2, []])
   })
 
+  it("doesn't call a listener that another one has just removed", async () => {
+    const shop = (await openAlone()).group("shop")
+    const [removed, last] = [recorder(), recorder()]
+    shop.on("change", () => shop.off("change", removed.listener))
+    shop.on("change", removed.listener).on("change", last.listener).publish("ada")
+    await expect.poll(() => last.lines, patient).toHaveLength(1)
+    expect(removed.lines).toEqual([])
+  })
+
   it("is collected once it has no listeners", async () => {
     const online = await openAlone()
     const visit = async (name: string) => {

@@ -5,7 +5,6 @@
  * - Each listener has a subscription of its own, so that it starts with the current entries however many came before it.
  * - Only those subscriptions keep a group alive, so one that the app has dropped is collected.
  */
-import type * as Fiber from "effect/Fiber"
 import type { Change, Entry, Group, PresenceEvents, Publication } from "../Presence.ts"
 import { emitTo, IsolatedEmitter } from "./isolatedEmitter.ts"
 import type { Lifetime } from "./lifetime.ts"
@@ -16,14 +15,14 @@ export interface GroupParts<T> extends Pick<Group<T>, "name" | "get" | "publish"
   readonly runner: Runner
   readonly lifetime: Lifetime
   readonly entries: () => ReadonlyArray<Entry<T>>
-  readonly follow: (start: "entries" | "now", emit: (changes: ReadonlyArray<Change<T>>) => void) => Fiber.Fiber<void>
+  readonly follow: (start: "entries" | "now", emit: (changes: ReadonlyArray<Change<T>>) => void) => () => void
 }
 
 class ClusterGroup<T> extends IsolatedEmitter<PresenceEvents<T>> implements Group<T> {
   readonly name: string
   readonly #parts: GroupParts<T>
-  /** The subscription of each raw listener. */
-  readonly #followers = new Map<object, Fiber.Fiber<void>>()
+  /** For each raw listener, the function that ends its subscription. */
+  readonly #followers = new Map<object, () => void>()
 
   constructor(parts: GroupParts<T>) {
     const { lifetime, name, runner } = parts
@@ -50,10 +49,10 @@ class ClusterGroup<T> extends IsolatedEmitter<PresenceEvents<T>> implements Grou
   /** Ends the subscriptions of removed listeners, and starts those of new ones. */
   #matchListeners(): void {
     const listeners = new Set<object>(this.rawListeners("change"))
-    for (const [listener, fiber] of this.#followers) {
+    for (const [listener, end] of this.#followers) {
       if (listeners.delete(listener)) continue
       this.#followers.delete(listener)
-      fiber.interruptUnsafe()
+      end()
     }
     for (const listener of listeners) {
       // This is how Node.js marks a listener from `once`. With the current entries, a loop around it would never wait.
