@@ -13,6 +13,7 @@ import { links } from "./links/links.ts"
 import { memory } from "./links/memory.ts"
 import { operations } from "./operations.ts"
 import { presence } from "./presence.ts"
+import { presenceGroups } from "./presenceGroups.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
 import { startup } from "./startup/startup.ts"
@@ -98,6 +99,11 @@ export const sections: ReadonlyArray<NamedSection> = [
     run: largeOne
   },
   { name: "presence", about: "50 members with 2,000 entries each: memory, changes and a kill", run: presence },
+  {
+    name: "presence-groups",
+    about: "the CPU time of connecting 2,000 and 20,000 HTTP streams that each follow a tenant of ten",
+    run: presenceGroups
+  },
   { name: "socket.io", about: "broadcasts between three servers, over gc and over Redis", run: socketIo },
   { name: "socket.io-many", about: "one broadcast in each turn, to 10 and 30 servers", run: socketIoMany },
   {
