@@ -4,7 +4,7 @@
  *
  * @since 0.5.0
  */
-export { decodeText } from "../options/internal/freeText.ts"
+export { decodeText } from "../options/internal/fileText.ts"
 export { readInTurn } from "../os/internal/backgroundReads.ts"
 export * from "../os/internal/entropy.ts"
 export { listenAddressOf, lookUpHost } from "../os/internal/lookUpHost.ts"

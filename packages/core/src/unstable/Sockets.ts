@@ -25,7 +25,7 @@ export {
   type StreamSettings,
   wrong
 } from "../sockets/internal/options.ts"
-export { pemText } from "../sockets/internal/pem.ts"
+export { pemFileText } from "../sockets/internal/pem.ts"
 export { modeOf, proven, provePlain, type Streams } from "../sockets/internal/streams.ts"
 export { checkTls, readTls } from "../sockets/internal/tlsFiles.ts"
 export { certificateNames, hasCertificates, mtlsMode, pemsOf, type Proof } from "../sockets/internal/tlsModes.ts"
