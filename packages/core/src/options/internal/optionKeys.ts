@@ -1,6 +1,7 @@
 /** Detects the mistakes that would make gc ignore an option, and which slip through when an app isn't type-checked. */
 import * as Predicate from "effect/Predicate"
 import * as Redacted from "effect/Redacted"
+import leven from "leven"
 import { unknownOption, type WrongOption } from "./optionSentence.ts"
 import { isRecord, kindOf } from "./optionValues.ts"
 
@@ -14,26 +15,12 @@ export interface UnknownKey {
   readonly expected: string
 }
 
-/** The Levenshtein distance: the number of letters to replace, insert or delete. */
-const distance = (from: string, to: string): number => {
-  let row = Array.from({ length: to.length + 1 }, (_, index) => index)
-  for (const [line, letter] of from.split("").entries()) {
-    const next = [line + 1]
-    for (let at = 1; at <= to.length; at++) {
-      const replaced = (row[at - 1] ?? 0) + (letter === to[at - 1] ? 0 : 1)
-      next.push(Math.min(replaced, (row[at] ?? 0) + 1, (next[at - 1] ?? 0) + 1))
-    }
-    row = next
-  }
-  return row[to.length] ?? 0
-}
-
 /** Returns the known option that a misspelt key was probably meant to be, or `undefined` if none is close enough. */
 export const nearest = (key: string, known: ReadonlyArray<string>): string | undefined =>
   key.length > 64
     ? undefined
     : known
-        .map((name) => ({ name, edits: distance(key.toLowerCase(), name.toLowerCase()) }))
+        .map((name) => ({ name, edits: leven(key.toLowerCase(), name.toLowerCase()) }))
         .filter(({ edits, name }) => edits <= Math.max(2, name.length / 3))
         .toSorted((left, right) => left.edits - right.edits)[0]?.name
 
