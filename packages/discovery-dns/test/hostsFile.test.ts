@@ -1,3 +1,4 @@
+import * as Effect from "effect/Effect"
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -14,11 +15,11 @@ describe("addressesInHostsFile", () => {
     ["big-endian UTF-16", Buffer.from(`\ufeff${hosts("\r\n")}`, "utf16le").swap16()],
     ["Latin-1", Buffer.from(hosts("\n"), "latin1")],
     ["the format of old Macs", Buffer.from(hosts("\r"))]
-  ])("finds the address of a name in %s", (_format, content) => {
+  ])("finds the address of a name in %s", async (_format, content) => {
     const folder = mkdtempSync(join(tmpdir(), "gc-hosts-"))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     const path = join(folder, "hosts")
     writeFileSync(path, content)
-    assert.deepStrictEqual(addressesInHostsFile("web.test", path), ["10.0.0.7"])
+    assert.deepStrictEqual(await Effect.runPromise(addressesInHostsFile("web.test", path)), ["10.0.0.7"])
   })
 })

@@ -72,7 +72,6 @@ describe.each(["node", "effect"] as const)("with the %s API", (api) => {
     ["with CRLF and a byte order mark", fromWindows],
     ["as UTF-16LE", Buffer.from(fromWindows, "utf16le")],
     ["as UTF-16BE", Buffer.from(fromWindows, "utf16le").swap16()],
-    ["as UTF-16 without a byte order mark", Buffer.from(indented, "utf16le")],
     ["in single quotes", `'${last}' \r\n`],
     ["with sorted keys", JSON.stringify([{ cookie: newCookie, label: "k1" }])]
   ])("a list works in a file that is saved %s", async (_, cookieFile) => {

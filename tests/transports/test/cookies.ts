@@ -96,11 +96,8 @@ export const cookies = (subject: TransportUnderTest): void => {
           assert.notInclude(short.message, "abcdef")
           writeFileSync(path, Buffer.from("zwölf große Vögel", "latin1"))
           const legacy = yield* Effect.flip(join(subject, { cookie: undefined, cookieFile: path }))
-          assert.strictEqual(legacy.reason._tag, "CookieUnreadable")
-          assert.include(
-            legacy.message,
-            process.platform === "win32" ? `${path} in Notepad` : `iconv -f WINDOWS-1252 -t UTF-8 ${path}`
-          )
+          assert.strictEqual(legacy.reason._tag, "OptionInvalid")
+          assert.include(legacy.message, "provide it as UTF-8")
         })
       )
     )

@@ -192,10 +192,6 @@ describe("a configuration file", () => {
       assert.include(yield* message(large), "it is larger than 1048576 bytes")
       const full = file(join(place, "full.json"), `{}${" ".repeat(1024 * 1024 - 2)}`)
       assert.isTrue(Option.isNone(yield* inEnvironment({})(Configuration.read(full, plugins))))
-      assert.include(
-        yield* message(file(join(place, "latin.json"), Uint8Array.of(0x22, 0xe4, 0x22))),
-        "it is not encoded as UTF-8"
-      )
       // Windows reports a path below a file as one that does not exist.
       if (process.platform !== "win32") assert.include(yield* message(join(full, "below.json")), "ENOTDIR")
     })
@@ -205,29 +201,43 @@ describe("a configuration file", () => {
     Effect.gen(function* () {
       const at = (text: string) =>
         Effect.map(Effect.flip(read(text)), (error) => error.message.replace(/^.*gc\.json:/, ""))
+      const syntax = "is not valid JSON: check for a missing or extra comma"
       const broken: ReadonlyArray<readonly [string, string]> = [
-        [`{\n  "cookie": ${secretText}\n}`, "2:13 is not valid JSON: expected a string in double quotes"],
-        [
-          `{\n  "cookie": "${secretText}\n}`,
-          "2:13 is not valid JSON: this string is missing its closing quote on the same line"
-        ],
-        [`{ "cookie" "${secretText}" }`, '1:12 is not valid JSON: expected ":" after the key'],
-        [`{ cookie: "${secretText}" }`, '1:3 is not valid JSON: expected a key in double quotes, or "}"'],
-        [`{ "cookie": "${secretText}" "node": 1 }`, '1:44 is not valid JSON: expected "," or "}"'],
-        [`{ "cookie": "\\x${secretText}" }`, "1:13 is not valid JSON: this string contains a control character"],
-        [`{ "cluster": 'orders' }`, "1:14 is not valid JSON: expected a string in double quotes"],
-        [`{ "maxMembers": 012 }`, "1:17 is not valid JSON: expected a string in double quotes"],
-        [`{} ${secretText}`, "1:4 is not valid JSON: expected the end of the file"],
-        [`{ /* ${secretText} }`, "1:3 is not valid JSON: this comment is never closed"],
+        [`{\n  "cookie": ${secretText}\n}`, `2:13 ${syntax}`],
+        [`{\n  "cookie": "${secretText}\n}`, `2:42 ${syntax}`],
+        [`{\n  "cookie": "${secretText}\n"}`, `2:42 ${syntax}`],
+        [`{ "cookie" "${secretText}" }`, `1:12 ${syntax}`],
+        [`{ cookie: "${secretText}" }`, `1:3 ${syntax}`],
+        [`{ "cookie": "${secretText}" "node": 1 }`, `1:44 ${syntax}`],
+        [`{ "cookie": "\\x${secretText}" }`, `1:14 ${syntax}`],
+        [`{ "cluster": 'orders' }`, `1:14 ${syntax}`],
+        [`{ "maxMembers": 012 }`, `1:17 ${syntax}`],
+        [`{} ${secretText}`, `1:4 ${syntax}`],
+        [`{ /* ${secretText} }`, `1:36 ${syntax}`],
         [`["${secretText}"]`, "1:1 is not valid JSON: expected a single object"],
         [`"${secretText}"`, "1:1 is not valid JSON: expected a single object"],
-        [`${"[".repeat(100_000)}`, "1:66 is not valid JSON: objects and lists are nested more than 64 levels deep"]
+        [
+          "[".repeat(100) + "]".repeat(100),
+          "1:66 is not valid JSON: objects and lists are nested more than 64 levels deep"
+        ],
+        ["[".repeat(100_000), `1:1 ${syntax}`]
       ]
       for (const [text, expected] of broken) {
         const message = yield* at(text)
         assert.isTrue(message.startsWith(expected), `${message} for ${text.slice(0, 40)}`)
         assert.notInclude(message, secretText)
       }
+    })
+  )
+
+  it.effect("can have bytes that aren't UTF-8 in a comment, but not in a string", () =>
+    Effect.gen(function* () {
+      const path = join(yield* folder, "gc.json")
+      const readLatin1 = (text: string) =>
+        inEnvironment({})(Configuration.read(file(path, Buffer.from(text, "latin1")), plugins))
+      assert.isTrue(Option.isSome(yield* readLatin1(`// café\n${JSON.stringify(minimal)}`)))
+      const { message } = yield* Effect.flip(readLatin1('{ "cluster": "café" }'))
+      assert.include(message, "1:14 is not valid JSON: this string has a damaged character; save the file as UTF-8")
     })
   )
 

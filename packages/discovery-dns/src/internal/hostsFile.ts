@@ -1,4 +1,5 @@
 import { decodeText } from "@gc/core/unstable/Machine"
+import * as Effect from "effect/Effect"
 // oxlint-disable-next-line no-restricted-imports -- only the doctor reads this file
 import { readFileSync } from "node:fs"
 import { canonical } from "./resolver/names.ts"
@@ -10,19 +11,17 @@ export const hostsFile: string =
     : "/etc/hosts"
 
 /** The lines of a hosts file without comments: an address and its names. Empty if the file cannot be read. */
-const read = (path: string): ReadonlyArray<ReadonlyArray<string>> => {
-  try {
-    const bytes = readFileSync(path)
-    // Names and addresses are ASCII, so any other encoding only affects the comments.
-    const lines = (decodeText(bytes) ?? bytes.toString("latin1")).split(/[\r\n]/)
-    return lines.map((line) => line.replace(/#.*/, "").trim().split(/\s+/))
-  } catch {
-    return []
-  }
-}
+const read = (path: string): Effect.Effect<ReadonlyArray<ReadonlyArray<string>>> =>
+  Effect.try(() => readFileSync(path)).pipe(
+    Effect.flatMap(decodeText),
+    Effect.map((text) => text.split(/[\r\n]/).map((line) => line.replace(/#.*/, "").trim().split(/\s+/))),
+    Effect.orElseSucceed(() => [])
+  )
 
 /** Returns the addresses that the hosts file has for a domain. */
-export const addressesInHostsFile = (domain: string, path = hostsFile): ReadonlyArray<string> =>
-  read(path).flatMap(([address = "", ...names]) =>
-    names.some((name) => canonical(name) === canonical(domain)) ? [address] : []
+export const addressesInHostsFile = (domain: string, path = hostsFile): Effect.Effect<ReadonlyArray<string>> =>
+  Effect.map(read(path), (lines) =>
+    lines.flatMap(([address = "", ...names]) =>
+      names.some((name) => canonical(name) === canonical(domain)) ? [address] : []
+    )
   )

@@ -5,11 +5,11 @@ import * as Effect from "effect/Effect"
 /** Loads the `caFile` option into an array with one item, which is replaced whenever the file changes. @internal */
 export const followRoots = (caFile: string, { files, path }: Boot) => {
   const key = `${path}.caFile`
-  return Sockets.followFiles<Array<Uint8Array>>({
+  return Sockets.followFiles<Array<string>>({
     key,
     paths: [caFile],
     files,
-    load: Effect.map(files.read(key, caFile), (bytes) => [bytes]),
+    load: Effect.map(Effect.flatMap(files.read(key, caFile), Sockets.pemFileText), (text) => [text]),
     objection: (_, next) =>
       Sockets.hasCertificates(next) ? undefined : `${files.resolve(caFile)} contains no certificates in PEM format`
   })

@@ -20,10 +20,10 @@ const rows = Configuration.reference(plugins)
 /** Options that name files are left out, so that no generated path is read. */
 const namesFile = /file|tls|\bca\b|_ca\b|conf/i
 
-/** Reading starts no discovery and no transport. */
+/** Reading starts no discovery and no transport, and with a cookie it reads no file. */
 const read = (given: object, env: Record<string, string>) => {
   if (namesFile.test(JSON.stringify([given, env]))) return refused
-  return Configuration.read(given, plugins).pipe(
+  return Configuration.read({ cookie: "a cookie for the fuzzer", ...given }, plugins).pipe(
     Effect.match({ onSuccess: () => accepted, onFailure: ({ message }) => (ok(message !== ""), refused) }),
     Effect.provideService(ConfigProvider.ConfigProvider, ConfigProvider.fromEnv({ env })),
     Effect.runSync

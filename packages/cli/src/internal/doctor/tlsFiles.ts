@@ -1,6 +1,7 @@
 import type { Configuration, ConfiguredTransport } from "@gc/core/Configuration"
 import * as Machine from "@gc/core/unstable/Machine"
-import { pemText } from "@gc/core/unstable/Sockets"
+import { pemFileText } from "@gc/core/unstable/Sockets"
+import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import { readFileSync } from "node:fs"
 import { dirname, resolve } from "node:path"
@@ -29,10 +30,10 @@ const resolvePath = (path: string, source: string): string =>
  * Reads the certificates of a transport with the settings `tls.certFile`, `tls.keyFile` and `tls.caFile`, as `tcp` has them. Returns a finding
  * if a file cannot be read, and `undefined` if there are no such settings.
  */
-export const materialOf = (
+export const materialOf = Effect.fnUntraced(function* (
   { options, source }: Configuration,
   { key, settings }: ConfiguredTransport
-): Material | Finding | undefined => {
+): Effect.fn.Return<Material | Finding | undefined> {
   const tls =
     typeof settings === "object" && settings !== null && "tls" in settings ? (settings.tls as unknown) : undefined
   const [certFile, keyFile, caFile] = files.map((name) => stringOption(tls, name))
@@ -45,7 +46,7 @@ export const materialOf = (
   ] as const) {
     const place = resolvePath(path, source)
     try {
-      read.set(name, pemText(readFileSync(place)))
+      read.set(name, yield* pemFileText(readFileSync(place)))
     } catch (error) {
       return failed("tls", place, "file_unreadable", `transport.${key}.tls.${name}: ${messageOf(error)}`)
     }
@@ -59,4 +60,4 @@ export const materialOf = (
     ca: read.get("caFile") ?? "",
     node: options.node
   }
-}
+})

@@ -2,10 +2,11 @@
  * Checks the cookies of a configuration, so that their problems are reported with all the others, and `gcluster` sees
  * them without starting a node. The node reads its cookies again when it starts.
  */
+import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 import { cookiesIn, defaultCookieFile, type Labelled, readCookies } from "../../cluster/internal/options/cookies.ts"
 import { aCookie, parseCookieFile } from "../../cluster/internal/options/cookieText.ts"
-import { howToConvert, trimText } from "../../options/internal/freeText.ts"
+import { trimText } from "../../options/internal/freeText.ts"
 import { absolute, readBounded, readSecret } from "../../os/internal/files.ts"
 import { shownPath } from "../../os/internal/pathOrSecret.ts"
 import type { Cookie } from "../../protocol/handshake/keys.ts"
@@ -29,7 +30,11 @@ const inText = (text: Cookie, setting: string, { locate, problems }: Findings): 
     return []
   })
 
-const inNamedFile = (given: unknown, source: Source, findings: Findings): Cookies => {
+const inNamedFile = Effect.fnUntraced(function* (
+  given: unknown,
+  source: Source,
+  findings: Findings
+): Effect.fn.Return<Cookies> {
   if (typeof given !== "string" || trimText(given) === "") return []
   const { locate, problems } = findings
   const key = locate(["cookieFile"])
@@ -40,29 +45,30 @@ const inNamedFile = (given: unknown, source: Source, findings: Findings): Cookie
   if (file._tag === "Failed") problems.push(unreadable(key, shown, file.detail))
   if (file._tag !== "Read") return []
   if (file.isExposed) problems.push(exposed(key, path, file.mode))
-  const text = parseCookieFile(file.bytes)
-  if (text?.ok) return inText(text.value, JSON.stringify(path), findings)
-  if (text === undefined) {
-    problems.push(unreadable(key, path, howToConvert(path)))
-  } else {
-    const expected = `a file that contains ${aCookie} (${text.reason})`
-    problems.push({ key, value: `${JSON.stringify(path)}, which does not contain a valid cookie`, expected })
-  }
+  const text = yield* parseCookieFile(file.bytes)
+  if (text.ok) return inText(text.value, JSON.stringify(path), findings)
+  const expected = `a file that contains ${aCookie} (${text.reason})`
+  problems.push({ key, value: `${JSON.stringify(path)}, which does not contain a valid cookie`, expected })
   return []
-}
+})
 
 /** Only reports an invalid list. The node creates this file if it is missing, and has its own errors for an unusable one. */
-const inDefaultFile = (findings: Findings): Cookies => {
+const inDefaultFile = Effect.fnUntraced(function* (findings: Findings): Effect.fn.Return<Cookies> {
   const path = absolute(defaultCookieFile)
   const file = readSecret(path)
-  const text = file._tag === "Read" ? parseCookieFile(file.bytes) : undefined
+  const text = file._tag === "Read" ? yield* parseCookieFile(file.bytes) : undefined
   return text?.ok ? inText(text.value, `not set, so gc reads ${path}`, findings) : []
-}
+})
 
 /** Returns the cookies that the node will use, and adds the problems of their file to `findings`. */
-export const checkCookies = (tree: Tree, mode: SecurityMode, source: Source, findings: Findings): Cookies => {
+export const checkCookies = (
+  tree: Tree,
+  mode: SecurityMode,
+  source: Source,
+  findings: Findings
+): Effect.Effect<Cookies> => {
   if (tree["cookieFile"] !== undefined) return inNamedFile(tree["cookieFile"], source, findings)
-  return tree["cookie"] !== undefined || mode === "mtls" ? inOption(tree) : inDefaultFile(findings)
+  return tree["cookie"] !== undefined || mode === "mtls" ? Effect.succeed(inOption(tree)) : inDefaultFile(findings)
 }
 
 const exposureWarnings = ({ exposedMode, name, tree }: Source): ReadonlyArray<string> =>

@@ -9,11 +9,11 @@ import {
 } from "../../errors/ConfigurationError.ts"
 import { absolute, directoryOf, readBounded } from "../../os/internal/files.ts"
 import { shownPath } from "../../os/internal/pathOrSecret.ts"
-import { decodeText, trimText } from "../../options/internal/freeText.ts"
+import { decodeText } from "../../options/internal/fileText.ts"
+import { trimText } from "../../options/internal/freeText.ts"
 import { wrapped } from "../../options/internal/optionKeys.ts"
 import { type Environment, type Variable } from "./environment.ts"
-import { maxDepth, readJsonc } from "./jsonc.ts"
-import { kindOf, type Path, valuesInvalid } from "./problems.ts"
+import { kindOf, maxDepth, type Path, valuesInvalid } from "./problems.ts"
 
 /** An object of the configuration file, with any keys. */
 export type Tree = Readonly<Record<string, unknown>>
@@ -125,44 +125,38 @@ const sourceOfObject = (given: object): Effect.Effect<Source, ConfigurationError
 }
 
 /** Reads a file or an object. A missing file is an empty source. */
-export const readSource = (given: Input): Effect.Effect<Source, ConfigurationError> =>
-  Effect.suspend(() => {
-    if (given === undefined) return Effect.succeed(theEnvironment)
-    if (typeof given !== "string") return sourceOfObject(given)
-    const path = absolute(trimText(given))
-    const shown = shownPath(trimText(given))
-    const fail = (detail: string, remedy: string) =>
-      Effect.fail(new ConfigurationError({ reason: new FileUnreadable({ path: shown, detail, remedy }) }))
-    const malformed = (line: number, column: number, detail: string) =>
-      Effect.fail(new ConfigurationError({ reason: new FileMalformed({ path, line, column, detail }) }))
-    const from = { ...theEnvironment, name: path, directory: directoryOf(path) }
-    const file = readBounded(path)
-    if (file._tag !== "Read" && trimText(given).startsWith("{"))
-      return fail("it is JSON instead of a path", "save the text in a file, or parse it and pass the object")
-    if (file._tag === "Missing") return Effect.succeed(missingFile(shown))
-    if (file._tag === "Failed")
-      return fail(file.detail, "use a file of at most 1 MiB that this process is allowed to read")
-    const text = decodeText(file.bytes)
-    if (text === undefined) return fail("it is not encoded as UTF-8", "save the file as UTF-8")
-    const read = readJsonc(text)
-    if (read._tag === "Malformed") return malformed(read.place.line, read.place.column, read.detail)
-    if (read._tag === "Empty") return Effect.succeed({ ...from, whyEmpty: `${path} is empty` })
-    if (!isTree(read.value)) return malformed(1, 1, "expected a single object, { … }, that contains the configuration")
-    const problems = read.duplicates.map(({ path: at, place }) => ({
-      key: at.join(".").slice(0, 200),
-      value: `set twice (the second time on line ${place.line})`,
-      expected: "each key to appear only once in an object"
-    }))
-    const whyEmpty = `${path} contains no settings`
-    return Effect.succeed({
-      ...from,
-      tree: read.value,
-      problems,
-      exposedMode: file.isExposed ? file.mode : undefined,
-      isEnvironment: false,
-      whyEmpty
-    })
-  })
+export const readSource = Effect.fnUntraced(function* (given: Input): Effect.fn.Return<Source, ConfigurationError> {
+  if (given === undefined) return theEnvironment
+  if (typeof given !== "string") return yield* sourceOfObject(given)
+  const path = absolute(trimText(given))
+  const shown = shownPath(trimText(given))
+  const unreadable = (detail: string, remedy: string) =>
+    new ConfigurationError({ reason: new FileUnreadable({ path: shown, detail, remedy }) })
+  const malformed = (line: number, column: number, detail: string) =>
+    new ConfigurationError({ reason: new FileMalformed({ path, line, column, detail }) })
+  const from = { ...theEnvironment, name: path, directory: directoryOf(path) }
+  const file = readBounded(path)
+  if (file._tag !== "Read" && trimText(given).startsWith("{"))
+    return yield* unreadable("it is JSON instead of a path", "save the text in a file, or parse it and pass the object")
+  if (file._tag === "Missing") return missingFile(shown)
+  if (file._tag === "Failed")
+    return yield* unreadable(file.detail, "use a file of at most 1 MiB that this process is allowed to read")
+  // An app that passes an object or only sets variables doesn't load the parser.
+  const { readJsonc } = yield* Effect.promise(() => import("./jsonc.ts"))
+  const read = readJsonc(yield* decodeText(file.bytes))
+  if (read._tag === "Malformed") return yield* malformed(read.line, read.column, read.detail)
+  if (read._tag === "Empty") return { ...from, whyEmpty: `${path} is empty` }
+  if (!isTree(read.value))
+    return yield* malformed(1, 1, "expected a single object, { … }, that contains the configuration")
+  return {
+    ...from,
+    tree: read.value,
+    problems: read.duplicates,
+    exposedMode: file.isExposed ? file.mode : undefined,
+    isEnvironment: false,
+    whyEmpty: `${path} contains no settings`
+  }
+})
 
 /** Copies a tree with another value at a path. */
 const put = (tree: unknown, [key, ...rest]: ReadonlyArray<string>, value: unknown): unknown => {

@@ -2,7 +2,7 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import { type BoundedFile, readBounded, readBoundedAsync } from "./files.ts"
 
-/** Set this for every read after the start. Reads at the start are synchronous, so that apps can load a configuration with `runSync`. */
+/** Set this for every read after the start. Reads at the start are synchronous, so that they don't wait for a read that hangs. */
 export const ReadsInBackground = Context.Reference<boolean>("@gc/core/ReadsInBackground", { defaultValue: () => false })
 
 /** A read on a mount that hangs can't be cancelled, and holds one of Node's four threads. Each read therefore waits for the one before. */

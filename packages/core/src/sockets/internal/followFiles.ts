@@ -7,7 +7,7 @@ import type { ConfigurationError } from "../../errors/ConfigurationError.ts"
 import { ReadsInBackground } from "../../os/internal/backgroundReads.ts"
 import type { Files } from "../../plugin/Plugin.ts"
 import { renewalInterval } from "./certificates.ts"
-import { pemText } from "./pem.ts"
+import { pemFileText } from "./pem.ts"
 
 /** The time after which a read that has not finished is logged, in seconds. */
 const hangSeconds = 10
@@ -42,7 +42,10 @@ export const followFiles = Effect.fnUntraced(function* <A extends object>(option
 }): Effect.fn.Return<A, ConfigurationError> {
   const { files, key, load, objection, paths } = options
   const read = Effect.forEach(paths, (path) =>
-    Effect.match(files.read(key, path), { onFailure: ({ message }) => message, onSuccess: pemText })
+    Effect.matchEffect(files.read(key, path), {
+      onFailure: ({ message }) => Effect.succeed(message),
+      onSuccess: pemFileText
+    })
   )
   // Only a hash of the files is kept for comparison, because one of them may be a private key.
   const digestOf = (texts: ReadonlyArray<string>) => createHash("sha256").update(texts.join()).digest("hex")

@@ -1,8 +1,5 @@
-import { decodeText } from "../../options/internal/freeText.ts"
-
-/** Decodes PEM bytes. Blocks are ASCII, whatever the encoding of the text around them. */
-const decodePem = (pem: string | Uint8Array): string =>
-  typeof pem === "string" ? pem : (decodeText(pem) ?? new TextDecoder("latin1").decode(pem))
+import * as Effect from "effect/Effect"
+import { decodeText } from "../../options/internal/fileText.ts"
 
 const block = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \1-----/g
 
@@ -35,4 +32,7 @@ const rewrite = (whole: string, label: string, body: string): string => {
  * @since 0.1.0
  */
 export const pemText = (pem: string | Uint8Array): string =>
-  decodePem(pem).replace(block, rewrite).replace(blankEnd, "$1\n")
+  (typeof pem === "string" ? pem : new TextDecoder().decode(pem)).replace(block, rewrite).replace(blankEnd, "$1\n")
+
+/** Does what `pemText` does for the content of a file, which may also be in UTF-16. */
+export const pemFileText = (bytes: Uint8Array): Effect.Effect<string> => Effect.map(decodeText(bytes), pemText)

@@ -9,7 +9,7 @@ import * as Reason from "../../errors/internal/reasons.ts"
 import { dateProblems, warnOfProblems } from "./certificateProblems.ts"
 import { readCertificates } from "./certificates.ts"
 import { followFiles } from "./followFiles.ts"
-import { pemText } from "./pem.ts"
+import { pemFileText } from "./pem.ts"
 import type { TlsFiles, TlsMaterial } from "./tlsModes.ts"
 import { configured, unusedWarning } from "./unusedTls.ts"
 
@@ -68,12 +68,13 @@ const readMaterial = Effect.fnUntraced(function* (
         return Effect.undefined
       })
     )
-  const cert = yield* loaded(Effect.map(files.read(`${path}.tls.certFile`, certFile), pemText))
-  const key = yield* loaded(files.readSecret(`${path}.tls.keyFile`, keyFile))
-  const ca = yield* loaded(Effect.map(files.read(`${path}.tls.caFile`, caFile), pemText))
+  const cert = yield* loaded(Effect.flatMap(files.read(`${path}.tls.certFile`, certFile), pemFileText))
+  const keyBytes = yield* loaded(files.readSecret(`${path}.tls.keyFile`, keyFile))
+  const key = keyBytes && Redacted.make(yield* pemFileText(Redacted.value(keyBytes)))
+  const ca = yield* loaded(Effect.flatMap(files.read(`${path}.tls.caFile`, caFile), pemFileText))
   const chain = cert === undefined ? [] : readCertificates(cert)
   const roots = ca === undefined ? [] : readCertificates(ca)
-  const secret = key && readKey(pemText(Redacted.value(key)))
+  const secret = key && readKey(Redacted.value(key))
   if (chain === undefined) refuse("certFile", certFile, "a file that contains a certificate in PEM format")
   if (roots === undefined) refuse("caFile", caFile, "a file that contains certificates in PEM format")
   if (key !== undefined && secret === undefined) {

@@ -1,8 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
+import * as Effect from "effect/Effect"
 import { parseCookieFile, parseCookieText } from "../../../src/cluster/internal/options/cookieText.ts"
-import { decodeText, howToConvert, trimText } from "../../../src/options/internal/freeText.ts"
+import { trimText } from "../../../src/options/internal/freeText.ts"
 
 const utf16be = (text: string): Uint8Array => Buffer.from(text, "utf16le").swap16()
+
+const readFile = (bytes: Uint8Array) => Effect.runPromise(parseCookieFile(bytes))
 
 describe("trimText", () => {
   it("removes what an editor, a shell, Docker or Windows adds", () => {
@@ -24,22 +27,6 @@ describe("trimText", () => {
       assert.strictEqual(trimText(trimText(text)), trimText(text), text)
     }
   })
-
-  it("gets its text from decodeText, which accepts only UTF-8 and UTF-16", () => {
-    for (const bytes of [
-      Buffer.from("größer"),
-      Buffer.from("\ufeffgrößer"),
-      Buffer.from("\ufeffgrößer", "utf16le"),
-      Buffer.from("größer", "utf16le"),
-      utf16be("\ufeffgrößer"),
-      utf16be("größer")
-    ]) {
-      assert.strictEqual(decodeText(bytes), "größer")
-    }
-    assert.strictEqual(decodeText(new Uint8Array()), "")
-    assert.isUndefined(decodeText(Buffer.from("größer", "latin1")))
-    assert.isUndefined(decodeText(Buffer.from([0xff, 0xfe, 0x61])))
-  })
 })
 
 describe("the text of a cookie", () => {
@@ -60,10 +47,9 @@ describe("the text of a cookie", () => {
     for (const text of ['"fourteen chars"', "fifteen chars.! ", `"hex:${"5a".repeat(31)}"`]) {
       assert.isFalse(parseCookieText(text).ok, text)
     }
-    assert.isFalse(parseCookieFile(Buffer.from("fifteen chars.!", "utf16le"))?.ok)
   })
 
-  it("is refused if it has only blanks and quotes", () => {
+  it("is refused if it has only blanks and quotes", async () => {
     for (const text of [
       " ".repeat(32),
       "\r\n".repeat(16),
@@ -73,18 +59,15 @@ describe("the text of a cookie", () => {
       "\ufeff".repeat(16)
     ]) {
       assert.deepInclude(parseCookieText(text), { ok: false, reason: "it contains nothing but whitespace and quotes" })
-      assert.isFalse(parseCookieFile(Buffer.from(text))?.ok, JSON.stringify(text))
+      assert.isFalse((await readFile(Buffer.from(text))).ok, JSON.stringify(text))
     }
   })
 
-  it("is read from files in all forms that editors and shells write", () => {
-    const read = (bytes: Uint8Array) => {
-      const parsed = parseCookieFile(bytes)
-      return parsed?.ok === true ? parsed.value : undefined
-    }
+  it("is read from files in all forms that editors and shells write", async () => {
+    const expected = { ok: true, value: cookie } as const
     for (const end of ["", "\n", "\r\n"]) {
-      assert.deepStrictEqual(read(Buffer.from(phrase + end)), cookie)
-      assert.deepStrictEqual(read(Buffer.from(`\ufeff${phrase}${end}`)), cookie)
+      assert.deepStrictEqual(await readFile(Buffer.from(phrase + end)), expected)
+      assert.deepStrictEqual(await readFile(Buffer.from(`\ufeff${phrase}${end}`)), expected)
     }
     for (const bytes of [
       Buffer.from(`${phrase}\n\n`),
@@ -93,21 +76,26 @@ describe("the text of a cookie", () => {
       Buffer.from(`\ufeff${phrase}\r\n`, "utf16le"),
       utf16be(`\ufeff${phrase}\r\n`)
     ]) {
-      assert.deepStrictEqual(read(bytes), cookie)
+      assert.deepStrictEqual(await readFile(bytes), expected)
     }
   })
 
-  it("is refused in Latin-1, but is read from UTF-16", () => {
-    const text = "zwölf große Vögel"
-    assert.isUndefined(parseCookieFile(Buffer.from(text, "latin1")))
-    const read = parseCookieFile(Buffer.from(`\ufeff${text}`, "utf16le"))
-    assert.deepStrictEqual(read, { ok: true, value: { _tag: "Passphrase", text } })
-  })
-})
+  const umlauts = "zwölf große Vögel"
 
-it("howToConvert names no Unix command on Windows", () => {
-  assert.strictEqual(
-    howToConvert("C:\\cookie", "win32"),
-    "it is not encoded as UTF-8; open C:\\cookie in Notepad, and save it with the encoding UTF-8"
-  )
+  it("keeps its umlauts in UTF-16", async () => {
+    const read = await readFile(Buffer.from(`\ufeff${umlauts}`, "utf16le"))
+    assert.deepStrictEqual(read, { ok: true, value: { _tag: "Passphrase", text: umlauts } })
+  })
+
+  it.each([
+    ["in Latin-1", Buffer.from(umlauts, "latin1")],
+    ["in a list in Latin-1", Buffer.from(JSON.stringify([{ label: "k1", cookie: umlauts }]), "latin1")],
+    ["in UTF-16 that was cut short", Buffer.from(`\ufeff${phrase}`, "utf16le").subarray(0, -1)],
+    ["in UTF-16LE without a byte-order mark", Buffer.from(phrase, "utf16le")],
+    ["in UTF-16BE without a byte-order mark", utf16be(phrase)]
+  ])("is refused %s, instead of becoming another cookie", async (_, bytes) => {
+    const read = await readFile(bytes)
+    assert(!read.ok)
+    assert.include(read.reason, "as UTF-8")
+  })
 })
