@@ -1,0 +1,260 @@
+import { assert, describe, it } from "@effect/vitest"
+import * as ClusterCache from "@gc/cache"
+import type { Options as ClusterOptions } from "@gc/core/Cluster"
+import { TestNodes } from "@gc/testkit"
+import { Cause, Context, type Duration, Effect, Exit, Fiber, Layer, Logger, Option, type Scope } from "effect"
+import { TestClock } from "effect/testing"
+import { AsyncLocalStorage } from "node:async_hooks"
+
+type Lookup = (key: string) => Effect.Effect<unknown, unknown, Scope.Scope>
+
+const pass = (duration: Duration.Input = "100 millis") => TestClock.adjust(duration)
+
+const start = <A, E>(effect: Effect.Effect<A, E>) => Effect.forkChild(effect, { startImmediately: true })
+
+/** Starts two nodes with a cache each. By default, a value is the version that the database had when its lookup began. */
+const setup = Effect.fnUntraced(function* (
+  options: ClusterCache.Limits & { lookup?: Lookup } = {},
+  cluster: Partial<ClusterOptions> = {}
+) {
+  const net = yield* TestNodes.make(["a", "b"], { cluster })
+  const database = { version: 1, lookups: 0, delay: 0 }
+  const warnings: Array<string> = []
+  const logger = Logger.layer([Logger.make(({ message }) => void warnings.push(String(message)))])
+  const lookup: Lookup = () =>
+    Effect.suspend(() => {
+      database.lookups++
+      const found = Effect.succeed(database.version)
+      return database.delay > 0 ? Effect.delay(found, database.delay) : found
+    })
+  const open = (node: TestNodes.TestNode, name = "prices") => {
+    class Prices extends ClusterCache.Service<Prices>()("Prices", { name, lookup, ...options }) {}
+    return Effect.map(node.build(Prices.layer), Context.get(Prices))
+  }
+  const [a, b] = [yield* open(net.nodes.a), yield* open(net.nodes.b)]
+  yield* pass()
+  const write = Effect.sync(() => ++database.version)
+  return { ...net, a, b, database, logger, open, warnings, write }
+})
+
+describe("get", () => {
+  it.effect("shares one lookup, which survives the interruption of the reader that began it", () =>
+    Effect.gen(function* () {
+      const { a, database } = yield* setup()
+      database.delay = 50
+      const [first, second] = [yield* start(a.get("tea")), yield* start(a.get("tea"))]
+      yield* Fiber.interrupt(first)
+      yield* pass()
+      assert.deepStrictEqual([yield* Fiber.join(second), yield* a.get("tea"), database.lookups], [1, 1, 1])
+    })
+  )
+
+  it.effect("stops a lookup that has no reader left, and closes its scope", () =>
+    Effect.gen(function* () {
+      let closed = 0
+      const lookup = () =>
+        Effect.andThen(
+          Effect.addFinalizer(() => Effect.sync(() => closed++)),
+          Effect.never
+        )
+      const { a } = yield* setup({ lookup })
+      for (const count of [1, 2]) {
+        yield* Fiber.interrupt(yield* start(a.get("tea")))
+        assert.strictEqual(closed, count)
+      }
+    })
+  )
+
+  it.effect("doesn't cache a failure, a defect or an interruption", () =>
+    Effect.gen(function* () {
+      const ends = [Effect.fail("down"), Effect.die("bug"), Effect.interrupt, Effect.succeed("tea")]
+      const { a } = yield* setup({ lookup: () => ends.shift()! })
+      const exits = yield* Effect.replicateEffect(Effect.exit(a.get("tea")), 5)
+      assert.deepStrictEqual(exits.map(Exit.isSuccess), [false, false, false, true, true])
+    })
+  )
+
+  it.effect("keeps a value for a minute by default", () =>
+    Effect.gen(function* () {
+      const { a, write } = yield* setup()
+      yield* Effect.andThen(a.get("tea"), write)
+      yield* pass("59 seconds")
+      assert.strictEqual(yield* a.get("tea"), 1)
+      yield* pass("1 second")
+      assert.strictEqual(yield* a.get("tea"), 2)
+    })
+  )
+
+  it.effect("forgets the value that has gone longest without a read when it is full", () =>
+    Effect.gen(function* () {
+      const { a, write } = yield* setup({ capacity: 2 })
+      yield* Effect.forEach(["tea", "milk", "tea", "cake"], a.get)
+      yield* write
+      assert.deepStrictEqual(yield* Effect.forEach(["tea", "milk"], a.get), [1, 2])
+    })
+  )
+
+  it.effect("doesn't let a hanging lookup capture later readers", () =>
+    Effect.gen(function* () {
+      const ends = [Effect.never, Effect.succeed("tea")]
+      const { a } = yield* setup({ lookup: () => ends.shift()! })
+      yield* start(a.get("tea"))
+      yield* pass("61 seconds")
+      assert.strictEqual(yield* a.get("tea"), "tea")
+    })
+  )
+
+  it.effect("hides the reader's services and AsyncLocalStorage from the lookup, but continues its trace", () =>
+    Effect.gen(function* () {
+      const Transaction = Context.Service<string>("Transaction")
+      const storage = new AsyncLocalStorage<string>()
+      const lookup = () =>
+        Effect.all([
+          Effect.serviceOption(Transaction),
+          Effect.sync(() => storage.getStore()),
+          Effect.map(Effect.currentSpan, ({ name }) => name)
+        ])
+      const { a } = yield* setup({ lookup })
+      const read = a.get("tea").pipe(Effect.provideService(Transaction, "open"), Effect.withSpan("request"))
+      const seen = yield* Effect.promise(() => storage.run("request", () => Effect.runPromise(read)))
+      assert.deepStrictEqual(seen, [Option.none(), undefined, "request"])
+    })
+  )
+})
+
+describe("change", () => {
+  it.effect("makes each node look up the key once more, and leaves other keys and caches alone", () =>
+    Effect.gen(function* () {
+      const { a, b, database, nodes, open, write } = yield* setup()
+      const [twin, other] = [yield* open(nodes.a), yield* open(nodes.b, "users")]
+      const readAll = Effect.all([a.get("tea"), b.get("tea"), twin.get("tea"), b.get("milk"), other.get("tea")])
+      yield* readAll
+      assert.strictEqual(yield* a.change("tea", write), 2)
+      assert.strictEqual(yield* a.get("tea"), 2)
+      yield* pass()
+      assert.deepStrictEqual(yield* readAll, [2, 2, 2, 1, 1])
+      assert.strictEqual(database.lookups, 5 + 3)
+    })
+  )
+
+  it.effect("doesn't keep or share a lookup that was under way, even if that ends last", () =>
+    Effect.gen(function* () {
+      const { a, b, database, write } = yield* setup()
+      database.delay = 500
+      const early = yield* start(Effect.all([a.get("tea"), b.get("tea")], { concurrency: 2 }))
+      yield* pass()
+      database.delay = 0
+      yield* a.change("tea", write)
+      assert.strictEqual(yield* a.get("tea"), 2)
+      yield* pass("1 second")
+      assert.deepStrictEqual(yield* Fiber.join(early), [1, 1])
+      assert.deepStrictEqual([yield* a.get("tea"), yield* b.get("tea")], [2, 2])
+    })
+  )
+
+  it.effect("looks a key up after 1, 2, 4 and 8 seconds if its write was interrupted", () =>
+    Effect.gen(function* () {
+      const { a, b, database } = yield* setup()
+      yield* Fiber.interrupt(yield* start(a.change("tea", Effect.never)))
+      yield* pass("1 millis")
+      const seconds: Array<number> = []
+      for (let second = 0; second < 12; second++) {
+        const before = database.lookups
+        yield* b.get("tea")
+        if (database.lookups > before) seconds.push(second)
+        yield* pass("1 second")
+      }
+      assert.deepStrictEqual(seconds, [0, 1, 2, 4, 8])
+    })
+  )
+
+  it.effect("reaches the other nodes with an empty, an ill-formed and an oversized key", () =>
+    Effect.gen(function* () {
+      const { a, b, write } = yield* setup({}, { maxMessageSize: 4_096 })
+      for (const key of ["", "\ud800", "__proto__", "x".repeat(2_000), "x".repeat(1_000_000)]) {
+        yield* b.get(key)
+        const version = yield* a.change(key, write)
+        yield* pass()
+        assert.strictEqual(yield* b.get(key), version)
+      }
+    })
+  )
+})
+
+describe("invalidate and invalidateAll", () => {
+  it.effect("make every node forget one key, or all of them", () =>
+    Effect.gen(function* () {
+      const { a, b, write } = yield* setup()
+      const readAll = Effect.all([a.get("tea"), a.get("milk"), b.get("tea"), b.get("milk")])
+      yield* Effect.all([readAll, write, a.invalidate("tea"), pass()])
+      assert.deepStrictEqual(yield* readAll, [2, 1, 2, 1])
+      yield* Effect.all([write, b.invalidateAll, pass()])
+      assert.deepStrictEqual(yield* readAll, [3, 3, 3, 3])
+    })
+  )
+})
+
+describe("a node that leaves", () => {
+  it.effect.each(["stop", "leave"])("waits for a change in progress at %s", (how) =>
+    Effect.gen(function* () {
+      const { a, logger, nodes, run, warnings, write } = yield* setup()
+      const changing = yield* start(Effect.provide(a.change("tea", Effect.delay(write, "2 seconds")), logger))
+      yield* how === "stop" ? nodes.a.stop : run(nodes.a.cluster.leave)
+      assert.deepStrictEqual([changing.pollUnsafe(), warnings], [Exit.succeed(2), []])
+    })
+  )
+
+  it.effect("warns about a change that outlasts drainTimeout, and still returns its result", () =>
+    Effect.gen(function* () {
+      const { a, logger, nodes, run, warnings, write } = yield* setup()
+      const changing = yield* start(Effect.provide(a.change("tea", Effect.delay(write, "1 minute")), logger))
+      yield* run(nodes.a.cluster.leave)
+      assert.isUndefined(changing.pollUnsafe())
+      yield* pass("1 minute")
+      assert.strictEqual(yield* Fiber.join(changing), 2)
+      assert.match(warnings.join(), /may serve an old value of the cache prices/)
+    })
+  )
+
+  it.effect("looks up every key afterwards, and refuses to write", () =>
+    Effect.gen(function* () {
+      const { a, database, nodes, run, write } = yield* setup()
+      yield* a.get("tea")
+      yield* run(nodes.a.cluster.leave)
+      for (const version of [2, 3]) assert.strictEqual(yield* Effect.andThen(write, a.get("tea")), version)
+      for (const effect of [a.change("tea", write), a.invalidate("tea"), a.invalidateAll])
+        assert.strictEqual((yield* Effect.flip(effect)).reason._tag, "NotConnected")
+      assert.strictEqual(database.version, 3)
+    })
+  )
+})
+
+describe("bad input", () => {
+  it.effect("is a defect if a key isn't a string, before any write", () =>
+    Effect.gen(function* () {
+      const { a, database, write } = yield* setup()
+      for (const effect of [a.get(7 as never), a.invalidate(null as never), a.change(7 as never, write)]) {
+        const cause = yield* Effect.flip(Effect.sandbox(effect))
+        assert.match(String(Cause.squash(cause)), /"key" is of type \w+: expected a string/)
+      }
+      assert.strictEqual(database.version, 1)
+    })
+  )
+
+  it.effect("fails with the name of a wrong option", () =>
+    Effect.gen(function* () {
+      const { nodes } = yield* TestNodes.make(["a"])
+      const lookup = Effect.succeed
+      for (const [name, options, key] of [
+        ["user/7", { lookup }, "name"],
+        ["users", {}, "lookup"],
+        ["users", { lookup, capacity: 0 }, "capacity"],
+        ["users", { lookup, maxAge: 0 }, "maxAge"],
+        ["users", { lookup, timeToLive: 5 }, "timeToLive"]
+      ] as const) {
+        const error = yield* Effect.flip(nodes.a.build(Layer.effectDiscard(ClusterCache.make(name, options as never))))
+        assert.include(error.message, `"${key}"`)
+      }
+    })
+  )
+})
