@@ -6,7 +6,12 @@
  */
 export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "node/index": { "the configuration": "join" },
+  "node/Cache": {
+    "the key of a cache": "Cache.get Cache.invalidate",
+    "the write of a cache": "Cache.change"
+  },
   "node/Cluster": {
+    "the name of a cache": "Cluster.cache",
     "the receiver of send": "Channel.send",
     "a message of a channel": "Channel.broadcast",
     "the name of a channel": "Cluster.channel",
@@ -116,6 +121,10 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "a message of Topics.bytes": "bytes",
     "the topic of Topics.subscribe": "Topics.subscribe",
     "the handler of Topics.Service": "Service ServiceClass.layerHandler"
+  },
+  "cache/ClusterCache": {
+    "the options of ClusterCache": "make Service",
+    "the key of ClusterCache": "ClusterCache.get ClusterCache.change ClusterCache.invalidate"
   },
   "reactivity/ClusterReactivity": { "a key of ClusterReactivity": "layer" },
   "rpc/ClusterRpc": {

@@ -1,4 +1,5 @@
 /** The places in the Effect API. */
+import * as ClusterCache from "@gc/cache"
 import * as Channel from "@gc/core/Channel"
 import * as Cluster from "@gc/core/Cluster"
 import * as Discovery from "@gc/core/Discovery"
@@ -351,6 +352,13 @@ export const effectPlaces: Places<EffectScene> = {
     }
   },
   "the plugin of Discovery.layerRegistry": step((plugin) => Layer.build(Discovery.layerRegistry(plugin))),
+
+  "the options of ClusterCache": step((given) => ClusterCache.make("other", given)),
+  "the key of ClusterCache": step((key) =>
+    Effect.flatMap(ClusterCache.make("keys", { lookup: () => Effect.void }), ({ change, get, invalidate }) =>
+      Effect.all([get(key), change(key, Effect.void), invalidate(key)])
+    )
+  ),
 
   "the name of ClusterReactivity": step((name) => Layer.build(ClusterReactivity.layer(name))),
   "a key of ClusterReactivity": {

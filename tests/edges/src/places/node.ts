@@ -326,6 +326,17 @@ export const nodePlaces: Places<NodeScene> = {
   ...options("subscribe", ["signal"], ({ a }, given) => a.topics("other").subscribe("x", given)),
   ...options("drain", [], ({ a }, given) => a.topics("other").drain(given)),
   "a message of byte topics": argument(({ a }, message) => a.topics("bytes", { bytes: true }).publish("x", message)),
+  "the name of a cache": argument(({ a }, name) => a.cache(name, { lookup: ignore })),
+  ...options("cache", ["lookup", "capacity", "maxAge"], ({ a, uses }, given) => a.cache(`other${uses}`, given), {
+    lookup: ignore
+  }),
+  "the key of a cache": argument(async ({ a }, key) => {
+    const cache = await a.cache("keys", { lookup: ignore })
+    await Promise.all([cache.get(key), cache.invalidate(key)])
+  }),
+  "the write of a cache": argument(async ({ a }, write) =>
+    (await a.cache("keys", { lookup: ignore })).change("key", write)
+  ),
   "the name of a presence": argument(async ({ a }, name) => (await a.presence(name)).close()),
   ...options("presence", [], async ({ a }, given) => (await a.presence("closed", given)).close()),
   "the key of an entry": argument(async ({ a }, key) => (await a.presence("other")).publish(key, 1).end()),
