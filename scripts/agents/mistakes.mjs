@@ -115,6 +115,11 @@ export const mistakes = [
     "Use `@gc/rpc/Procedures` for calls to or from `@gc/node`. `ClusterRpc` has a format of its own, which only `ClusterRpc` can call."
   ],
   [
+    named("cache"),
+    "Pass a whole transaction to `change`. If you call `change` inside one, other nodes can cache the old row again before the commit."
+  ],
+  [named("cache"), "Put the tenant into the key, because a lookup doesn't get the services of its reader."],
+  [
     named("reactivity"),
     "Use `Reactivity.stream` instead of `sql.reactive`, because the layers of Effect's SQL clients have a private `Reactivity`."
   ],

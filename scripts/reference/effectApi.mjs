@@ -10,6 +10,7 @@ import { argumentsOf, code, fill, summaryRow, table } from "./regions.mjs"
 import { parse } from "./syntax.mjs"
 
 const outsideCore = {
+  ClusterCache: "packages/cache/src/ClusterCache.ts",
   ClusterRpc: "packages/rpc/src/ClusterRpc.ts",
   Procedures: "packages/rpc/src/Procedures.ts",
   LivePage: "packages/ui/src/LivePage.ts"

@@ -1,4 +1,4 @@
-/** Puts real queries into the three caches of docs/recipes/cache.md, and lets those queries fail. */
+/** Puts real queries into the caches of both APIs, and lets those queries fail. */
 import { assert, describe, layer } from "@effect/vitest"
 import { Cluster, Peer } from "@gc/core"
 import * as Static from "@gc/discovery-static"
@@ -8,9 +8,7 @@ import { make } from "@gc/node/effect"
 import * as Tcp from "@gc/transport-tcp"
 import { Context, Effect, Fiber, Layer, References, type Scope } from "effect"
 import pg from "pg"
-import { Titles } from "../src/chat-server/titles.ts"
-import { importInProject } from "../test/support/project.ts"
-import { codeOf } from "../test/support/snippets.ts"
+import { setTitle, Titles } from "../src/chat-server/titles.ts"
 import { blockedProcess, holdLocks, proxyTo } from "./support/databaseFaults.ts"
 
 /** Opens a cache for the title of the lobby. */
@@ -23,59 +21,25 @@ type Open = (url: string) => Effect.Effect<
   Cluster.Cluster | Scope.Scope
 >
 
-const writeComment = /\/\/ Write to your database here.*/
-
 const withEffect: Open = Effect.fnUntraced(function* (url) {
-  const [page = ""] = codeOf("docs/recipes/cache.md", "ts")
-  const code = page
-    .replace(
-      /Effect\.sync\(.* from query .*/,
-      "SqlClient.use((sql) => sql`SELECT title FROM rooms WHERE name = ${key}`)"
-    )
-    .replace(writeComment, "yield* SqlClient.use((sql) => sql`UPDATE rooms SET title = ${next.title}`)")
-    .replace(
-      /^const program.*/ms,
-      'import { SqlClient } from "effect/sql/SqlClient"; const next = {}; export { next, Products }'
-    )
-  const { next, Products } = yield* importInProject(code)
-  const services = yield* Layer.build(Layer.provideMerge(Products.layer, clientOf(url)))
-  const { change, get } = Context.get(services, Products)
-  const write = (title: string) => {
-    next.title = title
-    return Effect.provide(change("lobby"), services)
-  }
-  return { read: Effect.map(get("lobby"), ([row]) => row.title), write }
-})
-
-const withReactivity: Open = Effect.fnUntraced(function* (url) {
-  const services = yield* Layer.build(Layer.fresh(Layer.provide(Titles.layer, clientOf(url))))
-  const { get, set } = Context.get(services, Titles)
+  const services = yield* Layer.build(Layer.fresh(Layer.provideMerge(Titles.layer, clientOf(url))))
   return {
-    read: Effect.map(get("lobby"), ([row]) => row?.["title"]),
-    write: (title: string) => Effect.provide(set("lobby", title), services)
+    read: Effect.map(Context.get(services, Titles).get("lobby"), ([row]) => row?.["title"]),
+    write: (title: string) => Effect.provide(setTitle("lobby", title), services)
   }
 })
 
 const withPlainNode: Open = Effect.fnUntraced(function* (url) {
-  const [page = ""] = codeOf("docs/recipes/cache.md", "js")
-  // The loop over the typed lines becomes a function, so that an error doesn't end it.
-  const code = page
-    .replace(/^.*?await join\(.*?^\}\)/ms, "export const open = async (cluster, pool, next) => {")
-    .replace(/`.* from query .*`/, 'pool.query("SELECT title FROM rooms WHERE name = $1", [key])')
-    .replace(writeComment, 'await pool.query("UPDATE rooms SET title = $1", [next.title])')
-    .replace(/^for await .*/m, "return async (line) => {")
-    .replace("console.log", "return ")
-  const { open } = yield* importInProject(`${code}}`)
   const pool = new pg.Pool({ connectionString: url }).on("error", () => {})
   yield* Effect.addFinalizer(() => Effect.promise(() => pool.end()))
   const cluster = yield* make
-  const next = { title: "" }
-  const type = yield* Effect.promise(() => open(cluster, pool, next))
-  const write = (title: string) => {
-    next.title = title
-    return Effect.tryPromise(() => type("change lobby"))
+  const lookup = (room: string) => pool.query("SELECT title FROM rooms WHERE name = $1", [room])
+  const titles = yield* Effect.promise(() => cluster.cache("titles", { lookup }))
+  return {
+    read: Effect.tryPromise(async () => (await titles.get("lobby")).rows[0].title),
+    write: (title: string) =>
+      Effect.tryPromise(() => titles.change("lobby", () => pool.query("UPDATE rooms SET title = $1", [title])))
   }
-  return { read: Effect.tryPromise(async () => (await type("read lobby")).rows[0].title), write }
 })
 
 const Postgres = Context.Service<Server>("test/Postgres")
@@ -108,12 +72,13 @@ const startTwo = Effect.fnUntraced(function* (open: Open) {
 
 const TestLive = Layer.merge(Layer.effect(Postgres, postgres()), Layer.succeed(References.MinimumLogLevel, "Error"))
 
-layer(TestLive, { excludeTestServices: true, timeout: "2 minutes" })("the recipe for a cache", (it) => {
+layer(TestLive, { excludeTestServices: true, timeout: "2 minutes" })("a cache", (it) => {
   describe.each([
     ["Effect", withEffect],
-    ["Reactivity", withReactivity],
     ["plain Node", withPlainNode]
   ])("with %s", { concurrent: true }, (_, open) => {
+    const committed = open === withEffect ? "COMMIT" : "UPDATE 1"
+
     it.effect("repeats a lookup that has failed", () =>
       Effect.gen(function* () {
         const { query, url } = yield* (yield* Postgres).newDatabase
@@ -127,7 +92,7 @@ layer(TestLive, { excludeTestServices: true, timeout: "2 minutes" })("the recipe
     it.effect("clears both caches after a write that commits, but loses its answer", () =>
       Effect.gen(function* () {
         const { bothRead, proxy, writer } = yield* startTwo(open)
-        yield* proxy.holdAnswer("UPDATE 1")
+        yield* proxy.holdAnswer(committed)
         const writing = yield* Effect.forkChild(writer.write("new"))
         yield* proxy.answerHeld
         yield* proxy.loseAnswer
@@ -142,7 +107,7 @@ layer(TestLive, { excludeTestServices: true, timeout: "2 minutes" })("the recipe
     it.effect("clears both caches after a write that commits, but is interrupted", () =>
       Effect.gen(function* () {
         const { bothRead, proxy, writer } = yield* startTwo(open)
-        yield* proxy.holdAnswer("UPDATE 1")
+        yield* proxy.holdAnswer(committed)
         const writing = yield* Effect.forkDetach(writer.write("new"))
         yield* proxy.answerHeld
         writing.interruptUnsafe()

@@ -87,11 +87,11 @@ describe.each(extensions)("three processes that run a recipe's .%s file", (exten
       })
   )
 
-  it.live("drop a changed key from their caches, and drop all keys when a process is killed or leaves", () =>
+  it.live("drop a changed key in either API, and drop all keys when a process is killed or leaves", () =>
     Effect.gen(function* () {
       const { start } = yield* makeCluster
       const file = `cache.${extension}`
-      const [a, b, c] = yield* Effect.all([start(file), start(file), start(file)])
+      const [a, b, c] = yield* Effect.all([start(file), start(`cache.${other}`), start(file)])
       for (const node of [a, b, c]) yield* ask(node, "read tea")
       // A writer that publishes before it has seen the reader causes a gap, which clears the whole cache.
       for (const reader of [b, c]) yield* until("only tea is forgotten", () => forgetsOnlyTea(a, reader))

@@ -8,16 +8,11 @@ import { GetPrice, ListPrices, Price } from "./procedures.ts"
 /** Adds the routes, handlers and the schedule. The cluster is an argument, so that a test can start the app on each of its nodes. */
 export const addCatalogue = async (app: FastifyInstance, cluster: Cluster, database: Database): Promise<void> => {
   // Each process caches the prices that it is asked for, until any process changes them.
-  const cache = new Map<string, number>()
-  const changes = cluster.topics("changes", { schema: z.string() })
-  const subscription = await changes.subscribe("prices")
-  subscription.on("message", ({ message: product }) => cache.delete(product))
-  subscription.on("gap", () => cache.clear())
+  const prices = await cluster.cache("prices", { lookup: (product) => database.priceOf(product), maxAge: "1 hour" })
 
-  cluster.serve(GetPrice, ({ product }) => {
-    const cents = cache.get(product) ?? database.priceOf(product)
+  cluster.serve(GetPrice, async ({ product }) => {
+    const cents = await prices.get(product)
     if (cents === undefined) throw Object.assign(new Error(`there is no ${product}`), { statusCode: 404 })
-    cache.set(product, cents)
     return { product, cents, servedBy: cluster.self.name }
   })
 
@@ -34,11 +29,10 @@ export const addCatalogue = async (app: FastifyInstance, cluster: Cluster, datab
     cluster.call(GetPrice, { product }, { key: product, repeatable: true })
   )
 
-  app.put("/prices", (request, reply) => {
+  app.put("/prices", async (request, reply) => {
     const { data, error } = Price.safeParse(request.body)
     if (error !== undefined) return reply.code(400).send({ message: z.prettifyError(error) })
-    database.setPrice(data.product, data.cents)
-    changes.publish("prices", data.product)
+    await prices.change(data.product, () => database.setPrice(data.product, data.cents))
     return reply.code(204).send()
   })
 

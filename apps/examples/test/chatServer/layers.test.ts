@@ -15,7 +15,7 @@ import { MailboxLive, ReportLive } from "../../src/chat-server/jobs.ts"
 import { PageLive } from "../../src/chat-server/page.ts"
 import { priceOf, SayLive, Shop } from "../../src/chat-server/procedures.ts"
 import { Feed, Online, Rooms } from "../../src/chat-server/services.ts"
-import { Titles } from "../../src/chat-server/titles.ts"
+import { setTitle, Titles } from "../../src/chat-server/titles.ts"
 import { WorkLive } from "../../src/chat-server/work.ts"
 import { root } from "../support/snippets.ts"
 
@@ -101,7 +101,7 @@ describe("the chat server", () => {
       assert.deepStrictEqual(yield* titles, ["tea", "tea"])
       yield* sql`UPDATE rooms SET title = 'unannounced'`
       assert.deepStrictEqual(yield* titles, ["tea", "tea"])
-      yield* Effect.provide(a.set("lobby", "cake"), services)
+      yield* Effect.provide(setTitle("lobby", "cake"), services)
       assert.deepStrictEqual(yield* a.get("lobby"), [{ title: "cake" }])
       yield* TestClock.adjust("1 second")
       assert.deepStrictEqual(yield* titles, ["cake", "cake"])
@@ -148,7 +148,7 @@ describe("the chat server", () => {
 
   it("is quoted by the manual as it is", () => {
     const read = (path: string) => readFileSync(join(root, path), "utf8").replaceAll("../../src/chat-server/", "./")
-    const pages = ["guides/effect-app", "recipes/cache", "deploy/observability"].map((page) => read(`docs/${page}.md`))
+    const pages = ["guides/effect-app", "guides/cache", "deploy/observability"].map((page) => read(`docs/${page}.md`))
     const blocks = [...pages.join("\n").matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
     assert.isAbove(blocks.length, 5)
     for (const [, file = "", code = ""] of blocks) assert.include(read(file), code, file)
