@@ -34,6 +34,7 @@ const sourceOf = (path) => {
 registerHooks({
   resolve: (specifier, context, next) => {
     if (/^(@effect\/)?vitest$/.test(specifier)) return next(new URL("vitest.mjs", import.meta.url).href, context)
+    if (specifier === "@gc/core/protocol") return { url: `${next(specifier, context).url}?trial=${trial}` }
     if (!/^(\.|file:).*\.ts$/.test(specifier)) return next(specifier, context)
     return { url: `${new URL(specifier, context.parentURL).href}?trial=${trial}`, shortCircuit: true }
   },

@@ -2,11 +2,11 @@ import { shared } from "./vitest.shared.ts"
 import { defineConfig } from "vitest/config"
 
 /** The rules that `npm run coverage` and `npm run mutants` examine. */
-export const sources = "packages/core/src/**/protocol/**/*.ts"
+export const sources = "packages/{core,discovery-gossip}/src/**/protocol/**/*.ts"
 
 /** The tests that count for both. They use no socket, timer or process, so the results are the same on every machine. */
 export const tests = {
-  include: ["packages/core/test/**/protocol/**/*.test.ts"],
+  include: ["packages/{core,discovery-gossip}/test/**/protocol/**/*.test.ts"],
   // These try too many states or bytes to be repeated for each mutant.
   exclude: ["**/links.long.test.ts", "**/compactObjects.long.test.ts", "**/topics/protocol/exchange.long.test.ts"],
   testNamePattern: /^(?!.*MiB in single bytes)/,

@@ -1,11 +1,12 @@
 import * as Address from "@gc/core/Address"
 import * as NodeName from "@gc/core/NodeName"
 import type * as Peer from "@gc/core/Peer"
-import { BeaconReceiver, clusterTag } from "@gc/core/protocol"
+import { clusterTag } from "@gc/core/protocol"
 import * as Gossip from "@gc/discovery-gossip"
 import { discoverySuite } from "@gc/testkit/suites"
 import * as Effect from "effect/Effect"
 import { beaconOf, freeGroup, tap } from "./support/network.ts"
+import { BeaconReceiver } from "../src/internal/protocol/beaconReceiver.ts"
 
 const ports = new Map([
   ["x", 4471],

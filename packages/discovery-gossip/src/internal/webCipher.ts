@@ -1,5 +1,6 @@
 /** ChaCha20-Poly1305 from WebCrypto, for Bun, whose `node:crypto` lacks that cipher. Unlike that one, it is asynchronous. */
-import type { BeaconParts, DecryptedBeacon, EncryptedBeacon } from "@gc/core/protocol"
+import type { BeaconParts } from "./protocol/beacon.ts"
+import type { DecryptedBeacon, EncryptedBeacon } from "./protocol/beaconReceiver.ts"
 import { getCiphers, subtle } from "node:crypto"
 
 const name = "ChaCha20-Poly1305"

@@ -1,10 +1,11 @@
 import type { DiscoveryContext } from "@gc/core/Discovery"
-import { type Beacon, clusterTag, deriveBeaconKey, encodeBeacon } from "@gc/core/protocol"
+import { clusterTag } from "@gc/core/protocol"
 import { nodeContext } from "@gc/harness/discovery"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Redacted from "effect/Redacted"
 import { createSocket, type Socket } from "node:dgram"
+import { type Beacon, deriveBeaconKey, encodeBeacon } from "../../src/internal/protocol/beacon.ts"
 
 /** All packets stay on the loopback interface. */
 const loopback = "127.0.0.1"

@@ -2,12 +2,12 @@
 import * as protocol from "@gc/core/protocol"
 import * as fc from "fast-check"
 import { deepStrictEqual } from "node:assert"
-import { libcluster } from "../internals.ts"
+import { gcBeacons, libcluster } from "../internals.ts"
 import { parser, refused } from "../parser.ts"
 import { address, few, hex, hostWords, nodeName, struct, text } from "../values.ts"
 
 const clusterTag = protocol.clusterTag("shop")
-const values = struct<protocol.Beacon>({
+const values = struct<gcBeacons.Beacon>({
   name: nodeName,
   instance: hex(16),
   generation: fc.maxSafeNat(),
@@ -17,10 +17,11 @@ const values = struct<protocol.Beacon>({
 })
 
 const beacon = (name: string, key: Uint8Array | undefined) => {
-  const encode = (value: protocol.Beacon) => protocol.encodeBeacon(value, { clusterTag, label: "a", key, counter: 5n })
+  const encode = (value: gcBeacons.Beacon) =>
+    gcBeacons.encodeBeacon(value, { clusterTag, label: "a", key, counter: 5n })
   const decode = (input: Buffer) => {
-    const header = protocol.readBeaconHeader(input, clusterTag, key === undefined ? 0 : 1)
-    const opened = typeof header === "string" ? header : protocol.openBeacon(input, header, key)
+    const header = gcBeacons.readBeaconHeader(input, clusterTag, key === undefined ? 0 : 1)
+    const opened = typeof header === "string" ? header : gcBeacons.openBeacon(input, header, key)
     if (typeof opened === "string") return refused
     if (key !== undefined) deepStrictEqual(Buffer.from(encode(opened)), input, "a changed beacon was accepted")
     return opened

@@ -1,3 +1,4 @@
+import { clusterTag } from "@gc/core/protocol"
 import { assert, describe, expect, it } from "vitest"
 import {
   type BeaconHeader,
@@ -7,9 +8,8 @@ import {
   maxBeaconBytes,
   openBeacon,
   readBeaconHeader
-} from "../../../src/protocol/beacon/beacon.ts"
-import { beaconLimits, BeaconReceiver } from "../../../src/protocol/beacon/beaconReceiver.ts"
-import { clusterTag } from "../../../src/protocol/handshake/keys.ts"
+} from "../../src/internal/protocol/beacon.ts"
+import { beaconLimits, BeaconReceiver } from "../../src/internal/protocol/beaconReceiver.ts"
 
 const beacon = { name: "a@host", instance: "11".repeat(16), generation: 1, cluster: "orders", addresses: [], sentAt: 1 }
 const tag = clusterTag("orders")

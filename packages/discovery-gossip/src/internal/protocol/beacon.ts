@@ -1,11 +1,26 @@
+import {
+  bits64,
+  ByteReader,
+  bytes,
+  ByteWriter,
+  concat,
+  decode,
+  encode,
+  type Field,
+  hex,
+  hkdf,
+  instanceBytes,
+  isDialable,
+  isNodeName,
+  latin1,
+  parseAddress,
+  record,
+  recordFields,
+  struct,
+  u8,
+  utf8
+} from "@gc/core/protocol"
 import { createCipheriv, createDecipheriv } from "node:crypto"
-import { isDialable, parseAddress } from "../wire/addresses.ts"
-import { ByteReader, ByteWriter, concat, latin1, utf8 } from "../wire/bytes.ts"
-import { bits64, bytes, decode, encode, type Field, hex, struct, u8 } from "../wire/fields.ts"
-import { instanceBytes, recordFields } from "../wire/identity.ts"
-import { hkdf } from "../handshake/keys.ts"
-import { isNodeName } from "../wire/names.ts"
-import { record } from "../wire/record.ts"
 
 /** The content of a beacon, which is the UDP packet with which a node announces itself (GC/1 section 6.1). */
 export interface Beacon {

@@ -1,3 +1,4 @@
+import { clusterTag } from "@gc/core/protocol"
 import {
   type Beacon,
   type BeaconHeader,
@@ -10,7 +11,6 @@ import {
   openBeacon,
   readBeaconHeader
 } from "./beacon.ts"
-import { clusterTag } from "../handshake/keys.ts"
 
 /** The limits of beacons (GC/1 section 6.2), times in milliseconds. */
 export const beaconLimits = {
