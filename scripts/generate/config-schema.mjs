@@ -4,6 +4,7 @@
  * - the lists of gc's own plugins, in packages/cli and packages/node (see ownPlugins.mjs);
  * - the JSON Schema of the configuration file, in packages/cli/schema;
  * - the types of the configuration for programs, in packages/node;
+ * - the types of plugins, in packages/node (see pluginTypes.mjs);
  * - the AGENTS.md of each package;
  * - the members of the option interfaces in the sources;
  * - the marked regions of the manual and of the packages' READMEs (see ../reference/regions.mjs).
@@ -16,6 +17,7 @@ import { root } from "../shared/bootstrap.mjs"
 import { configurationTypes } from "./configuration-types.mjs"
 import { fieldsIn, members } from "./options-text.mjs"
 import { filesWithOwnPlugins, withOwnPlugins } from "./ownPlugins.mjs"
+import { withPluginTypes } from "./pluginTypes.mjs"
 import { withKeys, withMainOptions } from "../reference/configuration.mjs"
 import { withEffectApi } from "../reference/effectApi.mjs"
 import { withHelp } from "../reference/help.mjs"
@@ -111,6 +113,7 @@ const made = [
   ...agentsPages,
   ["packages/cli/schema/gc.schema.json", jsonSchema],
   [types, formatted(configurationTypes(schemaOfNode()), types)],
+  await rewritten("packages/node/src/Plugin.ts", withPluginTypes),
   await rewritten("docs/reference/configuration.md", withKeys),
   await rewritten("docs/reference/node.md", withNodeApi),
   await rewritten("docs/reference/effect.md", async (page) => withEffectApi(await withModules(page))),

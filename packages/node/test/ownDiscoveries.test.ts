@@ -1,6 +1,5 @@
-import type * as Discovery from "@gc/core/Discovery"
 import type { Configuration, RegistryEntry, RegistryPlugin } from "@gc/node"
-import { assert, describe, expectTypeOf, it } from "vitest"
+import { assert, describe, it } from "vitest"
 import { failureOf, joinTest, settings } from "./support/nodes.ts"
 
 describe("an entry of the plugins option", () => {
@@ -52,9 +51,5 @@ describe("a registry plugin that the app writes", () => {
     assert.strictEqual(code, "ValuesInvalid")
     assert.match(message, /"discovery\.book\.token" is missing/)
     assert.match(message, /"discovery\.book\.lease" is /)
-  })
-
-  it("has the same type as in core", () => {
-    expectTypeOf<RegistryPlugin<{ url: string }>>().toEqualTypeOf<Discovery.RegistryPlugin<{ url: string }>>()
   })
 })

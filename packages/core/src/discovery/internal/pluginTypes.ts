@@ -26,14 +26,23 @@ export interface RegistryOption {
 }
 
 /**
- * The operations of `Registry`, as functions that return promises. Each `signal` aborts when gc stops waiting.
+ * The operations on a registry, which may return promises. Each `signal` aborts when gc stops waiting, so pass it to your requests.
  *
  * @category models
  * @since 0.1.0
  */
 export interface RegistryClient {
+  /**
+   * Writes the entry so that it expires after one lease. If the entry was missing, resolve with `"created"`, which tells
+   * gc that the registry may have lost other entries too.
+   */
   announce(self: OwnEntry, context: { readonly signal: AbortSignal }): unknown
+  /** Deletes the entry. */
   withdraw(self: OwnEntry, context: { readonly signal: AbortSignal }): unknown
+  /**
+   * Returns all entries of the cluster that haven't expired, including that of your own node, or throws. You may stop
+   * reading after `limit` entries, because gc rejects a list of that length.
+   */
   list(
     cluster: string,
     context: { readonly signal: AbortSignal; readonly limit: number }
@@ -43,7 +52,10 @@ export interface RegistryClient {
 }
 
 /**
- * A registry that is written with plain values and promises, so that its package needs no dependencies. Use it with
+ * A discovery in which each node lists itself, such as one for etcd. You write three operations, and gc takes care of renewals,
+ * timeouts and retries. Pass it in the `plugins` option, and configure it under `discovery.<key>`.
+ *
+ * It is written with plain values and promises, so that its package needs no dependencies. Use it with
  * `layerRegistry`. `Cluster.layerFile`, `Cluster.layerEnvironment`, `gcluster` and `@gc/node` accept it as it is. If one of its
  * properties is wrong, gc rejects it with an error that names the property.
  *
