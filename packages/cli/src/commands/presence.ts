@@ -12,7 +12,7 @@ const parameters = {
     Argument.optional
   ),
   key: Argument.String("key").pipe(
-    Argument.withDescription("A key in that presence. Shows which members have published it"),
+    Argument.withDescription("A key in that presence or any of its groups. Shows which members have published it"),
     Argument.optional
   )
 }
