@@ -57,6 +57,11 @@ export const fieldsInFile = ({ fields }: Field.Struct): ReadonlyArray<readonly [
 export const fieldsOf = (field: Field.Field): ReadonlyArray<readonly [string, Field.Field]> =>
   formsOf(field).flatMap(({ kind }) => (kind._tag === "Struct" ? fieldsInFile(kind.struct) : []))
 
+/** Returns the description of a key of an object, or of an item of a list or a record. */
+export const partOf = (field: Field.Field, key: string): Field.Field | undefined =>
+  fieldsOf(field).find(([each]) => each === key)?.[1] ??
+  formsOf(field).flatMap(({ kind }) => ("item" in kind ? [kind.item] : []))[0]
+
 /** Describes an object of options that has no description of its own, such as a plugin's entry. */
 export const objectOf = (struct: Field.Struct): Field.Field => {
   const keys = fieldsInFile(struct).map(([key]) => key)

@@ -14,7 +14,7 @@ import { nearest } from "../../options/internal/optionKeys.ts"
 import { withReason } from "../../options/internal/optionSentence.ts"
 import { durationOf, holdsSecret, show } from "../../options/internal/optionValues.ts"
 import { scalarOf } from "./environment.ts"
-import { accepts, fieldsInFile, fieldsOf, formsOf, isRequired, objectOf } from "./fileForms.ts"
+import { accepts, fieldsInFile, formsOf, isRequired, objectOf, partOf } from "./fileForms.ts"
 import { isTree, type Tree } from "./fileSource.ts"
 import { type Findings, kindOf, maxProblems, type Path, unknownKey, valueAt } from "./problems.ts"
 
@@ -45,7 +45,7 @@ const refuse = (field: Field, value: unknown, path: Path, findings: Findings, ex
 /** Reports what a check has found in an option, or in the part of it that `key` names. */
 const refusePart = (field: Field, value: unknown, path: Path, findings: Findings, { expected, key }: Instead) => {
   const keys = key?.split(".") ?? []
-  const part = keys.reduce((at, name) => fieldsOf(at).find(([each]) => each === name)?.[1] ?? at, field)
+  const part = keys.reduce((at, name) => partOf(at, name) ?? at, field)
   return refuse(part, valueAt(value, keys), [...path, ...keys], findings, expected)
 }
 
