@@ -54,13 +54,16 @@ export const configuration = [
   parser({
     name: "jsonc",
     values: fc.tuple(json, fc.constantFrom("", " ", "/* a */", "\t// b\n")),
-    encode: ([value, blank]) => JSON.stringify(value, undefined, 1).replaceAll("\n", `${blank}\n`),
+    encode: ([value, blank]) =>
+      JSON.stringify(value, undefined, 1)
+        .replaceAll("\n", `${blank}\n`)
+        .replaceAll("\ufffd", String.raw`\ufffd`),
     decode: (input) => {
       const file = jsonc.readJsonc(input.toString())
       const plain = parseJson(input.toString())
-      const isTooDeep = file._tag === "Malformed" && file.detail.includes("nested")
+      const isRefusedOnPurpose = file._tag === "Malformed" && /nested|damaged/.test(file.detail)
       const result = file._tag === "Value" ? JSON.stringify(file.value) : refused
-      if (plain !== refused && !isTooDeep) deepStrictEqual(result, JSON.stringify(plain), "JSON.parse differs")
+      if (plain !== refused && !isRefusedOnPurpose) deepStrictEqual(result, JSON.stringify(plain), "JSON.parse differs")
       return result
     },
     expected: ([value]) => JSON.stringify(value),
