@@ -7,8 +7,9 @@ import { until } from "@gc/harness/until"
 import { make } from "@gc/node/effect"
 import * as Tcp from "@gc/transport-tcp"
 import { Context, Effect, Fiber, Layer, References, type Scope } from "effect"
+import { SqlClient } from "effect/sql/SqlClient"
 import pg from "pg"
-import { setTitle, Titles } from "../src/chat-server/titles.ts"
+import { Titles } from "../src/chat-server/titles.ts"
 import { blockedProcess, holdLocks, proxyTo } from "./support/databaseFaults.ts"
 
 /** Opens a cache for the title of the lobby. */
@@ -23,9 +24,11 @@ type Open = (url: string) => Effect.Effect<
 
 const withEffect: Open = Effect.fnUntraced(function* (url) {
   const services = yield* Layer.build(Layer.fresh(Layer.provideMerge(Titles.layer, clientOf(url))))
+  const titles = Context.get(services, Titles)
+  const sql = Context.get(services, SqlClient)
   return {
-    read: Effect.map(Context.get(services, Titles).get("lobby"), ([row]) => row?.["title"]),
-    write: (title: string) => Effect.provide(setTitle("lobby", title), services)
+    read: Effect.map(titles.get("lobby"), ([row]) => row?.["title"]),
+    write: (title: string) => titles.change("lobby", sql`UPDATE rooms SET title = ${title}`)
   }
 })
 
@@ -77,8 +80,6 @@ layer(TestLive, { excludeTestServices: true, timeout: "2 minutes" })("a cache", 
     ["Effect", withEffect],
     ["plain Node", withPlainNode]
   ])("with %s", { concurrent: true }, (_, open) => {
-    const committed = open === withEffect ? "COMMIT" : "UPDATE 1"
-
     it.effect("repeats a lookup that has failed", () =>
       Effect.gen(function* () {
         const { query, url } = yield* (yield* Postgres).newDatabase
@@ -92,7 +93,7 @@ layer(TestLive, { excludeTestServices: true, timeout: "2 minutes" })("a cache", 
     it.effect("clears both caches after a write that commits, but loses its answer", () =>
       Effect.gen(function* () {
         const { bothRead, proxy, writer } = yield* startTwo(open)
-        yield* proxy.holdAnswer(committed)
+        yield* proxy.holdAnswer("UPDATE 1")
         const writing = yield* Effect.forkChild(writer.write("new"))
         yield* proxy.answerHeld
         yield* proxy.loseAnswer
@@ -107,7 +108,7 @@ layer(TestLive, { excludeTestServices: true, timeout: "2 minutes" })("a cache", 
     it.effect("clears both caches after a write that commits, but is interrupted", () =>
       Effect.gen(function* () {
         const { bothRead, proxy, writer } = yield* startTwo(open)
-        yield* proxy.holdAnswer(committed)
+        yield* proxy.holdAnswer("UPDATE 1")
         const writing = yield* Effect.forkDetach(writer.write("new"))
         yield* proxy.answerHeld
         writing.interruptUnsafe()
