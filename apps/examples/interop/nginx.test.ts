@@ -5,13 +5,13 @@ import { Effect } from "effect"
 import { follow } from "../test/support/http.ts"
 import { codeOf } from "../test/support/snippets.ts"
 import { edited } from "../test/support/workflowsGuide.ts"
-import { type App, configurations, effectApp, filesOf, nodeApp, startSite } from "./support/behindNginx.ts"
+import { type App, effectApp, filesOf, manualConfiguration, nodeApp, startSite } from "./support/behindNginx.ts"
 import { rollingDeploys } from "./support/rollingDeploys.ts"
 
 describe("rolling deploys behind nginx", { concurrent: true, timeout: 600_000 }, () => {
   it.live.each([effectApp, nodeApp])("run each of 10,000 POSTs once: $name", (app) =>
     Effect.gen(function* () {
-      const { failures, lost, passedOn, repeated } = yield* rollingDeploys(app, configurations.manual, 10_000)
+      const { failures, lost, passedOn, repeated } = yield* rollingDeploys(app, manualConfiguration, 10_000)
       assert.deepStrictEqual(
         { failures, lost, passedOn, repeated },
         { failures: [], lost: 0, passedOn: 0, repeated: 0 }
@@ -51,7 +51,7 @@ const eventServers: ReadonlyArray<App> = [
 describe("server-sent events behind nginx", { concurrent: true }, () => {
   it.live.each(eventServers)("have a heartbeat, and end properly on SIGTERM: $name", (app) =>
     Effect.gen(function* () {
-      const { port, ports, startServer } = yield* startSite(app, configurations.manual)
+      const { port, ports, startServer } = yield* startSite(app, manualConfiguration)
       const server = yield* startServer(ports[0] ?? 0)
       const { lines, response } = yield* follow(`http://127.0.0.1:${port}/rooms/red`)
       yield* until("three heartbeats arrive", () => lines.filter((line) => line === ":").length >= 3)

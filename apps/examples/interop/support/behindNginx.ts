@@ -24,12 +24,8 @@ export const filesOf = (page: string): Readonly<Record<string, string>> =>
 export const effectApp: App = { name: "Effect", main: "main.ts", files: filesOf("docs/guides/effect-app.md") }
 export const nodeApp: App = { name: "plain Node", main: "app.mjs", files: filesOf("docs/guides/node-app.md") }
 
-/** Each configuration listens on port 80, and has its servers on the ports 3001 to 3003. */
-export const configurations = {
-  manual: codeOf("docs/deploy/platforms/nginx.md", "nginx").join(""),
-  default: `upstream app { server 127.0.0.1:3001; server 127.0.0.1:3002; server 127.0.0.1:3003; }
-    server { listen 80; location / { proxy_pass http://app; } }`
-}
+/** A configuration listens on port 80, and has its servers on the ports 3001 to 3003. */
+export const manualConfiguration: string = codeOf("docs/deploy/platforms/nginx.md", "nginx").join("")
 
 /** The rest of nginx's configuration. It logs the method of each request, and the servers to which it has tried to send it. */
 const surround = (configuration: string): string => `daemon off; master_process off; pid pid;
