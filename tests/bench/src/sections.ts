@@ -4,6 +4,7 @@ import { calls } from "./calls/calls.ts"
 import { changedSchemas, entities, schemas } from "./calls/costs.ts"
 import { largeRows, ownRunners } from "./calls/overheads/overheads.ts"
 import { streams } from "./calls/streams.ts"
+import { deploys } from "./deploys.ts"
 import { detection } from "./detection.ts"
 import { formation } from "./formation.ts"
 import { growth } from "./growth.ts"
@@ -83,6 +84,7 @@ export const sections: ReadonlyArray<NamedSection> = [
     about: "one of ten processes is killed, leaves, joins or stops, until all others see it",
     run: detection
   },
+  { name: "deploys", about: "10,000 POSTs through nginx, while three servers are replaced in turn", run: deploys },
   { name: "idle", about: "the CPU time and memory of an idle node among ten", run: idleNodes },
   {
     name: "growth",
