@@ -20,11 +20,12 @@
  *
  * **Gotchas**
  *
- * Only `maxAge` limits how long a node serves an old value in these cases:
+ * In these cases, a node can serve an old value for up to `maxAge`:
  *
  * - Something has written to your database without telling the cache.
- * - The writer can't reach the node, as during a partition. That ends when they are connected again, or when the node sees the
- *   writer's replacement join.
+ * - The writer can't reach the node, as during a partition or a pause. That ends when they are connected again, or when the node
+ *   sees the writer's replacement join.
+ * - A write was given up before the node opened the cache, but commits after the node has looked up its key.
  *
  * @since 0.5.0
  */
@@ -146,9 +147,12 @@ export interface ServiceClass<Self, Id extends string, Key extends string, A, E,
  * **Example** (The prices of products)
  *
  * ```ts
- * class Prices extends ClusterCache.Service<Prices>()("app/Prices", {
+ * import * as ClusterCache from "@gc/cache"
+ * import { SqlClient } from "effect/sql/SqlClient"
+ *
+ * export class Prices extends ClusterCache.Service<Prices>()("app/Prices", {
  *   name: "prices",
- *   lookup: (product) => Database.use((database) => database.priceOf(product))
+ *   lookup: (product) => SqlClient.use((sql) => sql`SELECT cents FROM prices WHERE product = ${product}`)
  * }) {}
  * ```
  *
