@@ -1,7 +1,7 @@
 /**
  * Finds what JSON would lose, so that a value either arrives as it was sent, or its sender gets an error.
  *
- * `lossOf` judges one part of a value, and the walk that writes the JSON asks it about every part that isn't plain data. These changes
+ * `lossOf` judges one part of a value, and the walk that measures the JSON asks it about every part that isn't plain data. These changes
  * are accepted, because every app that uses JSON expects them:
  *
  * - A value with a `toJSON` method, such as a valid `Date`, arrives as what that method returns.

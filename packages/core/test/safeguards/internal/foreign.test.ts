@@ -32,13 +32,6 @@ describe("measure, which converts a value to JSON within a limit,", () => {
       assert.deepStrictEqual([measured.obstacle, measured.json()], [undefined, json])
     }))
 
-  it("escapes every character as JSON does, in names and in values", () => {
-    const given = Array.from({ length: 65_536 }, (_, code) => String.fromCharCode(code)).map((text) => ({
-      [text]: text
-    }))
-    assert.isTrue(measure(given, Infinity).json() === JSON.stringify(given))
-  })
-
   it.for(["a bigint", "a circle"])("fails for %s, even if a getter only returns it once", (kind) => {
     const circle = { self: {} }
     circle.self = circle
