@@ -5,6 +5,7 @@
  * A path names an export of a module, or one member of an interface. A whole interface stands for those of its members that the
  * page doesn't name elsewhere, so a new member appears without an edit.
  */
+import { posix } from "node:path"
 import { readManifest } from "../shared/sources.mjs"
 import { argumentsOf, code, fill, summaryRow, table } from "./regions.mjs"
 import { parse } from "./syntax.mjs"
@@ -18,12 +19,20 @@ const outsideCore = {
 
 const modules = new Map()
 
-const moduleOf = (name) => {
-  const inCore = readManifest("packages/core").exports[`./${name}`]
-  const file = outsideCore[name] ?? (inCore && `packages/core/${inCore}`)
-  if (file === undefined) throw new Error(`the Effect API has no module ${name}`)
-  if (!modules.has(name)) modules.set(name, parse(file))
-  return modules.get(name)
+const parsed = (file) => {
+  if (!modules.has(file)) modules.set(file, parse(file))
+  return modules.get(file)
+}
+
+/** The file that declares an export of a public module, which is the module itself or one that it re-exports. */
+const moduleOf = (moduleName, name) => {
+  const inCore = readManifest("packages/core").exports[`./${moduleName}`]
+  const file = outsideCore[moduleName] ?? (inCore && `packages/core/${inCore}`)
+  if (file === undefined) throw new Error(`the Effect API has no module ${moduleName}`)
+  const reexported = parsed(file)
+    .nodes.filter(({ source, type }) => type.startsWith("Export") && source?.value.startsWith("."))
+    .map(({ source }) => posix.join(posix.dirname(file), source.value))
+  return [file, ...reexported].map(parsed).find((module) => exportOf(module, name)) ?? parsed(file)
 }
 
 /** The `export` statement for a constant or an interface, if the module has one. */
@@ -73,14 +82,14 @@ const objectOf = (moduleName, type) =>
 
 const rowsOf = (path, named) => {
   const [moduleName, name, only] = path.split(".")
-  const module = moduleOf(moduleName)
+  const module = moduleOf(moduleName, name)
   const statement = exportOf(module, name)
   const [constant] = statement?.declaration.declarations ?? []
   if (constant !== undefined)
     return [summaryRow(path + signatureOf(module, functionOf(constant)), module.commentOf(statement))]
   const members = membersOf(module, name).filter((member) =>
     only === undefined
-      ? !named.has(`${path}.${member.key.name}`) && !module.commentOf(member)?.includes("@deprecated")
+      ? !named.has(`${path}.${member.key.name}`) && !module.commentOf(member)?.includes("@hidden")
       : member.key.name === only
   )
   if (members.length === 0) throw new Error(`the Effect API declares no ${path}`)
@@ -92,7 +101,7 @@ const rowsOf = (path, named) => {
 
 const options = (path) => {
   const [moduleName, name] = path.split(".")
-  const module = moduleOf(moduleName)
+  const module = moduleOf(moduleName, name)
   const rows = membersOf(module, name).map((member) => [code(member.key.name), module.commentOf(member)])
   if (rows.length === 0) throw new Error(`the Effect API declares no ${path}`)
   return table(["Option", "Description"], rows)
