@@ -8,6 +8,7 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   "node/index": { "the configuration": "join" },
   "node/Cache": {
     "the key of a cache": "Cache.get Cache.invalidate",
+    "the lookup of a cache": "CacheOptions.lookup",
     "the write of a cache": "Cache.change"
   },
   "node/Cluster": {
@@ -124,6 +125,7 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   },
   "cache/ClusterCache": {
     "the options of ClusterCache": "make Service",
+    "the lookup of ClusterCache": "Options.lookup",
     "the key of ClusterCache": "ClusterCache.get ClusterCache.change ClusterCache.invalidate"
   },
   "reactivity/ClusterReactivity": { "a key of ClusterReactivity": "layer" },

@@ -354,6 +354,10 @@ export const effectPlaces: Places<EffectScene> = {
   "the plugin of Discovery.layerRegistry": step((plugin) => Layer.build(Discovery.layerRegistry(plugin))),
 
   "the options of ClusterCache": step((given) => ClusterCache.make("other", given)),
+  "the lookup of ClusterCache": repeated(async (scene, lookup) => {
+    const { get } = await scene.open("a", ClusterCache.make("lookups", { lookup }))
+    await scene.open("a", Effect.forkScoped(Effect.replicateEffect(Effect.exit(get("key")), 3)))
+  }),
   "the key of ClusterCache": step((key) =>
     Effect.flatMap(ClusterCache.make("keys", { lookup: () => Effect.void }), ({ change, get, invalidate }) =>
       Effect.all([get(key), change(key, Effect.void), invalidate(key)])

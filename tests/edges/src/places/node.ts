@@ -334,6 +334,19 @@ export const nodePlaces: Places<NodeScene> = {
     const cache = await a.cache("keys", { lookup: ignore })
     await Promise.all([cache.get(key), cache.invalidate(key)])
   }),
+  "the lookup of a cache": {
+    callback: async (scene, actor) => {
+      const lookup = actor.as(ignore, { leave: leaveOf(scene, scene.a) })
+      const cache = await scene.net.run(scene.a.cache(`lookup${scene.uses}`, { lookup }))
+      const reading = start(() => cache.get("key"))
+      await scene.net.advance(100)
+      actor.calm()
+      if (actor.kind === "throws" || actor.kind === "rejects") {
+        expectThat(reading.isSettled, "unsettled", "the read goes on after its lookup has failed")
+        expectThat(!(await scene.settle(() => cache.get("key"))).hasFailed, "broken", "the failure was cached")
+      }
+    }
+  },
   "the write of a cache": argument(async ({ a }, write) =>
     (await a.cache("keys", { lookup: ignore })).change("key", write)
   ),
