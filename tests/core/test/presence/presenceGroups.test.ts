@@ -107,8 +107,10 @@ describe("the groups of a presence", () => {
         assert.throws(() => presence.group(name as never), /option "group" is .*: expected a string/)
       const empty = yield* Effect.flip(presence.group("t").publish("", 1))
       assert.include(empty.message, 'presence x, group "t", key "": the key must be')
-      const long = yield* Effect.flip(presence.group("t".repeat(5_000)).publish("k", 1))
-      assert.match(long.message, /^presence x, group "t{40}…", key "k": the group's name, .* the limit is 4096$/)
+      for (const length of [4_096, 5_000]) {
+        const long = yield* Effect.flip(presence.group("t".repeat(length)).publish("k", 1))
+        assert.match(long.message, /^presence x, group "t{40}…", key "k": the group's name.* the limit.* is 4096$/)
+      }
     })
   )
 

@@ -4,7 +4,7 @@ import { NotConnected } from "../../cluster/ChannelError.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Publication } from "../Presence.ts"
 import { EntryInvalid, PresenceError, PresenceFull } from "../PresenceError.ts"
-import { type Entries, isKey, maxKeyLength, maxMapBytes, type Value } from "../protocol/entries.ts"
+import { type Entries, isKey, maxEntryLength, maxKeyLength, maxMapBytes, type Value } from "../protocol/entries.ts"
 import { type GroupName, idOf, partsOf } from "../protocol/groups.ts"
 import { WaitingRoom } from "../protocol/waitingRoom.ts"
 import { show } from "../../options/internal/optionValues.ts"
@@ -64,6 +64,11 @@ export class Publications<A> {
     if (!isKey(key)) {
       const type = typeof key === "string" ? "" : `, but is of type ${typeof key}`
       const detail = `the key must be a string of 1 to ${maxKeyLength} characters${type}`
+      return this.#errorOf(group, key, new EntryInvalid({ detail }))
+    }
+    // Measuring the entry would copy the name, however long it is.
+    if (group !== undefined && group.length > maxEntryLength) {
+      const detail = `the group's name is ${group.length} characters long, but the limit for a whole entry is ${maxEntryLength}`
       return this.#errorOf(group, key, new EntryInvalid({ detail }))
     }
     const written: Written<A> = { id: idOf(group, key), value: undefined, older: undefined, newer: undefined }
