@@ -45,8 +45,9 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   },
   "node/Presence": {
     "the update of an entry": "Publication.update",
-    "the key of get": "Presence.get",
-    "a message of a presence": "Presence.publish"
+    "the key of get": "Presence.get Group.get",
+    "the name of a group": "Presence.group",
+    "a message of a presence": "Presence.publish Group.publish"
   },
   "node/Procedure": { "the name of procedure": "procedure" },
   "node/Topics": {
@@ -56,7 +57,8 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   },
   "node/Transforming": {
     "a message of a channel": "TransformingChannel.send TransformingChannel.broadcast",
-    "a message of a presence": "TransformingPresence.publish"
+    "a message of a presence": "TransformingPresence.publish TransformingGroup.publish",
+    "the name of a group": "TransformingPresence.group"
   },
   "node/page": { "the options of livePage": "livePage" },
   "node/testing": {
@@ -112,8 +114,9 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   },
   "core/Presence": {
     "the name of Presence": "make Service",
-    "a message of Presence for any value": "Presence.publish Publication.update",
-    "the key of Presence.publish": "Presence.get"
+    "a message of Presence for any value": "Presence.publish Group.publish Publication.update",
+    "the name of Presence.group": "Presence.group",
+    "the key of Presence.publish": "Presence.get Group.get"
   },
   "core/Readiness": { "the options of Readiness.around": "around" },
   "core/Topics": {

@@ -209,6 +209,9 @@ export const effectPlaces: Places<EffectScene> = {
   ),
   "a message of Topics.bytes": step((bytes) => Effect.flatMap(Topics.bytes("bytes"), (to) => to.publish("x", bytes))),
   "the topic of Topics.subscribe": step((topic) => Effect.flatMap(Topics.bytes("bytes"), (to) => to.subscribe(topic))),
+  "the name of Presence.group": step((name) =>
+    Effect.flatMap(Presence.make("other", Schema.String), ({ group }) => group(name).publish("key", "x"))
+  ),
   "the key of Presence.publish": step((key) =>
     Effect.flatMap(Presence.make("other", Schema.String), ({ get, publish }) =>
       Effect.andThen(get(key), publish(key, "x"))

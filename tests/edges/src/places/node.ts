@@ -353,6 +353,7 @@ export const nodePlaces: Places<NodeScene> = {
   "the name of a presence": argument(async ({ a }, name) => (await a.presence(name)).close()),
   ...options("presence", [], async ({ a }, given) => (await a.presence("closed", given)).close()),
   "the key of an entry": argument(async ({ a }, key) => (await a.presence("other")).publish(key, 1).end()),
+  "the name of a group": argument(async ({ a }, name) => (await a.presence("other")).group(name).publish("key").end()),
   "the key of get": argument(async ({ a }, key) => (await a.presence("other")).get(key)),
   "the update of an entry": argument(async ({ a }, value) =>
     (await a.presence("other")).publish("key", 1).update(value)
