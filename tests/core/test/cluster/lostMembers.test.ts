@@ -62,6 +62,7 @@ describe("a member that crashes, and that discovery does not list", () => {
         const asking = yield* Effect.forkScoped(observer.peers(Peer.fromAddress(addressOf("a"))))
         yield* TestClock.adjust("1 second")
         const { peers } = yield* Fiber.join(asking)
+        for (const { ended, state } of peers) assert.strictEqual(ended, state === "connected" ? undefined : "down")
         return peers.filter(({ state }) => state !== "connected").map(({ isReplaced, name }) => `${name} ${isReplaced}`)
       })
       for (const node of [b, c, d]) {

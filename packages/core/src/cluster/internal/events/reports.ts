@@ -82,6 +82,7 @@ const decodePeer = (value: unknown): ReadonlyArray<PeerStatus> => {
   const name = textAt(value, "name")
   const failure = decodeFailure(value["failure"])
   const nextTryAt = numberAt(value, "nextTryAt")
+  const ended = value["ended"]
   const heldBecause = textAt(value, "heldBecause")
   return [
     {
@@ -93,7 +94,8 @@ const decodePeer = (value: unknown): ReadonlyArray<PeerStatus> => {
       ...(failure !== undefined && { failure }),
       ...(nextTryAt !== undefined && { nextTryAt }),
       ...(heldBecause !== undefined && { heldBecause }),
-      ...(value["isReplaced"] === true && { isReplaced: true })
+      ...(value["isReplaced"] === true && { isReplaced: true }),
+      ...((ended === "down" || ended === "left") && { ended })
     }
   ]
 }

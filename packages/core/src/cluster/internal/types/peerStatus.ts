@@ -95,4 +95,6 @@ export interface PeerStatus {
   readonly heldBecause?: string | undefined
   /** Set for a lost member if a new node has joined in its place. */
   readonly isReplaced?: boolean | undefined
+  /** Set if the peer was a member until `since`, when it went down or left. Only an observer gets it. */
+  readonly ended?: "down" | "left" | undefined
 }
