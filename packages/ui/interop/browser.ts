@@ -8,8 +8,8 @@ import { expect, onTestFinished } from "vitest"
 export const launch = (): Promise<Browser> =>
   chromium.launch({ executablePath: execFileSync("which", ["chromium"], { encoding: "utf8" }).trim() })
 
-/** Opens a page. An error in it, or a request to another server, fails the test. */
-export const open = async (browser: Browser, url: string): Promise<Page> => {
+/** Opens a page, which runs `script` first. An error in it, or a request to another server, fails the test. */
+export const open = async (browser: Browser, url: string, script = ""): Promise<Page> => {
   const context = await browser.newContext({ viewport: { width: 1280, height: 900 } })
   const page = await context.newPage()
   page.setDefaultTimeout(patience)
@@ -22,11 +22,12 @@ export const open = async (browser: Browser, url: string): Promise<Page> => {
     await context.close()
     expect(wrong).toEqual([])
   })
+  await page.addInitScript(script)
   await page.goto(url)
   return page
 }
 
-const eventually = <A>(read: () => Promise<A>) => expect.poll(read, { timeout: patience, interval: 250 })
+export const eventually = <A>(read: () => Promise<A>) => expect.poll(read, { timeout: patience, interval: 250 })
 
 export const titled = (page: Page, title: string | RegExp): Promise<void> =>
   eventually(() => page.title()).toMatch(title)
@@ -59,6 +60,36 @@ export const expectUsable = async (page: Page): Promise<void> => {
   const found = "axe.run().then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`))"
   expect(await page.evaluate(found)).toEqual([])
 }
+
+interface Box {
+  readonly left: number
+  readonly right: number
+  readonly top: number
+  readonly bottom: number
+}
+
+/** Returns where the elements that match a selector are drawn. */
+export const boxesOf = (page: Page, selector: string): Promise<ReadonlyArray<Box>> =>
+  page.evaluate(
+    `[...document.querySelectorAll(${JSON.stringify(selector)})].map((each) => each.getBoundingClientRect().toJSON())`
+  )
+
+/** Waits until all these elements are drawn within the width of their container, and none covers another. */
+export const expectApart = (page: Page, container: string, selector: string): Promise<void> =>
+  eventually(async () => {
+    const [[outer], boxes] = await Promise.all([
+      boxesOf(page, container),
+      boxesOf(page, `${container} :is(${selector})`)
+    ])
+    const touch = (a: Box, b: Box) =>
+      a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1
+    const isWrong = (box: Box) =>
+      box.right - box.left < 1 ||
+      box.left < outer!.left - 1 ||
+      box.right > outer!.right + 1 ||
+      boxes.some((other) => other !== box && touch(box, other))
+    return { hasAny: boxes.length > 0, wrong: boxes.filter(isWrong) }
+  }).toEqual({ hasAny: true, wrong: [] })
 
 /** Turns the page into that of a phone in dark mode. */
 export const usePhone = async (page: Page): Promise<void> => {

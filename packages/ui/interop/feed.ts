@@ -1,7 +1,7 @@
 import { createServer, type ServerResponse } from "node:http"
 import type { AddressInfo } from "node:net"
 import { readPage } from "../src/internal/page.ts"
-import type { Breakdown, Figures, Links, Node, Presences, Update } from "../src/internal/update.ts"
+import type { Breakdown, Figures, Links, Node, Presences, Trouble, Update } from "../src/internal/update.ts"
 
 /** The links of every node. */
 const links: Links = {
@@ -108,14 +108,44 @@ export const healthy = (size: number): Update => {
     reset: true,
     at: Date.now(),
     cluster: "orders",
+    isSettled: true,
     nodes: Object.fromEntries(indexes.map((index) => [nameOf(index), node(index)])),
     views: Object.fromEntries(indexes.map((index) => [nameOf(index), { differs: {} }])),
     absent: {},
     jobs: {
-      report: { leaders: [nameOf(1), nameOf(2)], waiting: 0, candidates: [] },
-      bills: { leaders: [], waiting: 2, candidates: [nameOf(1), nameOf(2)] }
+      report: { leaders: [nameOf(1), nameOf(2)], candidates: [] },
+      bills: { leaders: [], candidates: [nameOf(1), nameOf(2)] }
     },
     happened: [],
     figures: figures(size, (index) => index / 200)
   }
 }
+
+/** The name of a pod of Kubernetes. The names of all pods differ in their last five characters. */
+export const podOf = (index: number): string =>
+  `orders-api-7d9f8b6c5d-${(index * 1_000_003).toString(36).padStart(5, "x")}@10.0.0.${index}`
+
+/** A cluster of pods that is split into parts of these sizes. */
+export const split = (...sizes: ReadonlyArray<number>): Update => {
+  const pods = sizes
+    .flatMap((size, part) => Array.from({ length: size }, () => part))
+    .map((part, index) => ({ name: podOf(index + 1), part }))
+  const differsOf = (own: number) =>
+    Object.fromEntries(pods.filter(({ part }) => part !== own).map(({ name }) => [name, "unseen" as const]))
+  return {
+    ...healthy(0),
+    jobs: {},
+    nodes: Object.fromEntries(pods.map(({ name }, index) => [name, node(index + 1)])),
+    views: Object.fromEntries(pods.map(({ name, part }) => [name, { differs: differsOf(part) }]))
+  }
+}
+
+export const overloaded = (name: string): Trouble => ({
+  kind: "overloaded",
+  name,
+  since: 0,
+  nodes: [],
+  headline: [{ name }, " is overloaded"],
+  detail: [{ name }, " was busy."],
+  fix: "Add processes."
+})

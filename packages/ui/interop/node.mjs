@@ -18,6 +18,10 @@ const cluster = await join(
   { settle: 0 }
 )
 
+const countMembers = () => process.stdout.write(`${cluster.members.length} members\n`)
+cluster.on("up", countMembers).on("down", countMembers)
+countMembers()
+
 for (const [each, keys] of Object.entries(presences)) {
   const presence = await cluster.presence(each)
   for (const key of keys) presence.publish(key, "personal data")

@@ -8,7 +8,7 @@ import { hostname } from "node:os"
 import { pathToFileURL } from "node:url"
 import type { Browser, Page } from "playwright-core"
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest"
-import { choose, expectUsable, launch, lookUp, open, read, says, titled, usePhone } from "./browser.ts"
+import { choose, eventually, expectUsable, launch, lookUp, open, read, says, titled, usePhone } from "./browser.ts"
 import { Processes } from "./processes.ts"
 
 let browser: Browser
@@ -22,6 +22,13 @@ afterEach(() => nodes.close())
 
 /** If a node is overloaded, this sentence moves from the headline to the line below it. */
 const allAreUp = (page: Page, size: number) => says(page, "h1, #summary", `All ${size} nodes are up and see each other`)
+
+/** A script that adds a line to `headlines` for each state of the page, however short. */
+const recordHeadlines = `globalThis.headlines = ""
+  new MutationObserver(() => {
+    const [sign, ...texts] = document.querySelectorAll("h1 .glyph, h1 span, #summary")
+    headlines += sign?.getAttribute("class") + ": " + texts.map((each) => each.textContent).join(" ") + "\\n"
+  }).observe(document, { attributes: true, characterData: true, childList: true, subtree: true })`
 
 const focused = (page: Page) => read(page, ":focus")
 
@@ -105,7 +112,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await expectUsable(page)
     await tabTo(page, "#detail", "bad")
     await page.keyboard.press("Enter")
-    await says(page, "#detail dd", new RegExp(`^node\\.mjs, pid ${nodes.running.get("bad")?.pid} on `))
+    await says(page, "#detail dd", new RegExp(`^node\\.mjs, pid ${nodes.running.get("bad")?.pid} on `, "m"))
     await says(page, "#detail dd", `price\nchat\nrole=${markup}\n`)
     expect(await page.locator("img").count()).toBe(0)
     await usePhone(page)
@@ -140,8 +147,56 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(page, "#found", "In online, “user:7” is on b.")
     await says(page, "#events", "b took over mailbox from a")
     expect(await read(page, "#events")).not.toContain("metadata")
+    await says(page, "#problems", "The job report has no leader, because its only candidate, a, is gone.")
     nodes.signal("b", "SIGKILL")
-    await says(page, "#presence, #jobs", /^$/)
+    await says(page, "#events li", /b is down: the link closed/)
+    await says(page, "#jobs tbody tr", /^mailbox\|none\|0\nreport\|none\|0$/)
+    await says(page, "#presence", /^$/)
+  })
+
+  it("names the nodes that went down before it was opened, with the time, and never calls that cluster healthy", async () => {
+    nodes = await Processes.of("a", "b", "c")
+    for (const name of nodes.ports.keys()) nodes.start(name)
+    const a = nodes.running.get("a")!
+    await eventually(async () => a.stdout).toContain("3 members")
+    for (const name of ["b", "c"]) nodes.signal(name, "SIGKILL")
+    await eventually(async () => a.stdout).toMatch(/3 members[^]*1 members/)
+    const openedAt = Date.now()
+    const page = await open(browser, nodes.url, recordHeadlines)
+    await says(page, "#problems li", /^b is down: the link closed.*\nc is down: the link closed/)
+    await says(page, "#events", /b and c are down|[bc] is down/)
+    const times = await page.evaluate<Array<string>>(
+      '[...document.querySelectorAll("#events time")].map((each) => each.dateTime)'
+    )
+    expect(Math.max(...times.map(Date.parse))).toBeLessThanOrEqual(openedAt)
+    expect(await page.evaluate("headlines")).not.toContain("glyph ok")
+  })
+
+  it("is neutral until a node has reported, and says why it refuses a visitor", async () => {
+    nodes = await Processes.of("a")
+    nodes.start("a")
+    await eventually(async () => nodes.running.get("a")?.stdout).toContain("1 members")
+    const page = await open(browser, nodes.url, recordHeadlines)
+    await says(page, "h1, #summary", "Only one node is up")
+    const headlines = await page.evaluate<string>("headlines")
+    expect(headlines).toContain("glyph none: Checking 1 node")
+    expect(headlines).not.toMatch(/glyph ok.*Waiting for the nodes/)
+
+    const [address = "", token = ""] = nodes.url.split("#")
+    for (const wrong of [address, `${address}#${token.slice(0, 16)}`]) {
+      await says(
+        await open(browser, wrong),
+        "#page",
+        /^The cluster cannot be shownThe token in this address is missing or wrong\./
+      )
+    }
+
+    const headers = { authorization: `Bearer ${token}` }
+    const others = await Promise.all(Array.from({ length: 15 }, () => fetch(`${address}events`, { headers })))
+    const late = await open(browser, nodes.url)
+    await says(late, "#page", "This page is already open 16 times, which is the limit.")
+    for (const { body } of others) await body?.cancel()
+    await says(late, "h1, #summary", "Only one node is up")
   })
 
   it("shows the cluster as split if each half lists only its own nodes, and lets the keyboard move through the map", async () => {

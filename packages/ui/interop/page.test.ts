@@ -1,8 +1,20 @@
 /** The page with updates from the test, for the states that real nodes would take too long to reach. */
 import type { Browser } from "playwright-core"
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest"
-import { choose, expectUsable, launch, lookUp, open, read, says, titled, usePhone } from "./browser.ts"
-import { Feed, figures, healthy, nameOf, node } from "./feed.ts"
+import {
+  boxesOf,
+  choose,
+  expectApart,
+  expectUsable,
+  launch,
+  lookUp,
+  open,
+  read,
+  says,
+  titled,
+  usePhone
+} from "./browser.ts"
+import { Feed, figures, healthy, nameOf, node, overloaded, podOf, split } from "./feed.ts"
 
 let browser: Browser
 let feed: Feed
@@ -99,7 +111,7 @@ describe("the page", () => {
       nodes: { [name]: node(9, { version: markup, addresses: [markup], metadata: { role: markup } }) },
       views: { [name]: { differs: {} } },
       processes: { [name]: { hostname: markup, pid: 7, script: markup, runtime: markup, label: markup } },
-      jobs: { [markup]: { leaders: [name], waiting: 0, candidates: [] } },
+      jobs: { [markup]: { leaders: [name], candidates: [] } },
       happened: [{ id: 1, at: 0, kind: "leader", nodes: [name], job: markup, from: name, by: 0 }],
       figures: {
         ...figures(3, () => 0),
@@ -127,7 +139,112 @@ describe("the page", () => {
     await says(page, "#detail tbody tr", /^web-1\|1,234\nweb-2\|unknown\nweb-3\|0$/)
     await says(page, "#jobs tbody tr", /^report\|web-1 and web-2 at the same time\|2\nbills\|none\|2$/)
     feed.close()
-    await says(page, "#presence", "These counts are out of date, because the server is not responding.")
+    await says(page, "#presence", "These counts are out of date. The server behind this page is not responding.")
+  })
+
+  it("lets the reader see every problem", async () => {
+    const page = await openWith(3)
+    const down = { was: "down", since: 0, why: "it stopped.", sources: [], addresses: [] } as const
+    feed.send({ at: Date.now(), absent: Object.fromEntries([4, 5, 6, 7, 8, 9].map((index) => [nameOf(index), down])) })
+    await page.getByRole("button", { name: "Show all 6 problems" }).click()
+    await says(page, "#problems li", /^(web-\d is down: it stopped\..*\n?){6}$/)
+  })
+
+  it("looks up a key while the filter contains the name of a node", async () => {
+    const page = await openWith(3)
+    await page.getByRole("searchbox", { name: "Filter" }).fill("web-2")
+    await lookUp(page, "ann")
+    await says(page, "#found", "In online, “ann” is on web-1")
+    await says(page, "#presence", "Enter the exact key. Keys aren't listed")
+  })
+
+  it("shows a node's load and problems in its details, which Back closes and a reload keeps", async () => {
+    const page = await openWith(3)
+    feed.send({ at: Date.now(), figures: { ...figures(3, () => 0.95), troubles: [overloaded(nameOf(2))] } })
+    await choose(page, "#problems", "web-2")
+    await says(page, "#detail :is(li, dd)", /^web-2 was busy\.Add processes\..*\n95% busy\n100 MiB\n12\n/)
+    await choose(page, "#detail", "web-3")
+    await page.reload()
+    await says(page, "#detail h2", /^web-3$/)
+    expect(await read(page, "#detail li")).toBe("")
+    await page.goBack()
+    await says(page, "#detail", /^$/)
+    expect(page.url()).toBe(feed.url)
+
+    await choose(page, "#problems", "web-2")
+    feed.send({ at: Date.now(), figures: figures(3, () => 0) })
+    await says(page, "#problems", /^$/)
+    // The second key press arrives before the browser has gone back.
+    await page.evaluate('for (const _ of [1, 2]) dispatchEvent(new KeyboardEvent("keydown", { key: "Escape" }))')
+    await says(page, "h1:focus", "All 3 nodes are up")
+    await choose(page, "#nodes", "web-1")
+    await says(page, "#detail h2", /^web-1$/)
+  })
+
+  it("says what it can't load after the server has ended, and keeps the banner off the details", async () => {
+    const page = await openWith(40)
+    await page.getByRole("button", { name: "Show all 40" }).click()
+    await says(page, "#presence", "online")
+    feed.close()
+    await titled(page, "? No updates")
+    await lookUp(page, "ann")
+    await says(page, "#found", "In online, “ann” cannot be looked up. The server behind this page is not responding.")
+    await choose(page, "#presence", "online")
+    await says(page, "#detail", "The counts cannot be loaded.")
+    await choose(page, "#nodes", "web-1")
+    await says(page, "#detail", "Its links cannot be loaded.")
+    await page.evaluate("scrollTo(0, 400)")
+    await expectApart(page, "#page", "#lost, #close")
+  })
+
+  it("keeps every name and figure readable on a phone", async () => {
+    const schedule = {
+      cron: "@daily",
+      timeZone: "UTC",
+      state: "waiting",
+      since: 0,
+      last: 0,
+      next: 0,
+      isStored: true
+    } as const
+    const loads = [{ name: podOf(1), busy: 0.95, memory: 1e8, calls: 12_345, failed: 0 }]
+    feed.send({
+      ...split(3),
+      jobs: { "nightly-report-for-every-customer": { leaders: [podOf(2)], candidates: [], schedule } },
+      figures: { ...figures(0, () => 0), loads, troubles: [overloaded(podOf(1))] }
+    })
+    const page = await open(browser, feed.url)
+    for (const width of [820, 390, 320]) {
+      await page.setViewportSize({ width, height: 700 })
+      await expectApart(page, "#nodes", ".clipped span, .tag, td:not(:first-child)")
+      await expectApart(page, "#jobs", ".clipped span, td:nth-child(n + 3)")
+      // The start of a name needs room for a character and an ellipsis.
+      for (const { left, right } of await boxesOf(page, ".clipped span")) expect(right - left).toBeGreaterThan(24)
+    }
+    await page.locator(names).first().click()
+    const [close] = await boxesOf(page, "#close")
+    expect(close!.bottom - close!.top).toBeGreaterThanOrEqual(44)
+    await expectUsable(page)
+  })
+
+  it("gives every node on the map a label of its own that nothing covers", async () => {
+    const page = await openWith(3)
+    await page.emulateMedia({ reducedMotion: "reduce" })
+    for (const sizes of [
+      [11, 3],
+      [13, 1],
+      [2, 2, 2, 1],
+      [23, 17]
+    ]) {
+      feed.send(split(...sizes))
+      await says(page, "#map .caption", new RegExp(`^${sizes.map((size) => `${size} nodes?`).join("\n")}$`))
+      for (const width of [320, 390, 1_280]) {
+        await page.setViewportSize({ width, height: 700 })
+        await expectApart(page, "#map", ".label, .shape, .caption")
+        const labels = (await read(page, "#map .label")).split("\n")
+        expect(new Set(labels).size).toBe(sizes.reduce((sum, size) => sum + size))
+      }
+    }
   })
 
   it("turns grey with the time of the last update when the server ends, and continues when it is back", async () => {

@@ -1,7 +1,7 @@
 /** The cards of the calls and of the sets of topics, and their details. */
 import type { VNode } from "preact"
 import type { Breakdown, CallFigures, TopicFigures, Total } from "../src/internal/update.ts"
-import { Cell, Name, none, Trend } from "./parts.tsx"
+import { Cell, Name, none, Trend, Unanswered } from "./parts.tsx"
 import { usePolled } from "./polling.ts"
 import { useShown } from "./shown.ts"
 import { Card, type Column, type Row, Table } from "./table.tsx"
@@ -20,13 +20,7 @@ const Title = ({ name }: { readonly name: string }): VNode => (
 const failingOf = (figures: CallFigures | undefined): string | undefined =>
   figures && (figures.failing === 0 ? "0" : percent(figures.failing))
 
-const callColumns: ReadonlyArray<Column> = [
-  ["Servers", "wide"],
-  ["Calls/s", "trend"],
-  ["Mean time", "wide"],
-  ["Running", "wide"],
-  ["Failing"]
-]
+const callColumns: ReadonlyArray<Column> = [["Servers"], ["Calls/s", "trend"], ["Mean time"], ["Running"], ["Failing"]]
 
 export const Calls = (): VNode => {
   const { known } = useShown()
@@ -35,10 +29,10 @@ export const Calls = (): VNode => {
     const cells = (
       <>
         <Title name={name} />
-        <Cell value={String(nodes)} wide />
+        <Cell value={String(nodes)} />
         <Trend name={name} value={figures && figure(figures.rate)} />
-        <Cell value={figures && (figures.meanTime === undefined ? none : millis(figures.meanTime))} wide />
-        <Cell value={figures?.running.toLocaleString("en")} wide />
+        <Cell value={figures && (figures.meanTime === undefined ? none : millis(figures.meanTime))} />
+        <Cell value={figures?.running.toLocaleString("en")} />
         <Cell value={failingOf(figures)} alarm={isFailing} />
       </>
     )
@@ -48,10 +42,10 @@ export const Calls = (): VNode => {
 }
 
 const topicColumns: ReadonlyArray<Column> = [
-  ["Nodes", "wide"],
+  ["Nodes"],
   ["Published/s", "trend"],
-  ["Received/s", "wide"],
-  ["Queued", "wide"],
+  ["Received/s"],
+  ["Queued"],
   ["Dropped/s"]
 ]
 
@@ -62,10 +56,10 @@ export const Topics = (): VNode => {
     const cells = (
       <>
         <Title name={name} />
-        <Cell value={String(nodes)} wide />
+        <Cell value={String(nodes)} />
         <Trend name={name} value={figures && figure(figures.published)} />
-        <Cell value={figures && figure(figures.received)} wide />
-        <Cell value={figures && bytes(figures.queuedBytes)} wide />
+        <Cell value={figures && figure(figures.received)} />
+        <Cell value={figures && bytes(figures.queuedBytes)} />
         <Cell value={figures && figure(figures.dropped)} alarm={isDropping} />
       </>
     )
@@ -95,7 +89,8 @@ interface DetailsProps<Figures> {
 /** The servers of a call, and the callers that found none. */
 export const CallDetails = ({ total }: DetailsProps<CallFigures>): VNode => {
   const { known, label } = useShown()
-  const { calls = [] } = usePolled<Breakdown>("activity", { name: total.name }).answer ?? {}
+  const polled = usePolled<Breakdown>("activity", { name: total.name })
+  const { calls = [] } = polled.answer ?? {}
   const trouble = troubleOf(known.figures, total.name)
   const servers = calls
     .filter(({ isServer }) => isServer)
@@ -108,7 +103,7 @@ export const CallDetails = ({ total }: DetailsProps<CallFigures>): VNode => {
             <Name kind="node" name={node} />
           </td>
           <Cell value={figures && figure(figures.rate)} />
-          <Cell value={figures && (figures.meanTime === undefined ? none : millis(figures.meanTime))} wide />
+          <Cell value={figures && (figures.meanTime === undefined ? none : millis(figures.meanTime))} />
           <Cell value={failingOf(figures)} alarm={isFailing} />
         </>
       )
@@ -129,9 +124,8 @@ export const CallDetails = ({ total }: DetailsProps<CallFigures>): VNode => {
   return (
     <>
       <p>{total.figures === undefined ? unreported : aboutCalls(total.figures, known.figures.span)}</p>
-      {servers.length > 0 && (
-        <Table first="Server" columns={[["Calls/s"], ["Time", "wide"], ["Failing"]]} rows={servers} />
-      )}
+      <Unanswered polled={polled} what="The figures of each node" />
+      {servers.length > 0 && <Table first="Server" columns={[["Calls/s"], ["Time"], ["Failing"]]} rows={servers} />}
       {callers.length > 0 && <Table first="Caller" columns={[["No server"]]} rows={callers} />}
     </>
   )
@@ -140,7 +134,8 @@ export const CallDetails = ({ total }: DetailsProps<CallFigures>): VNode => {
 /** The nodes that have opened a set of topics. */
 export const TopicDetails = ({ total }: DetailsProps<TopicFigures>): VNode => {
   const { known, label } = useShown()
-  const { topics = [] } = usePolled<Breakdown>("activity", { name: total.name }).answer ?? {}
+  const polled = usePolled<Breakdown>("activity", { name: total.name })
+  const { topics = [] } = polled.answer ?? {}
   const rows = topics.map(({ figures, node }): Row => {
     const isDropping = (figures?.dropped ?? 0) > 0
     const cells = (
@@ -148,7 +143,7 @@ export const TopicDetails = ({ total }: DetailsProps<TopicFigures>): VNode => {
         <td>
           <Name kind="node" name={node} />
         </td>
-        <Cell value={figures && figure(figures.published)} wide />
+        <Cell value={figures && figure(figures.published)} />
         <Cell value={figures && figure(figures.received)} />
         <Cell value={figures && figure(figures.dropped)} alarm={isDropping} />
       </>
@@ -158,7 +153,8 @@ export const TopicDetails = ({ total }: DetailsProps<TopicFigures>): VNode => {
   return (
     <>
       <p>{total.figures === undefined ? unreported : aboutTopics(total.figures, known.figures.span)}</p>
-      {rows.length > 0 && <Table first="Per second" columns={[["Out", "wide"], ["In"], ["Dropped"]]} rows={rows} />}
+      <Unanswered polled={polled} what="The figures of each node" />
+      {rows.length > 0 && <Table first="Per second" columns={[["Out"], ["In"], ["Dropped"]]} rows={rows} />}
     </>
   )
 }

@@ -4,12 +4,13 @@ import { useLayoutEffect, useRef } from "preact/hooks"
 import type { Absent, Breakdown, Links, Node } from "../src/internal/update.ts"
 import { CallDetails, TopicDetails } from "./activity.tsx"
 import { isBlind } from "./judge.ts"
-import { Cell, Foreign, Name, none, Sentence } from "./parts.tsx"
+import { Cell, Foreign, Name, none, Sentence, Unanswered } from "./parts.tsx"
 import { usePolled } from "./polling.ts"
 import { PresenceDetails } from "./presences.tsx"
+import { Problems } from "./problems.tsx"
 import { type Choice, type Shown, useShown } from "./shown.ts"
 import { type Row, Table } from "./table.tsx"
-import { asSentence, bytes, list, millis, type Part, when, withoutPrefix } from "./words.ts"
+import { asSentence, bytes, figure, list, millis, type Part, when, wholePercent, withoutPrefix } from "./words.ts"
 
 /** The maximum number of calls, sets of topics or jobs that the details of a node name. */
 const maxNamed = 20
@@ -57,8 +58,10 @@ const viewOf = ({ judgement, known }: Shown, name: string): string => {
 }
 
 const SlowestLinks = ({ name }: { readonly name: string }): VNode | null => {
-  const { answer, hasFailed } = usePolled<Links>("links", { node: name })
-  if (answer === undefined || hasFailed || answer.slowest.length === 0) return null
+  const { answer, failure } = usePolled<Links>("links", { node: name })
+  if (answer === undefined || failure !== undefined)
+    return <Unanswered polled={{ answer: undefined, failure }} what="Its links" />
+  if (answer.slowest.length === 0) return null
   const rows = answer.slowest.map((link, place): Row => {
     const cells = (
       <>
@@ -80,10 +83,29 @@ const SlowestLinks = ({ name }: { readonly name: string }): VNode | null => {
   )
 }
 
+const LoadFacts = ({ name }: { readonly name: string }): VNode => {
+  const { busy, calls, memory } = useShown().known.figures.loads.find((each) => each.name === name) ?? {}
+  return (
+    <>
+      <Fact term="Event loop" parts={[busy === undefined ? "unknown" : `${wholePercent(busy)} busy`]} />
+      <Fact term="Memory" parts={[memory === undefined ? "unknown" : bytes(memory).join(" ")]} />
+      <Fact term="Calls/s" parts={[calls === undefined ? "unknown" : figure(calls)]} />
+    </>
+  )
+}
+
+/** The problems of a node, apart from its absence, which its details describe themselves. */
+const OwnProblems = ({ name }: { readonly name: string }): VNode => (
+  <Problems
+    problems={useShown().judgement.problems.filter(({ absent, nodes }) => absent === undefined && nodes.includes(name))}
+  />
+)
+
 const MemberDetails = ({ name, node }: { readonly name: string; readonly node: Node }): VNode => {
   const shown = useShown()
   const { known } = shown
-  const { names = [] } = usePolled<Breakdown>("activity", { name }).answer ?? {}
+  const polled = usePolled<Breakdown>("activity", { name })
+  const { names = [] } = polled.answer ?? {}
   const keysOf = (areTopics: boolean) =>
     list(
       names.filter((key) => key.startsWith("topics.") === areTopics),
@@ -100,7 +122,9 @@ const MemberDetails = ({ name, node }: { readonly name: string; readonly node: N
   return (
     <>
       <p>{viewOf(shown, name)}</p>
+      <OwnProblems name={name} />
       <dl>
+        <LoadFacts name={name} />
         <Fact term="Process" parts={processOf(shown, name)} />
         <Fact term="Node" parts={lines([name])} isCode />
         <Fact term="Address" parts={lines(node.addresses)} isCode />
@@ -112,6 +136,7 @@ const MemberDetails = ({ name, node }: { readonly name: string; readonly node: N
         <Fact term="Metadata" parts={lines(node.appKeys.map((key) => `${key}=${node.metadata[key]}`))} isCode />
         <Fact term="Instance" parts={lines([node.instance])} isCode />
       </dl>
+      <Unanswered polled={polled} what="Its calls and topics" />
       <SlowestLinks name={name} />
     </>
   )
@@ -125,6 +150,7 @@ const AbsentDetails = ({ absent, name }: { readonly name: string; readonly absen
       <p>
         <Foreign text={asSentence(why)} />
       </p>
+      <OwnProblems name={name} />
       <dl>
         <Fact term="Fix" parts={lines([remedy && asSentence(remedy)])} />
         <Fact term="What failed" parts={lines([detail && asSentence(detail)])} />
@@ -141,24 +167,28 @@ const AbsentDetails = ({ absent, name }: { readonly name: string; readonly absen
 
 const contentOf = (shown: Shown, { kind, name }: Choice): ComponentChildren => {
   const { known } = shown
+  // After a reload, the details can be open before the server has heard of their subject.
+  const waiting = known.isSettled ? undefined : <p>Waiting for the nodes to report.</p>
   if (kind === "presence") return <PresenceDetails name={name} />
   if (kind === "activity") {
     const call = known.figures.calls.find((each) => each.name === name)
     if (call !== undefined) return <CallDetails total={call} />
     const topics = known.figures.topics.find((each) => each.name === name)
-    return topics === undefined ? <p>No node uses this name any more.</p> : <TopicDetails total={topics} />
+    return topics === undefined ? (waiting ?? <p>No node uses this name any more.</p>) : <TopicDetails total={topics} />
   }
   const [node, absent] = [known.nodes.get(name), known.absent.get(name)]
   if (node !== undefined) return <MemberDetails name={name} node={node} />
   if (absent !== undefined) return <AbsentDetails name={name} absent={absent} />
   return (
-    <>
-      <p>This node is no longer a member.</p>
-      <dl>
-        <Fact term="Process" parts={processOf(shown, name)} />
-        <Fact term="Node" parts={lines([name])} isCode />
-      </dl>
-    </>
+    waiting ?? (
+      <>
+        <p>This node is no longer a member.</p>
+        <dl>
+          <Fact term="Process" parts={processOf(shown, name)} />
+          <Fact term="Node" parts={lines([name])} isCode />
+        </dl>
+      </>
+    )
   )
 }
 
@@ -169,12 +199,14 @@ export const Details = ({ choice }: { readonly choice: Choice }): VNode => {
   const { kind, name } = choice
   return (
     <section id="detail" aria-label="Details">
-      <h2 ref={heading} tabIndex={-1}>
-        <Foreign text={kind === "node" ? shown.label(name) : kind === "activity" ? withoutPrefix(name) : name} />
-      </h2>
-      <button id="close" type="button" onClick={() => shown.choose(undefined)}>
-        Close
-      </button>
+      <div class="top">
+        <h2 ref={heading} tabIndex={-1}>
+          <Foreign text={kind === "node" ? shown.label(name) : kind === "activity" ? withoutPrefix(name) : name} />
+        </h2>
+        <button id="close" type="button" onClick={() => shown.choose(undefined)}>
+          Close
+        </button>
+      </div>
       {contentOf(shown, choice)}
     </section>
   )

@@ -1,10 +1,12 @@
 import type { ComponentChildren, VNode } from "preact"
-import type { Happening, Kind } from "../src/internal/update.ts"
-import { Foreign, Glyph, Sentence, type Sign } from "./parts.tsx"
+import { useState } from "preact/hooks"
+import type { Happening, Kind, Start } from "../src/internal/update.ts"
+import { Foreign, Glyph, Sentence, ShowAll, type Sign } from "./parts.tsx"
 import { useShown } from "./shown.ts"
 import { byName, list, when } from "./words.ts"
 
-const maxEvents = 14
+/** The number of events that are shown until the reader asks for all. */
+const fewEvents = 14
 
 const texts: Readonly<Record<Exclude<Kind, "leader">, readonly [one: string, several: string, sign: Sign]>> = {
   up: ["joined", "joined", "ok"],
@@ -60,7 +62,7 @@ const Event = ({ at, by, from, job = "", kind, nodes, why }: Happening): VNode =
     <Line at={at} sign={sign} nodes={nodes}>
       {nodes.length === 1 ? one : several}
       {why !== undefined && <Sentence parts={[": ", { text: why.replace(/\.$/, "") }]} />}
-      {disputable.has(kind) && by < all - 1 && <small>{`reported by ${by} of ${all}`}</small>}
+      {disputable.has(kind) && by > 0 && by < all - 1 && <small>{`reported by ${by} of ${all}`}</small>}
     </Line>
   )
 }
@@ -68,19 +70,30 @@ const Event = ({ at, by, from, job = "", kind, nodes, why }: Happening): VNode =
 /** Lists the latest events, the newest first. */
 export const Events = (): VNode | null => {
   const { happened, starts } = useShown().known
-  const lines = [
-    ...starts.map(({ at, nodes }) => (
-      <Line key={`start ${at}`} at={at} sign="none" nodes={nodes}>
-        started
-      </Line>
-    )),
-    ...happened.map((happening) => <Event key={happening.id} {...happening} />)
-  ]
-  if (lines.length === 0) return null
+  const [showsAll, setShowsAll] = useState(false)
+  // The server learns of some events long after they have happened.
+  const lines: ReadonlyArray<Start | Happening> = [...starts, ...happened]
+  const all = lines.toSorted((a, b) => a.at - b.at).toReversed()
+  if (all.length === 0) return null
   return (
     <section id="events" aria-label="Events">
       <h2>Events</h2>
-      <ol>{lines.slice(-maxEvents).toReversed()}</ol>
+      <ol>
+        {(showsAll ? all : all.slice(0, fewEvents)).map((each) =>
+          "id" in each ? (
+            <Event key={each.id} {...each} />
+          ) : (
+            <Line key={`start ${each.at}`} at={each.at} sign="none" nodes={each.nodes}>
+              started
+            </Line>
+          )
+        )}
+      </ol>
+      {all.length > fewEvents && (
+        <p class="rest">
+          <ShowAll all={`${all.length} events`} isOn={showsAll} onChange={setShowsAll} />
+        </p>
+      )}
     </section>
   )
 }

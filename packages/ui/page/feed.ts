@@ -1,5 +1,5 @@
 import type { Update } from "../src/internal/update.ts"
-import { timeOfDay } from "./words.ts"
+import { asSentence, plain, timeOfDay } from "./words.ts"
 
 /** The time without data after which the connection to the server is reopened, in milliseconds. */
 const silenceTimeout = 12_000
@@ -30,6 +30,22 @@ const readEvents = async (body: ReadableStream<Uint8Array>, onData: () => void, 
 
 const sleep = (length: number) => new Promise((resolve) => setTimeout(resolve, length))
 
+const wrongToken =
+  "The token in this address is missing or wrong. Open the whole address, including everything after the #. " +
+  "Unless your app sets the token, it changes whenever the page's server restarts."
+
+/** Returns the reason for which the server has refused a request. A proxy's error page is only given by its status. */
+export const refusalOf = async (response: Response): Promise<string> => {
+  if (response.status === 401) return wrongToken
+  const isText = response.headers.get("content-type")?.startsWith("text/plain") === true
+  const text = isText ? (await response.text()).trim() : ""
+  return text === ""
+    ? `The server behind this page has answered with HTTP ${response.status}.`
+    : asSentence(plain(text))
+}
+
+export const noResponse = "The server behind this page is not responding."
+
 /** Receives updates for as long as the page is open. Ends if the token is refused. */
 export const follow = async (token: string, { lost, take }: Listener): Promise<void> => {
   let receivedAt = 0
@@ -37,33 +53,29 @@ export const follow = async (token: string, { lost, take }: Listener): Promise<v
   for (;;) {
     const stop = new AbortController()
     const onData = () => void (receivedAt = Date.now())
-    const before = receivedAt
     const started = Date.now()
     const watchdog = setInterval(() => {
       if (Date.now() - Math.max(receivedAt, started) > silenceTimeout) stop.abort()
     }, 1_000)
+    let why = noResponse
     try {
       const headers = { authorization: `Bearer ${token}` }
       const answer = await fetch("events", { headers, cache: "no-store", signal: stop.signal })
-      if (answer.status === 401) {
-        return lost("This address belongs to an earlier run. Open the address that gcluster ui printed most recently.")
+      if (!answer.ok || answer.body === null) why = await refusalOf(answer)
+      else {
+        await readEvents(answer.body, onData, (data) => {
+          take(JSON.parse(data) as Update)
+          delay = delays.first
+        })
       }
-      if (!answer.ok || answer.body === null) throw new Error(await answer.text())
-      await readEvents(answer.body, onData, (data) => {
-        take(JSON.parse(data) as Update)
-        delay = delays.first
-      })
     } catch {
       // Every error has the same effect: the page shows the time of the last data, and tries again.
     } finally {
       clearInterval(watchdog)
     }
-    const since = Math.max(before, receivedAt)
-    lost(
-      since === 0
-        ? "The server behind this page is not responding."
-        : `No updates have arrived since ${timeOfDay(since)}. You are seeing the cluster as it was then.`
-    )
+    const stale = `No updates have arrived since ${timeOfDay(receivedAt)}. You are seeing the cluster as it was then.`
+    lost(receivedAt === 0 ? why : `${stale} ${why}`)
+    if (why === wrongToken) return
     await sleep(delay)
     delay = Math.min(delay * 2, delays.last)
   }

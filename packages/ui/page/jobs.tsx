@@ -21,7 +21,7 @@ const nextRunOf = ({ next, since, state }: Schedule, now: number): string | unde
 export const Jobs = (): VNode => {
   const { known, label } = useShown()
   const hasSchedules = [...known.jobs.values()].some(({ schedule }) => schedule !== undefined)
-  const rows = [...known.jobs].map(([name, { leaders, schedule, waiting }]): Row => {
+  const rows = [...known.jobs].map(([name, { candidates, leaderless, leaders, schedule }]): Row => {
     const [leader, second] = leaders
     const cells = (
       <>
@@ -35,27 +35,21 @@ export const Jobs = (): VNode => {
           {leader !== undefined && second === undefined && <Name kind="node" name={leader} />}
           {second !== undefined && <Sentence parts={[...list(leaders), " at the same time"]} />}
         </td>
-        <Cell value={String(leaders.length + waiting)} wide />
+        <Cell value={String(leaders.length + candidates.length)} />
         {hasSchedules && (
           <>
-            <Cell value={schedule ? lastRunOf(schedule, known.at) : none} alarm={schedule?.isStored === false} wide />
-            <Cell value={schedule ? nextRunOf(schedule, known.at) : none} wide />
+            <Cell value={schedule ? lastRunOf(schedule, known.at) : none} alarm={schedule?.isStored === false} />
+            <Cell value={schedule ? nextRunOf(schedule, known.at) : none} />
           </>
         )}
       </>
     )
-    const tone = second !== undefined ? "bad" : leader === undefined || schedule?.isStored === false ? "soft" : ""
+    const isBad = second !== undefined || (leaderless?.lost.length ?? 0) > 0
+    const tone = isBad ? "bad" : leader === undefined || schedule?.isStored === false ? "soft" : ""
     return { key: name, tone, title: name, texts: [...leaders, ...leaders.map(label)], cells }
   })
-  const times: ReadonlyArray<Column> = [
-    ["Last run", "wide"],
-    ["Next run", "wide"]
-  ]
+  const times: ReadonlyArray<Column> = [["Last run"], ["Next run"]]
   return (
-    <Card
-      title="Jobs"
-      columns={[["Leader", "long"], ["Candidates", "wide"], ...(hasSchedules ? times : [])]}
-      rows={rows}
-    />
+    <Card title="Jobs" columns={[["Leader", "long"], ["Candidates"], ...(hasSchedules ? times : [])]} rows={rows} />
   )
 }

@@ -8,7 +8,11 @@ export interface Problem {
   readonly key: string
   /** Whether somebody has to act. Other problems may pass by themselves. */
   readonly isBad: boolean
+  /** The nodes in whose details it is listed. */
+  readonly nodes: ReadonlyArray<string>
   readonly what: ReadonlyArray<Part>
+  /** The page's headline, if this is the first problem and nothing is wrong with the members. */
+  readonly headline?: ReadonlyArray<Part>
   /** Says between which two nodes the cause was observed. The page shows it before `why`. */
   readonly when?: ReadonlyArray<Part>
   readonly why?: string
@@ -126,6 +130,7 @@ const splitProblem = (
   const rest = others.flatMap((group, index): ReadonlyArray<Part> => [index === 0 ? verb : ", or to ", ...list(group)])
   return {
     key: "split",
+    nodes: groups.flat(),
     isBad: true,
     what: [...list(first), first.length === 1 ? " has " : " have ", ...rest],
     remedy: [
@@ -144,6 +149,7 @@ const pairVerdict = ({ a, aIsBlind, b, bIsBlind }: Pair): ReadonlyArray<Part> =>
 
 const pairProblem = (known: Known, pair: Pair): Problem => ({
   key: `pair ${pair.a} ${pair.b}`,
+  nodes: [pair.a, pair.b],
   isBad: true,
   what: pairVerdict(pair),
   remedy: [
@@ -155,6 +161,7 @@ const pairProblem = (known: Known, pair: Pair): Problem => ({
 
 const absentProblem = ([name, absent]: readonly [string, Absent]): Problem => ({
   key: `absent ${name}`,
+  nodes: [name],
   isBad: absent.was !== "left",
   what: [{ name }, absent.was === "never" ? " cannot join" : absent.was === "left" ? " left" : " is down"],
   why: absent.why,
@@ -168,12 +175,12 @@ const silentProblems = (silent: ReadonlyMap<string, number>, others: number): Re
   if (names.length > 2) {
     const byAll = [...silent.values()].every((by) => by >= others)
     const why = byAll ? "none of the other nodes get a response from them." : "some nodes get no response from them."
-    return [{ key: "silent", isBad: false, what: [...list(names), " are silent"], why }]
+    return [{ key: "silent", nodes: names, isBad: false, what: [...list(names), " are silent"], why }]
   }
   return names.map((name) => {
     const by = silent.get(name) ?? 0
     const why = `${by} of ${count(others, "other node")} ${by === 1 ? "gets" : "get"} no response from it.`
-    return { key: `silent ${name}`, isBad: false, what: [{ name }, " is silent"], why }
+    return { key: `silent ${name}`, nodes: [name], isBad: false, what: [{ name }, " is silent"], why }
   })
 }
 
@@ -188,6 +195,7 @@ const unaskedProblems = ({ nodes, views }: Known): ReadonlyArray<Problem> => {
     const what = [...list(names), ` ${names.length === 1 ? "is" : "are"} not responding to this page's queries`]
     return {
       key: `view ${names[0]}`,
+      nodes: names,
       isBad: false,
       what,
       why: `${names.length === 1 ? "" : "for example, "}${group[0]?.error}.`
@@ -195,9 +203,35 @@ const unaskedProblems = ({ nodes, views }: Known): ReadonlyArray<Problem> => {
   })
 }
 
+/** The jobs that nobody runs, beginning with those that have no candidates either. */
+const jobProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
+  [...jobs]
+    .flatMap(([name, { candidates, leaderless }]): ReadonlyArray<Problem> => {
+      if (leaderless === undefined) return []
+      const { lost, since } = leaderless
+      const headline = ["The job ", { text: name }, " has no leader"]
+      const shared = { key: `job ${name}`, since, headline }
+      if (lost.length === 0) {
+        const what = [...headline, `, although it has ${count(candidates.length, "candidate")}`]
+        const remedy = [
+          "Check the candidates' logs, and the job's ",
+          { code: "settle" },
+          " and ",
+          { code: "minMembers" },
+          " options."
+        ]
+        return [{ ...shared, isBad: false, nodes: candidates, what, remedy }]
+      }
+      const [subject, verb] = lost.length === 1 ? ["only candidate", "is"] : ["candidates", "are"]
+      const what = [...headline, `, because its ${subject}, `, ...list(lost), `, ${verb} gone`]
+      return [{ ...shared, isBad: true, nodes: lost, what, remedy: ["Start a node that is a candidate for this job."] }]
+    })
+    .toSorted((a, b) => Number(b.isBad) - Number(a.isBad))
+
 const verdictOf = (
   { broken, groups, names, silent }: Pick<Judgement, "broken" | "groups" | "names" | "silent">,
-  absent: ReadonlyMap<string, Absent>
+  absent: ReadonlyMap<string, Absent>,
+  isSettled: boolean
 ): ReadonlyArray<Part> => {
   const total = names.length + absent.size
   const gone = [...absent].filter(([, { was }]) => was !== "left")
@@ -236,6 +270,7 @@ const verdictOf = (
   if (quiet !== undefined) {
     return silent.size === 1 ? [{ name: quiet }, " is silent"] : [`${silent.size} of ${total} nodes are silent`]
   }
+  if (!isSettled) return [`Checking ${count(names.length, "node")}`]
   if (names.length === 1) return ["Only one node is up"]
   return [
     names.length === 2 ? "Both nodes are up and see each other" : `All ${names.length} nodes are up and see each other`
@@ -279,6 +314,7 @@ export const judge = (known: Known): Judgement => {
       : [
           {
             key: "pairs",
+            nodes: broken.flatMap(({ a, b }) => [a, b]),
             isBad: true,
             what: [`${count(broken.length, "pair")} of nodes do not see each other`],
             why: "each pair is marked below, under “Which nodes see each other”.",
@@ -289,21 +325,22 @@ export const judge = (known: Known): Judgement => {
   const troubles = troubleProblems(
     known.figures.troubles.filter(({ kind, name }) => kind !== "overdue" || !silent.has(name))
   )
-  const problems = [
+  const problems: ReadonlyArray<Problem> = [
     ...(groups.length > 1 ? [splitProblem(known, { blind, broken, groups })] : []),
     ...absences.filter(({ isBad }) => isBad),
     ...pairs,
     ...silentProblems(silent, names.length - 1),
+    ...jobProblems(known),
     ...troubles,
     ...absences.filter(({ isBad }) => !isBad),
     ...unaskedProblems(known)
   ]
-  const isEmpty = names.length === 0
-  const level = problems.some(({ isBad }) => isBad) ? "bad" : problems.length > 0 ? "soft" : isEmpty ? "none" : "ok"
+  const isUnknown = names.length === 0 || !known.isSettled
+  const level = problems.some(({ isBad }) => isBad) ? "bad" : problems.length > 0 ? "soft" : isUnknown ? "none" : "ok"
   const found = { names, groups, blind, broken, unseenBy, silent }
-  const membership = verdictOf(found, absent)
-  const headline = level === "soft" && silent.size === 0 ? troubles[0]?.headline : undefined
-  const [verdict, aside] = headline === undefined ? [membership, []] : [headline, membership]
+  const membership = verdictOf(found, absent, known.isSettled)
+  const headline = problems[0]?.headline
+  const [verdict, aside] = headline === undefined ? [membership, []] : [headline, isUnknown ? [] : membership]
   return { ...found, level, problems, verdict, aside, versions: versionsOf(known) }
 }
 

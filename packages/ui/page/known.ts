@@ -12,7 +12,10 @@ export const chartSpan = 120_000
 /** The state of the cluster, as received from the server. */
 export interface Known {
   cluster: string
+  /** The time of the last update, or 0 if there has been none. */
   at: number
+  watchedSince: number
+  isSettled: boolean
   readonly nodes: Map<string, Node>
   readonly views: Map<string, View>
   readonly absent: Map<string, Absent>
@@ -28,6 +31,8 @@ export interface Known {
 export const unknown = (): Known => ({
   cluster: "",
   at: 0,
+  watchedSince: 0,
+  isSettled: false,
   nodes: new Map(),
   views: new Map(),
   absent: new Map(),
@@ -63,9 +68,12 @@ export const apply = (known: Known, update: Update): void => {
   if (update.reset) {
     for (const map of [known.nodes, known.views, known.absent, known.jobs, known.processes]) map.clear()
     known.happened = []
+    known.figures = unknown().figures
   }
   known.cluster = update.cluster ?? known.cluster
   known.at = update.at
+  known.watchedSince = update.watchedSince ?? known.watchedSince
+  known.isSettled = update.isSettled ?? known.isSettled
   change(known.nodes, update.nodes)
   change(known.views, update.views)
   change(known.absent, update.absent)

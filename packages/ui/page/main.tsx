@@ -3,10 +3,11 @@ import { render } from "preact"
 import { follow } from "./feed.ts"
 import { judge } from "./judge.ts"
 import { apply, type Known, unknown } from "./known.ts"
-import { Page } from "./page.tsx"
+import { NoData, Page } from "./page.tsx"
 import { token } from "./polling.ts"
 import { labeller, plain, textOf } from "./words.ts"
 
+const root = document.getElementById("page") as HTMLElement
 const known: Known = unknown()
 let outage = ""
 let isDue = false
@@ -15,14 +16,15 @@ const signs = { bad: "✕ ", soft: "◆ ", ok: "", none: "" }
 
 const show = (): void => {
   isDue = false
+  if (known.at === 0) {
+    document.title = outage === "" ? "Connecting" : "? No updates"
+    return render(<NoData why={outage} />, root)
+  }
   const judgement = judge(known)
   const mentioned = [...known.happened, ...known.starts].flatMap(({ nodes }) => nodes)
   const label = labeller([...known.nodes.keys(), ...known.absent.keys(), ...mentioned], known.processes)
   document.title = outage === "" ? signs[judgement.level] + plain(textOf(judgement.verdict, label)) : "? No updates"
-  render(
-    <Page known={known} judgement={judgement} label={label} outage={outage} />,
-    document.getElementById("page") as HTMLElement
-  )
+  render(<Page known={known} judgement={judgement} label={label} outage={outage} />, root)
 }
 
 /**
@@ -34,6 +36,7 @@ const showSoon = (): void => {
   isDue = true
 }
 
+show()
 void follow(token, {
   take: (update) => {
     apply(known, update)

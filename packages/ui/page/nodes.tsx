@@ -8,7 +8,7 @@ import { Cell, Clipped, Foreign, Glyph, Name, none, Trend } from "./parts.tsx"
 import { type Shown, useShown } from "./shown.ts"
 import { Card, type Column, type Row } from "./table.tsx"
 import { nodeStates, troubleOf } from "./troubles.ts"
-import { bytes, cut, duration, figure, plain } from "./words.ts"
+import { bytes, cut, duration, figure, plain, wholePercent } from "./words.ts"
 
 const loadsOf = ({ figures }: Known): ReadonlyMap<string, Load> =>
   new Map(figures.loads.map((load) => [load.name, load]))
@@ -43,22 +43,19 @@ const rowOf = (shown: Shown, name: string, load: Load | undefined, hasVersions: 
   const tone = toneOf(state)
   const figures =
     node === undefined ? (
-      <>
-        <Cell value={state} alarm={tone === "bad"} />
-        <Cell value={none} wide />
-        <Cell value={none} wide />
-        <Cell value={none} />
-      </>
+      <td class={tone === "bad" ? "state alarm" : "state"} colSpan={4}>
+        {state}
+      </td>
     ) : (
       <>
         <Trend
           name={name}
-          value={load?.busy === undefined ? undefined : `${Math.round(load.busy * 100)}%`}
+          value={load?.busy === undefined ? undefined : wholePercent(load.busy)}
           top={1}
           alarm={(troubleOf(known.figures, name)?.kind ?? "") in nodeStates}
         />
-        <Cell value={load?.memory === undefined ? undefined : bytes(load.memory)} wide />
-        <Cell value={load && figure(load.calls)} wide />
+        <Cell value={load?.memory === undefined ? undefined : bytes(load.memory)} />
+        <Cell value={load && figure(load.calls)} />
         <Cell value={duration(known.at - node.startedAt).short} />
       </>
     )
@@ -66,13 +63,13 @@ const rowOf = (shown: Shown, name: string, load: Load | undefined, hasVersions: 
     <>
       <td>
         <span class="who">
-          <Glyph sign={signs[tone]} meaning={state} />
+          <Glyph sign={tone === "" && !known.isSettled ? "none" : signs[tone]} meaning={state} />
           <Name kind="node" name={name} />
           {noteOf(shown, name, state)}
         </span>
       </td>
       {hasVersions && (
-        <td class="wide" title={version && plain(version)}>
+        <td class={version === undefined ? "none" : undefined} title={version && plain(version)}>
           <Foreign text={version ?? none} />
         </td>
       )}
@@ -92,10 +89,10 @@ export const Nodes = (): VNode => {
   const rows = names.map((name) => rowOf(shown, name, loads.get(name), hasVersions))
   const expected = rows.filter(({ tone }) => tone !== "gone").length
   const columns: ReadonlyArray<Column> = [
-    ...(hasVersions ? [["Version", "wide"] as const] : []),
+    ...(hasVersions ? [["Version"] as const] : []),
     ["Event loop", "trend"],
-    ["Memory", "wide"],
-    ["Calls/s", "wide"],
+    ["Memory"],
+    ["Calls/s"],
     ["Up for"]
   ]
   const total = expected === nodes.size ? String(expected) : `${nodes.size} of ${expected}`
@@ -140,7 +137,7 @@ export const Versions = (): VNode | null => {
           </span>
         </td>
         <Cell value={String(names.length)} />
-        <Cell value={[duration(known.at - startedAt).short, "ago"]} wide />
+        <Cell value={[duration(known.at - startedAt).short, "ago"]} />
         <Cell
           value={measured.length === 0 ? undefined : failed.toLocaleString("en")}
           alarm={blamed.includes(version)}
@@ -150,7 +147,7 @@ export const Versions = (): VNode | null => {
     return { key: version, tone: "", title: version, place: index, texts: [...names, ...names.map(label)], cells }
   })
   return (
-    <Card title="Versions" columns={[["Nodes"], ["Last start", "wide"], ["Failed calls"]]} rows={rows}>
+    <Card title="Versions" columns={[["Nodes"], ["Last start"], ["Failed calls"]]} rows={rows}>
       <p class="rest legend" aria-hidden="true">
         <span>Each tile is a node.</span>
         <span>

@@ -1,15 +1,16 @@
 /** The layout of the page, with the state that belongs to the reader: the filter and the chosen details. */
 import type { VNode } from "preact"
-import { useLayoutEffect, useRef, useState } from "preact/hooks"
+import { useState } from "preact/hooks"
 import { Calls, Topics } from "./activity.tsx"
+import { useChoice } from "./choice.ts"
 import { Details } from "./details.tsx"
 import { Events } from "./events.tsx"
-import { Headline } from "./headline.tsx"
+import { Heading, Headline } from "./headline.tsx"
 import { Jobs } from "./jobs.tsx"
 import { Nodes, Versions } from "./nodes.tsx"
 import { Foreign } from "./parts.tsx"
 import { Presence } from "./presences.tsx"
-import { type Choice, type Shown, ShownContext } from "./shown.ts"
+import { type Shown, ShownContext } from "./shown.ts"
 import { Views } from "./views.tsx"
 import { count, period } from "./words.ts"
 
@@ -18,25 +19,15 @@ interface PageProps extends Pick<Shown, "judgement" | "known" | "label"> {
   readonly outage: string
 }
 
-/** Keeps track of the chosen details. When they close, the focus returns to the element that opened them. */
-const useChoice = (): Pick<Shown, "choose" | "chosen"> => {
-  const [chosen, setChosen] = useState<Choice | undefined>(undefined)
-  const opener = useRef<HTMLElement | null>(null)
-  const choose = (choice: Choice | undefined): void => {
-    const focused = document.activeElement as HTMLElement | null
-    if (choice === undefined) {
-      opener.current?.focus()
-      opener.current = null
-    } else if (focused?.closest("#detail") === null) opener.current = focused
-    setChosen(choice)
-  }
-  useLayoutEffect(() => {
-    const onKey = ({ key }: KeyboardEvent) => void (key === "Escape" && choose(undefined))
-    document.addEventListener("keydown", onKey)
-    return () => document.removeEventListener("keydown", onKey)
-  }, [])
-  return { chosen, choose }
-}
+/** Stands in for the page until the first update arrives, because nothing can be said about the cluster yet. */
+export const NoData = ({ why }: { readonly why: string }): VNode => (
+  <main id="no-data">
+    <Heading sign="none">{why === "" ? "Connecting" : "The cluster cannot be shown"}</Heading>
+    <p id="summary" role="alert">
+      {why}
+    </p>
+  </main>
+)
 
 const { timeZone } = Intl.DateTimeFormat().resolvedOptions()
 
@@ -69,7 +60,7 @@ export const Page = ({ judgement, known, label, outage }: PageProps): VNode => {
       <main class={outage === "" ? undefined : "stale"}>
         <Headline />
         <div class="columns">
-          <div class="column">
+          <div class="column" id="tables">
             <Views />
             <Versions />
             <Nodes />

@@ -1,6 +1,7 @@
 /** The small components that all cards share. A text from a node only reaches the page through `Foreign` or `plain`. */
 import type { VNode } from "preact"
 import { chartSpan } from "./known.ts"
+import type { Polled } from "./polling.ts"
 import { type Choice, useShown } from "./shown.ts"
 import { cut, type Part, plain, type Quantity, withoutPrefix } from "./words.ts"
 
@@ -74,11 +75,36 @@ export const Sentence = ({ parts }: { readonly parts: ReadonlyArray<Part> }): VN
   </>
 )
 
+interface ShowAllProps {
+  /** What the whole list contains, such as "100" or "6 problems". */
+  readonly all: string
+  readonly isOn: boolean
+  readonly onChange: (isOn: boolean) => void
+}
+
+/** The button below a shortened list. */
+export const ShowAll = ({ all, isOn, onChange }: ShowAllProps): VNode => (
+  <button type="button" aria-expanded={isOn} onClick={() => onChange(!isOn)}>
+    {isOn ? "Show fewer" : `Show all ${all}`}
+  </button>
+)
+
+/** Says why something that the page has requested is missing or out of date. `what` is a plural, such as "The links". */
+export const Unanswered = ({
+  polled,
+  what
+}: {
+  readonly polled: Polled<unknown>
+  readonly what: string
+}): VNode | null => {
+  const { answer, failure } = polled
+  if (failure === undefined) return answer === undefined ? <p class="rest">{what} are being loaded.</p> : null
+  return <p class="rest">{`${what} ${answer === undefined ? "cannot be loaded" : "are out of date"}. ${failure}`}</p>
+}
+
 interface CellProps {
   /** The figure, or `undefined` if it is unknown. */
   readonly value: string | Quantity | undefined
-  /** Whether the cell is left out on a phone. */
-  readonly wide?: boolean
   /** Whether this figure is the reason why its row is marked. */
   readonly alarm?: boolean
 }
@@ -87,11 +113,11 @@ interface CellProps {
 export const none = "–"
 
 /** A table cell with a figure. */
-export const Cell = ({ alarm = false, value = "unknown", wide = false }: CellProps): VNode => {
+export const Cell = ({ alarm = false, value = "unknown" }: CellProps): VNode => {
   const [figure, unit] = typeof value === "string" ? [value, ""] : value
-  const tone = alarm ? "alarm" : ["0", none, "unknown"].includes(figure) ? "dim" : ""
+  const tone = alarm ? "alarm" : ["0", "unknown"].includes(figure) ? "dim" : ""
   return (
-    <td class={`${tone}${wide ? " wide" : ""}`}>
+    <td class={figure === none ? "dim none" : tone}>
       {figure}
       {unit !== "" && <small> {unit}</small>}
     </td>

@@ -1,6 +1,6 @@
 import { type Judgement, stateOf } from "./judge.ts"
 import type { Known } from "./known.ts"
-import { layOut, type Spot } from "./layout.ts"
+import { labelOffset, layOut, type Spot } from "./layout.ts"
 import { byName, plain } from "./words.ts"
 
 /** A node in the picture, which may still be moving to its spot. */
@@ -16,7 +16,7 @@ interface Dot {
 export interface Shown {
   readonly known: Known
   readonly judgement: Judgement
-  readonly shorten: (name: string) => string
+  readonly label: (name: string) => string
   readonly chosen: string | undefined
 }
 
@@ -34,7 +34,10 @@ const make = (
 /** The maximum number of nodes in a ring with lines for its links. In a larger one, they would fill the ring. */
 const maxMeshed = 16
 
-const shapeOf = (state: string, size: number): string => {
+/** The radius of a node, in pixels. */
+const size = 9
+
+const shapeOf = (state: string): string => {
   const wide = size * 1.35
   return state === "silent"
     ? `M0 ${-wide}L${wide} 0 0 ${wide} ${-wide} 0Z`
@@ -80,7 +83,7 @@ export class Picture {
     this.#map.addEventListener("keydown", (event) => this.#key(event, choose))
   }
 
-  /** The node nearest to a click. In a large cluster, nodes are smaller than a finger. */
+  /** The node nearest to a click. Nodes are smaller than a finger. */
   #nearest({ clientX, clientY }: MouseEvent): string | undefined {
     const { left, top } = this.#map.getBoundingClientRect()
     const distances = [...this.#dots].map(([name, { x, y }]) => {
@@ -122,10 +125,10 @@ export class Picture {
   /** Draws the state. With `atOnce`, nodes move without an animation. */
   draw(shown: Shown, atOnce: boolean): void {
     this.#shown = shown
-    const { judgement, known, shorten } = shown
-    this.#map.classList.toggle("tall", judgement.names.length > 14)
-    const { clientHeight, clientWidth } = this.#map
-    const { captions, rifts, spots } = layOut(known, judgement, shorten, clientWidth, clientHeight)
+    const { judgement, known, label } = shown
+    const width = this.#map.clientWidth
+    const { captions, height, rifts, spots } = layOut(known, judgement, label, width)
+    this.#map.setAttribute("height", String(height))
     const isFirst = this.#dots.size === 0
     for (const [name, spot] of spots) {
       const dot = this.#dots.get(name) ?? this.#add(name, spot, isFirst)
@@ -139,9 +142,13 @@ export class Picture {
     }
     this.#reach(this.#dots.has(this.#reachable ?? "") ? this.#reachable : [...this.#dots.keys()].toSorted(byName)[0])
     this.#captions.replaceChildren(
-      ...captions.map(({ text, x, y }) => make("text", { class: "caption", x, y, "text-anchor": "middle" }, text))
+      ...captions.map(({ text, y }) =>
+        make("text", { class: "caption", x: width / 2, y, "text-anchor": "middle" }, text)
+      )
     )
-    this.#rifts.replaceChildren(...rifts.map(([x1, y1, x2, y2]) => make("line", { class: "rift", x1, y1, x2, y2 })))
+    this.#rifts.replaceChildren(
+      ...rifts.map((y) => make("line", { class: "rift", x1: 2, y1: y, x2: width - 2, y2: y }))
+    )
     if (this.#isCalm.matches || atOnce) {
       for (const dot of this.#dots.values()) Object.assign(dot, { x: dot.spot.x, y: dot.spot.y, opacity: 1 })
       return this.#move()
@@ -157,14 +164,14 @@ export class Picture {
       make("circle", { class: "halo" }),
       make("path", { class: "shape" }),
       make("path", { class: "cross" }),
-      make("text", { class: "label", "aria-hidden": "true" })
+      make("text", { class: "label", y: 4, "aria-hidden": "true" })
     )
     const from = isFirst ? 0 : 60
     const dot = {
       element,
       spot,
-      x: spot.x + from * Math.cos(spot.angle),
-      y: spot.y + from * Math.sin(spot.angle),
+      x: spot.x + from * spot.side,
+      y: spot.y,
       opacity: isFirst ? 1 : 0
     }
     this.#dots.set(name, dot)
@@ -173,37 +180,21 @@ export class Picture {
   }
 
   #fill(name: string, { element, spot }: Dot, shown: Shown): void {
-    const { chosen, judgement, known, shorten } = shown
+    const { chosen, judgement, known } = shown
     const [halo, shape, cross, label] = element.children
     if (halo === undefined || shape === undefined || cross === undefined || label === undefined) return
     const state = stateOf(known, judgement, name)
-    const { angle, hasLabel, isRadial, size } = spot
     const version = known.nodes.get(name)?.version
     element.setAttribute("class", `node ${classOf(shown, name, state)}${name === chosen ? " chosen" : ""}`)
     element.setAttribute("aria-label", plain(`${name}: ${state}${version === undefined ? "" : `, version ${version}`}`))
     element.setAttribute("aria-pressed", String(name === chosen))
     halo.setAttribute("r", String(size + 5))
-    shape.setAttribute("d", shapeOf(state, size))
+    shape.setAttribute("d", shapeOf(state))
     const arm = size * 0.45
     cross.setAttribute("d", `M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`)
-    label.textContent = hasLabel || name === chosen ? plain(shorten(name)) : ""
-    const [cos, sin, far] = [Math.cos(angle), Math.sin(angle), size + 8]
-    const isUpright = !isRadial && Math.abs(cos) < 0.25
-    const isFlipped = cos < -0.001
-    const place = isRadial
-      ? {
-          transform: `rotate(${(angle * 180) / Math.PI + (isFlipped ? 180 : 0)})`,
-          "text-anchor": isFlipped ? "end" : "start",
-          x: isFlipped ? -far : far,
-          y: 4
-        }
-      : {
-          transform: "",
-          "text-anchor": isUpright ? "middle" : isFlipped ? "end" : "start",
-          x: isUpright ? 0 : cos * far,
-          y: isUpright ? (sin < 0 ? -far : far + 9) : sin * far + 4
-        }
-    for (const [key, value] of Object.entries(place)) label.setAttribute(key, String(value))
+    label.textContent = spot.label
+    label.setAttribute("text-anchor", spot.side < 0 ? "end" : "start")
+    label.setAttribute("x", String(spot.side * labelOffset))
   }
 
   readonly #step = (time: number): void => {

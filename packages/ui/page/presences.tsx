@@ -2,8 +2,8 @@
 import type { VNode } from "preact"
 import { useState } from "preact/hooks"
 import type { Counts, Presences } from "../src/internal/update.ts"
-import { Cell, Name, Sentence } from "./parts.tsx"
-import { usePolled } from "./polling.ts"
+import { Cell, Name, Sentence, Unanswered } from "./parts.tsx"
+import { type Polled, usePolled } from "./polling.ts"
 import { useShown } from "./shown.ts"
 import { Card, type Row, Table } from "./table.tsx"
 import { byName, count, list, type Part } from "./words.ts"
@@ -14,7 +14,7 @@ const maxNamed = 20
 /** The maximum number of presences in which a key is looked up. Each lookup connects to a node. */
 const maxSearched = 5
 
-const outdated = "These counts are out of date, because the server is not responding."
+const unopened = "No running node has this presence."
 
 /**
  * Builds the rest of the sentence that says which nodes have a key. It never claims that a node lacks the key if that
@@ -30,9 +30,14 @@ const answerOf = ({ participants }: Counts): ReadonlyArray<Part> => {
   return [...sure, ...unsure, "."]
 }
 
+const outcomeOf = (name: string, { answer, failure }: Polled<Presences>): ReadonlyArray<Part> => {
+  if (failure !== undefined) return [` cannot be looked up. ${failure}`]
+  if (answer === undefined) return [" is being looked up."]
+  return answer.chosen?.name === name ? answerOf(answer.chosen) : [` cannot be looked up. ${unopened}`]
+}
+
 const Found = ({ name, wanted }: { readonly name: string; readonly wanted: string }): VNode => {
-  const chosen = usePolled<Presences>("presences", { name, key: wanted }).answer?.chosen
-  const answer = chosen?.name === name ? answerOf(chosen) : [" is being looked up."]
+  const answer = outcomeOf(name, usePolled<Presences>("presences", { name, key: wanted }))
   return (
     <p>
       <Sentence parts={["In ", { text: name }, ", “", { text: wanted }, "”", ...answer]} />
@@ -57,10 +62,12 @@ const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => 
           autocomplete="off"
           spellcheck={false}
           aria-label="Key"
+          aria-describedby="about-keys"
           placeholder="Which node has this key?"
           onInput={(event) => event.currentTarget.value === "" && setWanted("")}
         />
         <button>Look up</button>
+        <p id="about-keys">Enter the exact key. Keys aren't listed, because they can be personal data.</p>
       </form>
       <div id="found" role="status">
         {wanted !== "" && names.slice(0, maxSearched).map((name) => <Found key={name} name={name} wanted={wanted} />)}
@@ -74,8 +81,11 @@ const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => 
 
 export const Presence = (): VNode => {
   const { matches } = useShown()
-  const { answer, hasFailed } = usePolled<Presences>("presences")
-  const all = answer?.all ?? []
+  const polled = usePolled<Presences>("presences")
+  const all = polled.answer?.all ?? []
+  const names = all.map(({ name }) => name)
+  // A filter that matches no presence is meant for another card.
+  const matching = names.filter((name) => matches([name]))
   const rows = all.map(({ counted, entries, members, name }): Row => {
     const cells = (
       <>
@@ -96,18 +106,20 @@ export const Presence = (): VNode => {
   })
   return (
     <Card title="Presence" columns={[["Nodes"], ["Entries"]]} rows={rows}>
-      {hasFailed && <p class="rest">{outdated}</p>}
-      <Lookup names={all.map(({ name }) => name).filter((name) => matches([name]))} />
+      <Unanswered polled={polled} what="These counts" />
+      <Lookup names={matching.length > 0 ? matching : names} />
     </Card>
   )
 }
 
 /** The number of entries that each node has in a presence. */
-export const PresenceDetails = ({ name }: { readonly name: string }): VNode | null => {
+export const PresenceDetails = ({ name }: { readonly name: string }): VNode => {
   const { label } = useShown()
-  const { answer, hasFailed } = usePolled<Presences>("presences", { name })
-  if (answer === undefined) return null
-  if (answer.chosen?.name !== name) return <p>No node has this presence any more.</p>
+  const polled = usePolled<Presences>("presences", { name })
+  const { answer } = polled
+  const note = <Unanswered polled={polled} what="The counts" />
+  if (answer === undefined) return note
+  if (answer.chosen?.name !== name) return <p>{unopened}</p>
   const { failure = "", participants, seenBy } = answer.chosen
   const rows = participants.map(({ entries, node }): Row => {
     const cells = (
@@ -124,7 +136,10 @@ export const PresenceDetails = ({ name }: { readonly name: string }): VNode | nu
     seenBy === undefined ? ["No member has responded. ", { text: failure }] : ["As seen by ", { name: seenBy }]
   return (
     <>
-      <p>{hasFailed ? outdated : <Sentence parts={[...source, "."]} />}</p>
+      <p>
+        <Sentence parts={[...source, "."]} />
+      </p>
+      {note}
       <Table first="Node" columns={[["Entries"]]} rows={rows} />
     </>
   )

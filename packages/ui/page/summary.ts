@@ -19,11 +19,11 @@ const aboutVersions = ({ at }: Known, { names, versions }: Judgement): ReadonlyA
   ]
 }
 
-const aboutFigures = ({ figures }: Known, { names }: Judgement): ReadonlyArray<Part> => {
+const aboutFigures = ({ figures, isSettled }: Known, { names }: Judgement): ReadonlyArray<Part> => {
   const measured = new Set(figures.loads.map(({ name }) => name))
   const missing = names.filter((name) => !measured.has(name)).length
   if (names.length === 0) return []
-  if (missing === names.length) return ["Waiting for the nodes to report their activity."]
+  if (missing === names.length || !isSettled) return ["Waiting for the nodes to report their activity."]
   if (missing > 0) return [`The figures leave out ${count(missing, "node")} without a recent report.`]
   return figures.isFlawless ? ["No calls are failing, and no messages are being dropped."] : []
 }

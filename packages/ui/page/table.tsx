@@ -1,10 +1,11 @@
 import type { ComponentChildren, VNode } from "preact"
 import { useRef, useState } from "preact/hooks"
 import { maxRows, Order, type Ranked, shorten } from "./order.ts"
+import { ShowAll } from "./parts.tsx"
 import { useShown } from "./shown.ts"
 
-/** A column after the first. On a phone, `wide` columns are left out. */
-export type Column = readonly [title: string, className?: "wide" | "trend" | "long"]
+/** A column after the first. On a phone, the cells of these columns go below the first, each with its title. */
+export type Column = readonly [title: string, className?: "trend" | "long"]
 
 export interface Row extends Ranked {
   /** The texts that the filter matches, besides the title. */
@@ -27,9 +28,10 @@ export const Table = ({ columns, first, rows }: TableProps): VNode => {
   const table = useRef<HTMLTableElement>(null)
   const sorted = order.sort(rows, known.at, table.current?.matches(":hover, :focus-within") ?? false)
   const isLong = rows.length > maxRows
+  const titles = Object.fromEntries(columns.map(([title], index) => [`--title-${index + 2}`, JSON.stringify(title)]))
   return (
     <>
-      <table ref={table}>
+      <table ref={table} style={titles}>
         <thead>
           <tr>
             <th scope="col">{first ?? <span class="heard">Name</span>}</th>
@@ -51,9 +53,7 @@ export const Table = ({ columns, first, rows }: TableProps): VNode => {
       {isLong && (
         <p class="rest">
           <span>Problems first, then the busiest.</span>
-          <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
-            {showsAll ? "Show fewer" : `Show all ${rows.length}`}
-          </button>
+          <ShowAll all={String(rows.length)} isOn={showsAll} onChange={setShowsAll} />
         </p>
       )}
     </>

@@ -10,6 +10,7 @@ interface Wording {
 interface Listed extends Wording {
   readonly key: string
   readonly isBad: false
+  readonly nodes: ReadonlyArray<string>
   readonly since: number
   readonly remedy: ReadonlyArray<Part>
 }
@@ -23,6 +24,12 @@ const remedyOf = (troubles: ReadonlyArray<Trouble>): ReadonlyArray<Part> =>
     .join(" ")
     .split(/(handlerError|\w+\(\))/)
     .map((piece, index) => (index % 2 === 0 ? piece : { code: piece }))
+
+/** The nodes that a problem is about, or that its text names. */
+const nodesOf = ({ detail, nodes }: Trouble): ReadonlyArray<string> => [
+  ...nodes,
+  ...detail.flatMap((part) => (typeof part !== "string" && "name" in part ? part.name : []))
+]
 
 /** What the page calls a node that has a problem of this kind. */
 export const nodeStates = { overloaded: "overloaded", overdue: "not reporting" } as const
@@ -47,12 +54,29 @@ export const troubleProblems = (troubles: ReadonlyArray<Trouble>): ReadonlyArray
     if (found.length <= maxApart || mergedKind === undefined) {
       return found.map((each) => {
         const { detail: what, headline, name, since } = each
-        return { key: `${kind} ${name} ${each.fix}`, isBad: false, since, headline, what, remedy: remedyOf([each]) }
+        return {
+          key: `${kind} ${name} ${each.fix}`,
+          isBad: false,
+          nodes: nodesOf(each),
+          since,
+          headline,
+          what,
+          remedy: remedyOf([each])
+        }
       })
     }
     const names = found.map(({ name }) => name)
     const since = Math.min(...found.map((each) => each.since))
-    return [{ key: kind, isBad: false, since, remedy: remedyOf(found), ...merged(mergedKind, names) }]
+    return [
+      {
+        key: kind,
+        isBad: false,
+        nodes: found.flatMap(nodesOf),
+        since,
+        remedy: remedyOf(found),
+        ...merged(mergedKind, names)
+      }
+    ]
   })
 
 /** The problem of a node, a call or a set of topics, if it has one. */

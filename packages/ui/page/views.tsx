@@ -5,7 +5,7 @@ import { isBlind } from "./judge.ts"
 import { Sentence } from "./parts.tsx"
 import { Picture } from "./picture.ts"
 import { type Shown, useShown } from "./shown.ts"
-import { cut, list, plain } from "./words.ts"
+import { abbreviate, list } from "./words.ts"
 
 /** The maximum number of sentences about missing links. Nodes that miss the same peers share a sentence. */
 const maxSentences = 6
@@ -15,6 +15,9 @@ const maxMapped = 40
 
 /** The width that the matrix is drawn for, in pixels. It shrinks on a narrower screen. */
 const matrixWidth = 360
+
+/** The maximum number of characters in a label of the matrix. */
+const maxMatrixLabel = 14
 
 const chosenNode = ({ chosen }: Shown): string | undefined => (chosen?.kind === "node" ? chosen.name : undefined)
 
@@ -33,8 +36,7 @@ const NodeMap = (): VNode => {
     return () => observer.disconnect()
   }, [])
   useLayoutEffect(() => {
-    const shorten = (name: string) => cut(shown.label(name))
-    picture.current?.draw({ ...shown, shorten, chosen: chosenNode(shown) }, width !== drawnWidth.current)
+    picture.current?.draw({ ...shown, chosen: chosenNode(shown) }, width !== drawnWidth.current)
     drawnWidth.current = width
   })
   return (
@@ -73,7 +75,7 @@ const Sentences = (): VNode => {
 const Matrix = (): VNode => {
   const shown = useShown()
   const order = shown.judgement.groups.flat()
-  const labels = order.map((name) => plain(cut(shown.label(name))))
+  const labels = abbreviate(order.map(shown.label), maxMatrixLabel)
   const cellBeside = (margin: number) => Math.min(22, Math.floor((matrixWidth - margin) / order.length))
   const wanted = Math.max(...labels.map(({ length }) => length)) * 7 + 10
   const margin = cellBeside(wanted) >= 12 ? wanted : 0

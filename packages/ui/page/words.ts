@@ -37,6 +37,9 @@ export const figure = (value: number): string => {
 /** A share from 0 to 1 in per cent. A small share never reads as 0. */
 export const percent = (share: number): string => `${share < 0.0095 ? figure(share * 100) : Math.round(share * 100)}%`
 
+/** A share from 0 to 1 in whole per cent. */
+export const wholePercent = (share: number): string => `${Math.round(share * 100)}%`
+
 export const millis = (length: number): Quantity =>
   length < 999.5 ? [figure(length), "ms"] : [figure(length / 1_000), "s"]
 
@@ -74,6 +77,29 @@ export const cut = (text: string, most = 22): string => {
   if (text.length <= most) return text
   const end = /\(pid \d{1,7}\)$/.exec(text)?.[0] ?? text.slice(-9)
   return `${text.slice(0, most - 1 - end.length)}…${end}`
+}
+
+/** The length of the start that all texts share, up to and including a separator. */
+const sharedStart = (texts: ReadonlyArray<ReadonlyArray<string>>): number => {
+  const [first = []] = texts
+  const differsAt = first.findIndex((character, at) =>
+    texts.some((text) => at === text.length - 1 || text[at] !== character)
+  )
+  return first.slice(0, Math.max(0, differsAt)).findLastIndex((character) => /[-_.@ ]/.test(character)) + 1
+}
+
+/** Shortens labels to `most` characters. They first lose what they all start and end with, and then their middle. */
+export const abbreviate = (labels: ReadonlyArray<string>, most: number): ReadonlyArray<string> => {
+  const texts = labels.map((label) => Array.from(plain(label)))
+  if (texts.every(({ length }) => length <= most)) return texts.map((text) => text.join(""))
+  const start = sharedStart(texts)
+  const end = sharedStart(texts.map((text) => text.slice(start).toReversed()))
+  return texts.map((text) => {
+    const own = [...(start > 0 ? ["…"] : []), ...text.slice(start, text.length - end), ...(end > 0 ? ["…"] : [])]
+    if (own.length <= most) return own.join("")
+    const tail = Math.max(1, Math.min(most - 1, Math.max(5, Math.floor(most / 2))))
+    return `${own.slice(0, Math.max(0, most - 1 - tail)).join("")}…${own.slice(-tail).join("")}`
+  })
 }
 
 const baseOf = (name: string): string => name.split("@")[0] ?? ""

@@ -23,7 +23,7 @@ const cluster = (
   const known = unknown()
   const nodes = Object.fromEntries(names.split("").map((name) => [name, node()]))
   const views = Object.fromEntries(names.split("").map((name) => [name, { differs: differs[name] ?? {} }]))
-  apply(known, { reset: true, at: 5_000, cluster: "orders", nodes, views })
+  apply(known, { reset: true, at: 5_000, cluster: "orders", isSettled: true, nodes, views })
   apply(known, { at: 5_000, ...update })
   return known
 }
@@ -68,6 +68,17 @@ describe("the verdict on a cluster", () => {
   it.each<[string, Known, ReadonlyArray<string>]>([
     ["empty", unknown(), ["none", "No nodes have been found yet"]],
     ["of one node", cluster("a"), ["ok", "Only one node is up"]],
+    ["whose nodes haven't reported yet", cluster("abc", {}, { isSettled: false }), ["none", "Checking 3 nodes"]],
+    [
+      "with a job whose candidate has crashed, and has been replaced by another kind of node",
+      cluster("ab", {}, { jobs: { outbox: { leaders: [], candidates: [], leaderless: { since: 0, lost: ["c"] } } } }),
+      ["bad", "The job outbox has no leader", "The job outbox has no leader, because its only candidate, c, is gone"]
+    ],
+    [
+      "with a job that its candidates don't start",
+      cluster("ab", {}, { jobs: { outbox: { leaders: [], candidates: ["a"], leaderless: { since: 0, lost: [] } } } }),
+      ["soft", "The job outbox has no leader", "The job outbox has no leader, although it has 1 candidate"]
+    ],
     ["healthy", cluster("abc"), ["ok", "All 3 nodes are up and see each other"]],
     [
       "with a node that is down",

@@ -38,6 +38,7 @@ const meshOf = (...names: ReadonlyArray<string>): Overview => {
     "static",
     names.map((name) => Peer.fromAddress(Address.make("tcp", name, 4370)))
   )
+  overview.onPeers(`${names[0]}@${names[0]}`, [])
   overview.state(0)
   return overview
 }
@@ -310,6 +311,144 @@ describe("the events of the overview", () => {
       ["b@b", "c@c", "d@d", "e@e", "f@f,g@g"]
     )
     assert.deepStrictEqual(state.happened, [])
+  })
+})
+
+describe("a node that no other node is left to report", () => {
+  const events = (overview: Overview, at: number) =>
+    overview.state(at).state.happened.map(({ kind, why }) => [kind, why])
+
+  it("gets an event when its link closes", () => {
+    const overview = meshOf("a")
+    overview.onLinkEnd("a@a", false, 1_000)
+    assert.deepStrictEqual(events(overview, 1_000), [["down", closed]])
+  })
+
+  it("gets an event when it falls silent, and another when it responds again", () => {
+    const overview = meshOf("a")
+    overview.onEvent("a@a", { _tag: "Silent" }, 1_000)
+    overview.state(1_000)
+    overview.onEvent("a@a", { _tag: "Heard" }, 2_000)
+    assert.deepStrictEqual(events(overview, 2_000), [
+      ["down", `${Reason.explain("timeout").detail}.`],
+      ["recovered", undefined]
+    ])
+  })
+
+  it("isn't taken for down while its first report is arriving", () => {
+    const overview = new Overview()
+    overview.onEvent("a@a", up("a"), 0)
+    assert.deepStrictEqual([Object.keys(overview.state(0).state.absent), events(overview, 0)], [[], []])
+  })
+})
+
+describe("a node that was gone before the server began to watch", () => {
+  const now = 70_000
+  const former = {
+    name: member("b").name,
+    addresses: member("b").addresses,
+    sources: [],
+    state: "waiting",
+    since: 1_000,
+    ended: "down"
+  } as const
+
+  /** Lets the diagnosis of every missing peer fail, and returns the state. */
+  const refuse = (overview: Overview, at = now) => {
+    const steps = [{ step: "connect", ok: false, detail: "no", reason: "refused" }] as const
+    overview.state(at)
+    for (const each of overview.missing())
+      overview.onDiagnosis(each, { peer: each.key, address: undefined, ok: false, steps }, at)
+    return overview.state(at).state
+  }
+
+  it.each([
+    ["by its address", [Peer.fromAddress(member("b").addresses[0]!)]],
+    ["by its name", [{ name: member("b").name, address: member("b").addresses[0] }]],
+    ["nowhere", []]
+  ])("is down since the time that a member remembers, if it is listed %s", (_, listed) => {
+    const overview = new Overview()
+    overview.onEvent("a@a", up("a"), now)
+    overview.onEvent("a@a", { _tag: "Synced" }, now)
+    overview.onListed("static", listed)
+    assert.deepStrictEqual(Object.keys(refuse(overview).absent), [])
+    assert.deepStrictEqual(overview.witnesses(), ["a@a"])
+    overview.onPeers("a@a", [former])
+    assert.isFalse(overview.isSurveyed)
+    const { absent, happened } = refuse(overview)
+    assert.deepStrictEqual(Object.keys(absent), ["b@b"])
+    assert.deepInclude(absent["b@b"], { was: "down", since: 1_000, why: closed })
+    assert.deepStrictEqual(
+      happened.map(({ at, kind, nodes }) => [at, kind, nodes]),
+      [[1_000, "down", ["b@b"]]]
+    )
+    assert.isTrue(overview.isSurveyed)
+  })
+
+  it.each([
+    ["has left", { ended: "left" }, now],
+    ["has been replaced", { isReplaced: true }, now],
+    ["went down long ago", {}, 700_000]
+  ] as const)("isn't shown if no source lists it, and it %s", (_, more, at) => {
+    const overview = meshOf("a")
+    overview.onPeers("a@a", [{ ...former, ...more }])
+    const { absent, happened } = refuse(overview, at)
+    assert.deepStrictEqual([Object.keys(absent), happened], [[], []])
+  })
+
+  it("doesn't return once a new node has replaced it", () => {
+    const overview = meshOf("a")
+    overview.onPeers("a@a", [former])
+    refuse(overview)
+    overview.onEvent("a@a", up("c"), now)
+    overview.state(now)
+    assert.isFalse(overview.onPeers("a@a", [former]))
+    assert.deepStrictEqual(Object.keys(refuse(overview).absent), [])
+  })
+})
+
+describe("a job", () => {
+  /** Two nodes, of which `b` is the only candidate. */
+  const withJob = (role = "runs") => {
+    const overview = meshOf("a", "b")
+    const set = (metadata: Member["metadata"]) => {
+      for (const by of ["a@a", "b@b"])
+        overview.onEvent(by, { _tag: "Updated", member: member("b", 1, { metadata }) }, 0)
+      overview.state(0)
+    }
+    set({ "oldest.outbox": `1 ${role}` })
+    return { overview, end: () => set({}), jobAt: (at: number) => overview.state(at).state.jobs["outbox"] }
+  }
+
+  it("stays without a leader from the crash of its last candidate until that node is back", () => {
+    const { jobAt, overview } = withJob()
+    overview.onLinkEnd("b@b", false, 1_000)
+    overview.onEvent("a@a", down("b", "closed"), 1_000)
+    for (const at of [1_000, 5_000_000]) assert.deepStrictEqual(jobAt(at)?.leaderless, { since: 1_000, lost: ["b@b"] })
+    overview.onEvent("a@a", up("b", 2), 5_000_000)
+    assert.isUndefined(jobAt(5_000_000))
+  })
+
+  it("is only missed after its last candidate has left if discovery keeps listing that node", () => {
+    const { end, jobAt, overview } = withJob()
+    end()
+    overview.onLinkEnd("b@b", true, 1_000)
+    overview.onEvent("a@a", { _tag: "Left", member: member("b") }, 1_000)
+    assert.deepStrictEqual([jobAt(1_000), jobAt(60_500)], [undefined, undefined])
+    assert.deepStrictEqual(jobAt(61_000)?.leaderless?.lost, ["b@b"])
+  })
+
+  it("isn't missed if the app has ended it, even if the node crashes afterwards", () => {
+    const { end, jobAt, overview } = withJob()
+    end()
+    overview.onLinkEnd("b@b", false, 1_000)
+    overview.onEvent("a@a", down("b", "closed"), 1_000)
+    assert.isUndefined(jobAt(1_000))
+  })
+
+  it("lacks a leader if its candidates haven't started it for a minute", () => {
+    const { jobAt } = withJob("idle")
+    assert.deepStrictEqual([jobAt(59_999)?.leaderless, jobAt(60_000)?.leaderless], [undefined, { since: 0, lost: [] }])
   })
 })
 

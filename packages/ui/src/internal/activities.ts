@@ -1,6 +1,7 @@
 import type { Member } from "@gc/core/Member"
 import type { Activity } from "@gc/core/Observer"
 import * as Rates from "../unstable/Rates.ts"
+import { minBusyPeriod } from "./rates/problems.ts"
 import type { Breakdown, CallFigures, Figures, Part, TopicFigures, Trouble } from "./update.ts"
 
 /** The maximum number of calls, of sets of topics and of problems that a page receives. */
@@ -88,6 +89,12 @@ export class Activities {
   /** The time at which each current problem was first seen, by its name. */
   #since: ReadonlyMap<string, number> = new Map()
   #measured: Rates.Figures | undefined
+
+  /** Whether the last measurement has covered these members for long enough to reveal their problems. */
+  covers(members: ReadonlyMap<string, unknown>): boolean {
+    const covered = this.#measured?.nodes.filter(({ name, period = 0 }) => members.has(name) && period >= minBusyPeriod)
+    return covered?.length === members.size
+  }
 
   onReport(node: Pick<Member, "instance">, report: Activity, at: number): void {
     const earlier = this.#recent.get(node.instance)?.reports ?? []

@@ -1,4 +1,4 @@
-import type { Figures, Happening, State, Update } from "./update.ts"
+import type { Happening, State, Update } from "./update.ts"
 
 type Group = Readonly<Record<string, object>>
 
@@ -31,17 +31,9 @@ export const changes = (before: State, now: State, at: number): Update | undefin
     const found = changed(before[part], now[part])
     if (found !== undefined) parts[part] = found
   }
+  if (before.isSettled !== now.isSettled) parts["isSettled"] = now.isSettled
   if (!isSame(before.starts, now.starts)) parts["starts"] = now.starts
   const happened = changedEvents(before.happened, now.happened)
   if (happened.length > 0) parts["happened"] = happened
   return Object.keys(parts).length === 0 ? undefined : { at, ...parts }
 }
-
-/** The update with the whole state, for a new page. */
-export const everything = (cluster: string, state: State, figures: Figures | undefined, at: number): Update => ({
-  reset: true,
-  at,
-  cluster,
-  ...state,
-  ...(figures !== undefined && { figures })
-})

@@ -27,8 +27,9 @@ export const refusalOf = ({ headers, method }: Request, hosts: ReadonlyArray<str
     return {
       status: 421,
       text:
-        "This page is not served under this host name. Open it at 127.0.0.1 or localhost, or add the name to the " +
-        "hosts option."
+        `This page is not served under the host name ${JSON.stringify(hostname)}. Open it at 127.0.0.1 or localhost, or, ` +
+        "if your app serves the page, add that name to the hosts option. Behind a proxy, this is the name that the " +
+        "proxy sends in its Host header."
     }
   }
   const site = headers["sec-fetch-site"] ?? "none"

@@ -42,8 +42,9 @@ export class Incidents {
     | ReadonlyMap<string, { readonly leaders: ReadonlyArray<string>; readonly latest: string | undefined }>
     | undefined
 
+  /** Records an event. `by` is the node that has reported it, unless the server has found out in another way. */
   add(
-    by: string,
+    by: string | undefined,
     kind: Kind,
     node: { readonly name: string; readonly instance: string },
     at: number,
@@ -52,13 +53,14 @@ export class Incidents {
     const same = this.#list.findLast(
       (each) => each.kind === kind && each.name === node.name && each.instance === node.instance
     )
-    if (same !== undefined && at - same.at < maxReportDelay && !(same.reporters.has(by) && kind !== "updated")) {
-      same.reporters.add(by)
+    const isRepeated = by !== undefined && kind !== "updated" && same?.reporters.has(by) === true
+    if (same !== undefined && at - same.at < maxReportDelay && !isRepeated) {
+      if (by !== undefined) same.reporters.add(by)
       return
     }
     const { instance, name } = node
     if (kind === "up" || kind === "restarted") this.#starts.delete(instance)
-    this.#push({ at, kind, name, instance, why, reporters: new Set([by]) })
+    this.#push({ at, kind, name, instance, why, reporters: new Set(by === undefined ? [] : [by]) })
   }
 
   #push(incident: Omit<Incident, "id">): void {
@@ -106,13 +108,13 @@ export class Incidents {
     return this.#list.some((each) => each.kind === kind && each.instance === instance)
   }
 
-  /** The lines to show, the oldest first. */
+  /** The lines to show, in the order in which the server has learnt of them. */
   happenings(): ReadonlyArray<Happening> {
     const lines: Array<{ readonly first: Incident; readonly names: Array<string>; readonly sign: string }> = []
     for (const incident of this.#list) {
       const { at, handover, kind, name, reporters, why } = incident
       const sign = JSON.stringify([kind, why, handover, [...reporters].toSorted()])
-      const line = lines.findLast((each) => each.sign === sign && at - each.first.at <= mergeWithin)
+      const line = lines.findLast((each) => each.sign === sign && Math.abs(at - each.first.at) <= mergeWithin)
       if (line === undefined) lines.push({ first: incident, names: [name], sign })
       else if (!line.names.includes(name)) line.names.push(name)
     }

@@ -6,7 +6,9 @@ import type { Member } from "@gc/core/Member"
 import { type Activity, type Heard, jobsOf, type ScheduleStatus, type Silent, type Synced } from "@gc/core/Observer"
 import type * as Peer from "@gc/core/Peer"
 import { summarise } from "@gc/core/unstable/Node"
+import { type FormerMember, FormerMembers } from "./formerMembers.ts"
 import { Incidents } from "./incidents.ts"
+import { type Fate, Jobs } from "./jobs.ts"
 import { Processes } from "./processes.ts"
 import { type DetailedObstacle, causeOf, findFailedStep, obstacleOf } from "./reasons.ts"
 import type { Absent, Difference, Kind, Node, Obstacle, State, View } from "./update.ts"
@@ -50,6 +52,8 @@ interface Gone {
   cause: DetailedObstacle
   /** The number of members before it, and the others that are still missing, went down. */
   readonly among?: number
+  /** The instance of the node, if it has vanished without a report. */
+  readonly vanished?: string
 }
 
 /** A peer that should be a member and is not. */
@@ -57,6 +61,8 @@ export interface Missing {
   readonly key: string
   readonly peer: Peer.Peer
 }
+
+const leaving: DetailedObstacle = { why: "it left the cluster." }
 
 const kinds: Partial<Readonly<Record<ClusterEvent["_tag"], Kind>>> = {
   Up: "up",
@@ -95,13 +101,22 @@ export class Overview {
   readonly #aliases = new Map<string, string>()
   readonly #differing = new Map<string, { readonly how: Difference; readonly since: number }>()
   /** For each node, the peers that it should have a link to but doesn't, by their names or addresses. */
-  readonly #missedBy = new Map<string, ReadonlyMap<string, PeerStatus>>()
+  readonly #missedBy = new Map<string, Map<string, PeerStatus>>()
   /** For each source, the nodes that it hears but rejects, and of which it therefore knows no name. */
   readonly #rejected = new Map<string, Absent>()
+  readonly #formerMembers = new FormerMembers()
+  readonly #jobs = new Jobs()
   readonly #incidents = new Incidents()
   readonly #processes = new Processes()
   #schedules: ReadonlyArray<ScheduleStatus> = []
   #present: ReadonlyMap<string, Member> = new Map()
+  /** The time of the last call of `state`. */
+  #at = 0
+
+  /** Whether a member has been asked for its peers, and every missing peer has been diagnosed. */
+  get isSurveyed(): boolean {
+    return this.#missedBy.size > 0 && this.missing().every(({ key }) => this.#gone.has(key))
+  }
 
   /** The members at the last call of `state`. */
   get members(): ReadonlyMap<string, Member> {
@@ -146,6 +161,8 @@ export class Overview {
       case "Heard":
         report.isSilent = event._tag === "Silent"
         return
+      case "Removed":
+        return
       default:
         this.#apply(by, report, event, at)
     }
@@ -165,6 +182,7 @@ export class Overview {
     const isOwnChange = event._tag === "Updated" && hasSameEntries(member, report.members.get(member.name))
     if (report.isSynced && !isOwnChange) this.#addIncident(by, event, before, at)
     if (!report.isSynced && isNew) this.#incidents.addStart(member)
+    if (isNew) this.#formerMembers.ruleOut(member.name)
     if (isNew || before.instance === member.instance) this.#known.set(member.name, member)
     if (isNew && before !== undefined) {
       this.#earlier.set(member.name, before)
@@ -181,11 +199,11 @@ export class Overview {
           event._tag === "Down" ? event.reason : undefined
         )
         return
-      case "Removed":
       case "NameConflict":
         return
       default:
         report.members.set(member.name, member)
+        if (event._tag === "Up") this.#missedBy.get(by)?.delete(member.name)
     }
   }
 
@@ -210,16 +228,19 @@ export class Overview {
     this.#incidents.add(by, isRestart ? "restarted" : "up", member, at, why)
   }
 
-  #markGone({ addresses, instance, name }: Member, was: "down" | "left", at: number, reason?: DownReason): void {
-    if (this.#known.get(name)?.instance !== instance) return
-    const gone = this.#gone.get(name)
+  #markGone(member: Member, was: "down" | "left", at: number, reason?: DownReason): void {
+    if (this.#known.get(member.name)?.instance !== member.instance) return
+    const gone = this.#gone.get(member.name)
     if (gone !== undefined && gone.was !== "never" && !(gone.was === "down" && was === "left")) return
-    const cause = reason === undefined ? { why: "it left the cluster." } : causeOf(reason)
-    const since = gone?.was === "down" ? gone.since : at
+    this.#gone.set(member.name, this.#goneOf(member, was, gone?.was === "down" ? gone.since : at, reason))
+  }
+
+  #goneOf({ addresses, name }: Member, was: "down" | "left", since: number, reason?: DownReason): Gone {
+    const cause = reason === undefined ? leaving : causeOf(reason)
     // If several nodes go down in turn, the return of one must not pass for the replacement of the next.
     const sizes = Array.from(this.#gone.values(), (each) => (each.was === "down" ? (each.among ?? 0) : 0))
     const among = Math.max(this.#present.size + Number(!this.#present.has(name)), ...sizes)
-    this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause, among })
+    return { was, since, addresses: addresses.map(Address.format), cause, among }
   }
 
   /** Handles the end of the link to a node. */
@@ -239,19 +260,28 @@ export class Overview {
   }
 
   /**
-   * Returns the nodes to ask why links are missing: every node that doesn't see some member, and one node that dials
-   * absent peers.
+   * Returns the nodes to ask why links are missing: every node that doesn't see some member, and the oldest node,
+   * which dials absent peers and remembers the most former members.
    */
   witnesses(): ReadonlyArray<string> {
     const partial = new Set<string>()
     for (const pair of this.#differing.keys()) partial.add(pair.split("\n")[0] ?? "")
-    const [first] = [...this.#reports].find(([, { isSilent, isSynced }]) => isSynced && !isSilent) ?? []
-    if (partial.size === 0 && first !== undefined && this.#gone.size > 0) partial.add(first)
+    const startOf = (name: string) => this.#known.get(name)?.generation ?? 0
+    const [oldest] = this.#views()
+      .map(([name]) => name)
+      .toSorted((a, b) => startOf(a) - startOf(b))
+    const isNeeded = (name: string) => !this.#missedBy.has(name) || (partial.size === 0 && this.#gone.size > 0)
+    if (oldest !== undefined && isNeeded(oldest)) partial.add(oldest)
     return [...partial].filter((name) => this.#reports.has(name))
   }
 
-  /** Handles a node's report about the peers that it should be connected to. */
-  onPeers(by: string, peers: ReadonlyArray<PeerStatus>): void {
+  /** The reports that are complete and up to date. */
+  #views(): ReadonlyArray<readonly [name: string, report: Report]> {
+    return [...this.#reports].filter(([, { isSilent, isSynced }]) => isSynced && !isSilent)
+  }
+
+  /** Handles a node's report about the peers that it should be connected to. Returns whether it names new peers. */
+  onPeers(by: string, peers: ReadonlyArray<PeerStatus>): boolean {
     const missed = new Map<string, PeerStatus>()
     for (const peer of peers) {
       if (peer.state === "connected") continue
@@ -260,6 +290,10 @@ export class Overview {
       if (key !== undefined) missed.set(key, peer)
     }
     this.#missedBy.set(by, missed)
+    const added = this.#formerMembers.add(peers)
+    // These were taken for peers that have never joined, so they need another diagnosis.
+    for (const name of added) this.#gone.delete(name)
+    return added.length > 0
   }
 
   /** Handles what the leaders have reported about their schedules. */
@@ -277,8 +311,12 @@ export class Overview {
     const found = findFailedStep(diagnosis)
     if (ok || found === undefined) {
       if (this.#gone.get(key)?.was === "never") this.#gone.delete(key)
+      // Another node has taken the address of a former member.
+      if (node?.name !== key && this.#formerMembers.get(key) !== undefined) this.#dropGone(key)
       return
     }
+    const former = this.#formerMembers.get(key)
+    if (former !== undefined && !this.#gone.has(key)) this.#markFormer(former, at)
     const gone = this.#gone.get(key)
     const addresses = peer.address === undefined ? [] : [Address.format(peer.address)]
     const { cause, isShutOut, reason } = found
@@ -290,14 +328,28 @@ export class Overview {
     } else if (gone.was !== "left") gone.cause = cause
   }
 
+  /** Counts a node as gone since the time that the members remember. */
+  #markFormer({ addresses, name, since, was }: FormerMember, at: number): void {
+    const among = this.#present.size + this.#recentlyLost(at).length
+    // For a node that is down, the diagnosis goes on to replace the cause.
+    this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause: leaving, among })
+    this.#incidents.add(undefined, was, { name, instance: "" }, since, undefined)
+  }
+
+  /** The former members that are worth showing even if no source lists them. */
+  #recentlyLost(at: number): ReadonlyArray<FormerMember> {
+    return this.#formerMembers.all().filter(({ isMissed, since }) => isMissed && at < since + downFor)
+  }
+
   /** The name of the node behind a peer; `undefined` if it is unknown. */
   #nodeOf(peer: Peer.Peer): string | undefined {
     if (peer.name !== undefined && this.#known.has(peer.name)) return peer.name
     if (peer.address === undefined) return undefined
     const place = hostAndPort(peer.address)
-    for (const [name, { addresses }] of this.#known)
-      if (addresses.some((each) => hostAndPort(each) === place)) return name
-    return this.#aliases.get(place)
+    const isThere = ({ addresses }: Pick<Member, "addresses">) => addresses.some((each) => hostAndPort(each) === place)
+    const known = [...this.#present.values()].find(isThere) ?? [...this.#known.values()].find(isThere)
+    if (known !== undefined) return known.name
+    return this.#aliases.get(place) ?? peer.name ?? this.#formerMembers.all().find(isThere)?.name
   }
 
   /** The sources that list each peer, by its key in `absent`. */
@@ -328,26 +380,31 @@ export class Overview {
       const address = member?.addresses[0]
       if (was === "down" && address !== undefined) missing.set(key, { key, peer: { name: member?.name, address } })
     }
+    for (const { addresses, name } of this.#recentlyLost(this.#at)) {
+      if (!missing.has(name)) missing.set(name, { key: name, peer: { name, address: addresses[0] } })
+    }
     return [...missing.values()]
   }
 
   /** The present state, and the time at which it changes even if nothing is reported. */
-  state(at: number): { readonly state: State; readonly until: number } {
-    const views = [...this.#reports].filter(([, { isSilent, isSynced }]) => isSynced && !isSilent)
+  state(at: number): { readonly state: Omit<State, "isSettled">; readonly until: number } {
+    const views = this.#views()
     const found = new Map<string, Member>()
     for (const [, { members }] of views) {
       for (const [name, member] of members) {
         if ((found.get(name)?.generation ?? -1) < member.generation) found.set(name, member)
       }
     }
+    this.#markVanished(found, at)
     this.#present = found
+    this.#at = at
     if (found.size > 0) this.#listed.delete("program")
     let until = Infinity
     const expires = (time: number): boolean => {
       if (time > at) until = Math.min(until, time)
       return time <= at
     }
-    const absent = this.#absent(found, at, expires)
+    const absent = this.#absent(found, expires)
     const nodes = record([...found].map(([name, member]) => [name, nodeOf(member)]))
     const seen = record(views.map(([name, { members }]) => [name, this.#view(name, members, found, at, expires)]))
     for (const [name, error] of this.#errors)
@@ -355,16 +412,19 @@ export class Overview {
     const running = jobsOf([...found.values()])
     if (found.size > 0) this.#incidents.onJobs(running, at)
     const jobs = record(
-      running.map(({ leaders, name, waiting }) => {
-        const schedule = this.#schedules.find((each) => each.name === name && leaders.includes(each.leader))
-        return [name, { leaders, waiting: waiting.length, candidates: waiting, ...(schedule && { schedule }) }]
-      })
+      this.#jobs
+        .current(running, (name) => fateOf(found.has(name), absent[name]), at, expires)
+        .map(([name, job]) => {
+          const schedule = this.#schedules.find((each) => each.name === name && job.leaders.includes(each.leader))
+          return [name, { ...job, ...(schedule && { schedule }) }]
+        })
     )
     const happened = this.#incidents.happenings()
     const starts = this.#incidents.starts()
     const mentioned = new Set([
       ...[...happened, ...starts].flatMap((line) => line.nodes),
-      ...happened.map(({ from }) => from)
+      ...happened.map(({ from }) => from),
+      ...Object.values(jobs).flatMap(({ leaderless }) => leaderless?.lost ?? [])
     ])
     const listed = new Set([...found.keys(), ...Object.keys(absent)])
     const processes = record(this.#processes.current(found, listed, (name) => mentioned.has(name)))
@@ -374,6 +434,7 @@ export class Overview {
   #forget(name: string): void {
     this.#known.delete(name)
     this.#earlier.delete(name)
+    this.#formerMembers.ruleOut(name)
   }
 
   #view(
@@ -417,16 +478,17 @@ export class Overview {
     return past.length > 0 ? Math.max(...past) : undefined
   }
 
-  #absent(found: ReadonlyMap<string, Member>, at: number, expires: (time: number) => boolean): State["absent"] {
+  #absent(found: ReadonlyMap<string, Member>, expires: (time: number) => boolean): State["absent"] {
     const sources = this.#sources()
     const absent: Record<string, Absent> = Object.create(null)
-    this.#markVanished(found, at)
     for (const [key, gone] of this.#gone) {
       const listedBy = sources.get(key) ?? []
       const isOver = listedBy.length === 0 && isOutdated(gone, found.size, expires)
+      // Until a member has been asked, an address that doesn't answer may belong to a node that was a member.
+      const isUnclear = gone.was === "never" && this.#missedBy.size === 0 && !expires(gone.since + settleTime)
       if (found.has(key)) this.#gone.delete(key)
       else if (isOver) this.#dropGone(key)
-      else absent[key] = this.#absentOf(key, gone, listedBy, expires)
+      else if (!isUnclear) absent[key] = this.#absentOf(key, gone, listedBy, expires)
     }
     for (const [source, rejected] of this.#rejected) absent[`a node that ${source} hears`] = rejected
     this.#limitGone()
@@ -434,16 +496,30 @@ export class Overview {
     return absent
   }
 
-  /** Counts a node that has vanished without anyone reporting it as down, because the page's link to it has closed. */
+  /**
+   * Counts a node as down if it has vanished without a report, which happens when no other node is left to report it.
+   * If it returns, nobody reports that either.
+   */
   #markVanished(found: ReadonlyMap<string, Member>, at: number): void {
     for (const [name, member] of this.#known) {
-      if (!found.has(name) && !this.#gone.has(name)) this.#markGone(member, "down", at, "closed")
+      const gone = this.#gone.get(name)
+      if (found.has(name)) {
+        if (gone?.vanished === member.instance) this.#incidents.add(undefined, "recovered", member, at, undefined)
+      } else if (gone === undefined && this.#present.has(name)) {
+        const reason = this.#reports.get(name)?.isSilent ? "timeout" : "closed"
+        this.#gone.set(name, { ...this.#goneOf(member, "down", at, reason), vanished: member.instance })
+        this.#incidents.add(undefined, "down", member, at, causeOf(reason).why)
+      }
     }
   }
 
   /** What the page shows about a node that is not a member. */
   #absentOf(key: string, gone: Gone, listedBy: ReadonlyArray<string>, expires: (time: number) => boolean): Absent {
-    const { addresses, cause, since, was } = gone
+    const { addresses, cause, was } = gone
+    // The members may have been trying to reach it since before the server began to watch.
+    const missedSince =
+      was === "never" ? [...this.#missedBy.values()].flatMap((missed) => missed.get(key)?.since ?? []) : []
+    const since = Math.min(gone.since, ...missedSince)
     const isStale = was === "left" && listedBy.length > 0 && expires(since + noticeTime)
     const why = isStale ? "it left the cluster, but a discovery source still lists it." : cause.why
     const nextTryAt = was === "left" ? undefined : this.#nextTryOf(key, expires)
@@ -488,6 +564,13 @@ const isOutdated = (gone: Gone, memberCount: number, expires: (time: number) => 
   if (was === "left") return expires(since + leftFor)
   // A crashed node has been replaced once the cluster has its earlier size again.
   return memberCount >= among || expires(since + downFor)
+}
+
+const fateOf = (isMember: boolean, absent: Absent | undefined): Fate => {
+  if (isMember) return "member"
+  if (absent === undefined) return "forgotten"
+  if (absent.was === "down") return "down"
+  return absent.was === "left" && absent.sources.length === 0 ? "left" : "missing"
 }
 
 const appEntriesOf = (metadata: Member["metadata"]): ReadonlyArray<readonly [string, string]> =>

@@ -69,7 +69,7 @@ export interface Happening {
   readonly kind: Kind
   readonly nodes: ReadonlyArray<string>
   readonly why?: string
-  /** The number of nodes that reported it. */
+  /** The number of nodes that reported it. It is 0 if the server has found out in another way. */
   readonly by: number
   /** The job that has a new leader, and its previous leader if that is known. */
   readonly job?: string
@@ -99,10 +99,10 @@ export type Kind =
 export interface Job {
   /** The members that run it: none while it starts or moves, and several in a partition. */
   readonly leaders: ReadonlyArray<string>
-  /** The number of other participants. */
-  readonly waiting: number
-  /** The names of those participants. */
+  /** The other participants. */
   readonly candidates: ReadonlyArray<string>
+  /** Set if it is a problem that the job has no leader. If no candidate remains, `lost` contains the last ones. */
+  readonly leaderless?: { readonly since: number; readonly lost: ReadonlyArray<string> }
   /** Set if the job is a schedule, and its leader has reported it. */
   readonly schedule?: Schedule
 }
@@ -226,6 +226,8 @@ export interface Breakdown {
 
 /** The state that the page shows. */
 export interface State {
+  /** Whether the server has watched the members for long enough to know their problems. */
+  readonly isSettled: boolean
   readonly nodes: Readonly<Record<string, Node>>
   readonly views: Readonly<Record<string, View>>
   /** By name, or by `host:port` if the name is unknown. */
@@ -288,6 +290,9 @@ export interface Update {
   readonly reset?: true
   readonly at: number
   readonly cluster?: string
+  /** When the server began to watch the cluster. A problem that it found right away may be older. */
+  readonly watchedSince?: number
+  readonly isSettled?: boolean
   readonly nodes?: Changes<Node>
   readonly views?: Changes<View>
   readonly absent?: Changes<Absent>

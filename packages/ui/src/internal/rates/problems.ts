@@ -39,7 +39,7 @@ const maxShares = { blocked: 0.1, busy: 0.5 }
  * The shortest period from which a node counts as overloaded, in milliseconds. In less, one burst would look like
  * overload.
  */
-const minBusyPeriod = 3_000
+export const minBusyPeriod = 3_000
 
 /** Calls are failing if both the number and the share of failures reach these limits. */
 const minFailures = 3
