@@ -34,7 +34,6 @@ await addCatalogue(app, cluster, openDatabase(DATABASE))
 if (PAGE_TOKEN !== undefined) {
   const page = await livePage(cluster, { token: PAGE_TOKEN })
   app.get("/cluster/*", (request, reply) => {
-    reply.raw.setHeader("x-accel-buffering", "no")
     page.handler(request.raw, reply.hijack().raw)
   })
 }

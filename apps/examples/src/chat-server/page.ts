@@ -11,7 +11,6 @@ export const PageLive = HttpRouter.use(
     yield* router.add("GET", "/cluster/*", (request) =>
       Effect.callback<HttpServerResponse.HttpServerResponse>((resume) => {
         const response = NodeHttpServerRequest.toServerResponse(request)
-        response.setHeader("x-accel-buffering", "no")
         response.once("close", () => resume(Effect.succeed(HttpServerResponse.empty())))
         page.handler(NodeHttpServerRequest.toIncomingMessage(request), response)
       })
