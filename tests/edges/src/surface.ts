@@ -5,7 +5,7 @@ const reports = new URL("../../../scripts/api/", import.meta.url)
 
 /** The heading of a module. A public module of core is named without the folder of its part, as apps import it. */
 const section = /^\/\/ ---- @gc\/(\S+): (\w+\/(?=[A-Z]))?(\S+)/
-const reexport = /^export (?:type )?(?:\*|\{.*\}) from "\.\/(internal\/.+)\.ts"/
+const reexport = /^export (?:type )?\* from "\.\/(internal\/.+)\.ts"/
 const holder = /^export (?:interface|declare (?:abstract )?class) (\w+)/
 const exported = /^export declare const (\w+): (?:<|\((?!\))|\{$)/
 const method = /^ {4}(?:(\w+)|readonly (\w+): )(?:<|\((?!\)))/
@@ -13,7 +13,7 @@ const method = /^ {4}(?:(\w+)|readonly (\w+): )(?:<|\((?!\)))/
 /** Returns names such as `core/Channel make` for a function, and `core/Channel Channel.send` for a method. */
 export const publicFunctions = (): ReadonlySet<string> => {
   const names = new Set<string>()
-  /** The public module of core that re-exports each internal file. A report lists the module first. */
+  /** The public module of core that re-exports the whole of an internal file. A report lists the module first. */
   const exporters = new Map<string, string>()
   let module = ""
   let folder = ""
