@@ -40,7 +40,7 @@ if (PAGE_TOKEN !== undefined) {
 
 await app.listen({ host: HOST, port: Number(PORT) })
 
-// The requests in progress still need the cluster. An open live page never finishes, so they only get a few seconds.
+// The requests in progress still need the cluster. They get a few seconds to finish.
 const shutDown = async (): Promise<void> => {
   setTimeout(() => app.server.closeAllConnections(), 3_000).unref()
   await app.close()
