@@ -72,14 +72,13 @@ export class Entries<A> {
     return (next?.bytes ?? 0) - (this.#values.get(id)?.bytes ?? 0)
   }
 
-  /** Sets an entry, or removes it. Returns whether it has changed. */
-  set(id: string, next: Value<A> | undefined): boolean {
+  /** Sets an entry, or removes it. */
+  set(id: string, next: Value<A> | undefined): void {
     const before = this.#values.get(id)
-    if (before?.json === next?.json) return false
+    if (before?.json === next?.json) return
     this.#bytes += this.growth(id, next)
     this.#values.set(id, next)
     this.#onChange(id, before)
-    return true
   }
 
   clear(): void {

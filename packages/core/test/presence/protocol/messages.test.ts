@@ -76,7 +76,7 @@ describe("a message of a presence", () => {
     const random = makeRandom(1)
     for (let round = 0; round < 500; round++) {
       const message = messageOf(random)
-      expect(decodeMessage(encodeMessage(message))).toEqual({ ok: true, value: message })
+      expect(decodeMessage(encodeMessage(message))).toStrictEqual({ ok: true, value: message })
     }
   })
 
@@ -106,6 +106,10 @@ describe("a message of a presence", () => {
     ["an object", withHead("{}"), /expected a list/],
     ["a key without a value", withHead('[["a"]]'), /expected a list/],
     ["four lists", withHead("[[],[],[0,1],[]]"), /expected a list/],
+    ["only a head", withHead(""), /not valid UTF-8 encoded JSON/],
+    ["exactly 1 MiB that is no list", withHead("{}".padEnd(maxMessageBytes - 16)), /expected a list/],
+    ["removed keys that are no list", withHead('[[],"a"]'), /expected a list/],
+    ["a place that is no list", withHead('[[],[],"01"]'), /expected the index/],
     ["an empty key", withHead('[["",1]]'), /keys of 1 to 256/],
     ["a key of 257 characters", withHead(`[["${"k".repeat(257)}",1]]`), /keys of 1 to 256/],
     ["a number as removed key", withHead("[[],[1]]"), /keys of 1 to 256/],

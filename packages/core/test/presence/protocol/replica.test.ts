@@ -98,6 +98,7 @@ describe("a presence", () => {
     const published = new Published<string>(7, () => {})
     for (let count = 0; count < 3_000; count++)
       published.entries.set("a", measure("a", `${count}`, "") as Value<string>)
+    published.entries.set("a", measure("a", "2999", "") as Value<string>)
     expect(published.state).toBe(3_001)
   })
 
