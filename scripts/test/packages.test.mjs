@@ -50,9 +50,10 @@ describe.each(packages())("the README of $folder", ({ folder }) => {
 
 describe.each(packages())("the package in $folder", ({ manifest }) => {
   it("depends on ranges, so that users get fixes of its dependencies without a release", () => {
-    // The check of the manifests decides which packages need the exact version of core or rpc.
-    const { "@gc/core": _core, "@gc/rpc": _rpc, ...others } = { ...manifest.dependencies, ...manifest.peerDependencies }
-    const ranges = Object.values(others)
+    // The check of the manifests decides which packages need the exact version of these.
+    const exact = ["@gc/core", "@gc/node", "@gc/rpc"]
+    const all = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies })
+    const ranges = all.filter(([name]) => !exact.includes(name)).map(([, range]) => range)
     expect(ranges.filter((range) => !/^([~^]|\*$)/.test(range))).toEqual([])
   })
 })
