@@ -178,6 +178,10 @@ describe("a configuration file", () => {
     Effect.map(readSome(`\ufeff${sample}`), (found) => assert.strictEqual(found.options.cluster, "orders"))
   )
 
+  it.effect("can start with two such marks, as it does after a tool has added one", () =>
+    Effect.map(readSome(`\ufeff\ufeff${sample}`), (found) => assert.strictEqual(found.options.cluster, "orders"))
+  )
+
   it.effect("fails with its path, the reason and the remedy if it cannot be read", () =>
     Effect.gen(function* () {
       const place = yield* folder

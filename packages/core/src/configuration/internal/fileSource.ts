@@ -143,7 +143,8 @@ export const readSource = Effect.fnUntraced(function* (given: Input): Effect.fn.
     return yield* unreadable(file.detail, "use a file of at most 1 MiB that this process is allowed to read")
   // An app that passes an object or only sets variables doesn't load the parser.
   const { readJsonc } = yield* Effect.promise(() => import("./jsonc.ts"))
-  const read = readJsonc(yield* decodeText(file.bytes))
+  // The decoder only drops one byte-order mark, and `iconv` adds a second when it converts a file that has one.
+  const read = readJsonc((yield* decodeText(file.bytes)).replace(/^\ufeff/, ""))
   if (read._tag === "Malformed") return yield* malformed(read.line, read.column, read.detail)
   if (read._tag === "Empty") return { ...from, whyEmpty: `${path} is empty` }
   if (!isTree(read.value))
