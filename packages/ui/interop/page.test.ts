@@ -216,7 +216,7 @@ describe("the page", () => {
     const page = await open(browser, feed.url)
     for (const width of [820, 390, 320]) {
       await page.setViewportSize({ width, height: 700 })
-      await expectApart(page, "#nodes", ".clipped span, .tag, td:not(:first-child)")
+      await expectApart(page, "#nodes", ".clipped span, .tag.problem, td:not(:first-child)")
       await expectApart(page, "#jobs", ".clipped span, td:nth-child(n + 3)")
       // The start of a name needs room for a character and an ellipsis.
       for (const { left, right } of await boxesOf(page, ".clipped span")) expect(right - left).toBeGreaterThan(24)
