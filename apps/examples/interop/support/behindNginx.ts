@@ -38,7 +38,7 @@ const surround = (configuration: string): string => `daemon off; master_process 
   }`
 
 /** Returns the status of a GET, or 0 if it has no answer. */
-export const statusOf = (port: number, path: string): Effect.Effect<number> =>
+const statusOf = (port: number, path: string): Effect.Effect<number> =>
   Effect.promise((signal) =>
     fetch(`http://127.0.0.1:${port}${path}`, { signal }).then(
       async (response) => (await response.arrayBuffer(), response.status),

@@ -3,7 +3,7 @@ import * as Field from "@gc/core/Field"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 
-export const limits = Field.struct({
+const limits = Field.struct({
   capacity: Field.integer({
     description:
       "The maximum number of values that your node keeps. Beyond that, it forgets those that it has gone longest without reading.",
@@ -20,6 +20,11 @@ export const limits = Field.struct({
 const accept = (isRight: (given: unknown) => boolean): Field.Read<unknown, unknown> =>
   Result.liftPredicate(isRight, () => "")
 
+/**
+ * The options of a cache, from which the reference is generated too.
+ *
+ * @public
+ */
 export const options = Field.struct({
   lookup: Field.value<unknown>()({
     description: "Reads the value of a key from your primary database.",

@@ -30,7 +30,7 @@ const program = Effect.gen(function* () {
     yield* Effect.repeat(presence.entries, { until: ({ length }) => length === total, schedule: Schedule.spaced(20) })
   }
   const cluster = yield* Cluster.Cluster
-  const { members, self } = cluster
+  const { members } = cluster
   yield* reportPause(cluster, { kind: "singleton", name: "mailer", deaths: 5, until: Date.now() + 600_000 })
   yield* Effect.repeat(members, {
     until: (all) => all.filter(({ metadata }) => metadata["oldest.report"]?.endsWith("runs")).length === 1,

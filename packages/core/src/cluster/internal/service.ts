@@ -1,7 +1,7 @@
 /** The service of a running node and its key, which `Cluster` exports. */
 import * as Context from "effect/Context"
 import type * as Duration from "effect/Duration"
-import * as Effect from "effect/Effect"
+import type * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type * as Stream from "effect/Stream"
 import type { ByteSender } from "./types/channel.ts"

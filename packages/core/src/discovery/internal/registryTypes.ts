@@ -1,6 +1,6 @@
 /** The types of a registry that is written with Effect, which `Discovery` exports. */
-import * as Duration from "effect/Duration"
-import * as Effect from "effect/Effect"
+import type * as Duration from "effect/Duration"
+import type * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type { DiscoveryContext } from "./service.ts"
 

@@ -39,7 +39,7 @@ export const beaconLimits = {
  * second. `overload` means that too many were forged in the name of known senders, whose packets are then ignored until
  * the next second.
  */
-export type BeaconRefusal = NoBeacon | "label" | "replay" | "over_limit" | "overload" | "tag" | "malformed"
+type BeaconRefusal = NoBeacon | "label" | "replay" | "over_limit" | "overload" | "tag" | "malformed"
 
 /** The result of checking a packet. */
 export type BeaconVerdict =

@@ -1,6 +1,6 @@
 /** The types of channels, which `Channel` exports. */
 import type { NonEmptyReadonlyArray } from "effect/Array"
-import * as Effect from "effect/Effect"
+import type * as Effect from "effect/Effect"
 import type * as Stream from "effect/Stream"
 import type { ChannelError } from "../../ChannelError.ts"
 import type { NodeName } from "../../../nodes/NodeName.ts"
