@@ -51,7 +51,7 @@ describe.each(packages())("the README of $folder", ({ folder }) => {
 describe.each(packages())("the package in $folder", ({ manifest }) => {
   it("depends on ranges, so that users get fixes of its dependencies without a release", () => {
     // The check of the manifests decides which packages need the exact version of these.
-    const exact = ["@gc/core", "@gc/node", "@gc/rpc"]
+    const exact = ["@gc/core", "@gc/node", "@gc/rpc", "@gc/ui"]
     const all = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies })
     const ranges = all.filter(([name]) => !exact.includes(name)).map(([, range]) => range)
     expect(ranges.filter((range) => !/^([~^]|\*$)/.test(range))).toEqual([])
