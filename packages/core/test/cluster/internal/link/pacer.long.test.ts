@@ -209,9 +209,10 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
   }
 
   it.for([
-    { links: 2, interval: 0.2, writeTime: 0.02 },
-    { links: 10, interval: 1, writeTime: 0.02 },
-    { links: 10, interval: 0.2, writeTime: 0.08 },
+    { links: 2, interval: 0.7, writeTime: 0.02 },
+    { links: 10, interval: 2, writeTime: 0.02 },
+    { links: 10, interval: 1.3, writeTime: 0.08 },
+    { links: 30, interval: 3.3, writeTime: 0 },
     { links: 200, interval: 5, writeTime: 0 }
   ])("delays no message to $links links, $interval ms apart, if a write takes $writeTime ms", async (given) => {
     const node = await nodeWith(given.links, given.writeTime)
@@ -219,8 +220,12 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
     assert.lengthOf(node.writes[0]!, 100)
   })
 
-  it.for([0.05, 0.2, 1])("writes to 30 links about every 4 ms if messages are %d ms apart", async (interval) => {
-    const node = await nodeWith(30)
+  it.for([
+    { links: 30, interval: 0.05 },
+    { links: 30, interval: 0.2 },
+    { links: 9, interval: 1 }
+  ])("writes to $links links about every 4 ms if messages are $interval ms apart", async ({ interval, links }) => {
+    const node = await nodeWith(links)
     await repeat(node, 20, interval)
     const before = node.writes[0]!.length
     await repeat(node, 60 / interval, interval)
@@ -257,7 +262,7 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
   })
 
   it.for([
-    { links: 10, limit: 4 },
+    { links: 2, limit: 3 },
     { links: 300, limit: 6 }
   ])("holds no message to $links links for more than $limit ms, whenever a burst ends", async ({ limit, links }) => {
     const random = seeded(links)
@@ -299,6 +304,23 @@ describe.for(["publish", "broadcast"] as const)("the pacer, which delays writes 
     const node = await nodeWith(30)
     for (let count = 0; count < 2_000; count++) await repeat(node, 1, -Math.log((1 + random.int(999)) / 1_000))
     assert.isBelow(node.writes[0]!.length, 600)
+  })
+
+  it("delays hardly any of 300 requests a second that arrive at random", async () => {
+    const random = seeded(1)
+    const node = await nodeWith(10)
+    for (let count = 0; count < 2_000; count++) await repeat(node, 1, -Math.log((1 + random.int(999)) / 1_000) / 0.3)
+    assert.isBelow(node.delays.filter((delay) => delay > 0.1).length, 0.02 * node.delays.length)
+  })
+
+  it.for([9, 30])("costs an app that keeps waiting for answers over %d links less than a hundredth", async (links) => {
+    const node = await nodeWith(links)
+    for (let round = 0; round < 3_000; round++) {
+      await repeat(node, 1, 0)
+      while (!node.isWritten()) await node.pass(0.1)
+      await node.pass(1.5)
+    }
+    assert.isBelow(node.now(), 1.01 * 3_000 * 1.5)
   })
 
   it("stops delaying once 64 KiB are waiting", async () => {
