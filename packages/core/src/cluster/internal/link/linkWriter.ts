@@ -11,6 +11,8 @@ type Batch = ReadonlyArray<OutboundFrame>
 export interface WriteSource {
   /** Whether there will be no more frames. */
   readonly hasEnded: () => boolean
+  /** Whether `next` may return any frames. */
+  readonly hasFrames: () => boolean
   /** Returns the next batch, with at most `longest` bytes of one message. Empty if there is nothing to write. */
   readonly next: (longest: number) => Batch
   /** Called when the connection has accepted the batch. */
@@ -141,8 +143,10 @@ export class LinkWriter {
   /** Writes while there are frames and room. Returns false if a fiber has to continue. */
   #writeBatches(isFlush: boolean): boolean {
     while (!this.#source.hasEnded()) {
-      const longest = this.#direct === undefined || isFlush ? Infinity : this.#direct.room(this.#onRoomAvailable)
       this.#hasMore = false
+      // Asking for room would make the connection call back after its write, although there is nothing to add.
+      if (this.#first.length === 0 && !this.#source.hasFrames()) return true
+      const longest = this.#direct === undefined || isFlush ? Infinity : this.#direct.room(this.#onRoomAvailable)
       const batch = this.#first.length > 0 ? this.#first : longest < 0 ? emptyBatch : this.#source.next(longest)
       this.#first = emptyBatch
       if (!isReadonlyArrayNonEmpty(batch)) {

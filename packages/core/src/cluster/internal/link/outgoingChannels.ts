@@ -103,9 +103,9 @@ export class OutgoingChannels {
   /** How many messages the last `fill` has completed, up to the last one of the app. It is 0 if there was none. */
   completedForApp = 0
 
-  /** Whether there are frames to send. */
+  /** Whether there are frames to send, or `makeRoom` may produce some. */
   get ready(): boolean {
-    if (this.#unsentDrains.length > 0) return true
+    if (this.#unsentDrains.length > 0 || this.#waiting.size > 0) return true
     for (const { window } of this.#byId) if (window.ready) return true
     return false
   }

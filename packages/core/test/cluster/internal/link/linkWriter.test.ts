@@ -46,6 +46,7 @@ const make = Effect.fnUntraced(function* (room: number, longest = Infinity, hasF
   const ended = { is: false }
   const writer = new LinkWriter(connection, {
     hasEnded: () => ended.is,
+    hasFrames: () => queue.length > 0,
     next: (longest) => {
       const batch = queue
         .splice(0, longest < 0 ? assert.fail("there is no room") : Math.min(longest, 3))
