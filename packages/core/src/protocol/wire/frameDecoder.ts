@@ -124,32 +124,26 @@ export class FrameDecoder {
    * of `bytes`.
    *
    * `show` may also process the frames that follow in the same chunk, and returns the end of the last frame that it has
-   * processed. It must not throw.
+   * processed. It must not throw. Returns whether there was any frame.
    */
-  each(max: number, show: ShowFrame): void {
-    let gathered = this.#takePeeked()
-    while (true) {
-      if (gathered !== undefined) show(gathered, 0, gathered.length)
-      while (this.#eachInChunk(max, show));
-      const next = this.#assembled(max)
-      if (!(next instanceof Uint8Array)) return
-      gathered = next
+  each(max: number, show: ShowFrame): boolean {
+    let hasShown = false
+    while (this.peek(max) === true) {
+      hasShown = true
+      const gathered = this.#takePeeked()
+      if (gathered === undefined) this.#showInChunk(max, show)
+      else show(gathered, 0, gathered.length)
     }
+    return hasShown
   }
 
-  #eachInChunk(max: number, show: ShowFrame): boolean {
-    const chunk = this.#chunks[this.#index]
-    let any = false
-    for (let length = this.#lengthInChunk(max); length > 0; length = this.#lengthInChunk(max)) {
-      const start = this.#offset + prefixLength
-      const end = start + length
-      this.#advance(prefixLength + length)
-      const shown = show(chunk as Uint8Array, start, end)
-      if (shown > end) this.#advance(shown - end)
-      any = true
-      if (this.#offset === 0) break
-    }
-    return any
+  #showInChunk(max: number, show: ShowFrame): void {
+    const chunk = this.#chunks[this.#index] as Uint8Array
+    const start = this.#offset + prefixLength
+    const end = start + this.#lengthInChunk(max)
+    this.#advance(end - this.#offset)
+    const shown = show(chunk, start, end)
+    if (shown > end) this.#advance(shown - end)
   }
 
   #takePeeked(): Frame | undefined {

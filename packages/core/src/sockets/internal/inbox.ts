@@ -8,6 +8,7 @@ import { failure } from "./errors.ts"
 import { type FrameSink, setReadInto } from "../../transport/internal/fastPath.ts"
 
 type Batch = NonEmptyReadonlyArray<Uint8Array>
+type Peeked = ReturnType<FrameDecoder["peek"]>
 type Receive = Effect.Effect<Batch, Transport.TransportError>
 
 /** How many unread bytes are buffered before `open` is called. With 0, the socket is paused after its first chunk. */
@@ -25,8 +26,8 @@ const handshakeFrame = 4096
  * Whether a chunk is the only user of its `ArrayBuffer`. Node.js 26 leaves up to a quarter of such a buffer empty, so
  * filling more than half counts. Small chunks may share the pool of `Buffer`.
  */
-const ownsItsBuffer = ({ buffer, byteOffset, length }: Uint8Array): boolean =>
-  byteOffset === 0 && length * 2 > buffer.byteLength
+const ownsItsBuffer = (buffer: ArrayBufferLike, byteOffset: number, length: number): buffer is ArrayBuffer =>
+  byteOffset === 0 && length * 2 > buffer.byteLength && buffer instanceof ArrayBuffer
 
 /**
  * The receiving half of a connection. It keeps the chunks of the socket, and cuts them into frames in `receive`. It
@@ -94,15 +95,17 @@ export class Inbox {
   readonly receive: Receive = Effect.suspend(() => {
     if (this.#waiting !== undefined) return Effect.fail(this.#failure(new Transport.ConcurrentReceive({})))
     // Frames are only removed by the effect that returns them, so an interruption can't lose any.
-    if (this.#peek() === true) return this.#takeFrames
-    const end = this.#endReason()
+    const next = this.#peek()
+    if (next === true) return this.#takeFrames
+    const end = this.#endReason(next)
     if (end !== undefined) return Effect.fail(this.#failure(end))
     return Effect.flatMap(this.#arrival, () => this.receive)
   })
 
   readonly #arrival = Effect.callback<void>((resume) => {
     // The fiber may have yielded since its check.
-    if (this.#peek() === true || this.#endReason() !== undefined) return resume(Effect.void)
+    const next = this.#peek()
+    if (next === true || this.#endReason(next) !== undefined) return resume(Effect.void)
     const wake = (): void => {
       this.#waiting = undefined
       resume(Effect.void)
@@ -129,8 +132,7 @@ export class Inbox {
         if (this.#waiting !== drain) return
         let end: Transport.TransportReason | undefined
         try {
-          this.#passTo(sink)
-          end = this.#endReason()
+          end = this.#endReason(this.#passTo(sink))
           if (end === undefined || this.#waiting !== drain) return
           this.#waiting = undefined
           sink.end?.(end)
@@ -149,19 +151,20 @@ export class Inbox {
     })
   }
 
-  #passTo(sink: FrameSink): void {
-    if (this.#discarding) return
-    const next = this.#peek()
+  /** Passes all complete frames to a sink, and returns what follows them. */
+  #passTo(sink: FrameSink): Peeked {
+    if (this.#discarding) return undefined
     const memory = new LentMemory(this.#chunkMemory, this.#lending)
     const lent = this.#isShared ? undefined : memory
     this.#forgetMemory()
-    if (next === true) {
-      this.#decoder.each(this.#maxFrame, (bytes, start, end) => sink.frame(bytes, start, end, lent))
+    if (this.#decoder.each(this.#maxFrame, (bytes, start, end) => sink.frame(bytes, start, end, lent))) {
       if (sink.batchEnd(this.#received - this.#reported)) memory.keep()
       this.#reported = this.#received
     }
-    if (this.#peek() !== undefined) memory.keep()
+    const next = this.#peek()
+    if (next !== undefined) memory.keep()
     memory.end()
+    return next
   }
 
   #forgetMemory(): void {
@@ -170,8 +173,7 @@ export class Inbox {
   }
 
   /** The reason why there is no further frame: the next one is too large or malformed, or the stream has ended. */
-  #endReason(): Transport.TransportReason | undefined {
-    const next = this.#peek()
+  #endReason(next: Peeked): Transport.TransportReason | undefined {
     if (next === undefined || next === true) return this.#ended
     this.#socket.pause()
     return next._tag === "TooLarge"
@@ -183,7 +185,7 @@ export class Inbox {
     return this.#decoder.next(this.#maxFrame)
   }
 
-  #peek(): ReturnType<FrameDecoder["peek"]> {
+  #peek(): Peeked {
     if (this.#discarding) return undefined
     this.#chunks = 0
     return this.#decoder.peek(this.#maxFrame)
@@ -193,14 +195,13 @@ export class Inbox {
     return failure(this.#remote, reason)
   }
 
-  #push(chunk: Uint8Array): void {
-    this.#received += chunk.length
+  #push({ buffer, byteOffset, length }: Uint8Array): void {
+    this.#received += length
     if (this.#discarding) return
     // Frames are views of this chunk, and views of a plain Uint8Array cost half as much as those of a Buffer.
-    this.#decoder.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length))
+    this.#decoder.push(new Uint8Array(buffer, byteOffset, length))
     this.#chunks++
-    if (this.#exclusive && ownsItsBuffer(chunk) && chunk.buffer instanceof ArrayBuffer)
-      this.#chunkMemory.push(chunk.buffer)
+    if (this.#exclusive && ownsItsBuffer(buffer, byteOffset, length)) this.#chunkMemory.push(buffer)
     else this.#isShared = true
     this.#wake()
     if (this.#waiting === undefined && this.#isFull()) this.#socket.pause()

@@ -12,7 +12,10 @@ const decoderOf = (...chunks: ReadonlyArray<ReadonlyArray<number>>) => {
 /** The frames that `each` shows. `skip` is the number of further bytes that the first call processes. */
 const shown = (decoder: FrameDecoder, skip = 0) => {
   const frames: Array<ReadonlyArray<number>> = []
-  decoder.each(max, (bytes, start, end) => (frames.push([...bytes.subarray(start, end)]) === 1 ? end + skip : end))
+  const hasShown = decoder.each(max, (bytes, start, end) =>
+    frames.push([...bytes.subarray(start, end)]) === 1 ? end + skip : end
+  )
+  expect(hasShown).toBe(frames.length > 0)
   return frames
 }
 
@@ -42,6 +45,10 @@ describe("iterating over the frames of a decoder", () => {
     decoder.peek(max)
     expect(shown(decoder)).toEqual([[1], [2], [3], [4, 5]])
     expect(decoder.buffered).toBe(2)
+  })
+
+  it("shows nothing of an incomplete frame", () => {
+    expect(shown(decoderOf([0, 0, 0, 2, 1]))).toEqual([])
   })
 
   it("skips the frames that the caller has processed with an earlier one", () => {
