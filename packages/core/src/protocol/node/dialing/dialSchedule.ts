@@ -37,17 +37,14 @@ export const dialNoEarlierThan = (target: TargetRecord, at: number): void =>
 
 /** Schedules the first dial of a new target: now, or a moment later if the peer dials first. */
 export const scheduleFirstDial = (state: NodeState, target: TargetRecord, now: number): void => {
-  if (isPeersTurn(state, target)) scheduleDial(target, now + around(state.random, 25, 15) * turnDelayFactor(state))
-}
-
-/**
- * The factor for the delay of 25 ± 15 ms in which it is the peer's turn. It grows with the number of peers, because the
- * peer has just as many to dial.
- */
-const turnDelayFactor = (state: NodeState): number => {
   let peers = state.targets.size
   for (const { entries } of state.sources.values()) peers = Math.max(peers, entries.size)
-  return Math.min(limits.maxSteps, Math.max(1, peers / limits.peersPerStep))
+  // A single listed address is usually a seed, which doesn't know this node and so won't dial it.
+  const isSeed = peers === 1 && target.name === undefined
+  if (isSeed || !isPeersTurn(state, target)) return
+  // The delay grows with the number of peers, because the peer has just as many to dial.
+  const factor = Math.min(limits.maxSteps, Math.max(1, peers / limits.peersPerStep))
+  scheduleDial(target, now + around(state.random, 25, 15) * factor)
 }
 
 /**
