@@ -3,7 +3,7 @@
  * Loading a file costs about as much as running its code, so fewer files load faster. The compiler writes the declarations.
  */
 import { readdirSync, rmSync } from "node:fs"
-import { dirname, isAbsolute, join, posix } from "node:path"
+import { dirname, isAbsolute, join, posix, resolve } from "node:path"
 import { rolldown } from "rolldown"
 import { entryPoints } from "../shared/sources.mjs"
 import { markEager } from "./eager.mjs"
@@ -25,6 +25,12 @@ const keepEntries = (entries) => ({
 
 /** The packages of which a node calls most functions before its first link is up. */
 const eager = new Set(["@gc/core", "@gc/transport-tcp"])
+
+/**
+ * Puts a module and everything that it imports into one chunk. Rolldown would split them into dozens of files, one for each set of
+ * entry points that shares some code, although every app loads them all.
+ */
+export const oneChunkFor = (file) => ({ groups: [{ name: "node", test: (id) => resolve(id) === file }] })
 
 /** Bundles a package. `folder` is an absolute path. */
 export const bundle = async ({ folder, manifest }) => {
@@ -53,6 +59,7 @@ export const bundle = async ({ folder, manifest }) => {
     format: "esm",
     entryFileNames: "[name].js",
     chunkFileNames: "internal/[name].js",
+    ...(manifest.name === "@gc/core" && { codeSplitting: oneChunkFor(join(source, "cluster", "Cluster.ts")) }),
     minifyInternalExports: false,
     banner: ({ isEntry }) => (isEntry && manifest.name === "@gc/core" ? engineCheck(manifest) : ""),
     comments: { jsdoc: false },
