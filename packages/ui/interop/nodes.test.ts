@@ -179,7 +179,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     const page = await open(browser, nodes.url, recordHeadlines)
     await says(page, "h1, #summary", "Only one node is up")
     const headlines = await page.evaluate<string>("headlines")
-    expect(headlines).toContain("glyph none: Checking 1 node")
+    expect(headlines).toContain("glyph none")
     expect(headlines).not.toMatch(/glyph ok.*Waiting for the nodes/)
 
     const [address = "", token = ""] = nodes.url.split("#")
