@@ -20,7 +20,7 @@
  * - If a node calls itself during a break, and leaves without awaiting the call, that call can fail without having run.
  * - A caller whose requests wait behind the backlog for about 7 seconds or more can get the error `silent`.
  *
- * [A process pauses](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#a-process-pauses) tells users how to avoid the pause.
+ * [The reference](https://github.com/gc-cluster/gc/blob/main/docs/reference/membership.md#a-backlog-of-handlers) tells users what to do.
  */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
