@@ -11,7 +11,7 @@ describe("the tests in documented/", () => {
 
   it("are the manual's examples of tests", () => {
     assert.sameMembers(
-      ["guides/testing", "guides/publish-a-discovery"].flatMap((page) => examplesIn(`../../../docs/${page}.md`)),
+      ["guides/testing", "reference/plugins"].flatMap((page) => examplesIn(`../../../docs/${page}.md`)),
       files
     )
   })
