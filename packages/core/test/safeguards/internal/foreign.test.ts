@@ -50,6 +50,19 @@ describe("measure, which converts a value to JSON within a limit,", () => {
     assert.strictEqual(measure({ meters: [meter, meter] }, 100).json(), '{"meters":[1,2]}')
   })
 
+  it.each([2, 20, 200])("reads each of %i fields only once, and writes them as JSON does", (count) => {
+    const rowOf = () => {
+      let reads = 0
+      const row = JSON.parse(`{"__proto__":{"at":1}}`) as Record<string, unknown>
+      for (let index = 0; index < count; index++) {
+        const get = () => [++reads, undefined, new Date(reads), { reads }][index % 4]
+        Object.defineProperty(row, `column${index}`, { enumerable: true, get })
+      }
+      return row
+    }
+    assert.strictEqual(measure(rowOf(), Infinity).json(), JSON.stringify(rowOf()))
+  })
+
   it("keeps measuring after a part that is deeply nested but not circular", () => {
     const deep: unknown = JSON.parse("[".repeat(1_200) + "]".repeat(1_200))
     assert.strictEqual(measure([deep, "x".repeat(10_000)], 5_000).obstacle?.kind, "large")
