@@ -24,7 +24,7 @@ describe("drainTimeout", () => {
     await net.advance(10)
     const before = net.now.getTime()
     await net.run(way === "leave" ? b.leave() : server.close())
-    expect(await net.run(failure)).toMatchObject({ code: "stopped" })
+    expect(await net.run(failure)).toMatchObject({ code: "stopped", message: expect.stringContaining("drainTimeout") })
     expect(Math.floor((net.now.getTime() - before) / 1_000)).toBe(20)
   })
 
