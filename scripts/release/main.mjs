@@ -52,6 +52,7 @@ if (unknown.length > 0) {
 
 const minimal = ["effect", "@gc/core", "@gc/discovery-static", "@gc/transport-tcp"]
 const program = ["effect", "@gc/cli", "@gc/discovery-epmd", "@gc/transport-tcp"]
+const dependenciesOfCore = Object.keys(readManifest("packages/core").dependencies)
 /** Entry points that need the types of vitest, which the projects do not have. */
 const needVitest = new Set(["@gc/testkit/suites"])
 const limitSeconds = 600
@@ -132,7 +133,8 @@ const useWithEffect = async ({ external, folder, idOf, oldestEffect, own, regist
   const project = async (name, names, expected, template) => {
     const at = join(folder, name)
     const installed = await install({ folder: at, template, names, env })
-    assertNone(compareInstalled(installed, [...new Set(expected.map(idOf))]).map((problem) => `${name}: ${problem}`))
+    const ids = new Set([...expected, ...dependenciesOfCore].map(idOf))
+    assertNone(compareInstalled(installed, [...ids]).map((problem) => `${name}: ${problem}`))
     const outcome = { name, asked: names, installed }
     result.projects.push(outcome)
     return { at, outcome }
