@@ -1,6 +1,6 @@
 /** Runs both routes of the guide's section about groups, taken from the page, against real HTTP clients. */
 import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
-import { Cluster } from "@gc/core"
+import { Cluster, Readiness } from "@gc/core"
 import * as Static from "@gc/discovery-static"
 import { join } from "@gc/node"
 import * as Tcp from "@gc/transport-tcp"
@@ -13,7 +13,7 @@ import { createServer, get, type Server } from "node:http"
 import type { AddressInfo } from "node:net"
 import { createInterface } from "node:readline"
 import { fileURLToPath } from "node:url"
-import { runInNewContext } from "node:vm"
+import { compileFunction } from "node:vm"
 import { expect, it, onTestFinished } from "vitest"
 import { codeOf } from "./support/snippets.ts"
 
@@ -31,11 +31,13 @@ const startPlain = async () => {
   )
   onTestFinished(() => cluster.leave())
   const app = express()
-  runInNewContext(routeIn("js"), { app, online: await cluster.presence("online") })
+  const online = await cluster.presence("online")
+  const route = routeIn("js").replace(/^import .*/, "")
+  compileFunction(route, ["app", "cluster", "once", "online"])(app, cluster, once, online)
   const server = createServer(app).listen(tcp)
   onTestFinished(() => void server.close())
   await once(server, "listening")
-  return { server, addresses: cluster.self.addresses }
+  return { cluster, server }
 }
 
 const startEffect = async (seeds: ReadonlyArray<string>) => {
@@ -44,37 +46,39 @@ const startEffect = async (seeds: ReadonlyArray<string>) => {
   writeFileSync(`${folder}/team.ts`, routeIn("ts"))
   const { Online, TeamRoute } = (await import(`${folder}/team.ts`)) as {
     Online: { layer: Layer.Layer<never, never, Cluster.Cluster> }
-    TeamRoute: Layer.Layer<never, never, HttpRouter.HttpRouter>
+    TeamRoute: Layer.Layer<never, never, HttpRouter.HttpRouter | Readiness.Readiness>
   }
   const server = createServer()
   const runtime = HttpRouter.serve(TeamRoute, { disableLogger: true, disableListenLog: true }).pipe(
     Layer.provide([NodeHttpServer.layer(() => server, tcp), Online.layer]),
+    (layer) => Readiness.around(layer, { drainDelay: 0 }),
     Layer.provide(Cluster.layer({ cluster: "shop", cookie: Redacted.make(cookie) })),
     Layer.provide([Static.layer(seeds), Tcp.layer(tcp)]),
     ManagedRuntime.make
   )
   onTestFinished(() => runtime.dispose())
   await runtime.context()
-  return server
+  return { server, stop: () => runtime.dispose() }
 }
 
 /** Opens a stream. `users` returns the last list that it has received. */
 const visit = (server: Server, path: string) => {
   let last = "[]"
+  let hasEnded = false
   const { port } = server.address() as AddressInfo
   const request = get({ host: tcp.host, port, path: `/team/${path}`, agent: false }, (input) =>
-    createInterface({ input })
+    createInterface({ input: input.on("end", () => (hasEnded = true)) })
       .on("line", (line) => (last = line))
       .on("error", () => {})
   )
   const leave = () => void request.on("error", () => {}).destroy()
   onTestFinished(leave)
-  return { users: () => (JSON.parse(last) as Array<string>).toSorted().join(), leave }
+  return { users: () => (JSON.parse(last) as Array<string>).toSorted().join(), hasEnded: () => hasEnded, leave }
 }
 
 it("the routes in the guide to presence stream the users of a tenant, whichever API their servers use", async () => {
-  const { addresses, server: plain } = await startPlain()
-  const effect = await startEffect(addresses)
+  const { cluster, server: plain } = await startPlain()
+  const { stop, server: effect } = await startEffect(cluster.self.addresses)
   const [ada, bob] = [visit(plain, "shop/ada"), visit(effect, "shop/bob")]
   const [eve, otherAda] = [visit(plain, "bank/eve"), visit(effect, "bank/ada")]
   await expect
@@ -83,4 +87,7 @@ it("the routes in the guide to presence stream the users of a tenant, whichever 
   ada.leave()
   otherAda.leave()
   await expect.poll(() => [bob.users(), eve.users()], patient).toEqual(["bob", "eve"])
+
+  await Promise.all([cluster.leave(), stop()])
+  await expect.poll(() => [bob.hasEnded(), eve.hasEnded()], patient).toEqual([true, true])
 })
