@@ -2,6 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { until } from "@gc/harness/until"
 import { Effect } from "effect"
+import { once } from "node:events"
 import { follow } from "../test/support/http.ts"
 import { codeOf } from "../test/support/snippets.ts"
 import { edited } from "../test/support/workflowsGuide.ts"
@@ -16,6 +17,33 @@ describe("rolling deploys behind nginx", { concurrent: true, timeout: 600_000 },
         { failures, lost, passedOn, repeated },
         { failures: [], lost: 0, passedOn: 0, repeated: 0 }
       )
+    })
+  )
+})
+
+/** Answers a request with the size of its body, and accepts WebSockets. */
+const echoServer = `
+  import { createServer } from "node:http"
+  import { buffer } from "node:stream/consumers"
+  import { Server } from "socket.io"
+  const server = createServer(async (request, response) => response.end(String((await buffer(request)).length)))
+  new Server(server.listen(process.env.PORT, "127.0.0.1"))`
+
+describe("nginx", () => {
+  it.live("passes on a WebSocket, and an upload that its location allows", () =>
+    Effect.gen(function* () {
+      const app = { name: "echo", main: "echo.mjs", files: { "echo.mjs": echoServer } }
+      const configuration = edited(manualConfiguration, [["location / {", "location / { client_max_body_size 5m;"]])
+      const { port, ports, startServer } = yield* startSite(app, configuration)
+      yield* startServer(ports[0] ?? 0)
+      yield* Effect.promise(async () => {
+        const response = await fetch(`http://127.0.0.1:${port}`, { method: "POST", body: "x".repeat(3_000_000) })
+        assert.strictEqual(await response.text(), "3000000")
+        const socket = new WebSocket(`ws://127.0.0.1:${port}/socket.io/?EIO=4&transport=websocket`)
+        const [event] = await Promise.race([once(socket, "open"), once(socket, "error")])
+        socket.close()
+        assert.strictEqual(event.type, "open")
+      })
     })
   )
 })
