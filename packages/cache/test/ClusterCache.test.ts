@@ -17,10 +17,12 @@ const setup = Effect.fnUntraced(function* (
   options: ClusterCache.Limits & { lookup?: Lookup } = {},
   cluster: Partial<ClusterOptions> = {}
 ) {
-  const net = yield* TestNodes.make(["a", "b"], { cluster })
-  const database = { version: 1, lookups: 0, delay: 0 }
   const warnings: Array<string> = []
-  const logger = Logger.layer([Logger.make(({ message }) => void warnings.push(String(message)))])
+  const logger = Logger.layer([
+    Logger.make(({ logLevel, message }) => void (logLevel === "Warn" && warnings.push(String(message))))
+  ])
+  const net = yield* Effect.provide(TestNodes.make(["a", "b"], { cluster }), logger)
+  const database = { version: 1, lookups: 0, delay: 0 }
   const lookup: Lookup = () =>
     Effect.suspend(() => {
       database.lookups++
@@ -101,6 +103,19 @@ describe("get", () => {
       yield* start(a.get("tea"))
       yield* pass("61 seconds")
       assert.strictEqual(yield* a.get("tea"), "tea")
+    })
+  )
+
+  it.effect("warns once about lookups that wait for each other, and not about a slow one", () =>
+    Effect.gen(function* () {
+      const lookup: Lookup = (key) => (key === "slow" ? Effect.sleep("59 seconds") : cache.get(key))
+      const { a, warnings } = yield* setup({ lookup })
+      const cache: ClusterCache.ClusterCache<string, unknown, unknown> = a
+      yield* Effect.andThen(start(a.get("slow")), pass("2 minutes"))
+      assert.deepStrictEqual(warnings, [])
+      yield* Effect.all([start(a.get("tea")), start(a.get("milk")), pass("61 seconds")])
+      assert.lengthOf(warnings, 1)
+      assert.match(warnings.join(), /a lookup of the cache prices has not finished after 60 s/)
     })
   )
 

@@ -6,6 +6,7 @@ import * as Context from "effect/Context"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
+import * as Latch from "effect/Latch"
 import * as Tracer from "effect/Tracer"
 import { Doubts } from "./doubts.ts"
 
@@ -31,13 +32,21 @@ export interface LocalCache<Key, A, E> {
 export const makeLocalCache = Effect.fnUntraced(function* <Key extends string, A, E, R>(
   lookup: (key: Key) => Effect.Effect<A, E, R>,
   capacity: number,
-  maxAge: Duration.Duration
+  maxAge: Duration.Duration,
+  onHanging: (millis: number) => void
 ): Effect.fn.Return<LocalCache<Key, A, E>, never, R> {
   const services = yield* Effect.context<R>()
   const clock = yield* Clock.Clock
   const doubts = new Doubts()
   const maxMillis = Duration.toMillis(maxAge)
-  let isStopped = false
+  const patience = Math.max(maxMillis, minPatience)
+  const stopped = Latch.makeUnsafe()
+
+  // The timer ends with the cache, or a lookup that never answers would keep the process alive.
+  const waitForLookup = Effect.timeoutOrElse(stopped.await, {
+    duration: patience,
+    orElse: () => Effect.sync(() => onHanging(patience))
+  })
 
   // Effect would give a lookup the services of its first reader. Inside a transaction, it would then cache uncommitted rows.
   const ownServices = (reader: Context.Context<never>): Context.Context<R> =>
@@ -46,14 +55,16 @@ export const makeLocalCache = Effect.fnUntraced(function* <Key extends string, A
   const load = (key: Key): Effect.Effect<A, E> => {
     const value: Effect.Effect<A, E, R> = isolated(Effect.scoped(Effect.suspend(() => lookup(key))))
     // An entry can't expire before its lookup has ended, so one that hangs would capture all later readers.
-    const giveUp = Effect.delay(Cache.invalidate(cache, key), Math.max(maxMillis, minPatience))
+    const giveUp = Effect.andThen(waitForLookup, Cache.invalidate(cache, key))
     return Effect.andThen(Effect.forkChild(giveUp), Effect.updateContext(value, ownServices))
   }
 
   const cache: Cache.Cache<Key, A, E> = yield* Cache.makeWith(load, {
     capacity,
     timeToLive: (exit, key) =>
-      isStopped || Exit.isFailure(exit) ? 0 : Math.min(maxMillis, doubts.maxAgeOf(key, clock.currentTimeMillisUnsafe()))
+      stopped.isOpen() || Exit.isFailure(exit)
+        ? 0
+        : Math.min(maxMillis, doubts.maxAgeOf(key, clock.currentTimeMillisUnsafe()))
   })
 
   return {
@@ -63,9 +74,6 @@ export const makeLocalCache = Effect.fnUntraced(function* <Key extends string, A
         if (isInDoubt) doubts.cast(key, clock.currentTimeMillisUnsafe())
         return key === null ? Cache.invalidateAll(cache) : Cache.invalidate(cache, key as Key)
       }),
-    stop: Effect.suspend(() => {
-      isStopped = true
-      return Cache.invalidateAll(cache)
-    })
+    stop: Effect.andThen(stopped.open, Cache.invalidateAll(cache))
   }
 })
