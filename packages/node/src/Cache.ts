@@ -21,7 +21,7 @@ export interface CacheOptions<T, Key extends string = string> {
 
 /**
  * The part of a named cache that is on your node. Its keys are strings, and any other key is rejected with `OptionInvalid`. The
- * comment of the `ClusterCache` module in `@gc/cache` has the rare cases.
+ * comment of the `ClusterCache` module in `@gc/cache` has the guarantees and their limits.
  */
 export interface Cache<T, Key extends string = string> {
   /** The name of the cache. */

@@ -165,7 +165,7 @@ export const writePages = (folder, project) => {
       "---\neditLink: false\nprev: false\nnext: false\nsearch: false\npageClass: api\n---",
       "# API",
       "These pages are generated from the comments that your editor shows. They say what each function accepts, returns and throws, " +
-        "and cover the rare cases that the guides leave out. If you don't use Effect, start with [`@gc/node`](/api/node) and its " +
+        "and cover the limits that the guides leave out. If you don't use Effect, start with [`@gc/node`](/api/node) and its " +
         "[`Cluster`](/api/node/Cluster).",
       grouped.map(({ modules, title }) => [`## ${title}`, modules.map(itemOf).join("\n")])
     ])

@@ -1,73 +1,35 @@
 /**
  * Runs a job on one member at a time. That member is the leader, and is whichever one has been a candidate the longest.
  *
- * These rare cases also apply to the leaders and schedules of `@gc/node`.
+ * There is one leader, unless the network splits or a leader resumes after a long pause. The following rules also apply to the
+ * leaders and schedules of `@gc/node`.
  *
- * **The first election**
+ * **Elections**
  *
- * A new candidate first waits for `settle`. If it has found no other node by then, it starts the job on its own.
- * Otherwise, it also waits until it has tried to connect to each member that it has heard of. A member that doesn't
- * answer, for example because of a firewall, therefore delays the first leader until the dial times out. This second wait
- * ends at the latest 30 seconds after the node became a candidate, and `settle: 0` turns it off.
- *
- * With epmd, nodes can fail to find each other within `settle` while you pause a process in a debugger, because that
- * process may be acting as the epmd server.
- *
- * **A leader that resumes after a pause**
- *
- * After a pause of more than `suspectAfter`, a candidate checks with its members who the leader is. If the pause was long
- * enough to get it declared down, or no member is left, it also waits for `settle`, because a node that it has never met
- * may have taken over. Scheduled runs, the timers of an Effect job and `leader.check()` wait too, but other code, such as
- * a loop around a promise, continues until the job is told to stop.
- *
- * A pause that begins during that wait, or within `settle` after it, causes no further wait. A process that is blocked
- * again and again therefore has about half of the time in between for its job, or more if you lower `settle`.
- *
- * While it waits, and for a minute after waiting for `settle`, the node gives way to any other leader that it meets. If
- * it meets its successor late, for example because its network needs time to return, both run the job until then. After
- * that minute, the older candidate keeps the job, as after a partition. Each node measures its age with its own clock.
- *
- * **A broken link between two candidates**
- *
- * If only the link between the leader and another candidate is broken, the leader is `unreachable` for that candidate,
- * and stays the only leader. The candidate can't find out if the leader then withdraws or its job fails. If that candidate
- * is next in line, there is no leader until the link is back or the old leader's process exits.
+ * - A new candidate waits for `settle`, and then until it has tried to connect to each member that it has heard of. That second
+ *   wait ends at the latest 30 seconds after the node became a candidate, and `settle: 0` turns it off.
+ * - After a pause of more than `suspectAfter`, a leader checks whether another node has taken over, and gives way to it. Scheduled
+ *   runs, the timers of an Effect job and `leader.check()` wait for that check, but other code continues until the job is told to stop.
+ * - If only the link between the leader and the next candidate is broken, the leader keeps the job. That candidate can't find out
+ *   if the leader then withdraws, so there is no leader until the link is back or the old leader's process exits.
  *
  * **Work that crashes its process**
  *
- * gc [pauses such work](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process) between its attempts.
- *
- * - A leader counts as dead if it is declared down during the work, so an endless loop or a partition counts too. The death is taken back
- *   if the same process reconnects. A leader that was waiting for a run doesn't count.
- * - A process that stops the work within 30 seconds after an uncaught exception counts as dead too. One that leaves from a handler for
- *   `unhandledRejection`, or that calls `process.exit(0)`, looks like a deploy.
- * - The candidates keep the count, and so does a schedule's `store`. Without a store, it is lost if all candidates are down at once.
- *   If a process finds no other leader, and dies during a run that was already overdue, that counts as the second death.
- * - Only jobs and scheduled runs are paused. Work that you start after checking `isSelf`, or in a listener, isn't.
+ * gc [pauses a job or a scheduled run](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process)
+ * if its leaders are declared down during the work, which an endless loop or a partition can cause too. The candidates keep the
+ * count, and so does a schedule's `store`. Work that you start after checking `isSelf`, or in a listener, isn't paused.
  *
  * **How far a schedule has got**
  *
- * - The candidates keep track of the runs even if you store the last one, so they also know about runs that failed before
- *   storing anything. If no last run is stored and no reachable candidate remembers one, the schedule begins when its
- *   leader became a candidate, and doesn't catch up on earlier times. gc writes that time into an empty `store`, as the
- *   starting time. It can't write to `lastRun`, so let that return a time from the beginning if no node may be up for the first run.
- * - Without a store, a process that starts during a partition, and becomes the leader of its side, begins the schedule afresh in that way.
- *   When the sides meet, the later position wins. If the other side was behind, for example because of a pause, it skips its overdue runs.
- * - The leader needs up to a second on a working network to tell its successor about a run. If it goes away before that,
- *   the successor only has the stored run to go by, and may repeat a later one. The same is true if the successor's clock is more
- *   than a minute behind, or if all candidates restart or withdraw at once.
- * - Without a stored run, a node that was suspended and resumes alone assumes that the others have done the runs in the meantime,
- *   and logs a warning that names them.
- * - If the leader's clock was ahead and is set back, that process leaves out the runs that it has done early. Another one repeats
- *   them, unless they are stored.
- * - The leader announces its progress in its metadata, so a schedule takes the space of two jobs. If that space is scarce,
- *   your schedules take turns using it. If there is none, gc logs a warning, and the next leader may repeat or skip a run.
- * - If a deploy changes `cron` or `timeZone`, and the new leader only has the stored run to go by, it catches up on the times of the
- *   new expression since that run, and logs a warning that the two don't match.
- * - If a run blocks the event loop for so long that another node takes over, the blocked node names the cause in its log afterwards.
- * - A rolling deploy can add or remove `lastRun`. If a leader with `lastRun` crashes during that deploy, a successor
- *   without it can't know exactly how far the leader got. It repeats the runs that were due in the last 8 seconds or so,
- *   and takes all earlier ones to be done.
+ * - The candidates tell each other about the runs, even if you store the last one. If a leader goes away within a second after a
+ *   run, if all candidates restart at once, or if their clocks disagree, the successor only has the stored run to go
+ *   by, and may repeat a later one.
+ * - If no run is stored and no reachable candidate remembers one, the schedule doesn't catch up on earlier times. gc writes a starting
+ *   time into an empty `store`. It can't write to `lastRun`, so let that return a time if no node may be up for the first run.
+ * - Without a stored run, overdue runs can be skipped when a partition ends, or when a suspended node resumes alone.
+ * - A deploy that changes `cron` or `timeZone` can catch up on the new expression's times since the stored run, with a warning.
+ * - The leader announces its progress in its metadata, so a schedule takes the space of two jobs. If there is no space, gc logs a
+ *   warning, and the next leader may repeat or skip a run.
  *
  * **Cron expressions**
  *
@@ -78,7 +40,6 @@
  * - `L`, `5L` and `1#2` have to be the whole field, and the other of the two fields for days has to be `*` or `?`.
  * - There is no field for the year. In AWS's syntax, `0 12 * * ? *` means noon, but gc runs it every hour, and logs a
  *   warning.
- * - gc warns of an abbreviation in `timeZone`, such as `BST`, which means Bangladesh to JavaScript.
  *
  * @since 0.1.0
  */
@@ -182,19 +143,13 @@ export const make = (
  * - If two members find that they are both running the job, the one that has been a candidate longer keeps it, and the
  *   job is interrupted on the other. After a partition, this happens as soon as they reconnect, which is at most 30
  *   seconds after the network is back.
- * - If your process was paused for longer than `suspectAfter`, it checks with the other members before any of the job's
- *   timers fire. If one of them has taken over, that member keeps the job, and it is interrupted on your node. The
- *   comment of this module has the details.
- * - Before a node becomes the first leader, it waits for `settle`, and checks with every member that it knows about
- *   all candidates. That check can take longer than `settle` if the cluster is busy or a member is paused.
+ * - If your process was paused for longer than `suspectAfter` and another member has taken over, that member keeps the job.
  * - If nodes start and don't find each other within `settle`, each of them runs the job. In a cluster of three,
  *   `minMembers: 2` prevents a node from starting the job alone. A node that is already running the job carries on,
  *   even if it ends up alone.
  * - If the job succeeds, no other member starts it for as long as this effect keeps running.
  * - If the job fails, gc logs the error, and your node withdraws so that another member takes over. It becomes a candidate
- *   again after a second. That delay doubles with each failure, up to 30 seconds, and starts from the beginning after a
- *   minute without one.
- * - After leaders have gone down during the job, the next one pauses before it starts the job, as the comment of this module explains.
+ *   again after a second, and that delay doubles up to 30 seconds while the job keeps failing.
  * - The job is interrupted as soon as your node starts to leave. The node stays the leader until the job has stopped.
  *   `cluster.leave` waits for at most `stopTimeout`. If you interrupt this effect instead, as `Program.run` does on a
  *   signal, it waits for the job's finalizers however long they take, and logs a warning after `stopTimeout`.
@@ -331,17 +286,11 @@ export type LayerScheduleOptions<R = never> = ScheduleOptions &
  * **Details**
  *
  * - Without `store` or `lastRun`, the candidates remember the last run themselves. Runs that fall due while all of them
- *   are down are then skipped. A successful run still counts as `stored` in `gc_schedule_runs_total`, and
- *   `gcluster leaders` only shows a last run that the current leader has done itself.
- * - If `store` or `lastRun` fails, gc logs the error and tries again after 1 to 30 seconds. No run starts while the last
- *   run can't be read. After a minute of that, another candidate takes over, if there is one.
- * - If a read takes more than 30 seconds, gc logs a warning and starts another. If `lastRun` returns something that isn't
- *   a {@link LastRun}, gc logs an error, and your node withdraws for up to 30 seconds before it tries again.
- * - The runs continue while a write to `store` is being retried. If the stored value isn't an ISO time, gc logs an error
- *   and continues as if nothing were stored. The next successful run replaces the value.
- * - With `KeyValueStore.layerSql`, a new process can't start while the database is down, because that layer first creates its table.
- * - If nothing is stored, the schedule counts from the moment that the layer starts, and writes that time to `store`.
- * - A run that has succeeded isn't started again, even if it wasn't stored, for as long as one of the candidates stays up.
+ *   are down are then skipped.
+ * - If `store` or `lastRun` fails, gc logs the error and tries again. The runs continue while a write is being retried, but none
+ *   starts while the last run can't be read. After a minute of that, another candidate takes over, if there is one.
+ * - If nothing is stored, the schedule counts from the moment that the layer starts. The same goes for a value in `store` that
+ *   isn't an ISO time, which gc logs as an error.
  * - Each run has its own scope, and a root span with the name of the schedule.
  * - The layer starts and fails as {@link layer} does.
  *
