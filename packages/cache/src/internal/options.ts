@@ -3,7 +3,12 @@ import * as Field from "@gc/core/Field"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 
-const limits = Field.struct({
+/**
+ * The limits of a cache, from which the comments of `ClusterCache.Options` are generated too.
+ *
+ * @public
+ */
+export const limits = Field.struct({
   capacity: Field.integer({
     description:
       "The maximum number of values that your node keeps. Beyond that, it forgets those that it has gone longest without reading.",
