@@ -1,4 +1,5 @@
 /** The page with updates from the test, for the states that real nodes would take too long to reach. */
+import { patience } from "@gc/harness/Child"
 import type { Browser } from "playwright-core"
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest"
 import {
@@ -70,6 +71,28 @@ describe("the page", () => {
     )
     await page.evaluate('location.hash = "another-secret"')
     expect((await asked).isNavigationRequest()).toBe(false)
+  })
+
+  it("loads in more tabs than the browser has connections, because only the last hidden tab keeps its feed", async () => {
+    // A browser without a window treats all its tabs as visible.
+    const setHidden = (isHidden: boolean) => `
+      Object.defineProperty(document, "hidden", { value: ${isHidden}, configurable: true })
+      document.dispatchEvent(new Event("visibilitychange"))`
+    const first = await openWith(3)
+    let last = first
+    for (let tabs = 1; tabs < 7; tabs++) {
+      await last.evaluate(setHidden(true))
+      last = await first.context().newPage()
+      await last.goto(feed.url, { timeout: patience })
+      await titled(last, "All 3 nodes")
+    }
+    await last.evaluate(setHidden(true))
+    feed.send(healthy(4))
+    await titled(last, "All 4 nodes")
+    await titled(first, "Paused")
+    await first.evaluate(setHidden(false))
+    await titled(first, "All 4 nodes")
+    await titled(last, "Paused")
   })
 
   it("keeps the order of the rows, the focus and a selection while the figures change", async () => {

@@ -1,4 +1,5 @@
 import type { Update } from "../src/internal/update.ts"
+import { claimFeed, untilVisible } from "./tabs.ts"
 import { asSentence, plain, timeOfDay } from "./words.ts"
 
 /** The time without data after which the connection to the server is reopened, in milliseconds. */
@@ -12,6 +13,8 @@ export interface Listener {
   readonly take: (update: Update) => void
   /** Called when the connection is lost. */
   readonly lost: (why: string) => void
+  /** Called when this tab has left the feed to another one, until it is visible again. */
+  readonly paused: () => void
 }
 
 /** Reads server-sent events. `EventSource` would not do, because it cannot send the token. */
@@ -47,7 +50,7 @@ export const refusalOf = async (response: Response): Promise<string> => {
 export const noResponse = "The server behind this page is not responding."
 
 /** Receives updates for as long as the page is open. Ends if the token is refused. */
-export const follow = async (token: string, { lost, take }: Listener): Promise<void> => {
+export const follow = async (token: string, { lost, paused, take }: Listener): Promise<void> => {
   let receivedAt = 0
   let delay = delays.first
   for (;;) {
@@ -58,11 +61,16 @@ export const follow = async (token: string, { lost, take }: Listener): Promise<v
       if (Date.now() - Math.max(receivedAt, started) > silenceTimeout) stop.abort()
     }, 1_000)
     let why = noResponse
+    let isPaused = false
     try {
       const headers = { authorization: `Bearer ${token}` }
       const answer = await fetch("events", { headers, cache: "no-store", signal: stop.signal })
       if (!answer.ok || answer.body === null) why = await refusalOf(answer)
       else {
+        claimFeed(stop.signal, () => {
+          isPaused = true
+          stop.abort()
+        })
         await readEvents(answer.body, onData, (data) => {
           take(JSON.parse(data) as Update)
           delay = delays.first
@@ -72,6 +80,12 @@ export const follow = async (token: string, { lost, take }: Listener): Promise<v
       // Every error has the same effect: the page shows the time of the last data, and tries again.
     } finally {
       clearInterval(watchdog)
+      stop.abort()
+    }
+    if (isPaused) {
+      paused()
+      await untilVisible()
+      continue
     }
     const stale = `No updates have arrived since ${timeOfDay(receivedAt)}. You are seeing the cluster as it was then.`
     lost(receivedAt === 0 ? why : `${stale} ${why}`)

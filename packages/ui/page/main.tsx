@@ -12,18 +12,21 @@ const known: Known = unknown()
 let outage = ""
 let isDue = false
 
+const pause = "This tab was paused, because the page is open in another one. It is catching up."
+
 const signs = { bad: "✕ ", soft: "◆ ", ok: "", none: "" }
 
 const show = (): void => {
   isDue = false
+  const outageTitle = outage === pause ? "Paused" : "? No updates"
   if (known.at === 0) {
-    document.title = outage === "" ? "Connecting" : "? No updates"
+    document.title = outage === "" ? "Connecting" : outageTitle
     return render(<NoData why={outage} />, root)
   }
   const judgement = judge(known)
   const mentioned = [...known.happened, ...known.starts].flatMap(({ nodes }) => nodes)
   const label = labeller([...known.nodes.keys(), ...known.absent.keys(), ...mentioned], known.processes)
-  document.title = outage === "" ? signs[judgement.level] + plain(textOf(judgement.verdict, label)) : "? No updates"
+  document.title = outage === "" ? signs[judgement.level] + plain(textOf(judgement.verdict, label)) : outageTitle
   render(<Page known={known} judgement={judgement} label={label} outage={outage} />, root)
 }
 
@@ -45,6 +48,10 @@ void follow(token, {
   },
   lost: (why) => {
     outage = why
+    showSoon()
+  },
+  paused: () => {
+    outage = pause
     showSoon()
   }
 })
