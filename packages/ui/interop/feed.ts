@@ -45,6 +45,9 @@ export class Feed {
     }
     response.writeHead(200, { "content-type": "text/event-stream" })
     this.#open.add(response)
+    // Without a sign of life, the page would report an outage in the middle of a slow test.
+    const heartbeat = setInterval(() => response.write(":\n\n"), 1_000)
+    response.on("close", () => clearInterval(heartbeat))
     for (const update of this.#sent) this.#write(response, update)
   })
   readonly #open = new Set<ServerResponse>()
