@@ -60,6 +60,8 @@ describe("the page", () => {
     await page.keyboard.press("Escape")
     await page.getByRole("button", { name: "Show all 100" }).click()
     await says(page, names, /^(web-\d+\n){99}web-1$/)
+    // Rows keep their places while the pointer is over their table.
+    await page.mouse.move(0, 0)
     await page.getByRole("searchbox", { name: "Filter" }).fill("WEB-10")
     await says(page, names, /^web-10\nweb-100$/)
   })
