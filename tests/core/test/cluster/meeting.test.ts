@@ -4,7 +4,7 @@ import { TestDiscovery } from "@gc/testkit"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as TestClock from "effect/testing/TestClock"
-import { addressOf, allSee, makeWorld, seenBy, until } from "../support/world.ts"
+import { addressOf, allSee, makeWorld, peersOf, seenBy, until } from "../support/world.ts"
 
 describe("a node that joins through one seed", () => {
   for (const [count, busyFor] of [
@@ -63,6 +63,40 @@ describe("a node that joins through one seed", () => {
       const seen = yield* Effect.forkChild(Effect.andThen(script.cluster.awaitDiscovery(), seenBy(script)))
       yield* TestClock.adjust("2 seconds")
       assert.lengthOf(yield* Fiber.join(seen), count + 1)
+    })
+  )
+
+  it.effect.each([0, 30, 500])("has met a node that came %i ms earlier, if the seed is dialling", (gap) =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      const seed = yield* world.start("seed")
+      yield* world.start("lost")
+      yield* world.network.blackhole(["seed", "lost"])
+      yield* TestClock.adjust("6 seconds")
+      yield* Effect.forkChild(Effect.ignore(seed.cluster.connect(Peer.fromAddress(addressOf("lost")))))
+      yield* world.start("first", { peers: ["seed"] })
+      yield* TestClock.adjust(gap)
+      const second = yield* world.start("second", { peers: ["seed"] })
+      const seen = yield* Effect.forkChild(Effect.andThen(second.cluster.awaitDiscovery(), seenBy(second)))
+      yield* TestClock.adjust("2 seconds")
+      assert.deepStrictEqual(yield* Fiber.join(seen), ["first", "second", "seed"])
+    })
+  )
+})
+
+describe("a node whose first lookup fails", () => {
+  it.effect("meets a peer that the source finds a moment later, as gossip does on a machine without a network", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      yield* world.start("a")
+      const discovery = yield* TestDiscovery.make()
+      yield* discovery.fail("only loopback is available")
+      const script = yield* world.start("script", { peers: discovery.source })
+      const seen = yield* Effect.forkChild(Effect.andThen(script.cluster.awaitDiscovery(), seenBy(script)))
+      yield* TestClock.adjust("20 millis")
+      yield* discovery.set(peersOf(["a"]))
+      yield* TestClock.adjust("2 seconds")
+      assert.deepStrictEqual(yield* Fiber.join(seen), ["a", "script"])
     })
   )
 })

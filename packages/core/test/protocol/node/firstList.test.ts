@@ -85,11 +85,14 @@ describe("a node that is asked for its first list", () => {
     expect(node.sent(link).map(({ _tag }) => _tag)).toContain("Peers")
   })
 
-  it("doesn't answer while it is dialling", () => {
+  it("answers at its next tick while it is dialling, even if another neighbour has just come", () => {
     const { link, node } = withNeighbour(1)
     node.feed({ _tag: "Connect", request: 1, peer: { address: addressOf("b@host") } })
+    const other = node.accept(peer("other@host"))
     node.frame(link, request)
     expect(node.sent(link)).toEqual([])
+    node.passHearing(100, link, other)
+    expect(node.sent(link).map(({ _tag }) => _tag)).toContain("Peers")
   })
 
   it("doesn't answer without peer exchange", () => {
