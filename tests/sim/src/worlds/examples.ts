@@ -96,8 +96,8 @@ export const examples: Readonly<Record<string, Plan>> = {
       6,
       list(1),
       { kind: "power-loss", at: 10_000, hosts: [2], lasts: 0, back: "never" },
-      { kind: "pause", at: 20_648, hosts: [0], lasts: 87_253 },
-      { kind: "split", at: 20_658, hosts: [0], lasts: 62_253 }
+      { kind: "pause", at: 21_020, hosts: [0], lasts: 87_253 },
+      { kind: "split", at: 21_030, hosts: [0], lasts: 62_253 }
     ),
     latency: 5
   },
