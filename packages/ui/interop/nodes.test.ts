@@ -147,7 +147,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(page, "#found", "In online, “user:7” is on b.")
     await says(page, "#events", "b took over mailbox from a")
     expect(await read(page, "#events")).not.toContain("metadata")
-    await says(page, "#problems", "The job report has no leader, because its only candidate, a, is gone.")
+    await says(page, "#problems", "The job report has no leader, because its last candidate, a, is gone.")
     nodes.signal("b", "SIGKILL")
     await says(page, "#events li", /b is down: the link closed/)
     await says(page, "#jobs tbody tr", /^mailbox\|none\|0\nreport\|none\|0$/)

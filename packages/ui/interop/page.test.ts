@@ -41,7 +41,7 @@ const names = "#nodes button.name"
 describe("the page", () => {
   it("shows the problems and the busiest of 100 nodes, on a desktop and on a phone", async () => {
     const page = await openWith(100)
-    await says(page, "#summary", /^All run 2\.4\.0\. No calls are failing, and no messages are being dropped\.$/)
+    await says(page, "#summary", /^All run 2\.4\.0\. No handlers are failing, and no messages are being dropped\.$/)
     const gone = nameOf(2)
     const absent = { was: "down", since: Date.now(), why: "it stopped.", sources: ["dns"], addresses: [] } as const
     const differs = { [nameOf(3)]: "suspect", [nameOf(4)]: "unseen" } as const

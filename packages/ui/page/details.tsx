@@ -54,7 +54,7 @@ const viewOf = ({ judgement, known }: Shown, name: string): string => {
   const blind = Object.values(view?.differs ?? {}).filter(isBlind).length
   const sees =
     view === undefined || view.error !== undefined ? "" : `, and sees ${others.length - blind} of ${others.length}`
-  return others.length === 0 ? "This is the only node." : `Seen by ${seenBy} of ${others.length} other nodes${sees}.`
+  return others.length === 0 ? "No other node is up." : `Seen by ${seenBy} of ${others.length} other nodes${sees}.`
 }
 
 const SlowestLinks = ({ name }: { readonly name: string }): VNode | null => {

@@ -44,8 +44,7 @@ const Line = ({ at, children, nodes, sign }: LineProps): VNode => {
   )
 }
 
-const Event = ({ at, by, from, job = "", kind, nodes, why }: Happening): VNode => {
-  const all = useShown().judgement.names.length
+const Event = ({ among, at, by, from, job = "", kind, nodes, why }: Happening): VNode => {
   if (kind === "leader") {
     return (
       <Line at={at} sign="lead" nodes={nodes}>
@@ -62,7 +61,7 @@ const Event = ({ at, by, from, job = "", kind, nodes, why }: Happening): VNode =
     <Line at={at} sign={sign} nodes={nodes}>
       {nodes.length === 1 ? one : several}
       {why !== undefined && <Sentence parts={[": ", { text: why.replace(/\.$/, "") }]} />}
-      {disputable.has(kind) && by > 0 && by < all - 1 && <small>{`reported by ${by} of ${all}`}</small>}
+      {disputable.has(kind) && by > 0 && by < among - nodes.length && <small>{`reported by ${by} of ${among}`}</small>}
     </Line>
   )
 }

@@ -222,11 +222,24 @@ const jobProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
         ]
         return [{ ...shared, isBad: false, nodes: candidates, what, remedy }]
       }
-      const [subject, verb] = lost.length === 1 ? ["only candidate", "is"] : ["candidates", "are"]
+      const [subject, verb] = lost.length === 1 ? ["last candidate", "is"] : ["last candidates", "are"]
       const what = [...headline, `, because its ${subject}, `, ...list(lost), `, ${verb} gone`]
       return [{ ...shared, isBad: true, nodes: lost, what, remedy: ["Start a node that is a candidate for this job."] }]
     })
     .toSorted((a, b) => Number(b.isBad) - Number(a.isBad))
+
+/** The jobs that run on several nodes at once. */
+const rivalProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
+  [...jobs]
+    .filter(([, { leaders }]) => leaders.length > 1)
+    .map(([name, { leaders }]) => ({
+      key: `leaders ${name}`,
+      nodes: leaders,
+      isBad: true,
+      headline: ["The job ", { text: name }, ` has ${leaders.length} leaders`],
+      what: ["The job ", { text: name }, " runs on ", ...list(leaders), " at the same time"],
+      remedy: ["All but one of them stop once they see each other."]
+    }))
 
 const verdictOf = (
   { broken, groups, names, silent }: Pick<Judgement, "broken" | "groups" | "names" | "silent">,
@@ -330,6 +343,7 @@ export const judge = (known: Known): Judgement => {
     ...absences.filter(({ isBad }) => isBad),
     ...pairs,
     ...silentProblems(silent, names.length - 1),
+    ...rivalProblems(known),
     ...jobProblems(known),
     ...troubles,
     ...absences.filter(({ isBad }) => !isBad),

@@ -63,7 +63,7 @@ const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => 
           spellcheck={false}
           aria-label="Key"
           aria-describedby="about-keys"
-          placeholder="Which node has this key?"
+          placeholder="Find a key"
           onInput={(event) => event.currentTarget.value === "" && setWanted("")}
         />
         <button>Look up</button>
@@ -97,7 +97,7 @@ export const Presence = (): VNode => {
           value={
             entries === undefined
               ? undefined
-              : [entries.toLocaleString("en"), counted < members ? `on ${count(counted, "node")}` : ""]
+              : [entries.toLocaleString("en"), counted < members ? `counted on ${count(counted, "node")}` : ""]
           }
         />
       </>

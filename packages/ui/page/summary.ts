@@ -19,13 +19,19 @@ const aboutVersions = ({ at }: Known, { names, versions }: Judgement): ReadonlyA
   ]
 }
 
-const aboutFigures = ({ figures, isSettled }: Known, { names }: Judgement): ReadonlyArray<Part> => {
+const aboutFigures = (
+  { absent, figures, isSettled }: Known,
+  { blind, names, silent }: Judgement
+): ReadonlyArray<Part> => {
   const measured = new Set(figures.loads.map(({ name }) => name))
   const missing = names.filter((name) => !measured.has(name)).length
   if (names.length === 0) return []
   if (missing === names.length || !isSettled) return ["Waiting for the nodes to report their activity."]
   if (missing > 0) return [`The figures leave out ${count(missing, "node")} without a recent report.`]
-  return figures.isFlawless ? ["No calls are failing, and no messages are being dropped."] : []
+  // Calls are counted by their servers, so the figures say nothing about those that get no response.
+  if (silent.size > 0 || blind.length > 0 || [...absent.values()].some(({ was }) => was === "down"))
+    return figures.calls.length === 0 ? [] : ["The figures leave out calls that failed because a node didn't respond."]
+  return figures.isFlawless ? ["No handlers are failing, and no messages are being dropped."] : []
 }
 
 export const summaryOf = (known: Known, judgement: Judgement): ReadonlyArray<Part> => {

@@ -141,7 +141,10 @@ export const Views = (): VNode | null => {
           {hasMap && !isSaid && <Sentences />}
           {!isFew && <Matrix />}
           <p class="dim">
-            {isFew ? "All other pairs see each other." : "Each row shows how one node sees the others."}
+            {isFew
+              ? "All other pairs see each other."
+              : "Each row shows how one node sees the others. A red square is a node that it doesn't see, a triangle " +
+                "is a silent one, and an empty row is unknown."}
           </p>
         </div>
       </div>

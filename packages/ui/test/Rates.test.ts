@@ -129,7 +129,7 @@ describe("the figures of a cluster", () => {
   it("show a node as overloaded after it has stalled for 38 s between two reports", () => {
     const history = new Rates.History()
     history.add(a, report(0), 0)
-    history.add(a, report(40, { stalledTime: 38_000 }), 40_000)
+    history.add(a, report(40, { busyTime: 38_000, stalledTime: 38_000 }), 40_000)
     expect(headlinesOf(history.figuresOf([a], 40_000))).toEqual(["a is overloaded"])
   })
 })
@@ -146,6 +146,10 @@ describe("the problems of a cluster", () => {
       "The event loop of c was busy for 70% of the last 10 seconds, and blocked for at least 3 seconds.",
       "The event loop of b was busy for 90% of the last 10 seconds."
     ])
+  })
+
+  it("don't include a node that was suspended while it was idle", () => {
+    expect(headlinesOf(measure([a, { busyTime: 200, stalledTime: 8_000 }]))).toEqual([])
   })
 
   it("include a node that keeps blocking, even if the measurement is too short for that to add up to 3 seconds", () => {

@@ -72,12 +72,17 @@ describe("the verdict on a cluster", () => {
     [
       "with a job whose candidate has crashed, and has been replaced by another kind of node",
       cluster("ab", {}, { jobs: { outbox: { leaders: [], candidates: [], leaderless: { since: 0, lost: ["c"] } } } }),
-      ["bad", "The job outbox has no leader", "The job outbox has no leader, because its only candidate, c, is gone"]
+      ["bad", "The job outbox has no leader", "The job outbox has no leader, because its last candidate, c, is gone"]
     ],
     [
       "with a job that its candidates don't start",
       cluster("ab", {}, { jobs: { outbox: { leaders: [], candidates: ["a"], leaderless: { since: 0, lost: [] } } } }),
       ["soft", "The job outbox has no leader", "The job outbox has no leader, although it has 1 candidate"]
+    ],
+    [
+      "with a job that has two leaders",
+      cluster("ab", {}, { jobs: { outbox: { leaders: ["a", "b"], candidates: [] } } }),
+      ["bad", "The job outbox has 2 leaders", "The job outbox runs on a and b at the same time"]
     ],
     ["healthy", cluster("abc"), ["ok", "All 3 nodes are up and see each other"]],
     [
@@ -200,11 +205,21 @@ describe("the line below the headline", () => {
 
   it.each<[string, Partial<Update>]>([
     ["All run 1.0.0. Waiting for the nodes to report their activity.", {}],
-    ["All run 1.0.0. No calls are failing, and no messages are being dropped.", measured("abc", { isFlawless: true })],
+    [
+      "All run 1.0.0. No handlers are failing, and no messages are being dropped.",
+      measured("abc", { isFlawless: true })
+    ],
     ["All 3 nodes are up and see each other. All run 1.0.0.", measured("abc", { troubles: [overloaded("a")] })],
     ["2 of 3 nodes run 2.0.0, and the last one started 3 seconds ago.", { nodes, ...measured("abc") }],
     ["All run 1.0.0. The figures leave out 2 nodes without a recent report.", measured("a")]
   ])("can be: %s", (expected, update) => assert.strictEqual(summary(cluster("abc", {}, update)), expected))
+
+  it("admits that calls to a silent node, or to one that is down, aren't counted", () => {
+    const update = measured("abc", { isFlawless: true, calls: [{ name: "call.price", nodes: 2 }] })
+    const expected = "All run 1.0.0. The figures leave out calls that failed because a node didn't respond."
+    assert.strictEqual(summary(cluster("abc", { a: { c: "suspect" } }, update)), expected)
+    assert.strictEqual(summary(cluster("ab", {}, { ...update, absent: { c: absent("down") } })), expected)
+  })
 })
 
 describe("figures on the page", () => {

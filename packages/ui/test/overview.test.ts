@@ -7,6 +7,7 @@ import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import { Reason } from "@gc/core/unstable/Errors"
 import { changes } from "../src/internal/changes.ts"
+import { type Fate, Jobs } from "../src/internal/jobs.ts"
 import { Overview } from "../src/internal/overview.ts"
 
 const closed = `${Reason.explain("closed").detail}.`
@@ -293,6 +294,40 @@ describe("the events of the overview", () => {
     )
   })
 
+  it.each([
+    ["a", ["a@a", "b@b", "a@a"]],
+    ["b", ["a@a", "b@b"]]
+  ])("end with the leader that stays after there have been two, if that is %s", (stays, expected) => {
+    const overview = meshOf("a", "b")
+    const runs = { "oldest.digest": "1 runs" }
+    update(overview, "a", runs, 10_000)
+    update(overview, "a", {}, 20_000)
+    update(overview, "b", runs, 30_000)
+    update(overview, "a", runs, 40_000)
+    const { happened } = update(overview, stays === "a" ? "b" : "a", {}, 50_000)
+    assert.deepStrictEqual(
+      happened.flatMap(({ nodes }) => nodes),
+      expected
+    )
+  })
+
+  it("keep the number of members of their time", () => {
+    const overview = meshOf("a", "b")
+    overview.onEvent("a@a", down("b", "closed"), 1_000)
+    for (const name of ["c", "d", "e"]) overview.onEvent("a@a", up(name), 9_000)
+    assert.deepInclude(overview.state(9_000).state.happened[0], { kind: "down", by: 1, among: 2 })
+  })
+
+  it("have the same time as the problem, although the nodes report at different times", () => {
+    const overview = meshOf("a", "b", "c")
+    overview.onEvent("c@c", { _tag: "Silent" }, 1_000)
+    overview.onEvent("a@a", down("c", "timeout"), 5_000)
+    overview.state(5_000)
+    overview.onEvent("b@b", down("c", "timeout"), 9_000)
+    const { absent, happened } = overview.state(9_000).state
+    assert.deepStrictEqual([absent["c@c"]?.since, happened.map(({ at }) => at)], [5_000, [5_000]])
+  })
+
   it("include a change of the app's own metadata", () => {
     const { happened, nodes } = update(meshOf("a", "b"), "a", { zone: "eu", "call.price": "1" }, 1_000)
     assert.deepStrictEqual([happened.map(({ kind }) => kind), nodes["a@a"]?.appKeys], [["updated"], ["zone"]])
@@ -444,6 +479,28 @@ describe("a job", () => {
     overview.onLinkEnd("b@b", false, 1_000)
     overview.onEvent("a@a", down("b", "closed"), 1_000)
     assert.isUndefined(jobAt(1_000))
+  })
+
+  it.each([
+    ["is still missed", "down", [["outbox", { since: 1_000, lost: ["b@b"] }]]],
+    ["is forgotten", "member", []]
+  ] as const)("%s when the page is reopened and its crashed candidate's fate is %s", (_, fate, expected) => {
+    const jobs = new Jobs()
+    const missed = (running: Parameters<Jobs["current"]>[0], fateNow: Fate, at: number) =>
+      jobs
+        .current(
+          running,
+          () => fateNow,
+          at,
+          (time) => time <= at
+        )
+        .map(([name, job]) => [name, job.leaderless])
+    missed([{ name: "outbox", leaders: [member("b").name], waiting: [] }], "member", 0)
+    missed([], "down", 1_000)
+    jobs.pause()
+    assert.deepStrictEqual(missed([], "forgotten", 5_000_000), [])
+    jobs.recall()
+    assert.deepStrictEqual<unknown>(missed([], fate, 5_000_000), expected)
   })
 
   it("lacks a leader if its candidates haven't started it for a minute", () => {

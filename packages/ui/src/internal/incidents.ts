@@ -11,6 +11,8 @@ interface Incident {
   readonly instance: string
   readonly why: string | undefined
   readonly reporters: Set<string>
+  /** The number of members at that time. */
+  readonly among: number
   readonly handover?: Pick<Happening, "job" | "from">
 }
 
@@ -35,12 +37,11 @@ const maxStarts = 1_024
 export class Incidents {
   #list: Array<Incident> = []
   #ids = 0
+  #memberCount = 0
   /** The nodes that were already running when the server began to watch them, by instance. */
   readonly #starts = new Map<string, { readonly name: string; readonly at: number }>()
-  /** The leaders of each job, and the latest one, which is remembered while the job has none. */
-  #jobs:
-    | ReadonlyMap<string, { readonly leaders: ReadonlyArray<string>; readonly latest: string | undefined }>
-    | undefined
+  /** Whether each job is running, and its latest sole leader, which is remembered while it has none or several. */
+  #jobs: ReadonlyMap<string, { readonly isRunning: boolean; readonly latest: string | undefined }> | undefined
 
   /** Records an event. `by` is the node that has reported it, unless the server has found out in another way. */
   add(
@@ -50,11 +51,9 @@ export class Incidents {
     at: number,
     why: string | undefined
   ): void {
-    const same = this.#list.findLast(
-      (each) => each.kind === kind && each.name === node.name && each.instance === node.instance
-    )
+    const same = this.#recent(kind, node, at)
     const isRepeated = by !== undefined && kind !== "updated" && same?.reporters.has(by) === true
-    if (same !== undefined && at - same.at < maxReportDelay && !isRepeated) {
+    if (same !== undefined && !isRepeated) {
       if (by !== undefined) same.reporters.add(by)
       return
     }
@@ -63,8 +62,23 @@ export class Incidents {
     this.#push({ at, kind, name, instance, why, reporters: new Set(by === undefined ? [] : [by]) })
   }
 
-  #push(incident: Omit<Incident, "id">): void {
-    this.#list.push({ id: ++this.#ids, ...incident })
+  /** Returns the time at which a change that is being reported now was reported first. */
+  firstReportOf(kind: Kind, node: Pick<Incident, "name" | "instance">, at: number): number {
+    return this.#recent(kind, node, at)?.at ?? at
+  }
+
+  #recent(kind: Kind, { instance, name }: Pick<Incident, "name" | "instance">, at: number): Incident | undefined {
+    const last = this.#list.findLast((each) => each.kind === kind && each.name === name && each.instance === instance)
+    return last !== undefined && at - last.at < maxReportDelay ? last : undefined
+  }
+
+  /** Records the number of members, for the events that follow. */
+  onMembers(count: number): void {
+    this.#memberCount = count
+  }
+
+  #push(incident: Omit<Incident, "id" | "among">): void {
+    this.#list.push({ id: ++this.#ids, among: this.#memberCount, ...incident })
     if (this.#list.length > maxIncidents) this.#list = this.#list.slice(-maxIncidents)
   }
 
@@ -76,19 +90,25 @@ export class Incidents {
     if (this.#starts.size < maxStarts) this.#starts.set(instance, { name, at: generation })
   }
 
-  /** Adds an event for each job that has a new leader. The first call only records the current leaders. */
+  /**
+   * Adds an event for each job that has a new leader. While a job has several, it is still open which of them stays.
+   * The first call only records the current leaders.
+   */
   onJobs(jobs: ReadonlyArray<JobStatus>, at: number): void {
     const before = this.#jobs
     this.#jobs = new Map(
-      jobs.map(({ leaders, name }) => [name, { leaders, latest: leaders[0] ?? before?.get(name)?.latest }])
+      jobs.map(({ leaders, name }) => {
+        const latest = leaders.length === 1 ? leaders[0] : before?.get(name)?.latest
+        return [name, { isRunning: leaders.length > 0, latest }]
+      })
     )
     if (before === undefined) return
     for (const { leaders, name: job } of jobs) {
-      const { latest, leaders: earlier = [] } = before.get(job) ?? {}
-      const handover = latest === undefined || leaders.includes(latest) ? { job } : { job, from: latest }
-      for (const name of leaders.filter((each) => !earlier.includes(each))) {
-        this.#push({ at, kind: "leader", name, instance: "", why: undefined, reporters: new Set(), handover })
-      }
+      const [name] = leaders
+      const { isRunning = false, latest } = before.get(job) ?? {}
+      if (name === undefined || leaders.length > 1 || (isRunning && name === latest)) continue
+      const handover = latest === undefined || name === latest ? { job } : { job, from: latest }
+      this.#push({ at, kind: "leader", name, instance: "", why: undefined, reporters: new Set(), handover })
     }
   }
 
@@ -125,7 +145,8 @@ export class Incidents {
       nodes: names,
       ...(first.why !== undefined && { why: first.why }),
       ...first.handover,
-      by: first.reporters.size
+      by: first.reporters.size,
+      among: first.among
     }))
   }
 }

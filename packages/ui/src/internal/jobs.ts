@@ -31,6 +31,25 @@ export class Jobs {
   #running: ReadonlyArray<JobStatus> = []
   #leaderlessSince: ReadonlyMap<string, number> = new Map()
   readonly #vanished = new Map<string, Vanished>()
+  /** The jobs that had vanished when the server last stopped watching. */
+  readonly #setAside = new Map<string, Vanished>()
+
+  /** Sets the vanished jobs aside when the server stops watching, and forgets what will be outdated when it resumes. */
+  pause(): void {
+    this.recall()
+    for (const [name, job] of this.#vanished) this.#setAside.set(name, job)
+    this.#vanished.clear()
+    this.#running = []
+    this.#leaderlessSince = new Map()
+  }
+
+  /** Brings back the jobs that were set aside. Call it once it is known again what has become of their candidates. */
+  recall(): void {
+    for (const [name, job] of this.#setAside) {
+      if (!this.#vanished.has(name) && this.#vanished.size < maxVanished) this.#vanished.set(name, job)
+    }
+    this.#setAside.clear()
+  }
 
   /** Returns the jobs to show. `expires` says whether a time has come, and asks for another call if it hasn't. */
   current(

@@ -105,13 +105,17 @@ export class Overview {
   /** For each source, the nodes that it hears but rejects, and of which it therefore knows no name. */
   readonly #rejected = new Map<string, Absent>()
   readonly #formerMembers = new FormerMembers()
-  readonly #jobs = new Jobs()
+  readonly #jobs: Jobs
   readonly #incidents = new Incidents()
   readonly #processes = new Processes()
   #schedules: ReadonlyArray<ScheduleStatus> = []
   #present: ReadonlyMap<string, Member> = new Map()
   /** The time of the last call of `state`. */
   #at = 0
+
+  constructor(jobs: Jobs = new Jobs()) {
+    this.#jobs = jobs
+  }
 
   /** Whether a member has been asked for its peers, and every missing peer has been diagnosed. */
   get isSurveyed(): boolean {
@@ -232,7 +236,9 @@ export class Overview {
     if (this.#known.get(member.name)?.instance !== member.instance) return
     const gone = this.#gone.get(member.name)
     if (gone !== undefined && gone.was !== "never" && !(gone.was === "down" && was === "left")) return
-    this.#gone.set(member.name, this.#goneOf(member, was, gone?.was === "down" ? gone.since : at, reason))
+    // A node stays a member until the last node has reported it, but its event has the time of the first report.
+    const since = gone?.was === "down" ? gone.since : this.#incidents.firstReportOf(was, member, at)
+    this.#gone.set(member.name, this.#goneOf(member, was, since, reason))
   }
 
   #goneOf({ addresses, name }: Member, was: "down" | "left", since: number, reason?: DownReason): Gone {
@@ -397,6 +403,7 @@ export class Overview {
     }
     this.#markVanished(found, at)
     this.#present = found
+    this.#incidents.onMembers(found.size)
     this.#at = at
     if (found.size > 0) this.#listed.delete("program")
     let until = Infinity

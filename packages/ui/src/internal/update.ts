@@ -71,6 +71,8 @@ export interface Happening {
   readonly why?: string
   /** The number of nodes that reported it. It is 0 if the server has found out in another way. */
   readonly by: number
+  /** The number of members at that time. */
+  readonly among: number
   /** The job that has a new leader, and its previous leader if that is known. */
   readonly job?: string
   readonly from?: string

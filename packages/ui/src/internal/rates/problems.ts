@@ -145,7 +145,10 @@ const descending = <A>(list: ReadonlyArray<A>, valueOf: (each: A) => number | un
 const overloadOf = ({ blocked = 0, busy, name, period = 0 }: NodeRow): ReadonlyArray<Overloaded> => {
   const blockedTime = Math.round(blocked * period)
   const busyLimit = blocked >= maxShares.blocked ? maxShares.busy : maxBusy
-  const isOverloaded = blockedTime >= maxBlockedTime || ((busy ?? 0) >= busyLimit && period >= minBusyPeriod)
+  // A process that was suspended while it was idle has been blocked without being busy.
+  const wasSuspended = busy !== undefined && busy < blocked / 2
+  const isOverloaded =
+    (blockedTime >= maxBlockedTime && !wasSuspended) || ((busy ?? 0) >= busyLimit && period >= minBusyPeriod)
   return isOverloaded ? [{ kind: "overloaded", node: name, period, busy, blockedTime }] : []
 }
 
