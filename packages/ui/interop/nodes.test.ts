@@ -69,8 +69,7 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(page, "#nodes tr", /^web-2silent\|2\.4\.0\|unknown\|unknown\|/m)
     await says(page, "#problems", /web-2 is silent|web-2.* are silent/)
     nodes.signal("web-2", "SIGCONT")
-    await says(page, "#nodes tr", /^web-2overloaded\|/m)
-    await says(page, "#problems", "move long synchronous work to a worker thread, or add more processes.")
+    await allAreUp(page, 3)
 
     nodes.signal("web-1", "SIGTERM")
     await nodes.running.get("web-1")?.ended

@@ -159,7 +159,7 @@ describe("the page", () => {
     const page = await openWith(3)
     await lookUp(page, "ann")
     await says(page, "#found p", /^In online, “ann” is on web-1, and may be on web-2\.$/m)
-    await says(page, "#presence tbody tr", /^online\|3\|1,234 on 2 nodes\nrooms\|1\|unknown$/)
+    await says(page, "#presence tbody tr", /^online\|3\|1,234 counted on 2 nodes\nrooms\|1\|unknown$/)
     await choose(page, "#presence", "online")
     await says(page, "#detail tbody tr", /^web-1\|1,234\nweb-2\|unknown\nweb-3\|0$/)
     await says(page, "#jobs tbody tr", /^report\|web-1 and web-2 at the same time\|2\nbills\|none\|2$/)
