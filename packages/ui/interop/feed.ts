@@ -116,7 +116,7 @@ export const healthy = (size: number): Update => {
     views: Object.fromEntries(indexes.map((index) => [nameOf(index), { differs: {} }])),
     absent: {},
     jobs: {
-      report: { leaders: [nameOf(1), nameOf(2)], candidates: [] },
+      report: { leaders: [nameOf(1)], candidates: [nameOf(2)] },
       bills: { leaders: [], candidates: [nameOf(1), nameOf(2)] }
     },
     happened: [],
