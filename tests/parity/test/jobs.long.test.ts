@@ -142,6 +142,8 @@ describe("the job of a leader", () => {
         node: (cluster) => cluster.leader("mail").run(job),
         effect: Layer.launch(Leader.layer("mail", Effect.tryPromise(job)))
       })
+      // Either of two nodes that start in the same instant can become the older candidate.
+      await net.advance(0.5)
     }
     await net.advance(30)
     return { starts, logs: net.logs }
