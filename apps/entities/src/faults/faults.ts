@@ -2,9 +2,11 @@
 import { now } from "@gc/harness/clock"
 import { HarnessError, type Slot } from "@gc/harness/slots"
 import * as Effect from "effect/Effect"
+import { DatabaseSync } from "node:sqlite"
 import type { RunnerFleet } from "../harness/fleet.ts"
 import type { RunnerProcess } from "../harness/runnerProcess.ts"
 import { isFromResume, type Overlap } from "../journal/overlaps.ts"
+import type { Database } from "../messages.ts"
 import type { Site } from "./site.ts"
 
 /** The time for which the database is stopped, in milliseconds. */
@@ -109,9 +111,23 @@ const join: Fault = {
     })
 }
 
+/** Runs an effect while no runner is writing to the SQLite file. One that is suspended during a write would block all others. */
+const betweenWrites = <A>(database: Database, effect: Effect.Effect<A>): Effect.Effect<A> =>
+  "file" in database
+    ? Effect.acquireUseRelease(
+        Effect.sync(() => new DatabaseSync(database.file, { timeout: 60_000 })),
+        (sqlite) =>
+          Effect.andThen(
+            Effect.sync(() => sqlite.exec("BEGIN IMMEDIATE")),
+            effect
+          ),
+        (sqlite) => Effect.sync(() => sqlite.close())
+      )
+    : effect
+
 const freeze: Fault = {
   about: "SIGSTOP, and SIGCONT after others have taken over its carts",
-  inject: takeover(({ fleet }, victim) => fleet.freeze(victim)),
+  inject: takeover(({ fleet }, victim) => betweenWrites(fleet.shop.database, fleet.freeze(victim))),
   heal: (site) => Effect.suspend(() => Effect.asVoid(site.fleet.thaw(victimOf(site))))
 }
 
