@@ -2,6 +2,7 @@
 import * as Effect from "effect/Effect"
 import { effectApp, manualConfiguration, nodeApp } from "@gc/examples/interop/support/behindNginx.ts"
 import { rollingDeploys } from "@gc/examples/interop/support/rollingDeploys.ts"
+import { deployUnits } from "./labels.ts"
 import { Samples } from "./samples.ts"
 import type { RunSection } from "./section.ts"
 
@@ -24,7 +25,7 @@ export const deploys: RunSection = async ({ progress, quick, signal }) => {
       const subject = `${app.name}, ${name}`
       progress(`deploys: ${subject}`)
       const outcome = await Effect.runPromise(rollingDeploys(app, configuration, quick ? 1_000 : 10_000), { signal })
-      for (const unit of ["restarts", "sent", "lost", "repeated"] as const) {
+      for (const unit of deployUnits) {
         samples.add(subject, "POSTs during rolling deploys", unit, outcome[unit])
       }
     }

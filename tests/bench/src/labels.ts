@@ -132,3 +132,6 @@ export const fanOutUnits = {
   p50: "delay p50, ms",
   p99: "delay p99, ms"
 } as const
+
+/** What the section about deploys counts. */
+export const deployUnits = ["restarts", "sent", "lost", "repeated"] as const
