@@ -125,7 +125,7 @@ export const mistakes = [
   ],
   [
     named("reactivity"),
-    "Invalidate with `Effect.ensuring(write, Reactivity.invalidate(keys))`, around the whole transaction. Inside one, a service that you yielded earlier invalidates before the commit."
+    "Put `Reactivity.mutation` around the whole transaction. Inside one, a service that you yielded earlier invalidates before the commit."
   ],
   [named("reactivity"), "Use strings and numbers as keys, because the hash of an object can differ between nodes."],
   [
