@@ -15,9 +15,6 @@
  * - Work after an `await` or behind an asynchronous schema isn't counted.
  * - After a break, the waiting requests start in a row, and their answers leave together. If each takes seconds, or they do
  *   seconds of work after an `await`, the node can still be declared down.
- * - When a server stops, a member goes or a link ends, all waiting requests start at once, without further breaks.
- * - If the process exits during a break, the waiting requests don't start. Leave the cluster first to have them answered.
- * - If a node calls itself during a break, and leaves without awaiting the call, that call can fail without having run.
  * - A caller whose requests wait behind the backlog for about 7 seconds or more can get the error `silent`.
  *
  * [The reference](https://github.com/gc-cluster/gc/blob/main/docs/reference/membership.md#a-backlog-of-handlers) tells users what to do.
