@@ -95,7 +95,7 @@ export interface Service {
    */
   readonly annotate: (key: string, value: string) => Effect.Effect<void, OptionInvalid, Scope.Scope>
   /**
-   * Leaves the cluster now, instead of when its layer or scope closes. The node finishes the calls that it is serving,
+   * Leaves the cluster now, instead of when its layer or scope closes. The node finishes the calls that it serves or has made,
    * lets its readers finish their messages, sends those that its channels have accepted, tells the other members that it is leaving,
    * and closes its links. The discoveries and transports only close with their layers.
    *

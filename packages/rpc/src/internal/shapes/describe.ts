@@ -4,11 +4,11 @@
  * A reader with another schema uses the sender's shape to translate a value, so it gets either that value or an error. These are
  * the exceptions, in which a value can change without an error:
  *
- * - A value travels without a shape if it comes within 10 bytes of `maxMessageSize`, or 20 bytes for an entity. If that value is the
- *   first request of a client, so does its reply. Shapes aren't used either if one of the two schemas uses `SchemaBinary.fieldId`.
- *   The reader then applies its own schema to the sender's bytes. Adding and removing fields is still safe, with
- *   `Schema.optionalKey` or `Schema.withDecodingDefaultKey`, but any other change of a field's type can change its value. That
- *   includes `Schema.optional`, `Schema.NullOr` and `Schema.withDecodingDefault`, and a new literal or member of a union.
+ * - A value travels without a shape if it comes within 10 bytes of `maxMessageSize`, or 20 bytes for an entity. Shapes aren't used
+ *   either if one of the two schemas uses `SchemaBinary.fieldId`. The reader then applies its own schema to the sender's bytes.
+ *   Adding and removing fields is still safe, with `Schema.optionalKey` or `Schema.withDecodingDefaultKey`, but any other change
+ *   of a field's type can change its value. That includes `Schema.optional`, `Schema.NullOr` and `Schema.withDecodingDefault`, and
+ *   a new literal or member of a union.
  * - A shape can't describe the function of a `Schema.makeFilter`. If a struct has several index signatures, and you edit a filter
  *   that selects their keys, a key that moves to another signature can get a wrong value.
  * - Two kinds of value change even between equal schemas. Half of a surrogate pair in a string becomes U+FFFD, and `Schema.Unknown`
