@@ -1,4 +1,4 @@
-import { Cluster, Configuration, Readiness, Topics } from "@gc/core"
+import { Cluster, Configuration, Leader, Readiness, Topics } from "@gc/core"
 import type { Configuration as NodeConfiguration } from "@gc/node"
 import * as Tcp from "@gc/transport-tcp"
 import { Context, Effect, Layer, Option, Schema } from "effect"
@@ -55,6 +55,43 @@ const healthCheck: Code<() => boolean> = {
     return () => Effect.runSync(Context.get(services, Readiness.Readiness).isReady)
   })
 }
+
+/** Makes the node a candidate, and returns the function that asks whether it is the leader. */
+const candidate: Code<() => Promise<boolean>> = {
+  node: (cluster) => {
+    const leader = cluster.leader("mail", { settle: 100 })
+    return () => leader.check()
+  },
+  effect: Effect.map(Leader.make("mail", { settle: 100 }), (leader) => () => Effect.runPromise(leader.isSelf))
+}
+
+describe("a node whose only peer refuses its cookie", () => {
+  const stranger = { options: { cookie: `hex:${"0b".repeat(32)}` } }
+  const heldBack = { before: false, after: true, logs: logged(/the job mail is not starting, because .* cookie/) }
+
+  describe.each(["has a member", "finds that peer gone"])("until it %s", (remedy) => {
+    same("doesn't become the leader", heldBack, async (api) => {
+      const peer = await start(api, [], stranger)
+      const seeds = [peer]
+      const app = await start(api, seeds, { options: { cookie, refreshInterval: 50 } })
+      await app.on(membersAfterDiscovery)
+      const leads = await app.on(candidate)
+      const before = await leads()
+      if (remedy === "has a member") await start(api, [app])
+      else await seeds.pop()?.stop()
+      return { before, after: await vi.waitUntil(leads, 20_000), logs: app.logs }
+    })
+  })
+
+  same("becomes the leader if it was ready before it met that peer", true, async (api) => {
+    const seeds: Array<App> = []
+    const app = await start(api, seeds, { options: { cookie, refreshInterval: 50 } })
+    await vi.waitUntil(await app.on(healthCheck), 20_000)
+    seeds.push(await start(api, [], stranger))
+    await vi.waitUntil(() => app.logs.some((line) => line.includes("wrong_cookie")), 20_000)
+    return (await app.on(candidate))()
+  })
+})
 
 describe("starting a node", () => {
   class Feed extends Topics.Service<Feed>()("Feed", { name: "feed", schema: Schema.String }) {}

@@ -8,6 +8,7 @@
  *
  * - A new candidate waits for `settle`, and then until it has tried to connect to each member that it has heard of. That second
  *   wait ends at the latest 30 seconds after the node became a candidate, and `settle: 0` turns it off.
+ * - A new node doesn't become the leader while it has no other member and a peer refuses its cookie.
  * - After a pause of more than `suspectAfter`, a leader checks whether another node has taken over, and gives way to it. Scheduled
  *   runs, the timers of an Effect job and `leader.check()` wait for that check, but other code continues until the job is told to stop.
  * - If only the link between the leader and the next candidate is broken, the leader keeps the job. That candidate can't find out

@@ -72,7 +72,12 @@ export const discoveryOf = (
 export const plugins: Plugin.Plugins = { discovery: [Static.plugin], transport: [Tcp.plugin] }
 
 interface Settings extends Pick<JoinOptions, "admit" | "replace" | "settle"> {
-  readonly options?: { readonly cluster?: string; readonly cookie?: string; readonly node?: string }
+  readonly options?: {
+    readonly cluster?: string
+    readonly cookie?: string
+    readonly node?: string
+    readonly refreshInterval?: number
+  }
   readonly port?: number
   readonly transport?: "tcp" | "ws"
   readonly discovery?: ReturnType<typeof discoveryOf>

@@ -1,3 +1,6 @@
+import * as Effect from "effect/Effect"
+import type { Service } from "../../cluster/Cluster.ts"
+import { isLockedOut } from "../../cluster/internal/nodeReadiness.ts"
 import type { Member } from "../../nodes/Member.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import { haveConfirmed } from "./participants.ts"
@@ -13,7 +16,8 @@ const listTimeout = 2_000
 
 /**
  * The waits of a new candidate, which last until it knows a leader. It waits for `settle`, for its node to connect to
- * the members that it has heard of, and for the members to confirm their metadata.
+ * the members that it has heard of, and for the members to confirm their metadata. It also waits for as long as its node
+ * is locked out by its cookie.
  */
 export class Arrival {
   readonly #handle: NodeHandle
@@ -24,6 +28,8 @@ export class Arrival {
   #unsureSince: number | undefined
   /** Whether `settle` has yet to pass. */
   isSettling = true
+  /** Whether the node was locked out at the last check. No event says when that ends. */
+  isLockedOut = false
 
   constructor(handle: NodeHandle, settle: number) {
     this.#handle = handle
@@ -33,6 +39,17 @@ export class Arrival {
 
   get lacksAnswers(): boolean {
     return this.#unsureSince !== undefined
+  }
+
+  /** Updates `isLockedOut`, and warns when it begins to hold the job back. */
+  checkCookie(cluster: Service, job: string): Effect.Effect<void> {
+    return Effect.map(this.#isOver || this.isSettling ? Effect.succeed(false) : isLockedOut(cluster), (isLocked) => {
+      if (isLocked && !this.isLockedOut) {
+        const text = `the job ${job} is not starting, because this node has no members and a peer refuses its cookie; give all nodes the same cookie, or give separate clusters different names`
+        this.#handle.log.warn(`locked out ${job}`, text, { job })
+      }
+      this.isLockedOut = isLocked
+    })
   }
 
   /** Whether the node is still connecting to peers, one of which may be the leader. */

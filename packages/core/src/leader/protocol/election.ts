@@ -24,6 +24,8 @@ export interface View extends Candidates {
   readonly lacksAnswers: boolean
   /** Whether this node still allows time for meeting more members. */
   readonly lacksPeers: boolean
+  /** Whether this node is alone because its peers refuse its cookie. The leader is then probably among them. */
+  readonly isLockedOut: boolean
 }
 
 /** A `settling` candidate doesn't know yet who leads. A `waiting` one is next, unless it has missed a candidate. */
@@ -60,7 +62,7 @@ export const roleOf = (view: View): Role => {
   const isChosen = choose(view) === view.own.name
   if (view.own.runs || view.others.some(({ runs }) => runs)) return isChosen ? "leader" : "follower"
   if (view.isSettling) return "settling"
-  if (!isChosen) return "follower"
+  if (!isChosen || view.isLockedOut) return "follower"
   return view.lacksAnswers || view.lacksPeers ? "waiting" : "leader"
 }
 

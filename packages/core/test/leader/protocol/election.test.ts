@@ -21,6 +21,7 @@ const view = (own: View["own"], others: View["others"], rest: Partial<View> = {}
   isSettling: false,
   lacksAnswers: false,
   lacksPeers: false,
+  isLockedOut: false,
   ...rest
 })
 
@@ -87,6 +88,11 @@ describe("roleOf", () => {
     ["the younger of two leaders", running("a", 2), running("b", 1), Array(4).fill("follower")]
   ])("gives %s its role with each kind of doubt", (_, own, other, roles) => {
     expect(doubts.map((doubt) => roleOf(view(own, [other, idle("c", 3)], doubt)))).toEqual(roles)
+  })
+
+  it("keeps a node that is locked out from starting the job, but not from continuing it", () => {
+    const roles = [idle("a", 1), running("a", 1)].map((own) => roleOf(view(own, [], { isLockedOut: true })))
+    expect(roles).toEqual(["follower", "leader"])
   })
 })
 
