@@ -11,8 +11,9 @@
  * - A new node doesn't become the leader while it has no other member and a peer refuses its cookie.
  * - After a pause of more than `suspectAfter`, a leader checks whether another node has taken over, and gives way to it. Scheduled
  *   runs, the timers of an Effect job and `leader.check()` wait for that check, but other code continues until the job is told to stop.
- * - If only the link between the leader and the next candidate is broken, the leader keeps the job. That candidate can't find out
- *   if the leader then withdraws, so there is no leader until the link is back or the old leader's process exits.
+ * - If only the link between the leader and the next candidate is broken, the leader keeps the job, and starts it again itself
+ *   after a failure. That candidate can't find out if you end the leader's candidacy, so there is then no leader until the link is
+ *   back or the old leader's process exits.
  *
  * **Work that crashes its process**
  *

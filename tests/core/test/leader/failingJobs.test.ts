@@ -5,6 +5,7 @@ import { TestNodes } from "@gc/testkit"
 import * as Cause from "effect/Cause"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
+import * as Latch from "effect/Latch"
 import * as Layer from "effect/Layer"
 import * as Logger from "effect/Logger"
 import type * as Scope from "effect/Scope"
@@ -72,5 +73,40 @@ describe("a job that fails beside another job of the same leader", () => {
       assert.closeTo((second?.at ?? NaN) - (first?.at ?? NaN), 5_000, 100)
       assert.lengthOf(servers.linesAbout("another job of the leader mail did not stop within 4 s"), 1)
     })
+  )
+})
+
+describe("a job whose leader can't reach another candidate", () => {
+  /** Lets the job fail on each of its leaders in turn while the link between two hosts is broken, and returns who has started it. */
+  const startsOf = Effect.fnUntraced(function* (broken: readonly [string, string], failures: number) {
+    const starts: Array<string> = []
+    const failing = Latch.makeUnsafe()
+    const fail = Effect.andThen(failing.await, Effect.andThen(failing.close, Effect.fail("hung up")))
+    const servers = yield* supervised(["a", "b", "c"], ({ host }) =>
+      Leader.layer(
+        "mail",
+        Effect.suspend(() => (starts.push(host), fail))
+      )
+    )
+    yield* servers.pass(10)
+    yield* servers.network.blackhole(broken)
+    yield* servers.pass(20)
+    for (let count = 0; count < failures; count++) yield* Effect.andThen(failing.open, servers.pass(20))
+    starts.push("(repaired)")
+    yield* servers.network.reopen(broken)
+    yield* servers.pass(60)
+    return starts.join(" ")
+  })
+
+  it.effect("runs on that leader again after each failure, if the other candidate is next", () =>
+    Effect.map(startsOf(["a", "b"], 2), (starts) => assert.strictEqual(starts, "a a a (repaired)"))
+  )
+
+  it.effect("returns to that leader once it is the other candidate's turn", () =>
+    Effect.map(startsOf(["a", "c"], 2), (starts) => assert.strictEqual(starts, "a b a (repaired)"))
+  )
+
+  it.effect("only moves to the next candidate if the broken link is between two followers", () =>
+    Effect.map(startsOf(["b", "c"], 1), (starts) => assert.strictEqual(starts, "a b (repaired)"))
   )
 })

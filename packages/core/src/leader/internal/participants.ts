@@ -40,9 +40,9 @@ export const reserveKey = (name: string, self: LocalNode): Effect.Effect<string,
 
 /** Returns the other members that are candidates for the job with this metadata key. */
 export const rivalsIn = (members: ReadonlyArray<Member>, key: string): ReadonlyArray<Participant> =>
-  members.flatMap(({ metadata, name, self }) => {
+  members.flatMap(({ metadata, name, self, state }) => {
     const entry = self ? undefined : readEntry(metadata[key])
-    return entry === undefined ? [] : [{ ...entry, name }]
+    return entry === undefined ? [] : [{ ...entry, name, isUnreachable: state === "unreachable" }]
   })
 
 /** Whether a member could answer a ping from this node, because it is another node and is reachable. */

@@ -4,6 +4,8 @@ import type { JobEntry } from "./jobMetadata.ts"
 /** A member that is a candidate for a job. */
 export interface Participant extends JobEntry {
   readonly name: string
+  /** Whether only other members can reach it, so that it doesn't learn of this node's entry. */
+  readonly isUnreachable?: boolean
 }
 
 /** The candidates for a job, as one of them sees them. */
@@ -14,6 +16,8 @@ export interface Candidates {
   readonly lowRank: number | undefined
   readonly others: ReadonlyArray<Participant>
   readonly minMembers: number
+  /** The names of the candidates that may still take this node for the leader (see `misledAfter`). */
+  readonly misled: ReadonlySet<string>
 }
 
 /** The candidates, and the reasons why this node may have missed one. */
@@ -48,13 +52,25 @@ const isEarlier = (one: Participant, other: Participant): boolean =>
 
 /**
  * Returns the name of the member that should run the job. That is the oldest candidate that is already running it, or
- * else the oldest of all, provided that there are at least `minMembers`.
+ * else the oldest of all, provided that there are at least `minMembers`. If that candidate can't find out that this node
+ * has withdrawn, it will never start, so this node takes its turn.
  */
-export const choose = ({ lowRank, minMembers, others, own }: Candidates): string | undefined => {
+export const choose = ({ lowRank, minMembers, misled, others, own }: Candidates): string | undefined => {
   const all = [own.runs ? { ...own, since: lowRank ?? own.since } : own, ...others]
   const running = all.filter(({ runs }) => runs)
   if (running.length === 0 && all.length < minMembers) return undefined
-  return (running.length > 0 ? running : all).reduce((first, each) => (isEarlier(each, first) ? each : first)).name
+  const next = (running.length > 0 ? running : all).reduce((first, each) => (isEarlier(each, first) ? each : first))
+  return !next.runs && next.isUnreachable === true && misled.has(next.name) ? own.name : next.name
+}
+
+/**
+ * Returns the candidates that may still take this node for the leader, once it has this role. Those are all that it has
+ * led, until another node takes over, and from then on only those that stay unreachable.
+ */
+export const misledAfter = ({ misled, others }: Candidates, role: Role): ReadonlySet<string> => {
+  if (role === "leader") return new Set(others.map(({ name }) => name))
+  if (!others.some(({ runs }) => runs)) return misled
+  return new Set(others.flatMap(({ isUnreachable, name }) => (isUnreachable === true && misled.has(name) ? name : [])))
 }
 
 /** Returns the next role of this node. A leader keeps its role while it has doubts, and a follower doesn't take it. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest"
 import {
   choose,
+  misledAfter,
   rankAfterPause,
   rankInPause,
   roleOf,
@@ -12,12 +13,14 @@ import { entryOf, readEntry } from "../../../src/leader/protocol/jobMetadata.ts"
 const now = Date.UTC(2030, 0)
 const idle = (name: string, since: number) => ({ name, since: now + since, runs: false })
 const running = (name: string, since: number) => ({ ...idle(name, since), runs: true })
+const cutOff = (candidate: View["own"]) => ({ ...candidate, isUnreachable: true })
 
 const view = (own: View["own"], others: View["others"], rest: Partial<View> = {}): View => ({
   own,
   others,
   lowRank: undefined,
   minMembers: 1,
+  misled: new Set(),
   isSettling: false,
   lacksAnswers: false,
   lacksPeers: false,
@@ -61,6 +64,33 @@ describe("choose", () => {
     expect(choose(view(running("a", 1), [running("b", 2)], paused))).toBe("b")
     expect(choose(view(running("a", 1), [idle("b", 2)], paused))).toBe("a")
     expect(choose(view(idle("a", 1), [idle("b", 2)], paused))).toBe("a")
+  })
+
+  it("gives this node the turn of a candidate that is idle, unreachable and takes it for the leader", () => {
+    const chosen = (other: View["own"], ...misled: Array<string>) =>
+      choose(view(idle("a", 3), [other, idle("c", 2)], { misled: new Set(misled) }))
+    expect(chosen(cutOff(idle("b", 1)), "b")).toBe("a")
+    expect(chosen(cutOff(idle("b", 1)), "c")).toBe("b")
+    expect(chosen(cutOff(running("b", 1)), "b")).toBe("b")
+    expect(chosen(idle("b", 1), "b")).toBe("b")
+  })
+})
+
+describe("misledAfter", () => {
+  const misled = new Set(["b", "c"])
+  const others = [cutOff(idle("b", 2)), idle("c", 3), cutOff(idle("d", 4))]
+
+  it("returns all other candidates of a leader", () => {
+    expect([...misledAfter(view(idle("a", 1), others), "leader")]).toEqual(["b", "c", "d"])
+  })
+
+  it("keeps them while nobody has taken over", () => {
+    expect([...misledAfter(view(idle("a", 5), others, { misled }), "follower")]).toEqual(["b", "c"])
+  })
+
+  it("only keeps those that are unreachable once another node leads", () => {
+    const taken = view(idle("a", 5), [...others, running("e", 1)], { misled })
+    expect([...misledAfter(taken, "follower")]).toEqual(["b"])
   })
 })
 
