@@ -1,7 +1,7 @@
 import { Leader } from "@gc/core"
 import { Effect, Layer } from "effect"
 import { once } from "node:events"
-import { describe } from "vitest"
+import { describe, expect } from "vitest"
 import { simulate } from "./support/simulated.ts"
 import { type Api, differs, logged, same } from "./support/situations.ts"
 
@@ -210,26 +210,24 @@ describe("the job of a leader", () => {
 })
 
 describe("the options of a schedule", () => {
-  const warningsOf = async (api: Api, options: { readonly cron: string; readonly timeZone?: string }) => {
+  const outcomeOf = async (api: Api, options: { readonly cron: string; readonly timeZone?: string }) => {
     const net = await simulate(api, ["a"])
-    await net.on<unknown>("a", {
+    const starting = net.on<unknown>("a", {
       node: (cluster) => cluster.schedule("report", options, () => {}),
       effect: Layer.build(Leader.layerSchedule("report", options, () => Effect.void))
     })
-    return net.logs
+    return starting.then(() => net.logs, String)
   }
 
-  same("cause a warning if the time zone is ambiguous", logged(/"BST".*Asia\/Dhaka/), (api) =>
-    warningsOf(api, { cron: "0 3 * * *", timeZone: "BST" })
+  same("are rejected if the time zone is ambiguous", expect.stringMatching(/"BST".*Asia\/Dhaka/), (api) =>
+    outcomeOf(api, { cron: "0 3 * * *", timeZone: "BST" })
   )
 
-  same("cause a warning if the expression is in AWS's syntax", logged(/looks like AWS's syntax/), (api) =>
-    warningsOf(api, { cron: "0 12 * * ? *" })
+  same("are rejected if the expression is in AWS's syntax", expect.stringMatching(/AWS's syntax/), (api) =>
+    outcomeOf(api, { cron: "0 12 * * ? *" })
   )
 
-  same("cause no warning for GMT and Quartz's syntax", [], (api) =>
-    warningsOf(api, { cron: "0 0 12 ? * MON", timeZone: "GMT" })
-  )
+  same("can have GMT and Quartz's syntax", [], (api) => outcomeOf(api, { cron: "0 0 12 ? * MON", timeZone: "GMT" }))
 })
 
 describe("schedules whose last runs don't all fit into the node's metadata", () => {

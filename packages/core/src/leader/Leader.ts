@@ -40,8 +40,7 @@
  * - If you restrict both the day of the month and the day of the week, either may match. Cron has one exception, which gc
  *   keeps: if one of the two fields begins with `*`, as a step can, both have to match.
  * - `L`, `5L` and `1#2` have to be the whole field, and the other of the two fields for days has to be `*` or `?`.
- * - There is no field for the year. In AWS's syntax, `0 12 * * ? *` means noon, but gc runs it every hour, and logs a
- *   warning.
+ * - There is no field for the year, so gc rejects AWS's syntax, such as `0 12 * * ? *`.
  *
  * @since 0.1.0
  */

@@ -58,15 +58,19 @@ const hintFor = (field: string): string => {
   return field.includes("-") ? "; a range has to ascend" : ""
 }
 
+const awsSyntax =
+  "it is in AWS's syntax, but gc would read the first of six fields as the second; remove the year, and write days of the week as names"
+
 /** Splits an expression into six fields. */
 const fieldsOf = (text: string): Result.Result<ReadonlyArray<string>, string> => {
   const given = (nicknames.get(text.trim().toLowerCase()) ?? text.trim()).split(/\s+/)
   if (given.length === 1) return Result.fail(`it needs 5 or 6 fields, or one of ${[...nicknames.keys()].join(", ")}`)
-  if (given.length === 6) return Result.succeed(given)
+  // AWS demands a "?" for one of the two kinds of day, which are its third and fifth fields.
+  if (given.length === 6) return given[2] === "?" || given[4] === "?" ? Result.fail(awsSyntax) : Result.succeed(given)
   return given.length === 5 ? Result.succeed(["0", ...given]) : Result.fail(`it has ${given.length} fields, not 5 or 6`)
 }
 
-/** Reads a cron expression, or says what is wrong with it. Whatever Effect's parser accepts keeps its meaning. */
+/** Reads a cron expression, or says what is wrong with it. If Effect's parser accepts it too, it has the same meaning. */
 export const readCron = (text: string, timeZone: string = "UTC"): Result.Result<Next, string> =>
   Result.flatMap(fieldsOf(text), (given) => {
     const parts = given.map((part, at) => (part === "?" ? "*" : part === wholeSpans[at] ? "0" : part.toLowerCase()))

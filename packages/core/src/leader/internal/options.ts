@@ -28,6 +28,16 @@ const election = {
 /** All options of `Leader.make` and `Leader.run`. */
 export const options = Field.struct(election)
 
+/** Whether a time zone's name is an abbreviation that is used for several zones, or for only half of the year. */
+const isAmbiguous = (zone: string): boolean => /^[a-z]{2}t$/i.test(zone) && !/^(gm|uc|ce|ee|me|we)t$/i.test(zone)
+
+const readTimeZone = (timeZone: string): Result.Result<string, string> => {
+  if (Result.isFailure(Cron.parse("* * * * *", clip(timeZone)))) return Result.fail("")
+  if (!isAmbiguous(timeZone)) return Result.succeed(timeZone)
+  const meaning = new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone
+  return Result.fail(`this abbreviation is ambiguous, and JavaScript takes it to be ${meaning}`)
+}
+
 /**
  * The options of a schedule, except `lastRun` and `store`. This is a function, so that bundlers can drop `Cron` from apps
  * that have no schedules.
@@ -43,7 +53,7 @@ export const scheduleOptions = () =>
       description: "The time zone for `cron`.",
       default: "UTC",
       expected: 'a time zone such as "Europe/Berlin" or "UTC"',
-      read: (zone) => (Result.isSuccess(Cron.parse("* * * * *", clip(zone))) ? Result.succeed(zone) : Result.fail(""))
+      read: readTimeZone
     }),
     catchUp: Field.duration({
       description:

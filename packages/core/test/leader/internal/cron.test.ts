@@ -49,6 +49,8 @@ describe("a cron expression", () => {
     ["0 0 15W * *", '"15W" is not a valid day of the month'],
     ["0 0 1 13 *", '"13" is not a valid month'],
     ["0 0 * * 1#6", '"1#6" is not a valid day of the week'],
+    ["0 12 * * ? *", "AWS's syntax"],
+    ["0 12 ? * 2 *", "AWS's syntax"],
     ["0 0 30 2 *", "no such date exists"]
   ])("%j is rejected with: %s", (expression, reason) =>
     assert.include(Result.match(readCron(expression), { onFailure: String, onSuccess: () => "accepted" }), reason)
