@@ -16,7 +16,6 @@ const host = "10.20.0.1"
 const token = "a-token-for-the-live-page-of-a-test"
 const env = {
   ...sharedCookie,
-  GC_CLUSTER: "shop",
   GC_DISCOVERY_EPMD: "{}",
   GC_TRANSPORT_TCP_PORT: "0",
   PAGE_TOKEN: token,
@@ -39,7 +38,8 @@ const startNetwork = Effect.fnUntraced(function* (program: string) {
   const sockets = (...filter: ReadonlyArray<string>) => ip("netns", "exec", machine, "ss", "-Htn", ...filter)
 
   const cwd = yield* saveProject({ ...files, "nginx.conf": nginx })
-  const server = yield* start([...inside(machine), ...node(program)], { cwd, env: { ...env, HOME: cwd } })
+  const GC_CLUSTER = program.startsWith("chat-server/") ? "chat" : "shop"
+  const server = yield* start([...inside(machine), ...node(program)], { cwd, env: { ...env, GC_CLUSTER, HOME: cwd } })
   yield* start([...inside(machine), "nginx", "-p", cwd, "-c", join(cwd, "nginx.conf"), "-e", "stderr"])
   yield* until("both listen", () => [":80 ", ":3000 "].every((each) => sockets("-l").includes(each)), {
     interval: "200 millis",

@@ -48,7 +48,7 @@ describe.each([
       const { start } = yield* makeCluster
       const server = yield* start(`../${folder}/main.ts`, ["0"], {
         PORT: "0",
-        GC_CLUSTER: "shop",
+        GC_CLUSTER: "chat",
         GC_TRANSPORT_TCP_PORT: "0"
       })
       const [, url] = yield* server.matched(/(http:\/\/127\.0\.0\.1:\d+)\s/)

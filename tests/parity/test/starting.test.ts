@@ -93,6 +93,42 @@ describe("a node whose only peer refuses its cookie", () => {
   })
 })
 
+describe("GC_CLUSTER", () => {
+  const outcomeOf = (starting: Promise<App>): Promise<string> => starting.then(() => "joined", String)
+  const fromFile = (api: Api, cluster: string): Promise<App> => {
+    const configuration = { cluster, cookie, transport: { tcp: { host: "127.0.0.1", port: 0 } } }
+    const path = inHome(`${cluster}.json`, JSON.stringify(configuration))
+    return launch(api, { node: [path], effect: Cluster.layerFile(path, plugins) })
+  }
+
+  differs(
+    "with another name in the code",
+    {
+      node: "joined",
+      effect: expect.stringMatching(/"cluster" is "parity".*GC_CLUSTER.*"preview"/),
+      because: "variables override a configuration, but not the options of Cluster.layer"
+    },
+    (api) => {
+      vi.stubEnv("GC_CLUSTER", "preview")
+      return outcomeOf(start(api))
+    }
+  )
+
+  same("can repeat the name in the code", "joined", (api) => {
+    vi.stubEnv("GC_CLUSTER", "'parity' ")
+    return outcomeOf(start(api))
+  })
+
+  const merged = expect.stringMatching(/GC_CLUSTER.*"shop" and "billing"/)
+  same("doesn't merge two clusters while both are in one process", [merged, "joined"], async (api) => {
+    vi.stubEnv("GC_CLUSTER", "preview")
+    const ofShop = [await fromFile(api, "shop"), await fromFile(api, "shop")]
+    const beside = await outcomeOf(fromFile(api, "billing"))
+    for (const app of ofShop) await app.stop()
+    return [beside, await outcomeOf(fromFile(api, "billing"))]
+  })
+})
+
 describe("starting a node", () => {
   class Feed extends Topics.Service<Feed>()("Feed", { name: "feed", schema: Schema.String }) {}
 
