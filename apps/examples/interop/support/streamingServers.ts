@@ -28,9 +28,6 @@ const additions = {
     ['import { Routes } from "./routes.ts"', 'import { Chat, RoomRoutes as Routes } from "./events.ts"'],
     ["[Rooms.layer,", "[Chat.layer, Rooms.layer,"]
   ]),
-  "chat-server/page.ts": edited(read("chat-server/page.ts"), [
-    ["Cluster.Cluster)", "Cluster.Cluster, { token: process.env.PAGE_TOKEN })"]
-  ]),
   "chat-server/withPage.ts": edited(read("chat-server/main.ts"), [
     ['import { Routes } from "./routes.ts"', 'import { PageLive as Routes } from "./page.ts"']
   ]),

@@ -4,7 +4,7 @@ import { assert, describe, it } from "@effect/vitest"
 import type { Cluster } from "@gc/node"
 import { make } from "@gc/node/effect"
 import { TestNodes } from "@gc/testkit"
-import { Context, Effect, Exit, Layer, Logger } from "effect"
+import { ConfigProvider, Context, Effect, Exit, Layer, Logger } from "effect"
 import { HttpClient, HttpRouter } from "effect/http"
 import { SqlClient } from "effect/sql"
 import { TestClock } from "effect/testing"
@@ -129,14 +129,16 @@ describe("the chat server", () => {
     })
   )
 
-  it.live("serves the live page, and its data only with the token from the log", () =>
+  it.live("serves the live page, and its data only with a token that is not in the log", () =>
     Effect.gen(function* () {
       const { lines, of } = makeLog()
       const { nodes } = yield* TestNodes.make(["a"])
-      const App = Layer.provideMerge(HttpRouter.serve(PageLive), NodeHttpServer.layerTest)
+      const token = "a-secret-of-the-test"
+      const Env = ConfigProvider.layer(ConfigProvider.fromEnv({ env: { PAGE_TOKEN: token } }))
+      const App = Layer.provideMerge(HttpRouter.serve(Layer.provide(PageLive, Env)), NodeHttpServer.layerTest)
       const client = Context.get(yield* nodes.a.build(Layer.provide(App, of("a"))), HttpClient.HttpClient)
-      const [, token] = /is at \/cluster\/#(\S+)/.exec(lines.join("\n")) ?? []
 
+      assert.notInclude(lines.join(), token)
       assert.include(yield* (yield* client.get("/cluster/")).text, "<title>")
       assert.strictEqual((yield* client.get("/cluster/presences")).status, 401)
       assert.strictEqual(
