@@ -82,14 +82,8 @@ describe("a channel", () => {
 
   same("drops its messages with a warning if nothing reads it", dropped, (api) => unread(api, Layer.build(Audit.layer)))
 
-  differs(
-    "what happens if nothing reads a channel from Channel.make",
-    {
-      node: dropped,
-      effect: { outcome: "pending", logs: logged(/^nothing has read this open channel/) },
-      because: "released apps may rely on opening it early and losing nothing"
-    },
-    (api) => unread(api, Channel.make("audit", Schema.String))
+  same("drops its messages if it comes from Channel.make and nothing reads it", dropped, (api) =>
+    unread(api, Channel.make("audit", Schema.String))
   )
 
   same(
