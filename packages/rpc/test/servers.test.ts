@@ -30,15 +30,17 @@ interface Options {
   readonly check?: Effect.Effect<void, string>
 }
 
-/** Serves the group on a node. Returns an effect that stops the server, and the durations of its interrupted handlers. */
+/** Serves the group on a node. Returns an effect that stops the server, and the durations of its finished and interrupted handlers. */
 const serve = Effect.fnUntraced(function* (
   node: TestNode,
   { check = Effect.void, server = servers.layerServer }: Options = {}
 ) {
+  const finished: Array<number> = []
   const interrupted: Array<number> = []
   const handlers = Work.toLayer({
     Work: ({ millis }) =>
       Effect.andThen(check, Effect.as(Effect.sleep(millis), node.name)).pipe(
+        Effect.tap(() => Effect.sync(() => finished.push(millis))),
         Effect.onInterrupt(() => Effect.sync(() => interrupted.push(millis)))
       ),
     Ticks: () => Stream.mapEffect(Stream.range(1, 4, 1), (tick) => Effect.as(Effect.sleep(400), tick))
@@ -48,7 +50,7 @@ const serve = Effect.fnUntraced(function* (
     .run(Layer.buildWithScope(Layer.provide(server, handlers), scope))
     .pipe(Effect.provideService(References.MinimumLogLevel, "None"))
   yield* TestClock.adjust("100 millis")
-  return { stop: Scope.close(scope, Exit.void), interrupted }
+  return { stop: Scope.close(scope, Exit.void), finished, interrupted }
 })
 
 const start = Effect.fnUntraced(function* (...names: ReadonlyArray<"a" | "b" | "c" | "d">) {
@@ -108,6 +110,43 @@ describe.each(Object.entries(servers))("a server created with %s", (name, server
       yield* Effect.forkChild(stop)
       yield* TestClock.adjust("2 seconds")
       assert.deepStrictEqual(yield* Fiber.join(ticks), awaitsStreams ? [1, 2, 3, 4] : "stopped")
+    })
+  )
+})
+
+describe("a call with discard: true", () => {
+  it.effect.each(["closes its clients", "leaves"])("runs to its end although its caller %s", (how) =>
+    Effect.gen(function* () {
+      const { a, b } = yield* makeNodesWith("lan", "a", "b")
+      const { finished, interrupted } = yield* serve(b)
+      const scope = yield* Scope.fork(yield* Effect.scope)
+      const work = yield* Scope.provide(a.run(ClusterRpc.makeClients("work", Work)), scope)
+      yield* fork(work.any.Work({ millis: 60_000 }))
+      yield* fork(work.any.Work({ millis: 10_000 }, { discard: true }))
+      yield* TestClock.adjust("100 millis")
+      yield* Effect.forkChild(how === "leaves" ? a.cluster.leave : Scope.close(scope, Exit.void))
+      yield* TestClock.adjust("11 seconds")
+      assert.deepStrictEqual({ finished, interrupted }, { finished: [10_000], interrupted: [60_000] })
+    })
+  )
+
+  it.effect.each([
+    { how: "stops", millis: 1_000 },
+    { how: "leaves", millis: 1_000 },
+    { how: "stops", millis: 60_000 },
+    { how: "leaves", millis: 60_000 }
+  ] as const)("gets until drainTimeout when its server $how, if it takes $millis ms", ({ how, millis }) =>
+    Effect.gen(function* () {
+      const { a, b, warnings } = yield* makeNodesWith("lan", "a", "b")
+      const { finished, interrupted, stop } = yield* serve(b)
+      const work = yield* a.run(ClusterRpc.makeClients("work", Work))
+      yield* fork(work.any.Work({ millis }, { discard: true }))
+      yield* TestClock.adjust("100 millis")
+      const stopping = yield* Effect.forkChild(how === "stops" ? stop : Effect.andThen(b.cluster.leave, stop))
+      yield* TestClock.adjust(Math.min(millis, 3_000) + 300)
+      assert.isDefined(stopping.pollUnsafe())
+      assert.deepStrictEqual([finished, interrupted], millis < 3_000 ? [[millis], []] : [[], [millis]])
+      assert.lengthOf(warnings, interrupted.length)
     })
   )
 })
