@@ -14,8 +14,8 @@
  *   may be affected are therefore only kept for a second at first, and for twice as long after each further lookup.
  * - A node that leaves stops caching, and waits up to `drainTimeout` for the changes in progress. If one takes longer, the node
  *   logs a warning, because it can no longer tell the others.
- * - If a lookup hangs, new readers stop joining it after `maxAge`, or after 30 seconds if that is longer. The node then logs a
- *   warning, and the earlier readers keep waiting.
+ * - If a lookup hasn't finished after `maxAge`, or after 30 seconds if that is longer, its readers fail with an error, which is a
+ *   defect in Effect.
  * - If a key doesn't fit into `maxMessageSize`, invalidating it clears the whole cache of the other nodes.
  * - All caches share the set of topics `gc.cache`, in which each has the topic of its name.
  *

@@ -2,7 +2,19 @@ import { assert, describe, it } from "@effect/vitest"
 import * as ClusterCache from "@gc/cache"
 import type { Options as ClusterOptions } from "@gc/core/Cluster"
 import { TestNodes } from "@gc/testkit"
-import { Cause, Context, type Duration, Effect, Exit, Fiber, Layer, Logger, Option, type Scope } from "effect"
+import {
+  Cause,
+  Context,
+  type Duration,
+  Effect,
+  Exit,
+  Fiber,
+  Layer,
+  Logger,
+  Option,
+  type Scope,
+  Semaphore
+} from "effect"
 import { TestClock } from "effect/testing"
 import { AsyncLocalStorage } from "node:async_hooks"
 
@@ -106,16 +118,26 @@ describe("get", () => {
     })
   )
 
-  it.effect("warns once about lookups that wait for each other, and not about a slow one", () =>
+  it.effect("fails the readers of a lookup that waits for itself, and not those of a slow one", () =>
     Effect.gen(function* () {
       const lookup: Lookup = (key) => (key === "slow" ? Effect.sleep("59 seconds") : cache.get(key))
-      const { a, warnings } = yield* setup({ lookup })
+      const { a } = yield* setup({ lookup })
       const cache: ClusterCache.ClusterCache<string, unknown, unknown> = a
-      yield* Effect.andThen(start(a.get("slow")), pass("2 minutes"))
-      assert.deepStrictEqual(warnings, [])
-      yield* Effect.all([start(a.get("tea")), start(a.get("milk")), pass("61 seconds")])
-      assert.lengthOf(warnings, 1)
-      assert.match(warnings.join(), /a lookup of the cache prices has not finished after 60 s/)
+      const [slow, stuck] = [yield* start(a.get("slow")), yield* start(a.get("tea"))]
+      yield* pass("61 seconds")
+      assert.deepStrictEqual(slow.pollUnsafe(), Exit.void)
+      assert.match(String(stuck.pollUnsafe()), /a lookup of the cache prices has not finished after 60 s/)
+    })
+  )
+
+  it.effect("frees a reader that holds the connection for which its lookup waits without interruption", () =>
+    Effect.gen(function* () {
+      const connection = yield* Semaphore.make(1)
+      const { a } = yield* setup({ lookup: () => Effect.uninterruptible(connection.withPermit(Effect.succeed(1))) })
+      const transaction = yield* start(connection.withPermit(a.get("tea")))
+      yield* pass("61 seconds")
+      assert.match(String(transaction.pollUnsafe()), /has not finished after 60 s/)
+      assert.strictEqual(yield* a.get("tea"), 1)
     })
   )
 

@@ -47,6 +47,14 @@ describe("cluster.cache", () => {
     expect(await readBoth()).toEqual([2, 2])
   })
 
+  it("rejects the readers of a lookup that hangs", async () => {
+    const { a, net, options } = await setup()
+    options.lookup.mockReturnValueOnce(new Promise(() => {}))
+    const reading = a.get("tea").catch(String)
+    await net.advance("61 seconds")
+    expect(await reading).toContain("has not finished after 60 s")
+  })
+
   it("passes on exactly what a lookup or a write throws, and doesn't cache it", async () => {
     const { a, options } = await setup()
     const tagged = Object.assign(new Error("no rows"), { _tag: "NotConnected" })

@@ -6,6 +6,7 @@ import * as Context from "effect/Context"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
+import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
 import * as Tracer from "effect/Tracer"
 import { Doubts } from "./doubts.ts"
@@ -30,10 +31,10 @@ export interface LocalCache<Key, A, E> {
 }
 
 export const makeLocalCache = Effect.fnUntraced(function* <Key extends string, A, E, R>(
+  name: string,
   lookup: (key: Key) => Effect.Effect<A, E, R>,
   capacity: number,
-  maxAge: Duration.Duration,
-  onHanging: (millis: number) => void
+  maxAge: Duration.Duration
 ): Effect.fn.Return<LocalCache<Key, A, E>, never, R> {
   const services = yield* Effect.context<R>()
   const clock = yield* Clock.Clock
@@ -41,12 +42,13 @@ export const makeLocalCache = Effect.fnUntraced(function* <Key extends string, A
   const maxMillis = Duration.toMillis(maxAge)
   const patience = Math.max(maxMillis, minPatience)
   const stopped = Latch.makeUnsafe()
+  const hanging = `a lookup of the cache ${name} has not finished after ${patience / 1_000} s; check that it doesn't wait for this cache, or for a database connection that its reader holds, and raise maxAge if it needs that long`
 
   // The timer ends with the cache, or a lookup that never answers would keep the process alive.
-  const waitForLookup = Effect.timeoutOrElse(stopped.await, {
+  const giveUp = Effect.timeoutOrElse(stopped.await, {
     duration: patience,
-    orElse: () => Effect.sync(() => onHanging(patience))
-  })
+    orElse: () => Effect.die(new Error(hanging))
+  }).pipe(Effect.andThen(Effect.never))
 
   // Effect would give a lookup the services of its first reader. Inside a transaction, it would then cache uncommitted rows.
   const ownServices = (reader: Context.Context<never>): Context.Context<R> =>
@@ -54,9 +56,12 @@ export const makeLocalCache = Effect.fnUntraced(function* <Key extends string, A
 
   const load = (key: Key): Effect.Effect<A, E> => {
     const value: Effect.Effect<A, E, R> = isolated(Effect.scoped(Effect.suspend(() => lookup(key))))
-    // An entry can't expire before its lookup has ended, so one that hangs would capture all later readers.
-    const giveUp = Effect.andThen(waitForLookup, Cache.invalidate(cache, key))
-    return Effect.andThen(Effect.forkChild(giveUp), Effect.updateContext(value, ownServices))
+    // The readers may hold what the lookup is waiting for, so they have to fail even if it can't be interrupted.
+    return Effect.acquireUseRelease(
+      Effect.forkDetach(Effect.updateContext(value, ownServices), { startImmediately: true }),
+      (fiber) => Effect.raceFirst(Fiber.join(fiber), giveUp),
+      (fiber, exit) => (Exit.hasInterrupts(exit) ? Fiber.interrupt(fiber) : Effect.sync(() => fiber.interruptUnsafe()))
+    )
   }
 
   const cache: Cache.Cache<Key, A, E> = yield* Cache.makeWith(load, {

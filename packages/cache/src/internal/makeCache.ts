@@ -40,10 +40,7 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
   const { capacity, maxAge } = yield* readLimits(name, options)
   const cluster = yield* Cluster
   const topics = yield* Topics.make(topicsName, Message)
-  const local = yield* makeLocalCache(options.lookup, capacity, maxAge, (millis) => {
-    const text = `a lookup of the cache ${name} has not finished after ${millis / 1_000} s, so its result won't be kept; check that it doesn't wait for this cache, or for a database connection that its reader holds`
-    cluster.unstableHandle().log.warn(`cache ${name} hangs`, text, { cache: name })
-  })
+  const local = yield* makeLocalCache(name, options.lookup, capacity, maxAge)
   const sender = crypto.randomUUID()
   const idle = Latch.makeUnsafe(true)
   let changes = 0
