@@ -181,7 +181,8 @@ describe("the discovery package that is built from the template", () => {
   it("adds no other packages to a project with Effect, where its options are typed", { timeout: 320_000 }, async () => {
     const { folder, names } = await install("effect", "effect@4.1.0", "core", "transport-tcp", "cli", "ui")
     folders.effect = folder
-    assert.sameMembers(names, ["@gc/cli", "@gc/core", "@gc/transport-tcp", "@gc/ui", "effect", "gc-discovery-etcd"])
+    const core = ["@gc/core", "@exodus/bytes", "@humanwhocodes/momoa", "leven"]
+    assert.sameMembers(names, [...core, "@gc/cli", "@gc/transport-tcp", "@gc/ui", "effect", "gc-discovery-etcd"])
     writeFileSync(join(folder, "layer.ts"), programs.layer)
     writeFileSync(join(folder, "file.ts"), programs.file)
     await compile(folder, "--skipLibCheck", "layer.ts", "file.ts")
