@@ -129,7 +129,8 @@ const judge = (situation: Situation, history: History) => {
       return report(`${nameOf(id)} ended with the defect ${String(error)}`, {
         "a stopping node can't call entities":
           String(error).endsWith("no clerk") &&
-          (kind === "Order" || entityOptions.disableFatalDefects === true) &&
+          kind !== "Order" &&
+          entityOptions.disableFatalDefects === true &&
           runsOf(id).some((run) => met(["stop"], run, run.node)),
         "the binary format rejects a result": kind === "AskOdd" && String(error).includes("union"),
         "Workflow.execute ends with a defect if the database fails": kind === "Order" && hasLostDatabase
