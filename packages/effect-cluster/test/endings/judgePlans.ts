@@ -2,7 +2,6 @@
 import type { History, Moment } from "./history.ts"
 import { executionOf, maxPlays } from "./plannedApp.ts"
 import { namedStages, type Plan } from "./plans.ts"
-import { databaseFaults, type Event } from "./situation.ts"
 
 /** Reports a violation, unless one of the named limits applies. */
 type Report = (violation: string, limits?: Record<string, boolean>) => void
@@ -26,21 +25,10 @@ const judgePlan = (id: number, plan: Plan, { faults, moments, results }: History
   const steps = namedStages(plan).flat()
   const cancelledAt = all("cancellation")[0]?.at ?? Infinity
   const isInterrupted = plan.cancel?.by === "interrupt" && has("cancellation")
-  /** Whether such a fault began before the workflow's last moment, or just after it. */
-  const met = (kinds: ReadonlyArray<Event["fault"]>) =>
-    faults.some(({ fault, from }) => kinds.includes(fault) && from <= own.at(-1)!.at + 1_000)
-
-  /** Whether the workflow has had to interrupt another one during an outage, and has stored that defect. */
-  const couldNotInterrupt = ({ kind, name }: (typeof steps)[number]) =>
-    result.includes("PersistenceError") &&
-    met(databaseFaults) &&
-    (kind === "subscription" ? has("undoing", name) : isInterrupted && executionOf(id, name, kind) in results)
 
   const ownEnding = plan.fails ? "failed" : "succeeded"
   if (result !== ownEnding && !(has("cancellation") && result === (isInterrupted ? "interrupted" : "cancelled"))) {
-    report(`${execution} ended as ${result}`, {
-      "interrupt ends with a defect if the database fails": steps.some(couldNotInterrupt)
-    })
+    report(`${execution} ended as ${result}`)
   }
   if (result === ownEnding && cancelledAt + 1_000 < (all("start", "last")[0]?.at ?? 0) && faults.length === 0) {
     report(`${execution} ignored its cancellation`)
@@ -54,19 +42,12 @@ const judgePlan = (id: number, plan: Plan, { faults, moments, results }: History
     return
   }
 
-  for (const step of steps) {
-    const { kind, name, undo } = step
-    const outage = { "interrupt ends with a defect if the database fails": couldNotInterrupt(step) }
+  for (const { kind, name, undo } of steps) {
     if (undo !== undefined && has("finish", name) && !has("undone", name)) {
       const isStored = kind !== "activity" || results[`${execution} ${name}`] === "succeeded"
-      report(
-        `${execution} didn't compensate the ${isStored ? "stored" : "unstored"} step ${name}`,
-        kind === "subscription" ? outage : {}
-      )
+      report(`${execution} didn't compensate the ${isStored ? "stored" : "unstored"} step ${name}`)
     }
-    if (results[executionOf(id, name, kind)] === "pending") {
-      report(`${execution} was outlived by its child ${name}`, outage)
-    }
+    if (results[executionOf(id, name, kind)] === "pending") report(`${execution} was outlived by its child ${name}`)
   }
 }
 

@@ -1,11 +1,13 @@
 /**
- * The workflow engine gives up on two of its own reads after four attempts, and treats the outage as a defect of the workflow.
- * It runs the compensations, and then either stores that defect or plays the workflow again. This only steps in at that point.
+ * The workflow engine gives up on three of its own reads after at most four attempts, and treats the outage as a defect of the workflow.
+ * It runs the compensations, and then either stores that defect or plays the workflow again.
  *
  * - Before it repeats an activity that has moved or suspended, the engine reads its old reply. The activity is now requested
  *   again, which waits for the database or for a move, like any other activity.
  * - When a run suspends or moves, the engine looks for a cancellation. That can't be interrupted, so it must not wait. It finds
  *   nothing instead, which is safe because a cancellation wakes its workflow with a message of its own.
+ * - When a run polls or cancels another execution, such as its child, the engine reads that execution's result. This read now waits
+ *   for the database, until Effect drops the run.
  */
 import { PersistenceError } from "effect/cluster/ClusterError"
 import type { Snowflake } from "effect/cluster/Snowflake"
@@ -13,6 +15,7 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import type * as Scope from "effect/Scope"
+import type { SqlClient } from "effect/sql/SqlClient"
 import type { Correction } from "./correction.ts"
 import { type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 
@@ -20,11 +23,16 @@ import { type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 const signal = "Workflow/InterruptSignal"
 const maxAttempts = 4
 
-/** One run's lookup of its cancellation, which takes several statements if it finds a request. */
+/** Milliseconds between two attempts to read another execution. */
+const retryDelay = 500
+
+/** One run's lookups of its cancellation and of other executions. Each takes several statements if it finds a request. */
 interface Lookup {
   readonly handlers: Scope.Scope
   failures: number
   requestId?: Snowflake | undefined
+  /** The requests of the executions that the run has looked up. */
+  readonly executions: Set<Snowflake>
 }
 
 const CurrentLookup = Context.Reference<Lookup | undefined>("@gc/effect-cluster/CurrentLookup", {
@@ -39,15 +47,28 @@ const orNothing = <A, E>(lookup: Lookup, read: Effect.Effect<A, E>, nothing: A):
     )
   )
 
+/** A transaction can't recover from a failed statement, so the read isn't repeated inside one. */
+const insist = <A, E>(sql: SqlClient, lookup: Lookup, read: Effect.Effect<A, E>): Effect.Effect<A, E> =>
+  read.pipe(
+    Effect.catch((error) =>
+      Effect.flatMap(Effect.serviceOption(sql.transactionService), (transaction) =>
+        isClosed(lookup.handlers) || Option.isSome(transaction)
+          ? Effect.fail(error)
+          : Effect.delay(insist(sql, lookup, read), retryDelay)
+      )
+    )
+  )
+
 const readRows = <A, E>(
+  sql: SqlClient,
   ids: Iterable<Snowflake>,
   read: (ids: Array<Snowflake>) => Effect.Effect<Array<A>, E>
 ): Effect.Effect<Array<A>, E> =>
   CurrentLookup.use((lookup) => {
     const all = [...ids]
-    return lookup?.requestId !== undefined && all.includes(lookup.requestId)
-      ? orNothing(lookup, read(all), [])
-      : read(all)
+    if (lookup === undefined) return read(all)
+    if (lookup.requestId !== undefined && all.includes(lookup.requestId)) return orNothing(lookup, read(all), [])
+    return all.some((id) => lookup.executions.has(id)) ? insist(sql, lookup, read(all)) : read(all)
   })
 
 const repeatActivities = (base: Engine): Partial<Engine> => {
@@ -61,20 +82,30 @@ const repeatActivities = (base: Engine): Partial<Engine> => {
   return { activityExecute }
 }
 
-export const failedReads: Correction = () => ({
+export const failedReads: Correction = ({ sql }) => ({
   sharding: withRuns((run, handlers) =>
-    Effect.provideService(withEngine(run, repeatActivities), CurrentLookup, { handlers, failures: 0 })
+    Effect.provideService(withEngine(run, repeatActivities), CurrentLookup, {
+      handlers,
+      failures: 0,
+      executions: new Set<Snowflake>()
+    })
   ),
   engineStorage: (base) => ({
     requestIdForPrimaryKey: (key, ...rest) =>
       CurrentLookup.use((lookup) => {
         const read = base.requestIdForPrimaryKey(key, ...rest)
-        if (lookup === undefined || key.id !== signal) return read
+        if (lookup === undefined) return read
+        if (key.tag === "run") {
+          return Effect.tap(insist(sql, lookup, read), (id) =>
+            Effect.sync(() => Option.isSome(id) && lookup.executions.add(id.value))
+          )
+        }
+        if (key.id !== signal) return read
         return Effect.tap(orNothing(lookup, read, Option.none()), (id) =>
           Effect.sync(() => (lookup.requestId = Option.getOrUndefined(id)))
         )
       }),
-    repliesForUnfiltered: (ids, ...rest) => readRows(ids, (all) => base.repliesForUnfiltered(all, ...rest)),
-    unprocessedMessagesById: (ids, ...rest) => readRows(ids, (all) => base.unprocessedMessagesById(all, ...rest))
+    repliesForUnfiltered: (ids, ...rest) => readRows(sql, ids, (all) => base.repliesForUnfiltered(all, ...rest)),
+    unprocessedMessagesById: (ids, ...rest) => readRows(sql, ids, (all) => base.unprocessedMessagesById(all, ...rest))
   })
 })
