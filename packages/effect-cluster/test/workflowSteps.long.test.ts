@@ -60,6 +60,14 @@ const flaky = (): Body => {
   return Effect.suspend(() => (++attempts === 1 ? Effect.fail("busy") : Effect.void))
 }
 
+const Approval = DurableDeferred.make("Pay")
+const approval = DurableDeferred.await(Approval)
+const approved = (body: Body): Body =>
+  DurableDeferred.token(Approval).pipe(
+    Effect.flatMap((token) => DurableDeferred.succeed(Approval, { token, value: undefined })),
+    Effect.andThen(body)
+  )
+
 const loop = forBoth(() => step("Pay"))
 const onePayment = step("Pay")
 
@@ -81,7 +89,9 @@ describe("repeatedNames.ts: a loop repeats the name of a step", () => {
     ["activities inside different activities", "activity", forBoth((who) => step(who, step("Pay")))],
     ["timers in memory", "timer", forBoth(() => DurableClock.sleep({ name: "Pay", duration: 10 }))],
     ["stored timers", "timer", forBoth(() => stored("Pay"))],
-    ["races", "race", forBoth((who) => race("Pay", step(who)))]
+    ["races", "race", forBoth((who) => race("Pay", step(who)))],
+    ["deferreds", "deferred", approved(forBoth((who) => Effect.andThen(approval, step(who))))],
+    ["deferreds around a wait", "deferred", approved(forBoth((who) => Effect.andThen(approval, stored(who))))]
   ])("is corrected for %s", ([, kind, body]) =>
     withLog(() => Effect.map(endOf(body), (end) => assert.include(end, `the name "Pay" for more than one ${kind}`)))
   )
@@ -111,6 +121,17 @@ describe("the check of a workflow's names accepts", () => {
     ["a retry inside an activity", step("Order", Effect.retry(Effect.andThen(step("Pay"), flaky()), { times: 1 }))],
     ["an activity that waits", step("Order", Effect.andThen(step("Pay"), stored("Pack")))],
     ["one deadline for two races", forBoth((who) => race(who, step(who), stored("Deadline")))],
+    ["one deferred in two races", approved(forBoth((who) => race(who, approval, stored(who))))],
+    ["one deferred in two fibers", approved(forBoth((who) => Effect.andThen(approval, step(who)), 2))],
+    ["a deferred in a body that is played again", approved(Effect.andThen(approval, stored("Pack")))],
+    [
+      "a deferred in Activity.retry",
+      approved(Activity.retry(Effect.andThen(approval, step("Pay", flaky())), { times: 1 }))
+    ],
+    [
+      "a deferred in a retry inside an activity",
+      approved(step("Order", Effect.retry(Effect.andThen(approval, flaky()), { times: 1 })))
+    ],
     [
       "a finalizer of several runs",
       Effect.andThen(

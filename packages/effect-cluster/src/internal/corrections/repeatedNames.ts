@@ -6,9 +6,10 @@
  * A name may be used again where that can't give a wrong result:
  *
  * - The first step was interrupted or has suspended, so it has no result.
- * - The same activity is asked for its failure again, as `Effect.retry` does.
+ * - The same activity or deferred is asked for its failure again, as `Effect.retry` does.
  * - Both steps are inside the same activity, which starts from the top whenever it is retried.
  * - Several races share one stored timer as their deadline.
+ * - Several races or fibers wait for one deferred, such as a cancellation.
  *
  * An execution that is waiting in the database may rely on a repeated name, and has to finish. A header on the request that starts an
  * execution therefore turns the check on, and executions without it only get a warning.
@@ -17,15 +18,20 @@ import { printable } from "@gc/core/unstable/Safeguards"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
+import * as Option from "effect/Option"
+import { CurrentAttempt } from "effect/workflow/Activity"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
 import type { Correction, Sharding } from "./correction.ts"
 import { type Engine, isWorkflow, withEngine, withRuns } from "./workflowRuns.ts"
 
 const header = "gc-unique-steps"
 
-/** Effect's prefixes for the activity of a timer that isn't stored, and for the deferred that stores the winner of a race. */
+/** Effect's prefixes for the activity or the deferred of a timer, and for the deferred that stores the winner of a race. */
 const timerPrefix = "DurableClock/"
 const racePrefix = "raceAll/"
+
+/** Effect's prefix for the deferred of a queue's job, whose idempotency key asks for the first result. */
+const queuePrefix = "DurableQueue/"
 
 /** The key of the activity whose code is running. */
 const EnclosingStep = Context.Reference<string | undefined>("@gc/effect-cluster/EnclosingStep", {
@@ -100,11 +106,21 @@ const checkNames = (base: Engine, onRepeat: (text: string) => Effect.Effect<void
         return Effect.andThen(onRepeat(problem("timer", name)), schedule)
       }),
     deferredResult: (deferred) =>
-      EnclosingStep.use((enclosingStep) => {
+      Effect.withFiber((fiber) => {
         const { name } = deferred
+        const use: Use = { enclosingStep: fiber.getRef(EnclosingStep) }
         const read = base.deferredResult(deferred)
-        if (!name.startsWith(racePrefix) || claim(`race ${name}`, { enclosingStep }) === undefined) return read
-        return Effect.andThen(onRepeat(problem("race", name.slice(racePrefix.length))), read)
+        if (name.startsWith(timerPrefix) || name.startsWith(queuePrefix)) return read
+        if (name.startsWith(racePrefix)) {
+          if (claim(`race ${name}`, use) === undefined) return read
+          return Effect.andThen(onRepeat(problem("race", name.slice(racePrefix.length))), read)
+        }
+        const key = `deferred ${fiber.id} ${fiber.getRef(CurrentAttempt)} ${name}`
+        return Effect.tap(read, (answer) =>
+          Option.exists(answer, Exit.isSuccess) && claim(key, use) !== undefined
+            ? onRepeat(problem("deferred", name))
+            : Effect.void
+        )
       })
   }
 }
