@@ -189,6 +189,28 @@ describe.concurrent("in the hour before the database's clocks go back", () => {
   )
 })
 
+describe("a second app in another schema", () => {
+  it.live("is rejected every time, unless its locks are rows", () =>
+    Effect.gen(function* () {
+      const server = yield* postgres()
+      yield* server.query("CREATE SCHEMA second AUTHORIZATION node")
+      yield* server.query("ALTER ROLE node SET search_path = second")
+      const second = clientOf(server.url.replace("owner@", "node@"))
+      const [{ a, b }, { c }] = [yield* makeNodes("a", "b"), yield* makeNodes("c")]
+      const first = yield* echoOn(a, clientOf(server.url))
+      yield* first("one").Say({ text: "" })
+
+      for (const layer of [EffectCluster.layer(), EffectCluster.layerClientOnly()]) {
+        const { message } = yield* Effect.flip(c.build(layer, Layer.fresh(second)))
+        assert.match(message, /^another app runs entities in this PostgreSQL database.*the schema public/)
+      }
+      const echo = yield* echoOn(c, second, { shardLockDisableAdvisory: true })
+      assert.strictEqual(yield* echo("one").Say({ text: "hello" }), "hello")
+      yield* echoOn(b, clientOf(server.url))
+    })
+  )
+})
+
 describe("a runner that is registered but is no member", () => {
   it.live("keeps its shards while it has its session, and loses them with it", () =>
     Effect.gen(function* () {

@@ -13,6 +13,7 @@ const SetupFailure = Schema.Literals([
   "encoding",
   "connections",
   "pooler",
+  "locks",
   "name",
   "metadata"
 ])
@@ -30,6 +31,8 @@ const SetupFailure = Schema.Literals([
  *   shard locks.
  * - `pooler`: PostgreSQL is behind a connection pooler in transaction mode. That doesn't work, because the shard locks
  *   belong to a session.
+ * - `locks`: this app is new to a PostgreSQL database in which another app is running entities. The shard locks belong to the
+ *   whole database, so separate schemas aren't enough.
  * - `name`: the node's name is longer than 238 bytes, so it doesn't fit in its database column.
  * - `metadata`: there is no room left in the node's metadata for the shard settings.
  *
@@ -49,6 +52,9 @@ const texts: { readonly [Reason in SetupFailure]: string } = {
   pooler:
     "PostgreSQL is behind a pooler in transaction mode, which would lose the shard locks; connect to " +
     "PostgreSQL directly, or use a pooler in session mode",
+  locks:
+    "another app runs entities in this PostgreSQL database, and both would need the same shard locks; give this app its " +
+    "own database, or set shardLockDisableAdvisory to true in the shardingConfig of all its nodes",
   name: "the node's name is too long for the database; shorten it to 238 bytes or fewer",
   metadata: "the node's metadata has no room for the shard settings; shorten it to leave 200 bytes free"
 }

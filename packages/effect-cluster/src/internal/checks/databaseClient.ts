@@ -1,9 +1,11 @@
+import { oneLine } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import { SqlClient } from "effect/sql/SqlClient"
 import { isSqlError } from "effect/sql/SqlError"
 import { SetupFailed } from "../../SetupFailed.ts"
 import { clientForStorages, isPostgres } from "../postgres/client.ts"
+import { findCompetingSchema } from "../postgres/sessionLocks.ts"
 import { innermost } from "./innermost.ts"
 
 export const databaseFailed = (cause: unknown): SetupFailed =>
@@ -32,7 +34,12 @@ export const checkedClient = (hasSessionLocks: boolean): Effect.Effect<SqlClient
     const sql = found.value
     if (!isPostgres(sql)) return sql
     // PGlite only has one session, so Effect keeps its locks in rows.
-    if (hasSessionLocks && sql.driver !== "pglite") yield* compareSessions(sql)
+    if (hasSessionLocks && sql.driver !== "pglite") {
+      yield* compareSessions(sql)
+      const schema = yield* Effect.mapError(findCompetingSchema(sql), ({ cause }) => databaseFailed(cause))
+      if (schema !== undefined)
+        return yield* new SetupFailed({ reason: "locks", detail: `found in the schema ${oneLine(schema)}` })
+    }
     return yield* Effect.catchTag(clientForStorages(sql), "SqlError", (cause) => Effect.fail(databaseFailed(cause)))
   })
 

@@ -17,3 +17,19 @@ export const areAllShardsFree = (sql: SqlClient): Effect.Effect<boolean, Persist
     PersistenceError.refail,
     Effect.withTracerEnabled(false)
   )
+
+/**
+ * Returns another schema with gc's tables, if this schema has none yet and shards are locked. Locks belong to the whole database, so
+ * the two apps would take each other's shards. Each schema can't get keys of its own, because older nodes wouldn't respect them.
+ */
+export const findCompetingSchema = (sql: SqlClient): Effect.Effect<string | undefined, PersistenceError> =>
+  Effect.gen(function* () {
+    // The locks are read first, because a node of the same app creates its tables before it takes any.
+    if (yield* areAllShardsFree(sql)) return undefined
+    const [row] = yield* PersistenceError.refail(
+      sql`
+        SELECT relnamespace::regnamespace::text FROM pg_class
+        WHERE relname = 'cluster_runners' AND to_regclass('cluster_runners') IS NULL`.values
+    )
+    return row?.[0] as string | undefined
+  })
