@@ -211,6 +211,55 @@ describe("a second app in another schema", () => {
   )
 })
 
+describe.concurrent("if new tables are granted to the roles of a web API, as on Supabase,", () => {
+  const published = Effect.gen(function* () {
+    const server = yield* postgres()
+    for (const statement of [
+      "CREATE ROLE anon",
+      "CREATE ROLE authenticated",
+      "GRANT CREATE ON SCHEMA public TO node",
+      "ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO anon, authenticated, node",
+      "ALTER DEFAULT PRIVILEGES GRANT ALL ON SEQUENCES TO node",
+      "CREATE TABLE products (name text)"
+    ]) {
+      yield* server.query(statement)
+    }
+    const granted = server.query(`SELECT DISTINCT table_name::text FROM information_schema.table_privileges
+      WHERE grantee IN ('anon', 'authenticated') ORDER BY 1`)
+    return {
+      ...server,
+      nodeUrl: server.url.replace("owner@", "node@"),
+      granted: Effect.map(granted, (rows) => rows.map((row) => row["table_name"]))
+    }
+  })
+
+  it.live("those roles lose gc's tables, and a node that doesn't own them still works", () =>
+    Effect.gen(function* () {
+      const { granted, nodeUrl, url } = yield* published
+      const { a, b } = yield* makeNodes("a", "b")
+      yield* a.build(EffectCluster.layerClientOnly(), Layer.fresh(clientOf(url)))
+      assert.deepStrictEqual(yield* granted, ["products"])
+      const echo = yield* echoOn(b, clientOf(nodeUrl))
+      assert.strictEqual(yield* echo("one").Say({ text: "hello" }), "hello")
+      assert.notMatch([...a.log, ...b.log].join(), /web API/)
+    })
+  )
+
+  it.live("the owner's nodes protect existing tables that lack row-level security, and another node warns", () =>
+    Effect.gen(function* () {
+      const { granted, nodeUrl, query, url } = yield* published
+      yield* Effect.scoped(plainStorage(url))
+      yield* query("ALTER TABLE cluster_locks ENABLE ROW LEVEL SECURITY")
+      const { a, b, c, d } = yield* makeNodes("a", "b", "c", "d")
+      yield* a.build(EffectCluster.layerClientOnly(), Layer.fresh(clientOf(nodeUrl)))
+      assert.match(a.log.join(), /may publish .*cluster_messages/)
+      yield* Effect.forEach([b, c, d], (node) => echoOn(node, clientOf(url)), { concurrency: 3 })
+      assert.deepStrictEqual(yield* granted, ["cluster_locks", "products"])
+      assert.notMatch([b, c, d].flatMap(({ log }) => log).join(), /web API/)
+    })
+  )
+})
+
 describe("a runner that is registered but is no member", () => {
   it.live("keeps its shards while it has its session, and loses them with it", () =>
     Effect.gen(function* () {

@@ -5,11 +5,13 @@ import { SqlClient } from "effect/sql/SqlClient"
 import { isPostgres } from "./client.ts"
 import { dieIfUntranslatable } from "./encoding.ts"
 import { makeStandbyWatch } from "./standbys.ts"
+import { revokeWebRoles } from "./webRoles.ts"
 
 const make = Effect.gen(function* () {
   const base = yield* MessageStorage
   const sql = yield* SqlClient
   if (!isPostgres(sql)) return base
+  yield* revokeWebRoles(sql)
   const watched = yield* makeStandbyWatch(sql)
   return MessageStorage.of({
     ...base,
@@ -25,7 +27,7 @@ const make = Effect.gen(function* () {
   })
 })
 
-/** Adds the safeguards of `standbys.ts` and `encoding.ts` to a message storage, if its database is PostgreSQL. */
+/** Adds the safeguards of `standbys.ts`, `encoding.ts` and `webRoles.ts` to a message storage on PostgreSQL, once all tables exist. */
 export const withPostgresSafeguards = <E, R>(
   storage: Layer.Layer<MessageStorage, E, R>
 ): Layer.Layer<MessageStorage, E, R | SqlClient> => Layer.provide(Layer.effect(MessageStorage, make), storage)
