@@ -37,6 +37,12 @@ const versions: ReadonlyArray<(table: string) => string> = [
 ) WITH (fillfactor = 50)`
 ]
 
+/** Supabase grants every new table in `public` to the two roles of its web API, through which anyone could read and change the list. */
+const revokeWebRoles = (literal: string): string =>
+  `FOR web_role IN SELECT rolname FROM pg_roles WHERE rolname IN ('anon', 'authenticated') AND NOT rolcanlogin LOOP
+EXECUTE format('REVOKE ALL ON %s FROM %I', ${literal}, web_role);
+END LOOP;`
+
 /**
  * The migration as one statement, which is atomic even with a pooler. Because of the lock, only one of several nodes
  * that start at the same time executes it.
@@ -51,11 +57,14 @@ COMMENT ON TABLE ${name} IS 'Nodes of gc clusters, version ${index + 1}';
 END IF;`
   )
   return `DO $gc$
-DECLARE version integer;
+DECLARE version integer; web_role name;
 BEGIN
 PERFORM pg_advisory_xact_lock(hashtext(${literal}));
 version := coalesce(substring(obj_description(to_regclass(${literal}), 'pg_class') FROM 'version (\\d+)$')::integer, 0);
 ${steps.join("\n")}
+IF version = 0 THEN
+${revokeWebRoles(literal)}
+END IF;
 END $gc$`
 }
 
