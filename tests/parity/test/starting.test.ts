@@ -57,13 +57,14 @@ const healthCheck: Code<() => boolean> = {
 }
 
 /** Makes the node a candidate, and returns the function that asks whether it is the leader. */
-const candidate: Code<() => Promise<boolean>> = {
+const candidateFor = (job: string): Code<() => Promise<boolean>> => ({
   node: (cluster) => {
-    const leader = cluster.leader("mail", { settle: 100 })
+    const leader = cluster.leader(job, { settle: 100 })
     return () => leader.check()
   },
-  effect: Effect.map(Leader.make("mail", { settle: 100 }), (leader) => () => Effect.runPromise(leader.isSelf))
-}
+  effect: Effect.map(Leader.make(job, { settle: 100 }), (leader) => () => Effect.runPromise(leader.isSelf))
+})
+const candidate = candidateFor("mail")
 
 describe("a node whose only peer refuses its cookie", () => {
   const stranger = { options: { cookie: `hex:${"0b".repeat(32)}` } }
@@ -87,6 +88,15 @@ describe("a node whose only peer refuses its cookie", () => {
     const seeds: Array<App> = []
     const app = await start(api, seeds, { options: { cookie, refreshInterval: 50 } })
     await vi.waitUntil(await app.on(healthCheck), 20_000)
+    seeds.push(await start(api, [], stranger))
+    await vi.waitUntil(() => app.logs.some((line) => line.includes("wrong_cookie")), 20_000)
+    return (await app.on(candidate))()
+  })
+
+  same("starts a further job if it has led one before it met that peer", true, async (api) => {
+    const seeds: Array<App> = []
+    const app = await start(api, seeds, { options: { cookie, refreshInterval: 50 } })
+    await vi.waitUntil(await app.on(candidateFor("reports")), 20_000)
     seeds.push(await start(api, [], stranger))
     await vi.waitUntil(() => app.logs.some((line) => line.includes("wrong_cookie")), 20_000)
     return (await app.on(candidate))()

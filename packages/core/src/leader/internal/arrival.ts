@@ -14,6 +14,9 @@ const joinTimeout = 30_000
  */
 const listTimeout = 2_000
 
+/** The nodes on which a candidate has waited and then known a leader. They aren't new, even if the app never asks whether they are ready. */
+const arrived = new WeakSet<NodeHandle>()
+
 /**
  * The waits of a new candidate, which last until it knows a leader. It waits for `settle`, for its node to connect to
  * the members that it has heard of, and for the members to confirm their metadata. It also waits for as long as its node
@@ -43,7 +46,8 @@ export class Arrival {
 
   /** Updates `isLockedOut`, and warns when it begins to hold the job back. */
   checkCookie(cluster: Service, job: string): Effect.Effect<void> {
-    return Effect.map(this.#isOver || this.isSettling ? Effect.succeed(false) : isLockedOut(cluster), (isLocked) => {
+    const isExempt = this.#isOver || this.isSettling || arrived.has(this.#handle)
+    return Effect.map(isExempt ? Effect.succeed(false) : isLockedOut(cluster), (isLocked) => {
       if (isLocked && !this.isLockedOut) {
         const text = `the job ${job} is not starting, because this node has no members and a peer refuses its cookie; give all nodes the same cookie, or give separate clusters different names`
         this.#handle.log.warn(`locked out ${job}`, text, { job })
@@ -76,6 +80,7 @@ export class Arrival {
   }
 
   end(): void {
+    if (this.#settle > 0) arrived.add(this.#handle)
     this.#isOver = true
     this.#unsureSince = undefined
     this.isSettling = false
