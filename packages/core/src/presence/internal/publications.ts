@@ -99,13 +99,19 @@ export class Publications<A> {
     const { id } = written
     const value = this.#codec.encode(id, given)
     if (typeof value === "string") return this.#errorOf(...partsOf(id), new EntryInvalid({ detail: value }))
-    if (written.value !== undefined) this.#unlink(written)
-    const older = this.#newest.get(id)
-    if (older !== undefined) older.newer = written
-    Object.assign(written, { value, older, newer: undefined })
-    this.#newest.set(id, written)
+    this.#makeNewest(written)
+    written.value = value
     this.#set(id, value)
     return undefined
+  }
+
+  #makeNewest(written: Written<A>): void {
+    const older = this.#newest.get(written.id)
+    if (older === written) return
+    if (written.value !== undefined) this.#unlink(written)
+    if (older !== undefined) older.newer = written
+    Object.assign(written, { older, newer: undefined })
+    this.#newest.set(written.id, written)
   }
 
   #set(id: string, value: Value<A> | undefined): void {
