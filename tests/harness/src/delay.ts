@@ -9,24 +9,39 @@ export interface Delayed {
   readonly close: () => void
 }
 
-/** Forwards connections to a port on loopback, and holds all data for some milliseconds in each direction. */
+/**
+ * Forwards connections to a port on loopback, and holds all data for some milliseconds in each direction. The client has to
+ * speak first.
+ *
+ * The target gets a connection together with its first bytes. So does a distant server, which accepts a connection when the last
+ * packet of TCP's handshake arrives, because the client's first bytes travel directly behind that packet.
+ */
 export const delayed = async (target: number, millis: number): Promise<Delayed> => {
   const sockets = new Set<Socket>()
-  const forward = (from: Socket, to: Socket): void => {
+  const later = (step: () => void): void => void setTimeout(() => server.listening && step(), millis)
+  const forward = (from: Socket, write: (data: Buffer) => void, destroy: () => void): Socket => {
     sockets.add(from)
-    from.on("data", (data) => setTimeout(() => to.write(data), millis))
+    from.on("data", (data: Buffer) => later(() => write(data)))
     // An error is followed by "close".
-    from
-      .on("error", () => {})
-      .on("close", () => {
-        sockets.delete(from)
-        setTimeout(() => to.destroy(), millis)
-      })
+    from.on("error", () => {})
+    return from.on("close", () => {
+      sockets.delete(from)
+      later(destroy)
+    })
   }
   const server = createServer({ noDelay: true }, (near) => {
-    const far = connect({ host: "127.0.0.1", port: target, noDelay: true })
-    forward(near, far)
-    forward(far, near)
+    let far: Socket | undefined
+    const openFar = (): Socket =>
+      forward(
+        connect({ host: "127.0.0.1", port: target, noDelay: true }),
+        (data) => near.write(data),
+        () => near.destroy()
+      )
+    forward(
+      near,
+      (data) => (far ??= openFar()).write(data),
+      () => far?.destroy()
+    )
   })
   await once(server.listen(0, "127.0.0.1"), "listening")
   const close = (): void => {
