@@ -141,6 +141,18 @@ describe("get", () => {
     })
   )
 
+  it.effect("lets a reader time out while its lookup can't be interrupted", () =>
+    Effect.gen(function* () {
+      const connection = yield* Semaphore.make(1)
+      const { a } = yield* setup({ lookup: () => Effect.uninterruptible(connection.withPermit(Effect.succeed(1))) })
+      const read = connection.withPermit(Effect.timeoutOption(a.get("tea"), "1 second"))
+      const transaction = yield* Effect.forkDetach(read, { startImmediately: true })
+      yield* pass("2 seconds")
+      assert.deepStrictEqual(transaction.pollUnsafe(), Exit.succeed(Option.none()))
+      assert.strictEqual(yield* a.get("tea"), 1)
+    })
+  )
+
   it.effect("hides the reader's services and AsyncLocalStorage from the lookup, but continues its trace", () =>
     Effect.gen(function* () {
       const Transaction = Context.Service<string>("Transaction")

@@ -56,11 +56,11 @@ export const makeLocalCache = Effect.fnUntraced(function* <Key extends string, A
 
   const load = (key: Key): Effect.Effect<A, E> => {
     const value: Effect.Effect<A, E, R> = isolated(Effect.scoped(Effect.suspend(() => lookup(key))))
-    // The readers may hold what the lookup is waiting for, so they have to fail even if it can't be interrupted.
+    // The readers may hold what the lookup is waiting for, so they never wait for its interruption to finish.
     return Effect.acquireUseRelease(
       Effect.forkDetach(Effect.updateContext(value, ownServices), { startImmediately: true }),
       (fiber) => Effect.raceFirst(Fiber.join(fiber), giveUp),
-      (fiber, exit) => (Exit.hasInterrupts(exit) ? Fiber.interrupt(fiber) : Effect.sync(() => fiber.interruptUnsafe()))
+      (fiber) => Effect.sync(() => fiber.interruptUnsafe())
     )
   }
 
