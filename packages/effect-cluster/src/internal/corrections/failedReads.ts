@@ -16,6 +16,7 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import type * as Scope from "effect/Scope"
 import type { SqlClient } from "effect/sql/SqlClient"
+import { makeInsist } from "../checks/insist.ts"
 import type { Correction } from "./correction.ts"
 import { type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 
@@ -23,12 +24,11 @@ import { type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 const signal = "Workflow/InterruptSignal"
 const maxAttempts = 4
 
-/** Milliseconds between two attempts to read another execution. */
-const retryDelay = 500
-
 /** One run's lookups of its cancellation and of other executions. Each takes several statements if it finds a request. */
 interface Lookup {
   readonly handlers: Scope.Scope
+  /** Repeats a read of another execution. */
+  readonly insist: <A, E>(read: Effect.Effect<A, E>) => Effect.Effect<A, E>
   failures: number
   requestId?: Snowflake | undefined
   /** The requests of the executions that the run has looked up. */
@@ -47,20 +47,14 @@ const orNothing = <A, E>(lookup: Lookup, read: Effect.Effect<A, E>, nothing: A):
     )
   )
 
-/** A transaction can't recover from a failed statement, so the read isn't repeated inside one. */
-const insist = <A, E>(sql: SqlClient, lookup: Lookup, read: Effect.Effect<A, E>): Effect.Effect<A, E> =>
-  read.pipe(
-    Effect.catch((error) =>
-      Effect.flatMap(Effect.serviceOption(sql.transactionService), (transaction) =>
-        isClosed(lookup.handlers) || Option.isSome(transaction)
-          ? Effect.fail(error)
-          : Effect.delay(insist(sql, lookup, read), retryDelay)
-      )
-    )
+/** A transaction can't recover from a failed statement, so a read isn't repeated inside one. */
+const mayWait = (sql: SqlClient, handlers: Scope.Scope): Effect.Effect<boolean> =>
+  Effect.map(
+    Effect.serviceOption(sql.transactionService),
+    (transaction) => !isClosed(handlers) && Option.isNone(transaction)
   )
 
 const readRows = <A, E>(
-  sql: SqlClient,
   ids: Iterable<Snowflake>,
   read: (ids: Array<Snowflake>) => Effect.Effect<Array<A>, E>
 ): Effect.Effect<Array<A>, E> =>
@@ -68,7 +62,7 @@ const readRows = <A, E>(
     const all = [...ids]
     if (lookup === undefined) return read(all)
     if (lookup.requestId !== undefined && all.includes(lookup.requestId)) return orNothing(lookup, read(all), [])
-    return all.some((id) => lookup.executions.has(id)) ? insist(sql, lookup, read(all)) : read(all)
+    return all.some((id) => lookup.executions.has(id)) ? lookup.insist(read(all)) : read(all)
   })
 
 const repeatActivities = (base: Engine): Partial<Engine> => {
@@ -82,30 +76,34 @@ const repeatActivities = (base: Engine): Partial<Engine> => {
   return { activityExecute }
 }
 
-export const failedReads: Correction = ({ sql }) => ({
-  sharding: withRuns((run, handlers) =>
-    Effect.provideService(withEngine(run, repeatActivities), CurrentLookup, {
-      handlers,
-      failures: 0,
-      executions: new Set<Snowflake>()
-    })
-  ),
-  engineStorage: (base) => ({
-    requestIdForPrimaryKey: (key, ...rest) =>
-      CurrentLookup.use((lookup) => {
-        const read = base.requestIdForPrimaryKey(key, ...rest)
-        if (lookup === undefined) return read
-        if (key.tag === "run") {
-          return Effect.tap(insist(sql, lookup, read), (id) =>
-            Effect.sync(() => Option.isSome(id) && lookup.executions.add(id.value))
+export const failedReads: Correction = ({ sql }) => {
+  const insist = makeInsist()
+  return {
+    sharding: withRuns((run, handlers) =>
+      Effect.provideService(withEngine(run, repeatActivities), CurrentLookup, {
+        handlers,
+        insist: (read) => insist(read, mayWait(sql, handlers)),
+        failures: 0,
+        executions: new Set<Snowflake>()
+      })
+    ),
+    engineStorage: (base) => ({
+      requestIdForPrimaryKey: (key, ...rest) =>
+        CurrentLookup.use((lookup) => {
+          const read = base.requestIdForPrimaryKey(key, ...rest)
+          if (lookup === undefined) return read
+          if (key.tag === "run") {
+            return Effect.tap(lookup.insist(read), (id) =>
+              Effect.sync(() => Option.isSome(id) && lookup.executions.add(id.value))
+            )
+          }
+          if (key.id !== signal) return read
+          return Effect.tap(orNothing(lookup, read, Option.none()), (id) =>
+            Effect.sync(() => (lookup.requestId = Option.getOrUndefined(id)))
           )
-        }
-        if (key.id !== signal) return read
-        return Effect.tap(orNothing(lookup, read, Option.none()), (id) =>
-          Effect.sync(() => (lookup.requestId = Option.getOrUndefined(id)))
-        )
-      }),
-    repliesForUnfiltered: (ids, ...rest) => readRows(sql, ids, (all) => base.repliesForUnfiltered(all, ...rest)),
-    unprocessedMessagesById: (ids, ...rest) => readRows(sql, ids, (all) => base.unprocessedMessagesById(all, ...rest))
-  })
-})
+        }),
+      repliesForUnfiltered: (ids, ...rest) => readRows(ids, (all) => base.repliesForUnfiltered(all, ...rest)),
+      unprocessedMessagesById: (ids, ...rest) => readRows(ids, (all) => base.unprocessedMessagesById(all, ...rest))
+    })
+  }
+}

@@ -20,15 +20,13 @@ import { ClientAbort } from "effect/rpc/RpcSchema"
 import type * as Scope from "effect/Scope"
 import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
+import { type Insist, makeInsist } from "../checks/insist.ts"
 import { type Correction, type Sharding, type Storage, withSetups } from "./correction.ts"
 import { abandon, type Engine, isClosed, isWorkflow, withEngine, withRuns } from "./workflowRuns.ts"
 
 /** The name of the deferred that cancels a workflow, and the type of the entity that has its timers. */
 const signal = "Workflow/InterruptSignal"
 const clockType = "Workflow/-/DurableClock"
-
-/** Milliseconds between two attempts to read from a database that is failing. */
-const retryDelay = 500
 
 const IsInSetup = Context.Reference<boolean>("@gc/effect-cluster/IsInWorkflowSetup", { defaultValue: () => false })
 
@@ -76,19 +74,17 @@ const hasSuspendedItself = (reply: Reply.Encoded): boolean => {
   return result._tag === "Suspended" && "cause" in result
 }
 
-const messagesOf = (storage: Storage, address: EntityAddress, handlers: Scope.Scope): Messages => {
-  const insist = <A, E>(read: Effect.Effect<A, E>): Effect.Effect<A> =>
-    Effect.matchEffect(read, {
-      onSuccess: Effect.succeed,
-      onFailure: () => (isClosed(handlers) ? abandon : Effect.delay(insist(read), retryDelay))
-    })
-  const find = (tag: string, id: string) => insist(storage.requestIdForPrimaryKey({ address, tag, id }))
+const messagesOf = (storage: Storage, insist: Insist, address: EntityAddress, handlers: Scope.Scope): Messages => {
+  const isOpen = Effect.sync(() => !isClosed(handlers))
+  const orAbandon = <A, E>(read: Effect.Effect<A, E>): Effect.Effect<A> =>
+    insist(read, isOpen).pipe(Effect.catch(() => abandon))
+  const find = (tag: string, id: string) => orAbandon(storage.requestIdForPrimaryKey({ address, tag, id }))
   return {
     isCancelled: Effect.suspend(() => Effect.map(find("deferred", signal), Option.isSome)),
     hasBegun: Effect.fnUntraced(function* (name, attempt) {
       const request = yield* find("activity", `${name}/${attempt}`)
       if (Option.isNone(request)) return false
-      return !(yield* insist(storage.repliesForUnfiltered([request.value]))).some(hasSuspendedItself)
+      return !(yield* orAbandon(storage.repliesForUnfiltered([request.value]))).some(hasSuspendedItself)
     })
   }
 }
@@ -134,6 +130,7 @@ type DeferredHandler = (request: { readonly payload: { readonly name: string } }
 
 export const skippedCompensations: Correction = ({ context }) => {
   const storage = Context.getUnsafe(context, MessageStorage)
+  const insist = makeInsist()
   /** The handlers whose latest run has received the answer to a deferred or a timer, which can interrupt it at any point. */
   const answered = new WeakSet<Scope.Scope>()
   /** The handlers whose run was ended with `interruptUnsafe`, which is meant to give up on an activity that hangs. */
@@ -160,7 +157,7 @@ export const skippedCompensations: Correction = ({ context }) => {
   const watchRuns = withRuns((run, handlers, isMoving, { address }) =>
     Effect.suspend(() => {
       answered.delete(handlers)
-      const messages = messagesOf(storage, address, handlers)
+      const messages = messagesOf(storage, insist, address, handlers)
       return withEngine(run, (base) => ({
         ...(!aborted.has(handlers) && begunActivities(base, messages)),
         ...cancelledChildren(base, messages)
