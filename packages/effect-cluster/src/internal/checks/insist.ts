@@ -6,18 +6,22 @@ import { makeWarning } from "./warning.ts"
 
 const retryDelay = "500 millis"
 
-const waitingWarning = (error: unknown): string =>
-  `a workflow is waiting until it can read from the database (${innermost(error)})`
+/** Logs the error of a read that is going to be repeated. */
+export type WarnOfWait = (error: unknown) => Effect.Effect<void>
+
+/** The returned function logs once a minute, however many workflows are waiting. */
+export const makeWaitWarning = (): WarnOfWait => {
+  const warn = makeWarning()
+  return (error) => warn(`a workflow is waiting until it can read from the database (${innermost(error)})`)
+}
 
 /** Repeats `read` for as long as `mayWait` is true, and then fails with its last error. */
-export type Insist = <A, E>(read: Effect.Effect<A, E>, mayWait: Effect.Effect<boolean>) => Effect.Effect<A, E>
-
-/** The reads of the returned function share one warning a minute, however many workflows are waiting. */
-export const makeInsist = (): Insist => {
-  const warn = makeWarning()
-  return (read, mayWait) =>
-    Effect.retry(read, {
-      while: (error) => Effect.tap(mayWait, (isWaiting) => (isWaiting ? warn(waitingWarning(error)) : Effect.void)),
-      schedule: Schedule.spaced(retryDelay)
-    })
-}
+export const insist = <A, E>(
+  read: Effect.Effect<A, E>,
+  mayWait: Effect.Effect<boolean>,
+  warn: WarnOfWait
+): Effect.Effect<A, E> =>
+  Effect.retry(read, {
+    while: (error) => Effect.tap(mayWait, (isWaiting) => (isWaiting ? warn(error) : Effect.void)),
+    schedule: Schedule.spaced(retryDelay)
+  })

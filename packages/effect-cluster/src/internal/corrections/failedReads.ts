@@ -9,6 +9,7 @@
  * - When a run polls or cancels another execution, such as its child, the engine reads that execution's result. This read now waits
  *   for the database, until Effect drops the run.
  */
+import * as Cause from "effect/Cause"
 import { PersistenceError } from "effect/cluster/ClusterError"
 import type { Snowflake } from "effect/cluster/Snowflake"
 import * as Context from "effect/Context"
@@ -16,7 +17,7 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import type * as Scope from "effect/Scope"
 import type { SqlClient } from "effect/sql/SqlClient"
-import { makeInsist } from "../checks/insist.ts"
+import { insist, makeWaitWarning, type WarnOfWait } from "../checks/insist.ts"
 import type { Correction } from "./correction.ts"
 import { type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 
@@ -65,27 +66,31 @@ const readRows = <A, E>(
     return all.some((id) => lookup.executions.has(id)) ? lookup.insist(read(all)) : read(all)
   })
 
-const repeatActivities = (base: Engine): Partial<Engine> => {
+const repeatActivities = (base: Engine, warn: WarnOfWait): Partial<Engine> => {
   // A defect of the activity's own code doesn't arrive here, because it is part of the result.
   const activityExecute: Engine["activityExecute"] = (...given) =>
     Effect.catchCauseIf(
       base.activityExecute(...given),
       ({ reasons }) => reasons.every((reason) => reason._tag === "Die" && reason.defect instanceof PersistenceError),
-      () => activityExecute(...given)
+      (cause) => Effect.andThen(warn(Cause.squash(cause)), activityExecute(...given))
     )
   return { activityExecute }
 }
 
 export const failedReads: Correction = ({ sql }) => {
-  const insist = makeInsist()
+  const warn = makeWaitWarning()
   return {
     sharding: withRuns((run, handlers) =>
-      Effect.provideService(withEngine(run, repeatActivities), CurrentLookup, {
-        handlers,
-        insist: (read) => insist(read, mayWait(sql, handlers)),
-        failures: 0,
-        executions: new Set<Snowflake>()
-      })
+      Effect.provideService(
+        withEngine(run, (base) => repeatActivities(base, warn)),
+        CurrentLookup,
+        {
+          handlers,
+          insist: (read) => insist(read, mayWait(sql, handlers), warn),
+          failures: 0,
+          executions: new Set<Snowflake>()
+        }
+      )
     ),
     engineStorage: (base) => ({
       requestIdForPrimaryKey: (key, ...rest) =>

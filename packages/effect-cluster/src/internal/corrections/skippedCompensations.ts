@@ -20,7 +20,7 @@ import { ClientAbort } from "effect/rpc/RpcSchema"
 import type * as Scope from "effect/Scope"
 import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
-import { type Insist, makeInsist } from "../checks/insist.ts"
+import { insist, makeWaitWarning, type WarnOfWait } from "../checks/insist.ts"
 import { type Correction, type Sharding, type Storage, withSetups } from "./correction.ts"
 import { abandon, type Engine, isClosed, isWorkflow, withEngine, withRuns } from "./workflowRuns.ts"
 
@@ -74,10 +74,10 @@ const hasSuspendedItself = (reply: Reply.Encoded): boolean => {
   return result._tag === "Suspended" && "cause" in result
 }
 
-const messagesOf = (storage: Storage, insist: Insist, address: EntityAddress, handlers: Scope.Scope): Messages => {
+const messagesOf = (storage: Storage, address: EntityAddress, handlers: Scope.Scope, warn: WarnOfWait): Messages => {
   const isOpen = Effect.sync(() => !isClosed(handlers))
   const orAbandon = <A, E>(read: Effect.Effect<A, E>): Effect.Effect<A> =>
-    insist(read, isOpen).pipe(Effect.catch(() => abandon))
+    insist(read, isOpen, warn).pipe(Effect.catch(() => abandon))
   const find = (tag: string, id: string) => orAbandon(storage.requestIdForPrimaryKey({ address, tag, id }))
   return {
     isCancelled: Effect.suspend(() => Effect.map(find("deferred", signal), Option.isSome)),
@@ -130,7 +130,7 @@ type DeferredHandler = (request: { readonly payload: { readonly name: string } }
 
 export const skippedCompensations: Correction = ({ context }) => {
   const storage = Context.getUnsafe(context, MessageStorage)
-  const insist = makeInsist()
+  const warn = makeWaitWarning()
   /** The handlers whose latest run has received the answer to a deferred or a timer, which can interrupt it at any point. */
   const answered = new WeakSet<Scope.Scope>()
   /** The handlers whose run was ended with `interruptUnsafe`, which is meant to give up on an activity that hangs. */
@@ -157,7 +157,7 @@ export const skippedCompensations: Correction = ({ context }) => {
   const watchRuns = withRuns((run, handlers, isMoving, { address }) =>
     Effect.suspend(() => {
       answered.delete(handlers)
-      const messages = messagesOf(storage, insist, address, handlers)
+      const messages = messagesOf(storage, address, handlers, warn)
       return withEngine(run, (base) => ({
         ...(!aborted.has(handlers) && begunActivities(base, messages)),
         ...cancelledChildren(base, messages)

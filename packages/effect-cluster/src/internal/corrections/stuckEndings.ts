@@ -4,18 +4,22 @@
  */
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
+import { makeWaitWarning } from "../checks/insist.ts"
 import type { Correction } from "./correction.ts"
 import { abandon, isClosed, withRuns } from "./workflowRuns.ts"
 
 const IsDropped = Context.Reference<() => boolean>("@gc/effect-cluster/IsDropped", { defaultValue: () => () => false })
 
-export const stuckEndings: Correction = () => ({
-  sharding: withRuns((run, handlers) => Effect.provideService(run, IsDropped, () => isClosed(handlers))),
-  engineStorage: (base) => ({
-    // Each attempt begins with this statement.
-    requestsForAddress: (...given) =>
-      Effect.catchTag(base.requestsForAddress(...given), "PersistenceError", (error) =>
-        IsDropped.use((isDropped) => (isDropped() ? abandon : Effect.fail(error)))
-      )
-  })
-})
+export const stuckEndings: Correction = () => {
+  const warn = makeWaitWarning()
+  return {
+    sharding: withRuns((run, handlers) => Effect.provideService(run, IsDropped, () => isClosed(handlers))),
+    engineStorage: (base) => ({
+      // Each attempt begins with this statement.
+      requestsForAddress: (...given) =>
+        Effect.catchTag(base.requestsForAddress(...given), "PersistenceError", (error) =>
+          IsDropped.use((isDropped) => (isDropped() ? abandon : Effect.andThen(warn(error), Effect.fail(error))))
+        )
+    })
+  }
+}
