@@ -52,7 +52,8 @@ export interface ClusterCache<Key extends string, A, E = never> {
   readonly name: string
   /**
    * Returns the cached value of a key, or looks it up. Concurrent reads share one lookup, which is only interrupted once all
-   * of them are. They don't wait for its finalizers then. A failure isn't cached. All readers get the same value, so don't modify it.
+   * of them are. An interrupted read doesn't wait for the lookup's finalizers. A failure isn't cached. All readers get the
+   * same value, so don't modify it.
    */
   readonly get: (key: Key) => Effect.Effect<A, E>
   /**
