@@ -16,7 +16,7 @@
  *
  * An ordinary call has a caller who can be told, so `lostCalls.ts` ends it instead.
  */
-import { healthyAfter, pauseAfter, reportPause } from "@gc/core/unstable/Features"
+import { healthyAfter, quarantineAfter, reportQuarantine } from "@gc/core/unstable/Features"
 import { monotonicMillis } from "@gc/core/unstable/Machine"
 import { EntityId } from "effect/cluster/EntityId"
 import * as ShardId from "effect/cluster/ShardId"
@@ -44,7 +44,7 @@ const maxJitter = 0.1
 
 /** Returns the pause in milliseconds. The jitter comes from the row's ID, so that all nodes agree on it. */
 const pauseOf = ({ isGuess, row: { deaths, id } }: Suspect, isLast: boolean): number => {
-  const pause = pauseAfter(deaths, isLast && !isGuess)
+  const pause = quarantineAfter(deaths, isLast && !isGuess)
   const digits = (2 * deaths) % id.length
   return deaths < 2 ? pause : pause * (1 + (maxJitter * Number.parseInt(id.slice(digits, digits + 2), 16)) / 256)
 }
@@ -102,7 +102,7 @@ export const crashingWork: Correction = (node) => {
     if (left <= 0) return
     if (suspect.phase === "found") yield* tolerate(saveRow(sql, { ...row, runner: null }), "start")
     suspect.phase = "waiting"
-    yield* reportPause(cluster, { kind, name, deaths: row.deaths, until: now + left })
+    yield* reportQuarantine(cluster, { kind, name, deaths: row.deaths, until: now + left })
     for (left = yield* remaining; left > 0; left = yield* remaining) {
       yield* Effect.sleep(Math.min(Math.ceil(left), checkInterval))
       if (!(yield* isOwner(suspect))) return yield* giveUp

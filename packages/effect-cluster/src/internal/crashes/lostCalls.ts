@@ -5,7 +5,7 @@
  * An attempt that fails is only remembered. It counts when the call is about to be sent again and that runner has gone down since the
  * attempt began, so a broken link, a move and a deploy count for nothing.
  */
-import { healthyAfter, pauseAfter } from "@gc/core/unstable/Features"
+import { healthyAfter, quarantineAfter } from "@gc/core/unstable/Features"
 import { printable } from "@gc/core/unstable/Safeguards"
 import { AlreadyProcessingMessage, EntityNotAssignedToRunner } from "effect/cluster/ClusterError"
 import { Persisted } from "effect/cluster/ClusterSchema"
@@ -64,7 +64,7 @@ export const lostCalls: Correction = ({ down }) => {
       })
       const [first, second] = deaths
       if (first !== undefined && second !== undefined) return yield* lostError(message, tag, [first.node, second.node])
-      const isEarly = first !== undefined && Math.abs(now - first.at) < pauseAfter(1, true)
+      const isEarly = first !== undefined && Math.abs(now - first.at) < quarantineAfter(1, true)
       if (isEarly && (yield* down.isLastIn(address.shardId.group)))
         return yield* new EntityNotAssignedToRunner({ address })
       return yield* send

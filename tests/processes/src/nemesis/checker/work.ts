@@ -1,5 +1,5 @@
 /** The job, each run of the schedule and each entity have one process, except where the pages say otherwise. */
-import { healthyAfter, pauseAfter } from "@gc/core/unstable/Features"
+import { healthyAfter, quarantineAfter } from "@gc/core/unstable/Features"
 import { carts, type Id, runInterval } from "../history.ts"
 import { aftermath, canSeparate, type Court, type Rule, longPause } from "./rule.ts"
 import type { World } from "./world.ts"
@@ -49,7 +49,7 @@ export const job = (court: Court): Rule => {
   const mayBePaused = (): boolean => {
     const { processes } = court.world
     const deaths = [...unstopped.keys()].map((id) => processes.get(id)?.endedAt ?? now)
-    return deaths.length >= 2 && now - Math.max(...deaths) < 1.5 * pauseAfter(deaths.length, false) + aftermath
+    return deaths.length >= 2 && now - Math.max(...deaths) < 1.5 * quarantineAfter(deaths.length, false) + aftermath
   }
   return {
     read: (line) => {

@@ -1,8 +1,8 @@
 import * as Effect from "effect/Effect"
-import { isolated } from "../../safeguards/internal/background.ts"
-import { logCause } from "../../safeguards/internal/logLines.ts"
-import type { Store } from "../Leader.ts"
-import { readReport, type Report, writeReport } from "../protocol/deaths.ts"
+import { isolated } from "../../../safeguards/internal/background.ts"
+import { logCause } from "../../../safeguards/internal/logLines.ts"
+import type { Store } from "../../Leader.ts"
+import { readReport, type Report, writeReport } from "./protocol/deaths.ts"
 
 /** How long a run, or a shutdown, waits for the store, in milliseconds. */
 const maxWait = 3_000

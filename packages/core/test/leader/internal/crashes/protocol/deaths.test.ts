@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest"
-import { readReport, type Report, type Sighting, Tally, writeReport } from "../../../src/leader/protocol/deaths.ts"
+import {
+  readReport,
+  type Report,
+  type Sighting,
+  Tally,
+  writeReport
+} from "../../../../../src/leader/internal/crashes/protocol/deaths.ts"
 
 const busy = (count: number, at = 10): Report => ({ count, at, isBusy: true })
 const waiting = (count: number, at = 10): Report => ({ count, at, isBusy: false })

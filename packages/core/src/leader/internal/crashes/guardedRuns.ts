@@ -5,7 +5,7 @@
  * found no other leader. That is all that a restarted process can see of a crash. Other runs neither read nor write a count.
  */
 import * as Effect from "effect/Effect"
-import { afterDeath } from "../protocol/deaths.ts"
+import { afterDeath } from "./protocol/deaths.ts"
 import type { CrashGuard } from "./crashGuard.ts"
 import type { StoredDeaths } from "./storedDeaths.ts"
 

@@ -1,6 +1,6 @@
-/** Counts the processes that have died in a row during a job. `../internal/crashGuard.ts` explains the rule. */
-import { ownKeys } from "../../protocol/wire/ownKeys.ts"
-import { pauseAfter } from "./pauses.ts"
+/** Counts the processes that have died in a row during a job. `../crashGuard.ts` explains the rule. */
+import { ownKeys } from "../../../../protocol/wire/ownKeys.ts"
+import { quarantineAfter } from "./quarantine.ts"
 
 /** The prefix of the metadata key in which a leader publishes its `Report`. */
 export const deathsPrefix: string = ownKeys.deaths.key
@@ -133,7 +133,7 @@ export class Tally {
   pausedUntil(isLast: boolean, jitter: number, now: number): number {
     const { at, count } = this.#deaths
     this.#deaths = { count, at: Math.min(at, now) }
-    return this.#deaths.at + pauseAfter(count, isLast) * (1 + jitter / 2)
+    return this.#deaths.at + quarantineAfter(count, isLast) * (1 + jitter / 2)
   }
 
   /** Returns what this node has to publish as the leader. An assumed death only matters once the work has started again. */

@@ -18,7 +18,7 @@ export const healthyAfter = 300_000
  * Returns the pause before the next attempt, in milliseconds since the last death. `deaths` is the number of processes
  * that have died in a row during the work, and `isLast` says that no other node could take the work over.
  */
-export const pauseAfter = (deaths: number, isLast: boolean): number => {
+export const quarantineAfter = (deaths: number, isLast: boolean): number => {
   if (deaths >= 2) return Math.min(firstPause * 4 ** (deaths - 2), maxPause)
   return deaths === 1 && isLast ? lastWait : 0
 }

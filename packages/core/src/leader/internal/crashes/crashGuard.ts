@@ -22,16 +22,16 @@ import * as Exit from "effect/Exit"
 import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
 import * as Scope from "effect/Scope"
-import { Cluster, type Service } from "../../cluster/Cluster.ts"
-import type { ClusterEvent } from "../../nodes/ClusterEvent.ts"
-import type { LocalNode } from "../../nodes/LocalNode.ts"
-import { deathsPrefix, readReport, type Sighting, Tally, writeReport } from "../protocol/deaths.ts"
-import { jobPrefix, readEntry } from "../protocol/jobMetadata.ts"
-import { healthyAfter } from "../protocol/pauses.ts"
-import { isGone } from "./jobEvents.ts"
-import { rivalsIn } from "./participants.ts"
-import { reportPause } from "./pausedWork.ts"
-import { type Publish, publisher } from "./publisher.ts"
+import { Cluster, type Service } from "../../../cluster/Cluster.ts"
+import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
+import type { LocalNode } from "../../../nodes/LocalNode.ts"
+import { deathsPrefix, readReport, type Sighting, Tally, writeReport } from "./protocol/deaths.ts"
+import { jobPrefix, readEntry } from "../../protocol/jobMetadata.ts"
+import { healthyAfter } from "./protocol/quarantine.ts"
+import { isGone } from "../jobEvents.ts"
+import { rivalsIn } from "../participants.ts"
+import { reportQuarantine } from "./reportQuarantine.ts"
+import { type Publish, publisher } from "../publisher.ts"
 import { crashWindow, watchUncaught } from "./uncaught.ts"
 
 /** The guards of each node. */
@@ -144,13 +144,13 @@ export class CrashGuard {
   })
 
   /** Waits until the work may start, and returns whether there was a pause. */
-  pause(kind: "job" | "schedule"): Effect.Effect<boolean> {
+  quarantine(kind: "job" | "schedule"): Effect.Effect<boolean> {
     return Effect.gen({ self: this }, function* () {
       let hasPaused = false
       for (let until = yield* this.#pausedUntil(); until > this.#now(); until = yield* this.#pausedUntil()) {
         hasPaused = true
         const work = { kind, name: this.#name, deaths: this.tally.deaths.count, until }
-        yield* Effect.scoped(Effect.andThen(reportPause(this.#cluster, work), this.#waitWhile(until)))
+        yield* Effect.scoped(Effect.andThen(reportQuarantine(this.#cluster, work), this.#waitWhile(until)))
       }
       return hasPaused
     })

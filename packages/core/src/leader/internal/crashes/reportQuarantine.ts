@@ -1,11 +1,11 @@
 /** Tells the log, the metrics and the tools about work that waits, because it may have ended processes. */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import type { Service } from "../../cluster/Cluster.ts"
-import type { PausedWork } from "../../cluster/internal/events/reportTypes.ts"
-import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
-import { removeSeries } from "../../metrics/internal/metricNode.ts"
-import { gauge } from "../../metrics/NodeMetric.ts"
+import type { Service } from "../../../cluster/Cluster.ts"
+import type { PausedWork } from "../../../cluster/internal/events/reportTypes.ts"
+import type { NodeHandle } from "../../../cluster/internal/nodeHandle.ts"
+import { removeSeries } from "../../../metrics/internal/metricNode.ts"
+import { gauge } from "../../../metrics/NodeMetric.ts"
 
 const metric = "gc_work_paused_until_timestamp_seconds"
 
@@ -39,7 +39,7 @@ const measure = (handle: NodeHandle, { kind, name }: PausedWork): void => {
 }
 
 /** Logs that work is paused, and shows it in the node's metrics and to its observers until the scope closes. */
-export const reportPause = (cluster: Service, given: PausedWork): Effect.Effect<void, never, Scope.Scope> =>
+export const reportQuarantine = (cluster: Service, given: PausedWork): Effect.Effect<void, never, Scope.Scope> =>
   Effect.suspend(() => {
     const handle = cluster.unstableHandle()
     if (handle === undefined) return Effect.void
