@@ -83,9 +83,9 @@ export interface ScheduleOptions extends LeaderOptions {
    * Where gc stores the time of each successful run, so that it can catch up after an outage. Without this or `lastRun`, the
    * candidates remember the last run themselves, and skip the runs that fall due while all of them are down.
    *
-   * The keys are the same as in an Effect app: `gc/schedule/CLUSTER/NAME` has the last run, and `gc/deaths/CLUSTER/NAME` counts
-   * the processes that went down during a run. If a method throws, gc logs the error and tries again. No run starts while the last
-   * run can't be read.
+   * The keys are the same as in an Effect app: `gc/schedule/CLUSTER/NAME` has the last run, `gc/cron/CLUSTER/NAME` has the
+   * expression, and `gc/deaths/CLUSTER/NAME` counts the processes that went down during a run. If a method throws, gc logs the error
+   * and tries again. No run starts while the store can't be read.
    */
   readonly store?: ScheduleStore | undefined
   /**

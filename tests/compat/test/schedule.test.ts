@@ -48,8 +48,33 @@ describe("the last run that a schedule has stored", () => {
     Effect.gen(function* () {
       const store = yield* KeyValueStore.KeyValueStore
       yield* runFrom("2027-01-02T02:59:50Z")
-      assert.strictEqual(yield* store.size, recorded.length)
-      for (const [key, value] of recorded) assert.strictEqual(yield* store.get(key), value)
+      const expected = [...recorded, ["gc/cron/shop/report", '{"cron":"0 3 * * *","timeZone":"UTC"}']] as const
+      assert.strictEqual(yield* store.size, expected.length)
+      for (const [key, value] of expected) assert.strictEqual(yield* store.get(key), value)
+    }).pipe(Effect.provide(StoreLive))
+  )
+})
+
+describe("the expression that a schedule has stored", () => {
+  const expressions = entriesOf("cron.json")
+
+  it.effect("keeps the schedule from catching up on the times before it replaced another", () =>
+    Effect.gen(function* () {
+      const store = yield* KeyValueStore.KeyValueStore
+      for (const [key, value] of [...recorded, ...expressions]) yield* store.set(key, value)
+      assert.deepStrictEqual(yield* runFrom("2027-01-04T12:00:00Z"), ["2027-01-04T03:00:00.000Z"])
+    }).pipe(Effect.provide(StoreLive))
+  )
+
+  it.effect("is still written in the same way", () =>
+    Effect.gen(function* () {
+      const store = yield* KeyValueStore.KeyValueStore
+      for (const [key, value] of recorded) yield* store.set(key, value)
+      for (const [key] of expressions) yield* store.set(key, '{"cron":"0 3 2 * *","timeZone":"UTC"}')
+      yield* runFrom("2027-01-03T12:00:00Z")
+      // The node takes some milliseconds to start.
+      for (const [key, value] of expressions)
+        assert.strictEqual((yield* store.get(key))?.replace(/\d{3}}$/, "000}"), value)
     }).pipe(Effect.provide(StoreLive))
   )
 })

@@ -29,7 +29,9 @@
  * - If no run is stored and no reachable candidate remembers one, the schedule doesn't catch up on earlier times. gc writes a starting
  *   time into an empty `store`. It can't write to `lastRun`, so let that return a time if no node may be up for the first run.
  * - Without a stored run, overdue runs can be skipped when a partition ends, or when a suspended node resumes alone.
- * - A deploy that changes `cron` or `timeZone` can catch up on the new expression's times since the stored run, with a warning.
+ * - A changed `cron` or `timeZone` counts from when the old leader hands over, or from when the latest candidate joined if the leader
+ *   crashes. After a restart of all candidates, only a `store` shows the change: with `lastRun`, the new expression catches up on its
+ *   times since the last run.
  * - The leader announces its progress in its metadata, so a schedule takes the space of two jobs. If there is no space, gc logs a
  *   warning, and the next leader may repeat or skip a run.
  *
@@ -265,7 +267,7 @@ export type LayerScheduleOptions<R = never> = ScheduleOptions &
         /**
          * Where gc stores the time of each successful run, such as `KeyValueStore.KeyValueStore`. All nodes should share
          * that store. The key is `gc/schedule/CLUSTER/NAME`, and the value is the ISO time at which the run was due.
-         * `gc/deaths/CLUSTER/NAME` counts the processes that went down during a run.
+         * `gc/cron/CLUSTER/NAME` has the expression, and `gc/deaths/CLUSTER/NAME` counts the processes that went down during a run.
          */
         readonly store?: Effect.Effect<Store, never, R> | undefined
         readonly lastRun?: undefined

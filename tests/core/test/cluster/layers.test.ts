@@ -147,7 +147,7 @@ describe("Leader.layerSchedule", () => {
       yield* TestClock.adjust("41 seconds")
       yield* node.stop
       assert.deepStrictEqual(runs, [5, 10, 15, 20, 25, 30, 35, 40])
-      assert.deepStrictEqual([lines.length, count(lines, "cannot store"), count(lines, "is stopping")], [2, 2, 1])
+      assert.deepStrictEqual([lines.length, count(lines, "cannot store"), count(lines, "is stopping")], [3, 3, 1])
     })
   )
 

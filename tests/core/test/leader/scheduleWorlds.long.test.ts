@@ -169,7 +169,9 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
   if (!isWell()) problems.push(`at ${now()}, the last run is ${latest}, and ${storedTime()} is stored`)
 
   const loggedRuns = lines.flatMap((line) => /^the scheduled run of report that was due at (\S+)/.exec(line)?.[1] ?? [])
-  const loggedStore = lines.filter((line) => /^(cannot (read|store) the last run|lastRun failed).* again in/.test(line))
+  const loggedStore = lines.filter((line) =>
+    /^(cannot (read|store) the (last run|expression)|lastRun failed).* again in/.test(line)
+  )
   const context = `${memory}, seed ${seed}:\n${story.join("\n")}\n`
   assert.deepStrictEqual([...problems], [], context + problems.join("\n"))
   assert.deepStrictEqual(loggedRuns.map(Date.parse), failed, context)
