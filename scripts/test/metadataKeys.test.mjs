@@ -18,9 +18,8 @@ describe("gc's metadata keys", () => {
 
   it("include those of the socket.io adapter, which only depends on @gc/node", () => {
     const source = globSync("packages/socket.io-adapter/src/**/*.ts", { cwd: root }).map(read).join("\n")
-    const { socketIo, socketIoRelay, socketIoReplies } = ownKeys
+    const { socketIo, socketIoRelay } = ownKeys
     expect(source).toContain(`channel = "${socketIo.key}"`)
     expect(source).toContain(`}${socketIoRelay.key.slice(socketIo.key.length)}\``)
-    expect(source).toContain(`"${socketIoReplies.key}"`)
   })
 })

@@ -59,26 +59,6 @@ describe("a member that announces socket.io but sends no heartbeat", () => {
     await net.advance("1 second")
     expect(await adapter.serverCount()).toBe(2)
   })
-
-  it("gets the metadata entry and the fields of a request that a server of the last release relies on", async () => {
-    const net = await testCluster(["a", "b"])
-    onTestFinished(() => net.close())
-    const io = new Server({ adapter: createAdapter(net.nodes.a) })
-    onTestFinished(() => io.of("/").adapter.close())
-    const fields: Array<unknown> = []
-    net.nodes.b.bytes("socket.io").on("message", ({ message: bytes }) => {
-      for (const { message } of read(bytes)) fields.push((message as ReadonlyArray<unknown>)[2])
-    })
-    await net.nodes.b.annotate("socket.io", "1")
-    await net.advance("1 second")
-    const fetching = io.fetchSockets()
-    await net.advance("1 second")
-    expect(fields).toContainEqual(expect.objectContaining({ inParts: true, requestId: expect.stringContaining(".") }))
-    expect(net.nodes.b.members.find(({ self }) => !self)?.metadata).toMatchObject({ "gc.socket.io-adapter": "1" })
-    await net.nodes.b.annotate("socket.io", undefined)
-    await net.advance("1 second")
-    await fetching
-  })
 })
 
 describe("a paused server", () => {

@@ -14,7 +14,7 @@ import { assert, it } from "vitest"
  * The names that have been removed or changed on purpose since the last release, by page. Each needs a changeset with its upgrade step.
  * An entry fails the test once it is no difference any more, so empty this when you pin a release.
  */
-const intendedBreaks: Readonly<Record<string, ReadonlyArray<string>>> = { metrics: ["messages_changed"] }
+const intendedBreaks: Readonly<Record<string, ReadonlyArray<string>>> = {}
 
 const root = fileURLToPath(new URL("../../../", import.meta.url))
 

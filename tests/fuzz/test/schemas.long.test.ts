@@ -24,13 +24,13 @@ describe("values between a generated schema and an edit of it", { timeout: 600_0
 })
 
 describe("a node of the last release and one of this commit, with different schemas", { timeout: 600_000 }, () => {
-  it.for([
-    ["caller", 21],
-    ["server", 25]
-  ] as const)("exchange values on every carrier if the released node is the %s", async ([released, carriers]) => {
-    const { counts, faults } = await tryCarriers({ ...common, pairs: sized(6, editCount), released })
-    assert.strictEqual(faults.join("\n"), "")
-    assert.lengthOf(Object.keys(counts), carriers)
-    for (const { right } of Object.values(counts)) assert.isAbove(right, 0)
-  })
+  it.for(["caller", "server"] as const)(
+    "exchange values on every carrier if the released node is the %s",
+    async (released) => {
+      const { counts, faults } = await tryCarriers({ ...common, pairs: sized(6, editCount), released })
+      assert.strictEqual(faults.join("\n"), "")
+      assert.lengthOf(Object.keys(counts), 25)
+      for (const { right } of Object.values(counts)) assert.isAbove(right, 0)
+    }
+  )
 })

@@ -62,19 +62,13 @@ const numbersAfter = ({ lines }: Child, start: string): Array<number> =>
   lines.filter((line) => line.startsWith(`${start} `)).map((line) => Number(line.slice(start.length)))
 
 /** Lets a worker fall behind, stops it, and checks what has become of its messages. */
-const replace = async (sender: Child, isSenderReleased: boolean, worker: Child, plan: Worker): Promise<void> => {
-  const { backlog, fits, isReleased, name } = plan
+const replace = async (sender: Child, worker: Child, plan: Worker): Promise<void> => {
+  const { backlog, fits, name } = plan
   const accepted = (): Array<number> => numbersAfter(sender, `accepted ${name}`)
   const done = (kind: string): Array<number> => numbersAfter(worker, `done ${kind}`)
   sender.type(name)
   await worker.until("a first piece of news", () => done("news")[0])
   await sender.until("a backlog", () => accepted().length - done("job").length >= backlog || undefined)
-  // Nothing can stop a sender of the last release, so a backlog only fits if that has stopped by itself.
-  if (isSenderReleased && fits) {
-    const { length } = sender.lines
-    sender.type("stop")
-    await sender.until("its stop", () => sender.lines.includes("stopped", length) || undefined)
-  }
   const published = numbersAfter(sender, `published ${name}`)
   const { code, signal } = await worker.stop("SIGTERM", 60_000)
   await sender.until("the worker's goodbye", () => sender.lines.includes(`left ${name}@127.0.0.1`) || undefined)
@@ -83,15 +77,13 @@ const replace = async (sender: Child, isSenderReleased: boolean, worker: Child, 
 
   expect(signal ?? code).toBeOneOf(["SIGTERM", 0])
   expect(jobs).toEqual(accepted().slice(0, jobs.length))
-  if (isReleased) return
   // The sender may have published before it knew of the worker's topics.
   const awaited = published.filter((number) => number >= (news[0] as number))
   const isComplete = jobs.length === accepted().length && awaited.every((number, index) => news[index] === number)
   expect({ plan, isComplete, isReported }).toEqual({
     plan,
     isComplete: fits,
-    // A sender of the last release also gets a gap if it may still have been sending.
-    isReported: isSenderReleased && fits ? expect.any(Boolean) : !fits
+    isReported: !fits
   })
 }
 
@@ -110,7 +102,7 @@ describe("a rolling deploy", () => {
         await worker.said("ready\n")
         const successor = plan.workers[index + 1]
         if (successor !== undefined) next = launch(successor, [address])
-        await replace(sender, plan.sender.isReleased, worker, settings)
+        await replace(sender, worker, settings)
       }
       expect(sender.outcome).toBeUndefined()
     }

@@ -1,6 +1,6 @@
 /**
  * Restores what JSON changes in an acknowledgement, or in the broadcast that asks for it, because a parser such as msgpack keeps those values
- * on a single server. Their places travel beside the JSON, where servers of the last release ignore them.
+ * on a single server. Their places travel beside the JSON.
  */
 
 /** The name of a value that JSON changes, or the fields or items that contain such values. */

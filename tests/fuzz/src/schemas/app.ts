@@ -13,6 +13,7 @@ import * as Static from "@gc/discovery-static"
 import * as EffectCluster from "@gc/effect-cluster"
 import * as ClusterRpc from "@gc/rpc"
 import * as Procedures from "@gc/rpc/Procedures"
+import { makeProtocols } from "@gc/rpc/unstable/Protocols"
 import * as Tcp from "@gc/transport-tcp"
 import * as ClusterSchema from "effect/cluster/ClusterSchema"
 import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
@@ -32,9 +33,9 @@ import * as Stream from "effect/Stream"
 import * as Workflow from "effect/workflow/Workflow"
 import { pairOf, type Trial } from "./pairs.ts"
 import type { Job } from "./processes.ts"
-import { type Arrival, hasInfinity, judge, mustArrive, noResults, show } from "./verdicts.ts"
+import { type Arrival, judge, mustArrive, noResults, show } from "./verdicts.ts"
 
-const { address, database, firstSeed, maxValues, pairs, released }: Job = JSON.parse(process.argv[2] ?? "")
+const { address, database, firstSeed, maxValues, pairs }: Job = JSON.parse(process.argv[2] ?? "")
 const server = "server@127.0.0.1"
 
 const trials = Array.from({ length: pairs }, (_, index) => pairOf(firstSeed + index)).flat()
@@ -154,7 +155,6 @@ const measure = Effect.fnUntraced(function* <R>(
 ) {
   for (const [index, trial] of trials.entries()) {
     for (const [n, value] of trial.values.slice(0, maxValues).entries()) {
-      if (carrier === "channel" && hasInfinity(value)) continue
       const sent = Effect.catchCause(Effect.scoped(Effect.suspend(() => send(index, n, trial))), () =>
         Effect.succeed(null)
       )
@@ -227,12 +227,8 @@ const call = Effect.gen(function* () {
   yield* (yield* Cluster.Cluster).awaitMembers(2)
   const group = RpcGroup.make(...rpcsOf(calling))
   yield* measureCalls("ClusterRpc", (yield* ClusterRpc.makeClients("group", group)).any)
-  // The last release doesn't have this module.
-  if (released !== "caller") {
-    const { makeProtocols } = yield* Effect.promise(() => import("@gc/rpc/unstable/Protocols"))
-    const protocol = yield* (yield* makeProtocols("protocol")).to(NodeName.make(server))
-    yield* measureCalls("protocol", yield* Effect.provideService(RpcClient.make(group), RpcClient.Protocol, protocol))
-  }
+  const protocol = yield* (yield* makeProtocols("protocol")).to(NodeName.make(server))
+  yield* measureCalls("protocol", yield* Effect.provideService(RpcClient.make(group), RpcClient.Protocol, protocol))
   yield* measureCalls("Procedures", (yield* Procedures.makeClients(group)).any)
   yield* measureMessages
   yield* Effect.provide(

@@ -39,9 +39,6 @@ const throughJson = ({ reader, writer }: Trial, value: unknown): Arrival =>
     return Schema.decodeSync(Schema.toCodecJson(reader.schema))(JSON.parse(json))
   })
 
-/** Whether a value has a number that JSON lacks. The channels of the last release write it as `null`. */
-export const hasInfinity = (value: unknown): boolean => show(value).includes("Infinity")
-
 /**
  * An error is `needless` if the JSON codecs would have delivered a value. An arrival is `stray` if it has run a transformation or a
  * check of a union's member that wasn't sent.

@@ -36,16 +36,13 @@ const workWithEffect =
   ({ message }) =>
     message === undefined ? Effect.void : Effect.map(Effect.sleep(millis), () => say("done", kind, message))
 
-/** Sends one job and one piece of news at a time. A command is a worker's name, or "stop". */
+/** Sends one job and one piece of news at a time. A command is a worker's name. */
 const feed = async (send, publish) => {
   let target
   createInterface({ input: process.stdin }).on("line", (line) => (target = line))
   for (let number = 0; ; number++) {
     const worker = target
-    if (worker === "stop") {
-      say("stopped")
-      target = undefined
-    } else if (worker !== undefined) {
+    if (worker !== undefined) {
       await publish(worker, number)
       say("published", worker, number)
       const isAccepted = await send(`${worker}@127.0.0.1`, number).then(

@@ -115,7 +115,7 @@ export const insiders = (subject: TransportUnderTest): void => {
   })
 
   describe("a node that lacks a capability of the baseline", () => {
-    const old = G.identity({ cluster, name: "old@127.0.0.1" }, { 7: G.int(8, 0x3bfe) })
+    const old = G.identity({ cluster, name: "old@127.0.0.1" }, { 7: G.int(8, 0x7bfe) })
 
     /** Starts a node, and returns its warnings about nodes that are too old, each with its fields. */
     const start = Effect.gen(function* () {

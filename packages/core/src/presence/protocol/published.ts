@@ -16,16 +16,13 @@ export const sendInterval = (readers: number): number => Math.max(20, 2 * reader
 export class Published<A> {
   readonly entries: Entries<A>
   readonly session: number
-  readonly #maxMessages: number
   #log: Array<string> = []
   /** The version that the map had before the oldest change in the log. */
   #first = 1
   /** A cache of encoded updates, keyed by the version that they start from. Most readers need the same one. */
   readonly #messages = new Map<number, ReadonlyArray<Uint8Array>>()
 
-  /** `maxMessages` is the number of messages that the readers accept for one update. */
-  constructor(session: number, onChange: OnChange<A>, maxMessages: number = maxParts) {
-    this.#maxMessages = maxMessages
+  constructor(session: number, onChange: OnChange<A>) {
     this.session = session
     this.entries = new Entries((id, before) => {
       this.#record(id)
@@ -48,7 +45,7 @@ export class Published<A> {
     const changes = from === 0 ? this.entries.values : this.#changesSince(from)
     const encoded = encodeUpdate({ session: this.session, from, to: this.state, changes })
     // Removed keys can make changes larger than the whole map.
-    const messages = encoded.length > this.#maxMessages ? this.since(0) : encoded
+    const messages = encoded.length > maxParts ? this.since(0) : encoded
     this.#messages.set(from, messages)
     return messages
   }

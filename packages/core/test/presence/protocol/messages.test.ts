@@ -176,15 +176,22 @@ describe("the replica of a member's presence entries", () => {
   })
 
   it("gets the whole map if the removed keys exceed the messages that it accepts", () => {
-    const published = new Published<unknown>(7, () => {}, 1)
-    const keys = (prefix: string) => Array.from({ length: 500 }, (_, index) => `${prefix}${index}`.padEnd(256))
-    for (const key of keys("old")) published.entries.set(key, valueOf(key, 0))
+    const published = new Published<unknown>(7, () => {})
+    const { entries } = published
+    const old = Array.from({ length: 2_000 }, (_, index) => `${index}`.padEnd(256, "€"))
+    for (const key of old) entries.set(key, valueOf(key, 0))
     const { state } = published
-    published.entries.clear()
-    expect(published.since(state).map(fromOf)).toEqual([state])
-    for (const key of keys("new")) published.entries.set(key, valueOf(key, "x".repeat(1_800)))
-    expect(published.since(state).map(fromOf)).toEqual([0])
-    expect(published.since(state)[0]?.length).toBeLessThanOrEqual(maxMessageBytes)
+    /** Replaces the old keys with large entries, one by one, and adds more until the map has this size. */
+    const fillTo = (bytes: number) => {
+      while (entries.bytes < bytes) {
+        const key = `new${published.state}`
+        entries.set(key, valueOf(key, "x".repeat(4_000)))
+        for (const removed of old.splice(0, 1)) entries.set(removed, undefined)
+      }
+      return published.since(state).map(fromOf)
+    }
+    expect(fillTo(maxMapBytes - 1_000_000)).toEqual(Array(maxParts).fill(state))
+    expect(new Set(fillTo(maxMapBytes - 5_000))).toEqual(new Set([0]))
   })
 })
 

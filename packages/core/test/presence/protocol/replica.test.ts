@@ -1,7 +1,5 @@
 import { describe, expect, it } from "vitest"
 import { isKey, mapOverhead, maxMapBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
-import { Excerpt } from "../../../src/presence/protocol/excerpt.ts"
-import { idOf } from "../../../src/presence/protocol/groups.ts"
 import { encodeUpdate } from "../../../src/presence/protocol/messages.ts"
 import { isPresenceName, metadataKeyOf } from "../../../src/presence/protocol/names.ts"
 import { Published, sendInterval } from "../../../src/presence/protocol/published.ts"
@@ -50,31 +48,6 @@ describe("the replica of a member's presence entries", () => {
     const large = Object.fromEntries(Array.from({ length: 3_000 }, (_, index) => [`k${index}`, 4_000]))
     change(0, large)
     expect([change(0, large), keys().length]).toEqual([undefined, 3_000])
-  })
-})
-
-describe("the excerpt of a presence", () => {
-  it("has as many entries as fit into one message, and never needs more than one", () => {
-    const valueOf = (key: string) => measure(key, JSON.stringify("x".repeat(3_000)), "") as Value<string>
-    const keys = Array.from({ length: 1_000 }, (_, index) => `${index}`.padEnd(256))
-    const { published, room } = new Excerpt(7, new Map(keys.map((key) => [key, valueOf(key)])))
-    const { state } = published
-    expect([published.entries.values.size, published.since(0).length]).toEqual([321, 1])
-    for (const key of keys.slice(0, 321)) room.set(key, undefined)
-    room.admit()
-    expect(Array.from(published.entries.values, ([id]) => id)).toEqual(keys.slice(321, 642))
-    expect(published.since(state)).toHaveLength(1)
-  })
-
-  it("leaves out the entries of groups", () => {
-    const value = measure("a", "1", 1) as Value<number>
-    const excerpt = new Excerpt(7, [
-      [idOf("shop", "a"), value],
-      ["b", value]
-    ])
-    excerpt.set(idOf("", "c"), value)
-    excerpt.set("d", value)
-    expect(Array.from(excerpt.published.entries.values, ([id]) => id)).toEqual(["b", "d"])
   })
 })
 

@@ -40,10 +40,13 @@ describe("checkPeer", () => {
     assert.strictEqual(checkPeer(bob, { ...alice, required: 6n }, now), 0)
   })
 
-  it.for([1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14])("refuses a member without bit %i of the baseline", (bit) => {
-    const peer = { ...alice, capabilities: alice.capabilities & ~(1n << BigInt(bit)) }
-    assert.strictEqual(checkPeer(bob, peer, now), codes.capability_missing)
-  })
+  it.for([1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15, 16])(
+    "refuses a member without bit %i of the baseline",
+    (bit) => {
+      const peer = { ...alice, capabilities: alice.capabilities & ~(1n << BigInt(bit)) }
+      assert.strictEqual(checkPeer(bob, peer, now), codes.capability_missing)
+    }
+  )
 
   it("accepts an observer without the baseline, and a member with bits of a later version", () => {
     assert.strictEqual(checkPeer(bob, { ...alice, capabilities: capabilities.observer }, now), 0)

@@ -30,8 +30,7 @@ const stateOf = (numbers: Iterable<number>): string => [...numbers].toSorted((on
 
 /** Publishes, updates and ends entries, one at a time, and records those of all members. */
 export const publish = Effect.fnUntraced(function* (cluster: Cluster) {
-  // In the last release, the result isn't a promise.
-  const presence = yield* Effect.promise(async () => cluster.presence<Numbered>("numbers"))
+  const presence = yield* Effect.promise(() => cluster.presence<Numbered>("numbers"))
   const publications = new Map<string, ReturnType<typeof presence.publish>>()
   const own = new Map<string, number>()
   return yield* repeat(1_500, (n) =>

@@ -2,7 +2,7 @@ import * as Deferred from "effect/Deferred"
 import * as Effect from "effect/Effect"
 import type { Address } from "../../../nodes/Address.ts"
 import { codes } from "../../../protocol/handshake/decisions.ts"
-import { observerCapabilities, padded } from "../../../protocol/wire/identity.ts"
+import { capabilities, padded } from "../../../protocol/wire/identity.ts"
 import type { DialContext } from "../handshake/dialContext.ts"
 import { configFor, initiate } from "../handshake/runHandshake.ts"
 
@@ -25,7 +25,7 @@ const shakeHands = Effect.fnUntraced(function* (
   onChallenge: () => void
 ) {
   const connection = yield* context.transport.dial(address, context.security)
-  const identity = { ...context.identity(0, undefined), capabilities: observerCapabilities }
+  const identity = { ...context.identity(0, undefined), capabilities: capabilities.observer }
   return yield* initiate({
     connection,
     config: configFor(context.cluster, context.keyring, connection),

@@ -2,12 +2,15 @@ import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 import type * as Scope from "effect/Scope"
 import { OptionInvalid } from "../../../errors/ClusterError.ts"
-import { listName, ownKeys, versions } from "../../../protocol/wire/ownKeys.ts"
+import { listName, ownKeys } from "../../../protocol/wire/ownKeys.ts"
 import { maxMetadataBytes, type Metadata, metadataProblem } from "../../../protocol/wire/metadata.ts"
 import { textOf } from "../../../safeguards/internal/foreign.ts"
 import * as OwnMetadata from "../ownMetadata.ts"
 import { readMetadata } from "../options/clusterOptions.ts"
 import { show } from "../../../options/internal/optionValues.ts"
+
+/** The metadata value of each name that this node serves. Callers accept any digit (GC/1 section 11). */
+const servedHere = "3"
 
 interface Annotation {
   readonly key: string
@@ -63,8 +66,8 @@ export class NodeMetadata {
   }
 
   /** Publishes a served name until the scope closes. */
-  serve(name: string, version: string): Effect.Effect<void, OptionInvalid, Scope.Scope> {
-    const entry: Annotation = { key: name, value: version }
+  serve(name: string): Effect.Effect<void, OptionInvalid, Scope.Scope> {
+    const entry: Annotation = { key: name, value: servedHere }
     const add = Effect.suspend(() => {
       const problem = validateEntry(entry) ?? this.#add(entry)
       return problem === undefined ? Effect.void : Effect.fail(this.#refusal(entry, problem))
@@ -111,7 +114,7 @@ export class NodeMetadata {
 
   #withList(shown: ReadonlyArray<Annotation>): ReadonlyArray<Annotation> {
     // Pad the revision to a fixed length, so that incrementing it can't make the metadata too large.
-    const value = `${versions.plain} ${this.#revision.toString(36).padStart(8, "0")}`
+    const value = `${servedHere} ${this.#revision.toString(36).padStart(8, "0")}`
     return shown.length < this.#served.size ? [...shown, { key: listName, value }] : shown
   }
 
