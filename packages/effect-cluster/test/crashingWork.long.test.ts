@@ -100,7 +100,7 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
         assert.isBelow(gaps()[0]!, 5)
         assert.closeTo(gaps()[1]!, 32.5, 2.5)
         assert.isAbove(Math.min(...crashes.map(({ left }) => left)), 0)
-        assert.include(log.join("\n"), `the ${names[kind]} is paused for`)
+        assert.include(log.join("\n"), `the ${names[kind]} is quarantined for`)
         const metrics = (yield* Metric.snapshot).filter(({ id }) => id === "gc_work_paused_until_timestamp_seconds")
         assert.include(
           metrics.map(({ attributes }) => `${attributes?.["kind"]} ${attributes?.["name"]}`),
@@ -130,7 +130,7 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
         yield* pass(65)
         assert.lengthOf(crashes, 3)
         assert.isAbove(gaps()[1]!, 30)
-        assert.include(log.join("\n"), `the ${names[kind]} is paused for`)
+        assert.include(log.join("\n"), `the ${names[kind]} is quarantined for`)
       })
     )
   )

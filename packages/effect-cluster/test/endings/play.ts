@@ -60,7 +60,7 @@ const playOut = Effect.fnUntraced(function* (
     ...Array.from({ length: situation.runners }, (_, n) => `r${n}`)
   ]
   const pauseLogger = Logger.make(({ message }) => {
-    const seconds = /(?:is paused for|waits for up to) (\d+) s.* went down while/.exec(String(message))?.[1]
+    const seconds = /(?:is quarantined for|waits for up to) (\d+) s.* went down while/.exec(String(message))?.[1]
     if (seconds !== undefined) history.pauses.push({ from: now(), to: now() + Number(seconds) * 1_000 })
   })
   const withPauses = Effect.provide([Logger.layer([pauseLogger]), Layer.succeed(MinimumLogLevel, "Warn")])

@@ -1,19 +1,18 @@
 /**
  * Keeps a job or a schedule that ends its process from ending one leader after another.
  *
- * The candidates count the leaders that went down in a row while they were working. The next leader pauses before it starts
- * the work again, and pauses longer after each death. Nothing is dropped, because a kill looks just like a crash.
+ * The candidates count the leaders that went down in a row while they were working. The next leader keeps the work in
+ * **quarantine** before it starts it again, and for longer after each death. Nothing is dropped, because a kill looks like a crash.
  *
  * Only the leader publishes the count, and only while it isn't zero, so healthy work sends nothing. The other candidates
  * remember that report. If the leader goes down while it is busy, or without a report, they add one. If it stops cleanly, they
- * adopt its count as it is. A process that turns out to be alive is taken off the count again, and the count is cleared when a
- * run has ended, or a job has run for long enough.
+ * adopt its count as it is. A leader that is told to stop reports that it isn't busy, so it doesn't matter how it ends. A process
+ * that turns out to be alive is taken off the count again, and the count is cleared when a run has ended, or a job has run for long
+ * enough. During a quarantine, the other candidates line up behind the youngest, which makes the next attempt.
  *
- * A crash also counts against the healthy work in the same process. Jobs that are paused after the same death therefore get
- * pauses of different lengths, so that the next death tells them apart.
- *
- * `Tally` has these rules, and `storedDeaths.ts` carries the count through a restart of all candidates. This file owns the
- * report in the metadata, and the pause.
+ * `protocol/quarantine.ts` has the times, and `protocol/deploys.ts` tells deploys from crashes. The guard of `@gc/effect-cluster`
+ * shares both. `Tally` keeps the count, and `storedDeaths.ts` carries it through a restart of all candidates. This file owns the
+ * report in the metadata, and the wait.
  */
 import * as Cause from "effect/Cause"
 import * as Clock from "effect/Clock"
@@ -25,14 +24,24 @@ import * as Scope from "effect/Scope"
 import { Cluster, type Service } from "../../../cluster/Cluster.ts"
 import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
 import type { LocalNode } from "../../../nodes/LocalNode.ts"
-import { deathsPrefix, readReport, type Sighting, Tally, writeReport } from "./protocol/deaths.ts"
+import type { Member } from "../../../nodes/Member.ts"
 import { jobPrefix, readEntry } from "../../protocol/jobMetadata.ts"
-import { healthyAfter } from "./protocol/quarantine.ts"
 import { isGone } from "../jobEvents.ts"
-import { rivalsIn } from "../participants.ts"
-import { reportQuarantine } from "./reportQuarantine.ts"
 import { type Publish, publisher } from "../publisher.ts"
-import { crashWindow, watchUncaught } from "./uncaught.ts"
+import {
+  deathsPrefix,
+  endOfQuarantine,
+  readReport,
+  released,
+  type Report,
+  type Sighting,
+  Tally,
+  writeReport
+} from "./protocol/deaths.ts"
+import { Departures, type Process, youngestOf } from "./protocol/deploys.ts"
+import { healthyAfter, lastWaitsUntil } from "./protocol/quarantine.ts"
+import { logEarlyAttempt, reportQuarantine } from "./reportQuarantine.ts"
+import { type Uncaught, watchUncaught } from "./uncaught.ts"
 
 /** The guards of each node. */
 const neighbours = new WeakMap<LocalNode, Set<CrashGuard>>()
@@ -48,6 +57,8 @@ export class CrashGuard {
   readonly #cluster: Service
   readonly #clock: Clock.Clock
   readonly #publish: Publish
+  readonly #departures: Departures
+  readonly #recentUncaught: () => Uncaught | undefined
   /** Opens at each event that concerns the job, and is then replaced by a new latch. */
   #changed = Latch.makeUnsafe()
   #leads = false
@@ -57,39 +68,59 @@ export class CrashGuard {
   #attempts = 0
   /** Whether the other candidates have been sent everything that they need to count the death of this node. */
   #isAnnounced = false
-  /** When the last uncaught exception happened during an attempt, in milliseconds since 1970. */
-  #uncaughtAt = -Infinity
+  /** The last uncaught exception that isn't held against the work, or that has been counted. */
+  #excused: Uncaught | undefined
   #hasConfessed = false
-  /** The random share by which the pause after a number of deaths is lengthened, if other jobs are paused with it. */
-  #draw = { count: 0, jitter: 0 }
+  /** Whether the process is stopping for another reason than a crash. */
+  #isStopping = false
+  /** How many jobs or runs are waiting for the end of their quarantine. */
+  #waiting = 0
+  /** Is called when work begins to wait. */
+  onWait: () => void = () => {}
+  /** Runs when the process is told to stop, and again when the candidate ends, unless the process has crashed. */
+  onOrderlyStop: Effect.Effect<void> = Effect.void
 
-  private constructor(name: string, cluster: Service, clock: Clock.Clock, scope: Scope.Scope) {
+  private constructor(
+    name: string,
+    cluster: Service,
+    clock: Clock.Clock,
+    scope: Scope.Scope,
+    recentUncaught: () => Uncaught | undefined,
+    self: Process
+  ) {
     this.#name = name
     this.#cluster = cluster
     this.#clock = clock
     this.#publish = publisher(cluster, deathsPrefix + name, scope)
+    this.#departures = new Departures(self)
+    this.#recentUncaught = recentUncaught
   }
 
   /** Creates the guard of a candidate. Its report is removed when the scope closes. */
   static readonly make: (name: string) => Effect.Effect<CrashGuard, never, Cluster | Scope.Scope> = Effect.fnUntraced(
     function* (name: string) {
-      const guard = new CrashGuard(name, yield* Cluster, yield* Clock.Clock, yield* Scope.fork(yield* Effect.scope))
-      const all = neighbours.get(guard.#cluster.self) ?? new Set<CrashGuard>()
-      neighbours.set(guard.#cluster.self, all.add(guard))
+      const cluster = yield* Cluster
+      const scope = yield* Scope.fork(yield* Effect.scope)
+      // Only the member has the version of the app.
+      const self = (yield* cluster.members).find((member) => member.self) ?? cluster.self
+      const guard = new CrashGuard(name, cluster, yield* Clock.Clock, scope, yield* watchUncaught(cluster), self)
+      const all = neighbours.get(cluster.self) ?? new Set<CrashGuard>()
+      neighbours.set(cluster.self, all.add(guard))
       yield* Effect.addFinalizer(() => Effect.sync(() => all.delete(guard)))
-      yield* watchUncaught(() => {
-        if (guard.#attempts > 0) guard.#uncaughtAt = guard.#now()
-      })
       return guard
     }
   )
 
   onEvent(event: ClusterEvent): void {
-    const { instance, metadata, self } = event.member
-    if (self) return
-    const runs = readEntry(metadata[jobPrefix + this.#name])?.runs === true
-    const report = readReport(metadata[deathsPrefix + this.#name])
-    this.tally.onSighting({ instance, state: stateOf(event), runs, report }, this.#leads, this.#now())
+    const { member } = event
+    if (member.self) return
+    const now = this.#now()
+    const entry = readEntry(member.metadata[jobPrefix + this.#name])
+    const report = readReport(member.metadata[deathsPrefix + this.#name])
+    const sighting = { instance: member.instance, state: stateOf(event), runs: entry?.runs === true, report }
+    this.tally.onSighting(sighting, this.#leads, now)
+    if (isGone(event)) this.#departures.onGone({ process: member, at: now, isOrderly: event._tag === "Left" })
+    else if (entry !== undefined) this.#departures.onCandidate(member)
     const waiting = this.#changed
     this.#changed = Latch.makeUnsafe()
     waiting.openUnsafe()
@@ -104,16 +135,25 @@ export class CrashGuard {
     })
   }
 
-  /** Call this if the process exits without leaving, because its work is never told to stop then. */
-  onExit(): void {
-    this.#cluster.unstableHandle().fork(this.#confess)
+  /** Call this when the process is told to stop. Its death then doesn't count, unless an uncaught exception has come first. */
+  onStopping(): void {
+    if (this.#recentUncaught() !== undefined) return
+    this.#isStopping = true
+    this.#cluster.unstableHandle().fork(Effect.andThen(this.report, this.onOrderlyStop))
   }
 
-  /** Runs just before the candidate's entry goes. If this process has counted its own death, the pause only begins now. */
+  /** Call this if the process exits without leaving, because its work is never told to stop then. */
+  onExit(): void {
+    if (this.#attempts === 0) return
+    this.#isStopping = true
+    this.#cluster.unstableHandle().fork(Effect.andThen(this.#confess, this.report))
+  }
+
+  /** Runs just before the candidate's entry goes. If this process has counted its own death, the quarantine only begins now. */
   readonly beforeEnd: Effect.Effect<void> = Effect.suspend(() => {
-    if (!this.#hasConfessed) return Effect.void
+    if (!this.#hasConfessed) return this.#recentUncaught() === undefined ? this.onOrderlyStop : Effect.void
     this.#hasConfessed = false
-    this.tally.postpone(this.#now())
+    this.tally.moveTo(this.#now())
     return Effect.andThen(this.report, this.#announce)
   })
 
@@ -122,12 +162,24 @@ export class CrashGuard {
     this.#hasWork = true
   }
 
+  /** Whether the death of this process would count. */
+  get isBusy(): boolean {
+    return this.#attempts > 0 && !this.#isStopping
+  }
+
+  #currentReport(): Report | undefined {
+    if (!this.#leads || !this.#hasWork) return undefined
+    // Without a report, the others would assume that this leader was busy.
+    return this.#isStopping ? { ...this.tally.deaths, isBusy: false } : this.tally.report(this.isBusy)
+  }
+
   /** Brings the report in the metadata up to date. */
   readonly report: Effect.Effect<void> = Effect.suspend(() => {
-    const report = this.#leads && this.#hasWork ? this.tally.report(this.#attempts > 0) : undefined
+    const report = this.#currentReport()
     if (report !== undefined) this.#isAnnounced = false
     const warn = Effect.sync(() => {
-      const text = `cannot tell the other candidates how many processes went down during ${this.#name}, because this node's metadata is full, so it may not be paused if it crashes them; use fewer leaders, schedules or metadata, or shorter names`
+      if (report?.count === 0) return
+      const text = `cannot tell the other candidates how many processes went down during ${this.#name}, because this node's metadata is full, so it may not be quarantined if it crashes them; use fewer leaders, schedules or metadata, or shorter names`
       this.#cluster.unstableHandle().log.warn("no room for deaths", text, {})
     })
     return this.#publish(report && writeReport(report)).pipe(Effect.catch(() => warn))
@@ -135,24 +187,50 @@ export class CrashGuard {
 
   /** Counts the death of this process, if it is stopping its work after an uncaught exception. */
   readonly #confess: Effect.Effect<void> = Effect.suspend(() => {
-    const now = this.#now()
-    if (now - this.#uncaughtAt > crashWindow) return Effect.void
-    this.#uncaughtAt = -Infinity
+    const uncaught = this.#recentUncaught()
+    if (uncaught === undefined || uncaught === this.#excused) return Effect.void
+    this.#excused = uncaught
     this.#hasConfessed = true
-    this.tally.raise({ count: this.tally.deaths.count + 1, at: now })
+    this.tally.raise({ count: this.tally.deaths.count + 1, at: this.#now() })
     return this.report
   })
 
-  /** Waits until the work may start, and returns whether there was a pause. */
+  /** Waits until the work may start, and returns whether it had to wait. */
   quarantine(kind: "job" | "schedule"): Effect.Effect<boolean> {
     return Effect.gen({ self: this }, function* () {
-      let hasPaused = false
-      for (let until = yield* this.#pausedUntil(); until > this.#now(); until = yield* this.#pausedUntil()) {
-        hasPaused = true
+      this.tally.onDue()
+      yield* this.report
+      let hasWaited = false
+      for (let until = yield* this.#waitsUntil(); until > this.#now(); until = yield* this.#waitsUntil()) {
+        hasWaited = true
         const work = { kind, name: this.#name, deaths: this.tally.deaths.count, until }
         yield* Effect.scoped(Effect.andThen(reportQuarantine(this.#cluster, work), this.#waitWhile(until)))
       }
-      return hasPaused
+      return hasWaited
+    })
+  }
+
+  /**
+   * Lets the youngest candidate take over work that is in quarantine. If this node, which has been a candidate `since` that time, is
+   * ahead of the youngest, this returns a time that puts it behind. It then has to give up the lead too.
+   */
+  placeBehindYoungest(members: ReadonlyArray<Member>, since: number): Effect.Effect<number | undefined> {
+    return Effect.gen({ self: this }, function* () {
+      const now = this.#now()
+      // A candidate learns the count, and how far a schedule has got, from a leader that is waiting. Nobody makes way before that.
+      const isWaiting = this.#leads && this.#waiting > 0 && this.#attempts === 0
+      const waiting = isWaiting ? [this.tally.deaths] : this.tally.waitingLeaders
+      if (!waiting.some((deaths) => endOfQuarantine(this.#name, deaths) > now)) return undefined
+      const others = this.#candidatesIn(members)
+      const youngest = youngestOf(
+        this.#cluster.self,
+        others.filter(({ state }) => state === "alive")
+      )
+      const entry = readEntry(youngest?.metadata[jobPrefix + this.#name])
+      if (entry === undefined || entry.since < since) return undefined
+      // The youngest may not have seen the deploy.
+      if (this.#leads && this.#earlyAttemptAt(others) < Infinity) yield* this.#release()
+      return Math.max(now, entry.since + 1)
     })
   }
 
@@ -162,8 +240,7 @@ export class CrashGuard {
    */
   attempt<A, E, R>(work: Effect.Effect<A, E, R>, onStop: Effect.Effect<void> = Effect.void): Effect.Effect<A, E, R> {
     const begin = Effect.suspend(() => {
-      this.#attempts++
-      this.tally.onAttempt()
+      if (this.#attempts++ === 0) this.#excused = this.#recentUncaught()
       return Effect.andThen(
         this.report,
         Effect.forkChild(Effect.andThen(this.#announce, work), { uninterruptible: false })
@@ -173,7 +250,7 @@ export class CrashGuard {
       Effect.gen({ self: this }, function* () {
         const isCutShort = fiber.pollUnsafe() === undefined
         // Work that has ended by itself has survived any uncaught exception.
-        if (!isCutShort) this.#uncaughtAt = -Infinity
+        if (!isCutShort) this.#excused = this.#recentUncaught()
         fiber.interruptUnsafe()
         this.#attempts--
         yield* Effect.all([this.#confess, this.report, this.#announce, onStop], { discard: true })
@@ -196,27 +273,46 @@ export class CrashGuard {
     return this.#clock.currentTimeMillisUnsafe()
   }
 
-  #jitter(): number {
-    const { self } = this.#cluster
-    const others = [...(neighbours.get(self) ?? [])].filter((other) => other !== this && other.#hasWork)
-    if (!others.some(({ tally }) => this.tally.isPausedWith(tally))) return 0
-    const { count } = this.tally.deaths
-    if (this.#draw.count !== count)
-      this.#draw = { count, jitter: (this.#cluster.unstableHandle().nonce()[0] ?? 0) / 256 }
-    return this.#draw.jitter
+  #candidatesIn(members: ReadonlyArray<Member>): ReadonlyArray<Member> {
+    return members.filter(({ metadata, self }) => !self && readEntry(metadata[jobPrefix + this.#name]) !== undefined)
   }
 
-  #pausedUntil(): Effect.Effect<number> {
-    if (this.tally.deaths.count === 0) return Effect.succeed(-Infinity)
-    return Effect.map(this.#cluster.members, (members) =>
-      this.tally.pausedUntil(rivalsIn(members, jobPrefix + this.#name).length === 0, this.#jitter(), this.#now())
-    )
+  #earlyAttemptAt(others: ReadonlyArray<Member>): number {
+    const all = [this, ...(neighbours.get(this.#cluster.self) ?? [])]
+    return this.#departures.earlyAttemptAt(Math.max(...all.map(({ tally }) => tally.deaths.at)), others)
   }
 
-  /** Waits until a time, unless an event moves the end of the pause. */
-  #waitWhile(until: number): Effect.Effect<void> {
+  /** Ends the quarantine after a deploy. */
+  #release(): Effect.Effect<void> {
+    this.tally.moveTo(released)
+    logEarlyAttempt(this.#cluster, this.#name)
+    return this.report
+  }
+
+  /** Returns when the work may start. */
+  #waitsUntil(): Effect.Effect<number> {
+    const { tally } = this
+    if (tally.deaths.count === 0) return Effect.succeed(-Infinity)
     return Effect.gen({ self: this }, function* () {
-      for (let changed = this.#changed; (yield* this.#pausedUntil()) === until; changed = this.#changed) {
+      const others = this.#candidatesIn(yield* this.#cluster.members)
+      const now = this.#now()
+      // A death that lies in the future comes from a wrong clock.
+      tally.moveTo(Math.min(tally.deaths.at, now))
+      const earlyAt = this.#earlyAttemptAt(others)
+      if (earlyAt <= now && endOfQuarantine(this.#name, tally.deaths) > now) yield* this.#release()
+      const until = Math.min(endOfQuarantine(this.#name, tally.deaths), earlyAt)
+      if (others.length > 0) return until
+      return Math.max(until, lastWaitsUntil(tally.deaths, this.#departures.latest?.at ?? -Infinity))
+    })
+  }
+
+  /** Waits until a time, unless an event moves the end of the wait. */
+  #waitWhile(until: number): Effect.Effect<void, never, Scope.Scope> {
+    return Effect.gen({ self: this }, function* () {
+      this.#waiting++
+      yield* Effect.addFinalizer(() => Effect.sync(() => this.#waiting--))
+      this.onWait()
+      for (let changed = this.#changed; (yield* this.#waitsUntil()) === until; changed = this.#changed) {
         if (this.#now() >= until) return
         yield* Effect.timeoutOption(changed.await, until - this.#now())
       }

@@ -5,7 +5,7 @@
  * found no other leader. That is all that a restarted process can see of a crash. Other runs neither read nor write a count.
  */
 import * as Effect from "effect/Effect"
-import { afterDeath } from "./protocol/deaths.ts"
+import { afterDeath, released } from "./protocol/deaths.ts"
 import type { CrashGuard } from "./crashGuard.ts"
 import type { StoredDeaths } from "./storedDeaths.ts"
 
@@ -24,6 +24,16 @@ export class GuardedRuns {
     this.#guard = guard
     this.#store = store
     this.#now = now
+    // Only a process that meets no leader reads the store, so all the present candidates have been replaced by then.
+    guard.onOrderlyStop = Effect.suspend(() => (guard.tally.seesLeader ? Effect.void : this.#storeIdle(released)))
+  }
+
+  /** Records that no run is in progress, if the store may have a count. */
+  #storeIdle(at: number): Effect.Effect<void> {
+    const { count } = this.#guard.tally.deaths
+    if (this.#store === undefined || (count === 0 && !this.#isStored)) return Effect.void
+    this.#isStored = false
+    return this.#store.set({ count, at, isBusy: false })
   }
 
   /** Notes the next run, and the stored time of the last one. Returns whether it has waited for the store. */
@@ -37,9 +47,9 @@ export class GuardedRuns {
       this.#isInDoubt = true
       const report = yield* this.#store.get
       // A run that has succeeded since the report has outdated it.
-      if (report === undefined || report.at < (lastRun ?? 0)) return true
+      if (report === undefined || (report.at !== released && report.at < (lastRun ?? 0))) return true
       tally.raise(afterDeath(report, this.#now()))
-      // Record when the death was noticed, or each restart would begin the pause again.
+      // Record when the death was noticed, or each restart would begin the quarantine again.
       if (report.isBusy) yield* this.#store.set({ ...tally.deaths, isBusy: false })
       yield* this.#guard.report
       return true
@@ -51,16 +61,13 @@ export class GuardedRuns {
     const { tally } = this.#guard
     const store = this.#store
     const record = Effect.suspend(() => {
-      if (store === undefined || (tally.deaths.count === 0 && !this.#isInDoubt)) return Effect.void
+      if (store === undefined || !this.#guard.isBusy) return Effect.void
+      if (tally.deaths.count === 0 && !this.#isInDoubt) return Effect.void
       this.#isStored = true
       // If a run in doubt ends this process too, it has most likely ended the one that left it overdue.
-      return store.set({ count: Math.max(tally.deaths.count, 1), at: this.#now(), isBusy: true })
+      return store.set({ count: tally.report(true)?.count ?? 1, at: this.#now(), isBusy: true })
     })
-    const onStop = Effect.suspend(() => {
-      if (store === undefined || (tally.deaths.count === 0 && !this.#isStored)) return Effect.void
-      this.#isStored = false
-      return store.set({ ...tally.deaths, isBusy: false })
-    })
+    const onStop = Effect.suspend(() => this.#storeIdle(tally.deaths.at))
     const clear = Effect.sync(() => {
       this.#isInDoubt = false
       tally.clear()

@@ -15,7 +15,7 @@ const pausedUntil = gauge({
     'When work that waits because processes went down during it is tried again, by the attributes "kind" and "name"; the series only exists during the pause'
 })
 
-/** The most pauses that a node shows at once. One crash can pause all the messages that were in progress beside the culprit. */
+/** The most quarantines that a node shows at once. One crash can hold back all the messages that were in progress beside the culprit. */
 const maxShown = 64
 
 /** The most characters of a name that are shown. */
@@ -26,23 +26,29 @@ const log = (handle: NodeHandle, { deaths, kind, name, until }: PausedWork): voi
   const text =
     deaths === 1
       ? `the ${kind} ${name} waits for up to ${seconds} s or until another node can take it over, because a process went down while running it`
-      : `the ${kind} ${name} is paused for ${seconds} s, because ${deaths} processes in a row went down while running it; look for the cause at the end of their logs`
-  const key = `paused ${kind} ${deaths} ${name.replaceAll(" ", "_")}`
+      : `the ${kind} ${name} is quarantined for ${seconds} s, because ${deaths} processes in a row went down while running it; look for the cause at the end of their logs`
+  const key = `quarantined ${kind} ${deaths} ${name.replaceAll(" ", "_")}`
   handle.log.writeLimited(deaths === 1 ? "Warn" : "Error", key, text, {})
 }
 
-/** Sets the series for a kind and name to the end of its longest pause, or removes it if there is none. */
+/** Logs that a deploy has ended a quarantine. */
+export const logEarlyAttempt = (cluster: Service, given: string): void => {
+  const name = given.slice(0, maxNameLength)
+  const text = `the quarantine of ${name} ends early, because all servers have been replaced since the last one went down`
+  cluster.unstableHandle().log.writeLimited("Info", `released ${name.replaceAll(" ", "_")}`, text, {})
+}
+
+/** Sets the series for a kind and name to the end of its longest quarantine, or removes it if there is none. */
 const measure = (handle: NodeHandle, { kind, name }: PausedWork): void => {
   const same = [...handle.counters.pausedWork].filter((each) => each.kind === kind && each.name === name)
   if (same.length === 0) removeSeries(handle.context, (each) => each === metric, { kind, name })
   else pausedUntil.set(handle.context, Math.max(...same.map(({ until }) => until)) / 1_000, { kind, name })
 }
 
-/** Logs that work is paused, and shows it in the node's metrics and to its observers until the scope closes. */
+/** Logs that work is quarantined, and shows it in the node's metrics and to its observers until the scope closes. */
 export const reportQuarantine = (cluster: Service, given: PausedWork): Effect.Effect<void, never, Scope.Scope> =>
   Effect.suspend(() => {
     const handle = cluster.unstableHandle()
-    if (handle === undefined) return Effect.void
     const { deaths, kind, name, until } = given
     const work: PausedWork = { kind, name: name.slice(0, maxNameLength), deaths, until: Math.ceil(until) }
     const shown = handle.counters.pausedWork

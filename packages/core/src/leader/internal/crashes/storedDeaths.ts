@@ -20,7 +20,7 @@ export interface StoredDeaths {
 export const storedDeaths = (cluster: string, name: string, store: Store): StoredDeaths => {
   const key = `gc/deaths/${cluster}/${name}`
   const tryTo = <A>(verb: string, use: () => Effect.Effect<A, unknown>): Effect.Effect<A | undefined> => {
-    const text = `cannot ${verb} "${key}", so the schedule ${name} may get the wrong pause if all its candidates go down`
+    const text = `cannot ${verb} "${key}", so the schedule ${name} may get the wrong quarantine if all its candidates go down`
     // A finalizer writes too, and has to time out although it is uninterruptible.
     const limited = Effect.timeout(Effect.interruptible(isolated(Effect.suspend(use))), maxWait)
     return Effect.catchCause(limited, (cause) => Effect.as(logCause(text, cause), undefined))

@@ -1,15 +1,10 @@
 /** Counts the processes that have died in a row during a job. `../crashGuard.ts` explains the rule. */
 import { ownKeys } from "../../../../protocol/wire/ownKeys.ts"
-import { quarantineAfter } from "./quarantine.ts"
+import { countAtStake } from "./deploys.ts"
+import { type Deaths, quarantineOf } from "./quarantine.ts"
 
 /** The prefix of the metadata key in which a leader publishes its `Report`. */
 export const deathsPrefix: string = ownKeys.deaths.key
-
-/** How many processes have died in a row, and when the last one did, in milliseconds since 1970. */
-export interface Deaths {
-  readonly count: number
-  readonly at: number
-}
 
 /** What a leader leaves behind for its successor, in its metadata or in a store. */
 export interface Report extends Deaths {
@@ -22,8 +17,8 @@ const none: Deaths = { count: 0, at: 0 }
 /** The most dead processes that a tally remembers, in case they come back. */
 const maxCounted = 8
 
-/** Deaths of two jobs are those of one process if they were noticed within this many milliseconds. */
-const sameMoment = 1_000
+/** The time in a report that says that a deploy has ended the quarantine. */
+export const released = 0
 
 /** Returns the text of a report. Stores keep it, so its form must never change. */
 export const writeReport = ({ at, count, isBusy }: Report): string =>
@@ -38,6 +33,10 @@ export const readReport = (text = ""): Report | undefined => {
 /** Returns the deaths after the author of a report has died. */
 export const afterDeath = ({ at, count, isBusy }: Report, now: number): Deaths =>
   isBusy ? { count: count + 1, at: now } : { count, at }
+
+/** Returns the end of the quarantine of the job with this name. */
+export const endOfQuarantine = (name: string, { at, count }: Deaths): number =>
+  count < 2 || at === released ? -Infinity : at + quarantineOf(name, count)
 
 /** What an event says about another member. */
 export interface Sighting {
@@ -60,6 +59,8 @@ export class Tally {
   /** The instances whose deaths this node has counted itself, oldest first. */
   #counted: ReadonlyArray<string> = []
   #hasMetLeader = false
+  /** Whether this node has known the work without any deaths, so that it is older than the first of them. */
+  #isVeteran = false
 
   get deaths(): Deaths {
     return this.#deaths
@@ -68,6 +69,11 @@ export class Tally {
   /** Whether another member is the leader, as far as the events have shown. */
   get seesLeader(): boolean {
     return this.#leaders.size > 0
+  }
+
+  /** The reports of the other leaders that aren't working. */
+  get waitingLeaders(): ReadonlyArray<Report> {
+    return [...this.#leaders.values()].flatMap((report) => (report?.isBusy === false ? [report] : []))
   }
 
   /** Whether this node has ever seen another leader. If not, only a store can know of earlier deaths. */
@@ -81,6 +87,7 @@ export class Tally {
     if (state === "present" && runs) {
       this.#hasMetLeader = true
       this.#leaders.set(instance, report)
+      if (report === undefined) this.#isVeteran = true
       return
     }
     const last = report ?? this.#leaders.get(instance)
@@ -106,8 +113,8 @@ export class Tally {
     this.#isAssumed = false
   }
 
-  /** Moves the last death to a later time. */
-  postpone(at: number): void {
+  /** Moves the last death to another time. */
+  moveTo(at: number): void {
     this.#deaths = { ...this.#deaths, at }
   }
 
@@ -119,30 +126,19 @@ export class Tally {
   clear(): void {
     this.#deaths = none
     this.#counted = []
+    this.#isVeteran = true
   }
 
-  /** Whether both jobs are paused after the same death, so that they would start together, and die together again. */
-  isPausedWith({ deaths }: Tally): boolean {
-    return Math.min(deaths.count, this.#deaths.count) >= 2 && Math.abs(deaths.at - this.#deaths.at) < sameMoment
-  }
-
-  /**
-   * Returns when the work may start. `jitter` is between 0 and 1, and lengthens the pause by up to half. A death that lies in the
-   * future comes from a wrong clock, and is moved to the present.
-   */
-  pausedUntil(isLast: boolean, jitter: number, now: number): number {
-    const { at, count } = this.#deaths
-    this.#deaths = { count, at: Math.min(at, now) }
-    return this.#deaths.at + quarantineAfter(count, isLast) * (1 + jitter / 2)
-  }
-
-  /** Returns what this node has to publish as the leader. An assumed death only matters once the work has started again. */
+  /** Returns what this node has to publish as the leader. An assumed death only matters once the work is due again. */
   report(isBusy: boolean): Report | undefined {
-    return this.#deaths.count === 0 || this.#isAssumed ? undefined : { ...this.#deaths, isBusy }
+    const { at, count } = this.#deaths
+    if (count === 0 || this.#isAssumed) return undefined
+    return { count: isBusy ? countAtStake(count, this.#isVeteran) : count, at, isBusy }
   }
 
-  /** Notes that the work is starting again, which makes an assumed death final. */
-  onAttempt(): void {
+  /** Notes that the work is due on this node, which makes an assumed death final. */
+  onDue(): void {
     this.#isAssumed = false
+    if (this.#deaths.count === 0) this.#isVeteran = true
   }
 }

@@ -1,11 +1,14 @@
 import { describe, expect, it } from "vitest"
 import {
+  endOfQuarantine,
   readReport,
+  released,
   type Report,
   type Sighting,
   Tally,
   writeReport
 } from "../../../../../src/leader/internal/crashes/protocol/deaths.ts"
+import { quarantineOf } from "../../../../../src/leader/internal/crashes/protocol/quarantine.ts"
 
 const busy = (count: number, at = 10): Report => ({ count, at, isBusy: true })
 const waiting = (count: number, at = 10): Report => ({ count, at, isBusy: false })
@@ -113,9 +116,9 @@ describe("a tally", () => {
     expect(cleared.deaths.count).toBe(2)
   })
 
-  it("can move the last death to a later time", () => {
+  it("can move the last death to another time", () => {
     const tally = after(waiting(2), lost)
-    tally.postpone(50)
+    tally.moveTo(50)
     expect(tally.deaths).toEqual({ count: 2, at: 50 })
   })
 
@@ -137,32 +140,37 @@ describe("a tally", () => {
     expect(tally.deaths.count).toBe(count)
   })
 
-  it("reports nothing without deaths, and an assumed death only once the work starts", () => {
+  it("reports nothing without deaths, and an assumed death only once the work is due", () => {
     expect(new Tally().report(true)).toBeUndefined()
     const tally = after(undefined, lost)
     expect(tally.report(false)).toBeUndefined()
-    tally.onAttempt()
+    tally.onDue()
     expect(tally.report(true)).toEqual(busy(1, 100))
   })
 
-  it("lengthens a pause by up to half", () => {
-    expect([0, 0.5, 1].map((jitter) => after(waiting(2), lost).pausedUntil(false, jitter, 200))).toEqual([
-      30_010, 37_510, 45_010
-    ])
-  })
-
   it.each([
-    [waiting(2, 1_000), waiting(5, 1_999), true],
-    [waiting(2, 1_000), waiting(2, 2_000), false],
-    [waiting(2, 1_000), waiting(1, 1_000), false]
-  ])("with %j is paused with one that has %j: %s", (one, other, isShared) => {
-    const [first, second] = [after(one, lost), after(other, lost)]
-    expect([first.isPausedWith(second), second.isPausedWith(first)]).toEqual([isShared, isShared])
+    ["has seen a leader without deaths", (tally: Tally) => see(tally, {}), 2],
+    ["has cleared the count", (tally: Tally) => tally.clear(), 2],
+    ["has had work without deaths", (tally: Tally) => tally.onDue(), 2],
+    ["has only known the work with deaths", (tally: Tally) => (after(busy(1), lost, tally), tally.onDue()), 3]
+  ])("puts the right count at stake on a node that %s", (_, begin, count) => {
+    const tally = new Tally()
+    begin(tally)
+    after(waiting(3), lost, tally)
+    expect([tally.report(true), tally.report(false)]).toEqual([busy(count), waiting(3)])
   })
 
-  it("counts the pause from the last death, or from now if that is in the future", () => {
-    const tally = after(undefined, lost)
-    expect([tally.pausedUntil(false, 0, 200), tally.pausedUntil(true, 0, 200)]).toEqual([100, 5_100])
-    expect([tally.pausedUntil(true, 0, 50), tally.pausedUntil(true, 0, 200)]).toEqual([5_050, 5_050])
+  it("knows which leaders are waiting", () => {
+    const tally = new Tally()
+    for (const [index, report] of [undefined, busy(2), waiting(3)].entries())
+      see(tally, { instance: `${index}`, report })
+    expect(tally.waitingLeaders).toEqual([waiting(3)])
+  })
+})
+
+describe("endOfQuarantine", () => {
+  it("counts from the last of at least two deaths, unless a deploy has released the work", () => {
+    const ends = [waiting(2), waiting(1), waiting(2, released)].map((deaths) => endOfQuarantine("export", deaths))
+    expect(ends).toEqual([10 + quarantineOf("export", 2), -Infinity, -Infinity])
   })
 })

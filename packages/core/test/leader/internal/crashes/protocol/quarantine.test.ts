@@ -1,5 +1,9 @@
 import { describe, expect, it } from "vitest"
-import { quarantineAfter } from "../../../../../src/leader/internal/crashes/protocol/quarantine.ts"
+import {
+  lastWaitsUntil,
+  quarantineAfter,
+  quarantineOf
+} from "../../../../../src/leader/internal/crashes/protocol/quarantine.ts"
 
 describe("quarantineAfter", () => {
   const secondsFor = (isLast: boolean) =>
@@ -11,5 +15,23 @@ describe("quarantineAfter", () => {
 
   it("only differs for the last candidate after the first death", () => {
     expect(secondsFor(true)).toEqual([0, 5, 30, 120, 480, 600, 600, 600])
+  })
+})
+
+describe("quarantineOf", () => {
+  it("lengthens a quarantine by up to a quarter", () => {
+    const lengths = Array.from({ length: 1_000 }, (_, index) => quarantineOf(`job-${index}`, 2))
+    expect([Math.min(...lengths), Math.max(...lengths)].map((length) => Math.round(length / 100))).toEqual([300, 375])
+  })
+
+  it("draws again after each death", () => {
+    expect(new Set([5, 6, 7].map((deaths) => quarantineOf("export", deaths))).size).toBe(3)
+  })
+})
+
+describe("lastWaitsUntil", () => {
+  it("counts from the last death, and after several also from a later departure", () => {
+    expect([0, 1, 2].map((count) => lastWaitsUntil({ count, at: 10 }, 20))).toEqual([-Infinity, 5_010, 5_020])
+    expect(lastWaitsUntil({ count: 2, at: 10 }, 5)).toBe(5_010)
   })
 })

@@ -1,0 +1,87 @@
+/**
+ * Tells deploys from crashes, in the same way for every kind of work.
+ *
+ * A deploy that kills its servers looks like work that crashes them, except that it never kills a process that it has started.
+ * Only the death of a process that is younger than the first death therefore makes a quarantine longer (`countAtStake`).
+ *
+ * A deploy may also bring the fix. Once only processes are left that have started since the last death, and the latest one to go
+ * was stopped on purpose, the work gets an early attempt (`Departures`). The count stays, in case that crashes too.
+ */
+import { healthyAfter, restartTime } from "./quarantine.ts"
+
+/** How long the only process waits before an early attempt if nothing says whether it has the new code, in milliseconds. */
+const doubtTime = 10_000
+
+/**
+ * Returns the count that a process leaves behind while it does the work, to which its death adds one. A **veteran** is a process that
+ * has known the work without any deaths. Its death starts the first quarantine or repeats the last one.
+ */
+export const countAtStake = (count: number, isVeteran: boolean): number => (isVeteran && count >= 2 ? count - 1 : count)
+
+/** A process that can do the work. */
+export interface Process {
+  readonly instance: string
+  /** When it started, in milliseconds since 1970. */
+  readonly generation: number
+  readonly appVersion?: string | undefined
+}
+
+export interface Departure {
+  readonly process: Process
+  /** When this node saw it, in milliseconds since 1970. */
+  readonly at: number
+  /** Whether the process was stopped on purpose. */
+  readonly isOrderly: boolean
+}
+
+/** Follows the other processes that can do some work. */
+export class Departures {
+  readonly #self: Process
+  /** The instances that are members, and could do the work at some time. A process gives up its work before it leaves. */
+  readonly #known = new Set<string>()
+  /** The generation of the youngest of them that was older than this process. */
+  #elder = -Infinity
+  #latest: Departure | undefined
+
+  constructor(self: Process) {
+    this.#self = self
+  }
+
+  get latest(): Departure | undefined {
+    return this.#latest
+  }
+
+  onCandidate({ generation, instance }: Process): void {
+    this.#known.add(instance)
+    if (generation < this.#self.generation) this.#elder = Math.max(this.#elder, generation)
+  }
+
+  /** Notes that a member has gone. It is ignored unless it has been a candidate. */
+  onGone(departure: Departure): void {
+    if (this.#known.delete(departure.process.instance)) this.#latest = departure
+  }
+
+  /**
+   * Returns when this process may make an early attempt, or `Infinity` unless a deploy has replaced the servers. `diedAt` is the last
+   * death during any work, so that two pieces of work can't take each other's crashes for deploys.
+   *
+   * The first process after a death may only be the supervisor's restart of the old code. It leaves the deploy time to replace it too.
+   */
+  earlyAttemptAt(diedAt: number, others: ReadonlyArray<Process>): number {
+    const [self, latest] = [this.#self, this.#latest]
+    if (latest?.isOrderly !== true || [self, ...others].some(({ generation }) => generation <= diedAt)) return Infinity
+    const isFirst = this.#elder <= diedAt && self.generation < diedAt + restartTime
+    if (!isFirst || self.appVersion !== latest.process.appVersion) return latest.at
+    return latest.at + (others.length === 0 && self.appVersion === undefined ? doubtTime : healthyAfter)
+  }
+}
+
+/**
+ * Returns the process that should make the next attempt, which is the youngest. A deploy has most likely replaced that one already,
+ * so healthy work is safe there, and a fix is there first. Crashing work meets no veteran there, so its quarantines grow.
+ */
+export const youngestOf = <P extends Process>(self: Process, others: ReadonlyArray<P>): P | undefined => {
+  const isYounger = (one: Process, other: Process): boolean =>
+    one.generation === other.generation ? one.instance > other.instance : one.generation > other.generation
+  return others.reduce<P | undefined>((best, each) => (isYounger(each, best ?? self) ? each : best), undefined)
+}
