@@ -33,7 +33,7 @@ export const tamed = (cause: Cause.Cause<unknown>, limit?: number): Cause.Cause<
   )
 
 /** Logs a message as one escaped line, from a fiber that has to go on, even if the app's logger throws. */
-export const logSafely = (level: "Warn" | "Error", text: string): Effect.Effect<void> =>
+export const logSafely = (level: "Info" | "Warn" | "Error", text: string): Effect.Effect<void> =>
   Effect.ignoreCause(Effect.logWithLevel(level)(oneLine(text)))
 
 /**
