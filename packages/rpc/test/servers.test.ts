@@ -114,11 +114,11 @@ describe.each(Object.entries(servers))("a server created with %s", (name, server
   )
 })
 
-describe("a call with discard: true", () => {
+describe.each(Object.entries(servers))("a call with discard: true to %s", (_, server) => {
   it.effect.each(["closes its clients", "leaves"])("runs to its end although its caller %s", (how) =>
     Effect.gen(function* () {
       const { a, b } = yield* makeNodesWith("lan", "a", "b")
-      const { finished, interrupted } = yield* serve(b)
+      const { finished, interrupted } = yield* serve(b, { server })
       const scope = yield* Scope.fork(yield* Effect.scope)
       const work = yield* Scope.provide(a.run(ClusterRpc.makeClients("work", Work)), scope)
       yield* fork(work.any.Work({ millis: 60_000 }))
@@ -138,7 +138,7 @@ describe("a call with discard: true", () => {
   ] as const)("gets until drainTimeout when its server $how, if it takes $millis ms", ({ how, millis }) =>
     Effect.gen(function* () {
       const { a, b, warnings } = yield* makeNodesWith("lan", "a", "b")
-      const { finished, interrupted, stop } = yield* serve(b)
+      const { finished, interrupted, stop } = yield* serve(b, { server })
       const work = yield* a.run(ClusterRpc.makeClients("work", Work))
       yield* fork(work.any.Work({ millis }, { discard: true }))
       yield* TestClock.adjust("100 millis")
