@@ -53,10 +53,10 @@ const judge = (situation: Situation, history: History) => {
         (node ?? each.node) === each.node &&
         overlap(each, { from: from - before, to }) >= 0
     )
-  /** Any fault but a cut link can move shards, until the locks have expired. */
-  const mayHaveMoved = (span: Span) =>
+  /** Whether a fault may have taken an entity's memory, or its next owner. A join never does, nor a stop that leaves a runner. */
+  const mayHaveLostCalls = (span: Span) =>
     met(
-      faults.filter((fault) => fault !== "cut"),
+      faults.filter((fault) => !["cut", "join", "stop"].includes(fault)),
       span,
       undefined,
       50_000
@@ -247,8 +247,10 @@ const judge = (situation: Situation, history: History) => {
     report(`${nameOf(id)} was never handled to its end`, {
       "a timeout cancels a persisted message without a key": canBeCancelled && left === "timeout",
       "so does a stop without Program.run": canBeCancelled && left === "stop" && !situation.knowsSignals,
-      "an ordinary call with discard is lost in a move":
-        !isPersisted(kind) && mayHaveMoved({ ...span, to: queuedUntil + situation.loadTime + 1_000 }),
+      "an ordinary call with discard finds no next owner in time":
+        !isPersisted(kind) && log.some(({ text }) => text.includes('sent with "discard" are lost')),
+      "an ordinary call with discard is lost in a failure":
+        !isPersisted(kind) && mayHaveLostCalls({ ...span, to: queuedUntil + situation.loadTime + 1_000 }),
       ...waitingLimits(id)
     })
   }
