@@ -1,5 +1,4 @@
 import { Channel, Cluster, Leader } from "@gc/core"
-import { IsStopping } from "@gc/core/unstable/Node"
 import * as Procedures from "@gc/rpc/Procedures"
 import { Effect, Layer, Schema, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
@@ -230,12 +229,16 @@ describe("a node that leaves", () => {
     const { net, sending } = await withReader(api, Infinity)
     await net.on<unknown>("a", {
       node: (cluster) => cluster.serve("hang", () => new Promise(() => {})),
-      // `Program.run` provides this after a signal.
-      effect: Effect.provideService(Layer.build(serverOf(Effect.never)), IsStopping, () => true)
+      effect: Layer.build(serverOf(Effect.never))
     })
     await net.start("b", callHang)
     await net.start("a", sending(Infinity))
     await net.advance(1)
+    // A signal does this.
+    await net.on("a", {
+      node: () => {},
+      effect: Cluster.Cluster.useSync((node) => node.unstableHandle().shutdown.begin())
+    })
     return net.stop("a")
   })
 })

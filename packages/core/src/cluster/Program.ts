@@ -12,10 +12,10 @@ import * as Runtime from "effect/Runtime"
 import type * as Scope from "effect/Scope"
 import { constants } from "node:os"
 import { expectKnown } from "../errors/internal/knownOptions.ts"
-import { signalExitListeners } from "../os/internal/signalExit.ts"
+import { handlerCount } from "../os/internal/signalListeners.ts"
 import * as LocalMachine from "../os/internal/localMachine.ts"
 import { isError } from "../safeguards/internal/foreign.ts"
-import { BeforeStop, IsStopping } from "./internal/stopping.ts"
+import { stopNodes } from "./internal/shutdown/signals.ts"
 
 /** The milliseconds within which a second signal is ignored: npm repeats the Ctrl-C that the terminal also sends. */
 const signalEcho = 500
@@ -23,30 +23,22 @@ const signalEcho = 500
 /** The milliseconds for which open handles may delay the end of the process. */
 const exitDelay = 1_000
 
-/** Whether this process has received a signal to stop. */
-let isStopping = false
-
-const beforeStop = new Set<Effect.Effect<void>>()
-
 const runMain = Runtime.makeRunMain(({ fiber, teardown }) => {
   let signalledAt: number | undefined
-  const onSignal = (signal: "SIGBREAK" | "SIGHUP" | "SIGINT" | "SIGTERM"): void => {
+  const onSignal = (signal: NodeJS.Signals): void => {
     if (signalledAt !== undefined && performance.now() - signalledAt > signalEcho) {
       process.exit(128 + constants.signals[signal])
     }
     if (signalledAt !== undefined) return
     signalledAt = performance.now()
-    isStopping = true
-    if (beforeStop.size === 0) return fiber.interruptUnsafe()
-    const finishing = Effect.runFork(Effect.all([...beforeStop], { concurrency: "unbounded", discard: true }))
-    finishing.addObserver(() => fiber.interruptUnsafe())
+    Effect.runFork(stopNodes()).addObserver(() => fiber.interruptUnsafe())
   }
-  // Shuts down on SIGHUP, unless the app has its own listener, which may want to reload its configuration instead.
-  const onHangUp = (): void =>
-    process.listenerCount("SIGHUP") - signalExitListeners("SIGHUP") > 1
-      ? void process.off("SIGHUP", onHangUp)
-      : onSignal("SIGHUP")
-  process.prependListener("SIGHUP", onHangUp)
+  // An app with its own listener may want to reload its configuration or write a report instead.
+  for (const signal of ["SIGHUP", "SIGUSR2"] as const) {
+    const unlessHandled = (): void =>
+      handlerCount(signal) > 1 ? void process.off(signal, unlessHandled) : onSignal(signal)
+    process.prependListener(signal, unlessHandled)
+  }
   // Only Windows has SIGBREAK, which is Ctrl-Break.
   for (const signal of ["SIGBREAK", "SIGINT", "SIGTERM"] as const) process.on(signal, () => onSignal(signal))
   fiber.addObserver((exit) =>
@@ -105,7 +97,7 @@ interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknow
  * **Details**
  *
  * - SIGINT (Ctrl-C) and SIGTERM interrupt the effect, so that your node leaves the cluster, and the process then exits
- *   with code 0. So does SIGHUP, unless your app has its own handler for it. This also works when the process is PID 1
+ *   with code 0. So do SIGHUP and SIGUSR2, which nodemon restarts with, unless your app has its own handler for them. This also works when the process is PID 1
  *   in a container. On Windows, Ctrl-Break (SIGBREAK) acts like Ctrl-C.
  * - Before that, the fibers that read a channel or a subscription get up to `drainTimeout` to finish their messages.
  * - A second signal exits immediately. The exit code is then 128 plus the number of the signal.
@@ -119,7 +111,8 @@ interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknow
  * - If you forget to provide a layer, the TypeScript error names the missing service, as in `MissingLayers<Transport>`.
  *
  * You can use `NodeRuntime.runMain` from `@effect/platform-node` instead. It differs in that it also logs a stack
- * trace, exits with code 130 after a signal, and leaves errors of stdout and stderr to you.
+ * trace, exits with code 130 after a signal, and leaves errors of stdout and stderr to you. It also interrupts your
+ * own fibers immediately, so read channels and topics with `layerHandler`, which finishes its messages with either.
  *
  * **Example** (Running just a node)
  *
@@ -149,8 +142,6 @@ export const run = <A, E, R = Scope.Scope>(
       Effect.tapCause((cause) =>
         Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logFatal(failureMessage(cause))
       ),
-      Effect.provideService(IsStopping, () => isStopping),
-      Effect.provideService(BeforeStop, beforeStop),
       Effect.provide(options.logger ?? Layer.empty)
     ),
     { disableErrorReporting: true }

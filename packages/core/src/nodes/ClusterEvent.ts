@@ -9,7 +9,8 @@
  *
  * If the member reconnects after `Down`, the sequence starts again with `Up`. The final event is `Removed`, which means
  * that gc has forgotten the member, and no other event can follow `Left`. You can get `Updated` at any point between
- * `Up` and the end of the sequence, and `NameConflict` at any time.
+ * `Up` and the end of the sequence, and `NameConflict` at any time. `Updated` also tells you that a member's `state` has become
+ * `stopping`, which happens before that member refuses any message.
  *
  * A member's last messages can follow its `Down` or `Left`, so check that a sender is still a member before you store
  * anything about it.

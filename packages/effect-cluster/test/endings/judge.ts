@@ -246,7 +246,7 @@ const judge = (situation: Situation, history: History) => {
     const canBeCancelled = kind === "Store" || kind === "StoreOdd" || kind === "Redeem"
     report(`${nameOf(id)} was never handled to its end`, {
       "a timeout cancels a persisted message without a key": canBeCancelled && left === "timeout",
-      "so does a stop without Program.run": canBeCancelled && left === "stop" && !situation.knowsSignals,
+      "so does a stop without a signal": canBeCancelled && left === "stop" && !situation.knowsSignals,
       "an ordinary call with discard finds no next owner in time":
         !isPersisted(kind) && log.some(({ text }) => text.includes('sent with "discard" are lost')),
       "an ordinary call with discard is lost in a failure":

@@ -1,6 +1,5 @@
 /** Plays a situation with real nodes in virtual time, and returns its history. */
 import { Cluster } from "@gc/core/Cluster"
-import { IsStopping } from "@gc/core/unstable/Node"
 import { TestNodes } from "@gc/testkit"
 import * as Clock from "effect/Clock"
 import * as ClusterWorkflowEngine from "effect/cluster/ClusterWorkflowEngine"
@@ -134,7 +133,6 @@ const playOut = Effect.fnUntraced(function* (
           Layer.effect(SqlClient, clientOf(process.outages, process.awake.await)),
           Layer.succeed(Cluster, node.cluster),
           Layer.succeed(Clock.Clock, ownClock),
-          Layer.succeed(IsStopping, () => situation.knowsSignals && process.state === "stopping"),
           Layer.succeed(MinimumLogLevel, "Warn"),
           Logger.layer([logger])
         ]),
@@ -171,6 +169,7 @@ const playOut = Effect.fnUntraced(function* (
     const span = { fault: "stop" as const, node: process.host, from: now(), to: Infinity }
     history.faults.push(span)
     process.state = "stopping"
+    if (situation.knowsSignals) process.node.cluster.unstableHandle().shutdown.begin()
     leave(process, "stop")
     yield* Scope.close(process.callers, Exit.void)
     yield* Effect.exit(Scope.close(process.layers, Exit.void))

@@ -457,7 +457,7 @@ export class Overview {
       const member = members.get(name)
       const pair = `${from}\n${name}`
       const how = member?.instance !== instance ? "unseen" : member.state
-      if (how === "alive") {
+      if (how === "alive" || how === "stopping") {
         this.#differing.delete(pair)
         continue
       }

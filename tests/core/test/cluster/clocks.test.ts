@@ -117,7 +117,8 @@ describe("a process that is restored from a memory snapshot of a node", () => {
       const restored = yield* world.start("vm", { peers: ["a"], memoryOf: first })
       assert.strictEqual(restored.cluster.self.instance, first.cluster.self.instance)
       yield* until("all are members", allSee([...others, restored], ["a", "b", "vm"]), 3_000)
-      for (const other of others) assert.deepStrictEqual(eventsAbout(other, "vm"), ["Up", "Left", "Removed", "Up"])
+      for (const other of others)
+        assert.deepStrictEqual(eventsAbout(other, "vm"), ["Up", "Updated", "Left", "Removed", "Up"])
     })
   )
 

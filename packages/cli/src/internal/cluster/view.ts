@@ -31,7 +31,8 @@ export class View {
   }
 }
 
-const states = { alive: "Recovered", suspect: "Suspected", unreachable: "Unreachable" } as const
+/** The event that leads to each state. That a member is stopping only shows in its details. */
+const states = { alive: "Recovered", stopping: "Recovered", suspect: "Suspected", unreachable: "Unreachable" } as const
 
 const detailsOf = ({ addresses, metadata }: Member): string => JSON.stringify([addresses, metadata])
 
@@ -51,11 +52,11 @@ export const difference = (before: View, now: View): ReadonlyArray<EventRecord> 
     const last = before.get(member.name)
     if (last?.instance !== member.instance) {
       const up = { _tag: "Up", member } as const
-      return member.state === "alive" ? [up] : [up, { _tag: states[member.state], member }]
+      return states[member.state] === "Recovered" ? [up] : [up, { _tag: states[member.state], member }]
     }
     const events: Array<ClusterEvent> = []
     if (detailsOf(last) !== detailsOf(member)) events.push({ _tag: "Updated", member })
-    if (last.state !== member.state) events.push({ _tag: states[member.state], member })
+    if (states[last.state] !== states[member.state]) events.push({ _tag: states[member.state], member })
     return events
   })
   return [...gone, ...present.map(recordOf)]

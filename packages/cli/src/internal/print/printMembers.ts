@@ -20,7 +20,12 @@ export const recordOfMember = (member: Member): Readonly<Record<string, unknown>
 
 const titles = ["NODE", "STATE", "ADDRESSES", "INSTANCE", "UP SINCE", "METADATA"] as const
 
-const stateColours = { alive: paint.green, suspect: paint.yellow, unreachable: paint.yellow } as const
+const stateColours = {
+  alive: paint.green,
+  stopping: paint.dim,
+  suspect: paint.yellow,
+  unreachable: paint.yellow
+} as const
 
 /** The maximum width of all cells except the last, in characters. `--json` prints the whole values. */
 const maxWidth = 64

@@ -15,7 +15,7 @@ const help = `/who    lists the members, with their state, uptime and address
 //...   sends a line that starts with a single "/"
 Anything else that you type is sent to all other nodes. Press Ctrl-C or Ctrl-D to leave.`
 
-const colours = { alive: paint.green, suspect: paint.yellow, unreachable: paint.yellow } as const
+const colours = { alive: paint.green, stopping: paint.dim, suspect: paint.yellow, unreachable: paint.yellow } as const
 
 /** The uptime in whole seconds: `2m 5s`. */
 const sinceStart = ({ generation }: Member, now: number): string =>

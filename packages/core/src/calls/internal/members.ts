@@ -1,9 +1,11 @@
 import type { MemberEvent, MemberView } from "../../protocol/node/base/inputsAndOutputs.ts"
-import { keysOfKind, ownKeys, ownValue, serverValue } from "../../protocol/wire/ownKeys.ts"
+import { isStopping, keysOfKind, ownKeys, ownValue, serverValue } from "../../protocol/wire/ownKeys.ts"
 
 interface Servers {
   readonly all: ReadonlyArray<string>
   readonly alive: ReadonlyArray<string>
+  /** Those of the living servers that aren't stopping. */
+  readonly staying: ReadonlyArray<string>
 }
 
 /** An example for an error message: a served name without its prefix, and the member that serves it. */
@@ -75,7 +77,9 @@ export class Members {
     if (known !== undefined) return known
     const serving = [...this.#members.values()].filter((member) => this.serves(member, name))
     const names = (members: ReadonlyArray<MemberView>) => members.map((member) => member.name).toSorted()
-    const servers = { all: names(serving), alive: names(serving.filter(({ state }) => state === "alive")) }
+    const alive = serving.filter(({ state }) => state === "alive")
+    const staying = alive.filter(({ metadata }) => !isStopping(metadata))
+    const servers = { all: names(serving), alive: names(alive), staying: names(staying) }
     if (serving.length > 0) this.#servers.set(name, servers)
     return servers
   }

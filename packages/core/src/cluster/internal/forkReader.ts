@@ -21,5 +21,5 @@ export const forkReader = <R>(
     const owner = {}
     const handle = nodes.get(service)
     yield* Effect.forkScoped(Effect.provideService(read, ConsumerOwner, owner), { startImmediately: true })
-    if (handle !== undefined) yield* Effect.addFinalizer(() => handle.finishReading(owner))
+    if (handle !== undefined) yield* Effect.addFinalizer(() => handle.shutdown.finishReaders(owner))
   })

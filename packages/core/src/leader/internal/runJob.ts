@@ -94,7 +94,6 @@ export const runJob = <A, E, R>(
       // Warn if the job is slow to stop. Closing the scope waits for it without a limit, and the node stays the leader.
       yield* Effect.addFinalizer(() => Effect.sync(() => handle.fork(stopped("no other node can take it over yet"))))
       stops.add(stop)
-      handle.stopTimeout = Math.max(handle.stopTimeout, stopTimeout)
       return yield* Effect.andThen(Fiber.join(running), Effect.never)
     })
   )

@@ -48,7 +48,8 @@ export const countPresences = Effect.fnUntraced(function* (
       if (!answers.has(counts.name)) answers.set(counts.name, { ...counts, seenBy: name })
   })
 
-  const rankOf = ({ name, state }: Member): number => (state === "alive" ? 0 : 2) + (reached?.has(name) ? 0 : 1)
+  const rankOf = ({ name, state }: Member): number =>
+    (state === "alive" || state === "stopping" ? 0 : 2) + (reached?.has(name) ? 0 : 1)
   const statuses: Array<PresenceStatus> = []
   for (const [name, participants] of presences) {
     let failure = "the limit on the number of nodes to ask has been reached; query this presence by its name instead"

@@ -53,6 +53,7 @@ const abandoned = new FinalizationRegistry<AnySubscription>((subscription) => su
 /** A subscription to one topic, with the events that it has not read yet. */
 export class Subscription<Event extends object> implements Intake {
   readonly group: object | undefined
+  taken = 0
   /** It is `undefined` while the subscription is suspended. */
   #reader: Reader<Event> | undefined
   /** While the subscription is suspended, its reader, and the publishers for which a gap is waiting. */
@@ -103,6 +104,10 @@ export class Subscription<Event extends object> implements Intake {
     return this.#backlog.size > 0
   }
 
+  get backlog(): number {
+    return this.size
+  }
+
   get isArriving(): boolean {
     return this.#owner.isDelivering()
   }
@@ -148,6 +153,7 @@ export class Subscription<Event extends object> implements Intake {
     const reader = this.#reader
     const item = reader && this.#backlog.shift()
     if (reader === undefined || item === undefined) return undefined
+    this.taken++
     this.#lastFrom = item.from
     // Copying only now keeps a message that waits for many slow readers in memory once.
     const payload = item.isShared === true ? item.payload?.slice() : item.payload

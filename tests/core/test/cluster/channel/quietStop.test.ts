@@ -1,6 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Channel } from "@gc/core"
-import { IsStopping } from "@gc/core/unstable/Node"
 import { TestNodes } from "@gc/testkit"
 import { Effect, Layer, Logger, Schema, Stream } from "effect"
 import { TestClock } from "effect/testing"
@@ -44,12 +43,10 @@ describe.for(Object.entries(apps))("an app with %s that stops while a peer keeps
       )
       yield* nodes.peer.build(WriterLive)
       yield* TestClock.adjust(1_100)
+      if (hasSignal) nodes.app.cluster.unstableHandle().shutdown.begin()
       yield* nodes.app.stop
       return warnings
-    }).pipe(
-      Effect.provide(Logger.layer([logger])),
-      Effect.provideService(IsStopping, () => hasSignal)
-    )
+    }).pipe(Effect.provide(Logger.layer([logger])))
   }
 
   it.effect("gets no warning", () => Effect.map(warningsOf(1_000, Effect.void), assert.isEmpty))

@@ -1,4 +1,4 @@
-/** What a node knows about the app's readers of channels and topics, so that it can let them finish (see `node/readerDrain.ts`). */
+/** What a node knows about the app's readers of channels and topics, so that it can let them finish (see `shutdown/readerDrain.ts`). */
 import * as Context from "effect/Context"
 import type * as Fiber from "effect/Fiber"
 import { remember } from "../../../protocol/wire/remember.ts"
@@ -38,6 +38,10 @@ export const consumerOf = (fiber: AnyFiber): FiberConsumer => ({
 export interface Intake {
   readonly channel: string
   readonly hasBacklog: boolean
+  /** The number of messages that the app hasn't got yet. */
+  readonly backlog: number
+  /** The number of messages that the app has got. */
+  readonly taken: number
   /** Whether messages have reached this node, but not yet the intake. */
   readonly isArriving?: boolean
   consumers(): Iterable<Consumer>

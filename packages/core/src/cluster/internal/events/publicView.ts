@@ -1,8 +1,9 @@
 import type * as Address from "../../../nodes/Address.ts"
 import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
-import type { Member } from "../../../nodes/Member.ts"
+import type { Member, MemberState } from "../../../nodes/Member.ts"
 import type { NodeName } from "../../../nodes/NodeName.ts"
 import { parseAddress } from "../../../protocol/wire/addresses.ts"
+import { isStopping } from "../../../protocol/wire/ownKeys.ts"
 import type { MemberEvent, MemberView } from "../../../protocol/node/base/inputsAndOutputs.ts"
 
 /** Parses an address for `flatMap`. The list is empty if the value is not a valid address. */
@@ -22,6 +23,11 @@ const addressesOf = (texts: ReadonlyArray<string>): ReadonlyArray<Address.Addres
   return addresses.slice()
 }
 
+const stateOf = ({ metadata, state }: MemberView): MemberState => {
+  if (state === "suspect" || state === "unreachable") return state
+  return state === "alive" && isStopping(metadata) ? "stopping" : "alive"
+}
+
 /** Converts a member of the protocol to that of the API. */
 export const memberOf = (view: MemberView, self: string): Member => ({
   name: view.name as NodeName,
@@ -29,7 +35,7 @@ export const memberOf = (view: MemberView, self: string): Member => ({
   generation: view.generation,
   addresses: addressesOf(view.addresses),
   metadata: view.metadata,
-  state: view.state === "suspect" || view.state === "unreachable" ? view.state : "alive",
+  state: stateOf(view),
   self: view.name === self,
   ...(view.appVersion !== undefined && { appVersion: view.appVersion })
 })

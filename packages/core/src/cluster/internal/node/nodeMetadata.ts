@@ -65,6 +65,11 @@ export class NodeMetadata {
     )
   }
 
+  /** Tells the members that this node is stopping. Returns the broken rule if there is no room for that. */
+  announceStop(): string | undefined {
+    return this.#change(this.#given, [...this.#annotations, { key: ownKeys.stopping.key, value: "1" }], this.#shown)
+  }
+
   /** Publishes a served name until the scope closes. */
   serve(name: string): Effect.Effect<void, OptionInvalid, Scope.Scope> {
     const entry: Annotation = { key: name, value: servedHere }

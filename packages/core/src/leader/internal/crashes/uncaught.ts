@@ -28,7 +28,7 @@ export const watchUncaught = (cluster: Service): Effect.Effect<() => Uncaught | 
     const now = (): number => handle.clock.currentTimeMillisUnsafe()
     let last: Uncaught | undefined
     const watcher = (): void => {
-      if (!handle.isStopping()) last = { at: now() }
+      if (!handle.shutdown.isStopping) last = { at: now() }
     }
     if (watchers.add(watcher).size === 1) process.on("uncaughtExceptionMonitor", onUncaught)
     yield* Effect.addFinalizer(() =>

@@ -11,19 +11,9 @@
  */
 import * as Effect from "effect/Effect"
 import { channels, presencePrefix, topicsPrefix } from "../../../protocol/wire/ownChannels.ts"
-import { sleepByEitherClock, stopwatch } from "../../../safeguards/internal/eitherClock.ts"
+import { stopwatch } from "../../../safeguards/internal/eitherClock.ts"
 import type { Link } from "../link/link.ts"
-import type { Engine } from "./engine.ts"
-
-/** The time between two checks of the queues, in milliseconds. */
-const checkInterval = 5
-
-/** The milliseconds that the messages get even if the handlers have used up the time, because those may send as they are stopped. */
-const leastTime = 400
-
-/** Returns the milliseconds that remain of `drainTimeout`, once `used` have passed. */
-export const timeLeft = (drainTimeout: number, used: number): number =>
-  Math.max(drainTimeout - used, Math.min(drainTimeout, leastTime))
+import type { Engine } from "../node/engine.ts"
 
 const isDrained = (channel: string): boolean =>
   channel !== channels.requests && !channel.startsWith(presencePrefix) && !channel.startsWith(topicsPrefix)
@@ -55,23 +45,36 @@ const lostOf = ({ links }: Engine, before: ReadonlyArray<Unsent>): ReadonlyArray
     )
     .map((queue) => ({ ...queue, isAlive: false }))
 
-/**
- * Returns an effect that waits for the queues, until the rest of `drainTimeout` is over, of which `used` milliseconds have
- * passed. It doesn't wait at all if nothing is queued.
- */
-export const beginDrain = (engine: Engine, drainTimeout: number, used: number): Effect.Effect<void> => {
-  const { closedQueues } = engine.links
-  const elapsed = stopwatch(engine.parts.clock)
-  const millis = timeLeft(drainTimeout, used)
-  let unsent: ReadonlyArray<Unsent> = []
-  const sent: Effect.Effect<void> = Effect.suspend(() => {
-    reportUnsent(engine, lostOf(engine, unsent))
-    unsent = unsentOf(engine)
-    for (const { channel, peer } of unsent) closedQueues.set(peer, (closedQueues.get(peer) ?? new Set()).add(channel))
-    const isOver = elapsed() >= millis || unsent.length === 0
-    return isOver ? Effect.void : Effect.andThen(sleepByEitherClock(engine.parts.clock, checkInterval), sent)
-  })
-  return sent
+/** A leaving node's wait for its queues. It gets the time that is left when it first checks them. */
+export class UnsentMessages {
+  readonly #engine: Engine
+  #unsent: ReadonlyArray<Unsent> = []
+  #isInTime: (() => boolean) | undefined
+
+  constructor(engine: Engine) {
+    this.#engine = engine
+  }
+
+  /** Closes the queues that aren't empty, and returns whether the node still waits for any. */
+  isSending(): boolean {
+    const engine = this.#engine
+    const { closedQueues } = engine.links
+    if (this.#isInTime === undefined) {
+      const elapsed = stopwatch(engine.parts.clock)
+      const millis = engine.shutdown.timeLeft()
+      this.#isInTime = () => elapsed() < millis
+    }
+    reportUnsent(engine, lostOf(engine, this.#unsent))
+    this.#unsent = unsentOf(engine)
+    for (const { channel, peer } of this.#unsent) {
+      closedQueues.set(peer, (closedQueues.get(peer) ?? new Set()).add(channel))
+    }
+    return this.#unsent.length > 0 && this.#isInTime()
+  }
+
+  readonly sent: Effect.Effect<void> = Effect.suspend(() =>
+    this.#engine.shutdown.readers.poller.until(() => !this.isSending())
+  )
 }
 
 /** Returns the members for which this node still has accepted messages. */

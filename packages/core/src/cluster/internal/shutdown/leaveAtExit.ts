@@ -5,9 +5,9 @@
  * its frames back while the features add their last ones, and then writes them together with LEAVE. The frames are the
  * usual ones, in the usual order, so a member that misses some of them reports a gap or `down`, as it does after a crash.
  */
-import type { NodeHandle } from "../nodeHandle.ts"
-import { awaitingMessages } from "./drain.ts"
-import type { Engine } from "./engine.ts"
+import { isBusy } from "../channel/intakes.ts"
+import type { Engine } from "../node/engine.ts"
+import { prepareReceipts } from "./receipts.ts"
 
 /**
  * The exit codes of an orderly shutdown: 0, and those for SIGHUP, SIGINT and SIGTERM, which Next.js exits with, for
@@ -23,18 +23,18 @@ const onExit = (code: number): void => {
   for (const leave of leavers) leave(orderlyCodes.has(Number(code)))
 }
 
-const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {
-  const { links, state } = engine
+const leaveNow = (engine: Engine): void => {
+  const { links, log, mailboxes, shutdown, state } = engine
   const write = links.beginLastWrite()
   if (write === undefined) return
   engine.abandonStep()
-  for (const action of atExit.first) action()
-  const abandoned = [...atExit.last].flatMap((action) => action() ?? [])
+  for (const { finishAtExit } of shutdown.participants) finishAtExit?.()
+  const abandoned = [...shutdown.participants].flatMap(({ goodbyeAtExit }) => goodbyeAtExit?.() ?? [])
   links.flush()
   if (links.waiting > 0) abandoned.push("messages that are still queued")
   if (state.phase === "running") {
-    engine.readers.abandon()
-    engine.readers.prepareGoodbye(awaitingMessages(engine))
+    for (const intake of mailboxes.intakes.read()) if (isBusy(intake)) mailboxes.intakes.noteLoss(intake.senders())
+    prepareReceipts(engine)
     engine.dispatch({ _tag: "Leave" })
   }
   const untold = write()
@@ -51,8 +51,8 @@ const leaveNow = (engine: Engine, { atExit, log }: NodeHandle): void => {
  * Makes a node tell its members that it is leaving if the process exits in an orderly way. On any other exit, it only
  * flushes its buffered messages. Returns a function that removes the hook.
  */
-export const leaveAtExit = (engine: Engine, handle: NodeHandle): (() => void) => {
-  const leave = (isOrderly: boolean): void => (isOrderly ? leaveNow(engine, handle) : engine.links.flush())
+export const leaveAtExit = (engine: Engine): (() => void) => {
+  const leave = (isOrderly: boolean): void => (isOrderly ? leaveNow(engine) : engine.links.flush())
   if (leavers.add(leave).size === 1) process.on("exit", onExit)
   return () => {
     if (leavers.delete(leave) && leavers.size === 0) process.off("exit", onExit)

@@ -1,0 +1,68 @@
+import type { GateState } from "../../../protocol/wire/linkFrames.ts"
+import { stopwatch } from "../../../safeguards/internal/eitherClock.ts"
+import type { Engine } from "../node/engine.ts"
+
+/**
+ * How long a gate waits for a member that hasn't sent a message lately, in milliseconds. A paused member would otherwise hold
+ * up an idle node.
+ */
+export const quietPatience = 200
+
+/** A member has sent a message lately if that has arrived within this many milliseconds. */
+const lately = 5_000
+
+interface Gate {
+  /** The state that each user needs. */
+  readonly users: Map<object, GateState>
+  /** When the gate was set, by the node's clock. */
+  readonly setAt: number
+  /** Returns the milliseconds since then. */
+  readonly waited: () => number
+}
+
+const stateOf = ({ users }: Gate): GateState => {
+  if (users.size === 0) return "open"
+  return [...users.values()].includes("closed") ? "closed" : "paused"
+}
+
+/** The gates that a node has set on all of its links (GC/1 section 4.7). Each has the strictest state that one of its users needs. */
+export class Gates {
+  readonly #engine: Engine
+  readonly #gates = new Map<string, Gate>()
+
+  constructor(engine: Engine) {
+    this.#engine = engine
+  }
+
+  /** Sets what one user needs of a channel's gate, and announces the result on every link that doesn't know it yet. */
+  set(user: object, channel: string, state: GateState): void {
+    const { links, parts } = this.#engine
+    const known = this.#gates.get(channel)
+    if (known === undefined && state === "open") return
+    const gate = known ?? { users: new Map(), setAt: this.#engine.now(), waited: stopwatch(parts.clock) }
+    if (state === "open") gate.users.delete(user)
+    else gate.users.set(user, state)
+    if (gate.users.size === 0) this.#gates.delete(channel)
+    else this.#gates.set(channel, gate)
+    const result = stateOf(gate)
+    for (const name of links.reachableNames) links.linkTo(name)?.setGate(channel, result)
+  }
+
+  /** The milliseconds since a gate was last open. */
+  ageOf(channel: string): number {
+    return this.#gates.get(channel)?.waited() ?? 0
+  }
+
+  /** Whether everything that members had accepted for a gate has arrived, apart from those that aren't worth waiting for. */
+  isAnswered(channel: string): boolean {
+    const { links, state } = this.#engine
+    const gate = this.#gates.get(channel)
+    if (gate === undefined) return false
+    return links.reachableNames.every((name) => {
+      const link = links.linkTo(name)
+      if (link?.isReady !== true || state.members.get(name)?.state !== "alive") return true
+      if (gate.waited() >= quietPatience && gate.setAt - link.appHeardAt > lately) return true
+      return link.gates.isAnswered(channel)
+    })
+  }
+}

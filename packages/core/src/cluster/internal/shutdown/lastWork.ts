@@ -1,0 +1,23 @@
+/** Lets other packages do their last work when a node leaves. */
+import * as Effect from "effect/Effect"
+import type * as Scope from "effect/Scope"
+import { channels } from "../../../protocol/wire/ownChannels.ts"
+import type { Service } from "../service.ts"
+
+/**
+ * Runs the last work of a package once, when the node begins to leave or the scope closes. The node can still send then, and waits
+ * for what remains of `drainTimeout`.
+ */
+export const beforeLeaving = Effect.fnUntraced(function* (
+  cluster: Service,
+  work: Effect.Effect<void>
+): Effect.fn.Return<void, never, Scope.Scope> {
+  const { shutdown } = cluster.unstableHandle()
+  const finish = yield* Effect.cached(shutdown.waitFor(work))
+  const remove = shutdown.join({ finish })
+  yield* Effect.addFinalizer(() => Effect.map(finish, remove))
+})
+
+/** Starts the calls that are waiting during a break. Servers do that as they stop, so only handlers that stop before their server need this. */
+export const startWaitingCalls = (cluster: Service): void =>
+  cluster.unstableHandle().mailboxes.finishChannel(channels.requests)

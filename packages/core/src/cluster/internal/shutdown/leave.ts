@@ -1,0 +1,69 @@
+/**
+ * Takes a node through the last two phases of its shutdown, so that whatever can send ends before the means of sending do.
+ *
+ * Once the links have closed, it ends the streams of events, and `@gc/node` then closes what the app has left open. Finally, it
+ * drops the messages that have no reader. Those are normal if the app has closed its channels first, so it only warns if the app
+ * has never opened their channel.
+ */
+import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
+import { channels } from "../../../protocol/wire/ownChannels.ts"
+import { timeoutWhileRunning } from "../../../safeguards/internal/whileRunning.ts"
+import type { Engine } from "../node/engine.ts"
+import { prepareReceipts } from "./receipts.ts"
+import { reportUnsent, UnsentMessages } from "./unsent.ts"
+
+/** The milliseconds that leaving may take beyond the slowest work, until everything is written and closed (GC/1 section 5). */
+const closingTime = 2_000
+
+/** The milliseconds for writing LEAVE to all links. */
+const goodbyeTimeout = 3_000
+
+/** Waits for an effect for `workTime` milliseconds and the time for closing. It then continues in the background. */
+export const withinLeaveTime = (workTime: number, effect: Effect.Effect<void>): Effect.Effect<void> =>
+  Effect.flatMap(Effect.forkDetach(effect, { startImmediately: true }), (fiber) =>
+    timeoutWhileRunning(Fiber.await(fiber), workTime + closingTime)
+  )
+
+/** The steps of leaving that belong to whoever has put the node together. */
+interface Parts {
+  readonly stopDiscovery: Effect.Effect<void>
+  /** Releases the listener, the fibers and everything else. */
+  readonly release: Effect.Effect<void>
+}
+
+/** Leaves the cluster. Run it only once. */
+export const leave = (engine: Engine, { release, stopDiscovery }: Parts): Effect.Effect<void> =>
+  Effect.withFiber((caller) => {
+    const { links, mailboxes, shutdown } = engine
+    // Requests that are waiting during a break must not use up the time that the node has for leaving.
+    mailboxes.finishChannel(channels.requests)
+    const unsent = new UnsentMessages(engine)
+    const steps = Effect.gen(function* () {
+      const finishing = shutdown.enter("finishing")
+      // The budget runs from here to the end.
+      shutdown.budget.spend()
+      yield* Effect.forkDetach(stopDiscovery, { startImmediately: true })
+      const reading = shutdown.readers.finishAll(caller, () => unsent.isSending())
+      yield* Effect.all([reading, finishing], { concurrency: "unbounded", discard: true })
+      yield* unsent.sent
+      yield* shutdown.enter("goodbye")
+      // The app may have sent more in the meantime.
+      yield* unsent.sent
+      reportUnsent(engine)
+      prepareReceipts(engine)
+      engine.dispatch({ _tag: "Leave" })
+      yield* timeoutWhileRunning(links.drained, goodbyeTimeout)
+      mailboxes.releaseGaps()
+      engine.hub.end()
+      links.hasLeft.openUnsafe()
+      shutdown.readers.end()
+      mailboxes.dropUnclaimed()
+      links.breaks.end()
+      engine.reconnections.end()
+      engine.gaps.end()
+      yield* release
+    })
+    const timeouts = [...shutdown.participants].map(({ timeout }) => timeout ?? 0)
+    return Effect.uninterruptible(withinLeaveTime(Math.max(engine.parts.drainTimeout, ...timeouts), steps))
+  })

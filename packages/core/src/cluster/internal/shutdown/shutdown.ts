@@ -1,0 +1,159 @@
+/**
+ * The one owner of a node's shutdown. A feature joins it with a `Participant`, and never finds out about a stop in any other way.
+ *
+ * A node goes through these phases, in this order:
+ *
+ * 1. **Running.**
+ * 2. **Stopping** begins at the first sign, which is a signal (see `signals.ts`) or `leave`. The members see it, and give their
+ *    new work to other nodes. Nothing is refused yet, because an app may keep running for minutes. An Effect app closes its
+ *    layers in this phase, and each of them first waits for its own work.
+ * 3. **Finishing** begins with `leave`. Handlers answer their calls, jobs stop, and readers finish (see `readerDrain.ts`). The node
+ *    then sends the messages that it has accepted (see `unsent.ts`).
+ * 4. **Goodbye.** Nothing can send any more, so features write their last frames, and the protocol writes LEAVE (see `leave.ts`).
+ *
+ * From the second phase on, all waits share one `Budget` of `drainTimeout`. If the process exits before the node has left,
+ * `leaveAtExit.ts` says the same goodbye synchronously.
+ */
+import * as Effect from "effect/Effect"
+import { sleepByEitherClock } from "../../../safeguards/internal/eitherClock.ts"
+import { isBusy } from "../channel/intakes.ts"
+import type { Engine } from "../node/engine.ts"
+import { Budget } from "./budget.ts"
+import { ReaderDrain } from "./readerDrain.ts"
+
+export type Phase = "running" | "stopping" | "finishing" | "goodbye"
+
+/** What a feature does in each phase. The steps of all participants for one phase run together. */
+export interface Participant {
+  /** Runs synchronously when the node begins to stop, or as the participant joins a node that is stopping already. */
+  readonly onStopping?: () => void
+  /** Finishes the feature's work while the links are open. It never runs if the participant joins after `isLeaving`. */
+  readonly finish?: Effect.Effect<void>
+  /** The milliseconds that `finish` may take, if that is more than `drainTimeout`. */
+  readonly timeout?: number
+  /** Whether the feature is running accepted work of the app, which may be waiting for a message. */
+  readonly isWorking?: () => boolean
+  /** Sends the feature's last frames. */
+  readonly goodbye?: Effect.Effect<void>
+  /** Takes the place of `finish` if the process exits without leaving. It can still send and publish. */
+  readonly finishAtExit?: () => void
+  /** Takes the place of `goodbye` in that case. Returns the work that it abandons, such as "2 calls in progress". */
+  readonly goodbyeAtExit?: () => string | void
+}
+
+/** The part of the shutdown that features use. */
+export type FeatureShutdown = Omit<Shutdown, "budget" | "enter" | "participants" | "readers">
+
+export class Shutdown {
+  readonly participants = new Set<Participant>()
+  readonly budget: Budget
+  readonly readers: ReaderDrain
+  readonly #engine: Engine
+  #phase: Phase = "running"
+  /** The number of effects inside `asWork`. */
+  #workers = 0
+
+  constructor(engine: Engine) {
+    const { clock, drainTimeout } = engine.parts
+    this.#engine = engine
+    this.budget = new Budget(clock, drainTimeout, () => this.isStopping)
+    this.readers = new ReaderDrain(engine, this.budget, () => this.#workers > 0)
+  }
+
+  /** Whether the node has had a sign that it has to stop. That never changes back. */
+  get isStopping(): boolean {
+    return this.#phase !== "running"
+  }
+
+  /** Whether `leave` has begun. */
+  get isLeaving(): boolean {
+    return this.isStopping && this.#phase !== "stopping"
+  }
+
+  /** Adds a participant, and returns a function that removes it. */
+  join(participant: Participant): () => void {
+    this.participants.add(participant)
+    if (this.isStopping) participant.onStopping?.()
+    return () => void this.participants.delete(participant)
+  }
+
+  /** Calls `listener` when the node begins to stop, or immediately if it has. Returns a function that cancels this. */
+  onStopping(listener: () => void): () => void {
+    return this.join({ onStopping: listener })
+  }
+
+  /** Begins the phase of stopping, unless that has happened. */
+  begin(): void {
+    if (this.isStopping) return
+    this.#phase = "stopping"
+    for (const participant of Array.from(this.participants)) {
+      if (this.participants.has(participant)) participant.onStopping?.()
+    }
+  }
+
+  /** Moves on to a phase of leaving, and returns an effect that runs the participants' steps for it. */
+  enter(phase: "finishing" | "goodbye"): Effect.Effect<void> {
+    this.begin()
+    this.#phase = phase
+    const steps = [...this.participants].flatMap(
+      ({ finish, goodbye }) => (phase === "goodbye" ? goodbye : finish) ?? []
+    )
+    return Effect.all(steps, { concurrency: "unbounded", discard: true })
+  }
+
+  /** The milliseconds that work which is about to be cut off may still take. */
+  timeLeft(): number {
+    return this.budget.timeLeft()
+  }
+
+  /** Whether the budget hasn't run out. */
+  get hasTimeLeft(): boolean {
+    return this.timeLeft() > this.budget.least
+  }
+
+  /** Runs a wait for work of the app. Readers that are finishing keep taking messages meanwhile, because that work may need them. */
+  asWork(wait: Effect.Effect<void>): Effect.Effect<void> {
+    const onEnd = Effect.sync(() => {
+      this.#workers--
+      this.readers.wake()
+    })
+    return Effect.acquireUseRelease(
+      Effect.sync(() => this.#workers++),
+      () => wait,
+      () => onEnd
+    )
+  }
+
+  /** Waits for work of the app, for at most the time that is left, and takes that wait from the budget. */
+  waitFor(work: Effect.Effect<unknown>): Effect.Effect<void> {
+    const limited = Effect.suspend(() =>
+      Effect.raceFirst(
+        Effect.interruptible(Effect.asVoid(work)),
+        sleepByEitherClock(this.#engine.parts.clock, this.timeLeft())
+      )
+    )
+    return this.asWork(this.budget.during(limited))
+  }
+
+  /** Lets the consumers of an owner finish their messages. Run it before you stop them. */
+  finishReaders(owner: object): Effect.Effect<void> {
+    return this.readers.finish(owner, [])
+  }
+
+  /**
+   * Does the same for the readers that are fibers of the app, because its main fiber is about to be interrupted. All other work
+   * outlives them, but may need them, so they also wait for whatever is in progress now.
+   */
+  readonly beforeInterruption: Effect.Effect<void> = Effect.suspend(() => {
+    const others = [...this.participants].flatMap(({ isWorking }) => isWorking ?? [])
+    return this.readers.finish(undefined, others)
+  })
+
+  /** Whether readers are finishing, and any has work left. */
+  get hasBusyReaders(): boolean {
+    return this.readers.isFinishing && this.#engine.mailboxes.intakes.read().some((intake) => isBusy(intake))
+  }
+
+  /** Waits until no readers are finishing. Those readers wait for everything inside `asWork`, so never run it there. */
+  readonly awaitReaders: Effect.Effect<void> = Effect.suspend(() => this.readers.finished)
+}
