@@ -4,7 +4,7 @@ import type * as Scope from "effect/Scope"
 import type { Service } from "../../../cluster/Cluster.ts"
 
 /** A process that stops within this many milliseconds after an uncaught exception counts as having crashed. */
-export const crashWindow = 30_000
+const crashWindow = 30_000
 
 /** An uncaught exception, with its time in milliseconds since 1970. */
 export interface Uncaught {
