@@ -21,13 +21,16 @@ export const encodeActivity = (activity: Omit<Activity, "_tag">): string => {
   )
   const faults = fitted(activity.faults, 2_000)
   const pausedWork = activity.pausedWork && fitted(activity.pausedWork, 4_000)
-  // The frame has no room to spare, so the faults and the paused work take theirs from the calls.
-  const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify({ faults, pausedWork })))
+  const jobFailures = activity.jobFailures && fitted(activity.jobFailures, 2_000)
+  const leaderlessJobs = activity.leaderlessJobs && fitted(activity.leaderlessJobs, 4_000)
+  // The frame has no room to spare, so these lists take theirs from the calls.
+  const troubles = { faults, pausedWork, jobFailures, leaderlessJobs }
+  const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(troubles)))
   const topics = fitted(activity.topics)
   const discarded = activity.discarded.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
   const failingJobs = fitted(activity.failingJobs, 1_000)
   const contested = fitted(activity.contested, 600)
-  const lists = { calls, topics, discarded, failingJobs, contested, faults, pausedWork }
+  const lists = { calls, topics, discarded, failingJobs, contested, ...troubles }
   return JSON.stringify({ activity: { ...activity, hostname, script, runtime, ...lists } })
 }
 
@@ -67,6 +70,17 @@ const isTime: Check = (value) => isAmount(value) && !Number.isNaN(new Date(value
 const pauseFields = [...each("kind name", isText), ...each("deaths", isAmount), ...each("until", isTime)]
 const isPause: Check = (row) => pick(row, pauseFields) !== undefined
 
+const failureFields = [...each("name", isText), ...each("at", isTime)]
+const isFailure: Check = (row) => pick(row, failureFields) !== undefined
+
+const leaderlessFields = [
+  ...each("name", isText),
+  ...each("since", isTime),
+  ...each("isOverdue", (value) => typeof value === "boolean"),
+  ...each("lastCandidate", optional(isText))
+]
+const isLeaderless: Check = (row) => pick(row, leaderlessFields) !== undefined
+
 const nodeFields = [
   ...each("at", (value) => isAmount(value) && Number.isInteger(value)),
   ...each("hostname script runtime", isText),
@@ -76,6 +90,8 @@ const nodeFields = [
   ...each("discarded", isListOf(isDiscard)),
   ...each("faults", isListOf(isFault)),
   ...each("pausedWork", optional(isListOf(isPause))),
+  ...each("jobFailures", optional(isListOf(isFailure))),
+  ...each("leaderlessJobs", optional(isListOf(isLeaderless))),
   ...each("failingJobs contested", isListOf(isText))
 ]
 const callFields = [

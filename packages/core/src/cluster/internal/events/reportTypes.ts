@@ -60,6 +60,22 @@ export interface PausedWork {
 }
 
 /**
+ * A job that nobody is running, as far as a node can see.
+ *
+ * @category models
+ * @since 0.6.0
+ */
+export interface LeaderlessJob {
+  readonly name: string
+  /** Since when the job has had no leader, or no candidate, in milliseconds since 1970 by the node's clock. */
+  readonly since: number
+  /** Whether that is a problem: the last candidate has crashed, or a minute has passed, and no node seems to be replacing it. */
+  readonly isOverdue: boolean
+  /** The name of the last candidate. It is missing if the job still has candidates. */
+  readonly lastCandidate?: string
+}
+
+/**
  * What the node that you are watching has done since it started. To get rates, subtract the previous event. Times are
  * in milliseconds.
  *
@@ -92,6 +108,10 @@ export interface Activity {
   readonly discarded: ReadonlyArray<{ readonly cause: string; readonly channel: string; readonly count: number }>
   /** The jobs that have failed here in the last minute, and the schedules that it leads whose last run has failed. */
   readonly failingJobs: ReadonlyArray<string>
+  /** The time of the last error of each failing job, in milliseconds since 1970. It is missing if there is none. */
+  readonly jobFailures?: ReadonlyArray<{ readonly name: string; readonly at: number }>
+  /** The jobs of the whole cluster that have no leader, even if they have lost all their candidates. It is missing if there is none. */
+  readonly leaderlessJobs?: ReadonlyArray<LeaderlessJob>
   /** The work that is paused on this node. It is missing if there is none. */
   readonly pausedWork?: ReadonlyArray<PausedWork>
   /** The names of members that a second running node has tried to join with in the last 10 seconds. */

@@ -1,5 +1,5 @@
 import { hostname } from "node:os"
-import type { CallCounts, Fault, PausedWork, TopicCounts } from "../events/reportTypes.ts"
+import type { Activity, CallCounts, Fault, PausedWork, TopicCounts } from "../events/reportTypes.ts"
 import { encodeActivity } from "../events/activity.ts"
 
 /**
@@ -16,6 +16,8 @@ export interface Counters {
   readonly discarded: Map<DiscardCause, { readonly channel: string; readonly count: number }>
   /** The time until which each job counts as failing. */
   readonly failingJobs: Map<string, number>
+  jobFailures?: () => NonNullable<Activity["jobFailures"]>
+  leaderlessJobs?: () => NonNullable<Activity["leaderlessJobs"]>
   readonly pausedWork: Set<PausedWork>
 }
 
@@ -53,6 +55,8 @@ export const reportActivity = (
   const { calls, discarded, failingJobs, pausedWork, topics } = counters
   const runtime = ["bun", "deno"].find((name) => name in process.versions) ?? "node"
   const busyTime = orElse(() => Math.round(performance.eventLoopUtilization().active), 0)
+  const jobFailures = counters.jobFailures?.() ?? []
+  const leaderlessJobs = counters.leaderlessJobs?.() ?? []
   return encodeActivity({
     at: Math.round(at),
     hostname: orElse(hostname, ""),
@@ -68,6 +72,8 @@ export const reportActivity = (
     contested,
     faults,
     ...(pausedWork.size > 0 && { pausedWork: [...pausedWork] }),
+    ...(jobFailures.length > 0 && { jobFailures }),
+    ...(leaderlessJobs.length > 0 && { leaderlessJobs }),
     failingJobs: [...failingJobs].flatMap(([name, until]) => (at < until ? [name] : []))
   })
 }
