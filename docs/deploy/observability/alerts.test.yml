@@ -234,6 +234,61 @@ tests:
             exp_annotations:
               summary: "Cluster orders: the schedule report is more than 30 minutes behind"
               description: 'Run "gcluster leaders" to see whether a run or lastRun is hanging, and read the log of the leader.'
+  - name: one job has lost its last candidate, another one only during a deploy, and a third runs behind a partition
+    interval: 1m
+    input_series:
+      - series: 'gc_job_leaderless_since_timestamp_seconds{cluster="orders", node="a@web-1", name="outbox"}'
+        values: "1x10 stale"
+      - series: 'gc_job_leader{cluster="orders", node="a@web-1", name="outbox"}'
+        values: "0x20"
+      - series: 'gc_job_leaderless_since_timestamp_seconds{cluster="orders", node="a@web-1", name="digest"}'
+        values: "_x3 180x2 stale"
+      - series: 'gc_job_leaderless_since_timestamp_seconds{cluster="orders", node="a@web-1", name="mailbox"}'
+        values: "1x20"
+      - series: 'gc_job_leader{cluster="orders", node="b@web-2", name="mailbox"}'
+        values: "1x20"
+    alert_rule_test:
+      - { eval_time: 4m, alertname: GcJobLeaderless, exp_alerts: [] }
+      - eval_time: 8m
+        alertname: GcJobLeaderless
+        exp_alerts:
+          - exp_labels: { cluster: orders, name: outbox, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: the job outbox has no leader"
+              description: 'Run "gcluster leaders" to see its last candidate, and start a node that is a candidate for the job.'
+      - { eval_time: 13m, alertname: GcJobLeaderless, exp_alerts: [] }
+  - name: one job keeps failing as it moves between two nodes, and another one fails once
+    interval: 1m
+    input_series:
+      - series: 'gc_job_failed_timestamp_seconds{cluster="orders", node="a@web-1", name="backup"}'
+        values: "1+60x3 stale"
+      - series: 'gc_job_failed_timestamp_seconds{cluster="orders", node="b@web-2", name="backup"}'
+        values: "_x3 180+60x10"
+      - series: 'gc_job_failed_timestamp_seconds{cluster="orders", node="a@web-1", name="digest"}'
+        values: "_x1 60x1 stale"
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: GcJobFailing
+        exp_alerts:
+          - exp_labels: { cluster: orders, name: backup, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: the job backup is failing"
+              description: 'Run "gcluster leaders" to see the node and the time of its last error, and read the log of that node.'
+  - name: one schedule is quarantined for minutes, and a job for less than one
+    interval: 15s
+    input_series:
+      - series: 'gc_work_paused_until_timestamp_seconds{cluster="orders", node="a@web-1", kind="schedule", name="export"}'
+        values: "480x32"
+      - series: 'gc_work_paused_until_timestamp_seconds{cluster="orders", node="a@web-1", kind="job", name="outbox"}'
+        values: "_x5 120x3 stale"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: GcWorkQuarantined
+        exp_alerts:
+          - exp_labels: { cluster: orders, kind: schedule, name: export, severity: warning }
+            exp_annotations:
+              summary: "Cluster orders: the schedule export is quarantined"
+              description: "Processes went down while running it. Look for the cause at the end of their logs."
   - name: one server fails the few calls that it gets, another fails 1%, and a third only has a bad minute
     interval: 1m
     input_series:

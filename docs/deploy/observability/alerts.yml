@@ -66,6 +66,35 @@ groups:
         annotations:
           summary: "Cluster {{ $labels.cluster }}: the schedule {{ $labels.name }} is more than 30 minutes behind"
           description: 'Run "gcluster leaders" to see whether a run or lastRun is hanging, and read the log of the leader.'
+      # A deploy that replaces or removes a job's last candidate takes less time than this rule waits. The part after "unless" is for
+      # a node that is cut off from the leader.
+      - alert: GcJobLeaderless
+        expr: >-
+          min by (cluster, name) (gc_job_leaderless_since_timestamp_seconds) unless on (cluster, name) gc_job_leader == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }}: the job {{ $labels.name }} has no leader"
+          description: 'Run "gcluster leaders" to see its last candidate, and start a node that is a candidate for the job.'
+      # A job counts as failing for a minute after each error, and a schedule until its next successful run.
+      - alert: GcJobFailing
+        expr: max by (cluster, name) (gc_job_failed_timestamp_seconds)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }}: the job {{ $labels.name }} is failing"
+          description: 'Run "gcluster leaders" to see the node and the time of its last error, and read the log of that node.'
+      # A deploy that kills its servers can cause short quarantines, so the rule only looks at those that last longer.
+      - alert: GcWorkQuarantined
+        expr: max by (cluster, kind, name) (gc_work_paused_until_timestamp_seconds)
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Cluster {{ $labels.cluster }}: the {{ $labels.kind }} {{ $labels.name }} is quarantined"
+          description: "Processes went down while running it. Look for the cause at the end of their logs."
       # Callers avoid a failing server, which keeps its share of all calls low, so the rule looks at each node on its own.
       # A caller doesn't count its answered calls, so unserved calls are compared with those of the whole cluster. Raise
       # the 5% if your handlers often throw errors such as "not found".

@@ -1,7 +1,7 @@
 import type { ScheduleStatus } from "@gc/core/Observer"
 import { assert, describe, it } from "vitest"
 import { stripVTControlCharacters } from "node:util"
-import { listJobs, withPauses } from "../src/internal/listings.ts"
+import { listJobs, withQuarantines } from "../src/internal/listings.ts"
 
 const now = Date.parse("2027-05-12T03:00:12Z")
 const [last, next] = [Date.parse("2027-05-11T03:00:00Z"), Date.parse("2027-05-12T03:00:00Z")]
@@ -40,19 +40,19 @@ describe("the list of jobs", () => {
   })
 })
 
-describe("the list of paused work", () => {
+describe("the list of quarantined work", () => {
   const listing = listJobs(jobs.slice(3), { schedules: [], failures: [] }, "b@web-2", now)
 
-  it("follows the jobs, and names each piece of work with its pause", () => {
-    const paused = [{ kind: "message", name: "Cart/7\nAdd", node: "b@web-2", deaths: 3, until: now + 90_000 }]
-    const { hint, lines, records } = withPauses(listing, { paused, unasked: ["c@web-3"] }, now)
+  it("follows the jobs, and names each piece of work with the end of its quarantine", () => {
+    const quarantined = [{ kind: "message", name: "Cart/7\nAdd", node: "b@web-2", deaths: 3, until: now + 90_000 }]
+    const { hint, lines, records } = withQuarantines(listing, { quarantined, unasked: ["c@web-3"] }, now)
     const cells = lines.slice(2).map((line) => stripVTControlCharacters(line).split(/ {2,}/))
-    assert.deepStrictEqual(cells.slice(0, 2), [[""], ["PAUSED", "NODE", "DEATHS", "RESUMES"]])
+    assert.deepStrictEqual(cells.slice(0, 2), [[""], ["QUARANTINED", "NODE", "DEATHS", "RESUMES"]])
     assert.match(cells[2]?.join("|") ?? "", /^message Cart\/7.+Add\|b@web-2\|3\|in 90 s$/)
     assert.deepInclude(records[1], { paused: "Cart/7\nAdd", kind: "message", deaths: 3, until: "2027-05-12T03:01:42Z" })
-    assert.include(hint, "cannot ask c@web-3 about paused work")
+    assert.include(hint, "cannot ask c@web-3 about failing or quarantined work")
   })
 
-  it("adds nothing if no work is paused", () =>
-    assert.deepStrictEqual(withPauses(listing, { paused: [], unasked: [] }, now), listing))
+  it("adds nothing if no work is quarantined", () =>
+    assert.deepStrictEqual(withQuarantines(listing, { quarantined: [], unasked: [] }, now), listing))
 })

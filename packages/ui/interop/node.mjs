@@ -18,8 +18,11 @@ const cluster = await join(
   { settle: 0 }
 )
 
+const printJobs = ({ metadata: entries, name: node }) =>
+  process.stdout.write(`${node} has ${Object.keys(entries).join(" ")}\n`)
 const countMembers = () => process.stdout.write(`${cluster.members.length} members\n`)
 cluster.on("up", countMembers).on("down", countMembers)
+cluster.on("up", printJobs).on("updated", printJobs)
 countMembers()
 
 for (const [each, keys] of Object.entries(presences)) {
@@ -27,6 +30,9 @@ for (const [each, keys] of Object.entries(presences)) {
   for (const key of keys) presence.publish(key, "personal data")
 }
 if (job !== undefined) cluster.leader(job, { settle: 0 })
+if (options.failingJob !== undefined) {
+  void cluster.leader(options.failingJob, { settle: 0 }).run(() => Promise.reject(new Error("personal data")))
+}
 if (schedule !== undefined) {
   // The run of this year never ends.
   const lastRun = () => Date.now() - 366 * 86_400_000

@@ -153,6 +153,39 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(page, "#presence", /^$/)
   })
 
+  it("shows a job whose only candidate was killed before it was opened, even after another node has joined", async () => {
+    nodes = await Processes.of("web-1", "web-2", "worker-1")
+    nodes.start("web-1")
+    nodes.start("worker-1", { job: "outbox" })
+    const web = nodes.running.get("web-1")!
+    await eventually(async () => web.stdout).toContain("oldest.outbox")
+    await nodes.running.get("worker-1")?.kill()
+    nodes.start("web-2")
+    const page = await open(browser, nodes.url)
+    await says(page, "#nodes tr", /^web-2/m)
+    await says(page, "#problems", "The job outbox has no leader, because its last candidate, worker-1, is gone.")
+    await says(page, "#jobs tbody tr", /^outbox\|none\|0$/)
+
+    nodes.start("worker-1", { job: "outbox" })
+    await says(page, "#jobs tbody tr", /^outbox\|worker-1\|1$/)
+    await allAreUp(page, 3)
+  })
+
+  it("keeps the row of a job whose only candidate stops, and shows the last error of a job that keeps failing", async () => {
+    nodes = await Processes.of("web-1", "worker-1")
+    nodes.start("web-1", { failingJob: "backup" })
+    nodes.start("worker-1", { job: "outbox" })
+    const page = await open(browser, nodes.url)
+    await says(page, "#jobs tbody tr", /^backup\|none\|0\|[\d:]+\noutbox\|worker-1\|1\|–$/)
+    await says(page, "#problems", "The latest run of the job backup failed on web-1.")
+
+    nodes.signal("worker-1", "SIGTERM")
+    await says(page, "#events", "worker-1 left")
+    await says(page, "#jobs tbody tr", /^backup\|none\|0\|[\d:]+\noutbox\|none\|0\|–$/)
+    await expectUsable(page)
+    expect(await read(page, "#problems, #jobs")).not.toContain("personal data")
+  })
+
   it("names the nodes that went down before it was opened, with the time, and never calls that cluster healthy", async () => {
     nodes = await Processes.of("a", "b", "c")
     for (const name of nodes.ports.keys()) nodes.start(name)

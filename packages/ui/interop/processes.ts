@@ -27,6 +27,8 @@ export interface NodeOptions {
   readonly presences?: Readonly<Record<string, ReadonlyArray<string>>>
   /** A job in which it participates. */
   readonly job?: string
+  /** A job that fails whenever this node runs it. */
+  readonly failingJob?: string
   /** A schedule for which it is a candidate. */
   readonly schedule?: string
   /** The address of the `@gc/node` that it runs. Default: the one in this repository. */

@@ -1,5 +1,5 @@
 import type { VNode } from "preact"
-import type { Schedule } from "../src/internal/update.ts"
+import type { Job, Schedule } from "../src/internal/update.ts"
 import { Cell, Clipped, Name, none, Sentence } from "./parts.tsx"
 import { useShown } from "./shown.ts"
 import { Card, type Column, type Row } from "./table.tsx"
@@ -17,11 +17,15 @@ const nextRunOf = ({ next, since, state }: Schedule, now: number): string | unde
   return `${state === "running" ? "running" : "reading lastRun"} since ${when(since, now)}`
 }
 
-/** Shows the leader of each job, and the progress of each schedule. A job without a leader, or with several, is marked. */
+const failureOf = ({ at }: NonNullable<Job["failure"]>, now: number): string =>
+  at === undefined ? "unknown" : when(at, now)
+
+/** Shows the leader of each job, and the progress of each schedule. A job that is failing, or has no leader or several, is marked. */
 export const Jobs = (): VNode => {
   const { known, label } = useShown()
   const hasSchedules = [...known.jobs.values()].some(({ schedule }) => schedule !== undefined)
-  const rows = [...known.jobs].map(([name, { candidates, leaderless, leaders, schedule }]): Row => {
+  const hasFailures = [...known.jobs.values()].some(({ failure }) => failure !== undefined)
+  const rows = [...known.jobs].map(([name, { candidates, failure, leaderless, leaders, schedule }]): Row => {
     const [leader, second] = leaders
     const cells = (
       <>
@@ -36,6 +40,7 @@ export const Jobs = (): VNode => {
           {second !== undefined && <Sentence parts={[...list(leaders), " at the same time"]} />}
         </td>
         <Cell value={String(leaders.length + candidates.length)} />
+        {hasFailures && <Cell value={failure ? failureOf(failure, known.at) : none} alarm={failure !== undefined} />}
         {hasSchedules && (
           <>
             <Cell value={schedule ? lastRunOf(schedule, known.at) : none} alarm={schedule?.isStored === false} />
@@ -45,11 +50,11 @@ export const Jobs = (): VNode => {
       </>
     )
     const isBad = second !== undefined || (leaderless?.lost.length ?? 0) > 0
-    const tone = isBad ? "bad" : leader === undefined || schedule?.isStored === false ? "soft" : ""
+    const isDoubtful = leader === undefined || failure !== undefined || schedule?.isStored === false
+    const tone = isBad ? "bad" : isDoubtful ? "soft" : ""
     return { key: name, tone, title: name, texts: [...leaders, ...leaders.map(label)], cells }
   })
-  const times: ReadonlyArray<Column> = [["Last run"], ["Next run"]]
-  return (
-    <Card title="Jobs" columns={[["Leader", "long"], ["Candidates"], ...(hasSchedules ? times : [])]} rows={rows} />
-  )
+  const errors: ReadonlyArray<Column> = hasFailures ? [["Last error"]] : []
+  const times: ReadonlyArray<Column> = hasSchedules ? [["Last run"], ["Next run"]] : []
+  return <Card title="Jobs" columns={[["Leader", "long"], ["Candidates"], ...errors, ...times]} rows={rows} />
 }

@@ -222,8 +222,7 @@ const jobProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
         ]
         return [{ ...shared, isBad: false, nodes: candidates, what, remedy }]
       }
-      const [subject, verb] = lost.length === 1 ? ["last candidate", "is"] : ["last candidates", "are"]
-      const what = [...headline, `, because its ${subject}, `, ...list(lost), `, ${verb} gone`]
+      const what = [...headline, ", because its last candidate, ", ...list(lost), ", is gone"]
       return [{ ...shared, isBad: true, nodes: lost, what, remedy: ["Start a node that is a candidate for this job."] }]
     })
     .toSorted((a, b) => Number(b.isBad) - Number(a.isBad))

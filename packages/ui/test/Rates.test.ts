@@ -218,15 +218,15 @@ describe("the problems of a cluster", () => {
   })
 })
 
-describe("paused work", () => {
+describe("quarantined work", () => {
   it("is a problem that names the work, its node and the end of its pause", () => {
     const pausedWork = [{ kind: "job", name: "mailbox", deaths: 2, until: 29_500 }]
     const words = measure([member("a@web"), { pausedWork }]).problems.map((problem) => Rates.describe(problem))
     expect(words).toMatchObject([
       {
-        headline: "The job mailbox is paused on a@web",
+        headline: "The job mailbox is quarantined on a@web",
         detail:
-          "The job mailbox is paused until 1970-01-01T00:00:30Z, because 2 processes in a row went down while running it."
+          "The job mailbox is quarantined until 1970-01-01T00:00:30Z, because 2 processes in a row went down while running it."
       }
     ])
   })

@@ -7,7 +7,6 @@ import * as NodeName from "@gc/core/NodeName"
 import * as Peer from "@gc/core/Peer"
 import { Reason } from "@gc/core/unstable/Errors"
 import { changes } from "../src/internal/changes.ts"
-import { type Fate, Jobs } from "../src/internal/jobs.ts"
 import { Overview } from "../src/internal/overview.ts"
 
 const closed = `${Reason.explain("closed").detail}.`
@@ -443,6 +442,10 @@ describe("a node that was gone before the server began to watch", () => {
 })
 
 describe("a job", () => {
+  const process = { at: 0, hostname: "", pid: 1, script: "", runtime: "", memory: 0, stalledTime: 0 }
+  const lists = { calls: [], topics: [], discarded: [], failingJobs: [], contested: [], faults: [] }
+  const report: Activity = { _tag: "Activity", ...process, ...lists }
+
   /** Two nodes, of which `b` is the only candidate. */
   const withJob = (role = "runs") => {
     const overview = meshOf("a", "b")
@@ -464,43 +467,38 @@ describe("a job", () => {
     assert.isUndefined(jobAt(5_000_000))
   })
 
-  it("is only missed after its last candidate has left if discovery keeps listing that node", () => {
+  it("keeps its row when its last candidate has left, and is a problem a minute later", () => {
     const { end, jobAt, overview } = withJob()
     end()
     overview.onLinkEnd("b@b", true, 1_000)
     overview.onEvent("a@a", { _tag: "Left", member: member("b") }, 1_000)
-    assert.deepStrictEqual([jobAt(1_000), jobAt(60_500)], [undefined, undefined])
+    for (const at of [1_000, 59_000]) assert.deepStrictEqual(jobAt(at), { leaders: [], candidates: [] })
     assert.deepStrictEqual(jobAt(61_000)?.leaderless?.lost, ["b@b"])
   })
 
-  it("isn't missed if the app has ended it, even if the node crashes afterwards", () => {
+  it("isn't missed if the app has ended it, even if the node crashes later", () => {
     const { end, jobAt, overview } = withJob()
     end()
-    overview.onLinkEnd("b@b", false, 1_000)
-    overview.onEvent("a@a", down("b", "closed"), 1_000)
     assert.isUndefined(jobAt(1_000))
+    overview.onLinkEnd("b@b", false, 61_000)
+    overview.onEvent("a@a", down("b", "closed"), 61_000)
+    assert.isUndefined(jobAt(61_000))
   })
 
-  it.each([
-    ["is still missed", "down", [["outbox", { since: 1_000, lost: ["b@b"] }]]],
-    ["is forgotten", "member", []]
-  ] as const)("%s when the page is reopened and its crashed candidate's fate is %s", (_, fate, expected) => {
-    const jobs = new Jobs()
-    const missed = (running: Parameters<Jobs["current"]>[0], fateNow: Fate, at: number) =>
-      jobs
-        .current(
-          running,
-          () => fateNow,
-          at,
-          (time) => time <= at
-        )
-        .map(([name, job]) => [name, job.leaderless])
-    missed([{ name: "outbox", leaders: [member("b").name], waiting: [] }], "member", 0)
-    missed([], "down", 1_000)
-    jobs.pause()
-    assert.deepStrictEqual(missed([], "forgotten", 5_000_000), [])
-    jobs.recall()
-    assert.deepStrictEqual<unknown>(missed([], fate, 5_000_000), expected)
+  it("is shown if a member reports that it has lost its last candidate, for as long as that member is watched", () => {
+    const overview = meshOf("a", "b")
+    const leaderlessJobs = [{ name: "outbox", since: 5, isOverdue: true, lastCandidate: "c@c" }]
+    overview.onActivity(member("b"), { ...report, leaderlessJobs })
+    assert.deepStrictEqual(overview.state(1_000).state.jobs["outbox"]?.leaderless, { since: 5, lost: ["c@c"] })
+    overview.onLinkEnd("b@b", false, 1_000)
+    assert.isUndefined(overview.state(1_000).state.jobs["outbox"])
+  })
+
+  it("keeps its row while it is failing, although its candidate has withdrawn", () => {
+    const { end, jobAt, overview } = withJob()
+    overview.onActivity(member("b"), { ...report, failingJobs: ["outbox"], jobFailures: [{ name: "outbox", at: 7 }] })
+    end()
+    assert.deepStrictEqual(jobAt(1_000), { leaders: [], candidates: [], failure: { node: "b@b", at: 7 } })
   })
 
   it("lacks a leader if its candidates haven't started it for a minute", () => {

@@ -25,7 +25,8 @@ export const doctor = Command.make("doctor", { config, for: listenFor, json }).p
   Command.withDescription(
     "Find out why a node can't join its cluster. This command checks the configuration, the cookie, the ports, " +
       "the certificates, discovery and the handshake with each peer, then tells you what is wrong and how to fix " +
-      "it. It doesn't announce a node or join the cluster. It exits with code 1 if it finds a problem, or with " +
+      "it. It also warns about jobs that are failing, are quarantined or have no leader. " +
+      "It doesn't announce a node or join the cluster. It exits with code 1 if it finds a problem, or with " +
       "code 3 if the configuration is invalid."
   ),
   Command.withShortDescription("Find out why a node can't join its cluster"),

@@ -8,7 +8,7 @@ import type * as Peer from "@gc/core/Peer"
 import { summarise } from "@gc/core/unstable/Node"
 import { type FormerMember, FormerMembers } from "./formerMembers.ts"
 import { Incidents } from "./incidents.ts"
-import { type Fate, Jobs } from "./jobs.ts"
+import { Jobs } from "./jobs.ts"
 import { Processes } from "./processes.ts"
 import { type DetailedObstacle, causeOf, findFailedStep, obstacleOf } from "./reasons.ts"
 import type { Absent, Difference, Kind, Node, Obstacle, State, View } from "./update.ts"
@@ -105,17 +105,13 @@ export class Overview {
   /** For each source, the nodes that it hears but rejects, and of which it therefore knows no name. */
   readonly #rejected = new Map<string, Absent>()
   readonly #formerMembers = new FormerMembers()
-  readonly #jobs: Jobs
+  readonly #jobs = new Jobs()
   readonly #incidents = new Incidents()
   readonly #processes = new Processes()
   #schedules: ReadonlyArray<ScheduleStatus> = []
   #present: ReadonlyMap<string, Member> = new Map()
   /** The time of the last call of `state`. */
   #at = 0
-
-  constructor(jobs: Jobs = new Jobs()) {
-    this.#jobs = jobs
-  }
 
   /** Whether a member has been asked for its peers, and every missing peer has been diagnosed. */
   get isSurveyed(): boolean {
@@ -172,9 +168,10 @@ export class Overview {
     }
   }
 
-  /** Handles what a node reports about its process. */
+  /** Handles what a node reports about its process and the jobs. */
   onActivity(node: Member, activity: Activity): void {
     this.#processes.onActivity(node, activity)
+    this.#jobs.onReport(node, activity)
   }
 
   #apply(by: string, report: Report, event: ClusterEvent, at: number): void {
@@ -253,6 +250,7 @@ export class Overview {
   onLinkEnd(by: string, isLeaving: boolean, at: number): void {
     this.#reports.delete(by)
     this.#missedBy.delete(by)
+    this.#jobs.onLinkEnd(by)
     const member = this.#known.get(by)
     if (isLeaving && member !== undefined) {
       this.#incidents.add(by, "left", member, at, undefined)
@@ -416,11 +414,10 @@ export class Overview {
     const seen = record(views.map(([name, { members }]) => [name, this.#view(name, members, found, at, expires)]))
     for (const [name, error] of this.#errors)
       if (found.has(name) && !(name in seen)) seen[name] = { differs: {}, error }
-    const running = jobsOf([...found.values()])
-    if (found.size > 0) this.#incidents.onJobs(running, at)
+    if (found.size > 0) this.#incidents.onJobs(jobsOf([...found.values()]), at)
     const jobs = record(
       this.#jobs
-        .current(running, (name) => fateOf(found.has(name), absent[name]), at, expires)
+        .current(found, (name) => absent[name]?.was === "left", at)
         .map(([name, job]) => {
           const schedule = this.#schedules.find((each) => each.name === name && job.leaders.includes(each.leader))
           return [name, { ...job, ...(schedule && { schedule }) }]
@@ -571,13 +568,6 @@ const isOutdated = (gone: Gone, memberCount: number, expires: (time: number) => 
   if (was === "left") return expires(since + leftFor)
   // A crashed node has been replaced once the cluster has its earlier size again.
   return memberCount >= among || expires(since + downFor)
-}
-
-const fateOf = (isMember: boolean, absent: Absent | undefined): Fate => {
-  if (isMember) return "member"
-  if (absent === undefined) return "forgotten"
-  if (absent.was === "down") return "down"
-  return absent.was === "left" && absent.sources.length === 0 ? "left" : "missing"
 }
 
 const appEntriesOf = (metadata: Member["metadata"]): ReadonlyArray<readonly [string, string]> =>

@@ -6,6 +6,7 @@ import { OptionInvalid } from "../../errors/ClusterError.ts"
 import type { LastRun, ScheduleOptions, Store } from "../Leader.ts"
 import { isolated, logFailure, untilSuccess } from "../../safeguards/internal/background.ts"
 import { show } from "../../options/internal/optionValues.ts"
+import { clearFailure, reportFailure } from "./failingJobs.ts"
 import { appMemory, type Memory, refuseLastRun } from "./lastRun.ts"
 import { checkJobName } from "./participants.ts"
 import { startSchedule } from "./runSchedule.ts"
@@ -76,10 +77,10 @@ export const keepSchedule = <A, E, R, R2 = never>(
           Effect.scoped,
           Effect.withSpan(name, { root: true, attributes: { "gc.due": iso } }, { captureStackTrace: false }),
           Effect.onError((cause) =>
-            Effect.sync(() => Cause.hasInterruptsOnly(cause) || handle.setFailing(name, Infinity))
+            Effect.sync(() => Cause.hasInterruptsOnly(cause) || reportFailure(handle, name, Infinity))
           ),
           Effect.map(() => {
-            handle.setFailing(name, 0)
+            clearFailure(handle, name)
             memory.onSuccess?.(time)
           })
         )

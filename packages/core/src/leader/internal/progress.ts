@@ -1,6 +1,7 @@
 /** What operators see of a schedule: its metrics, and the report that the leader gives to observers. */
 import type * as Clock from "effect/Clock"
 import { counter, gauge } from "../../metrics/NodeMetric.ts"
+import { clearFailure } from "./failingJobs.ts"
 import { encodeSchedules, type ScheduleReport, schedulesQuestion } from "./scheduleReports.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 
@@ -75,7 +76,7 @@ export class Progress {
     this.#isOutdated = !hasStorage
     this.#unknownSince = undefined
     this.#setDue(0)
-    this.#handle.setFailing(this.#about.name, 0)
+    clearFailure(this.#handle, this.#about.name)
     led.get(this.#handle)?.delete(this)
   }
 

@@ -8,6 +8,7 @@ import * as Stream from "effect/Stream"
 import type { Leader } from "../Leader.ts"
 import { isolated, maxDelay, onFailure } from "../../safeguards/internal/background.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import { reportFailure } from "./failingJobs.ts"
 import type { Rest } from "./rest.ts"
 
 type Role = Pick<Leader, "changes" | "isSelf">
@@ -62,7 +63,7 @@ export const runJob = <A, E, R>(
   { handle, name, rest, stops, stopTimeout }: Stopping
 ): Effect.Effect<never, never, R> => {
   const onFailed = Effect.sync(() => {
-    handle.setFailing(name, failingFor)
+    reportFailure(handle, name, failingFor)
     rest.onFailure()
   })
   const logged = onFailure(job, `the job ${name} failed, and is no longer running on this node`, () => onFailed)

@@ -7,7 +7,7 @@
  * - A member is not reporting if its reports are 10 seconds overdue, or if `stats` times out while connecting to it.
  * - A job is failing if it has failed in the last minute. A schedule is also failing if its last run has failed, or if
  *   its `lastRun` or store hasn't answered for 30 seconds.
- * - Work is paused while its node says so, because processes went down during it.
+ * - Work is quarantined while its node says so, because processes went down during it.
  * - Messages are being dropped if a node discards any, whether they belong to topics, a channel, a presence, a call or
  *   the socket.io adapter. That includes an answer that its caller can't read, although the server counts the call as
  *   answered. If several channels lose messages for the same reason, all are counted under the channel of the latest.
@@ -335,8 +335,8 @@ export const describe = (problem: Problem, labelOf: (node: string) => string = (
     const until = new Date(Math.ceil(problem.until / 1_000) * 1_000).toISOString().replace(".000Z", "Z")
     const dead = problem.deaths === 1 ? "a process" : `${problem.deaths} processes in a row`
     return {
-      headline: `The ${problem.name} is paused on ${where}`,
-      detail: `The ${problem.name} is paused until ${until}, because ${dead} went down while running it.`,
+      headline: `The ${problem.name} is quarantined on ${where}`,
+      detail: `The ${problem.name} is quarantined until ${until}, because ${dead} went down while running it.`,
       fix: "Look for the cause at the end of the logs of the processes that went down. The work is tried again by itself."
     }
   }

@@ -1,0 +1,66 @@
+/** Shows the jobs that nobody runs in a node's metrics, and in its reports to observers. */
+import * as Effect from "effect/Effect"
+import * as Latch from "effect/Latch"
+import * as Stream from "effect/Stream"
+import { removeSeries } from "../../../metrics/internal/metricNode.ts"
+import { gauge } from "../../../metrics/NodeMetric.ts"
+import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
+import type { LeaderlessJob } from "../events/reportTypes.ts"
+import { LeaderlessJobs } from "../leaderlessJobs.ts"
+import type { NodeHandle } from "../nodeHandle.ts"
+
+const metric = "gc_job_leaderless_since_timestamp_seconds"
+
+const leaderlessSince = gauge({
+  name: "gc_job_leaderless_since_timestamp_seconds",
+  description:
+    'Since when nobody has run a job, by the attribute "name"; the series exists on every member once the last candidate has gone, or the candidates have not started the job for a minute'
+})
+
+/** The interval at which the metric is updated while a job has no leader, in milliseconds. */
+const interval = 1_000
+
+/** Every job with candidates is briefly without a leader when it starts or moves. */
+const isWorthShowing = ({ isOverdue, lastCandidate }: LeaderlessJob): boolean =>
+  isOverdue || lastCandidate !== undefined
+
+/** Follows the jobs of all members, until the events end. */
+export const watchJobs = (
+  { clock, context, counters }: Pick<NodeHandle, "clock" | "context" | "counters">,
+  events: Stream.Stream<ClusterEvent>
+): Effect.Effect<void> => {
+  const jobs = new LeaderlessJobs()
+  const now = (): number => Math.floor(clock.currentTimeMillisUnsafe())
+  counters.leaderlessJobs = () => jobs.current(now())
+  const changed = Latch.makeUnsafe()
+
+  const onEvent = ({ _tag, member }: ClusterEvent): void => {
+    if (_tag === "NameConflict" || _tag === "Removed") return
+    if (_tag === "Down" || _tag === "Left") jobs.onGone(member.name, _tag === "Left" ? "left" : "down", now())
+    else jobs.onMember(member, now())
+    changed.openUnsafe()
+  }
+
+  let shown: ReadonlyMap<string, number> = new Map()
+  const show = (next: ReadonlyMap<string, number>): void => {
+    for (const name of shown.keys()) if (!next.has(name)) removeSeries(context, (each) => each === metric, { name })
+    for (const [name, since] of next) leaderlessSince.set(context, since / 1_000, { name })
+    shown = next
+  }
+  const measuring = Effect.gen(function* () {
+    for (;;) {
+      yield* changed.await
+      const current = jobs.current(now())
+      show(new Map(current.filter(isWorthShowing).map(({ name, since }) => [name, since])))
+      // Time alone only changes something for a job that has no leader.
+      if (current.length === 0) changed.closeUnsafe()
+      else yield* Effect.sleep(interval)
+    }
+  })
+
+  const following = Stream.runForEach(events, (event) => Effect.sync(() => onEvent(event)))
+  return Effect.ensuring(
+    Effect.raceFirst(following, measuring),
+    Effect.sync(() => show(new Map()))
+  )
+}

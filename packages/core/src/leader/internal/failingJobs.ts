@@ -1,0 +1,54 @@
+/** Tells the metrics and the tools which jobs are failing on a node, and when each had its last error. */
+import * as Duration from "effect/Duration"
+import * as Effect from "effect/Effect"
+import type * as Fiber from "effect/Fiber"
+import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import { removeSeries } from "../../metrics/internal/metricNode.ts"
+import { gauge } from "../../metrics/NodeMetric.ts"
+
+const metric = "gc_job_failed_timestamp_seconds"
+
+const failedAt = gauge({
+  name: "gc_job_failed_timestamp_seconds",
+  description:
+    'The time of the last error of a job or schedule, by the attribute "name"; the series only exists for a minute after a job has failed, or until a schedule has a successful run or another leader'
+})
+
+/** The maximum number of jobs that a node shows as failing. */
+const maxFailing = 64
+
+interface Failure {
+  /** The time of the error, in milliseconds since 1970. */
+  readonly at: number
+  /** The fiber that ends the report. */
+  readonly timer: Fiber.Fiber<void> | undefined
+}
+
+/** The failing jobs of each node, beginning with the one whose last error is the oldest. */
+const failing = new WeakMap<NodeHandle, Map<string, Failure>>()
+
+const forget = (handle: NodeHandle, name: string): void => {
+  handle.setFailing(name, 0)
+  if (failing.get(handle)?.delete(name) === true) removeSeries(handle.context, (each) => each === metric, { name })
+}
+
+/** Stops showing a job as failing. */
+export const clearFailure = (handle: NodeHandle, name: string): void => {
+  failing.get(handle)?.get(name)?.timer?.interruptUnsafe()
+  forget(handle, name)
+}
+
+/** Shows a job as failing for this many milliseconds, in place of any earlier time. */
+export const reportFailure = (handle: NodeHandle, name: string, millis: number): void => {
+  const jobs = failing.get(handle) ?? new Map<string, Failure>()
+  failing.set(handle, jobs)
+  handle.counters.jobFailures = () => Array.from(jobs, ([job, { at }]) => ({ name: job, at }))
+  clearFailure(handle, name)
+  const [oldest] = jobs.keys()
+  if (oldest !== undefined && jobs.size >= maxFailing) clearFailure(handle, oldest)
+  const at = Math.floor(handle.clock.currentTimeMillisUnsafe())
+  const expire = Effect.map(handle.clock.sleep(Duration.millis(millis)), () => forget(handle, name))
+  jobs.set(name, { at, timer: millis === Infinity ? undefined : handle.fork(expire) })
+  handle.setFailing(name, millis)
+  failedAt.set(handle.context, at / 1_000, { name })
+}

@@ -1,0 +1,28 @@
+import type { Member } from "../../nodes/Member.ts"
+import type { JobReport, JobStatus } from "../Observer.ts"
+import { readJobs } from "./participants.ts"
+
+/** Lists the jobs in the members' metadata, and adds what their reports say about jobs that are failing or have no leader. */
+export const withTroubles = (
+  members: ReadonlyArray<Member>,
+  reports: ReadonlyMap<string, JobReport>
+): ReadonlyArray<JobStatus> => {
+  const jobs = new Map(readJobs(members).map((job) => [job.name, job]))
+  const jobOf = (name: string): JobStatus => jobs.get(name) ?? { name, leaders: [], waiting: [] }
+  for (const [node, { failingJobs, jobFailures = [], leaderlessJobs = [] }] of reports) {
+    for (const { name, ...leaderless } of leaderlessJobs) {
+      const job = jobOf(name)
+      const isLost = leaderless.lastCandidate !== undefined
+      // A node that is cut off, or whose report is a moment old, contradicts the members.
+      if (job.leaders.length > 0 || isLost !== (job.waiting.length === 0)) continue
+      if (job.leaderless?.isOverdue !== true) jobs.set(name, { ...job, leaderless })
+    }
+    for (const name of failingJobs) {
+      const job = jobOf(name)
+      const at = jobFailures.find((failure) => failure.name === name)?.at
+      const isLatest = job.failure === undefined || (at ?? 0) > (job.failure.at ?? 0)
+      if (isLatest) jobs.set(name, { ...job, failure: { node, ...(at !== undefined && { at }) } })
+    }
+  }
+  return [...jobs.values()].toSorted((one, other) => (one.name < other.name ? -1 : 1))
+}

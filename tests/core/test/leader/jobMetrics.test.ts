@@ -1,0 +1,84 @@
+import { assert, describe, it } from "@effect/vitest"
+import * as Leader from "@gc/core/Leader"
+import * as Effect from "effect/Effect"
+import * as References from "effect/References"
+import { scheduling } from "../support/schedules.ts"
+
+const noon = "2027-05-12T12:00:00Z"
+
+const world = Effect.map(scheduling(noon), (made) => ({
+  ...made,
+  /** The hosts on which a metric has a series. */
+  hostsOf: (name: string) => Effect.map(made.metric(name), (all) => all.map((line) => line[0]))
+}))
+
+const leaderless = "gc_job_leaderless_since_timestamp_seconds"
+const failed = "gc_job_failed_timestamp_seconds"
+
+describe("the metric of jobs without a leader", () => {
+  it.effect.each(["kill", "stop"] as const)(
+    "shows a job on nodes that aren't candidates, after a %s of the last one",
+    (how) =>
+      Effect.gen(function* () {
+        const { hostsOf, nodes, on, pass, restart } = yield* world
+        yield* on("c", Leader.run("outbox", Effect.never))
+        yield* pass(10)
+        assert.deepStrictEqual(yield* hostsOf(leaderless), [])
+        yield* nodes.c[how]
+        yield* pass(600)
+        assert.includeMembers(yield* hostsOf(leaderless), ["a", "b"])
+        yield* restart("c")
+        yield* on("c", Leader.run("outbox", Effect.never))
+        yield* pass(10)
+        assert.deepStrictEqual(yield* hostsOf(leaderless), [])
+      })
+  )
+
+  it.effect("drops a job that a deploy has removed", () =>
+    Effect.gen(function* () {
+      const { hostsOf, nodes, on, pass, restart } = yield* world
+      yield* on("c", Leader.run("outbox", Effect.never))
+      yield* pass(10)
+      yield* nodes.c.stop
+      yield* restart("c")
+      yield* pass(30)
+      assert.deepStrictEqual(yield* hostsOf(leaderless), ["a", "b"])
+      yield* pass(35)
+      assert.deepStrictEqual(yield* hostsOf(leaderless), [])
+    })
+  )
+})
+
+describe("the metric of failing jobs", () => {
+  it.effect("has the time of a job's last error, until the job has worked for a minute", () =>
+    Effect.gen(function* () {
+      const { metric, on, pass } = yield* world
+      const errors: Array<number> = []
+      const job = Effect.clockWith((clock) => {
+        if (errors.length === 3) return Effect.never
+        errors.push(clock.currentTimeMillisUnsafe())
+        return Effect.fail("the database is down")
+      })
+      yield* on("a", Leader.run("backup", job))
+      yield* pass(30)
+      // The job reads the wall clock of the test, which is ahead of the node's.
+      const [line = ""] = yield* metric(failed)
+      assert.closeTo(Number(line.slice(2)), ((errors[2] ?? 0) - Date.parse(noon)) / 1_000, 0.5)
+      yield* pass(60)
+      assert.deepStrictEqual(yield* metric(failed), [])
+    }).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
+  )
+
+  it.effect("shows a schedule from a failed run until the next successful one", () =>
+    Effect.gen(function* () {
+      const { hostsOf, pass, schedule } = yield* world
+      yield* schedule("a", "report", { cron: "*/5 * * * *" }, (due) =>
+        due.getUTCMinutes() === 5 ? Effect.fail("the database is down") : Effect.void
+      )
+      yield* pass(9 * 60)
+      assert.deepStrictEqual(yield* hostsOf(failed), ["a"])
+      yield* pass(2 * 60)
+      assert.deepStrictEqual(yield* hostsOf(failed), [])
+    }).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
+  )
+})
