@@ -109,11 +109,11 @@ describe("gcluster presence", () => {
 })
 
 describe("gcluster leaders", () => {
-  it("lists the member that runs each job, and the work that is quarantined there", async () => {
+  it("lists the member that runs each job, and the work that is quarantined on each member", async () => {
     const { code, lines } = await run(1, "leaders")
     assert.match(
       lines.join("\n"),
-      /^JOB +LEADER +WAITING\nreport +([ab]@127\.0\.0\.1) +1\n+QUARANTINED .*\nsingleton mailer +\1 +5 +in \d+ s$/
+      /^JOB +LEADER +WAITING\nreport +[ab]@127\.0\.0\.1 +1\n+QUARANTINED .*(\nsingleton mailer +[ab]@127\.0\.0\.1 +5 +in \d+ s){2}$/
     )
     assert.strictEqual(code, 0)
   })
