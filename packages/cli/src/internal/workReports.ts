@@ -51,6 +51,6 @@ export const askAboutWork = Effect.fnUntraced(function* (
       (reports.get(node)?.pausedWork ?? []).map((work) => ({ ...work, node }))
     ),
     // A node that is stopping may have left by now.
-    unasked: members.flatMap(({ name, state }) => (reports.has(name) || (state as string) === "stopping" ? [] : [name]))
+    unasked: members.flatMap(({ name, state }) => (reports.has(name) || state === "stopping" ? [] : [name]))
   }
 })

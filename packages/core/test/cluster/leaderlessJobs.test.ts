@@ -11,7 +11,7 @@ const node = (name: string, generation: number, more: object = {}) => ({
   name: name as NodeName,
   instance: `${name} ${generation}`,
   generation,
-  state: "alive",
+  state: "alive" as const,
   metadata: {},
   ...more
 })

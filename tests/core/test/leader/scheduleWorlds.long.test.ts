@@ -170,7 +170,7 @@ const world = Effect.fnUntraced(function* (memory: Memory, seed: number) {
 
   const loggedRuns = lines.flatMap((line) => /^the scheduled run of report that was due at (\S+)/.exec(line)?.[1] ?? [])
   const loggedStore = lines.filter((line) =>
-    /^(cannot (read|store) the (last run|expression)|lastRun failed).* again in/.test(line)
+    /^(cannot (read|store) the (last run|expression)|lastRun failed).* again in|^cannot \w+ "gc\/deaths/.test(line)
   )
   const context = `${memory}, seed ${seed}:\n${story.join("\n")}\n`
   assert.deepStrictEqual([...problems], [], context + problems.join("\n"))

@@ -31,7 +31,7 @@ const lifetimes = { left: 3_600_000, down: 86_400_000 }
 /** The maximum number of lost jobs, and of those whose last candidate has just withdrawn. */
 const maxJobs = 64
 
-type Node = Pick<Member, "appVersion" | "generation" | "instance" | "metadata" | "name"> & { readonly state: string }
+type Node = Pick<Member, "appVersion" | "generation" | "instance" | "metadata" | "name" | "state">
 
 /** A job that has candidates. */
 interface Offered {
