@@ -11,14 +11,12 @@ export interface Process {
   readonly crash: Effect.Effect<never>
 }
 
-/** How long the supervisor takes to start a process again, in milliseconds. */
-const restartDelay = 2_000
-
-/** Servers that run an app in virtual time, and that a supervisor starts again whenever they have ended. */
+/** Servers that run an app in virtual time, and that a supervisor starts again `restartDelay` milliseconds after their end. */
 export const supervised = Effect.fnUntraced(function* (
   hosts: ReadonlyArray<string>,
   app: (process: Process) => Layer.Layer<never, unknown, Cluster>,
-  seed = 1
+  seed = 1,
+  restartDelay = 2_000
 ) {
   const clock = yield* Clock.Clock
   const now = () => clock.currentTimeMillisUnsafe()
@@ -41,6 +39,9 @@ export const supervised = Effect.fnUntraced(function* (
       if (how === "crash") mostCrashed = Math.max(mostCrashed, crashed.add(host).size)
       return how === "stop" ? node.stop : node.kill
     })
+  /** Lets a server get a signal, on which it doesn't get as far as leaving. */
+  const signal = (host: string): Effect.Effect<void> =>
+    Effect.sync(() => up.get(host)?.cluster.unstableHandle().shutdown.begin())
   const launch = (host: string, node: TestNodes.TestNode): Effect.Effect<unknown, unknown, Scope.Scope> => {
     up.set(host, node)
     crashed.delete(host)
@@ -78,6 +79,7 @@ export const supervised = Effect.fnUntraced(function* (
     now,
     end,
     pass,
+    signal,
     fewest: () => fewest,
     takeMostCrashed
   }

@@ -25,6 +25,7 @@ import { Cluster, type Service } from "../../../cluster/Cluster.ts"
 import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
 import type { LocalNode } from "../../../nodes/LocalNode.ts"
 import type { Member } from "../../../nodes/Member.ts"
+import { isStopping } from "../../../protocol/wire/ownKeys.ts"
 import { jobPrefix, readEntry } from "../../protocol/jobMetadata.ts"
 import { isGone } from "../jobEvents.ts"
 import { type Publish, publisher } from "../publisher.ts"
@@ -39,7 +40,7 @@ import {
   writeReport
 } from "./protocol/deaths.ts"
 import { Departures, type Process, youngestOf } from "./protocol/deploys.ts"
-import { healthyAfter, lastWaitsUntil } from "./protocol/quarantine.ts"
+import { type Deaths, healthyAfter, lastWaitsUntil } from "./protocol/quarantine.ts"
 import { logEarlyAttempt, reportQuarantine } from "./reportQuarantine.ts"
 import { type Uncaught, watchUncaught } from "./uncaught.ts"
 
@@ -119,7 +120,8 @@ export class CrashGuard {
     const report = readReport(member.metadata[deathsPrefix + this.#name])
     const sighting = { instance: member.instance, state: stateOf(event), runs: entry?.runs === true, report }
     this.tally.onSighting(sighting, this.#leads, now)
-    if (isGone(event)) this.#departures.onGone({ process: member, at: now, isOrderly: event._tag === "Left" })
+    const isOrderly = event._tag === "Left" || isStopping(member.metadata)
+    if (isGone(event)) this.#departures.onGone({ process: member, at: now, isOrderly })
     else if (entry !== undefined) this.#departures.onCandidate(member)
     const waiting = this.#changed
     this.#changed = Latch.makeUnsafe()
@@ -204,7 +206,8 @@ export class CrashGuard {
       for (let until = yield* this.#waitsUntil(); until > this.#now(); until = yield* this.#waitsUntil()) {
         hasWaited = true
         const work = { kind, name: this.#name, deaths: this.tally.deaths.count, until }
-        yield* Effect.scoped(Effect.andThen(reportQuarantine(this.#cluster, work), this.#waitWhile(until)))
+        const report = work.deaths > 0 ? reportQuarantine(this.#cluster, work) : Effect.void
+        yield* Effect.scoped(Effect.andThen(report, this.#waitWhile(until)))
       }
       return hasWaited
     })
@@ -277,9 +280,23 @@ export class CrashGuard {
     return members.filter(({ metadata, self }) => !self && readEntry(metadata[jobPrefix + this.#name]) !== undefined)
   }
 
+  /** Returns the deaths during each job of this node. */
+  #allDeaths(): ReadonlyArray<Deaths> {
+    return [this, ...(neighbours.get(this.#cluster.self) ?? [])].map(({ tally }) => tally.deaths)
+  }
+
   #earlyAttemptAt(others: ReadonlyArray<Member>): number {
-    const all = [this, ...(neighbours.get(this.#cluster.self) ?? [])]
-    return this.#departures.earlyAttemptAt(Math.max(...all.map(({ tally }) => tally.deaths.at)), others)
+    return this.#departures.earlyAttemptAt(Math.max(...this.#allDeaths().map(({ at }) => at)), others)
+  }
+
+  /** While other work is crashing the servers, the last one also holds back work that hasn't ended a process yet. */
+  #lastWaitsUntil(): number {
+    const departedAt = this.#departures.latest?.at
+    if (departedAt === undefined) return lastWaitsUntil(this.tally.deaths, -Infinity)
+    const now = this.#now()
+    return Math.max(
+      ...this.#allDeaths().map((deaths) => (deaths.at > now ? -Infinity : lastWaitsUntil(deaths, departedAt)))
+    )
   }
 
   /** Ends the quarantine after a deploy. */
@@ -292,7 +309,7 @@ export class CrashGuard {
   /** Returns when the work may start. */
   #waitsUntil(): Effect.Effect<number> {
     const { tally } = this
-    if (tally.deaths.count === 0) return Effect.succeed(-Infinity)
+    if (tally.deaths.count === 0 && this.#lastWaitsUntil() <= this.#now()) return Effect.succeed(-Infinity)
     return Effect.gen({ self: this }, function* () {
       const others = this.#candidatesIn(yield* this.#cluster.members)
       const now = this.#now()
@@ -301,8 +318,7 @@ export class CrashGuard {
       const earlyAt = this.#earlyAttemptAt(others)
       if (earlyAt <= now && endOfQuarantine(this.#name, tally.deaths) > now) yield* this.#release()
       const until = Math.min(endOfQuarantine(this.#name, tally.deaths), earlyAt)
-      if (others.length > 0) return until
-      return Math.max(until, lastWaitsUntil(tally.deaths, this.#departures.latest?.at ?? -Infinity))
+      return others.length > 0 ? until : Math.max(until, this.#lastWaitsUntil())
     })
   }
 

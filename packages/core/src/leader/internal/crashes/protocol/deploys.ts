@@ -9,7 +9,7 @@
  */
 import { healthyAfter, restartTime } from "./quarantine.ts"
 
-/** How long the only process waits before an early attempt if nothing says whether it has the new code, in milliseconds. */
+/** How long the youngest process waits for a younger one if nothing says whether it has the new code, in milliseconds. */
 const doubtTime = 10_000
 
 /**
@@ -26,6 +26,16 @@ export interface Process {
   readonly appVersion?: string | undefined
 }
 
+/**
+ * Returns the process that should make the next attempt, which is the youngest. A deploy has most likely replaced that one already,
+ * so healthy work is safe there, and a fix is there first. Crashing work meets no veteran there, so its quarantines grow.
+ */
+export const youngestOf = <P extends Process>(self: Process, others: ReadonlyArray<P>): P | undefined => {
+  const isYounger = (one: Process, other: Process): boolean =>
+    one.generation === other.generation ? one.instance > other.instance : one.generation > other.generation
+  return others.reduce<P | undefined>((best, each) => (isYounger(each, best ?? self) ? each : best), undefined)
+}
+
 export interface Departure {
   readonly process: Process
   /** When this node saw it, in milliseconds since 1970. */
@@ -39,7 +49,7 @@ export class Departures {
   readonly #self: Process
   /** The instances that are members, and could do the work at some time. A process gives up its work before it leaves. */
   readonly #known = new Set<string>()
-  /** The generation of the youngest of them that was older than this process. */
+  /** The generation of the youngest of them that was older than this process, and has been stopped on purpose. */
   #elder = -Infinity
   #latest: Departure | undefined
 
@@ -51,37 +61,31 @@ export class Departures {
     return this.#latest
   }
 
-  onCandidate({ generation, instance }: Process): void {
+  onCandidate({ instance }: Process): void {
     this.#known.add(instance)
-    if (generation < this.#self.generation) this.#elder = Math.max(this.#elder, generation)
   }
 
   /** Notes that a member has gone. It is ignored unless it has been a candidate. */
   onGone(departure: Departure): void {
-    if (this.#known.delete(departure.process.instance)) this.#latest = departure
+    const { generation, instance } = departure.process
+    if (!this.#known.delete(instance)) return
+    this.#latest = departure
+    if (departure.isOrderly && generation < this.#self.generation) this.#elder = Math.max(this.#elder, generation)
   }
 
   /**
    * Returns when this process may make an early attempt, or `Infinity` unless a deploy has replaced the servers. `diedAt` is the last
    * death during any work, so that two pieces of work can't take each other's crashes for deploys.
    *
-   * The first process after a death may only be the supervisor's restart of the old code. It leaves the deploy time to replace it too.
+   * A process that started just after the death may only be the supervisor's restart of the old code. It leaves the deploy time to
+   * replace it too, unless its version is new, or the deploy has already replaced an earlier restart.
    */
   earlyAttemptAt(diedAt: number, others: ReadonlyArray<Process>): number {
     const [self, latest] = [this.#self, this.#latest]
     if (latest?.isOrderly !== true || [self, ...others].some(({ generation }) => generation <= diedAt)) return Infinity
-    const isFirst = this.#elder <= diedAt && self.generation < diedAt + restartTime
-    if (!isFirst || self.appVersion !== latest.process.appVersion) return latest.at
-    return latest.at + (others.length === 0 && self.appVersion === undefined ? doubtTime : healthyAfter)
+    const mayBeRestart = this.#elder <= diedAt && self.generation < diedAt + restartTime
+    if (!mayBeRestart || self.appVersion !== latest.process.appVersion) return latest.at
+    const isYoungest = youngestOf(self, others) === undefined
+    return latest.at + (isYoungest && self.appVersion === undefined ? doubtTime : healthyAfter)
   }
-}
-
-/**
- * Returns the process that should make the next attempt, which is the youngest. A deploy has most likely replaced that one already,
- * so healthy work is safe there, and a fix is there first. Crashing work meets no veteran there, so its quarantines grow.
- */
-export const youngestOf = <P extends Process>(self: Process, others: ReadonlyArray<P>): P | undefined => {
-  const isYounger = (one: Process, other: Process): boolean =>
-    one.generation === other.generation ? one.instance > other.instance : one.generation > other.generation
-  return others.reduce<P | undefined>((best, each) => (isYounger(each, best ?? self) ? each : best), undefined)
 }

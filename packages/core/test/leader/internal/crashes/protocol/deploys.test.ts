@@ -50,20 +50,24 @@ describe("the early attempt after a deploy", () => {
     expect(departures.latest).toEqual({ process: survivor, at: leftAt, isOrderly: true })
   })
 
+  /** Lets a process see another go, and then the survivor. */
+  const afterBoth = (self: Process, first: Process, isOrderly = true): Departures => {
+    const departures = after(self, [survivor], first, isOrderly)
+    departures.onGone({ process: survivor, at: leftAt, isOrderly: true })
+    return departures
+  }
+
   it.each([
-    ["is alone, and has no version", after(restart), [], 10_000],
-    ["is not alone", after(restart, [late]), [late], 300_000],
-    [
-      "has only met processes of its own age, or of the time of the death",
-      after(restart, [restart, started(diedAt)]),
-      [late],
-      300_000
-    ],
+    ["is the youngest, and has no version", after(restart), [started(2_000)], 10_000],
+    ["isn't the youngest", after(restart), [late], 300_000],
     ["has the same version", after(started(3_000, "1"), [], started(10, "1")), [], 300_000],
     ["has another version", after(started(3_000, "2"), [], started(10, "1")), [], 0],
-    ["has met an earlier restart", after(started(4_000), [restart]), [late], 0]
+    ["has seen the deploy replace an earlier restart", afterBoth(restart, started(2_000)), [late], 0],
+    ["has seen an earlier restart die", afterBoth(restart, started(2_000), false), [late], 300_000],
+    ["has seen it replace one that is no older", afterBoth(restart, restart), [late], 300_000],
+    ["has seen it replace one that is no younger than the death", afterBoth(restart, started(diedAt)), [late], 300_000]
   ])(
-    "waits as long as it has to on a process that started just after the death, and %s",
+    "is put off as long as necessary on a process that started just after the death, and %s",
     (_, departures, others, wait) => {
       expect(departures.earlyAttemptAt(diedAt, others)).toBe(leftAt + wait)
     }
