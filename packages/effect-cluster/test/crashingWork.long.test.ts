@@ -4,11 +4,13 @@ import { seeds } from "@gc/harness/size"
 import { Persisted } from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"
 import * as Singleton from "effect/cluster/Singleton"
+import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Layer from "effect/Layer"
 import * as Metric from "effect/Metric"
 import * as Rpc from "effect/rpc/Rpc"
+import type * as Scope from "effect/Scope"
 import * as TestClock from "effect/testing/TestClock"
 import * as Activity from "effect/workflow/Activity"
 import * as Workflow from "effect/workflow/Workflow"
@@ -23,7 +25,7 @@ const Import = Workflow.make("Import", { payload: {}, idempotencyKey: () => "" }
 
 type Kind = "message" | "activity" | "singleton" | "setup" | "call"
 
-/** What each kind of work is called while it is paused. */
+/** What each kind of work is called while it is in quarantine. */
 const names = {
   message: "message Importer/bad Import",
   activity: "activity Import/bad Read",
@@ -37,11 +39,18 @@ const kinds = ["message", "activity", "singleton", "setup"] as const
 const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number, ending?: Ending) {
   const state = { mode: "crashes" as "crashes" | "lasts" | "works", isOn: false, starts: 0, isDone: false }
   const handled = new Set<string>()
-  const app: App = (crash) => {
+  /** The hosts whose next process has the fix. */
+  const fixed = new Set<string>()
+  /** Where and when lasting work has run, once a second. */
+  const ticks: Array<{ readonly host: string; readonly at: number }> = []
+  const app: App = (crash, host) => {
+    const hasFix = fixed.has(host)
+    const tick = Effect.map(Clock.currentTimeMillis, (at) => ticks.push({ host, at }))
     const work = Effect.suspend(() => {
       state.starts++
-      if (state.mode === "crashes") return crash
-      return state.mode === "lasts" ? Effect.never : Effect.sync(() => void (state.isDone = true))
+      if (state.mode === "crashes" && !hasFix) return crash
+      if (state.mode === "lasts") return Effect.forever(Effect.andThen(tick, Effect.sleep(1_000)))
+      return Effect.sync(() => void (state.isDone = true))
     })
     const setup = Effect.gen(function* () {
       const { entityId } = yield* Entity.CurrentAddress
@@ -83,14 +92,14 @@ const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number, endin
   const rows = world.run(world.sql`SELECT deaths, runner FROM cluster_deaths WHERE shard_id <> ''`)
   /** The seconds between one crash and the next. */
   const gaps = () => world.crashes.slice(1).map(({ at }, index) => (at - world.crashes[index]!.at) / 1_000)
-  return { ...world, begin, gaps, handled, post, rows, state }
+  return { ...world, begin, fixed, gaps, handled, post, rows, state, ticks }
 })
 
 const test = <A, E, R>(body: (log: ReadonlyArray<string>) => Effect.Effect<A, E, R>) =>
   withLog(body).pipe(Effect.provideService(Metric.MetricRegistry, new Map()), Effect.withTracerEnabled(false))
 
 describe.each(kinds)("crashing work of the kind %s", (kind) => {
-  it.effect.each([2, 3])("is paused, leaves one of %i servers up, and is done after a fix", (servers) =>
+  it.effect.each([2, 3])("is quarantined, leaves one of %i servers up, and is done after a fix", (servers) =>
     test(
       Effect.fnUntraced(function* (log) {
         const { begin, crashes, gaps, handled, pass, post, rows, state } = yield* withWork(kind, servers)
@@ -98,7 +107,7 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
         yield* pass(45)
         assert.lengthOf(crashes, 3)
         assert.isBelow(gaps()[0]!, 5)
-        assert.closeTo(gaps()[1]!, 32.5, 2.5)
+        assert.closeTo(gaps()[1]!, 35, 5)
         assert.isAbove(Math.min(...crashes.map(({ left }) => left)), 0)
         assert.include(log.join("\n"), `the ${names[kind]} is quarantined for`)
         const metrics = (yield* Metric.snapshot).filter(({ id }) => id === "gc_work_paused_until_timestamp_seconds")
@@ -113,16 +122,16 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
         if (servers === 3) return
 
         state.mode = "works"
-        yield* pass(100)
+        yield* pass(15)
         assert.isFalse(state.isDone)
-        yield* pass(25)
+        yield* pass(135)
         assert.isTrue(state.isDone)
         if (kind !== "singleton") assert.isEmpty(yield* rows)
       })
     )
   )
 
-  it.effect.each([1, 3])("is paused if each of %i servers stops cleanly after its uncaught exception", (servers) =>
+  it.effect.each([1, 3])("is quarantined if each of %i servers stops cleanly after its uncaught exception", (servers) =>
     test(
       Effect.fnUntraced(function* (log) {
         const { begin, crashes, gaps, pass } = yield* withWork(kind, servers, "stops")
@@ -135,7 +144,31 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
     )
   )
 
-  it.effect("is neither paused nor stored when deploys interrupt it", () =>
+  it.effect.each([
+    ["gets no death from servers that are killed after a signal", false, [{ deaths: 1 }]],
+    ["gets one from each that is killed while it stops after an uncaught exception", true, [{ deaths: 2 }]]
+  ] as const)("%s", ([, isUncaught, expected]) =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, kill, pass, run, signal, sql, state, ticks } = yield* withWork(kind, 3)
+        const killAfterSignal = Effect.gen(function* () {
+          const { host } = ticks.at(-1)!
+          if (isUncaught) process.emit("uncaughtExceptionMonitor", new Error("a bug"), "uncaughtException")
+          yield* Effect.all([signal(host), pass(0.25), kill(host), pass(4)])
+        })
+        const counts = run(sql`SELECT deaths FROM cluster_deaths WHERE shard_id <> ''`)
+        state.mode = "lasts"
+        yield* Effect.all([begin, pass(2), killAfterSignal])
+        assert.lengthOf(yield* counts, Number(isUncaught))
+        // Now the work has a row in both cases.
+        if (!isUncaught) yield* Effect.andThen(kill(ticks.at(-1)!.host), pass(4))
+        yield* killAfterSignal
+        assert.deepEqual<unknown>(yield* counts, expected)
+      })
+    )
+  )
+
+  it.effect("is neither quarantined nor stored when deploys interrupt it", () =>
     test(
       Effect.fnUntraced(function* (log) {
         const { begin, deploy, hosts, pass, rows, state } = yield* withWork(kind, 2)
@@ -154,7 +187,7 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
 })
 
 describe("a message that ends its process", () => {
-  it.effect.each([true, false])("is paused on a single server (another node sees it die: %s)", (isSeen) =>
+  it.effect.each([true, false])("is quarantined on a single server (another node sees it die: %s)", (isSeen) =>
     test(
       Effect.fnUntraced(function* () {
         const { begin, crashes, gaps, killClient, pass } = yield* withWork("message", 1)
@@ -172,16 +205,17 @@ describe("a message that ends its process", () => {
     )
   )
 
-  it.effect("keeps its pause through a deploy, which adds no death", () =>
+  it.effect("keeps its quarantine while a deploy spares a server, and gets no death from it", () =>
     test(
       Effect.fnUntraced(function* () {
         const { begin, crashes, deploy, gaps, hosts, pass, rows } = yield* withWork("message", 3)
         yield* begin
         yield* pass(6)
-        for (const host of hosts) yield* Effect.andThen(deploy(host), pass(2))
+        for (const host of hosts.filter((each) => crashes.some((crash) => crash.host === each)))
+          yield* Effect.andThen(deploy(host), pass(2))
         assert.deepEqual(yield* rows, [{ deaths: 2, runner: null }])
         while (crashes.length < 3) yield* pass(1)
-        assert.closeTo(gaps()[1]!, 32.5, 2.5)
+        assert.closeTo(gaps()[1]!, 35, 5)
       })
     )
   )
@@ -215,6 +249,89 @@ describe("the count of deaths", () => {
       })
     )
   )
+})
+
+/** Declares a test for each seed and kind of work. Run with `--reporter=verbose` to see the figures that its world returns. */
+const worlds = <E>(
+  name: string,
+  world: (
+    kind: (typeof kinds)[number],
+    dice: ReturnType<typeof diceOf>,
+    log: ReadonlyArray<string>
+  ) => Effect.Effect<string, E, Scope.Scope>
+): void => {
+  for (const seed of seeds("1-4", "1-40")) {
+    const kind = kinds[seed % kinds.length]!
+    it.effect(`${name} (${kind}, seed ${seed})`, ({ annotate }) =>
+      Effect.flatMap(
+        test((log) => world(kind, diceOf(`${name} ${seed}`), log)),
+        (figures) => Effect.promise(() => annotate(figures))
+      )
+    )
+  }
+}
+
+describe("in a random deploy", { timeout: 300_000 }, () => {
+  worlds(
+    "by kills, healthy work waits at most 45 seconds",
+    Effect.fnUntraced(function* (kind, { below, pick }) {
+      const { begin, hosts, kill, now, pass, state, ticks } = yield* withWork(kind, pick([2, 3, 6, 12]))
+      const spread = pick([1, 40, hosts.length > 3 ? 80 : 280])
+      state.mode = "lasts"
+      yield* begin
+      yield* pass(5)
+      for (const left = new Set(hosts); left.size > 0; yield* pass(20 + below(spread))) {
+        // The worst deploy hits the work whenever it can.
+        const { host } = ticks.at(-1)!
+        const victim = left.has(host) ? host : pick([...left])
+        left.delete(victim)
+        yield* kill(victim)
+      }
+      yield* pass(30)
+      const wait = Math.max(...ticks.map(({ at }, index) => (ticks[index + 1]?.at ?? now()) - at)) / 1_000
+      assert.isAtMost(wait, 45)
+      return `${hosts.length} servers, longest wait ${Math.ceil(wait)} s`
+    })
+  )
+
+  for (const hasFix of [true, false]) {
+    worlds(
+      hasFix
+        ? "of a fix, quarantined work starts"
+        : "without a fix, quarantined work gets an attempt, and then a longer quarantine",
+      Effect.fnUntraced(function* (kind, { pick }, log) {
+        const { begin, crashes, deploy, fixed, hosts, pass, redeploy, state } = yield* withWork(
+          kind,
+          pick([1, 2, 3, 5])
+        )
+        const hasDied = (times: number) => log.some((line) => line.includes(`because ${times} processes`))
+        yield* begin
+        for (let waited = 0; !hasDied(4) && waited < 900; waited++) yield* pass(1)
+        assert.isTrue(hasDied(4))
+        yield* pass(40)
+        const before = crashes.length
+        if (pick([true, false, false])) {
+          if (hasFix) for (const host of hosts) fixed.add(host)
+          yield* redeploy
+        } else {
+          for (const left = new Set(hosts); left.size > 0; yield* pass(pick([5, 25]))) {
+            const host = pick([...left])
+            left.delete(host)
+            if (hasFix) fixed.add(host)
+            yield* deploy(host)
+          }
+        }
+        yield* pass(10)
+        assert.strictEqual(state.isDone, hasFix)
+        yield* pass(100)
+        assert.oneOf(crashes.length - before, hasFix ? [0] : [1, 2])
+        assert.strictEqual(hasDied(5), !hasFix)
+        const most = hosts.length - Math.min(...crashes.map(({ left }) => left))
+        if (hosts.length > 1) assert.isBelow(most, hosts.length)
+        return `${before} crashes before the deploy, at most ${most} of ${hosts.length} servers down at once`
+      })
+    )
+  }
 })
 
 describe("an ordinary call", () => {

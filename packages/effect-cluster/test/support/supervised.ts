@@ -19,7 +19,8 @@ const options = { shardingConfig: { shardsPerGroup: 8, refreshAssignmentsInterva
 
 /** `crash` ends the process that runs it. */
 export type App = (
-  crash: Effect.Effect<never>
+  crash: Effect.Effect<never>,
+  host: string
 ) => Layer.Layer<never, never, Cluster | EffectCluster.Provided | SqlClient | WorkflowEngine>
 
 interface Server {
@@ -45,7 +46,7 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
   /** The servers that are about to stop after an uncaught exception. */
   const stopping = new Map<string, TestNodes.TestNode>()
   /** The deaths that the work has caused, with the number of servers that were left. */
-  const crashes: Array<{ readonly at: number; readonly left: number }> = []
+  const crashes: Array<{ readonly host: string; readonly at: number; readonly left: number }> = []
   let isOver = false
 
   const kill = (host: string) =>
@@ -56,6 +57,9 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
       restarts.set(host, now() + restartDelay)
       return Effect.andThen(server.awake.close, server.node.kill)
     })
+
+  /** Lets a server get a signal, on which it doesn't get as far as leaving. */
+  const signal = (host: string) => Effect.sync(() => servers.get(host)?.node.cluster.unstableHandle().shutdown.begin())
 
   /** Makes a server stop after an uncaught exception. The other servers see that exception too, because they share this process. */
   const throwUncaught = (host: string, { node }: Server) =>
@@ -72,12 +76,12 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
     yield* Effect.addFinalizer(() => Effect.suspend(() => ((isOver = true), server.awake.open)))
     const crash = Effect.suspend(() => {
       if (isOver || servers.get(host) !== server) return Effect.never
-      crashes.push({ at: now(), left: servers.size - 1 })
+      crashes.push({ host, at: now(), left: servers.size - 1 })
       const end = ending === "dies" ? kill(host) : throwUncaught(host, server)
       return Effect.andThen(Effect.forkDetach(end, { startImmediately: true }), Effect.never)
     })
     yield* node.build(
-      app(crash).pipe(
+      app(crash, host).pipe(
         Layer.provide(ClusterWorkflowEngine.layer),
         Layer.provide(EffectCluster.layer(options)),
         Layer.provide(Layer.effect(SqlClient, connect(server.awake.await)))
@@ -100,6 +104,12 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
     }
   })
 
+  /** Stops all servers cleanly, and only then starts their successors. */
+  const redeploy = Effect.gen(function* () {
+    for (const { node } of servers.values()) yield* node.stop
+    for (const host of hosts) yield* replace(host)
+  })
+
   /** Stops a server cleanly, and starts its successor. */
   const deploy = Effect.fnUntraced(function* (host: string) {
     const server = servers.get(host)
@@ -118,5 +128,19 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
     )
   )
   yield* pass(4)
-  return { client, crashes, deploy, hosts, kill, killClient: nodes.client!.kill, network, now, pass, run, sql }
+  return {
+    client,
+    crashes,
+    deploy,
+    hosts,
+    kill,
+    killClient: nodes.client!.kill,
+    network,
+    now,
+    pass,
+    redeploy,
+    run,
+    signal,
+    sql
+  }
 })

@@ -1,22 +1,30 @@
 /**
  * Keeps a persisted message, an activity, an entity's setup or a singleton that ends its process from ending one runner after another.
  *
- * The runners count the processes that die in a row during such work, and pause before the next attempt, as the candidates of a job do.
+ * The runners count the processes that die in a row during such work, and keep it in quarantine before the next attempt, as the candidates
+ * of a job do. The times, and the rules that tell deploys from crashes, are those of core's `leader/internal/crashes/protocol`.
  * Nothing is dropped, because a kill looks just like a crash.
  *
  * Healthy work writes nothing, so the first death is inferred. A node that takes shards over just after a runner has gone down suspects
  * their singletons, the entities whose messages that runner had claimed, and the first setups that are asked for (`suspects.ts`).
  * Before a suspect starts, its row in `deathTable.ts` names this runner. Whoever finds the row of a runner that has gone counts one more
- * death. A move keeps the count and the pause, but adds nothing. A runner that gives up its shards just after an uncaught exception leaves
- * a notice of its own death instead.
+ * death. A move keeps the count and the quarantine, but adds nothing, and a runner takes its name off the rows when it is told to stop.
+ * A runner that gives up its shards just after an uncaught exception leaves a notice of its own death instead.
  *
- * The count belongs to the entity, and the pause comes before its setup. That covers the setup itself and every kind of handler, keeps the
+ * The count belongs to the entity, and the quarantine comes before its setup. That covers the setup itself and every kind of handler, keeps the
  * row out of a handler's transaction, and adds nothing to a call. The count is cleared when the entity's oldest claimed message has been
  * answered, or without such a message when its setup has ended. Work that doesn't end is cleared after `healthyAfter`.
  *
  * An ordinary call has a caller who can be told, so `lostCalls.ts` ends it instead.
  */
-import { healthyAfter, quarantineAfter, reportQuarantine } from "@gc/core/unstable/Features"
+import {
+  countAtStake,
+  healthyAfter,
+  lastWaitsUntil,
+  logEarlyAttempt,
+  quarantineOf,
+  reportQuarantine
+} from "@gc/core/unstable/Features"
 import { monotonicMillis } from "@gc/core/unstable/Machine"
 import { EntityId } from "effect/cluster/EntityId"
 import * as ShardId from "effect/cluster/ShardId"
@@ -30,24 +38,14 @@ import { innermost } from "../checks/innermost.ts"
 import { makeWarning } from "../checks/warning.ts"
 import { type Correction, type Incoming, withRespond, withSetups } from "../corrections/correction.ts"
 import { formatAddress } from "../runners/runnerAddress.ts"
-import { deleteRow, releaseRow, saveNotice, saveRow } from "./deathTable.ts"
+import { deleteRow, releaseRow, saveNotice, saveRow, withoutQuarantine } from "./deathTable.ts"
 import { makeSuspects, type Suspect } from "./suspects.ts"
 
-/** Milliseconds between two checks whether a pause can end early. */
+/** Milliseconds between two checks whether a quarantine can end early. */
 const checkInterval = 250
 
 /** How long a statement may delay the start of work, and how long it may delay its end, for which a stopping node waits. */
 const timeouts = { start: "4 seconds", end: "1 second" } as const
-
-/** The share by which a pause can be longer. That separates the culprit from the healthy work that has died together with it. */
-const maxJitter = 0.1
-
-/** Returns the pause in milliseconds. The jitter comes from the row's ID, so that all nodes agree on it. */
-const pauseOf = ({ isGuess, row: { deaths, id } }: Suspect, isLast: boolean): number => {
-  const pause = quarantineAfter(deaths, isLast && !isGuess)
-  const digits = (2 * deaths) % id.length
-  return deaths < 2 ? pause : pause * (1 + (maxJitter * Number.parseInt(id.slice(digits, digits + 2), 16)) / 256)
-}
 
 /** Interrupts the current fiber. Effect would repeat a setup that only fails with an interruption. */
 const giveUp: Effect.Effect<never> = Effect.withFiber((fiber) => {
@@ -56,12 +54,13 @@ const giveUp: Effect.Effect<never> = Effect.withFiber((fiber) => {
 })
 
 const failureWarning = (error: unknown): string =>
-  `work that crashes its process may not be paused, because this node couldn't use the table cluster_deaths (${innermost(error)})`
+  `work that crashes its process may not be quarantined, because this node couldn't use the table cluster_deaths (${innermost(error)})`
 
 export const crashingWork: Correction = (node) => {
   const { cluster, config, context, crashedAt, down, sql, withSharding } = node
   if (Option.isNone(config.runnerAddress)) return {}
   const self = formatAddress(config.runnerAddress.value)
+  const handle = cluster.unstableHandle()
   const suspects = makeSuspects(node)
   const warn = makeWarning()
   /** The shards that this node has locked, but not examined yet. */
@@ -89,42 +88,64 @@ export const crashingWork: Correction = (node) => {
   const isOwner = ({ shardId }: Suspect): Effect.Effect<boolean> =>
     withSharding(({ hasShardId }) => Effect.succeed(hasShardId(shardId)))
 
-  /** Waits until the pause is over. If the shard moves first, it interrupts the work, whose callers then go to the next owner. */
-  const pause = Effect.fnUntraced(function* (suspect: Suspect) {
-    const { kind, name, row, shardId } = suspect
-    const now = yield* Clock.currentTimeMillis
-    const diedAt = (yield* monotonicMillis) - Math.max(0, now - row.diedAt)
+  /** Returns when the work may start. `diedAt` is the time of its last death, which is never in the future. */
+  const waitsUntil = Effect.fnUntraced(function* (suspect: Suspect, diedAt: number, now: number) {
+    const { isGuess, name, row, shardId } = suspect
+    let until = Math.min(diedAt, row.diedAt) + quarantineOf(row.id, row.deaths)
+    const earlyAt = until > now ? yield* down.earlyAttemptAt(shardId.group, diedAt) : Infinity
+    until = Math.min(until, earlyAt)
+    if (earlyAt <= now) {
+      logEarlyAttempt(cluster, name)
+      suspect.row = withoutQuarantine(row, now)
+      yield* tolerate(saveRow(sql, { ...suspect.row, runner: null }), "start")
+    }
+    const lastUntil = lastWaitsUntil({ count: row.deaths, at: diedAt }, down.departedAt())
+    const mayWait = lastUntil > Math.max(until, now) && !isGuess
+    return mayWait && (yield* down.isLastIn(shardId.group)) ? lastUntil : until
+  })
+
+  /** Waits until the quarantine is over. If the shard moves first, it interrupts the work, whose callers then go to the next owner. */
+  const quarantine = Effect.fnUntraced(function* (suspect: Suspect) {
+    const { kind, name } = suspect
+    const beganAt = yield* Clock.currentTimeMillis
+    const offset = beganAt - (yield* monotonicMillis)
+    const diedAt = Math.min(suspect.row.diedAt, beganAt)
     const remaining = Effect.gen(function* () {
-      const isLast = row.deaths === 1 && (yield* down.isLastIn(shardId.group))
-      return diedAt + pauseOf(suspect, isLast) - (yield* monotonicMillis)
+      const now = (yield* monotonicMillis) + offset
+      return (yield* waitsUntil(suspect, diedAt, now)) - now
     })
     let left = yield* remaining
     if (left <= 0) return
-    if (suspect.phase === "found") yield* tolerate(saveRow(sql, { ...row, runner: null }), "start")
+    if (suspect.phase === "found") yield* tolerate(saveRow(sql, { ...suspect.row, runner: null }), "start")
     suspect.phase = "waiting"
-    yield* reportQuarantine(cluster, { kind, name, deaths: row.deaths, until: now + left })
+    yield* reportQuarantine(cluster, { kind, name, deaths: suspect.row.deaths, until: beganAt + left })
     for (left = yield* remaining; left > 0; left = yield* remaining) {
       yield* Effect.sleep(Math.min(Math.ceil(left), checkInterval))
       if (!(yield* isOwner(suspect))) return yield* giveUp
     }
   }, Effect.scoped)
 
-  /** Waits for the pause, and then records the work as running until it is cleared or `scope` closes. Returns an effect that clears it. */
+  /** Waits for the quarantine, and then records the work as running until it is cleared or `scope` closes. Returns an effect that clears it. */
   const admit = Effect.fnUntraced(function* (suspect: Suspect, scope: Scope.Scope) {
+    yield* quarantine(suspect)
     const { cleared, row } = suspect
-    yield* pause(suspect)
     const end = Effect.gen(function* () {
       suspect.phase = "waiting"
       // The row keeps naming this runner, so the next owner counts its death.
       if (crashedAt() !== undefined && !cleared.isOpen()) return
       // Work that ends for any reason but a move has left its process alive.
       if (yield* isOwner(suspect)) cleared.openUnsafe()
-      yield* tolerate((cleared.isOpen() ? deleteRow : releaseRow)(sql, row.id, self), "end")
+      yield* tolerate((cleared.isOpen() ? deleteRow : releaseRow)(sql, row, self), "end")
     })
     const attempt = Scope.forkUnsafe(scope)
     suspect.phase = "running"
     yield* Scope.addFinalizer(attempt, end)
-    yield* tolerate(saveRow(sql, { ...row, runner: self }), "start")
+    const deaths = countAtStake(row.deaths, suspects.isVeteran(row))
+    yield* tolerate(saveRow(sql, { ...row, deaths, runner: self }), "start")
+    const cancel = handle.shutdown.onStopping(() => {
+      if (crashedAt() === undefined) handle.fork(tolerate(releaseRow(sql, row, self), "start"))
+    })
+    yield* Scope.addFinalizer(attempt, Effect.sync(cancel))
     return Effect.uninterruptible(Effect.andThen(cleared.open, Scope.close(attempt, Exit.void)))
   })
 

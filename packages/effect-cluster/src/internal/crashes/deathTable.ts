@@ -12,6 +12,9 @@ import { createHash } from "node:crypto"
 /** After how many milliseconds a row is deleted, in case nobody asks for its entity again. */
 const maxAge = 24 * 60 * 60 * 1_000
 
+/** How many milliseconds a death is moved back to end its quarantine early. That is longer than any quarantine. */
+const releaseTime = 60 * 60 * 1_000
+
 export interface DeathRow {
   readonly id: string
   readonly shard: string
@@ -78,10 +81,23 @@ export const noticeOf = (rows: ReadonlyArray<DeathRow>, runner: string): number 
 export const latestNotice = (rows: ReadonlyArray<DeathRow>): number =>
   rows.reduce((latest, { diedAt, shard }) => (shard === "" ? Math.max(latest, diedAt) : latest), -Infinity)
 
-/** Records that a runner has stopped the work without dying. It does nothing if another runner has taken over. */
-export const releaseRow = (sql: SqlClient, id: string, runner: string): Effect.Effect<unknown, SqlError> =>
-  sql`UPDATE cluster_deaths SET runner = NULL WHERE id = ${id} AND runner = ${runner}`
+/** Returns a row whose quarantine is over, with the same count. */
+export const withoutQuarantine = (row: DeathRow, now: number): DeathRow => ({ ...row, diedAt: now - releaseTime })
 
-/** Clears the count of work that a runner has finished. It does nothing if another runner has taken over. */
-export const deleteRow = (sql: SqlClient, id: string, runner: string): Effect.Effect<unknown, SqlError> =>
-  sql`DELETE FROM cluster_deaths WHERE id = ${id} AND runner = ${runner}`
+/** Ends the quarantine of all work that is waiting. */
+export const endQuarantines = (sql: SqlClient, now: number): Effect.Effect<unknown, SqlError> => {
+  const diedAt = Math.floor(now - releaseTime)
+  return sql`UPDATE cluster_deaths SET died_at = ${diedAt} WHERE deaths >= 2 AND runner IS NULL AND died_at > ${diedAt}`
+}
+
+/** Records that the death of a runner no longer counts against the work. It does nothing if another runner has taken over. */
+export const releaseRow = (
+  sql: SqlClient,
+  { deaths, id }: DeathRow,
+  runner: string
+): Effect.Effect<unknown, SqlError> =>
+  sql`UPDATE cluster_deaths SET runner = NULL, deaths = ${deaths} WHERE id = ${id} AND runner = ${runner}`
+
+/** Clears the count of work that a runner has finished. It does nothing if another runner is doing the work. */
+export const deleteRow = (sql: SqlClient, { id }: DeathRow, runner: string): Effect.Effect<unknown, SqlError> =>
+  sql`DELETE FROM cluster_deaths WHERE id = ${id} AND (runner = ${runner} OR runner IS NULL)`

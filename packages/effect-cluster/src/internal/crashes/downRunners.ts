@@ -1,18 +1,24 @@
-/** Remembers which runners have gone down. A runner that leaves the cluster, as it does in a deploy, isn't one of them. */
+/** Remembers which runners have gone down, and which have been replaced by a deploy. It doesn't matter how a runner ends once it is told to stop. */
 import { Cluster } from "@gc/core/Cluster"
+import { Departures } from "@gc/core/unstable/Features"
 import { RunnerStorage } from "effect/cluster/RunnerStorage"
 import { shardGroupConfig, ShardingConfig } from "effect/cluster/ShardingConfig"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
+import * as Option from "effect/Option"
 import type * as Scope from "effect/Scope"
 import { SqlClient } from "effect/sql/SqlClient"
 import * as Stream from "effect/Stream"
 import { isAnnounced } from "../runners/announcement.ts"
 import { formatAddress, runnerAddressOf } from "../runners/runnerAddress.ts"
-import { saveNotice } from "./deathTable.ts"
+import { readRows, saveNotice } from "./deathTable.ts"
+import { isToldToStop } from "./uncaught.ts"
 
 /** How many deaths are remembered. Only the calls that were in progress during a death ask for it. */
 const maxDeaths = 1_024
+
+/** For how many milliseconds the table and the list of runners are reused while work waits for a deploy to end. */
+const lookupTime = 10_000
 
 interface Death {
   /** How many deaths this node had seen before this one. */
@@ -31,6 +37,10 @@ export interface DownRunners {
   readonly alive: Effect.Effect<ReadonlySet<string>>
   /** Whether at most one runner is left for a group of shards. */
   readonly isLastIn: (group: string) => Effect.Effect<boolean>
+  /** When this node last saw a runner go, for whatever reason, or `-Infinity`. */
+  readonly departedAt: () => number
+  /** Returns when work of a group may end its quarantine because of a deploy since `diedAt`, or `Infinity`. */
+  readonly earlyAttemptAt: (group: string, diedAt: number) => Effect.Effect<number>
 }
 
 type Needs = Cluster | RunnerStorage | Scope.Scope | ShardingConfig | SqlClient
@@ -50,9 +60,49 @@ export const watchDownRunners: Effect.Effect<DownRunners, never, Needs> = Effect
     if (hasGroups || !(yield* cluster.members).some(isAnnounced)) yield* Effect.ignore(saveNotice(sql, runner, at))
   })
 
+  // Only the member has the version of the app.
+  const self = (yield* cluster.members).find((member) => member.self) ?? cluster.self
+  const departures = new Departures(self)
+  // The last runner of a deploy can get the shards of one that it has never met. If that one has crashed, the table shows it.
+  const predecessor = { ...self, instance: "", generation: -Infinity }
+  departures.onCandidate(predecessor)
+  departures.onGone({ process: predecessor, at: self.generation, isOrderly: true })
+  const [lookUp, forget] = yield* Effect.cachedInvalidateWithTTL(
+    Effect.option(
+      Effect.suspend(() => Effect.all([readRows(sql, clock.currentTimeMillisUnsafe()), storage.getRunners]))
+    ),
+    lookupTime
+  )
+
+  const earlyAttemptAt = Effect.fnUntraced(function* (group: string, diedAt: number) {
+    if (departures.earlyAttemptAt(diedAt, []) === Infinity) return Infinity
+    const found = yield* lookUp
+    if (Option.isNone(found)) return Infinity
+    const [rows, runners] = found.value
+    const elsewhere = new Set(
+      runners.flatMap(([{ address, groups }]) => (groups.includes(group) ? [] : formatAddress(address)))
+    )
+    const others = (yield* cluster.members).filter(
+      (member) => !member.self && isAnnounced(member) && !elsewhere.has(formatAddress(runnerAddressOf(member)))
+    )
+    // A single runner is also alone after a crash, so `suspects.ts` decides for it.
+    if (others.length === 0 && departures.latest?.process === predecessor) return Infinity
+    // A runner that has left after an uncaught exception is among the rows.
+    const lastDeath = rows.reduce((last, row) => Math.max(last, row.diedAt), Math.max(diedAt, latest?.at ?? diedAt))
+    return departures.earlyAttemptAt(lastDeath, others)
+  })
+
   const follow = Stream.runForEach(cluster.events, (event) => {
-    if (event._tag !== "Down" || event.reason === "disconnected" || !isAnnounced(event.member)) return Effect.void
-    const runner = formatAddress(runnerAddressOf(event.member))
+    const { member } = event
+    if (event._tag !== "Down" && event._tag !== "Left") {
+      if (event._tag !== "Removed" && !member.self && isAnnounced(member)) departures.onCandidate(member)
+      return Effect.void
+    }
+    const isOrderly = event._tag === "Left" || isToldToStop(member)
+    departures.onGone({ process: member, at: clock.currentTimeMillisUnsafe(), isOrderly })
+    if (isOrderly) return forget
+    if (event.reason === "disconnected" || !isAnnounced(member)) return Effect.void
+    const runner = formatAddress(runnerAddressOf(member))
     latest = { index: count(), at: clock.currentTimeMillisUnsafe() }
     deaths.set(runner, latest)
     if (deaths.size > maxDeaths) deaths.delete(deaths.keys().next().value!)
@@ -64,6 +114,8 @@ export const watchDownRunners: Effect.Effect<DownRunners, never, Needs> = Effect
     count,
     latest: () => latest,
     deathOf: (runner) => deaths.get(runner),
+    departedAt: () => departures.latest?.at ?? -Infinity,
+    earlyAttemptAt,
     alive: Effect.map(cluster.members, (all) => new Set(all.map((member) => formatAddress(runnerAddressOf(member))))),
     isLastIn: (group) =>
       storage.getRunners.pipe(

@@ -9,7 +9,7 @@ import * as Latch from "effect/Latch"
 import type { SqlError } from "effect/sql/SqlError"
 import { keyOf, type Node } from "../corrections/correction.ts"
 import { type ClaimedWork, readClaimedWork } from "./claimedWork.ts"
-import { type DeathRow, idOf, latestNotice, noticeOf, readRows } from "./deathTable.ts"
+import { type DeathRow, endQuarantines, idOf, latestNotice, noticeOf, readRows } from "./deathTable.ts"
 
 /** How many milliseconds after a death, or after its locks have expired, a shard can still come from the dead runner. */
 const takeoverTime = 30_000
@@ -20,12 +20,15 @@ const setupTime = 30_000
 /** How many setups are watched after one death. Each costs two writes, and the call that has met the death is among the first. */
 const maxSetups = 256
 
+/** How often a node checks whether the rows that are older than itself have gone, in milliseconds. */
+const inheritedInterval = 60_000
+
 /** Work that is only started once its row says so. */
 export interface Suspect {
   readonly shardId: ShardId.ShardId
   readonly kind: string
   readonly name: string
-  readonly row: DeathRow
+  row: DeathRow
   /** Whether the dead runner may never have had this work. Such work doesn't wait for a second runner. */
   readonly isGuess: boolean
   /** Opens once the work has shown that it doesn't end its process. */
@@ -48,10 +51,12 @@ interface Takeover {
 }
 
 export interface Suspects {
-  /** Notes which runners were registered before this one. */
+  /** Notes which runners and rows were there before this runner. If an orderly deploy has stopped them all, it ends the quarantines. */
   readonly beforeRegistration: Effect.Effect<void, SqlError>
   /** Examines shards that this node has just locked. */
   readonly takeOver: (shards: ReadonlyArray<string>) => Effect.Effect<void, SqlError>
+  /** Whether this node has known the work without any deaths. */
+  readonly isVeteran: (row: DeathRow) => boolean
   readonly forget: (shard: string) => void
   /** Whether any shard of this node can have suspects. */
   readonly isActive: () => boolean
@@ -62,12 +67,34 @@ export interface Suspects {
   readonly claimedBy: (address: EntityAddress) => Suspect | undefined
 }
 
-export const makeSuspects = ({ config, down, sql }: Node): Suspects => {
+export const makeSuspects = ({ config, down, scope, sql }: Node): Suspects => {
   const lockExpiration = Duration.toMillis(Duration.fromInputUnsafe(config.shardLockExpiration))
   const takeovers = new Map<string, Takeover>()
   let earlierRunners: ReadonlyArray<string> | undefined
   let hasTakenOver = false
   let death: Takeover["death"]
+  /** The IDs of the rows of work that have been there ever since this node started. */
+  let inherited: ReadonlySet<string> | undefined
+
+  const read = Effect.gen(function* () {
+    const all = yield* readRows(sql, yield* Clock.currentTimeMillis)
+    inherited = new Set(all.flatMap(({ id, shard }) => (shard !== "" && inherited?.has(id) !== false ? id : [])))
+    return all
+  })
+
+  const followInherited = Effect.gen(function* () {
+    while (inherited?.size !== 0) yield* Effect.delay(Effect.ignore(read), inheritedInterval)
+  })
+
+  const beforeRegistration = Effect.gen(function* () {
+    if (earlierRunners !== undefined) return
+    earlierRunners = (yield* sql`SELECT address FROM cluster_runners`.values).map(([address]) => String(address))
+    const all = yield* Effect.ensuring(read, Effect.forkIn(Effect.interruptible(followInherited), scope))
+    // A runner that dies leaves its registration, or else there is a notice that is newer than the count.
+    const noticeAt = latestNotice(all)
+    if (earlierRunners.length > 0 || !all.some(({ deaths, diedAt }) => deaths >= 2 && diedAt >= noticeAt)) return
+    yield* endQuarantines(sql, yield* Clock.currentTimeMillis)
+  })
 
   /** Returns the death that may have freed the shards which this node takes now. */
   const recentDeath = (alive: ReadonlySet<string>, noticeAt: number, now: number): Takeover["death"] => {
@@ -83,7 +110,7 @@ export const makeSuspects = ({ config, down, sql }: Node): Suspects => {
   const takeOver: Suspects["takeOver"] = Effect.fnUntraced(function* (shards) {
     const now = yield* Clock.currentTimeMillis
     const alive = yield* down.alive
-    const all = yield* readRows(sql, now)
+    const all = yield* read
     const recent = recentDeath(alive, latestNotice(all), now)
     const counted = (row: DeathRow): DeathRow => {
       if (row.runner === null) return row
@@ -134,10 +161,9 @@ export const makeSuspects = ({ config, down, sql }: Node): Suspects => {
   }
 
   return {
-    beforeRegistration: Effect.gen(function* () {
-      earlierRunners ??= (yield* sql`SELECT address FROM cluster_runners`.values).map(([address]) => String(address))
-    }),
+    beforeRegistration,
     takeOver,
+    isVeteran: ({ id }) => inherited?.has(id) === false,
     forget: (shard) => void takeovers.delete(shard),
     isActive: () => takeovers.size > 0,
     entity: (address, now) =>

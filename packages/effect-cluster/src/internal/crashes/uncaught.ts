@@ -1,13 +1,33 @@
+/** Tells a process that stops after an uncaught exception from one that a deploy stops, on that node and on the others. */
 import { Cluster } from "@gc/core/Cluster"
+import type { Member } from "@gc/core/Member"
 import * as Features from "@gc/core/unstable/Features"
+import { ownKeys, ownValue } from "@gc/core/unstable/Node"
 import * as Effect from "effect/Effect"
-import type * as Scope from "effect/Scope"
+import * as Scope from "effect/Scope"
 
 /** Returns when this process had an uncaught exception, in milliseconds since 1970, or `undefined` unless that counts as a crash. */
 export type CrashedAt = () => number | undefined
 
-/** Watches for uncaught exceptions until the scope closes, by the same rules as the guard of jobs. */
+/** Whether a member has begun to stop, and not because of an uncaught exception. */
+export const isToldToStop = ({ metadata }: Member): boolean =>
+  ownValue(metadata, ownKeys.stopping) !== undefined && ownValue(metadata, ownKeys.deaths) === undefined
+
+/**
+ * Watches for uncaught exceptions until the scope closes, by the same rules as the guard of jobs. A node that begins to stop after one
+ * may exit before it reaches the database, so it publishes a report of deaths without the name of a job.
+ */
 export const watchUncaught: Effect.Effect<CrashedAt, never, Cluster | Scope.Scope> = Effect.gen(function* () {
-  const recent = yield* Features.watchUncaught(yield* Cluster)
+  const cluster = yield* Cluster
+  const scope = yield* Effect.scope
+  const handle = cluster.unstableHandle()
+  const recent = yield* Features.watchUncaught(cluster)
+  const cancel = handle.shutdown.onStopping(() => {
+    const uncaught = recent()
+    if (uncaught === undefined) return
+    const report = cluster.annotate(ownKeys.deaths.key, `1 ${Math.floor(uncaught.at)} busy`)
+    handle.fork(Effect.ignore(Scope.provide(report, scope), { log: "Warn" }))
+  })
+  yield* Effect.addFinalizer(() => Effect.sync(cancel))
   return () => recent()?.at
 })
