@@ -88,8 +88,8 @@ describe("server-sent events behind nginx", { concurrent: true }, () => {
       server.child.signal("SIGTERM")
       yield* until("the stream ends", () => response.closed)
       assert.isTrue(response.complete)
-      const { code, stderr, stdout } = yield* server.ended
-      assert.strictEqual(code, 0)
+      const { code, signal, stderr, stdout } = yield* server.ended
+      assert.oneOf(signal ?? code, [0, "SIGTERM"])
       assert.notMatch(stdout + stderr, /error/i)
     })
   )

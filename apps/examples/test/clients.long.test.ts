@@ -112,8 +112,8 @@ describe.each([
 
       slow.end("hello")
       assert.strictEqual((yield* Effect.promise(() => answered))[0].statusCode, 200)
-      const { code, stderr, stdout } = yield* server.ended
-      assert.strictEqual(code, 0)
+      const { code, signal, stderr, stdout } = yield* server.ended
+      assert.oneOf(signal ?? code, [0, "SIGTERM"])
       assert.notMatch(stdout + stderr, /error/i)
     })
   )

@@ -37,8 +37,8 @@ describe("two processes of the chat server in plain Node", () => {
       yield* until("/ready answers 503", () => Effect.map(status(`${leaver.url}/ready`), (code) => code === 503))
       assert.strictEqual(yield* say(`${leaver.url}/rooms/garden`, "hello"), "message 1\n")
 
-      const { code, stderr } = yield* leaver.server.ended
-      assert.strictEqual(code, 0, stderr)
+      const { signal, stderr } = yield* leaver.server.ended
+      assert.strictEqual(signal, "SIGTERM", stderr)
       assert.notInclude(stderr, "Error")
       assert.strictEqual(yield* Effect.promise(() => following), undefined)
       assert.strictEqual(yield* say(`${other.url}/rooms/kitchen`, "hello"), "message 1\n")

@@ -35,7 +35,7 @@ describe("three processes with Express and socket.io", () => {
       server.child.signal("SIGTERM")
       await allHear(`${name} stops`)
       running.shift()
-      assert.strictEqual((await server.child.ended).code, 0)
+      assert.strictEqual((await server.child.ended).signal, "SIGTERM")
     }
 
     while (running.length < 3) await startNext()

@@ -54,6 +54,20 @@ const presence = async (a: Cluster, b: Cluster): Promise<void> => {
   assert.deepEqual(online.entries, [{ node: b.self.name, key: "ada", value: 2 }])
   publication.end()
   await until("the end of the entry", () => online.entries.length === 0)
+
+  const theirs = await b.presence<number>("online")
+  theirs.group("shop").publish("grace", 3)
+  await until("the entry of a group", () => online.group("shop").get("grace")[0]?.value === 3)
+  assert.deepEqual(online.entries, [])
+}
+
+const cache = async (a: Cluster, b: Cluster): Promise<void> => {
+  let stored = "old"
+  const open = (node: Cluster) => node.cache("products", { lookup: () => stored })
+  const [reader, writer] = await Promise.all([open(a), open(b)])
+  assert.equal(await reader.get("tea"), "old")
+  await writer.change("tea", () => (stored = "new"))
+  await until("the changed value", async () => (await reader.get("tea")) === "new")
 }
 
 const price = procedure("price", {
@@ -176,7 +190,20 @@ const leaving = async (a: Cluster, b: Cluster): Promise<void> => {
 const a = await joinAs("a", { appVersion: "1.2.3" })
 const b = await joinAs("b", { discovery: { static: { nodes: a.self.addresses } } })
 await Promise.all([a.awaitMembers(2), b.awaitMembers(2)])
-for (const part of [members, topics, channels, presence, calls, keys, jobs, errors, metrics, webServers, leaving]) {
+for (const part of [
+  members,
+  topics,
+  channels,
+  presence,
+  cache,
+  calls,
+  keys,
+  jobs,
+  errors,
+  metrics,
+  webServers,
+  leaving
+]) {
   await part(a, b)
 }
 await a.leave()

@@ -15,6 +15,8 @@ export interface App {
   readonly name: string
   readonly main: string
   readonly files: Readonly<Record<string, string>>
+  /** Its `node_modules` folder. Default: that of the examples, which has the sources of gc. */
+  readonly modules?: string
 }
 
 /** Returns the files that a page tells its reader to save. */
@@ -47,13 +49,13 @@ const statusOf = (port: number, path: string): Effect.Effect<number> =>
   )
 
 /** Starts nginx in front of three ports. `startServer` runs the app on one of them, and waits until it is ready. */
-export const startSite = Effect.fnUntraced(function* ({ files, main }: App, configuration: string) {
+export const startSite = Effect.fnUntraced(function* ({ files, main, modules }: App, configuration: string) {
   const epmd = yield* Effect.orDie(Daemon.serve({ host: "127.0.0.1", port: 0 }))
   const [port = 0, ...ports] = yield* Effect.promise(() => freePorts(4))
   const onOurPorts = configuration
     .replace("listen 80", `listen 127.0.0.1:${port}`)
     .replaceAll(/:300([123])\b/g, (_, digit: string) => `:${ports[Number(digit) - 1]}`)
-  const cwd = yield* saveProject({ ...files, "nginx.conf": surround(onOurPorts) })
+  const cwd = yield* saveProject({ ...files, "nginx.conf": surround(onOurPorts) }, modules)
   const nginx = yield* start(["nginx", "-p", cwd, "-c", join(cwd, "nginx.conf"), "-e", "stderr"])
   const waitFor = (what: string, condition: () => Effect.Effect<boolean>, details: () => string) =>
     until(what, condition, { interval: "100 millis", timeout: "1 minute", details })

@@ -76,8 +76,9 @@ export const rollingDeploys = Effect.fnUntraced(function* (
   const servers = yield* Effect.forEach(ports, startServer)
   const stop = Effect.fnUntraced(function* ({ child }: Started) {
     child.signal("SIGTERM")
-    const { code } = yield* Effect.promise(() => child.endWithin(60_000))
-    if (code !== 0) yield* Effect.die(child.problem("failed"))
+    const { code, signal } = yield* Effect.promise(() => child.endWithin(60_000))
+    // `Program.run` exits with 0, and `@gc/node` raises the signal again.
+    if (code !== 0 && signal !== "SIGTERM") yield* Effect.die(child.problem("failed"))
   })
 
   const agent = new Agent({ keepAlive: true })

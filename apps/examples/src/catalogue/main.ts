@@ -38,13 +38,8 @@ if (PAGE_TOKEN !== undefined) {
   })
 }
 
+cluster.closeOnShutdown(app.server)
 await app.listen({ host: HOST, port: Number(PORT) })
 
-// The requests in progress still need the cluster. They get a few seconds to finish.
-const shutDown = async (): Promise<void> => {
-  setTimeout(() => app.server.closeAllConnections(), 3_000).unref()
-  await app.close()
-  await cluster.leave()
-  await sdk.shutdown()
-}
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => void shutDown())
+// The SDK stops last, so that it exports the spans of the last requests.
+for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => void cluster.leave().then(() => sdk.shutdown()))

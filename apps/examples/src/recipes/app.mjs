@@ -1,7 +1,6 @@
 import { join } from "@gc/node"
 import express from "express"
 import { once } from "node:events"
-import { setTimeout as sleep } from "node:timers/promises"
 
 const cluster = await join({
   cluster: "chat",
@@ -23,11 +22,6 @@ cluster.schedule("census", { cron: "*/10 * * * * *" }, () =>
 )
 
 const app = express()
-
-app.use((_, response, next) => {
-  if (!cluster.isReady) response.set("connection", "close")
-  next()
-})
 
 app.post(
   "/rooms/:room",
@@ -74,15 +68,7 @@ app.get("/ready", (_, response) =>
 )
 
 const server = app.listen(process.env.PORT ?? 3000, "127.0.0.1")
+cluster.closeOnShutdown(server)
 server.on("connection", (socket) => socket.setKeepAlive(true, 15_000))
 await once(server, "listening")
 console.log(`http://127.0.0.1:${server.address().port}`)
-
-async function shutDown() {
-  await sleep(3_000) // Gives the load balancer time to notice.
-  setTimeout(() => server.closeAllConnections(), 5_000).unref()
-  await new Promise((resolve) => server.close(resolve))
-  await cluster.leave()
-  process.exit()
-}
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, shutDown)

@@ -16,7 +16,6 @@ app.get("/rooms/:room", async ({ params }, response) => {
   const closed = new AbortController()
   const signal = AbortSignal.any([closed.signal, cluster.draining])
   response.on("close", () => closed.abort())
-  response.set("connection", "close")
 
   let heartbeat
   try {
@@ -53,9 +52,5 @@ app.post("/rooms/:room/:text", ({ params }, response) => {
 const server = app.listen(process.env.PORT, () =>
   console.log(`http://localhost:${server.address().port}`)
 )
+cluster.closeOnShutdown(server)
 server.on("connection", (socket) => socket.setKeepAlive(true, 15_000))
-
-process.once("SIGTERM", () => {
-  server.close(() => cluster.leave())
-  setTimeout(() => server.closeAllConnections(), 5_000).unref()
-})

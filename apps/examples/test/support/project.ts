@@ -10,9 +10,12 @@ import { root } from "./snippets.ts"
 export const sharedCookie = { GC_COOKIE: `hex:${"5a".repeat(32)}` }
 
 /** Saves the files as a reader's project, and returns its folder. */
-export const saveProject = Effect.fnUntraced(function* (files: Readonly<Record<string, string>>) {
+export const saveProject = Effect.fnUntraced(function* (
+  files: Readonly<Record<string, string>>,
+  modules = join(root, "apps/examples/node_modules")
+) {
   const cwd = yield* folder
-  symlinkSync(join(root, "apps/examples/node_modules"), join(cwd, "node_modules"))
+  symlinkSync(modules, join(cwd, "node_modules"))
   for (const [name, text] of Object.entries({ "package.json": '{ "type": "module" }', ...files })) {
     mkdirSync(dirname(join(cwd, name)), { recursive: true })
     writeFileSync(join(cwd, name), text, { mode: 0o600 })

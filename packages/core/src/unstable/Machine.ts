@@ -7,6 +7,7 @@
 export { decodeText } from "../options/internal/fileText.ts"
 export { readInTurn } from "../os/internal/backgroundReads.ts"
 export * from "../os/internal/entropy.ts"
+export * from "../os/internal/httpResponses.ts"
 export { listenAddressOf, lookUpHost } from "../os/internal/lookUpHost.ts"
 export { hideCredentials } from "../protocol/wire/credentials.ts"
 export * from "../os/internal/localMachine.ts"

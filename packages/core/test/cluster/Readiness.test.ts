@@ -6,6 +6,9 @@ import * as Fiber from "effect/Fiber"
 import * as Layer from "effect/Layer"
 import * as Scope from "effect/Scope"
 import * as TestClock from "effect/testing/TestClock"
+import { once } from "node:events"
+import { createServer, type ServerResponse } from "node:http"
+import type { AddressInfo } from "node:net"
 import * as Readiness from "../../src/cluster/Readiness.ts"
 
 /** A server that reports its state as its route would. */
@@ -25,6 +28,32 @@ const ServerLive = Layer.effect(
 )
 
 describe("a server with Readiness.around", () => {
+  it.effect(
+    "tells its clients not to reuse their connections while it drains, even if their request came earlier",
+    () =>
+      Effect.gen(function* () {
+        const http = createServer().listen(0, "127.0.0.1")
+        yield* Effect.addFinalizer(() => Effect.sync(() => http.close().closeAllConnections()))
+        yield* Effect.promise(() => once(http, "listening"))
+        /** Makes a request, and returns an effect that answers it and returns its `Connection` header. */
+        const begin = Effect.promise(async () => {
+          const answer = fetch(`http://127.0.0.1:${(http.address() as AddressInfo).port}`)
+          const [, response] = (await once(http, "request")) as [unknown, ServerResponse]
+          return Effect.promise(async () => (response.end(), (await answer).headers.get("connection")))
+        })
+        const scope = yield* Scope.make()
+        yield* Layer.buildWithScope(Readiness.around(ServerLive), scope)
+        assert.strictEqual(yield* yield* begin, "keep-alive")
+        const earlier = yield* begin
+        const closing = yield* Effect.forkChild(Scope.close(scope, Exit.void))
+        yield* TestClock.adjust("1 second")
+        assert.deepStrictEqual([yield* earlier, yield* yield* begin], ["close", "close"])
+        yield* TestClock.adjust("2 seconds")
+        yield* Fiber.join(closing)
+        assert.strictEqual(yield* yield* begin, "keep-alive")
+      })
+  )
+
   it.effect.each([
     [undefined, 3_000],
     ["10 seconds", 10_000]
