@@ -70,7 +70,7 @@ describe("a node that serves many names", () => {
   it("removes the gc.names entry once its remaining names all fit into the metadata", async () => {
     const a = await joinTest(settings("a"))
     const servers = serveMany(a, 200)
-    await expect.poll(() => a.self.metadata["gc.names"], patience).toMatch(/^2 \w{8}$/)
+    await expect.poll(() => a.self.metadata["gc.names"], patience).toMatch(/^3 \w{8}$/)
     await Promise.all(servers.slice(10).map((server) => server.close()))
     await expect.poll(() => Object.keys(a.self.metadata).length, patience).toBe(10)
   })
