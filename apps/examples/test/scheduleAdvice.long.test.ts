@@ -77,14 +77,14 @@ describe.each(extensions)("nightly.%s", { concurrent: true }, (extension) => {
     })
   )
 
-  it.live("loses two of three processes to a run that crashes them, and then pauses it", () =>
+  it.live("loses two of three processes to a run that crashes them, and then quarantines it", () =>
     Effect.gen(function* () {
       const { startOn } = yield* deploy(working[extension])
       const nodes = yield* Effect.forEach([1, 2, 3], () => startOn(2, { CRASHES: "1" }))
       const running = () => nodes.filter(({ child }) => child.outcome === undefined)
       yield* until(
-        "the last process pauses the run",
-        () => running().length === 1 && outputOf(running()).includes("the schedule report is paused"),
+        "the last process quarantines the run",
+        () => running().length === 1 && outputOf(running()).includes("the schedule report is quarantined"),
         {
           timeout: "1 minute",
           details: () => outputOf(nodes)
@@ -94,7 +94,7 @@ describe.each(extensions)("nightly.%s", { concurrent: true }, (extension) => {
     })
   )
 
-  it.live("finishes a run that three deploys have interrupted, without a pause", () =>
+  it.live("finishes a run that three deploys have interrupted, without a quarantine", () =>
     Effect.gen(function* () {
       const { cwd, startOn } = yield* deploy(working[extension])
       for (let deploys = 0; deploys < 3; deploys++) {

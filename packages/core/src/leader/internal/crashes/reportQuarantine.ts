@@ -12,7 +12,7 @@ const metric = "gc_work_paused_until_timestamp_seconds"
 const pausedUntil = gauge({
   name: "gc_work_paused_until_timestamp_seconds",
   description:
-    'When work that waits because processes went down during it is tried again, by the attributes "kind" and "name"; the series only exists during the pause'
+    'When work that waits because processes went down during it is tried again, by the attributes "kind" and "name"; the series only exists during the quarantine'
 })
 
 /** The most quarantines that a node shows at once. One crash can hold back all the messages that were in progress beside the culprit. */
