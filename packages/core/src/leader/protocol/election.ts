@@ -47,6 +47,9 @@ export const rankInPause = (length: number): number => Math.min(9e12 + length, 1
  */
 export const rankAfterPause = (endedAt: number): number => Math.min(4e12 + endedAt, 9e12 - 1)
 
+/** The rank of a candidate whose node is stopping. It only starts the job if all other candidates are stopping too. */
+export const rankWhileStopping = 1e13 - 1
+
 const isEarlier = (one: Participant, other: Participant): boolean =>
   one.since < other.since || (one.since === other.since && one.name < other.name)
 
