@@ -26,6 +26,7 @@ import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
 import type { LocalNode } from "../../../nodes/LocalNode.ts"
 import type { Member } from "../../../nodes/Member.ts"
 import { isStopping } from "../../../protocol/wire/ownKeys.ts"
+import { rankWhileStopping } from "../../protocol/election.ts"
 import { jobPrefix, readEntry } from "../../protocol/jobMetadata.ts"
 import { isGone } from "../jobEvents.ts"
 import { type Publish, publisher } from "../publisher.ts"
@@ -230,7 +231,9 @@ export class CrashGuard {
         others.filter(({ state }) => state === "alive")
       )
       const entry = readEntry(youngest?.metadata[jobPrefix + this.#name])
-      if (entry === undefined || entry.since < since) return undefined
+      // The entry of a leader or of a stopping node can have a rank instead of a time.
+      if (entry === undefined || entry.runs || entry.since === rankWhileStopping || entry.since < since)
+        return undefined
       // The youngest may not have seen the deploy.
       if (this.#leads && this.#earlyAttemptAt(others) < Infinity) yield* this.#release()
       return Math.max(now, entry.since + 1)
