@@ -8,6 +8,8 @@
  *
  * - A new candidate waits for `settle`, and then until it has tried to connect to each member that it has heard of. That second
  *   wait ends at the latest 30 seconds after the node became a candidate, and `settle: 0` turns it off.
+ * - A node that is stopping, because it has had a signal, only becomes the leader if all other candidates are stopping too. It keeps a
+ *   job that it is running until it leaves, but hands a schedule over as soon as no run is in progress.
  * - A new node doesn't become the leader while it has no other member and a peer refuses its cookie.
  * - After a pause of more than `suspectAfter`, a leader checks whether another node has taken over, and gives way to it. Scheduled
  *   runs, the timers of an Effect job and `leader.check()` wait for that check, but other code continues until the job is told to stop.
@@ -299,8 +301,8 @@ export type LayerScheduleOptions<R = never> = ScheduleOptions &
  *
  * **Gotchas**
  *
- * The next leader repeats a run that was in progress when your node stopped, even if you made it uninterruptible, and
- * during a partition both sides may perform the same run. If only one attempt may count, pass `lastRun`, and store `due`
+ * When your node leaves, a run in progress gets what is left of `drainTimeout`. If it takes longer, it is interrupted, and the next
+ * leader repeats it even if you made it uninterruptible. During a partition, both sides may perform the same run. If only one attempt may count, pass `lastRun`, and store `due`
  * in the same transaction as the result.
  *
  * **Example** (Refreshing a cache every minute)
@@ -319,6 +321,6 @@ export const layerSchedule = <A, E, R, R2 = never>(
 ): Layer.Layer<never, OptionInvalid, Cluster | Exclude<R | R2, Scope.Scope>> => {
   expectUnwrapped(options, "options")
   const { store, ...rest } = spread(options)
-  const kept = Layer.effectDiscard(keepSchedule<A, E, R, R2>(name, rest, run, store))
+  const kept = Layer.effectDiscard(keepSchedule<A, E, R, R2>(name, rest, (due) => run(due), store))
   return afterDiscovery(kept) as Layer.Layer<never, OptionInvalid, Cluster | Exclude<R | R2, Scope.Scope>>
 }

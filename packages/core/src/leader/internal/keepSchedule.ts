@@ -52,7 +52,8 @@ const memoryOf = <R>(
 
 /**
  * Keeps this node a candidate for a schedule until the scope closes, and logs whatever fails. The last run is remembered by
- * `lastRun`, by `store`, or else only by the candidates. If an option is invalid, this fails without waiting for anything.
+ * `lastRun`, by `store`, or else only by the candidates. If an option is invalid, this fails without waiting for anything. An effect
+ * can't succeed once it is interrupted, so `run` calls `onLateSuccess` if the work that it wraps is completed nevertheless.
  *
  * @category combinators
  * @since 0.2.0
@@ -60,7 +61,7 @@ const memoryOf = <R>(
 export const keepSchedule = <A, E, R, R2 = never>(
   name: string,
   options: ScheduleOptions & { readonly lastRun?: Effect.Effect<LastRun, unknown, R2> | undefined },
-  run: (due: Date) => Effect.Effect<A, E, R>,
+  run: (due: Date, onLateSuccess: () => void) => Effect.Effect<A, E, R>,
   store?: Effect.Effect<Store, never, R2>
 ): Effect.Effect<void, OptionInvalid, Cluster | Scope.Scope | R | R2> =>
   Effect.gen(function* () {
@@ -68,21 +69,23 @@ export const keepSchedule = <A, E, R, R2 = never>(
     const { lastRun, ...given } = spread(options)
     const memory = yield* memoryOf(name, lastRun, store)
     const handle = (yield* Cluster).unstableHandle()
-    const perform = (due: Date): Effect.Effect<void, never, R> => {
+    const perform = (due: Date, onSuccess: () => void): Effect.Effect<void, never, R> => {
       // Read the date now, because the app's function may mutate it.
       const time = due.getTime()
       const iso = due.toISOString()
+      const succeed = (): void => {
+        clearFailure(handle, name)
+        memory.onSuccess?.(time)
+        onSuccess()
+      }
       return logFailure(`the scheduled run of ${name} that was due at ${iso} failed`, () =>
-        isolated(Effect.suspend(() => run(due))).pipe(
+        isolated(Effect.suspend(() => run(due, succeed))).pipe(
           Effect.scoped,
           Effect.withSpan(name, { root: true, attributes: { "gc.due": iso } }, { captureStackTrace: false }),
           Effect.onError((cause) =>
             Effect.sync(() => Cause.hasInterruptsOnly(cause) || reportFailure(handle, name, Infinity))
           ),
-          Effect.map(() => {
-            clearFailure(handle, name)
-            memory.onSuccess?.(time)
-          })
+          Effect.map(succeed)
         )
       )
     }
