@@ -42,6 +42,17 @@ describe("the work of a cluster", { timeout: 120_000 }, () => {
     expect(await findings()).toMatchObject([{ status: "warning", about: "outbox", reason: "job_leaderless" }])
   })
 
+  it("is no problem while its node is stopping, which gcluster members shows", async () => {
+    const { findings, records, run, seen, worker } = await start()
+    worker.signal("SIGHUP")
+    await seen(/^Updated worker.*gc\.stopping/)
+    expect((await run("members")).stdout).toMatch(/\nweb@\S+ +alive .*\nworker@\S+ +stopping (?!.*gc\.stopping)/)
+    expect(await records("members")).toContainEqual(
+      expect.objectContaining({ node: "worker@127.0.0.1", state: "stopping" })
+    )
+    expect(await findings()).toMatchObject([{ status: "ok" }])
+  })
+
   it("includes a job that keeps failing, with the time of its last error, and quarantined work", async () => {
     const { findings, records, run } = await start("backup", "mailer")
     expect((await run("leaders")).stdout).toMatch(

@@ -1,7 +1,7 @@
 import { eventually } from "@gc/harness/until"
 import { join } from "@gc/node"
 import { once } from "node:events"
-import { setTimeout as sleep } from "node:timers/promises"
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises"
 import { assert, describe, it, onTestFinished, vi } from "vitest"
 import { joinPair, joinTest, settings } from "./support/nodes.ts"
 
@@ -176,6 +176,34 @@ describe("schedule", () => {
       [start + 2_000, "b"],
       [start + 3_000, "b"]
     ])
+  })
+
+  it.each([
+    ["counts", "has never read its signal", false, ["a"]],
+    ["repeats", "may have obeyed its signal", true, ["a", "b"]]
+  ])("%s a run that succeeds after it was told to stop, if it %s", async (_, __, readsSignal, expected) => {
+    const { a, b } = await joinPair()
+    const start = overdue()
+    const options = { cron: "* * * * * *", lastRun: () => start }
+    const runs: Array<readonly [number, string]> = []
+    const gate = Promise.withResolvers<void>()
+    const job = a.schedule("report", { ...options, settle: 0 }, async (due, context) => {
+      runs.push([due.getTime(), "a"])
+      if (readsSignal) context.signal.throwIfAborted()
+      await gate.promise
+    })
+    await eventually(() => runs.length > 0)
+    await eventually(() => b.members.some(({ metadata }) => metadata["oldest.report"]?.endsWith("runs")))
+    b.schedule("report", options, (due) => runs.push([due.getTime(), "b"]))
+    const ended = job.end()
+    await nextTurn()
+    gate.resolve()
+    await ended
+    await eventually(() => runs.length >= 3)
+    assert.deepStrictEqual(
+      runs.flatMap(([due, host]) => (due === start + 1_000 ? host : [])),
+      expected
+    )
   })
 
   it("logs errors of a run and of lastRun, and goes on until end", async () => {

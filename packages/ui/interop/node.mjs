@@ -18,6 +18,12 @@ const cluster = await join(
   { settle: 0 }
 )
 
+if (options.drains) {
+  // This timer stands for a server with open connections.
+  setInterval(() => {}, 60_000)
+  process.once("SIGTERM", () => process.once("SIGTERM", () => cluster.leave().then(() => process.exit())))
+}
+
 const printJobs = ({ metadata: entries, name: node }) =>
   process.stdout.write(`${node} has ${Object.keys(entries).join(" ")}\n`)
 const countMembers = () => process.stdout.write(`${cluster.members.length} members\n`)

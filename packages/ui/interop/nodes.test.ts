@@ -186,6 +186,24 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     expect(await read(page, "#problems, #jobs")).not.toContain("personal data")
   })
 
+  it("marks a node that is stopping, and reports no problem about it or its job", async () => {
+    nodes = await Processes.of("web-1", "web-2")
+    nodes.start("web-1", { job: "outbox", drains: true })
+    const page = await open(browser, nodes.url)
+    await says(page, "#jobs tbody tr", /^outbox\|web-1\|1$/)
+    nodes.start("web-2", { job: "outbox" })
+    await says(page, "#jobs tbody tr", /^outbox\|web-1\|2$/)
+    await says(page, "h1, #summary", "Both nodes are up and see each other")
+
+    nodes.signal("web-1", "SIGTERM")
+    await says(page, "#nodes tr", /^web-1stopping\|/m)
+    await says(page, "h1, #summary", "Both nodes are up and see each other")
+    expect(await page.locator("#nodes tr.bad, #jobs tr.bad, #jobs tr.soft").count()).toBe(0)
+    nodes.signal("web-1", "SIGTERM")
+    await says(page, "#events", "web-2 took over outbox from web-1")
+    expect(await read(page, "#events")).not.toMatch(/metadata|down|silent/)
+  })
+
   it("names the nodes that went down before it was opened, with the time, and never calls that cluster healthy", async () => {
     nodes = await Processes.of("a", "b", "c")
     for (const name of nodes.ports.keys()) nodes.start(name)

@@ -29,6 +29,8 @@ export interface NodeOptions {
   readonly job?: string
   /** A job that fails whenever this node runs it. */
   readonly failingJob?: string
+  /** Whether it handles SIGTERM itself, and only leaves at the second one. */
+  readonly drains?: boolean
   /** A schedule for which it is a candidate. */
   readonly schedule?: string
   /** The address of the `@gc/node` that it runs. Default: the one in this repository. */

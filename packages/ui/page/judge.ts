@@ -365,5 +365,9 @@ export const stateOf = (known: Known, { silent, unseenBy }: Judgement, name: str
   const by = unseenBy.get(name)
   if (by !== undefined) return `not seen by ${by}`
   const kind = troubleOf(known.figures, name)?.kind
-  return kind === "overloaded" || kind === "overdue" ? nodeStates[kind] : "up"
+  if (kind === "overloaded" || kind === "overdue") return nodeStates[kind]
+  return known.nodes.get(name)?.isStopping === true ? "stopping" : "up"
 }
+
+/** Whether a state from `stateOf` is that of a member without a problem. Stopping is a normal part of a deploy. */
+export const isHealthy = (state: string): boolean => state === "up" || state === "stopping"

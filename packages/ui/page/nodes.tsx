@@ -1,7 +1,7 @@
 /** The cards of the nodes and of their versions. */
 import type { VNode } from "preact"
 import type { Load } from "../src/internal/update.ts"
-import { stateOf } from "./judge.ts"
+import { isHealthy, stateOf } from "./judge.ts"
 import type { Known } from "./known.ts"
 import { maxRows } from "./order.ts"
 import { Cell, Clipped, Foreign, Glyph, Name, none, Trend } from "./parts.tsx"
@@ -14,14 +14,14 @@ const loadsOf = ({ figures }: Known): ReadonlyMap<string, Load> =>
   new Map(figures.loads.map((load) => [load.name, load]))
 
 const toneOf = (state: string): Row["tone"] => {
-  if (state === "up") return ""
+  if (isHealthy(state)) return ""
   if (state === "left") return "gone"
   return ["silent", ...Object.values(nodeStates)].includes(state) ? "soft" : "bad"
 }
 
 const signs = { "": "ok", gone: "left", soft: "soft", bad: "bad" } as const
 
-/** The most important fact about a node: its problem, the jobs that it leads, or else its script. */
+/** The most important fact about a node: its problem or that it is stopping, the jobs that it leads, or else its script. */
 const noteOf = ({ known }: Shown, name: string, state: string): VNode => {
   if (known.nodes.has(name) && state !== "up") return <span class="tag problem">{state}</span>
   const [job, ...more] = [...known.jobs].filter(([, { leaders }]) => leaders.includes(name)).map(([each]) => each)

@@ -580,12 +580,13 @@ const hasSameEntries = (now: Member, before: Member | undefined): boolean => {
   return entries.length === earlier.size && entries.every(([key, value]) => earlier.get(key) === value)
 }
 
-const nodeOf = ({ addresses, appVersion, generation, instance, metadata }: Member): Node => ({
+const nodeOf = ({ addresses, appVersion, generation, instance, metadata, state }: Member): Node => ({
   instance,
   startedAt: generation,
   addresses: addresses.map(Address.format),
   metadata,
   appKeys: appEntriesOf(metadata).map(([key]) => key),
+  ...(state === "stopping" && { isStopping: true }),
   ...(appVersion !== undefined && { version: appVersion })
 })
 

@@ -11,6 +11,8 @@ export interface Node {
   readonly metadata: Readonly<Record<string, string>>
   /** The keys of `metadata` that the app has set. The others belong to gc. */
   readonly appKeys: ReadonlyArray<string>
+  /** Set if it has had a signal to stop, or has begun to leave. */
+  readonly isStopping?: boolean
   readonly version?: string
 }
 
