@@ -92,6 +92,7 @@ export const runJob = <A, E, R>(
       const running: Fiber.Fiber<void> = yield* Effect.forkScoped(
         Effect.raceFirst(Effect.provideService(terms, ownStop(name), stop), leaving.await)
       )
+      yield* Effect.addFinalizer(() => handle.shutdown.asWork(Fiber.interrupt(running)))
       // Warn if the job is slow to stop. Closing the scope waits for it without a limit, and the node stays the leader.
       yield* Effect.addFinalizer(() => Effect.sync(() => handle.fork(stopped("no other node can take it over yet"))))
       stops.add(stop)

@@ -53,7 +53,7 @@ const abandoned = new FinalizationRegistry<AnySubscription>((subscription) => su
 /** A subscription to one topic, with the events that it has not read yet. */
 export class Subscription<Event extends object> implements Intake {
   readonly group: object | undefined
-  taken = 0
+  #taken = 0
   /** It is `undefined` while the subscription is suspended. */
   #reader: Reader<Event> | undefined
   /** While the subscription is suspended, its reader, and the publishers for which a gap is waiting. */
@@ -108,12 +108,16 @@ export class Subscription<Event extends object> implements Intake {
     return this.size
   }
 
+  get arrived(): number {
+    return this.#taken + this.size
+  }
+
   get isArriving(): boolean {
     return this.#owner.isDelivering()
   }
 
   consumers(): Iterable<Consumer> {
-    return this.#reader?.consumers?.() ?? []
+    return (this.#isClosed ? undefined : this.#reader?.consumers?.()) ?? []
   }
 
   senders(): Iterable<string> {
@@ -153,7 +157,7 @@ export class Subscription<Event extends object> implements Intake {
     const reader = this.#reader
     const item = reader && this.#backlog.shift()
     if (reader === undefined || item === undefined) return undefined
-    this.taken++
+    this.#taken++
     this.#lastFrom = item.from
     // Copying only now keeps a message that waits for many slow readers in memory once.
     const payload = item.isShared === true ? item.payload?.slice() : item.payload

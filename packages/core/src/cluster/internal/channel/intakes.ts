@@ -13,8 +13,8 @@ export interface Consumer {
   readonly fiber?: AnyFiber
   /** Whether it has got a message, and hasn't asked for the next one. */
   readonly isHandling: boolean
-  /** Whether async listeners are still running. Unlike a loop, they don't hold up later messages. */
-  readonly hasRunningListeners?: boolean
+  /** How many async listeners are still running. Unlike a loop, they don't hold up later messages. */
+  readonly runningListeners?: number
 }
 
 /** The owner of the consumers that a fiber starts. */
@@ -40,8 +40,8 @@ export interface Intake {
   readonly hasBacklog: boolean
   /** The number of messages that the app hasn't got yet. */
   readonly backlog: number
-  /** The number of messages that the app has got. */
-  readonly taken: number
+  /** The number of messages that have ever arrived. */
+  readonly arrived: number
   /** Whether messages have reached this node, but not yet the intake. */
   readonly isArriving?: boolean
   consumers(): Iterable<Consumer>
@@ -53,9 +53,9 @@ export interface Intake {
 
 /** Whether a consumer has work left. One that `caller` belongs to doesn't count, because it would be waiting for itself. */
 export const isBusy = (intake: Intake, caller?: AnyFiber): boolean => {
-  for (const { fiber, hasRunningListeners, isHandling, owner } of intake.consumers()) {
+  for (const { fiber, isHandling, owner, runningListeners = 0 } of intake.consumers()) {
     if (caller !== undefined && (fiber === caller || (owner ?? null) === caller.getRef(ConsumerOwner))) continue
-    if (isHandling || hasRunningListeners === true || intake.hasBacklog) return true
+    if (isHandling || runningListeners > 0 || intake.hasBacklog) return true
   }
   return false
 }

@@ -1,5 +1,4 @@
 import type * as Clock from "effect/Clock"
-import * as Effect from "effect/Effect"
 import { stopwatch } from "../../../safeguards/internal/eitherClock.ts"
 
 /** The milliseconds that a wait gets even if earlier ones have used up the time, because work may send as it is stopped. */
@@ -15,7 +14,7 @@ export class Budget {
   readonly #clock: Clock.Clock
   readonly #isStopping: () => boolean
   #remaining: number
-  #waits = 0
+  readonly #waiting = new Set<object>()
   /** Returns the milliseconds since the first of the waits in progress began. */
   #elapsed: (() => number) | undefined
 
@@ -31,24 +30,14 @@ export class Budget {
     return Math.max(this.#remaining - (this.#elapsed?.() ?? 0), this.least)
   }
 
-  /** Starts to count a wait, and returns the function that ends it. */
-  spend(): () => void {
-    if (!this.#isStopping()) return () => {}
-    const elapsed = (this.#elapsed ??= stopwatch(this.#clock))
-    this.#waits++
-    return () => {
-      if (--this.#waits > 0) return
-      this.#remaining -= elapsed()
+  /** Records whether something is waiting for work. */
+  setWaiting(waiter: object, isWaiting: boolean): void {
+    if (isWaiting && this.#isStopping()) {
+      this.#waiting.add(waiter)
+      this.#elapsed ??= stopwatch(this.#clock)
+    } else if (this.#waiting.delete(waiter) && this.#waiting.size === 0) {
+      this.#remaining -= this.#elapsed?.() ?? 0
       this.#elapsed = undefined
     }
-  }
-
-  /** Counts the time that an effect takes. */
-  during(wait: Effect.Effect<void>): Effect.Effect<void> {
-    return Effect.acquireUseRelease(
-      Effect.sync(() => this.spend()),
-      () => wait,
-      (end) => Effect.sync(end)
-    )
   }
 }

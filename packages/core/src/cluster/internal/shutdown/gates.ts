@@ -3,10 +3,13 @@ import { stopwatch } from "../../../safeguards/internal/eitherClock.ts"
 import type { Engine } from "../node/engine.ts"
 
 /**
- * How long a gate waits for a member that hasn't sent a message lately, in milliseconds. A paused member would otherwise hold
+ * How long a gate waits for a member that hasn't sent a message lately, in milliseconds. A suspended member would otherwise hold
  * up an idle node.
  */
 export const quietPatience = 200
+
+/** The longest time for which a stopping node pauses its senders, in milliseconds. It then refuses them, so that no broadcast waits. */
+export const longestPause = 500
 
 /** A member has sent a message lately if that has arrived within this many milliseconds. */
 const lately = 5_000
@@ -20,12 +23,10 @@ interface Gate {
   readonly waited: () => number
 }
 
-const stateOf = ({ users }: Gate): GateState => {
-  if (users.size === 0) return "open"
-  return [...users.values()].includes("closed") ? "closed" : "paused"
-}
-
-/** The gates that a node has set on all of its links (GC/1 section 4.7). Each has the strictest state that one of its users needs. */
+/**
+ * The gates that a node has set on all of its links (GC/1 section 4.7). Each has the strictest state that one of its users needs.
+ * Only a stopping node closes one. On any other, the senders wait instead, because another reader may follow.
+ */
 export class Gates {
   readonly #engine: Engine
   readonly #gates = new Map<string, Gate>()
@@ -44,25 +45,39 @@ export class Gates {
     else gate.users.set(user, state)
     if (gate.users.size === 0) this.#gates.delete(channel)
     else this.#gates.set(channel, gate)
-    const result = stateOf(gate)
+    const result = this.#stateOf(gate)
     for (const name of links.reachableNames) links.linkTo(name)?.setGate(channel, result)
   }
 
-  /** The milliseconds since a gate was last open. */
-  ageOf(channel: string): number {
-    return this.#gates.get(channel)?.waited() ?? 0
+  /** Returns the channels whose gates a user has set. */
+  channelsOf(user: object): ReadonlyArray<string> {
+    return [...this.#gates].flatMap(([channel, { users }]) => (users.has(user) ? [channel] : []))
   }
 
-  /** Whether everything that members had accepted for a gate has arrived, apart from those that aren't worth waiting for. */
-  isAnswered(channel: string): boolean {
+  /** Returns the users of a channel's gate. */
+  usersOf(channel: string): Iterable<object> | undefined {
+    return this.#gates.size === 0 ? undefined : this.#gates.get(channel)?.users.keys()
+  }
+
+  /**
+   * Whether everything that members had accepted for a gate has arrived, apart from those that aren't worth waiting for. With
+   * `isImpatient`, that includes a member that has sent a message lately.
+   */
+  isAnswered(channel: string, isImpatient = false): boolean {
     const { links, state } = this.#engine
     const gate = this.#gates.get(channel)
     if (gate === undefined) return false
     return links.reachableNames.every((name) => {
       const link = links.linkTo(name)
       if (link?.isReady !== true || state.members.get(name)?.state !== "alive") return true
-      if (gate.waited() >= quietPatience && gate.setAt - link.appHeardAt > lately) return true
+      if (gate.waited() >= quietPatience && (isImpatient || gate.setAt - link.appHeardAt > lately)) return true
       return link.gates.isAnswered(channel)
     })
+  }
+
+  #stateOf({ users, waited }: Gate): GateState {
+    if (users.size === 0) return "open"
+    if (!this.#engine.shutdown.isStopping) return "paused"
+    return [...users.values()].includes("closed") || waited() >= longestPause ? "closed" : "paused"
   }
 }

@@ -41,8 +41,8 @@ export const leave = (engine: Engine, { release, stopDiscovery }: Parts): Effect
     const unsent = new UnsentMessages(engine)
     const steps = Effect.gen(function* () {
       const finishing = shutdown.enter("finishing")
-      // The budget runs from here to the end.
-      shutdown.budget.spend()
+      // The budget runs down from here to the end.
+      shutdown.budget.setWaiting(unsent, true)
       yield* Effect.forkDetach(stopDiscovery, { startImmediately: true })
       const reading = shutdown.readers.finishAll(caller, () => unsent.isSending())
       yield* Effect.all([reading, finishing], { concurrency: "unbounded", discard: true })

@@ -1,53 +1,79 @@
 /**
  * Decides which of the readers that are finishing still take new messages. There is one rule:
  *
- * **A busy reader takes new messages only while older work may be waiting for them, and only as long as it can finish in time.**
+ * **A reader takes new messages while other work may be waiting for them, and for as long as it can finish in time.**
  *
- * gc can't tell a channel of orders from one of replies. But a reply always comes after the work that asked for it, so nothing
- * can be waiting for the reader that has been busy the longest. That reader is closed, and stays so, while the others go on
- * serving it. Calls and jobs count as older than every reader. Readers that were first seen busy together keep each other open.
+ * gc can't tell a channel of orders from one of replies. But as soon as a reader is the only one that is busy, and no call or job
+ * is running, nothing can be waiting for it. That reader is closed, and stays so, while the others go on serving it.
  */
+
+/**
+ * The time within which readers have to be able to finish if all that keeps them open is each other, in milliseconds. Two that
+ * are fed steadily would otherwise use up a `drainTimeout` of any length.
+ */
+const mutualTime = 1_500
+
+/** A reader is being fed if its last message has arrived within this many milliseconds. */
+const fedWithin = 200
 
 /** What one check has found out about a reader. */
 export interface Sample {
   readonly isBusy: boolean
-  /** The number of messages that are waiting. */
-  readonly backlog: number
-  /** The number of messages that the reader has ever taken. */
-  readonly taken: number
+  /** The number of messages that have ever arrived. */
+  readonly arrived: number
+  /** How many of those the reader hasn't got yet. */
+  readonly waiting: number
+  /** How many of those its async listeners are still handling. */
+  readonly running: number
 }
 
 /** How a reader has got on while it was finishing. All times are in milliseconds. */
 export class Pace {
   isClosed = false
-  /** Since when the reader has been busy without a break. It is `Infinity` while the reader is idle. */
-  busySince = Infinity
   /** An estimate of the time that the reader needs if it is closed now. */
   needs = 0
-  #takenBefore = 0
+  /** When a message was last found to have arrived. */
+  fedAt = -Infinity
+  /** Since when the reader has been busy without a break, and how many messages it had finished by then. */
+  #busy: { readonly since: number; readonly finished: number } | undefined
   #longestBusy = 0
+  #arrived = Infinity
 
   get isBusy(): boolean {
-    return this.busySince !== Infinity
+    return this.#busy !== undefined
   }
 
-  note({ backlog, isBusy, taken }: Sample, now: number): void {
-    if (!this.isBusy) this.#takenBefore = taken
-    this.busySince = isBusy ? Math.min(this.busySince, now) : Infinity
-    const busyFor = isBusy ? now - this.busySince : 0
+  note({ arrived, isBusy, running, waiting }: Sample, now: number): void {
+    if (arrived > this.#arrived) this.fedAt = now
+    this.#arrived = arrived
+    const finished = arrived - waiting - running
+    const busy = (this.#busy = isBusy ? (this.#busy ?? { since: now, finished }) : undefined)
+    const busyFor = now - (busy?.since ?? now)
+    const done = Math.max(finished - (busy?.finished ?? finished), 0)
+    // Listeners may run side by side or wait for each other, and nothing shows which until one has finished.
+    const backlog = done === 0 ? waiting : waiting + running
     this.#longestBusy = Math.max(this.#longestBusy, busyFor)
-    // The time of one message is unknown if listeners overlap, but it is never longer than the reader has been busy.
-    this.needs = this.#longestBusy + (backlog * busyFor) / (taken - this.#takenBefore + 1)
+    // No message has taken longer than the reader has been busy, so that time is the margin for one more.
+    this.needs = this.#longestBusy + (backlog * busyFor) / (done + 1)
   }
 }
 
-/** Closes the readers that have to stop taking messages. `isWorking` says whether calls or jobs are running. */
-export const closeReaders = (
-  readers: ReadonlyArray<{ readonly pace: Pace; readonly timeLeft: number }>,
-  isWorking: boolean
-): void => {
-  const oldest = readers.reduce((since, { pace }) => Math.min(since, pace.busySince), Infinity)
-  const first = readers.filter(({ pace }) => pace.isBusy && pace.busySince === oldest)
-  if (!isWorking && first.length === 1) for (const { pace } of first) pace.isClosed = true
-  for (const { pace, timeLeft } of readers) pace.isClosed ||= pace.needs >= timeLeft
+/** What a check knows about some readers that are finishing together. */
+export interface Situation {
+  readonly now: number
+  readonly timeLeft: number
+  /** Whether calls or jobs are running. */
+  readonly isWorking: boolean
+  /** Whether the members know that the readers are finishing, and what they had sent before that has arrived. */
+  readonly isKnown: boolean
+}
+
+/** Closes the readers that have to stop taking messages. */
+export const closeReaders = (readers: ReadonlyArray<Pace>, { isKnown, isWorking, now, timeLeft }: Situation): void => {
+  const busy = readers.filter(({ isBusy }) => isBusy)
+  const isMutual = !isWorking && busy.length > 1 && busy.every(({ fedAt }) => now - fedAt < fedWithin)
+  for (const pace of readers) {
+    const isAlone = isKnown && !isWorking && busy.length === 1 && pace.isBusy
+    pace.isClosed ||= isAlone || pace.needs >= (isMutual ? Math.min(timeLeft, mutualTime) : timeLeft)
+  }
 }

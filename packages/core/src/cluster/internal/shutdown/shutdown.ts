@@ -19,7 +19,8 @@ import { sleepByEitherClock } from "../../../safeguards/internal/eitherClock.ts"
 import { isBusy } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
 import { Budget } from "./budget.ts"
-import { ReaderDrain } from "./readerDrain.ts"
+import { graphOf, type LayerGraph } from "./layerGraph.ts"
+import { everything, ReaderDrain } from "./readerDrain.ts"
 
 export type Phase = "running" | "stopping" | "finishing" | "goodbye"
 
@@ -50,14 +51,14 @@ export class Shutdown {
   readonly readers: ReaderDrain
   readonly #engine: Engine
   #phase: Phase = "running"
-  /** The number of effects inside `asWork`. */
-  #workers = 0
+  /** The number of effects inside `asWork` for each graph of layers, and for `everything`. */
+  readonly #workers = new Map<LayerGraph, number>()
 
   constructor(engine: Engine) {
     const { clock, drainTimeout } = engine.parts
     this.#engine = engine
     this.budget = new Budget(clock, drainTimeout, () => this.isStopping)
-    this.readers = new ReaderDrain(engine, this.budget, () => this.#workers > 0)
+    this.readers = new ReaderDrain(engine, this.budget, (graph) => this.#workers.has(graph))
   }
 
   /** Whether the node has had a sign that it has to stop. That never changes back. */
@@ -113,31 +114,38 @@ export class Shutdown {
 
   /** Runs a wait for work of the app. Readers that are finishing keep taking messages meanwhile, because that work may need them. */
   asWork(wait: Effect.Effect<void>): Effect.Effect<void> {
-    const onEnd = Effect.sync(() => {
-      this.#workers--
-      this.readers.wake()
-    })
+    const count = (change: number): Effect.Effect<void> =>
+      Effect.withFiber((fiber) => {
+        for (const graph of [graphOf(fiber), everything]) {
+          const workers = (this.#workers.get(graph) ?? 0) + change
+          if (workers === 0) this.#workers.delete(graph)
+          else this.#workers.set(graph, workers)
+        }
+        return Effect.sync(() => this.readers.poller.wake())
+      })
     return Effect.acquireUseRelease(
-      Effect.sync(() => this.#workers++),
+      count(1),
       () => wait,
-      () => onEnd
+      () => count(-1)
     )
   }
 
   /** Waits for work of the app, for at most the time that is left, and takes that wait from the budget. */
   waitFor(work: Effect.Effect<unknown>): Effect.Effect<void> {
-    const limited = Effect.suspend(() =>
-      Effect.raceFirst(
-        Effect.interruptible(Effect.asVoid(work)),
-        sleepByEitherClock(this.#engine.parts.clock, this.timeLeft())
+    const limited = Effect.suspend(() => {
+      const timeout = sleepByEitherClock(this.#engine.parts.clock, this.timeLeft())
+      this.budget.setWaiting(timeout, true)
+      return Effect.ensuring(
+        Effect.raceFirst(Effect.interruptible(Effect.asVoid(work)), timeout),
+        Effect.sync(() => this.budget.setWaiting(timeout, false))
       )
-    )
-    return this.asWork(this.budget.during(limited))
+    })
+    return this.asWork(limited)
   }
 
   /** Lets the consumers of an owner finish their messages. Run it before you stop them. */
   finishReaders(owner: object): Effect.Effect<void> {
-    return this.readers.finish(owner, [])
+    return this.readers.finishOwn(owner)
   }
 
   /**
@@ -146,7 +154,7 @@ export class Shutdown {
    */
   readonly beforeInterruption: Effect.Effect<void> = Effect.suspend(() => {
     const others = [...this.participants].flatMap(({ isWorking }) => isWorking ?? [])
-    return this.readers.finish(undefined, others)
+    return this.readers.finishFibers(others)
   })
 
   /** Whether readers are finishing, and any has work left. */
@@ -154,6 +162,11 @@ export class Shutdown {
     return this.readers.isFinishing && this.#engine.mailboxes.intakes.read().some((intake) => isBusy(intake))
   }
 
-  /** Waits until no readers are finishing. Those readers wait for everything inside `asWork`, so never run it there. */
-  readonly awaitReaders: Effect.Effect<void> = Effect.suspend(() => this.readers.finished)
+  /**
+   * Waits for the readers that are being stopped together with the caller. They wait for everything inside `asWork`, so never run
+   * this there.
+   */
+  readonly awaitReaders: Effect.Effect<void> = Effect.withFiber((fiber) =>
+    this.readers.finished(this.isLeaving ? everything : graphOf(fiber))
+  )
 }
