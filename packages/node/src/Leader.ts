@@ -58,7 +58,7 @@ export interface Leader
    * If the job throws, gc logs the error, and your node withdraws so that another member takes over. It becomes a candidate
    * again after 1 to 30 seconds. If the job fails after its signal has aborted, gc only logs the error, unless it is an
    * `AbortError`. After leaders have gone down during the job, it only starts after
-   * [a pause](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process).
+   * [a quarantine](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process).
    *
    * Resolves after `end()`, or when your node has left. Further calls then reject with `Left`.
    */

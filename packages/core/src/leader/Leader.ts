@@ -19,9 +19,10 @@
  *
  * **Work that crashes its process**
  *
- * gc [pauses a job or a scheduled run](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process)
+ * gc [quarantines a job or a scheduled run](https://github.com/gc-cluster/gc/blob/main/docs/concepts.md#your-work-crashes-its-process)
  * if its leaders are declared down during the work, which an endless loop or a partition can cause too. The candidates keep the
- * count, and so does a schedule's `store`. Work that you start after checking `isSelf`, or in a listener, isn't paused.
+ * count, and so does a schedule's `store`. Work that you start after checking `isSelf`, or in a listener, isn't quarantined.
+ * During a quarantine, the candidate that started last becomes the leader.
  *
  * **How far a schedule has got**
  *
