@@ -7,8 +7,10 @@
  */
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
+import * as Latch from "effect/Latch"
 import { channels } from "../../../protocol/wire/ownChannels.ts"
 import { timeoutWhileRunning } from "../../../safeguards/internal/whileRunning.ts"
+import type { AnyFiber } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
 import { prepareReceipts } from "./receipts.ts"
 import { reportUnsent, UnsentMessages } from "./unsent.ts"
@@ -32,9 +34,8 @@ interface Parts {
   readonly release: Effect.Effect<void>
 }
 
-/** Leaves the cluster. Run it only once. */
-export const leave = (engine: Engine, { release, stopDiscovery }: Parts): Effect.Effect<void> =>
-  Effect.withFiber((caller) => {
+const leave = (engine: Engine, { release, stopDiscovery }: Parts, caller: AnyFiber): Effect.Effect<void> =>
+  Effect.suspend(() => {
     const { links, mailboxes, shutdown } = engine
     // Requests that are waiting during a break must not use up the time that the node has for leaving.
     mailboxes.finishChannel(channels.requests)
@@ -65,5 +66,18 @@ export const leave = (engine: Engine, { release, stopDiscovery }: Parts): Effect
       yield* release
     })
     const timeouts = [...shutdown.participants].map(({ timeout }) => timeout ?? 0)
-    return Effect.uninterruptible(withinLeaveTime(Math.max(engine.parts.drainTimeout, ...timeouts), steps))
+    return withinLeaveTime(Math.max(engine.parts.drainTimeout, ...timeouts), steps)
   })
+
+/** Returns the effect that leaves the cluster. Leaving runs only once, and goes on if its caller is interrupted. */
+export const leaveOnce = (engine: Engine, parts: Parts): Effect.Effect<void> => {
+  const hasLeft = Latch.makeUnsafe()
+  let hasBegun = false
+  const begin = Effect.withFiber((caller) => {
+    if (hasBegun) return Effect.void
+    hasBegun = true
+    const leaving = Effect.ensuring(leave(engine, parts, caller), hasLeft.open)
+    return Effect.asVoid(Effect.forkDetach(leaving, { startImmediately: true }))
+  })
+  return Effect.andThen(Effect.uninterruptible(begin), hasLeft.await)
+}

@@ -54,7 +54,7 @@ export class Pace {
     const backlog = done === 0 ? waiting : waiting + running
     this.#longestBusy = Math.max(this.#longestBusy, busyFor)
     // No message has taken longer than the reader has been busy, so that time is the margin for one more.
-    this.needs = this.#longestBusy + (backlog * busyFor) / (done + 1)
+    this.needs = this.#longestBusy + (backlog * busyFor) / Math.max(done, 1)
   }
 }
 
