@@ -39,6 +39,7 @@ describe("the work of a cluster", { timeout: 120_000 }, () => {
     expect((await run("leaders")).stdout).toMatch(
       new RegExp(`\noutbox +none +0 +no leader since ${time}, last candidate worker@127.0.0.1\n`)
     )
+    expect((await run("stats")).stdout).toMatch(/\noutbox +none +0 +no leader since/)
     expect(await findings()).toMatchObject([{ status: "warning", about: "outbox", reason: "job_leaderless" }])
   })
 

@@ -33,6 +33,8 @@ describe("a report of activity", () => {
       topics: many(set),
       discarded: Array.from({ length: 5 }, () => ({ cause: "unclaimed", channel: name, count: 2 ** 53 - 1 })),
       faults: many({}).map((row) => ({ cause: "unreached", about: row.name })),
+      jobFailures: many({ at: 1 }),
+      leaderlessJobs: many({ since: 1, isOverdue: true, lastCandidate: name }),
       contested: many({}).map((row) => row.name),
       failingJobs: many({}).map((row) => row.name)
     })
@@ -51,6 +53,8 @@ describe("a report of activity", () => {
     { ...valid, busyTime: "1" },
     { ...valid, hostname: 1 },
     { ...valid, calls: {} },
+    { ...valid, jobFailures: [{ name: "backup", at: 9e15 }] },
+    { ...valid, leaderlessJobs: [{ name: "outbox", since: 1, isOverdue: true, lastCandidate: 1 }] },
     { ...valid, faults: undefined },
     { ...valid, calls: [{ ...call, failed: -1 }] },
     { ...valid, topics: [{ ...set, dropped: 1e308 }] },

@@ -32,7 +32,6 @@ import { listStats } from "../../../../packages/cli/src/internal/stats/tables.ts
 import { judge } from "../../../../packages/ui/page/judge.ts"
 import { apply, unknown } from "../../../../packages/ui/page/known.ts"
 import { textOf } from "../../../../packages/ui/page/words.ts"
-import { Jobs } from "../../../../packages/ui/src/internal/jobs.ts"
 import { query } from "../../../../packages/ui/src/internal/query.ts"
 
 export const plugins: Plugins = {
@@ -106,7 +105,6 @@ export const page = Effect.fnUntraced(function* (settings: object) {
     observer,
     first,
     discovery: yield* discoveriesOf(configuration),
-    jobs: new Jobs(),
     onUpdate: (update) => apply(known, JSON.parse(JSON.stringify(update)))
   })
   return () => {

@@ -1,6 +1,6 @@
 import * as Address from "@gc/core/Address"
 import type { Member } from "@gc/core/Member"
-import { jobsOf, type Observer } from "@gc/core/Observer"
+import { type JobReport, jobsOf, type Observer } from "@gc/core/Observer"
 import type { PeerStatus } from "@gc/core/Cluster"
 import { isLost } from "@gc/core/unstable/Node"
 import * as Clock from "effect/Clock"
@@ -33,11 +33,12 @@ const missingOf = (
   })
 }
 
-/** Asks the leaders for their schedules, and the node `by` for the peers that it is missing. */
+/** Asks the leaders for their schedules, and the node `by` for the peers that it is missing. `reports` adds the jobs without candidates. */
 export const survey = Effect.fnUntraced(function* (
   observer: Pick<Observer, "peers" | "schedules">,
   members: ReadonlyArray<Member>,
-  by: Reached
+  by: Reached,
+  reports: Effect.Effect<ReadonlyMap<string, JobReport>> = Effect.succeed(new Map())
 ): Effect.fn.Return<Survey> {
   const { name } = by.node
   const { hints, peers } = yield* Effect.match(observer.peers(by.peer), {
@@ -45,9 +46,10 @@ export const survey = Effect.fnUntraced(function* (
     onFailure: ({ detail }) => ({ peers: [], hints: [`cannot ask ${name} about missing peers: ${detail}`] })
   })
   const schedules = yield* observer.schedules(members, { reached: new Map([[name, by.peer]]) })
+  const jobs = jobsOf(members, yield* reports)
   const now = yield* Clock.currentTimeMillis
   return {
-    jobs: listJobs(jobsOf(members), schedules, name, now),
+    jobs: listJobs(jobs, schedules, name, now),
     missing: missingOf(peers, members, now),
     hints: [...hints, ...unaskedLeaders(schedules)]
   }

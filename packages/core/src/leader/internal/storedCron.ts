@@ -85,7 +85,7 @@ export class StoredCron {
       if (this.#isCompared) return undefined
       this.#isCompared = true
       if (this.#text === undefined) return yield* Effect.as(this.#write({ cron, timeZone }), undefined)
-      const old = Option.getOrUndefined(decode(this.#text))
+      const old = typeof this.#text === "string" ? Option.getOrUndefined(decode(this.#text)) : undefined
       const nextOfOld = old && nextOf(old)
       if (old === undefined || nextOfOld === undefined) return yield* Effect.as(this.#warnOfForeignValue(), undefined)
       // A time in the future was stored by a node whose clock was wrong.
