@@ -36,7 +36,7 @@ describe("gc's metrics", () => {
     const alerts = [...read("docs/deploy/observability/alerts.yml").matchAll(/expr: (.*?)\n {8}\w/gs)].map(
       ([, expr]) => expr
     )
-    expect(alerts).toHaveLength(7)
+    expect(alerts).toHaveLength(10)
     for (const query of [...queries, ...alerts]) {
       const used = [...namesIn(query)]
       expect(used).not.toEqual([])

@@ -27,7 +27,13 @@ describe("the metrics of a node", () => {
     )
     expect(used).toContain("gc_members_expected")
     const names = a.metrics("json").map(({ name }) => name)
-    expect(used.filter((name) => !names.includes(name) && !/^gc_(ws|dns|epmd|gossip)_/.test(name))).toEqual([])
+    const missing = used.filter((name) => !names.includes(name) && !/^gc_(ws|dns|epmd|gossip)_/.test(name))
+    // These series only exist during the problem that they report.
+    expect(missing).toEqual([
+      "gc_job_leaderless_since_timestamp_seconds",
+      "gc_job_failed_timestamp_seconds",
+      "gc_work_paused_until_timestamp_seconds"
+    ])
   })
 
   it("are those of this node alone, with one description for each metric", async () => {

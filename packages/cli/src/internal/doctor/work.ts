@@ -52,7 +52,7 @@ const checkQuarantine = ({ deaths, kind, name, node, until }: WorkReports["quara
 }
 
 /** Returns the findings for what the members have reported. A cluster without jobs or quarantined work has none. */
-export const findingsOfWork = (members: ReadonlyArray<Member>, work: WorkReports): ReadonlyArray<Finding> => {
+const findingsOfWork = (members: ReadonlyArray<Member>, work: WorkReports): ReadonlyArray<Finding> => {
   const jobs = jobsOf(members, work.reports)
   const warnings = [
     ...jobs.flatMap(checkLeader),
