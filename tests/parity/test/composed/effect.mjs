@@ -20,6 +20,7 @@ export const start = async (settings, options, say, onReady) => {
   const { form, seeds, way } = settings
   let run
   let members
+  const calls = new Set()
   const gc = {
     isStopping: () => Effect.runSync(members)[0].state === "stopping",
     send: (channel, node, id) => run(services[channel].use(({ send }) => send(node, id))),
@@ -32,7 +33,11 @@ export const start = async (settings, options, say, onReady) => {
       ),
     broadcast: (channel, id) => run(services[channel].use(({ broadcast }) => broadcast(id))),
     publish: (topic, message) => run(Events.use(({ publish }) => publish(topic, message))),
-    call: (name, id) => run(Calls.use(({ any }) => any[name](id))),
+    call: (name, id) => {
+      const call = run(Calls.use(({ any }) => any[name](id)).pipe(Effect.timeout(10_000)))
+      calls.add(call)
+      return call.finally(() => calls.delete(call))
+    },
     follow: (topic, begin, isLast) =>
       run(
         Effect.scoped(
@@ -90,6 +95,8 @@ export const start = async (settings, options, say, onReady) => {
     const downs = Stream.filter(events, ({ _tag }) => _tag === "Down")
     yield* print(Stream.map(downs, ({ member }) => ["down", member.name]))
   })
+  // Closing the clients would cancel the calls in progress, so an app has to wait for those that it wants to finish.
+  const awaitingCalls = Effect.addFinalizer(() => Effect.promise(() => Promise.allSettled(calls)))
   const ClusterLive = Layer.provide(Cluster.layer(options), [
     Static.layer(seeds),
     Tcp.layer({ host: "127.0.0.1", port: 0 })
@@ -102,7 +109,7 @@ export const start = async (settings, options, say, onReady) => {
     ...Object.entries(app.jobs).map(jobOf),
     ...Object.entries(app.schedules).map(scheduleOf)
   ).pipe(
-    Layer.provide(Layer.effectDiscard(watching)),
+    Layer.provide([Layer.effectDiscard(watching), Layer.effectDiscard(awaitingCalls)]),
     Layer.provide([Events.layer, Calls.layer, ...Object.values(services).map(({ layer }) => layer)]),
     Layer.provideMerge(ClusterLive)
   )

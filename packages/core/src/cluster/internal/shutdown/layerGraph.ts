@@ -8,6 +8,9 @@ import type { AnyFiber } from "../channel/intakes.ts"
  */
 export type LayerGraph = object | undefined
 
+/** Stands for all layers, and for everything outside them. */
+export const everything: LayerGraph = {}
+
 /** Returns the graph of the layer whose finalizer a fiber is running. */
 export const graphOf = (fiber: AnyFiber): LayerGraph => Context.getOrUndefined(fiber.context, Layer.CurrentMemoMap)
 

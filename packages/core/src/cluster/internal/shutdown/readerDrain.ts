@@ -22,14 +22,11 @@ import type { Engine } from "../node/engine.ts"
 import type { Budget } from "./budget.ts"
 import { Drain } from "./drain.ts"
 import { Gates, longestPause, quietPatience } from "./gates.ts"
-import { graphOf, type LayerGraph } from "./layerGraph.ts"
+import { everything, graphOf, type LayerGraph } from "./layerGraph.ts"
 import { Poller } from "./poller.ts"
 
 const unfinished =
   "a reader has not finished its messages within drainTimeout, so their senders get a gap when this node leaves; make the reader faster or raise drainTimeout, do not wait for leave() inside a reader, and close an iterator that you have stopped reading"
-
-/** Stands for all layers, and for everything outside them. */
-export const everything: LayerGraph = {}
 
 export class ReaderDrain {
   readonly poller: Poller

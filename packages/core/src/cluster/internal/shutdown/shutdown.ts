@@ -19,10 +19,14 @@ import { sleepByEitherClock } from "../../../safeguards/internal/eitherClock.ts"
 import { isBusy } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
 import { Budget } from "./budget.ts"
-import { graphOf, type LayerGraph } from "./layerGraph.ts"
-import { everything, ReaderDrain } from "./readerDrain.ts"
+import { everything, graphOf } from "./layerGraph.ts"
+import { ReaderDrain } from "./readerDrain.ts"
+import { Work } from "./work.ts"
 
 export type Phase = "running" | "stopping" | "finishing" | "goodbye"
+
+/** Calls are counted apart, because the servers stay open for all other work, but must not stay open for themselves. */
+type WorkKind = "calls" | "other"
 
 /** What a feature does in each phase. The steps of all participants for one phase run together. */
 export interface Participant {
@@ -51,14 +55,17 @@ export class Shutdown {
   readonly readers: ReaderDrain
   readonly #engine: Engine
   #phase: Phase = "running"
-  /** The number of effects inside `asWork` for each graph of layers, and for `everything`. */
-  readonly #workers = new Map<LayerGraph, number>()
+  readonly #work = { calls: new Work(), other: new Work() }
 
   constructor(engine: Engine) {
     const { clock, drainTimeout } = engine.parts
     this.#engine = engine
     this.budget = new Budget(clock, drainTimeout, () => this.isStopping)
-    this.readers = new ReaderDrain(engine, this.budget, (graph) => this.#workers.has(graph))
+    this.readers = new ReaderDrain(
+      engine,
+      this.budget,
+      (graph) => this.#work.calls.has(graph) || this.#work.other.has(graph)
+    )
   }
 
   /** Whether the node has had a sign that it has to stop. That never changes back. */
@@ -113,14 +120,10 @@ export class Shutdown {
   }
 
   /** Runs a wait for work of the app. Readers that are finishing keep taking messages meanwhile, because that work may need them. */
-  asWork(wait: Effect.Effect<void>): Effect.Effect<void> {
-    const count = (change: number): Effect.Effect<void> =>
+  asWork(wait: Effect.Effect<void>, kind: WorkKind = "other"): Effect.Effect<void> {
+    const count = (change: 1 | -1): Effect.Effect<void> =>
       Effect.withFiber((fiber) => {
-        for (const graph of [graphOf(fiber), everything]) {
-          const workers = (this.#workers.get(graph) ?? 0) + change
-          if (workers === 0) this.#workers.delete(graph)
-          else this.#workers.set(graph, workers)
-        }
+        this.#work[kind].count(graphOf(fiber), change)
         return Effect.sync(() => this.readers.poller.wake())
       })
     return Effect.acquireUseRelease(
@@ -131,16 +134,16 @@ export class Shutdown {
   }
 
   /** Waits for work of the app, for at most the time that is left, and takes that wait from the budget. */
-  waitFor(work: Effect.Effect<unknown>): Effect.Effect<void> {
+  waitFor(work: Effect.Effect<unknown>, kind: WorkKind = "other"): Effect.Effect<void> {
     const limited = Effect.suspend(() => {
-      const timeout = sleepByEitherClock(this.#engine.parts.clock, this.timeLeft())
-      this.budget.setWaiting(timeout, true)
+      const waiting = this.#within(work)
+      this.budget.setWaiting(waiting, true)
       return Effect.ensuring(
-        Effect.raceFirst(Effect.interruptible(Effect.asVoid(work)), timeout),
-        Effect.sync(() => this.budget.setWaiting(timeout, false))
+        waiting,
+        Effect.sync(() => this.budget.setWaiting(waiting, false))
       )
     })
-    return this.asWork(limited)
+    return this.asWork(limited, kind)
   }
 
   /** Lets the consumers of an owner finish their messages. Run it before you stop them. */
@@ -157,16 +160,26 @@ export class Shutdown {
     return this.readers.finishFibers(others)
   })
 
-  /** Whether readers are finishing, and any has work left. */
-  get hasBusyReaders(): boolean {
+  /** Whether jobs, readers or anything else apart from calls is finishing its work. */
+  get hasOtherWork(): boolean {
+    if (this.#work.other.has(everything)) return true
     return this.readers.isFinishing && this.#engine.mailboxes.intakes.read().some((intake) => isBusy(intake))
   }
 
-  /**
-   * Waits for the readers that are being stopped together with the caller. They wait for everything inside `asWork`, so never run
-   * this there.
-   */
-  readonly awaitReaders: Effect.Effect<void> = Effect.withFiber((fiber) =>
-    this.readers.finished(this.isLeaving ? everything : graphOf(fiber))
-  )
+  /** Waits for such work, if it is being stopped together with the caller. Readers wait for `asWork`, so never run this inside that. */
+  readonly awaitOtherWork: Effect.Effect<void> = Effect.withFiber((fiber) => {
+    const graph = this.isLeaving ? everything : graphOf(fiber)
+    const ended = Effect.andThen(
+      this.#work.other.ended(graph),
+      Effect.suspend(() => this.readers.finished(graph))
+    )
+    // Only a leaving node limits the time that a job takes to stop.
+    return this.isLeaving || !this.#work.other.has(graph) ? ended : this.#within(ended)
+  })
+
+  /** Waits for an effect for at most the time that is left. */
+  #within(effect: Effect.Effect<unknown>): Effect.Effect<void> {
+    const timeout = sleepByEitherClock(this.#engine.parts.clock, this.timeLeft())
+    return Effect.raceFirst(Effect.interruptible(Effect.asVoid(effect)), timeout)
+  }
 }
