@@ -238,7 +238,7 @@ tests:
     interval: 1m
     input_series:
       - series: 'gc_job_leaderless_since_timestamp_seconds{cluster="orders", node="a@web-1", name="outbox"}'
-        values: "1x10 stale"
+        values: "1x10 0x10"
       - series: 'gc_job_leader{cluster="orders", node="a@web-1", name="outbox"}'
         values: "0x20"
       - series: 'gc_job_leaderless_since_timestamp_seconds{cluster="orders", node="a@web-1", name="digest"}'

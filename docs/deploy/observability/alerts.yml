@@ -67,10 +67,10 @@ groups:
           summary: "Cluster {{ $labels.cluster }}: the schedule {{ $labels.name }} is more than 30 minutes behind"
           description: 'Run "gcluster leaders" to see whether a run or lastRun is hanging, and read the log of the leader.'
       # A deploy that replaces or removes a job's last candidate takes less time than this rule waits. The part after "unless" is for
-      # a node that is cut off from the leader.
+      # a node that is cut off from the leader. With OpenTelemetry, the series of this rule and the next two become 0 instead of ending.
       - alert: GcJobLeaderless
         expr: >-
-          min by (cluster, name) (gc_job_leaderless_since_timestamp_seconds) unless on (cluster, name) gc_job_leader == 1
+          min by (cluster, name) (gc_job_leaderless_since_timestamp_seconds > 0) unless on (cluster, name) gc_job_leader == 1
         for: 5m
         labels:
           severity: warning
@@ -79,7 +79,7 @@ groups:
           description: 'Run "gcluster leaders" to see its last candidate, and start a node that is a candidate for the job.'
       # A job counts as failing for a minute after each error, and a schedule until its next successful run.
       - alert: GcJobFailing
-        expr: max by (cluster, name) (gc_job_failed_timestamp_seconds)
+        expr: max by (cluster, name) (gc_job_failed_timestamp_seconds > 0)
         for: 5m
         labels:
           severity: warning
@@ -88,7 +88,7 @@ groups:
           description: 'Run "gcluster leaders" to see the node and the time of its last error, and read the log of that node.'
       # A deploy that kills its servers can cause short quarantines, so the rule only looks at those that last longer.
       - alert: GcWorkQuarantined
-        expr: max by (cluster, kind, name) (gc_work_paused_until_timestamp_seconds)
+        expr: max by (cluster, kind, name) (gc_work_paused_until_timestamp_seconds > 0)
         for: 1m
         labels:
           severity: warning

@@ -74,6 +74,23 @@ describe("with OpenTelemetry", () => {
     )
   })
 
+  it("the gauge of a failing job becomes 0 once it has recovered, because exporters would repeat its last value", async () => {
+    const { a, net, reader } = await start()
+    const values = async () =>
+      (await reader.collect()).resourceMetrics.scopeMetrics
+        .flatMap(({ metrics }) => metrics)
+        .filter(({ descriptor }) => descriptor.name === "gc_job_failed_timestamp_seconds")
+        .flatMap(({ dataPoints }) => dataPoints.map(({ value }) => value))
+    let runs = 0
+    a.schedule("report", { cron: "*/30 * * * * *" }, () => {
+      if (++runs === 1) throw new Error("no disk")
+    })
+    await net.advance("40 seconds")
+    expect(await values()).toEqual([expect.toSatisfy((value: number) => value > 0)])
+    await net.advance("30 seconds")
+    expect(await values()).toEqual([0])
+  })
+
   it("a failure or a timeout marks both the client span and the server span as failed", async () => {
     const { a, b, clients, net, servers } = await start()
     b.serve("fail", () => Promise.reject(Object.assign(new Error("no"), { code: "E_NO" })))

@@ -43,7 +43,7 @@ interface Meters {
 /**
  * Reports the samples to OpenTelemetry, until the returned function is called. An export only includes the instruments that existed before
  * it began, so they are created before their metrics have samples. Exporters repeat the last value that they have seen, so each instrument
- * reports once more after the end.
+ * reports once more after the end, and a gauge reports 0 for a series that has been removed.
  */
 export const observe = ({ metrics }: OpenTelemetry, read: () => ReadonlyArray<Sample>): (() => void) => {
   const meter = (metrics as Meters).getMeter("@gc/node")
@@ -54,11 +54,18 @@ export const observe = ({ metrics }: OpenTelemetry, read: () => ReadonlyArray<Sa
     names.add(name)
     const create = type === "counter" ? "createObservableCounter" : "createObservableGauge"
     const instrument = meter[create](name, { description: help })
+    /** The labels of the series in the last report, keyed by their JSON. */
+    let reported = new Map<string, object>()
     const report: Report = (result) => {
+      const before = reported
+      reported = new Map()
       for (const sample of read()) {
-        if (sample.name === name) result.observe(sample.value, sample.labels)
-        else register(sample)
+        register(sample)
+        if (sample.name !== name) continue
+        result.observe(sample.value, sample.labels)
+        if (type === "gauge") reported.set(JSON.stringify(sample.labels), sample.labels)
       }
+      for (const [key, labels] of before) if (!reported.has(key)) result.observe(0, labels)
       // Remove the callback later, because the SDK is iterating over its callbacks right now.
       if (isOver) void Promise.resolve().then(() => instrument.removeCallback(report))
     }
