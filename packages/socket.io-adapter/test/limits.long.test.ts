@@ -2,7 +2,6 @@ import { testCluster } from "@gc/node/testing"
 import { createAdapter } from "@gc/socket.io-adapter"
 import { Server } from "socket.io"
 import { describe, expect, it, onTestFinished } from "vitest"
-import { read } from "../src/internal/wire.ts"
 
 /** Starts three servers without clients on a simulated network, and records what `b` and `c` receive from `a`. */
 const simulate = async () => {

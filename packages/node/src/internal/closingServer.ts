@@ -87,7 +87,6 @@ export class ClosingServer {
     const isOver = (): boolean => (hasClosed && this.#connections.size === 0) || performance.now() >= deadline
     while (!isOver()) {
       this.#endQuietConnections()
-      // oxlint-disable-next-line no-await-in-loop -- each check depends on the time that has passed
       await sleep(checkInterval)
     }
     await this.#cutOff()
