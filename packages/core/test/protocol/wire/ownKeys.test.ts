@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { isEntryOf, keysOfKind, ownKeys, ownValue } from "../../../src/protocol/wire/ownKeys.ts"
+import { isEntryOf, isStopping, keysOfKind, ownKeys, ownValue } from "../../../src/protocol/wire/ownKeys.ts"
 
 describe("the table of gc's metadata keys", () => {
   it.each([
@@ -33,4 +33,9 @@ describe("the table of gc's metadata keys", () => {
     ])
     expect(ownValue({ "gc.names": "2 00000000" }, ownKeys.nameList)).toBe("2 00000000")
   })
+})
+
+it("a member is only stopping if its entry has gc's value", () => {
+  const values = [{ "gc.stopping": "1" }, { "gc.stopping": "soon" }, {}]
+  expect(values.map((metadata) => isStopping(metadata))).toEqual([true, false, false])
 })
