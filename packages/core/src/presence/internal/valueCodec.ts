@@ -1,6 +1,7 @@
 import type * as Schema from "effect/Schema"
 import { maxEntryLength, maxMessageBytes, measure, type Value } from "../protocol/entries.ts"
 import { Oversize } from "../../safeguards/internal/foreign.ts"
+import { frozenCopy } from "../../safeguards/internal/frozenCopy.ts"
 import { jsonValues, Mismatch } from "../../safeguards/internal/jsonValues.ts"
 
 /** Converts the values of a presence from and to JSON. */
@@ -11,12 +12,14 @@ export interface ValueCodec<A> {
 }
 
 export const valueCodec = <A, I>(schema: Schema.Codec<A, I>): ValueCodec<A> => {
-  const { decode, stringify } = jsonValues(schema)
+  const values = jsonValues(schema)
+  // All readers on a node get the same value.
+  const decode = (parsed: unknown): A | Mismatch => frozenCopy(values.decode(parsed))
   const refuse = ({ detail }: Mismatch) => `the value does not match the schema: ${detail}`
   return {
     decode,
     encode: (id, given) => {
-      const json = stringify(given, maxMessageBytes)
+      const json = values.stringify(given, maxMessageBytes)
       if (json instanceof Oversize)
         return `the value is at least ${json.bytes} characters long as JSON, but the limit is ${maxEntryLength}`
       if (json instanceof Mismatch) return refuse(json)
