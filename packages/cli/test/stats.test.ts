@@ -6,6 +6,7 @@ import * as NodeName from "@gc/core/NodeName"
 import type { Activity, Observer } from "@gc/core/Observer"
 import type { Peer } from "@gc/core/Peer"
 import type { PeerStatus } from "@gc/core/Cluster"
+import * as Rates from "@gc/ui/unstable/Rates"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Stream from "effect/Stream"
@@ -99,6 +100,28 @@ describe("gcluster stats", () => {
       )
     })
   )
+
+  it("shows the hit rate of each cache over all nodes, in the measured period", () => {
+    const history = new Rates.History()
+    const members = [member("a", []), member("b", [])]
+    for (const [index, each] of members.entries()) {
+      for (const seconds of [10, 20]) {
+        const prices = { name: "prices", hits: 90 * seconds * index, misses: 5 * seconds + 1_000 }
+        history.add(each, { ...reportAt(seconds, false), caches: [prices, { name: "quiet", hits: 1, misses: 1 }] }, 0)
+      }
+    }
+    const { lines, records } = listStats(
+      { figures: history.figuresOf(members, 0), members, reasons: new Map() },
+      nothing,
+      0
+    )
+    assert.deepStrictEqual(lines.slice(4), [
+      "CACHE   NODES  READS/S  HITS %",
+      "prices  2      100      90",
+      "quiet   2      0        -"
+    ])
+    assert.deepStrictEqual(records[2], { kind: "cache", name: "prices", nodes: 2, readsPerSecond: 100, hitRate: 0.9 })
+  })
 
   it.effect("lists failing peers and recently lost members as missing, but no member and no peer on hold", () =>
     Effect.gen(function* () {

@@ -33,7 +33,10 @@ const ageOf = (millis: number): string => {
 }
 
 /** In JSON, an unknown figure is `null` rather than missing. */
-const recordOf = (kind: "node" | "missing" | "call" | "topics" | "job" | "problem", fields: object): object => ({
+const recordOf = (
+  kind: "node" | "missing" | "call" | "topics" | "cache" | "job" | "problem",
+  fields: object
+): object => ({
   kind,
   ...Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, value ?? null]))
 })
@@ -93,9 +96,9 @@ const hintOf = ({ members, reasons }: Measured): string => {
   return [`the rates leave out ${reasons.size} of ${members.length} nodes:`, ...lines, ...rest].join("\n")
 }
 
-/** Lists the nodes, missing peers, calls, topics and jobs of a cluster, followed by its problems. */
+/** Lists the nodes, missing peers, calls, topics, caches and jobs of a cluster, followed by its problems. */
 export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, now: number): Listing => {
-  const { calls, problems, topics } = measured.figures
+  const { caches, calls, problems, topics } = measured.figures
   const labelOf = labelsOf(measured)
   const nodes = measured.figures.nodes
     .map((row, index) => ({ ...row, startedAt: measured.members[index]?.generation ?? now }))
@@ -117,7 +120,16 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
       missing.map((peer) => [nameOf(peer), ageOf(now - peer.since), peer.failure?.detail ?? "it went down"])
     ],
     [["CALL", "SERVERS", ...callTitles], calls.map((row) => [row.name, String(row.servers), ...callCells(row)])],
-    [["TOPICS", "NODES", ...topicsTitles], topics.map((row) => [row.name, String(row.nodes), ...topicsCells(row)])]
+    [["TOPICS", "NODES", ...topicsTitles], topics.map((row) => [row.name, String(row.nodes), ...topicsCells(row)])],
+    [
+      ["CACHE", "NODES", "READS/S", "HITS %"],
+      caches.map(({ hitRate, name, nodes: count, readsPerSecond }) => [
+        name,
+        String(count),
+        figure(readsPerSecond),
+        readsPerSecond === 0 ? "-" : figure(scaled(hitRate, 100))
+      ])
+    ]
   ]
   return {
     records: [
@@ -125,6 +137,7 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
       ...missing.map((peer) => recordOf("missing", recordOfPeer(peer, undefined))),
       ...calls.map((row) => recordOf("call", row)),
       ...topics.map((row) => recordOf("topics", row)),
+      ...caches.map((row) => recordOf("cache", row)),
       ...jobs.records.map((job) => recordOf("job", job)),
       ...problems.map((problem) => recordOfProblem(problem, labelOf))
     ],

@@ -1,4 +1,4 @@
-/** The rows of nodes, calls and topics. `unstable/Rates.ts` describes their units. */
+/** The rows of nodes, calls, topics and caches. `unstable/Rates.ts` describes their units. */
 import type { Member } from "@gc/core/Member"
 import type { Activity, CallCounts, TopicCounts } from "@gc/core/Observer"
 import { keysOfKind, type OwnKey, ownKeys } from "@gc/core/unstable/Node"
@@ -104,11 +104,21 @@ export interface TopicsOnNode extends TopicsFigures {
   readonly version: string | undefined
 }
 
-/** Nodes are in the order of the members. Calls and topics are sorted by name. */
+interface CacheRow {
+  readonly name: string
+  /** The number of nodes that have reported this cache. */
+  readonly nodes: number
+  readonly readsPerSecond: Figure
+  /** The share of the reads that needed no lookup. It is unknown if there were none. */
+  readonly hitRate: Figure
+}
+
+/** Nodes are in the order of the members. Calls, topics and caches are sorted by name. */
 export interface Rows {
   readonly nodes: ReadonlyArray<NodeRow>
   readonly calls: ReadonlyArray<CallRow>
   readonly topics: ReadonlyArray<TopicsRow>
+  readonly caches: ReadonlyArray<CacheRow>
   /** The figures of each node for a call name, keyed by that name. */
   readonly callsByNode: ReadonlyMap<string, ReadonlyArray<CallOnNode>>
   /** The figures of each node for a set of topics, keyed by the set's name. */
@@ -256,6 +266,23 @@ const topicsRowOf = (name: string, rows: ReadonlyArray<TopicsOnNode>): TopicsRow
   }
 }
 
+type CacheRates = Readonly<Record<"hits" | "reads", Figure>>
+
+const cachesOn = (sample: Sample): ReadonlyMap<string, CacheRates> => {
+  const before = byName(sample.first?.caches)
+  return new Map(
+    sample.last?.caches?.map((counts) => {
+      const { rate } = measure<"hits" | "misses">(sample, before.get(counts.name), counts)
+      return [counts.name, { hits: rate("hits"), reads: rate("hits", "misses") }]
+    })
+  )
+}
+
+const cacheRowOf = (name: string, rows: ReadonlyArray<CacheRates>): CacheRow => {
+  const readsPerSecond = sum(rows.map(({ reads }) => reads))
+  return { name, nodes: rows.length, readsPerSecond, hitRate: ratio(sum(rows.map(({ hits }) => hits)), readsPerSecond) }
+}
+
 const nodeRowOf = (sample: Sample, calls: ReadonlyMap<string, CallOnNode>): NodeRow => {
   const { first, last, member } = sample
   const period = periodOf(sample)
@@ -301,6 +328,7 @@ export const rowsOf = (samples: ReadonlyArray<Sample>): Rows => {
     nodes: measured.map(({ calls, sample }) => nodeRowOf(sample, calls)),
     calls: Array.from(callsByNode, ([name, rows]) => callRowOf(name, rows)),
     topics: Array.from(topicsByNode, ([name, rows]) => topicsRowOf(name, rows)),
+    caches: Array.from(regroup(samples.map(cachesOn)), ([name, rows]) => cacheRowOf(name, rows)),
     callsByNode,
     topicsByNode
   }

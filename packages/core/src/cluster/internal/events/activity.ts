@@ -26,11 +26,13 @@ export const encodeActivity = (activity: Omit<Activity, "_tag">): string => {
   // The frame has no room to spare, so these lists take theirs from the calls.
   const troubles = { faults, pausedWork, jobFailures, leaderlessJobs }
   const calls = fitted(activity.calls, maxBytes - Buffer.byteLength(JSON.stringify(troubles)))
-  const topics = fitted(activity.topics)
+  // The caches take their room from the topics.
+  const caches = activity.caches && fitted(activity.caches, 8_000)
+  const topics = fitted(activity.topics, maxBytes - Buffer.byteLength(JSON.stringify({ caches })))
   const discarded = activity.discarded.map((row) => ({ ...row, channel: row.channel.slice(0, 64) }))
   const failingJobs = fitted(activity.failingJobs, 1_000)
   const contested = fitted(activity.contested, 600)
-  const lists = { calls, topics, discarded, failingJobs, contested, ...troubles }
+  const lists = { calls, topics, caches, discarded, failingJobs, contested, ...troubles }
   return JSON.stringify({ activity: { ...activity, hostname, script, runtime, ...lists } })
 }
 
@@ -81,6 +83,9 @@ const leaderlessFields = [
 ]
 const isLeaderless: Check = (row) => pick(row, leaderlessFields) !== undefined
 
+const cacheFields = [...each("name", isText), ...each("hits misses", isAmount)]
+const isCache: Check = (row) => pick(row, cacheFields) !== undefined
+
 const nodeFields = [
   ...each("at", (value) => isAmount(value) && Number.isInteger(value)),
   ...each("hostname script runtime", isText),
@@ -92,6 +97,7 @@ const nodeFields = [
   ...each("pausedWork", optional(isListOf(isPause))),
   ...each("jobFailures", optional(isListOf(isFailure))),
   ...each("leaderlessJobs", optional(isListOf(isLeaderless))),
+  ...each("caches", optional(isListOf(isCache))),
   ...each("failingJobs contested", isListOf(isText))
 ]
 const callFields = [

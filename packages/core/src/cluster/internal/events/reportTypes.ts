@@ -101,6 +101,8 @@ export interface Activity {
   readonly calls: ReadonlyArray<CallCounts>
   /** Only the first 129 sets of topics are listed. */
   readonly topics: ReadonlyArray<TopicCounts>
+  /** The reads of each cache, as `gc_cache_reads_total` counts them. It is missing if the node has opened no cache. */
+  readonly caches?: ReadonlyArray<{ readonly name: string; readonly hits: number; readonly misses: number }>
   /**
    * All other messages that the node has discarded, by the `messages_*` event of `gc_events_total` that counts them.
    * `channel` is that of the latest one.
@@ -129,6 +131,8 @@ export interface Activity {
     readonly detail?: string
   }>
 }
+
+export type CacheCounts = NonNullable<Activity["caches"]>[number]
 
 export type Fault = Activity["faults"][number]
 

@@ -1,5 +1,5 @@
 import { hostname } from "node:os"
-import type { Activity, CallCounts, Fault, PausedWork, TopicCounts } from "../events/reportTypes.ts"
+import type { Activity, CacheCounts, CallCounts, Fault, PausedWork, TopicCounts } from "../events/reportTypes.ts"
 import { encodeActivity } from "../events/activity.ts"
 
 /**
@@ -12,6 +12,7 @@ export type DiscardCause = "unclaimed" | "invalid" | "stale" | "unsent"
 export interface Counters {
   calls: () => ReadonlyArray<CallCounts>
   readonly topics: Array<() => TopicCounts>
+  readonly caches: Map<string, CacheCounts>
   /** The number of discarded messages, and the channel of the latest. */
   readonly discarded: Map<DiscardCause, { readonly channel: string; readonly count: number }>
   /** The time until which each job counts as failing. */
@@ -52,7 +53,7 @@ export const reportActivity = (
   contested: ReadonlyArray<string>,
   faults: ReadonlyArray<Fault>
 ): string => {
-  const { calls, discarded, failingJobs, pausedWork, topics } = counters
+  const { caches, calls, discarded, failingJobs, pausedWork, topics } = counters
   const runtime = ["bun", "deno"].find((name) => name in process.versions) ?? "node"
   const busyTime = orElse(() => Math.round(performance.eventLoopUtilization().active), 0)
   const jobFailures = counters.jobFailures?.() ?? []
@@ -68,6 +69,7 @@ export const reportActivity = (
     stalledTime: Math.round(stalledTime),
     calls: calls(),
     topics: topics.map((read) => read()),
+    ...(caches.size > 0 && { caches: [...caches.values()] }),
     discarded: Array.from(discarded, ([cause, row]) => ({ cause, ...row })),
     contested,
     faults,
