@@ -8,11 +8,16 @@ import type * as Duration from "effect/Duration";
 import type * as Effect from "effect/Effect";
 import type * as Layer from "effect/Layer";
 import type * as Scope from "effect/Scope";
+export type Keys<Key extends string = string> = Key | {
+    readonly prefix: string;
+} | ReadonlyArray<Key | {
+    readonly prefix: string;
+}>;
 export interface ClusterCache<Key extends string, A, E = never> {
     readonly name: string;
     readonly get: (key: Key) => Effect.Effect<A, E>;
-    readonly change: <X, E2, R>(key: Key, write: Effect.Effect<X, E2, R>) => Effect.Effect<X, E2 | ChannelError, R>;
-    readonly invalidate: (key: Key) => Effect.Effect<void, ChannelError>;
+    readonly change: <X, E2, R>(keys: Keys<Key>, write: Effect.Effect<X, E2, R>) => Effect.Effect<X, E2 | ChannelError, R>;
+    readonly invalidate: (keys: Keys<Key>) => Effect.Effect<void, ChannelError>;
     readonly invalidateAll: Effect.Effect<void, ChannelError>;
 }
 export interface Limits {

@@ -6,27 +6,33 @@
  *
  * These rules also apply to the caches of `@gc/node`.
  *
- * - The writer's next read is fresh. The other nodes forget the key as soon as its message arrives.
- * - A lookup that was under way during a change still answers the readers that were waiting for it, but its result isn't kept.
- * - A node clears its cache after a gap, and whenever a member joins, leaves or goes down. A process can stop between a write and
- *   its message, and the one that replaces it may be the only sign of that.
+ * - Once `change`, `invalidate` or `invalidateAll` has returned, no member answers a later read with the old value. The writer
+ *   waits until the members with a cache have forgotten the keys. A read that began earlier may still get the old value.
+ * - A member that doesn't answer delays a write by at most a fifth more than `suspectAfter`, which is less than 4 seconds by default. It
+ *   never fails the write.
+ * - A node that can't be sure that it has heard of every write looks up every read. That happens while any member doesn't answer,
+ *   after a pause of its own, until its discovery has answered, and for a round trip after a minute without reads.
+ * - A node runs one lookup at a time for a key. If that takes more than 3 seconds, a later reader starts another.
+ * - Readers get a frozen copy of the plain objects and arrays in a value. Instances of classes are shared as they are.
+ * - A node clears its caches whenever a member joins, leaves or goes down, and after a lost message or a pause.
  * - A write that has failed or was cancelled can still commit later, and so can that of a member which has gone. The values that
  *   may be affected are therefore only kept for a second at first, and for twice as long after each further lookup.
- * - A node that leaves stops caching, and waits up to `drainTimeout` for the changes in progress. If one takes longer, the node
- *   logs a warning, because it can no longer tell the others.
+ * - A node that leaves waits up to `drainTimeout` for the changes in progress. If one takes longer, the node
+ *   logs a warning, because it can no longer tell the others. Once it has left, it looks up every read.
  * - If a lookup hasn't finished after `maxAge`, or after 30 seconds if that is longer, its readers fail with an error, which is a
  *   defect in Effect.
- * - If a key doesn't fit into `maxMessageSize`, invalidating it clears the whole cache of the other nodes.
- * - All caches share the set of topics `gc.cache`, in which each has the topic of its name.
+ * - Invalidating a key of more than about 32 KiB clears the whole cache of the other nodes.
  *
  * **Gotchas**
  *
  * In these cases, a node can serve an old value for up to `maxAge`:
  *
- * - Something has written to your database without telling the cache.
- * - The writer can't reach the node, as during a partition or a pause. That ends when they are connected again, or when the node
- *   sees the writer's replacement join.
- * - A write was given up before the node opened the cache, but commits after the node has looked up its key.
+ * - Something has written to your database without telling the cache. That includes a write that commits after all the nodes
+ *   that knew of it have stopped.
+ * - The network has split, and the node and the writer don't count each other as members. That ends when they are connected again,
+ *   or when the node sees the writer's replacement join.
+ *
+ * Nodes of release 0.5 neither wait nor are waited for, so they and the newer ones follow each other's writes a moment later.
  *
  * @since 0.5.0
  */
@@ -42,6 +48,17 @@ import type * as Scope from "effect/Scope"
 import { makeCache } from "./internal/makeCache.ts"
 
 /**
+ * The keys that a write affects: one key, all keys with a prefix such as `{ prefix: "tenant-7/" }`, or a list of keys and prefixes.
+ *
+ * @category models
+ * @since 0.6.0
+ */
+export type Keys<Key extends string = string> =
+  | Key
+  | { readonly prefix: string }
+  | ReadonlyArray<Key | { readonly prefix: string }>
+
+/**
  * The part of a named cache that is on your node. Its keys are strings, and any other key is a defect.
  *
  * @category models
@@ -52,20 +69,18 @@ export interface ClusterCache<Key extends string, A, E = never> {
   readonly name: string
   /**
    * Returns the cached value of a key, or looks it up. Concurrent reads share one lookup, which is only interrupted once all
-   * of them are. An interrupted read doesn't wait for the lookup's finalizers. A failure isn't cached. All readers get the
-   * same value, so don't modify it.
+   * of them are. An interrupted read doesn't wait for the lookup's finalizers. A failure isn't cached. The plain objects and
+   * arrays in the value are frozen.
    */
   readonly get: (key: Key) => Effect.Effect<A, E>
   /**
-   * Runs a write, and then invalidates the key on every node, even if the write fails or is interrupted. If you use a
-   * transaction, pass all of it as the write. After your node has left, this fails with `NotConnected` instead of writing.
+   * Runs a write, and then waits until every node has forgotten the keys, even if the write fails. If it is interrupted, the
+   * nodes still forget them, but this doesn't wait. Inside a transaction of `effect/sql`, the keys are forgotten after the commit, and
+   * `withTransaction` waits for that. After your node has left, this fails with `NotConnected` instead of writing.
    */
-  readonly change: <X, E2, R>(key: Key, write: Effect.Effect<X, E2, R>) => Effect.Effect<X, E2 | ChannelError, R>
-  /**
-   * Makes every node forget a key, after a write that has already committed. It doesn't wait for the other nodes. After your node
-   * has left, this fails with `NotConnected`.
-   */
-  readonly invalidate: (key: Key) => Effect.Effect<void, ChannelError>
+  readonly change: <X, E2, R>(keys: Keys<Key>, write: Effect.Effect<X, E2, R>) => Effect.Effect<X, E2 | ChannelError, R>
+  /** Makes every node forget keys after a write that has already happened. Otherwise, it behaves like `change`. */
+  readonly invalidate: (keys: Keys<Key>) => Effect.Effect<void, ChannelError>
   /** Makes every node forget all keys of this cache. Otherwise, it behaves like `invalidate`. */
   readonly invalidateAll: Effect.Effect<void, ChannelError>
 }
@@ -84,8 +99,8 @@ export interface Limits {
    */
   readonly capacity?: number | undefined
   /**
-   * How long a value is kept after its lookup. This limits the damage of a change that your node doesn't hear of.
-   * Default: 1 minute.
+   * How long a value is kept after its lookup. This limits the damage of a write that doesn't tell the cache. Default:
+   * 1 minute.
    */
   readonly maxAge?: Duration.Input | undefined
 }
@@ -116,7 +131,8 @@ export interface Options<Key extends string, A, E, R> extends Limits {
  * **Details**
  *
  * - The name consists of 1 to 55 letters, digits, `_`, `.` or `-`.
- * - If you open a name twice on one node, the two caches keep their own values, and hear of each other's changes as two nodes would.
+ * - If you open a name twice on one node, the two caches keep their own values, and invalidate each other's.
+ * - The first cache of a node waits until the other members have answered, for at most 4 seconds by default.
  * - Once the scope has closed, `get` looks up every key, and the other methods fail with `NotConnected`.
  *
  * @category constructors

@@ -11,12 +11,14 @@ import {
   Fiber,
   Layer,
   Logger,
+  Metric,
   Option,
   type Scope,
   Semaphore
 } from "effect"
 import { TestClock } from "effect/testing"
 import { AsyncLocalStorage } from "node:async_hooks"
+import { vi } from "vitest"
 
 type Lookup = (key: string) => Effect.Effect<unknown, unknown, Scope.Scope>
 
@@ -108,13 +110,44 @@ describe("get", () => {
     })
   )
 
-  it.effect("doesn't let a hanging lookup capture later readers", () =>
+  it.effect("starts another lookup for a later reader if one is stuck, and gives its value to all readers", () =>
     Effect.gen(function* () {
       const ends = [Effect.never, Effect.succeed("tea")]
       const { a } = yield* setup({ lookup: () => ends.shift()! })
-      yield* start(a.get("tea"))
-      yield* pass("61 seconds")
-      assert.strictEqual(yield* a.get("tea"), "tea")
+      const first = yield* start(a.get("tea"))
+      yield* pass("3 seconds")
+      assert.deepStrictEqual([yield* a.get("tea"), yield* Fiber.join(first)], ["tea", "tea"])
+    })
+  )
+
+  it.effect("doesn't let a stuck lookup hold up the readers that came after a write", () =>
+    Effect.gen(function* () {
+      const ends = [Effect.never, Effect.succeed("tea")]
+      const { a, run } = yield* setup({ lookup: () => ends.shift()! })
+      yield* Effect.andThen(start(a.get("tea")), run(a.invalidate("tea")))
+      const later = yield* start(a.get("tea"))
+      yield* pass("3 seconds")
+      assert.deepStrictEqual(later.pollUnsafe(), Exit.succeed("tea"))
+    })
+  )
+
+  it.effect("starts few lookups for a key that is merely slow, and answers everyone with the first", () =>
+    Effect.gen(function* () {
+      const { a, database } = yield* setup()
+      database.delay = 20_000
+      const readers = yield* Effect.replicateEffect(Effect.tap(start(a.get("tea")), pass("1 second")), 20)
+      assert.deepStrictEqual([readers.filter((reader) => reader.pollUnsafe() === undefined), database.lookups], [[], 3])
+    })
+  )
+
+  it.effect("returns a frozen copy, so that neither a reader nor the lookup can change it", () =>
+    Effect.gen(function* () {
+      const row = { price: { cents: 100 } }
+      const { a } = yield* setup({ lookup: () => Effect.succeed(row) })
+      const first = (yield* a.get("tea")) as typeof row
+      assert.throws(() => (first.price.cents = 50), TypeError)
+      row.price.cents = 1
+      assert.deepStrictEqual(yield* a.get("tea"), { price: { cents: 100 } })
     })
   )
 
@@ -174,13 +207,12 @@ describe("get", () => {
 describe("change", () => {
   it.effect("makes each node look up the key once more, and leaves other keys and caches alone", () =>
     Effect.gen(function* () {
-      const { a, b, database, nodes, open, write } = yield* setup()
+      const { a, b, database, nodes, open, run, write } = yield* setup()
       const [twin, other] = [yield* open(nodes.a), yield* open(nodes.b, "users")]
       const readAll = Effect.all([a.get("tea"), b.get("tea"), twin.get("tea"), b.get("milk"), other.get("tea")])
       yield* readAll
-      assert.strictEqual(yield* a.change("tea", write), 2)
+      assert.strictEqual(yield* run(a.change("tea", write)), 2)
       assert.strictEqual(yield* a.get("tea"), 2)
-      yield* pass()
       assert.deepStrictEqual(yield* readAll, [2, 2, 2, 1, 1])
       assert.strictEqual(database.lookups, 5 + 3)
     })
@@ -188,13 +220,13 @@ describe("change", () => {
 
   it.effect("doesn't keep or share a lookup that was under way, even if that ends last", () =>
     Effect.gen(function* () {
-      const { a, b, database, write } = yield* setup()
+      const { a, b, database, run, write } = yield* setup()
       database.delay = 500
       const early = yield* start(Effect.all([a.get("tea"), b.get("tea")], { concurrency: 2 }))
       yield* pass()
       database.delay = 0
-      yield* a.change("tea", write)
-      assert.strictEqual(yield* a.get("tea"), 2)
+      yield* run(a.change("tea", write))
+      assert.strictEqual(yield* run(a.get("tea")), 2)
       yield* pass("1 second")
       assert.deepStrictEqual(yield* Fiber.join(early), [1, 1])
       assert.deepStrictEqual([yield* a.get("tea"), yield* b.get("tea")], [2, 2])
@@ -219,11 +251,10 @@ describe("change", () => {
 
   it.effect("reaches the other nodes with an empty, an ill-formed and an oversized key", () =>
     Effect.gen(function* () {
-      const { a, b, write } = yield* setup({}, { maxMessageSize: 4_096 })
+      const { a, b, run, write } = yield* setup({}, { maxMessageSize: 4_096 })
       for (const key of ["", "\ud800", "__proto__", "x".repeat(2_000), "x".repeat(1_000_000)]) {
         yield* b.get(key)
-        const version = yield* a.change(key, write)
-        yield* pass()
+        const version = yield* run(a.change(key, write))
         assert.strictEqual(yield* b.get(key), version)
       }
     })
@@ -233,13 +264,137 @@ describe("change", () => {
 describe("invalidate and invalidateAll", () => {
   it.effect("make every node forget one key, or all of them", () =>
     Effect.gen(function* () {
-      const { a, b, write } = yield* setup()
+      const { a, b, run, write } = yield* setup()
       const readAll = Effect.all([a.get("tea"), a.get("milk"), b.get("tea"), b.get("milk")])
-      yield* Effect.all([readAll, write, a.invalidate("tea"), pass()])
+      yield* Effect.all([readAll, write, run(a.invalidate("tea"))])
       assert.deepStrictEqual(yield* readAll, [2, 1, 2, 1])
-      yield* Effect.all([write, b.invalidateAll, pass()])
+      yield* Effect.all([write, run(b.invalidateAll)])
       assert.deepStrictEqual(yield* readAll, [3, 3, 3, 3])
     })
+  )
+
+  it.effect("take several keys and prefixes", () =>
+    Effect.gen(function* () {
+      const { a, b, run, write } = yield* setup()
+      const readAll = Effect.forEach(["7/tea", "7/milk", "70/tea", "8/tea", "cake"], b.get)
+      yield* Effect.all([readAll, write, run(a.invalidate({ prefix: "7/" }))])
+      assert.deepStrictEqual(yield* readAll, [2, 2, 1, 1, 1])
+      yield* Effect.all([run(a.change(["cake", { prefix: "8/" }], write)), a.invalidate([])])
+      assert.deepStrictEqual(yield* readAll, [2, 2, 1, 3, 3])
+    })
+  )
+
+  it.effect("keep the other keys when their own fill many frames", () =>
+    Effect.gen(function* () {
+      const { a, b, run, write } = yield* setup()
+      const keys = Array.from({ length: 20_000 }, (_, index) => `${"product/".repeat(5)}${index}`)
+      const readAll = Effect.forEach([keys[0]!, keys.at(-1)!, "tea"], b.get)
+      yield* Effect.all([readAll, write, run(Effect.forEach(keys, a.invalidate, { concurrency: "unbounded" }))])
+      assert.deepStrictEqual(yield* readAll, [2, 2, 1])
+    })
+  )
+})
+
+describe("a member that doesn't answer", () => {
+  it.effect("delays a write by less than 4 seconds, which its caller can cut short", () =>
+    Effect.gen(function* () {
+      const { a, network, write } = yield* setup()
+      yield* network.pause("b")
+      const changing = yield* start(a.change("tea", write))
+      const impatient = yield* start(Effect.timeoutOption(a.change("tea", write), "1 second"))
+      yield* pass("3 seconds")
+      assert.deepStrictEqual([changing.pollUnsafe(), impatient.pollUnsafe()], [undefined, Exit.succeed(Option.none())])
+      yield* pass("1 second")
+      assert.deepStrictEqual(changing.pollUnsafe(), Exit.succeed(2))
+    })
+  )
+
+  it.effect("no longer delays writes once it is unreachable, and the lasting doubt is logged", () =>
+    Effect.gen(function* () {
+      const { a, database, network, open, run, start: startNode, warnings, write } = yield* setup()
+      yield* open(yield* startNode("c"))
+      yield* network.blackhole(["a", "b"])
+      yield* pass("15 seconds")
+      const changing = yield* start(a.change("tea", write))
+      yield* pass()
+      assert.deepStrictEqual(changing.pollUnsafe(), Exit.succeed(2))
+      assert.match(warnings.join(), /look up every read, because node@b does not answer/)
+      database.delay = 50
+      yield* run(
+        Effect.all(
+          Array.from({ length: 100 }, () => a.get("tea")),
+          { concurrency: "unbounded" }
+        )
+      )
+      assert.strictEqual(database.lookups, 2)
+    })
+  )
+})
+
+describe("a cache that nobody reads", () => {
+  it.effect("sends nothing, and still has its values afterwards", () =>
+    Effect.gen(function* () {
+      const { a, database, nodes, warnings } = yield* setup({ maxAge: "1 hour" })
+      const links = (
+        [
+          ["a", "node@b"],
+          ["b", "node@a"]
+        ] as const
+      ).map(([host, peer]) => vi.spyOn(nodes[host].cluster.unstableHandle().linkTo(peer)!, "trySend"))
+      yield* Effect.andThen(a.get("tea"), pass("61 seconds"))
+      assert.isAbove(links[0]!.mock.calls.length, 0)
+      for (const link of links) link.mockClear()
+      yield* pass("5 minutes")
+      assert.deepStrictEqual(
+        links.flatMap(({ mock }) => mock.calls),
+        []
+      )
+      yield* Effect.all([a.get("milk"), pass(), a.get("tea")])
+      assert.deepStrictEqual([database.lookups, warnings], [2, []])
+    })
+  )
+})
+
+describe("a script without a cache", () => {
+  it.effect("causes no doubts when it leaves", () =>
+    Effect.gen(function* () {
+      const { a, database, run, start: startNode } = yield* setup()
+      const script = yield* startNode("script")
+      yield* Effect.andThen(run(script.cluster.awaitMembers(3)), script.stop)
+      yield* Effect.replicateEffect(Effect.andThen(pass("1 second"), a.get("tea")), 20)
+      assert.strictEqual(database.lookups, 1)
+    })
+  )
+})
+
+describe("the metrics", () => {
+  it.effect("count reads, lookups, writes and their times", () =>
+    Effect.gen(function* () {
+      const { a, database, nodes, run, write } = yield* setup()
+      database.delay = 250
+      yield* run(Effect.all([a.get("tea"), a.get("tea"), a.get("tea"), a.change("tea", write)]))
+      yield* pass("1 second")
+      const series = (yield* Metric.snapshot).filter(
+        ({ attributes, id }) => id.startsWith("gc_cache_") && attributes?.["node"] === "node@a"
+      )
+      const counts = Object.fromEntries(
+        series.map(({ attributes, id, state }) => [
+          `${id} ${attributes?.["outcome"] ?? ""}`.trim(),
+          (state as { count: number }).count
+        ])
+      )
+      assert.deepStrictEqual(counts, {
+        "gc_cache_reads_total hit": 2,
+        "gc_cache_reads_total miss": 1,
+        "gc_cache_lookups_total ok": 1,
+        "gc_cache_lookups_total failed": 0,
+        gc_cache_lookup_seconds_total: 0.25,
+        gc_cache_writes_total: 1,
+        gc_cache_write_wait_seconds_total: 0.002
+      })
+      const reported = nodes.a.cluster.unstableHandle().counters.caches.get("prices")
+      assert.deepStrictEqual(reported, { name: "prices", hits: 2, misses: 1 })
+    }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
   )
 })
 
@@ -282,7 +437,12 @@ describe("bad input", () => {
   it.effect("is a defect if a key isn't a string, before any write", () =>
     Effect.gen(function* () {
       const { a, database, write } = yield* setup()
-      for (const effect of [a.get(7 as never), a.invalidate(null as never), a.change(7 as never, write)]) {
+      for (const effect of [
+        a.get(7 as never),
+        a.invalidate(null as never),
+        a.invalidate(["tea", { prefix: 7 }] as never),
+        a.change(7 as never, write)
+      ]) {
         const cause = yield* Effect.flip(Effect.sandbox(effect))
         assert.match(String(Cause.squash(cause)), /"key" is of type \w+: expected a string/)
       }

@@ -4,9 +4,10 @@
 export interface CacheOptions<T, Key extends string = string> {
   /**
    * Reads the value of a key from your primary database. Its result is shared, so it runs outside the reader's
-   * `AsyncLocalStorage`.
+   * `AsyncLocalStorage`. The signal aborts when the result is no longer needed, because the lookup has timed out or a later one
+   * has overtaken it.
    */
-  readonly lookup: (key: Key) => T | PromiseLike<T>
+  readonly lookup: (key: Key, context: { readonly signal: AbortSignal }) => T | PromiseLike<T>
   /**
    * The maximum number of values that your node keeps. Beyond that, it forgets those that it has gone longest without
    * reading. Default: 10000.
@@ -14,34 +15,40 @@ export interface CacheOptions<T, Key extends string = string> {
   readonly capacity?: number | undefined
   /**
    * How long a value is kept after its lookup, as a number of milliseconds or a string such as `"5 minutes"`. This limits the
-   * damage of a change that your node doesn't hear of. Default: 1 minute.
+   * damage of a write that doesn't tell the cache. Default: 1 minute.
    */
   readonly maxAge?: string | number | undefined
 }
 
+/** The keys that a write affects: one key, all keys with a prefix such as `{ prefix: "tenant-7/" }`, or a list of keys and prefixes. */
+export type CacheKeys<Key extends string = string> =
+  | Key
+  | { readonly prefix: string }
+  | ReadonlyArray<Key | { readonly prefix: string }>
+
 /**
- * The part of a named cache that is on your node. Its keys are strings, and any other key is rejected with `OptionInvalid`. The
- * comment of the `ClusterCache` module in `@gc/cache` has the guarantees and their limits.
+ * The part of a named cache that is on your node. Its keys are strings, and any other key is rejected with `OptionInvalid`.
+ *
+ * Once a write has returned, no member answers a later read with the old value. The exceptions are a write that doesn't tell the cache,
+ * and the two sides of a split after they have declared each other down.
  */
 export interface Cache<T, Key extends string = string> {
   /** The name of the cache. */
   readonly name: string
   /**
    * Returns the cached value of a key, or looks it up. Concurrent reads share one lookup. If that throws, they all reject with its
-   * error, which isn't cached. All readers get the same value, so don't modify it. Once your node has begun to leave, nothing is
+   * error, which isn't cached. The plain objects and arrays in the value are frozen. Once your node has left, nothing is
    * cached any more.
    */
   get(key: Key): Promise<T>
   /**
-   * Runs a write, and then invalidates the key on every node, even if the write throws or is aborted. It returns the write's result.
-   * If you use a transaction, commit it inside the write. After your node has left, this rejects with `Left` instead of writing.
+   * Runs a write, and then waits until every node has forgotten the keys, even if the write throws. It returns the write's result. A
+   * member that doesn't answer delays it by at most 4 seconds with the default detector. If you use a transaction, commit it inside the
+   * write. After your node has left, this rejects with `Left` instead of writing.
    */
-  change<R>(key: Key, write: () => R | PromiseLike<R>): Promise<R>
-  /**
-   * Makes every node forget a key, after a write that has already committed. It doesn't wait for the other nodes. Rejects with
-   * `Left` after your node has left.
-   */
-  invalidate(key: Key): Promise<void>
+  change<R>(keys: CacheKeys<Key>, write: () => R | PromiseLike<R>): Promise<R>
+  /** Makes every node forget keys after a write that has already committed. Otherwise, it behaves like `change()`. */
+  invalidate(keys: CacheKeys<Key>): Promise<void>
   /** Makes every node forget all keys of this cache. Otherwise, it behaves like `invalidate()`. */
   invalidateAll(): Promise<void>
 }

@@ -25,7 +25,7 @@ describe("cluster.cache", () => {
   it("shares a lookup, and keeps its value until a node changes or invalidates it", async () => {
     const { a, b, options, readBoth, write } = await setup()
     expect(await Promise.all([a.get("tea"), a.get("tea"), b.get("tea")])).toEqual([1, 1, 1])
-    expect(options.lookup.mock.calls).toEqual([["tea"], ["tea"]])
+    expect(options.lookup).toHaveBeenCalledTimes(2)
     expect([await a.change("tea", write), await a.get("tea")]).toEqual([2, 2])
     expect(await readBoth()).toEqual([2, 2])
     write()
@@ -53,6 +53,26 @@ describe("cluster.cache", () => {
     const reading = a.get("tea").catch(String)
     await net.advance("61 seconds")
     expect(await reading).toContain("has not finished after 60 s")
+  })
+
+  it("aborts the signal of a stuck lookup once a later one has answered", async () => {
+    const { net } = await setup()
+    const signals: Array<AbortSignal> = []
+    const lookup = (key: string, { signal }: { signal: AbortSignal }) =>
+      signals.push(signal) === 1 ? new Promise(() => {}) : key
+    const cache = await net.run(net.nodes.a.cache("stuck", { lookup }))
+    const first = cache.get("tea")
+    await net.advance("3 seconds")
+    expect([await cache.get("tea"), await first]).toEqual(["tea", "tea"])
+    expect(signals.map(({ aborted }) => aborted)).toEqual([true, false])
+  })
+
+  it("has changed several keys and prefixes on every node once a write has returned", async () => {
+    const { a, b, write } = await setup()
+    const readAll = () => Promise.all(["7/tea", "8/tea", "cake"].map((key) => b.get(key)))
+    await readAll()
+    await a.change(["cake", { prefix: "7/" }], write)
+    expect(await readAll()).toEqual([2, 1, 2])
   })
 
   it("passes on exactly what a lookup or a write throws, and doesn't cache it", async () => {
@@ -150,10 +170,10 @@ describe("cluster.cache", () => {
         const readBoth = () => Promise.all([plain.get("tea"), Effect.runPromise(ofEffect.get("tea"))])
         expect(await readBoth()).toEqual([1, 1])
         await plain.change("tea", () => version++)
-        await expect.poll(readBoth, { timeout: 30_000 }).toEqual([2, 2])
+        expect(await readBoth()).toEqual([2, 2])
         const write = Effect.sync(() => version++)
         await Effect.runPromise(ofEffect.change("tea", write))
-        await expect.poll(readBoth, { timeout: 30_000 }).toEqual([3, 3])
+        expect(await readBoth()).toEqual([3, 3])
       })
     }).pipe(Effect.scoped, Effect.runPromise))
 })

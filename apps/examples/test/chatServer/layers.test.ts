@@ -89,7 +89,7 @@ describe("the chat server", () => {
   it.effect("caches a title until any node changes it, but doesn't cache a failure", () =>
     Effect.gen(function* () {
       const sql = yield* SqlClient.SqlClient
-      const { nodes } = yield* TestNodes.make(["a", "b"])
+      const { nodes, run } = yield* TestNodes.make(["a", "b"])
       const services = yield* nodes.a.build(Titles.layer)
       const a = Context.get(services, Titles)
       const b = Context.get(yield* nodes.b.build(Titles.layer), Titles)
@@ -101,9 +101,7 @@ describe("the chat server", () => {
       assert.deepStrictEqual(yield* titles, ["tea", "tea"])
       yield* sql`UPDATE rooms SET title = 'unannounced'`
       assert.deepStrictEqual(yield* titles, ["tea", "tea"])
-      yield* Effect.provide(setTitle("lobby", "cake"), services)
-      assert.deepStrictEqual(yield* a.get("lobby"), [{ title: "cake" }])
-      yield* TestClock.adjust("1 second")
+      yield* run(Effect.provide(setTitle("lobby", "cake"), services))
       assert.deepStrictEqual(yield* titles, ["cake", "cake"])
     }).pipe(Effect.provide(DatabaseLive))
   )

@@ -1,84 +1,152 @@
-/** The values on one node, in Effect's `Cache`. This file knows nothing about the cluster. */
-import { isolated } from "@gc/core/unstable/Safeguards"
-import * as Cache from "effect/Cache"
-import * as Clock from "effect/Clock"
+/** The values of one cache on one node. This file knows nothing about the other nodes. */
+import type { NodeHandle } from "@gc/core/unstable/Features"
+import { frozenCopy, withoutContext } from "@gc/core/unstable/Safeguards"
 import * as Context from "effect/Context"
-import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
-import * as Fiber from "effect/Fiber"
-import * as Latch from "effect/Latch"
 import * as Tracer from "effect/Tracer"
+import { LRUCache } from "lru-cache"
+import type { Counts } from "./cacheMetrics.ts"
 import { Doubts } from "./doubts.ts"
+import { all, type Invalidation } from "./keys.ts"
+import { type Host, Lookups } from "./lookups.ts"
 
 /** The shortest time after which a lookup counts as hanging, in milliseconds. */
 const minPatience = 30_000
 
-/** What a node has to forget. */
-export interface Invalidation {
-  /** It is `null` for all keys. */
-  readonly key: string | null
-  /** Whether a write may still commit. See `doubts.ts`. */
-  readonly isInDoubt: boolean
+interface Parts<A, E, R> {
+  readonly name: string
+  readonly handle: Pick<NodeHandle, "clock" | "fork" | "log" | "now">
+  readonly capacity: number
+  /** In milliseconds. */
+  readonly maxAge: number
+  readonly lookup: (key: string) => Effect.Effect<A, E, R>
+  /** The services of the lookup. With those of its first reader, it would cache uncommitted rows inside a transaction. */
+  readonly services: Context.Context<R>
+  /** Whether a read at this time of the wall clock may use what the node has. */
+  readonly isTrusted: (wall: number) => boolean
+  readonly counts: Counts
 }
 
-export interface LocalCache<Key, A, E> {
-  readonly get: (key: Key) => Effect.Effect<A, E>
+interface Entry<A> {
+  readonly value: Exit.Exit<A>
+  readonly expiresAt: number
+}
+
+export class LocalCache<A, E, R> {
+  readonly #parts: Parts<A, E, R>
+  readonly #values: LRUCache<string, Entry<A>>
+  readonly #lookups = new Map<string, Lookups<A, E>>()
+  readonly #doubts = new Doubts()
+  /** The services of the last reader that is waiting for each key. A lookup only takes its span, to continue its trace. */
+  readonly #readerContexts = new Map<string, Context.Context<never>>()
+  #isStopped = false
+
+  constructor(parts: Parts<A, E, R>) {
+    this.#parts = parts
+    // With `max`, the library would allocate the whole capacity in advance.
+    this.#values = new LRUCache({ maxSize: parts.capacity, sizeCalculation: () => 1 })
+  }
+
+  get(key: string): Effect.Effect<A, E> {
+    return Effect.suspend(() => {
+      const wall = this.#parts.handle.clock.currentTimeMillisUnsafe()
+      const entry = this.#isTrusted(wall) ? this.#values.get(key) : undefined
+      if (entry === undefined || wall >= entry.expiresAt) return this.#miss(key)
+      this.#parts.counts.hits++
+      return entry.value
+    })
+  }
+
   /** Forgets values, including those that are still being looked up. */
-  readonly forget: (invalidation: Invalidation) => Effect.Effect<void>
+  forget({ isInDoubt, isPrefix, key }: Invalidation): void {
+    if (isInDoubt) this.#doubts.cast(isPrefix ? null : key, this.#parts.handle.clock.currentTimeMillisUnsafe())
+    if (!isPrefix) {
+      this.#values.delete(key)
+      return this.#lookups.get(key)?.invalidate()
+    }
+    if (key === "") this.#values.clear()
+    for (const each of Array.from(this.#values.keys())) if (each.startsWith(key)) this.#values.delete(each)
+    for (const [each, lookups] of this.#lookups) if (each.startsWith(key)) lookups.invalidate()
+  }
+
   /** Forgets all values, and keeps no more. */
-  readonly stop: Effect.Effect<void>
-}
+  stop(): void {
+    this.#isStopped = true
+    this.forget(all)
+  }
 
-export const makeLocalCache = Effect.fnUntraced(function* <Key extends string, A, E, R>(
-  name: string,
-  lookup: (key: Key) => Effect.Effect<A, E, R>,
-  capacity: number,
-  maxAge: Duration.Duration
-): Effect.fn.Return<LocalCache<Key, A, E>, never, R> {
-  const services = yield* Effect.context<R>()
-  const clock = yield* Clock.Clock
-  const doubts = new Doubts()
-  const maxMillis = Duration.toMillis(maxAge)
-  const patience = Math.max(maxMillis, minPatience)
-  const stopped = Latch.makeUnsafe()
-  const hanging = `a lookup of the cache ${name} has not finished after ${patience / 1_000} s; check that it doesn't wait for this cache, or for a database connection that its reader holds, and raise maxAge if it needs that long`
+  #isTrusted(wall: number): boolean {
+    return !this.#isStopped && this.#parts.isTrusted(wall)
+  }
 
-  // The timer ends with the cache, or a lookup that never answers would keep the process alive.
-  const giveUp = Effect.timeoutOrElse(stopped.await, {
-    duration: patience,
-    orElse: () => Effect.die(new Error(hanging))
-  }).pipe(Effect.andThen(Effect.never))
-
-  // Effect would give a lookup the services of its first reader. Inside a transaction, it would then cache uncommitted rows.
-  const ownServices = (reader: Context.Context<never>): Context.Context<R> =>
-    Context.merge(services, Context.pick(Tracer.ParentSpan)(reader))
-
-  const load = (key: Key): Effect.Effect<A, E> => {
-    const value: Effect.Effect<A, E, R> = isolated(Effect.scoped(Effect.suspend(() => lookup(key))))
-    // The readers may hold what the lookup is waiting for, so they never wait for its interruption to finish.
-    return Effect.acquireUseRelease(
-      Effect.forkDetach(Effect.updateContext(value, ownServices), { startImmediately: true }),
-      (fiber) => Effect.raceFirst(Fiber.join(fiber), giveUp),
-      (fiber) => Effect.sync(() => fiber.interruptUnsafe())
+  #miss(key: string): Effect.Effect<A, E> {
+    this.#parts.counts.misses++
+    return Effect.withFiber(({ context }) =>
+      Effect.callback<A, E>((resume) => {
+        const isTrusted = this.#isTrusted(this.#parts.handle.clock.currentTimeMillisUnsafe())
+        const lookups = this.#lookups.get(key) ?? new Lookups(key, this.#host)
+        this.#lookups.set(key, lookups)
+        this.#readerContexts.set(key, context)
+        return Effect.sync(lookups.read(isTrusted, resume))
+      })
     )
   }
 
-  const cache: Cache.Cache<Key, A, E> = yield* Cache.makeWith(load, {
-    capacity,
-    timeToLive: (exit, key) =>
-      stopped.isOpen() || Exit.isFailure(exit)
-        ? 0
-        : Math.min(maxMillis, doubts.maxAgeOf(key, clock.currentTimeMillisUnsafe()))
-  })
-
-  return {
-    get: (key) => Cache.get(cache, key),
-    forget: ({ isInDoubt, key }) =>
-      Effect.suspend(() => {
-        if (isInDoubt) doubts.cast(key, clock.currentTimeMillisUnsafe())
-        return key === null ? Cache.invalidateAll(cache) : Cache.invalidate(cache, key as Key)
-      }),
-    stop: Effect.andThen(stopped.open, Cache.invalidateAll(cache))
+  /** The timers end with the node, or a lookup that never answers would keep the process alive. */
+  readonly #after = (millis: number, action: () => void): (() => void) => {
+    let isOver = false
+    const timer = this.#parts.handle.fork(
+      Effect.map(Effect.sleep(millis), () => {
+        isOver = true
+        action()
+      })
+    )
+    return () => void (isOver || timer.interruptUnsafe())
   }
-})
+
+  readonly #start: Host<A, E>["start"] = (key, onExit) => {
+    const { counts, handle, lookup, maxAge, name, services } = this.#parts
+    const startedAt = handle.now()
+    const span = Context.getOrUndefined(this.#readerContexts.get(key) ?? Context.empty(), Tracer.ParentSpan)
+    const run = Effect.runForkWith(span === undefined ? services : Context.add(services, Tracer.ParentSpan, span))
+    const value = Effect.map(Effect.scoped(Effect.suspend(() => lookup(key))), frozenCopy)
+    const fiber = withoutContext(() => run(value))
+    const patience = Math.max(maxAge, minPatience)
+    const giveUp = (): void => {
+      const text = `a lookup of the cache ${name} has not finished after ${patience / 1_000} s; check that it doesn't wait for this cache, or for a database connection that its reader holds, and raise maxAge if it needs that long`
+      onExit(Exit.die(new Error(text)))
+      fiber.interruptUnsafe()
+    }
+    const cancelTimer = fiber.pollUnsafe() === undefined ? this.#after(patience, giveUp) : undefined
+    fiber.addObserver((exit) => {
+      cancelTimer?.()
+      counts[Exit.isSuccess(exit) ? "lookups" : "failedLookups"]++
+      counts.lookupTime += handle.now() - startedAt
+      onExit(exit)
+    })
+    // The readers may hold what the lookup is waiting for, so they never wait for its interruption to finish.
+    return () => fiber.interruptUnsafe()
+  }
+
+  readonly #host: Host<A, E> = {
+    now: () => this.#parts.handle.now(),
+    after: this.#after,
+    start: this.#start,
+    keep: (key, value) => {
+      if (this.#isStopped) return
+      const wall = this.#parts.handle.clock.currentTimeMillisUnsafe()
+      const maxAge = Math.min(this.#parts.maxAge, this.#doubts.maxAgeOf(key, wall))
+      this.#values.set(key, { value: Exit.succeed(value), expiresAt: wall + maxAge })
+    },
+    onIdle: (key) => {
+      this.#lookups.delete(key)
+      this.#readerContexts.delete(key)
+    },
+    onStuck: () => {
+      const { handle, name } = this.#parts
+      const text = `a lookup of the cache ${name} is slow or stuck, so a later reader has started another one for its key`
+      handle.log.writeLimited("Info", `cache stuck ${name}`, text, { cache: name })
+    }
+  }
+}

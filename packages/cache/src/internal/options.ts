@@ -17,7 +17,7 @@ export const limits = Field.struct({
   }),
   maxAge: Field.positiveDuration({
     description:
-      "How long a value is kept after its lookup. This limits the damage of a change that your node doesn't hear of.",
+      "How long a value is kept after its lookup. This limits the damage of a write that doesn't tell the cache.",
     default: "1 minute"
   })
 })
@@ -59,12 +59,10 @@ export const readLimits = (
     (wrong) => new OptionInvalid(wrong)
   )
 
-/** The defect for a key that isn't a string. A number would work at first, but invalidating `"7"` would then leave `7` cached. */
-export const refuseKey = (key: unknown): Effect.Effect<never> =>
-  Effect.die(
-    new OptionInvalid({
-      key: "key",
-      value: `of type ${typeof key}`,
-      expected: "a string; convert a number with String(), and join the parts of a compound key"
-    })
-  )
+/** The error for a key that isn't a string. A number would work at first, but invalidating `"7"` would then leave `7` cached. */
+export const invalidKey = (key: unknown, expected = "a string"): OptionInvalid =>
+  new OptionInvalid({
+    key: "key",
+    value: `of type ${typeof key}`,
+    expected: `${expected}; convert a number with String(), and join the parts of a compound key`
+  })

@@ -22,6 +22,20 @@ class Thrown {
 const attempt = <A>(run: () => A | PromiseLike<A>): Effect.Effect<A, Thrown> =>
   Effect.tryPromise({ try: async () => run(), catch: (error) => new Thrown(error) })
 
+/** Runs the app's lookup. Creating a signal costs as much as the rest of a miss, so that only happens if the lookup reads it. */
+const lookUp = <A>(lookup: CacheOptions<A>["lookup"], key: string): Effect.Effect<A, Thrown> => {
+  const controller = new AbortController()
+  const context = {
+    get signal() {
+      return controller.signal
+    }
+  }
+  return Effect.onInterrupt(
+    attempt(() => lookup(key, context)),
+    () => Effect.sync(() => controller.abort())
+  )
+}
+
 const settle = <A>(exit: Exit.Exit<A, unknown>): Promise<A> => {
   if (Exit.isSuccess(exit)) return Promise.resolve(exit.value)
   const thrown = Cause.squash(exit.cause)
@@ -49,7 +63,7 @@ export const openCache = async <T>(
   // Invalid options are passed on as they are, so that `make` can say what is wrong with them.
   const lookup = (options as Partial<CacheOptions<T>> | undefined)?.lookup
   const translated =
-    typeof lookup === "function" ? { ...options, lookup: (key: string) => attempt(() => lookup(key)) } : options
+    typeof lookup === "function" ? { ...options, lookup: (key: string) => lookUp(lookup, key) } : options
   const making = ClusterCache.make(name, translated as ClusterCache.Options<string, T, Thrown, never>)
   const scope = Scope.makeUnsafe()
   const cache = await run(Scope.provide(Effect.provideService(making, Cluster, cluster), scope))
@@ -58,11 +72,11 @@ export const openCache = async <T>(
   return {
     name,
     get: (key) => run(cache.get(key)),
-    change: async (key, write) => {
+    change: async (keys, write) => {
       expectFunction("the write", write, "a function that starts the write, such as () => database.update(row)")
-      return run(cache.change(key, attempt(write)))
+      return run(cache.change(keys, attempt(write)))
     },
-    invalidate: (key) => run(cache.invalidate(key)),
+    invalidate: (keys) => run(cache.invalidate(keys)),
     invalidateAll: () => run(cache.invalidateAll)
   }
 }

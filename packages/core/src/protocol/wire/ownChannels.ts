@@ -9,9 +9,13 @@ export const presencePrefix = "gc/presence/"
 /** The start of the names of all channels of topics. */
 export const topicsPrefix = "gc/topics/"
 
+/** The channel on which the caches of `@gc/cache` exchange their keys and leases. */
+export const cacheChannel = "gc/cache"
+
 /** Whether a channel carries the app's own messages, and not those of a feature. */
 export const isAppChannel = (channel: string): boolean =>
   channel !== channels.requests &&
   channel !== channels.replies &&
+  channel !== cacheChannel &&
   !channel.startsWith(presencePrefix) &&
   !channel.startsWith(topicsPrefix)

@@ -1,0 +1,261 @@
+/** Connects the rules in `leases.ts` to the members, links and clocks of a node. All caches of the node share this, until it has left. */
+import type { ChannelError } from "@gc/core/ChannelError"
+import type { OptionInvalid, Service } from "@gc/core/Cluster"
+import { cacheChannel, frameCost, listen, type NodeHandle, soon, unavailable } from "@gc/core/unstable/Features"
+import { tryFirstPeers } from "@gc/core/unstable/Node"
+import * as Effect from "effect/Effect"
+import * as Scope from "effect/Scope"
+import type { Invalidation } from "./keys.ts"
+import { Leases, waitFactor } from "./leases.ts"
+import { OlderNodes } from "./olderNodes.ts"
+
+/** The metadata entry by which a node says that it has opened a cache, and which format of frames it reads. */
+const [metadataKey, format] = ["gc.cache", "1"]
+
+const maxFrameBytes = 32 * 1024
+
+/** The most bytes that may wait for one member. Further frames are dropped, which it notices. */
+const maxQueuedBytes = 8 * 1024 * 1024
+
+/** If the wall clock gains this many milliseconds on the monotonic one between two readings, the machine may have slept. */
+const minSleep = 400
+
+/** A doubt is logged once it has lasted for this many ticks, by which time a member that has failed would be down. */
+const patientTicks = 10
+
+/** How often waiting writes are checked in the length of a lease. */
+const pollsPerLease = 30
+
+/** The longest interval at which a node that has just opened its first cache checks whether it is ready, in milliseconds. */
+const maxOpeningInterval = 100
+
+/** One cache of the node. */
+interface Opened {
+  readonly name: string
+  readonly forget: (invalidation: Invalidation) => void
+  /** Called about once a second. */
+  readonly onTick: () => void
+}
+
+/** The writes that have been made since the last were sent. */
+interface Batch {
+  readonly writes: Array<readonly [string, ReadonlyArray<Invalidation>]>
+  readonly callbacks: Array<() => void>
+}
+
+class CacheNode {
+  readonly #caches = new Set<Opened>()
+  readonly #handle: NodeHandle
+  readonly #leases: Leases
+  readonly #older: OlderNodes
+  readonly #startedAt: number
+  /** The bytes that are waiting for room on the link to each member. */
+  readonly #queued = new Map<string, number>()
+  #batch: Batch | undefined
+  #isPolling = false
+  #doubtfulTicks = 0
+  /** The wall clock minus the node's clock, when they were last read. */
+  #offset: number
+  /** The wall clock and the node's clock at the last read. The second costs more than the rest of a hit, so it is reused within a millisecond. */
+  #readAtWall = NaN
+  #readAt = 0
+
+  constructor(cluster: Service, mailbox: Parameters<typeof listen>[0], older: OlderNodes) {
+    const handle = (this.#handle = cluster.unstableHandle())
+    this.#older = older
+    this.#startedAt = handle.now()
+    this.#offset = handle.clock.currentTimeMillisUnsafe() - this.#startedAt
+    this.#leases = new Leases(
+      { send: this.#send, forget: this.#forget, hasConfirmed: handle.hasConfirmed, onUnanswered: this.#onUnanswered },
+      {
+        instance: handle.self.instance,
+        lease: handle.suspectAfter,
+        maxFrameBytes: Math.min(maxFrameBytes, handle.maxMessageSize)
+      },
+      this.#startedAt
+    )
+    older.forget = this.#forget
+    listen(mailbox, this.#followMembers(), ({ from, message }) => this.#receive(from, message))
+    handle.fork(Effect.forever(Effect.map(Effect.sleep(this.#leases.tickInterval), this.#onTick)))
+    handle.fork(this.#join(cluster))
+  }
+
+  /** Adds a cache. Returns a function that removes it. */
+  open(cache: Opened): () => void {
+    this.#caches.add(cache)
+    const unfollow = this.#older.follow(cache.name)
+    return () => {
+      this.#caches.delete(cache)
+      unfollow()
+    }
+  }
+
+  /** Whether a read at this time of the wall clock may use the values of this node. */
+  isTrusted(wall: number): boolean {
+    if (wall !== this.#readAtWall) {
+      this.#readAtWall = wall
+      this.#readAt = this.#now()
+      this.#leases.onRead(this.#readAt)
+    }
+    return this.#leases.isTrusted(this.#readAt) && this.#handle.isRunning()
+  }
+
+  /**
+   * Waits until this node trusts its values, at most until a lease after its first cache was opened. The other members then know that
+   * it has a cache, or have stopped trusting their own.
+   */
+  readonly ready: Effect.Effect<void> = Effect.gen({ self: this }, function* () {
+    const { clock, now, suspectAfter } = this.#handle
+    const limit = this.#startedAt + suspectAfter * waitFactor
+    while (!this.isTrusted(clock.currentTimeMillisUnsafe()) && now() < limit && this.#handle.isRunning())
+      yield* Effect.sleep(Math.min(maxOpeningInterval, 1 + Math.floor((now() - this.#startedAt) / 10)))
+  })
+
+  /** Makes the caches with this name forget something, here and on the other nodes. Calls `done` once they all have. */
+  invalidate(name: string, invalidations: ReadonlyArray<Invalidation>, done: () => void): void {
+    if (invalidations.length === 0) return done()
+    for (const invalidation of invalidations) this.#forget(name, invalidation)
+    this.#older.publish(name, invalidations)
+    if (this.#batch === undefined) soon(this.#flush)
+    this.#batch ??= { writes: [], callbacks: [] }
+    this.#batch.writes.push([name, invalidations])
+    this.#batch.callbacks.push(done)
+  }
+
+  readonly #flush = (): void => {
+    const { callbacks, writes } = this.#batch as Batch
+    this.#batch = undefined
+    // A wait can end inside a step of the protocol, where the app's code must not run.
+    const done = (): void => soon(() => callbacks.forEach((callback) => callback()))
+    if (this.#handle.hub.ended) return done()
+    this.#leases.write(writes, done, this.#now())
+    this.#poll()
+  }
+
+  #poll(): void {
+    if (this.#isPolling || !this.#leases.isWaiting) return
+    this.#isPolling = true
+    const polling = Effect.map(Effect.sleep(this.#handle.suspectAfter / pollsPerLease), () => {
+      this.#isPolling = false
+      this.#leases.onPoll(this.#now())
+      this.#poll()
+    })
+    this.#handle.fork(polling)
+  }
+
+  /** Reads the node's clock. That stands still while the machine sleeps, which only the wall clock shows. */
+  #now(): number {
+    const now = this.#handle.now()
+    const before = this.#offset
+    this.#offset = this.#handle.clock.currentTimeMillisUnsafe() - now
+    if (this.#offset - before > minSleep) this.#leases.onPause(now)
+    return now
+  }
+
+  readonly #forget = (name: string | undefined, invalidation: Invalidation): void => {
+    for (const cache of this.#caches) if (name === undefined || name === cache.name) cache.forget(invalidation)
+  }
+
+  #join(cluster: Service): Effect.Effect<void> {
+    return Effect.gen({ self: this }, function* () {
+      yield* tryFirstPeers(cluster)
+      if (!this.#handle.hasDiscovered()) {
+        while (!this.#handle.hasDiscovered()) yield* Effect.sleep(maxOpeningInterval)
+        yield* tryFirstPeers(cluster)
+      }
+      this.#leases.onJoined()
+    })
+  }
+
+  /** Passes the member events to the rules as they happen. Returns the function that does so. */
+  #followMembers(): () => void {
+    const { hub, self } = this.#handle
+    const events = hub.subscribe()
+    let isFresh = false
+    const catchUp = (): void => {
+      while (events.ready) for (const event of events.take()) if (event.member.name !== self.name) onEvent(event)
+      if (hub.ended) this.#leases.end()
+    }
+    const onEvent = (event: ReturnType<typeof events.take>[number]): void => {
+      if (event._tag === "NameConflict") return
+      const { instance, metadata, name, state } = event.member
+      const hasCache = metadata[metadataKey] === format
+      const isOlder = this.#older.onEvent(event, hasCache)
+      if (event._tag === "Removed") return
+      // A member that has left would have announced its cache before it wrote.
+      if (event._tag === "Down" || event._tag === "Left")
+        return this.#leases.onGone(name, event._tag === "Down" || hasCache || isOlder, this.#now())
+      const isUnreachable = state === "unreachable"
+      const isSilent = isUnreachable || state === "suspect"
+      this.#leases.onMember({ name, instance, hasCache, isSilent, isUnreachable }, isFresh, this.#now())
+    }
+    catchUp()
+    isFresh = true
+    events.follow(catchUp)
+    return catchUp
+  }
+
+  readonly #send = (member: string, text: string): void => {
+    const link = this.#handle.linkTo(member)
+    const frame = Buffer.from(text)
+    const queued = this.#queued.get(member) ?? 0
+    if (link === undefined || queued > maxQueuedBytes) return
+    if (queued === 0 && link.trySend(cacheChannel, [frame], frame.length + frameCost, undefined)) return
+    // A waiting frame costs a fiber, which is counted as a kilobyte.
+    const cost = frame.length + 1_024
+    this.#queued.set(member, queued + cost)
+    this.#handle.fork(Effect.ignore(this.#handle.senderOf(cacheChannel).send(member, frame))).addObserver(() => {
+      const left = (this.#queued.get(member) as number) - cost
+      if (left === 0) this.#queued.delete(member)
+      else this.#queued.set(member, left)
+    })
+  }
+
+  #receive(from: string, frame: Uint8Array): void {
+    const text = Buffer.from(frame.buffer, frame.byteOffset, frame.length).toString()
+    if (this.#leases.receive(from, text, this.#now())) return
+    this.#handle.countDiscarded(cacheChannel, "invalid")
+    const warning = `cannot read a frame from ${from} for the caches; check that both nodes run compatible releases of gc`
+    this.#handle.log.warn(`cache malformed ${from}`, warning, { peer: from })
+  }
+
+  readonly #onUnanswered = (peer: string): void => {
+    const text = `a write to a cache was delayed, because ${peer} did not answer; that node has stopped using its cached values by now`
+    this.#handle.log.writeLimited("Info", `cache unanswered ${peer}`, text, { peer })
+  }
+
+  readonly #onTick = (): void => {
+    const now = this.#now()
+    this.#leases.onTick(now)
+    for (const cache of this.#caches) cache.onTick()
+    const doubt = this.#leases.isRenewing(now) && this.#caches.size > 0 ? this.#leases.doubt(now) : undefined
+    this.#doubtfulTicks = doubt === undefined ? 0 : this.#doubtfulTicks + 1
+    if (this.#doubtfulTicks < patientTicks) return
+    const text = `the caches of this node look up every read, because ${doubt}, so it could miss a write; they resume by themselves, and "gcluster doctor" can show the cause`
+    this.#handle.log.warn("cache doubt", text, {})
+  }
+}
+
+type Opening = Effect.Effect<CacheNode, ChannelError | OptionInvalid>
+
+const nodes = new WeakMap<NodeHandle, CacheNode>()
+
+/** Returns the part that the caches of a node share, and starts it for the first. */
+export const cacheNodeOf: (cluster: Service) => Opening = Effect.fnUntraced(function* (cluster: Service) {
+  const handle = cluster.unstableHandle()
+  if (nodes.has(handle)) return nodes.get(handle) as CacheNode
+  // The entry goes first, so that no member takes this node for one of the previous release.
+  yield* Scope.provide(cluster.annotate(metadataKey, format), Scope.makeUnsafe())
+  const older = yield* OlderNodes.make(cluster)
+  // Another fiber may have opened a cache in the meantime.
+  if (nodes.has(handle)) return nodes.get(handle) as CacheNode
+  const mailbox = handle.mailboxes.open(cacheChannel)
+  if (mailbox === undefined) {
+    const detail =
+      "your app has opened the channel that caches need; give that channel another name, or check that only one copy of @gc/cache is installed"
+    return yield* unavailable(cacheChannel, detail)
+  }
+  const node = new CacheNode(cluster, mailbox, older)
+  nodes.set(handle, node)
+  return node
+}, Effect.uninterruptible)

@@ -1,0 +1,32 @@
+/** What a write affects, as the app gives it and as the nodes pass it on. */
+import type { OptionInvalid } from "@gc/core/Cluster"
+import { peek } from "@gc/core/unstable/Safeguards"
+import { invalidKey } from "./options.ts"
+
+/** Something that a cache has to forget. */
+export interface Invalidation {
+  readonly key: string
+  /** Whether it affects every key that starts with `key`. */
+  readonly isPrefix: boolean
+  /** Whether a write may still commit. See `doubts.ts`. */
+  readonly isInDoubt: boolean
+}
+
+export const all: Invalidation = { key: "", isPrefix: true, isInDoubt: false }
+
+export const inDoubt = (invalidation: Invalidation): Invalidation => ({ ...invalidation, isInDoubt: true })
+
+export const allInDoubt: Invalidation = inDoubt(all)
+
+/** Reads a key, a prefix or a list of them. The result is a copy, so the app may reuse its list during the write. */
+export const readKeys = (keys: unknown): Array<Invalidation> | OptionInvalid => {
+  const invalidations: Array<Invalidation> = []
+  for (const given of Array.isArray(keys) ? (keys as Array<unknown>) : [keys]) {
+    const isPrefix = typeof given !== "string"
+    const key = isPrefix ? peek(given, "prefix") : given
+    if (typeof key !== "string")
+      return invalidKey(given, 'a string, a prefix such as { prefix: "tenant-7/" }, or a list of them')
+    invalidations.push({ key, isPrefix, isInDoubt: false })
+  }
+  return invalidations
+}
