@@ -107,7 +107,7 @@ export const sections: ReadonlyArray<NamedSection> = [
     about: "the CPU time of connecting 2,000 and 20,000 HTTP streams that each follow a tenant of ten",
     run: presenceGroups
   },
-  { name: "cache", about: "hits, misses and changes in both APIs, beside Effect's Cache", run: cache },
+  { name: "cache", about: "hits, misses and writes, beside BentoCache, Redis and callAll", run: cache },
   { name: "socket.io", about: "broadcasts between three servers, over gc and over Redis", run: socketIo },
   { name: "socket.io-many", about: "one broadcast in each turn, to 10 and 30 servers", run: socketIoMany },
   {
