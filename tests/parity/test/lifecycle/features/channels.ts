@@ -52,12 +52,18 @@ export const channels = (scene: Scene): Feature => {
   const opened = (place: Place, isOdd: boolean) =>
     (place.held ??= scene.open(place.run, `the channel ${place.name}`, () => place.run.channel(place.name, isOdd)))
 
+  /** The channels whose `close()` has resolved. */
+  const closed = new WeakSet<object>()
+
   const close = (place: Place, isTwice = false): Promise<unknown> => {
     const { held, reader } = place
     place.held = place.reader = undefined
     if (held === undefined) return Promise.resolve()
     if (isTwice) void held.close()
-    const closing = held.close().then(() => (place.closedAt = lastNumber))
+    const closing = held.close().then(() => {
+      closed.add(held)
+      place.closedAt = lastNumber
+    })
     place.closedAt = Infinity
     place.unreadSince = Math.min(place.unreadSince, performance.now())
     if (reader !== undefined)
@@ -80,7 +86,7 @@ export const channels = (scene: Scene): Feature => {
     let left = 1 + below(30)
     const latest = orders.get(held) ?? orders.set(held, new Map()).get(held)
     const onMessage = (from: string, number: number, isLoop: boolean) => {
-      scene.check(isLoop || !(held.isClosing || run.hasLeft), `a listener on ${run.name} got a message after its end`)
+      scene.check(isLoop || !(closed.has(held) || run.hasLeft), `a listener on ${run.name} got a message after its end`)
       const arrived = place.arrived.get(from) ?? place.arrived.set(from, []).get(from)
       const last = latest.get(from) ?? 0
       scene.check(number > last, `on ${run.name}, message ${number} from ${from} came after ${last}`)

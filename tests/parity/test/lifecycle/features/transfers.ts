@@ -1,6 +1,6 @@
 /**
  * An app listens to a channel while a node sends rows on it, and closes the channel when it hears that the work is done. By then,
- * its listener has got all rows. Behind an asynchronous schema, a warning counts the rest.
+ * its listener has got all rows. Behind an asynchronous schema, it has got them once `close()` has resolved.
  *
  * The rows are few and small, and the sender awaits them, so they arrive before the news. The receiver uses `@gc/node` directly,
  * because every further promise in between would give gc more time.
@@ -75,12 +75,16 @@ export const transfers = (scene: Scene): Feature => {
       else for (let number = 0; number < count; number++) await sendRow(number)
     }
     const close = (): void => {
-      isClosed = true
-      void channel.close()
-      const warning = run.warnings.find((line) => line.includes(name)) ?? ""
-      const reported = isChecked ? Number(/^dropped (\d+)/.exec(warning)?.[1] ?? 0) : 0
-      const fault = `${run.name} (${run.api}) got ${got} of ${count} rows from ${sender.name} before the ${ending}`
-      scene.check(got + reported === count, `${fault}, and warned of ${reported}`)
+      const check = (): void =>
+        scene.check(
+          got === count,
+          `${run.name} (${run.api}) got ${got} of ${count} rows from ${sender.name} before the ${ending}`
+        )
+      if (!isChecked) check()
+      void channel.close().then(() => {
+        isClosed = true
+        check()
+      })
     }
     // Handlers and the listeners of topics run while the node reads, so gc only makes its promise for after an `await`.
     const onNews = isAwaited || ending === "topic" || ending === "request" ? () => queueMicrotask(close) : close
