@@ -2,7 +2,7 @@
 import type { ChannelError } from "@gc/core/ChannelError"
 import type { OptionInvalid, Service } from "@gc/core/Cluster"
 import { cacheChannel, frameCost, listen, type NodeHandle, soon, unavailable } from "@gc/core/unstable/Features"
-import { tryFirstPeers } from "@gc/core/unstable/Node"
+import { ownKeys, tryFirstPeers } from "@gc/core/unstable/Node"
 import * as Effect from "effect/Effect"
 import * as Scope from "effect/Scope"
 import type { Invalidation } from "./keys.ts"
@@ -10,7 +10,7 @@ import { Leases, waitFactor } from "./leases.ts"
 import { OlderNodes } from "./olderNodes.ts"
 
 /** The metadata entry by which a node says that it has opened a cache, and which format of frames it reads. */
-const [metadataKey, format] = ["gc.cache", "1"]
+const [metadataKey, format] = [ownKeys.cache.key, "1"]
 
 const maxFrameBytes = 32 * 1024
 

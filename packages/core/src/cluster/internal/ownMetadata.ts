@@ -13,6 +13,7 @@ const labels: ReadonlyArray<{ readonly kinds: ReadonlyArray<OwnKey>; readonly on
 
 /** The packages that a summary mentions if a node has their entry. */
 const packages = [
+  [ownKeys.cache, "caches"],
   [ownKeys.shards, "entities"],
   [ownKeys.socketIo, "socket.io"]
 ] as const
