@@ -10,7 +10,7 @@ import { seeds } from "@gc/harness/size"
 import { beforeAll, describe, expect, it, onTestFinished } from "vitest"
 import { cookie } from "./support/sockets.ts"
 
-/** A reader that is a fiber of the app only gets time to finish under `Program.run`. */
+/** The ways in which a process stops, each with the forms of its readers. */
 const ways = [
   { api: "node", way: "gc", signal: "SIGTERM", forms: ["loop", "listener"] },
   { api: "effect", way: "Program.run", signal: "SIGTERM", forms: ["handler"] },
@@ -81,9 +81,13 @@ describe("a deploy of an app whose pieces depend on each other", () => {
       const isWork = (item: string): boolean => /^(call|picking) /.test(item)
       for (const child of children)
         await child.until("some work", () => said([child], "done").filter(isWork).length >= 2)
-      if (plan.pieces.includes("job")) await expect.poll(() => said(children, "begun").join()).toContain("term ")
-      if (plan.pieces.includes("schedule"))
-        await expect.poll(() => said(children, "ran"), { timeout: 30_000 }).not.toEqual([])
+      const unstarted = (): Array<string> =>
+        plan.pieces.filter(
+          (piece) =>
+            (piece === "job" && !said(children, "begun").join().includes("term ")) ||
+            (piece === "schedule" && said(children, "ran").length === 0)
+        )
+      await expect.poll(unstarted, { timeout: 30_000 }).toEqual([])
 
       const [stopped, healthy] = [children.slice(0, plan.stopped), children.slice(plan.stopped)]
       const outcomes = await Promise.all(
@@ -94,7 +98,10 @@ describe("a deploy of an app whose pieces depend on each other", () => {
           return signal ?? code
         })
       )
-      for (const outcome of outcomes) expect(outcome, JSON.stringify(plan)).toBeOneOf([0, 130, "SIGTERM", "SIGUSR2"])
+      const failures = outcomes.filter(
+        (outcome) => ![0, 130, "SIGTERM", "SIGUSR2"].includes(outcome as string | number)
+      )
+      expect({ plan, failures }).toEqual({ plan, failures: [] })
 
       // The other nodes carry on, and take over the schedule.
       const runs = said(healthy, "ran").length

@@ -4,6 +4,7 @@ import * as Procedures from "@gc/rpc/Procedures"
 import { Deferred, Effect, Layer, Schema, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
 import { beforeEach, describe, expect, it, vi } from "vitest"
+// oxlint-disable-next-line no-restricted-imports -- a simulated node gets no signals, and the public API can only leave
 import { ClusterEmitter } from "../../../packages/node/src/internal/clusterEmitter.ts"
 import { type Net, simulate } from "./support/simulated.ts"
 import { type Code, same } from "./support/situations.ts"

@@ -55,7 +55,8 @@ describe("closeReaders", () => {
         return { takes, every: 5 * Math.ceil((takes * (1 + below(8))) / 20), backlog: below(Math.floor(2_000 / takes)) }
       })
       const callTime = below(2) * below(2_500)
-      expect(play(readers, callTime, 3_000).endedAt, JSON.stringify({ readers, callTime })).toBeLessThanOrEqual(3_000)
+      const isInTime = play(readers, callTime, 3_000).endedAt <= 3_000
+      expect({ readers, callTime, isInTime }).toEqual({ readers, callTime, isInTime: true })
     }
   })
 })

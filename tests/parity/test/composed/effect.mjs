@@ -17,7 +17,7 @@ const groupOf = (names) =>
 class Calls extends Procedures.Service()("Calls", { group: groupOf(["checkout", "export"]) }) {}
 
 export const start = async (settings, options, say, onReady) => {
-  const { form, seeds, way } = settings
+  const { seeds, way } = settings
   let run
   let members
   const calls = new Set()
@@ -61,14 +61,7 @@ export const start = async (settings, options, say, onReady) => {
   const services = {}
   for (const name of Object.keys(app.channels))
     services[name] = class extends Channel.Service()(name, { name, schema: Schema.String }) {}
-  const readerOf = ([name, handle]) =>
-    form === "stream"
-      ? Layer.effectDiscard(
-          services[name].use(({ messages }) =>
-            Effect.forkScoped(Stream.runForEach(messages, each(handle)), { startImmediately: true })
-          )
-        )
-      : services[name].layerHandler(each(handle))
+  const readerOf = ([name, handle]) => services[name].layerHandler(each(handle))
   const serverOf = ([name, handle]) => {
     const group = groupOf([name])
     const handlers = group.toLayer({

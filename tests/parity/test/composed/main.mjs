@@ -7,17 +7,18 @@ const settings = JSON.parse(process.argv[2])
 const { api, drainTimeout, name } = settings
 // A busy machine must not get a process suspected.
 const options = { cluster: "parity", node: `${name}@127.0.0.1`, detector: "wan", drainTimeout }
-const say = (...words) => console.log(words.join(" "))
+const say = (...words) => void process.stdout.write(`${words.join(" ")}\n`)
 
 const { start } = await import(`./${api}.mjs`)
 await start(settings, options, say, (address, app, gc, awaitMembers) => {
   let isResting = false
-  createInterface({ input: process.stdin }).on("line", async (line) => {
+  const obey = async (line) => {
     isResting = line === "rest"
     if (isResting) return say("resting")
     await awaitMembers(Number(line))
     runLoads(app, { isStopping: () => isResting || gc.isStopping() })
-  })
+  }
+  createInterface({ input: process.stdin }).on("line", (line) => void obey(line))
   process.stdin.unref()
   say("ready", address)
 })

@@ -39,7 +39,7 @@ export const start = async (settings, options, say, onReady) => {
     cluster.serve(name, async (id) => (report(await handle(id)), "ok"))
   }
   for (const [name, begin] of Object.entries(app.jobs)) {
-    cluster.leader(name, { settle: 200 }).run(async ({ signal }) => {
+    void cluster.leader(name, { settle: 200 }).run(async ({ signal }) => {
       const end = begin()
       await once(signal, "abort")
       report(await end())
