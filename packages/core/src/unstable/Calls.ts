@@ -6,7 +6,9 @@
  */
 export * from "../calls/internal/calls.ts"
 export { entityCalls } from "../calls/internal/callMetrics.ts"
+export { type Codec, codecOf, reasonOf, writeWithin } from "../calls/internal/procedureCodecs.ts"
 export * from "../calls/internal/procedureErrors.ts"
+export * from "../calls/internal/procedureFailures.ts"
 export * from "../calls/internal/procedureParts.ts"
 export * from "../calls/internal/procedurePayloads.ts"
 export * from "../calls/internal/servedNames.ts"

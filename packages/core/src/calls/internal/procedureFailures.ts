@@ -5,23 +5,16 @@
  * travels with its tag in both places, and with its encoded form as `fields`. A defect has the field `defect`, so that a
  * caller doesn't mistake an error that a handler has passed to `Effect.orDie` for the declared error of that name.
  */
-import {
-  callFrame,
-  decodeError,
-  inputInvalid,
-  maxReason,
-  maxText,
-  noMessage,
-  type Origin
-} from "@gc/core/unstable/Calls"
-import { clip, isError, jsonWithin, peek, textOf } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import * as Predicate from "effect/Predicate"
 import type * as Schema from "effect/Schema"
 import * as SchemaIssue from "effect/SchemaIssue"
-import { type Codec, type Codecs, reasonOf, write } from "./codecs.ts"
+import { clip, isError, peek, textOf } from "../../safeguards/internal/foreign.ts"
+import { jsonWithin } from "../../safeguards/internal/jsonLoss.ts"
+import { type Codec, reasonOf, write } from "./procedureCodecs.ts"
+import { callFrame, decodeError, inputInvalid, maxReason, maxText, noMessage, type Origin } from "./procedureErrors.ts"
 
 /** The JSON form in which an error is sent to the caller. */
 export interface WireError {
@@ -75,7 +68,7 @@ const describeThrough = (codec: Codec, cause: Cause.Cause<unknown>): Effect.Effe
 
 /** Describes the failure of a handler. It fails if the RPC doesn't declare the handler's error. */
 export const describeFailure = (
-  { defect, error: codec }: Codecs,
+  { defect, error: codec }: { readonly error: Codec; readonly defect: Codec | undefined },
   cause: Cause.Cause<unknown>
 ): Effect.Effect<WireError, string> =>
   Option.match(Cause.findErrorOption(cause), {
@@ -90,10 +83,9 @@ export const describeFailure = (
       })
   })
 
-const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
-
 /** Describes an input that the schema has rejected, in the same way as `@gc/node`. */
 export const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError>): WireError => {
+  const issuesOf = SchemaIssue.makeFormatterStandardSchemaV1()
   const found = Option.map(Cause.findErrorOption(cause), ({ issue }) => issuesOf(issue).issues)
   const { code, issues, message, name } = inputInvalid(tag, reasonOf(cause), Option.getOrUndefined(found))
   return { name, code, message, fields: { issues }, cause: Cause.hasDies(cause) ? describeDefect(cause) : undefined }
