@@ -9,9 +9,10 @@
  * - Once `change`, `invalidate` or `invalidateAll` has returned, no member answers a later read with the old value. The writer
  *   waits until the members with a cache have forgotten the keys. A read that began earlier may still get the old value.
  * - A member that doesn't answer delays a write by at most a fifth more than `suspectAfter`, which is less than 4 seconds by default. It
- *   never fails the write.
+ *   never fails the write. That includes a member that has just crashed, because it could as well be alive behind a firewall.
  * - A node that can't be sure that it has heard of every write looks up every read. That happens while any member doesn't answer,
- *   after a pause of its own, until its discovery has answered, and for a round trip after a minute without reads.
+ *   after a pause of its own, until its discovery has answered, and for a round trip after a minute without reads. It also
+ *   happens while two nodes with a cache are connected to a third that has one, but not to each other.
  * - A node runs one lookup at a time for a key. If that takes more than 3 seconds, a later reader starts another.
  * - Readers get a frozen copy of the plain objects and arrays in a value. Instances of classes are shared as they are.
  * - A node clears its caches whenever a member joins, leaves or goes down, and after a lost message or a pause.

@@ -309,6 +309,27 @@ describe("a member that doesn't answer", () => {
     })
   )
 
+  it.effect("has stopped using its values when a write returns, even if the writer has declared it down early", () =>
+    Effect.gen(function* () {
+      const { a, b, network, nodes, run, write } = yield* setup()
+      yield* b.get("tea")
+      yield* Effect.andThen(network.blackhole(["a", "b"]), nodes.a.cluster.disconnect(nodes.b.cluster.self.name))
+      yield* run(a.change("tea", write))
+      assert.lengthOf(yield* nodes.b.cluster.members, 2)
+      assert.strictEqual(yield* b.get("tea"), 2)
+    })
+  )
+
+  it.effect("delays no write after it has left", () =>
+    Effect.gen(function* () {
+      const { a, b, nodes, write } = yield* setup()
+      yield* Effect.andThen(b.get("tea"), nodes.b.stop)
+      const changing = yield* start(a.change("tea", write))
+      yield* pass()
+      assert.deepStrictEqual(changing.pollUnsafe(), Exit.succeed(2))
+    })
+  )
+
   it.effect("no longer delays writes once it is unreachable, and the lasting doubt is logged", () =>
     Effect.gen(function* () {
       const { a, database, network, open, run, start: startNode, warnings, write } = yield* setup()

@@ -307,6 +307,14 @@ const faults: Record<string, (fixture: Fixture, one: Server, other: Server) => E
     yield* network.blackhole([one.host, other.host])
     yield* work(yield* oneOf([5_000, 15_000]))
   }),
+  // As behind a firewall that refuses connections, one end gives up long before the other.
+  "a link that only one end has given up": Effect.fnUntraced(function* ({ network, run, work }, one, other) {
+    yield* network.blackhole([one.host, other.host])
+    yield* one.node.cluster.disconnect(other.node.cluster.self.name)
+    yield* work(5_000, [one.host])
+    yield* network.heal
+    yield* run(Effect.eventually(one.node.cluster.connect(Peer.fromAddress(Address.make("memory", other.host, 4370)))))
+  }),
   "slow link": Effect.fnUntraced(function* ({ network, pass, work }, one, other) {
     yield* network.latency({ latency: yield* between(500, 2_800) }, [one.host, other.host])
     yield* work(6_000)
@@ -388,7 +396,7 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
 })
 
 describe("a cache under faults", () => {
-  it.effect.each(Array.from({ length: 56 }, (_, seed) => seed))(
+  it.effect.each(Array.from({ length: 4 * names.length }, (_, seed) => seed))(
     "answers no read with a value that a returned write has replaced (seed %i)",
     (seed) => runFaults(seed).pipe(Random.withSeed(seed), Effect.provideService(References.MinimumLogLevel, "None"))
   )

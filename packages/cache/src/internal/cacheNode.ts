@@ -182,9 +182,9 @@ class CacheNode {
       const hasCache = metadata[metadataKey] === format
       const isOlder = this.#older.onEvent(event, hasCache)
       if (event._tag === "Removed") return
+      if (event._tag === "Down") return this.#leases.onDown(name, this.#now())
       // A member that has left would have announced its cache before it wrote.
-      if (event._tag === "Down" || event._tag === "Left")
-        return this.#leases.onGone(name, event._tag === "Down" || hasCache || isOlder, this.#now())
+      if (event._tag === "Left") return this.#leases.onGone(name, hasCache || isOlder, this.#now())
       const isUnreachable = state === "unreachable"
       const isSilent = isUnreachable || state === "suspect"
       this.#leases.onMember({ name, instance, hasCache, isSilent, isUnreachable }, isFresh, this.#now())

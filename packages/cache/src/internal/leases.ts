@@ -18,7 +18,8 @@
  * when they don't:
  *
  * 4. A node forgets everything when a member comes or goes, and after a pause, in which one could have done both. W needn't wait
- *    for a peer that has gone or is unreachable: its process has ended, it has stopped caching, or its lease has expired.
+ *    for a peer that has left, which has stopped caching, or for one that is unreachable, whose lease has expired. A peer that is
+ *    down may be alive, as behind a firewall that refuses connections, so W waits until its last lease has expired.
  * 5. An answer lists its sender's peers, its *roster*, if they differ from those of the node that has asked. A node in it that isn't
  *    a peer here is a *stranger*, and such an answer grants no lease. A new node only writes once it trusts its values, or after a
  *    lease, by when the nodes that it has missed have stopped trusting theirs. In case they never meet it, it names them to that
@@ -27,7 +28,9 @@
  *    silent, and until it has confirmed its metadata after R's start, R's pause or its own silence.
  * 7. A node without peers trusts nothing until it has tried the nodes that its discovery lists.
  *
- * What remains is a split: two nodes that have lost or never found each other, and had no peer in common for the last lease.
+ * What remains is a split: two nodes that have lost or never found each other, and had no peer in common for the last lease. In a
+ * cluster with a ring, rule 6 can also be late: if R has the only cache, and the member opens its first behind a broken link, R may
+ * only notice its silence some seconds after the member has given R up.
  *
  * A node only renews its leases while it is being read, so an idle cluster sends nothing.
  */
@@ -84,6 +87,8 @@ interface Member {
   answered: number
   askedAt: number
   leaseUntil: number
+  /** When this node last granted it a lease. */
+  grantedAt: number
   /** The IDs of the strangers in its last answer. */
   strangers: ReadonlyArray<string>
 }
@@ -130,6 +135,8 @@ export class Leases {
   #resumedAt: number
   /** Up to this time, `isTrusted` needn't look at the members. */
   #trustedUntil = -Infinity
+  /** Up to this time, a peer that is down may still hold a lease from this node. */
+  #downLeasedUntil = -Infinity
 
   constructor(host: Host, settings: Settings, now: number) {
     this.#host = host
@@ -239,6 +246,7 @@ export class Leases {
       answered: 0,
       askedAt: -Infinity,
       leaseUntil: -Infinity,
+      grantedAt: -Infinity,
       strangers: []
     }
     if (member.seen.isSilent) member.unconfirmedSince = now
@@ -254,6 +262,13 @@ export class Leases {
       this.#onRosterChanged(now)
     }
     this.#settle(now)
+  }
+
+  /** Removes a member that is down. */
+  onDown(name: string, now: number): void {
+    const grantedAt = this.#members.get(name)?.grantedAt ?? -Infinity
+    this.#downLeasedUntil = Math.max(this.#downLeasedUntil, grantedAt + this.#settings.lease * waitFactor)
+    this.onGone(name, true, now)
   }
 
   /** Removes a member. `mayHaveWritten` says that a write of it could still commit. */
@@ -310,7 +325,8 @@ export class Leases {
     }
   }
 
-  #isHeldUp(wait: Wait): boolean {
+  #isHeldUp(wait: Wait, now: number): boolean {
+    if (now < this.#downLeasedUntil) return true
     for (const peer of this.#peers.values()) if (holdsUp(peer, wait)) return true
     return false
   }
@@ -318,7 +334,7 @@ export class Leases {
   #settle(now: number): void {
     for (const wait of this.#waits) {
       const isOverdue = now - wait.since >= this.#settings.lease * waitFactor
-      if (!isOverdue && this.#isHeldUp(wait)) return
+      if (!isOverdue && this.#isHeldUp(wait, now)) return
       this.#waits.delete(wait)
       for (const peer of this.#peers.values()) {
         if (isOverdue && holdsUp(peer, wait)) this.#host.onUnanswered(peer.seen.name)
@@ -355,12 +371,12 @@ export class Leases {
     this.#noticePause(now)
     if (frame.after !== peer.received) this.#host.forget(undefined, allInDoubt)
     peer.received = frame.number
-    if ("items" in frame) this.#onRequest(peer, frame)
+    if ("items" in frame) this.#onRequest(peer, frame, now)
     else this.#onAnswer(peer, frame, now)
     return true
   }
 
-  #onRequest(peer: Member, { at, digest, items, missed, number: request }: Request): void {
+  #onRequest(peer: Member, { at, digest, items, missed, number: request }: Request, now: number): void {
     for (const [name, key, isPrefix, isInDoubt] of items) {
       this.#knowsOfWrites ||= isInDoubt
       this.#host.forget(name, { key, isPrefix, isInDoubt })
@@ -373,6 +389,7 @@ export class Leases {
     const roster = own.digest === digest ? "" : this.#fitting(own.ids)
     const [after, number] = [peer.sent, ++this.#number]
     peer.sent = number
+    peer.grantedAt = now
     this.#host.send(peer.seen.name, encodeAnswer({ number, after, at, request, lease: this.#settings.lease, roster }))
   }
 
