@@ -242,7 +242,7 @@ describe("leave", () => {
       const leaving = yield* Effect.forkChild(nodes[0].cluster.leave)
       yield* TestClock.adjust("100 millis")
       assert.isTrue(stopped)
-      assert.deepStrictEqual(eventsAbout(nodes[1], "a"), ["Up", "Left"], "the node still leaves")
+      assert.deepStrictEqual(eventsAbout(nodes[1], "a"), ["Up", "Updated", "Left"], "the node still leaves")
       yield* TestClock.adjust("4900 millis")
       assert.isDefined(leaving.pollUnsafe())
     })

@@ -65,7 +65,7 @@ describe("events", () => {
         assert.deepStrictEqual(fold(events), ["a@a", "b@b"])
       }
       const whole = texts(subscribers[0]!.events)
-      assert.deepStrictEqual(whole.slice(3), ["Down c@c", "Up c@c", "Left c@c"])
+      assert.deepStrictEqual(whole.slice(3), ["Down c@c", "Up c@c", "Updated c@c", "Left c@c"])
       for (const { events } of subscribers) {
         const changes = texts(events).filter((text) => text.endsWith("c@c"))
         const all = whole.filter((text) => text.endsWith("c@c"))
@@ -115,7 +115,7 @@ describe("events", () => {
       yield* TestClock.adjust("5 seconds")
       yield* others[0]!.cluster.leave
       yield* TestClock.adjust("5 seconds")
-      assert.strictEqual(checked, 5)
+      assert.strictEqual(checked, 6)
     })
   )
 
@@ -144,7 +144,7 @@ describe("events", () => {
       const { events, fiber } = yield* subscribe(a)
       yield* a.cluster.leave
       yield* Fiber.join(fiber)
-      assert.deepStrictEqual(texts(events), ["Up a@a", "Up b@b", "Up c@c"])
+      assert.deepStrictEqual(texts(events), ["Up a@a", "Up b@b", "Up c@c", "Updated a@a"])
       const late = yield* Stream.runCollect(a.cluster.events)
       assert.isTrue(
         late.every((event) => event._tag === "Up"),

@@ -54,9 +54,9 @@ describe("a node", () => {
       const { a, b, c } = yield* mesh()
       yield* c.cluster.leave
       yield* TestClock.adjust("250 millis")
-      for (const node of [a, b]) assert.deepStrictEqual(eventsAbout(node, "c"), ["Up", "Left"])
+      for (const node of [a, b]) assert.deepStrictEqual(eventsAbout(node, "c"), ["Up", "Updated", "Left"])
       yield* TestClock.adjust("2 minutes")
-      for (const node of [a, b]) assert.deepStrictEqual(eventsAbout(node, "c"), ["Up", "Left"])
+      for (const node of [a, b]) assert.deepStrictEqual(eventsAbout(node, "c"), ["Up", "Updated", "Left"])
       assert.isTrue(yield* allSee([a, b], ["a", "b"]))
     })
   )
@@ -70,7 +70,7 @@ describe("a node", () => {
       yield* until("a full mesh again", allSee([a, b, again], names), 15_000)
       // Two dials may have crossed, and a node cannot leave on a stopped clock until the spare link has ended.
       yield* TestClock.adjust("2 seconds")
-      for (const node of [a, b]) assert.deepStrictEqual(eventsAbout(node, "c"), ["Up", "Left", "Up"])
+      for (const node of [a, b]) assert.deepStrictEqual(eventsAbout(node, "c"), ["Up", "Updated", "Left", "Up"])
     })
   )
 

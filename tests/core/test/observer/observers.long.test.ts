@@ -51,7 +51,7 @@ describe("an observer", () => {
         yield* TestClock.adjust("1 second")
         const local = a.events.map(({ _tag, member }) => `${_tag} ${member.name}`)
         assert.deepStrictEqual(watching.texts(), [...snapshot, ...local.slice(3)])
-        assert.deepStrictEqual(local.slice(3), ["Updated b@b", "Down c@c", "Up c@c", "Left c@c"])
+        assert.deepStrictEqual(local.slice(3), ["Updated b@b", "Down c@c", "Up c@c", "Updated c@c", "Left c@c"])
         assertGrammar(watching.events())
         const plain = (event: (typeof a.events)[number]) => ({ ...event, member: { ...event.member, self: false } })
         assert.deepStrictEqual(
@@ -144,8 +144,9 @@ describe("an observer", () => {
       }
       const updates = (events: ReadonlyArray<{ readonly _tag: string }>) =>
         events.filter(({ _tag }) => _tag === "Updated").length
-      assert.strictEqual(updates(a.events), changes)
-      assert.strictEqual(updates(quick.events()), changes, "another observer receives every event")
+      // One more update says that c is stopping.
+      assert.strictEqual(updates(a.events), changes + 1)
+      assert.strictEqual(updates(quick.events()), changes + 1, "another observer receives every event")
       assert.lengthOf(slow.received, 0)
       yield* gate.open
       yield* TestClock.adjust("5 seconds")
