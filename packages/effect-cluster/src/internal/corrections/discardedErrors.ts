@@ -6,19 +6,21 @@ import { printable } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
-import { type Correction, type Incoming, isPersisted, type Outgoing, withRespond } from "./correction.ts"
+import {
+  addHeader,
+  type Correction,
+  type Incoming,
+  isPersisted,
+  type OutgoingRequest,
+  withNotifications,
+  withRespond
+} from "./correction.ts"
 
 const header = "gc-discard"
 
-const addHeader = ({ discard, message }: { readonly discard: boolean; readonly message: Outgoing }): void => {
-  if (!discard || message._tag !== "OutgoingRequest" || !isPersisted(message.rpc)) return
-  const { address, headers } = message.envelope
-  // The result of a workflow is there to be polled, and its other messages are Effect's own.
-  if (address.entityType.startsWith("Workflow/")) return
-  // The envelope belongs to this message alone, but its headers may be shared.
-  const marked = Object.assign(Object.create(Object.getPrototypeOf(headers)), headers, { [header]: "1" })
-  Object.assign(message.envelope, { headers: marked })
-}
+/** The result of a workflow is there to be polled, and its other messages are Effect's own. */
+const isUnwatched = ({ envelope, rpc }: OutgoingRequest): boolean =>
+  isPersisted(rpc) && !envelope.address.entityType.startsWith("Workflow/")
 
 const logged = (message: Incoming): Incoming => {
   if (message._tag !== "IncomingRequest" || message.envelope.headers[header] === undefined) return message
@@ -37,16 +39,11 @@ const logged = (message: Incoming): Incoming => {
 const allLogged = (messages: Array<Incoming>): Array<Incoming> => messages.map(logged)
 
 export const discardedErrors: Correction = () => ({
-  runners: (base) => ({
-    notify: (options) => {
-      addHeader(options)
-      return base.notify(options)
-    },
-    notifyLocal: (options) => {
-      addHeader(options)
-      return base.notifyLocal(options)
-    }
-  }),
+  runners: (base) =>
+    withNotifications(base, ({ discard, message }, send) => {
+      if (discard && message._tag === "OutgoingRequest" && isUnwatched(message)) addHeader(message, header, "1")
+      return send()
+    }),
   storage: (base) => ({
     unprocessedMessages: (...given) => Effect.map(base.unprocessedMessages(...given), allLogged),
     unprocessedMessagesById: (...given) => Effect.map(base.unprocessedMessagesById(...given), allLogged)

@@ -8,7 +8,7 @@
  */
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
-import type { Correction } from "./correction.ts"
+import { type Correction, withNotifications } from "./correction.ts"
 
 /** Effect doesn't export this reference, but finds it by its key. */
 const Wakes = Context.Reference<Array<Effect.Effect<void, unknown>> | undefined>(
@@ -25,10 +25,5 @@ export const earlyWakes: Correction = ({ sql }) => {
         wakes.length === 0 ? Effect.void : sql.afterCommit(Effect.ignore(Effect.all(wakes)))
       )
     })
-  return {
-    runners: (base) => ({
-      notify: (options) => (options.discard ? afterCommit(base.notify(options)) : base.notify(options)),
-      notifyLocal: (options) => (options.discard ? afterCommit(base.notifyLocal(options)) : base.notifyLocal(options))
-    })
-  }
+  return { runners: (base) => withNotifications(base, ({ discard }, send) => (discard ? afterCommit(send()) : send())) }
 }

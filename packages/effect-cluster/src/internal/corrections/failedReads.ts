@@ -8,6 +8,9 @@
  *   nothing instead, which is safe because a cancellation wakes its workflow with a message of its own.
  * - When a run polls or cancels another execution, such as its child, the engine reads that execution's result. This read now waits
  *   for the database, until Effect drops the run.
+ *
+ * The engine never gives up on a fourth read. When a body has ended, it looks for parents to wake, and can't be interrupted, so the process
+ * can't stop during an outage. That read now ends once Effect has dropped the run, whose next play wakes them.
  */
 import * as Cause from "effect/Cause"
 import { PersistenceError } from "effect/cluster/ClusterError"
@@ -19,7 +22,7 @@ import type * as Scope from "effect/Scope"
 import type { SqlClient } from "effect/sql/SqlClient"
 import { insist, makeWaitWarning, type WarnOfWait } from "../checks/insist.ts"
 import type { Correction } from "./correction.ts"
-import { type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
+import { abandon, type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 
 /** The key of the message that cancels a workflow, and how often the engine tries to read it. */
 const signal = "Workflow/InterruptSignal"
@@ -107,6 +110,15 @@ export const failedReads: Correction = ({ sql }) => {
             Effect.sync(() => (lookup.requestId = Option.getOrUndefined(id)))
           )
         }),
+      // Each attempt to wake the parents begins with this statement.
+      requestsForAddress: (...given) =>
+        Effect.catchTag(base.requestsForAddress(...given), "PersistenceError", (error) =>
+          CurrentLookup.use((lookup) =>
+            lookup !== undefined && isClosed(lookup.handlers)
+              ? abandon
+              : Effect.andThen(warn(error), Effect.fail(error))
+          )
+        ),
       repliesForUnfiltered: (ids, ...rest) => readRows(ids, (all) => base.repliesForUnfiltered(all, ...rest)),
       unprocessedMessagesById: (ids, ...rest) => readRows(ids, (all) => base.unprocessedMessagesById(all, ...rest))
     })

@@ -10,8 +10,8 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Rpc from "effect/rpc/Rpc"
 import type * as Workflow from "effect/workflow/Workflow"
-import { type Correction, withSetups } from "./correction.ts"
-import { abandon, isWorkflow } from "./workflowRuns.ts"
+import type { Correction } from "./correction.ts"
+import { abandon, withWorkflowSetups } from "./workflowRuns.ts"
 
 type Result = Workflow.Result<unknown, unknown>
 type Handler = (...given: ReadonlyArray<unknown>) => Rpc.WrapperOr<Effect.Effect<Result>>
@@ -36,15 +36,11 @@ export const refusedCalls: Correction = () => ({
         Rpc.wrapMap(handler(...given), (work) =>
           Effect.tap(work, (result) => (isSuspect(result) ? abandonIfStopping : Effect.void))
         )
-    const registerWorkflow = withSetups(base, (setup) =>
+    return withWorkflowSetups(base, (setup) =>
       Effect.map(setup, (handlers) => {
         const { activity, run } = handlers as { readonly activity: Handler; readonly run: Handler }
         return { ...handlers, activity: abandonIf(hasFailed, activity), run: abandonIf(hasRefusedCompensation, run) }
       })
     )
-    return {
-      registerEntity: (entity, ...rest) =>
-        (isWorkflow(entity) ? registerWorkflow : base.registerEntity)(entity, ...rest)
-    }
   }
 })

@@ -21,8 +21,8 @@ import type * as Scope from "effect/Scope"
 import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
 import { insist, makeWaitWarning, type WarnOfWait } from "../checks/insist.ts"
-import { type Correction, type Sharding, type Storage, withSetups } from "./correction.ts"
-import { abandon, type Engine, isClosed, isWorkflow, withEngine, withRuns } from "./workflowRuns.ts"
+import type { Correction, Sharding, Storage } from "./correction.ts"
+import { abandon, type Engine, isClosed, withEngine, withRuns, withWorkflowSetups } from "./workflowRuns.ts"
 
 /** The name of the deferred that cancels a workflow, and the type of the entity that has its timers. */
 const signal = "Workflow/InterruptSignal"
@@ -136,8 +136,8 @@ export const skippedCompensations: Correction = ({ context }) => {
   /** The handlers whose run was ended with `interruptUnsafe`, which is meant to give up on an activity that hangs. */
   const aborted = new WeakSet<Scope.Scope>()
 
-  const watchSetups = (base: Sharding): Sharding => {
-    const registerWorkflow = withSetups(base, (setup, _address, scope) =>
+  const watchSetups = (base: Sharding): Pick<Sharding, "registerEntity"> =>
+    withWorkflowSetups(base, (setup, _address, scope) =>
       Effect.map(Effect.provideService(setup, IsInSetup, true), (handlers) => {
         const { deferred } = handlers as { readonly deferred: DeferredHandler }
         const watched: DeferredHandler = (request, ...more) => {
@@ -147,12 +147,6 @@ export const skippedCompensations: Correction = ({ context }) => {
         return { ...handlers, deferred: watched }
       })
     )
-    return {
-      ...base,
-      registerEntity: (entity, ...rest) =>
-        (isWorkflow(entity) ? registerWorkflow : base.registerEntity)(entity, ...rest)
-    }
-  }
 
   const watchRuns = withRuns((run, handlers, isMoving, { address }) =>
     Effect.suspend(() => {
@@ -169,7 +163,7 @@ export const skippedCompensations: Correction = ({ context }) => {
   )
 
   return {
-    sharding: (base) => watchRuns(watchSetups(base)),
+    sharding: (base) => watchRuns({ ...base, ...watchSetups(base) }),
     engineStorage: (base) => ({ ...shortRuns(base), ...earlyCancellations(base) })
   }
 }

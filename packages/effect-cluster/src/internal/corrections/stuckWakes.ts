@@ -8,8 +8,8 @@
  */
 import * as Effect from "effect/Effect"
 import * as Rpc from "effect/rpc/Rpc"
-import { type Correction, withSetups } from "./correction.ts"
-import { isWorkflow } from "./workflowRuns.ts"
+import type { Correction } from "./correction.ts"
+import { withWorkflowSetups } from "./workflowRuns.ts"
 
 type Handler = (...given: ReadonlyArray<unknown>) => Rpc.WrapperOr<Effect.Effect<void>>
 
@@ -18,16 +18,12 @@ export const stuckWakes: Correction = () => ({
     // A wake that has already reset the run does nothing when it is repeated, so the parent would wait for the next poll.
     const interruptible = (wake: Effect.Effect<void>): Effect.Effect<void> =>
       Effect.onInterrupt(Effect.interruptible(wake), () => base.pollStorage)
-    const registerWorkflow = withSetups(base, (setup) =>
+    return withWorkflowSetups(base, (setup) =>
       Effect.map(setup, (handlers) => {
         const { resume } = handlers as { readonly resume: Handler }
         const corrected: Handler = (...given) => Rpc.wrapMap(resume(...given), interruptible)
         return { ...handlers, resume: corrected }
       })
     )
-    return {
-      registerEntity: (entity, ...rest) =>
-        (isWorkflow(entity) ? registerWorkflow : base.registerEntity)(entity, ...rest)
-    }
   }
 })

@@ -12,7 +12,6 @@ import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as Reply from "effect/cluster/Reply"
 import * as Arr from "effect/Array"
 import * as Cause from "effect/Cause"
-import type * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Option from "effect/Option"
@@ -20,7 +19,14 @@ import type * as Rpc from "effect/rpc/Rpc"
 import * as Schema from "effect/Schema"
 import { innermost } from "../checks/innermost.ts"
 import { makeReporter } from "../checks/warning.ts"
-import { type Correction, type Incoming, type IncomingRequest, keyOf, maxAddresses } from "./correction.ts"
+import {
+  type Correction,
+  type Incoming,
+  type IncomingRequest,
+  keyOf,
+  maxAddresses,
+  type Registration
+} from "./correction.ts"
 import { isWorkflow } from "./workflowRuns.ts"
 
 /** Milliseconds between two attempts to read the withheld messages. */
@@ -29,21 +35,13 @@ const retryInterval = 60_000
 /** How many entities are logged by name. */
 const maxErrors = 10
 
-/** A type of entity, as this node has registered it. */
-interface Reader {
-  readonly rpcs: ReadonlyMap<string, Rpc.Any>
-  /** The services that its schemas may need. */
-  readonly services: Context.Context<never>
-  readonly isWorkflow: boolean
-}
-
 /** Returns why a request can't be read, or `undefined` if it can. */
-const problemOf = (reader: Reader, message: IncomingRequest): Effect.Effect<string | undefined> => {
+const problemOf = ({ context, entity }: Registration, message: IncomingRequest): Effect.Effect<string | undefined> => {
   const { codecFor, envelope, lastSentReply } = message
-  const rpc = reader.rpcs.get(envelope.tag) as Rpc.AnyWithProps | undefined
+  const rpc = entity.protocol.requests.get(envelope.tag) as Rpc.AnyWithProps | undefined
   if (rpc === undefined) {
     // The RPCs of a workflow are Effect's own, and its engine expects an older version to reject those that it doesn't know.
-    const isEffects = reader.isWorkflow || envelope.tag === KeepAliveRpc._tag
+    const isEffects = isWorkflow(entity) || envelope.tag === KeepAliveRpc._tag
     return Effect.succeed(isEffects ? undefined : "this version has no such RPC")
   }
   const payload = Schema.decodeEffect(codecFor(rpc.payloadSchema))(envelope.payload)
@@ -51,7 +49,7 @@ const problemOf = (reader: Reader, message: IncomingRequest): Effect.Effect<stri
     ? payload
     : Effect.andThen(payload, Schema.decodeEffect(Reply.Reply(rpc, codecFor))(lastSentReply.value))
   if (Exit.isExit(decode) && Exit.isSuccess(decode)) return Effect.undefined
-  return Effect.matchCause(Effect.provideContext(decode as Effect.Effect<unknown, unknown>, reader.services), {
+  return Effect.matchCause(Effect.provideContext(decode as Effect.Effect<unknown, unknown>, context), {
     onSuccess: () => undefined,
     onFailure: (cause) => innermost(Cause.squash(cause))
   })
@@ -61,9 +59,8 @@ const errorOf = ({ envelope: { address, requestId, tag } }: IncomingRequest, pro
   `the persisted messages of ${address.entityType} ${JSON.stringify(address.entityId)} are waiting, because this node can't read its ` +
   `message ${tag} (${problem}); deploy a version that can, or give it up with DELETE FROM cluster_messages WHERE request_id = ${requestId}`
 
-export const unreadableMessages: Correction = ({ config }) => {
+export const unreadableMessages: Correction = ({ config, types }) => {
   if (Option.isNone(config.runnerAddress)) return {}
-  const readers = new Map<string, Reader>()
   /** The entities whose messages are withheld, by their key. */
   const held = new Map<string, { readonly address: EntityAddress; readonly error: string }>()
   const report = makeReporter(0, Effect.logError)
@@ -81,7 +78,7 @@ export const unreadableMessages: Correction = ({ config }) => {
     const passed: Array<Incoming> = []
     for (const message of messages) {
       const { address } = message.envelope
-      const reader = readers.get(address.entityType)
+      const reader = types.get(address.entityType)
       // Acknowledgements and interruptions may be for an earlier request, which is running.
       if (message._tag === "IncomingRequest" && reader !== undefined) {
         if (held.size > 0 && held.has(keyOf(address))) continue
@@ -101,15 +98,6 @@ export const unreadableMessages: Correction = ({ config }) => {
   })
 
   return {
-    sharding: (base) => ({
-      registerEntity: (entity, ...rest) =>
-        Effect.flatMap(Effect.context<never>(), (services) => {
-          const reader = { rpcs: entity.protocol.requests, services, isWorkflow: isWorkflow(entity) }
-          // Effect ignores any later registration of a type.
-          if (!readers.has(entity.type)) readers.set(entity.type, reader)
-          return base.registerEntity(entity, ...rest)
-        })
-    }),
     storage: (base) => {
       /** The next read returns all messages of these entities in their order, including those before the unreadable one. */
       const resetAddresses: typeof base.resetAddresses = (addresses, ...rest) =>

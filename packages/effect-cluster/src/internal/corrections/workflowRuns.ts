@@ -12,7 +12,7 @@ import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type * as Workflow from "effect/workflow/Workflow"
 import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
-import { type Sharding, withSetups } from "./correction.ts"
+import { type EntityType, type Sharding, withSetups } from "./correction.ts"
 
 export type Engine = WorkflowEngine["Service"]
 type Run = Effect.Effect<Workflow.Result<unknown, unknown>>
@@ -29,13 +29,19 @@ export const abandon: Effect.Effect<never> = Effect.failCause(Cause.annotate(Cau
 export const isClosed = (scope: Scope.Scope): boolean => scope.state._tag === "Closed"
 
 /** Whether the workflow engine has made this entity. */
-export const isWorkflow = ({
-  protocol,
-  type
-}: {
-  readonly protocol: { readonly requests: ReadonlyMap<string, unknown> }
-  readonly type: string
-}): boolean => type.startsWith("Workflow/") && protocol.requests.has("run") && protocol.requests.has("activity")
+export const isWorkflow = ({ protocol, type }: EntityType): boolean =>
+  type.startsWith("Workflow/") && protocol.requests.has("run") && protocol.requests.has("activity")
+
+/** Like `withSetups`, but only for workflows. */
+export const withWorkflowSetups = (
+  base: Sharding,
+  around: Parameters<typeof withSetups>[1]
+): Pick<Sharding, "registerEntity"> => {
+  const registerWorkflow = withSetups(base, around)
+  return {
+    registerEntity: (entity, ...rest) => (isWorkflow(entity) ? registerWorkflow : base.registerEntity)(entity, ...rest)
+  }
+}
 
 /**
  * Replaces `registerEntity`, so that each run goes through `around`. The scope of the `handlers` closes when Effect stops waiting
@@ -44,8 +50,8 @@ export const isWorkflow = ({
  */
 export const withRuns =
   (around: (run: Run, handlers: Scope.Scope, isMoving: () => boolean, request: RunRequest) => Run) =>
-  (base: Sharding): Pick<Sharding, "registerEntity"> => {
-    const registerWorkflow = withSetups(base, (setup, { shardId }, scope) =>
+  (base: Sharding): Pick<Sharding, "registerEntity"> =>
+    withWorkflowSetups(base, (setup, { shardId }, scope) =>
       Effect.map(setup, (handlers) => {
         const { run } = handlers as { readonly run: (request: RunRequest, ...more: ReadonlyArray<unknown>) => Run }
         return {
@@ -55,11 +61,6 @@ export const withRuns =
         }
       })
     )
-    return {
-      registerEntity: (entity, ...rest) =>
-        (isWorkflow(entity) ? registerWorkflow : base.registerEntity)(entity, ...rest)
-    }
-  }
 
 /** Replaces some methods of the engine for the workflow's own code. The engine's calls to itself don't change. */
 export const withEngine = (run: Run, replace: (base: Engine) => Partial<Engine>): Run =>
