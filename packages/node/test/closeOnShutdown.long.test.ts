@@ -103,6 +103,17 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
     await leaving
   })
 
+  it("sends all of a response that the app has ended, but a slow client hasn't read yet", async () => {
+    const { a, port, server } = await start({ drainDelay: 0, closeTimeout: "1 hour" })
+    const body = "x".repeat(30_000_000)
+    server.on("request", (_, response) => response.end(body))
+    const [download] = await once(client.get({ host: "127.0.0.1", port, rejectUnauthorized: false }), "response")
+    const leaving = a.leave()
+    await expect.poll(() => server.listening).toBe(false)
+    expect((await text(download)).length).toBe(body.length)
+    await leaving
+  })
+
   it("disconnects WebSockets before the node leaves, without waiting for closeTimeout", async () => {
     const { a, port, server } = await start({ drainDelay: 0, closeTimeout: "1 hour" })
     const order: Array<string> = []

@@ -7,8 +7,9 @@ import * as Layer from "effect/Layer"
 import * as Scope from "effect/Scope"
 import * as TestClock from "effect/testing/TestClock"
 import { once } from "node:events"
-import { createServer, type ServerResponse } from "node:http"
+import { createServer, get, type ServerResponse } from "node:http"
 import type { AddressInfo } from "node:net"
+import { text } from "node:stream/consumers"
 import * as Readiness from "../../src/cluster/Readiness.ts"
 
 /** A server that reports its state as its route would. */
@@ -87,6 +88,25 @@ describe("a server with Readiness.around", () => {
       yield* Effect.forkChild(Scope.close(scope, Exit.void))
       assert.deepStrictEqual([yield* Fiber.join(waiting), yield* stateThen], ["draining", "draining"])
       yield* TestClock.adjust("3 seconds")
+    })
+  )
+
+  it.live("sends all of a response that the app has ended, but a slow client hasn't read yet", () =>
+    Effect.gen(function* () {
+      const body = "x".repeat(30_000_000)
+      const http = createServer((_, response) => response.end(body))
+      const listening = Effect.acquireRelease(
+        Effect.promise(() => once(http.listen(0, "127.0.0.1"), "listening")),
+        () => Effect.sync(() => http.close())
+      )
+      const request = Effect.promise(() =>
+        once(get({ agent: false, host: "127.0.0.1", port: (http.address() as AddressInfo).port }), "response")
+      )
+      const [download] = yield* Effect.provide(
+        request,
+        Readiness.around(Layer.effectDiscard(listening), { drainDelay: 0 })
+      )
+      assert.strictEqual((yield* Effect.promise(() => text(download))).length, body.length)
     })
   )
 

@@ -1,5 +1,5 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel"
-import type { ServerResponse } from "node:http"
+import type { Server, ServerResponse } from "node:http"
 import type { Socket } from "node:net"
 
 /** The start of an HTTP request, as the runtime reports it. */
@@ -12,12 +12,28 @@ export interface RequestStart {
 /** Unlike a listener on a server, this sees every request, although socket.io and others replace a server's listeners. */
 const channel = "http.server.request.start"
 
+/** Runs `close` without letting it destroy these sockets. */
+const sparing = (sockets: ReadonlyArray<Socket>, close: () => void): void => {
+  for (const socket of sockets) socket.destroy = () => socket
+  try {
+    close()
+  } finally {
+    for (const socket of sockets) Reflect.deleteProperty(socket, "destroy")
+  }
+}
+
 /**
- * Follows the HTTP responses of this process, so that a shutdown can tell their clients not to reuse their connections. A server
- * that closes cuts off its idle connections, and a request that a client is just sending on one of them is lost.
+ * Follows the HTTP responses of this process during a shutdown. A server that closes cuts off its idle connections, which loses
+ * requests in two ways:
+ *
+ * - A client may just be sending a request on one of them, so responses tell their clients not to reuse their connections.
+ * - Node.js counts a connection as idle once the app has ended its response, even if most of that hasn't been sent yet. Such a
+ *   connection is spared.
  */
 export class HttpResponses {
-  readonly #open = new Set<ServerResponse>()
+  readonly #open = new Set<RequestStart>()
+  /** The servers whose `closeIdleConnections` has been replaced, each with its own method. */
+  readonly #guarded = new Map<Server, Server["closeIdleConnections"]>()
   readonly #follows: (start: RequestStart) => boolean
   #allowsReuse = true
 
@@ -30,20 +46,38 @@ export class HttpResponses {
   /** Adds `Connection: close` to every response that hasn't sent its headers yet, now and from now on. */
   stopReuse(): void {
     this.#allowsReuse = false
-    for (const response of this.#open) if (!response.headersSent) response.setHeader("connection", "close")
+    for (const start of this.#open) this.#prepare(start)
   }
 
   close(): void {
     unsubscribe(channel, this.#onRequest)
+    for (const [server, closeIdle] of this.#guarded) server.closeIdleConnections = closeIdle
+    this.#guarded.clear()
   }
 
   readonly #onRequest = (message: unknown): void => {
     const start = message as RequestStart
     if (!this.#follows(start)) return
-    const { response } = start
-    if (!this.#allowsReuse) return void response.setHeader("connection", "close")
-    this.#open.add(response)
-    response.on("close", () => this.#open.delete(response))
+    this.#open.add(start)
+    start.response.on("close", () => this.#open.delete(start))
+    if (!this.#allowsReuse) this.#prepare(start)
+  }
+
+  /** Prepares a request in progress for the moment when its server closes. */
+  #prepare({ response, server }: RequestStart): void {
+    if (!response.headersSent) response.setHeader("connection", "close")
+    // A server of HTTP/2 that also accepts HTTP/1 may lack this method.
+    if ("closeIdleConnections" in server) this.#guard(server as Server)
+  }
+
+  #guard(server: Server): void {
+    if (this.#guarded.has(server)) return
+    const closeIdle = server.closeIdleConnections.bind(server)
+    this.#guarded.set(server, closeIdle)
+    server.closeIdleConnections = () => {
+      const inUse = Array.from(this.#open, ({ socket }) => socket)
+      sparing(inUse, closeIdle)
+    }
   }
 }
 
