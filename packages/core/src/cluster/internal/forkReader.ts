@@ -21,5 +21,7 @@ export const forkReader = <R>(
     const owner = {}
     const handle = nodes.get(service)
     yield* Effect.forkScoped(Effect.provideService(read, ConsumerOwner, owner), { startImmediately: true })
-    if (handle !== undefined) yield* Effect.addFinalizer(() => handle.shutdown.finishReaders(owner))
+    if (handle === undefined) return
+    handle.shutdown.startReaders(owner)
+    yield* Effect.addFinalizer(() => handle.shutdown.finishReaders(owner))
   })

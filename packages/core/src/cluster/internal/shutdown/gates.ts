@@ -35,6 +35,10 @@ export class Gates {
     this.#engine = engine
   }
 
+  get isEmpty(): boolean {
+    return this.#gates.size === 0
+  }
+
   /** Sets what one user needs of a channel's gate, and announces the result on every link that doesn't know it yet. */
   set(user: object, channel: string, state: GateState): void {
     const { links, parts } = this.#engine
@@ -56,7 +60,7 @@ export class Gates {
 
   /** Returns the users of a channel's gate. */
   usersOf(channel: string): Iterable<object> | undefined {
-    return this.#gates.size === 0 ? undefined : this.#gates.get(channel)?.users.keys()
+    return this.isEmpty ? undefined : this.#gates.get(channel)?.users.keys()
   }
 
   /**

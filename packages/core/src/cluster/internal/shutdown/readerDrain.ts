@@ -69,18 +69,27 @@ export class ReaderDrain {
     return this.#read().some((each) => each.channel !== channel && isBusy(each)) ? undefined : this.#lifted.await
   }
 
+  /** Lifts the gates that earlier readers have left on the channels of an owner, whose consumers have just started. */
+  startOwn(owner: object): void {
+    if (this.#gates.isEmpty) return
+    for (const { channel } of this.#readBy(owner)) {
+      for (const user of Array.from(this.#gates.usersOf(channel) ?? [])) {
+        if (!(user instanceof Drain) || user.isLast || !Latch.isOpen(user.ended)) continue
+        this.#gates.set(user, channel, "open")
+        this.#resumeOwnSenders()
+      }
+    }
+  }
+
   /** Lets the consumers of an owner finish, together with those of the layers that are closing beside it. */
   finishOwn(owner: object): Effect.Effect<void> {
-    return Effect.withFiber((caller) => {
-      const intakes = this.#engine.mailboxes.intakes.read((consumer) => consumer.owner === owner)
-      return this.#join(graphOf(caller), caller, intakes)
-    })
+    return Effect.withFiber((caller) => this.#join(graphOf(caller), caller, this.#readBy(owner)))
   }
 
   /** Lets the consumers without an owner finish. All other readers outlive them, and so count as other work. */
   finishFibers(others: Drain["others"]): Effect.Effect<void> {
     return Effect.withFiber((caller) => {
-      const intakes = new Set(this.#engine.mailboxes.intakes.read(({ owner }) => owner === undefined))
+      const intakes = new Set(this.#readBy(undefined))
       const rest = this.#read().filter((intake) => !intakes.has(intake))
       return this.#join({}, caller, [...intakes], [...others, ...rest.map((intake) => () => isBusy(intake))])
     })
@@ -125,6 +134,16 @@ export class ReaderDrain {
 
   #read(): ReadonlyArray<Intake> {
     return this.#engine.mailboxes.intakes.read()
+  }
+
+  #readBy(owner: object | undefined): ReadonlyArray<Intake> {
+    return this.#engine.mailboxes.intakes.read((consumer) => consumer.owner === owner)
+  }
+
+  #resumeOwnSenders(): void {
+    const lifted = this.#lifted
+    this.#lifted = Latch.makeUnsafe()
+    lifted.openUnsafe()
   }
 
   /** Adds readers to the drain of a graph, and waits for that. */
@@ -189,9 +208,7 @@ export class ReaderDrain {
       }
       if (!isOver || drain.isLast) return false
       if (!shutdown.isLeaving || this.isFinishing) for (const intake of drain.readers.keys()) intake.hold?.(false)
-      const lifted = this.#lifted
-      this.#lifted = Latch.makeUnsafe()
-      lifted.openUnsafe()
+      this.#resumeOwnSenders()
       return this.#gates.channelsOf(drain).length > 0
     }
     const later = Effect.map(Effect.sleep(longestPause), () => update(true))

@@ -146,6 +146,11 @@ export class Shutdown {
     return this.asWork(limited, kind)
   }
 
+  /** Lets senders reach the consumers of an owner, even if earlier ones have stopped. Run it once you have started them. */
+  startReaders(owner: object): void {
+    this.readers.startOwn(owner)
+  }
+
   /** Lets the consumers of an owner finish their messages. Run it before you stop them. */
   finishReaders(owner: object): Effect.Effect<void> {
     return this.readers.finishOwn(owner)
