@@ -15,6 +15,13 @@ const run = (code: string, behind: ReadonlyArray<string> = []) =>
     cwd: fileURLToPath(new URL("..", import.meta.url))
   })
 
+const alone = {
+  cluster: "tests",
+  cookie: `hex:${"5a".repeat(32)}`,
+  transport: { tcp: { host: "127.0.0.1", port: 0 } },
+  discovery: { static: { nodes: [] } }
+}
+
 describe("Program.run", () => {
   it.live("closes the scope of the program, and ends the process despite open handles", () =>
     Effect.gen(function* () {
@@ -125,6 +132,42 @@ describe("Program.run", () => {
       program.child.signal("SIGHUP")
       const { code, stdout } = yield* program.ended
       assert.deepStrictEqual([code, stdout], [0, "ready\nleft\n"])
+    })
+  )
+
+  it.live.each(["SIGHUP", "SIGUSR2"] as const)("runs its finalizers on %s, even with a node of @gc/node", (signal) =>
+    Effect.gen(function* () {
+      const program = yield* run(`
+        import { join } from "@gc/node"
+        const cluster = await join(${JSON.stringify(alone)}, { log: () => {} })
+        const leave = Effect.andThen(Effect.promise(() => cluster.leave()), say("left"))
+        Program.run(Effect.addFinalizer(() => leave).pipe(Effect.andThen(say("ready")), Effect.andThen(Effect.never)))
+      `)
+      yield* program.said("ready")
+      program.child.signal(signal)
+      const { code, stdout } = yield* program.ended
+      assert.deepStrictEqual([code, stdout], [0, "ready\nleft\n"])
+    })
+  )
+
+  it.live("isn't needed for a node to leave on SIGUSR2, even with signal-exit", () =>
+    Effect.gen(function* () {
+      const program = yield* run(`
+        import { join } from "@gc/node"
+        import { createRequire } from "node:module"
+        createRequire(import.meta.resolve("@gc/node"))("signal-exit").onExit(() => {})
+        process.on("SIGTERM", () => {})
+        setInterval(() => {}, 1_000)
+        const cluster = await join(${JSON.stringify(alone)}, { log: () => {}, signals: false })
+        cluster.serve("slow", async () => {
+          process.kill(process.pid, "SIGUSR2")
+          await new Promise((resolve) => setTimeout(resolve, 200))
+          console.log("finished")
+        })
+        await cluster.call("slow")
+      `)
+      const { signal, stdout } = yield* program.ended
+      assert.deepStrictEqual([signal, stdout], ["SIGUSR2", "finished\n"])
     })
   )
 

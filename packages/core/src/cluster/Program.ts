@@ -12,7 +12,7 @@ import * as Runtime from "effect/Runtime"
 import type * as Scope from "effect/Scope"
 import { constants } from "node:os"
 import { expectKnown } from "../errors/internal/knownOptions.ts"
-import { handlerCount } from "../os/internal/signalListeners.ts"
+import { fallbackCount, handlerCount } from "../os/internal/signalListeners.ts"
 import * as LocalMachine from "../os/internal/localMachine.ts"
 import { isError } from "../safeguards/internal/foreign.ts"
 import { stopNodes } from "./internal/shutdown/signals.ts"
@@ -36,7 +36,7 @@ const runMain = Runtime.makeRunMain(({ fiber, teardown }) => {
   // An app with its own listener may want to reload its configuration or write a report instead.
   for (const signal of ["SIGHUP", "SIGUSR2"] as const) {
     const unlessHandled = (): void =>
-      handlerCount(signal) > 1 ? void process.off(signal, unlessHandled) : onSignal(signal)
+      handlerCount(signal) - fallbackCount(signal) > 1 ? void process.off(signal, unlessHandled) : onSignal(signal)
     process.prependListener(signal, unlessHandled)
   }
   // Only Windows has SIGBREAK, which is Ctrl-Break.

@@ -41,9 +41,10 @@ const onStop = asWatcher((signal) => {
 let isRestarting = false
 
 const onRestart = asWatcher((signal) => {
-  process.off(signal, onRestart)
-  if (handlerCount(signal) > 0) return
+  if (handlerCount(signal) > 0) return void process.off(signal, onRestart)
   isRestarting = true
+  // This listener stays until the others have run, because signal-exit would otherwise end the process immediately.
+  queueMicrotask(update)
   const leaving = Effect.runFork(together([...nodes].map(({ leave }) => leave)))
   leaving.addObserver(() => process.kill(process.pid, signal))
 })
