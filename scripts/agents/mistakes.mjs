@@ -120,6 +120,10 @@ export const mistakes = [
   ],
   [named("cache"), "Put the tenant into the key, because a lookup doesn't get the services of its reader."],
   [
+    named("registry"),
+    "Wait for `held.ended`, and then close the connection. Otherwise, it stays open after a newer one has taken over."
+  ],
+  [
     named("reactivity"),
     "Use `Reactivity.stream` instead of `sql.reactive`, because the layers of Effect's SQL clients have a private `Reactivity`."
   ],

@@ -14,6 +14,7 @@ const outsideCore = {
   ClusterCache: "packages/cache/src/ClusterCache.ts",
   ClusterRpc: "packages/rpc/src/ClusterRpc.ts",
   Procedures: "packages/rpc/src/Procedures.ts",
+  Registry: "packages/registry/src/Registry.ts",
   LivePage: "packages/ui/src/LivePage.ts"
 }
 

@@ -47,7 +47,14 @@ describe("GcError", () => {
       | PresenceError["reason"]
       | AwaitTimeout
     expectTypeOf<GcErrorCode>().toEqualTypeOf<
-      Reason["_tag"] | FailureReason | "timeout" | "Left" | "PluginUnavailable"
+      | Reason["_tag"]
+      | FailureReason
+      | "timeout"
+      | "notHeld"
+      | "RegistryFull"
+      | "Replaced"
+      | "Left"
+      | "PluginUnavailable"
     >()
     expectTypeOf<Events["down"][1]>().toEqualTypeOf<CoreDownReason>()
   })

@@ -12,6 +12,7 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "the write of a cache": "Cache.change"
   },
   "node/Cluster": {
+    "the name of a registry": "Cluster.registry",
     "the name of a cache": "Cluster.cache",
     "the receiver of send": "Channel.send",
     "a message of a channel": "Channel.broadcast",
@@ -50,6 +51,11 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "a message of a presence": "Presence.publish Group.publish"
   },
   "node/Procedure": { "the name of procedure": "procedure" },
+  "node/Registry": {
+    "the key of a registry": "Registry.holderOf",
+    "the handler of a key": "Registry.hold",
+    "the input of a call to a key": "Registry.call"
+  },
   "node/Topics": {
     "a message of topics": "Topics.publish",
     "the options of drain": "Topics.drain",
@@ -132,6 +138,12 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "the key of ClusterCache": "ClusterCache.get ClusterCache.change ClusterCache.invalidate"
   },
   "reactivity/ClusterReactivity": { "a key of ClusterReactivity": "layer" },
+  "registry/Registry": {
+    "the options of Registry": "make Service",
+    "the key of Registry": "Registry.holderOf",
+    "the handler of Registry": "Registry.hold",
+    "the input of Registry": "Registry.call"
+  },
   "rpc/ClusterRpc": {
     "a handler of ClusterRpc": "layerServer ServiceClass.layerServer",
     "the node of ClusterRpc": "Clients.to",
@@ -152,6 +164,7 @@ export const untried: Readonly<Record<string, ReadonlyArray<string>>> = {
     "core/Discovery orElse",
     "core/Discovery withLastGood",
     "core/Discovery readOptions",
+    "node/Cluster Cluster.closeOnShutdown",
     "node/page LivePage.handler",
     "rpc/ClusterRpc callerOf",
     "rpc/ClusterRpc failureOf"

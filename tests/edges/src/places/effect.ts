@@ -11,6 +11,7 @@ import * as Readiness from "@gc/core/Readiness"
 import * as Topics from "@gc/core/Topics"
 import { Transport } from "@gc/core/Transport"
 import * as ClusterReactivity from "@gc/reactivity"
+import * as Registry from "@gc/registry"
 import * as ClusterRpc from "@gc/rpc"
 import * as Procedures from "@gc/rpc/Procedures"
 import { SimulatedNetwork } from "@gc/testkit"
@@ -355,6 +356,23 @@ export const effectPlaces: Places<EffectScene> = {
     }
   },
   "the plugin of Discovery.layerRegistry": step((plugin) => Layer.build(Discovery.layerRegistry(plugin))),
+
+  "the options of Registry": step((given) => Registry.make("other", given)),
+  "the key of Registry": step((key) =>
+    Effect.flatMap(Registry.make("keys"), ({ call, hold, holderOf }) =>
+      Effect.all([hold(key, () => Effect.void), holderOf(key), call(key, 1)])
+    )
+  ),
+  "the input of Registry": step((input) =>
+    Effect.flatMap(Registry.make("keys"), ({ call, hold }) =>
+      Effect.all([hold("key", () => Effect.void), call("key", input)])
+    )
+  ),
+  "the handler of Registry": repeated(async (scene, handler) => {
+    const { call, hold } = await scene.open("a", Registry.make<unknown, unknown, unknown>("handlers"))
+    await scene.open("a", hold("key", handler))
+    await scene.open("a", Effect.forkScoped(Effect.replicateEffect(Effect.exit(call("key", 1, { timeout: 100 })), 3)))
+  }),
 
   "the options of ClusterCache": step((given) => ClusterCache.make("other", given)),
   "the lookup of ClusterCache": repeated(async (scene, lookup) => {

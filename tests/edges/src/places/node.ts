@@ -1,5 +1,5 @@
 /** The places in a running cluster of `@gc/node`. */
-import { type Cluster, type Leader, procedure as procedureOf, type StandardSchema } from "@gc/node"
+import { type Cluster, type Hold, type Leader, procedure as procedureOf, type StandardSchema } from "@gc/node"
 import { livePage } from "@gc/node/page"
 import type { EventEmitter } from "node:events"
 import { setImmediate as turn, setTimeout as sleep } from "node:timers/promises"
@@ -350,6 +350,37 @@ export const nodePlaces: Places<NodeScene> = {
   "the write of a cache": argument(async ({ a }, write) =>
     (await a.cache("keys", { lookup: ignore })).change("key", write)
   ),
+  "the name of a registry": argument(({ a }, name) => a.registry(name)),
+  ...options("registry", ["input", "output"], ({ a, uses }, given) => a.registry(`other${uses}`, given)),
+  ...options("hold", ["signal"], async ({ a }, given) => (await a.registry("keys")).hold("key", ignore, given).end()),
+  ...options("a call to a key", ["timeout", "repeatable", "signal"], async ({ a }, given) => {
+    const registry = await a.registry("keys")
+    registry.hold("key", ignore)
+    await registry.call("key", 1, given)
+  }),
+  "the key of a registry": argument(async ({ a }, key) => {
+    const registry = await a.registry("keys")
+    const held = registry.hold(key, ignore)
+    await registry.call(key, registry.holderOf(key))
+    held.end()
+  }),
+  "the input of a call to a key": argument(async ({ a, b }, input) => {
+    const [caller, holder] = await Promise.all([a.registry("keys"), b.registry("keys")])
+    holder.hold("key", ignore)
+    await caller.call("key", input)
+  }),
+  "the handler of a key": {
+    callback: async (scene, actor) => {
+      const { a, b, net } = scene
+      const [caller, holder] = await net.run(Promise.all([a.registry("keys"), b.registry("keys")]))
+      const call = () => caller.call("key", 1, { timeout: 5_000 })
+      const handler = actor.as(ignore, { leave: leaveOf(scene, b), close: () => held.end(), again: call })
+      const held: Hold = holder.hold("key", handler)
+      await scene.settle(call)
+      actor.calm()
+      held.end()
+    }
+  },
   "the name of a presence": argument(async ({ a }, name) => (await a.presence(name)).close()),
   ...options("presence", [], async ({ a }, given) => (await a.presence("closed", given)).close()),
   "the key of an entry": argument(async ({ a }, key) => (await a.presence("other")).publish(key, 1).end()),

@@ -1,0 +1,68 @@
+import { Cluster, type Service } from "@gc/core/Cluster"
+import { prefix } from "@gc/core/unstable/Calls"
+import { openEngine } from "@gc/registry/unstable/Engine"
+import * as Context from "effect/Context"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import * as Scope from "effect/Scope"
+import type { StandardSchema } from "../../Cluster.ts"
+import { GcError } from "../../GcError.ts"
+import type { Registry, RegistryOptions } from "../../Registry.ts"
+import type { Handling } from "../calls/callHandler.ts"
+import { CallTimers } from "../calls/callTimers.ts"
+import { aSchema, expectKnown, isSchema } from "../options.ts"
+import { left, type Runner } from "../runner.ts"
+import { rejectUnlessEnding } from "../signals.ts"
+import { ClusterRegistry, type Schemas } from "./clusterRegistry.ts"
+
+const schemaOf = (options: RegistryOptions | undefined, part: keyof Schemas): StandardSchema<unknown> | undefined => {
+  const schema = options?.[part]
+  if (schema === undefined || isSchema(schema)) return schema
+  throw new GcError("OptionInvalid", `option "${part}" is not a schema: expected ${aSchema}`)
+}
+
+/** The registries of one cluster object, by name. */
+export class ClusterRegistries {
+  readonly #opened = new Map<string, Schemas & { readonly registry: Promise<Registry> }>()
+  readonly #cluster: Service
+  readonly #runner: Runner
+  readonly #onError: Handling["onError"]
+
+  constructor(cluster: Service, runner: Runner, onError: Handling["onError"]) {
+    this.#cluster = cluster
+    this.#runner = runner
+    this.#onError = onError
+  }
+
+  async open(name: string, options: RegistryOptions | undefined): Promise<Registry> {
+    expectKnown(options ?? {}, ["input", "output"])
+    const schemas = { input: schemaOf(options, "input"), output: schemaOf(options, "output") }
+    if (this.#runner.ended) return rejectUnlessEnding(left())
+    const opened = this.#opened.get(name) ?? { ...schemas, registry: this.#start(name, schemas) }
+    this.#opened.set(name, opened)
+    if (opened.input === schemas.input && opened.output === schemas.output) return opened.registry
+    const text = `the registry ${name} is already open with different schemas; open it once and keep the object, or use another name`
+    throw new GcError("ChannelUnavailable", text)
+  }
+
+  async #start(name: string, schemas: Schemas): Promise<Registry> {
+    const runner = this.#runner
+    const scope = Scope.makeUnsafe()
+    const close = Scope.close(scope, Exit.void)
+    const forget = runner.lifetime.onEnd(() => runner.fork(close))
+    try {
+      const opening = Effect.provideService(openEngine(name), Cluster, this.#cluster)
+      const engine = await runner.run(Scope.provide(opening, scope))
+      const timers = Context.get(runner.context, CallTimers)
+      const caller = { calls: engine.calls, timers, engine, registry: name, served: prefix + engine.fullName }
+      return new ClusterRegistry(caller, schemas, this.#onError)
+    } catch (error) {
+      forget()
+      await runner.finish(close)
+      this.#opened.delete(name)
+      const hasLeft = runner.ended || (error instanceof GcError && error.code === "NotConnected")
+      if (hasLeft) return rejectUnlessEnding(left())
+      throw error
+    }
+  }
+}

@@ -1,0 +1,137 @@
+import { withoutContext } from "@gc/core/unstable/Safeguards"
+import { type Accept, fullText, type HoldEnd, keyProblem } from "@gc/registry/unstable/Engine"
+import type { CallContext, StandardSchema } from "../../Cluster.ts"
+import { GcError } from "../../GcError.ts"
+import type { Hold, HoldOptions, Registry, RegistryCallOptions, RegistryContext } from "../../Registry.ts"
+import { handlerOf, type Handling } from "../calls/callHandler.ts"
+import { type Settings, settingsOf } from "../calls/callSettings.ts"
+import { isPromise, soon } from "../calls/outcomes.ts"
+import { isTooLarge, payloadOf } from "../codecs.ts"
+import { expectFunction, expectKnown, readOptions, subscribeOptions } from "../options.ts"
+import { left } from "../runner.ts"
+import { KeyCall, type KeyCaller } from "./keyCall.ts"
+
+export interface Schemas {
+  readonly input: StandardSchema<unknown> | undefined
+  readonly output: StandardSchema<unknown> | undefined
+}
+
+const callOptions: ReadonlyArray<string> = ["timeout", "repeatable", "signal"]
+
+const ignore = (): void => {}
+
+/** Once a schema has returned a promise, every later check waits for the one before it, so that no handler starts early. */
+const inOrder = (schema: StandardSchema<unknown>): StandardSchema<unknown> => {
+  let latest: Promise<unknown> | undefined
+  const validate: StandardSchema<unknown>["~standard"]["validate"] = (value) => {
+    const check = () => schema["~standard"].validate(value)
+    const result = latest === undefined ? check() : latest.then(check)
+    if (isPromise(result)) latest = Promise.resolve(result).then(ignore, ignore)
+    return result
+  }
+  return { "~standard": { ...schema["~standard"], validate } }
+}
+
+const reasonOf = (why: HoldEnd): GcError | undefined => {
+  if (why === "replaced") return new GcError("Replaced", "a newer hold has taken over this key")
+  return why === "closed" ? left() : undefined
+}
+
+/** Implements `Registry` with promises and signals, on top of the engine of `@gc/registry`. */
+export class ClusterRegistry implements Registry {
+  readonly name: string
+  readonly #caller: KeyCaller
+  readonly #schemas: Schemas
+  readonly #onError: Handling["onError"]
+  readonly #defaults: Settings = settingsOf({})
+
+  constructor(caller: KeyCaller, schemas: Schemas, onError: Handling["onError"]) {
+    this.name = caller.registry
+    this.#caller = caller
+    this.#schemas = schemas
+    this.#onError = onError
+  }
+
+  hold(key: string, handler: (input: unknown, context: RegistryContext) => unknown, options?: HoldOptions): Hold {
+    this.#expectKey(key)
+    expectFunction("the handler of a key", handler)
+    const given = options === undefined ? undefined : readOptions(subscribeOptions, options).signal
+    // Node warns if one signal has more than ten listeners.
+    const stop = given && AbortSignal.any([given])
+    const controller = new AbortController()
+    const abort = (reason: unknown): void => withoutContext(() => controller.abort(reason))
+    const onEnd = (why: HoldEnd): void => {
+      stop?.removeEventListener("abort", end)
+      // The app needs time to add its listener, and must not run in the middle of a change.
+      soon(() => abort(reasonOf(why)))
+    }
+    const end = (): void => {
+      if (held === undefined || held.endedBy !== undefined) return
+      held.end("released")
+      abort(undefined)
+    }
+    // A connection that has already closed must not take the key from a live one.
+    const isOver = stop?.aborted === true
+    const held = isOver ? undefined : this.#caller.engine.hold(key, this.#acceptWith(handler), onEnd)
+    if (isOver) onEnd("released")
+    else if (held === undefined) throw new GcError("RegistryFull", fullText(this.name))
+    else if (held.endedBy === undefined) stop?.addEventListener("abort", end)
+    return { signal: controller.signal, end, [Symbol.dispose]: end }
+  }
+
+  call(key: string, input: unknown, options?: RegistryCallOptions): Promise<unknown> {
+    return new Promise((resolve) => {
+      this.#expectKey(key)
+      const settings = options === undefined ? this.#defaults : this.#settingsOf(options)
+      settings.signal?.throwIfAborted()
+      const call = new KeyCall(this.#caller, key, this.#encode(input), settings, resolve)
+      call.schema = this.#schemas.output
+      call.start()
+    })
+  }
+
+  holderOf(key: string): string | undefined {
+    this.#expectKey(key)
+    return this.#caller.engine.holderOf(key)?.node
+  }
+
+  #acceptWith(handler: (input: unknown, context: RegistryContext) => unknown): Accept {
+    const { calls, engine } = this.#caller
+    const { maxMessageSize } = calls
+    const { output } = this.#schemas
+    const input = this.#schemas.input && inOrder(this.#schemas.input)
+    const name = engine.fullName
+    const onError = this.#onError
+    return (call, body, id) => {
+      const handle = (message: unknown, context: CallContext): unknown => {
+        const withId = context as CallContext & { id: string }
+        withId.id = id
+        return handler(message, withId)
+      }
+      const handling = { name, handle, input, output, yields: undefined, tracing: undefined, maxMessageSize, onError }
+      handlerOf(handling)(call, body)
+    }
+  }
+
+  #settingsOf(options: RegistryCallOptions): Settings {
+    // This comes first, because it rejects values such as a buffer, whose keys would take long to list.
+    const settings = settingsOf(options)
+    for (const name in options) if (!callOptions.includes(name)) expectKnown(options, callOptions)
+    return settings
+  }
+
+  /** Returns the error for an input that is too large, so that its call fails with `notSent`. */
+  #encode(input: unknown): string | GcError {
+    try {
+      return payloadOf(input, this.#caller.calls.maxMessageSize)
+    } catch (error) {
+      if (isTooLarge(error)) return error
+      throw error
+    }
+  }
+
+  #expectKey(key: unknown): void {
+    const problem = keyProblem(key)
+    if (problem !== undefined) throw new GcError("OptionInvalid", `cannot use the registry ${this.name}: ${problem}`)
+  }
+}

@@ -1,0 +1,124 @@
+/**
+ * A registry finds the one holder of a key, and delivers calls to it in order. Each hold is an entry in a presence, whose value
+ * is its **rank**. A call goes to the node with the highest rank, and the node's name breaks a tie.
+ *
+ * **The newest hold wins.** A rank is the time of the hold on a `SharedClock`. The nodes tell each other their time when they
+ * meet, and each moves its clock ahead to any time or rank that it hears of. All therefore follow the fastest clock, to within
+ * the delay of a message, and keep doing so during a split. A new hold outranks every entry that its node has seen, and also those
+ * that were made longer ago than that delay. A node that sees a higher rank than its own ends its hold.
+ *
+ * **Calls start in order.** The open calls to a key form a line, and one that is refused or repeated keeps its place. A call is
+ * only sent once all those before it are under way. Its request names the call in front of it, and a hold refuses it as `early`
+ * unless that one has started on the same hold. It therefore can't overtake a request that a broken link has lost, or that is on
+ * its way to a previous holder.
+ *
+ * A call is only sent again if it has certainly not run, or is repeatable. `Holds` owns this node's holds, and `Lines` its
+ * calls. Both deal in bytes and callbacks, and each API adds its schemas and timeouts.
+ */
+import type { ChannelError } from "@gc/core/ChannelError"
+import { Cluster, OptionInvalid } from "@gc/core/Cluster"
+import type { Entry } from "@gc/core/Presence"
+import { type Calls, callsOf, outcome, prefix, type Served } from "@gc/core/unstable/Calls"
+import { openPresence } from "@gc/core/unstable/Features"
+import { beforeLeaving, startWaitingCalls } from "@gc/core/unstable/Node"
+import { clip } from "@gc/core/unstable/Safeguards"
+import * as Effect from "effect/Effect"
+import * as Schema from "effect/Schema"
+import type * as Scope from "effect/Scope"
+import { type Accept, type Hold, type HoldEnd, Holds } from "./holds.ts"
+import { Lines } from "./lines.ts"
+import { SharedClock, shareTime } from "./sharedClock.ts"
+import { readLine } from "./wire.ts"
+
+export interface Engine {
+  /** The name of the registry's presence and of its procedure, under which the tools show it. */
+  readonly fullName: string
+  readonly calls: Calls
+  readonly lines: Pick<Lines, "cancel" | "start">
+  /** Holds a valid key. Returns `undefined` if there is no room for it. `onEnd` may run before this returns. */
+  readonly hold: (key: string, accept: Accept, onEnd: (why: HoldEnd) => void) => Hold | undefined
+  readonly holderOf: (key: string) => Entry<number> | undefined
+}
+
+const outranks = (a: Entry<number>, b: Entry<number>): boolean =>
+  a.value > b.value || (a.value === b.value && a.node < b.node)
+
+const invalidName = (name: unknown): OptionInvalid =>
+  new OptionInvalid({
+    key: "name",
+    value: typeof name === "string" ? JSON.stringify(clip(name, 60)) : `of type ${typeof name}`,
+    expected: 'a string of 1 to 46 letters, digits, "_", "." or "-"; put whatever varies into the key'
+  })
+
+/** Opens a registry until the scope closes, and waits for the keys of the other members. */
+export const openEngine = Effect.fnUntraced(function* (
+  name: string
+): Effect.fn.Return<Engine, ChannelError | OptionInvalid, Cluster | Scope.Scope> {
+  if (typeof name !== "string" || !/^[\w.-]{1,46}$/.test(name)) return yield* invalidName(name)
+  const fullName = `registry.${name}`
+  const served = prefix + fullName
+  const cluster = yield* Cluster
+  const { count, fork, nonce, now } = cluster.unstableHandle()
+  const calls = yield* callsOf(cluster)
+  const { opened, publications, view } = yield* openPresence(fullName, Schema.Int)
+
+  const holderOf = (key: string): Entry<number> | undefined => {
+    let best: Entry<number> | undefined
+    for (const entry of view.get(undefined, key)) if (best === undefined || outranks(entry, best)) best = entry
+    return best
+  }
+  const clock = new SharedClock(now)
+  const holds = new Holds(publications, (node) => calls.instanceOf(node) === undefined)
+  const session = Buffer.from(nonce().subarray(0, 8)).toString("hex")
+  const lines = new Lines({ calls, name: served, session, holderOf, fork, count })
+
+  const onRequest = (call: Served, body: Uint8Array): void => {
+    const end = body.indexOf(0x0a)
+    const line = end < 0 ? undefined : readLine(body, end)
+    if (line === undefined) return call.refuse("unreadable", `${fullName} is a registry, which you call with a key`)
+    if (typeof line !== "number") return holds.receive(call, line, body.subarray(end + 1))
+    clock.hear(line)
+    call.outcome = "uncounted"
+    call.answer(outcome.value, "")
+  }
+  yield* calls.serve(served, onRequest)
+  yield* shareTime(clock, calls, served)
+
+  const close = (): void => {
+    lines.close()
+    holds.close()
+  }
+  let isScheduled = false
+  const readChanges = (): void => {
+    isScheduled = false
+    for (let changes = subscription.take(); changes?.length !== 0; changes = subscription.take()) {
+      if (changes === undefined) return close()
+      for (const { key, value } of changes) {
+        clock.hear(value)
+        const own = holds.get(key)
+        if (own !== undefined && (holderOf(key)?.node ?? cluster.self.name) !== cluster.self.name) own.end("replaced")
+        lines.onChange(key)
+      }
+    }
+  }
+  const subscription = view.subscribe(undefined, () => {
+    if (!isScheduled) void Promise.resolve().then(readChanges)
+    isScheduled = true
+  })
+  yield* Effect.addFinalizer(() => Effect.sync(close))
+
+  // The holds end first, so that their connections move, and this node's own calls find them there.
+  const finish = Effect.suspend(() => {
+    startWaitingCalls(cluster)
+    return Effect.all([holds.retire(), lines.finished], { concurrency: "unbounded", discard: true })
+  })
+  yield* beforeLeaving(cluster, finish)
+  yield* opened
+
+  const hold: Engine["hold"] = (key, accept, onEnd) => {
+    // `readChanges` may not have run since this entry arrived.
+    clock.hear(holderOf(key)?.value ?? 0)
+    return holds.add(key, clock.next(), accept, onEnd)
+  }
+  return { fullName, calls, lines, hold, holderOf }
+})

@@ -1,0 +1,125 @@
+/** Runs the handler of an Effect app for the calls to one hold. */
+import {
+  answerOverhead,
+  type Codec,
+  decode,
+  describeFailure,
+  describeInput,
+  outcome,
+  reasonOf,
+  type Served,
+  type WireError,
+  writeError,
+  writeWithin
+} from "@gc/core/unstable/Calls"
+import {
+  logCause,
+  logSafely,
+  muteStreams,
+  releaseStreams,
+  tamed,
+  tooDeep,
+  withoutContext
+} from "@gc/core/unstable/Safeguards"
+import * as Cause from "effect/Cause"
+import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
+import type * as Fiber from "effect/Fiber"
+import type * as Schema from "effect/Schema"
+import type { CallContext } from "../Registry.ts"
+import type { Accept } from "./holds.ts"
+
+export interface Codecs {
+  readonly input: Codec
+  readonly output: Codec
+  readonly error: Codec
+}
+
+export interface Handling {
+  readonly name: string
+  readonly codecs: Codecs
+  readonly maxMessageSize: number
+  readonly handler: (input: never, context: CallContext) => Effect.Effect<unknown, unknown>
+  /** Starts a fiber with the services of the holder. */
+  readonly run: <A, E>(effect: Effect.Effect<A, E>) => Fiber.Fiber<A, E>
+}
+
+/** A call whose handler hasn't started yet. */
+interface Arrival {
+  readonly call: Served
+  readonly id: string
+  readonly decoding: Fiber.Fiber<unknown, Schema.SchemaError>
+}
+
+const sendError = ({ maxMessageSize }: Handling, call: Served, error: WireError): void =>
+  call.answer(outcome.error, writeError(error, maxMessageSize - answerOverhead))
+
+const sendExit = (
+  handling: Handling,
+  call: Served,
+  exit: Exit.Exit<unknown, unknown>
+): Effect.Effect<void, unknown> => {
+  const { codecs, maxMessageSize, name } = handling
+  if (Exit.isSuccess(exit)) {
+    const answered = Effect.map(codecs.output.encode(exit.value), (json) =>
+      call.answer(outcome.value, writeWithin(json, maxMessageSize))
+    )
+    return Effect.onError(answered, () => Effect.sync(() => releaseStreams(exit.value)))
+  }
+  // A handler can throw anything, including values that are too large or impossible to encode.
+  muteStreams(exit.cause.reasons)
+  const cause = Cause.hasDies(exit.cause) ? tamed(exit.cause, maxMessageSize) : exit.cause
+  const sent = Effect.map(describeFailure({ error: codecs.error, defect: undefined }, cause), (error) => {
+    if (!Cause.hasFails(exit.cause)) call.outcome = "failed"
+    sendError(handling, call, error)
+  })
+  if (!Cause.hasDies(exit.cause)) return sent
+  return Effect.andThen(logCause(`a handler of ${name} failed`, exit.cause), sent)
+}
+
+const answer = (handling: Handling, { call, id }: Arrival, input: Exit.Exit<unknown, Schema.SchemaError>) => {
+  if (Exit.isFailure(input)) {
+    const rejected = Effect.sync(() => {
+      const error = describeInput(handling.name, input.cause)
+      call.mismatch = error.message
+      call.outcome = "failed"
+      sendError(handling, call, error)
+    })
+    if (!Cause.hasDies(input.cause) || tooDeep(Cause.squash(input.cause)) !== undefined) return rejected
+    return Effect.andThen(logCause(`the input schema of ${handling.name} failed`, input.cause), rejected)
+  }
+  const handled = Effect.suspend(() => handling.handler(input.value as never, { id, from: call.from }))
+  return Effect.flatMap(Effect.exit(handled), (exit) => sendExit(handling, call, exit))
+}
+
+const start = (handling: Handling, arrival: Arrival, input: Exit.Exit<unknown, Schema.SchemaError>): void => {
+  const { call } = arrival
+  if (!call.isOpen) return
+  const fiber = withoutContext(handling.run<void, unknown>, answer(handling, arrival, input))
+  call.onCancel = () => fiber.interruptUnsafe()
+  // The handler may have ended its own hold.
+  if (!call.isOpen) fiber.interruptUnsafe()
+  fiber.addObserver((exit) => {
+    if (Exit.isFailure(exit)) call.refuse("unsendable", reasonOf(exit.cause))
+    if (call.unsendable === undefined) return
+    handling.run(logSafely("Error", `cannot send the answer to a call to ${handling.name}: ${call.unsendable}`))
+  })
+}
+
+/** A schema can take its time, so a call whose input is ready still waits for those before it. */
+export const acceptWith = (handling: Handling): Accept => {
+  const arrivals: Array<Arrival> = []
+  const startReady = (): void => {
+    for (let input; (input = arrivals[0]?.decoding.pollUnsafe()) !== undefined;) {
+      start(handling, arrivals.shift() as Arrival, input)
+    }
+  }
+  return (call, body, id) => {
+    const json = decode(body)
+    if ("why" in json) return call.refuse("unreadable", json.why)
+    const decoding = handling.run(handling.codecs.input.decode(json.value))
+    arrivals.push({ call, id, decoding })
+    call.onCancel = () => decoding.interruptUnsafe()
+    decoding.addObserver(startReady)
+  }
+}

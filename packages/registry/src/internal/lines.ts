@@ -1,0 +1,295 @@
+/** The caller's side of a registry. The open calls to each key form a line, in the order in which the app has made them. */
+import type { Entry } from "@gc/core/Presence"
+import { Call, type Calls, type Failure, type FailureReason, mayHaveRun } from "@gc/core/unstable/Calls"
+import * as Effect from "effect/Effect"
+import { refusal, writeHead } from "./wire.ts"
+
+/** How many calls to one key are under way at a time. A slow key therefore can't use up the calls that a member accepts. */
+const maxSent = 32
+
+/** How many calls to one key can be open, and how many calls to all keys can be waiting to be sent. */
+const maxLine = 1_024
+const maxWaiting = 65_536
+
+/** As with other calls, a repeatable one is repeated twice, but only once after a holder has gone down during it. */
+const maxRepeats = 2
+
+/** How long a line waits after a setback, unless its key moves, in milliseconds. */
+const retryDelay = 100
+
+/** Why a call got no answer. */
+export interface Problem {
+  readonly code: FailureReason | "notHeld" | "timeout"
+  /** The holder's node, or an empty string if there was none. */
+  readonly node: string
+  readonly mayHaveRun: boolean
+  readonly detail?: string | undefined
+  /** Whether every further call would fail in the same way. */
+  readonly isPermanent?: boolean | undefined
+}
+
+/** A call of the app. Unless it is cancelled, exactly one of its two methods is called, once. */
+export interface Request {
+  /** The input, as JSON. */
+  readonly body: string
+  readonly isRepeatable: boolean
+  /** Handles an answer in the format of procedures. The body is only valid until it returns. */
+  onAnswer(first: number, body: Uint8Array, node: string): unknown
+  onProblem(problem: Problem): void
+}
+
+/** The place of a request in its line. */
+export interface Ticket {
+  readonly request: Request
+  readonly line: Line
+  readonly number: number
+  /** It is `undefined` while the call is waiting to be sent. */
+  attempt: Attempt | undefined
+  /** How many of its earlier attempts may have run. */
+  runs: number
+  hasLostHolder: boolean
+  isOpen: boolean
+}
+
+/** The entry of a hold, whose value is its rank. */
+type Holder = Entry<number>
+
+interface Line {
+  readonly key: string
+  readonly tickets: Array<Ticket>
+  /** The latest hold that is known to accept no calls. Its entry may still be in the presence. */
+  ended: Holder | undefined
+  /** The hold with which there has just been a setback. */
+  paused: Holder | undefined
+  isAdvancing: boolean
+}
+
+const isSame = (a: Holder, b: Holder | undefined): boolean => a.value === b?.value && a.node === b.node
+
+/** One try to deliver a call to one hold. */
+class Attempt extends Call {
+  readonly holder: Holder
+  readonly #ticket: Ticket
+  readonly #lines: Lines
+
+  constructor(name: string, holder: Holder, body: string, ticket: Ticket, lines: Lines) {
+    super(name, holder.node, body, false)
+    // It is normal for an attempt to fail while a key moves.
+    this.isCounted = false
+    this.holder = holder
+    this.#ticket = ticket
+    this.#lines = lines
+  }
+
+  onAnswer(first: number, body: Uint8Array): boolean {
+    this.#lines.onAnswer(this.#ticket, this.holder, first, body)
+    return true
+  }
+
+  onFailure(failure: Failure): void {
+    this.#lines.onFailure(this.#ticket, this.holder, failure)
+  }
+}
+
+interface Parts {
+  readonly calls: Calls
+  /** The name that the nodes of the registry serve. */
+  readonly name: string
+  readonly session: string
+  readonly holderOf: (key: string) => Holder | undefined
+  readonly fork: (effect: Effect.Effect<void>) => unknown
+  readonly count: (event: string) => void
+}
+
+const closed = { node: "", detail: "the registry has closed, or this node has left the cluster", isPermanent: true }
+
+export class Lines {
+  readonly #parts: Parts
+  readonly #lines = new Map<string, Line>()
+  readonly #paused = new Set<Line>()
+  #lastNumber = 0
+  #open = 0
+  #sent = 0
+  #isClosed = false
+  #onTicketEnd: ((ticket: Ticket) => void) | undefined
+
+  constructor(parts: Parts) {
+    this.#parts = parts
+  }
+
+  /** Starts a call to a valid key. If it fails immediately, `onProblem` runs before this returns. */
+  start(key: string, request: Request): Ticket {
+    let line = this.#lines.get(key)
+    if (line === undefined) {
+      line = { key, tickets: [], ended: undefined, paused: undefined, isAdvancing: false }
+      this.#lines.set(key, line)
+    }
+    const number = ++this.#lastNumber
+    const ticket: Ticket = { request, line, number, attempt: undefined, runs: 0, hasLostHolder: false, isOpen: true }
+    line.tickets.push(ticket)
+    this.#open++
+    if (this.#isClosed) this.#fail(ticket, { reason: "notSent", ...closed })
+    else this.#advance(line)
+    if (ticket.isOpen && ticket.attempt === undefined) this.#limitWaiting(ticket)
+    return ticket
+  }
+
+  /** Abandons a call and cancels its handler. Returns the problem to report if the cause is its timeout. */
+  cancel(ticket: Ticket): Problem {
+    const { attempt, line } = ticket
+    const isOnNode = attempt !== undefined && attempt.node !== ""
+    const holder = isOnNode ? attempt.holder : this.#holderOf(line)
+    if (ticket.isOpen) {
+      this.#withdraw(ticket)
+      this.#remove(ticket)
+      this.#advance(line)
+    }
+    const code = holder === undefined ? "notHeld" : "timeout"
+    return { code, node: holder?.node ?? "", mayHaveRun: isOnNode || ticket.runs > 0 }
+  }
+
+  /** Sends the calls that are waiting for a key, whose holder may have changed. */
+  onChange(key: string): void {
+    const line = this.#lines.get(key)
+    if (line !== undefined) this.#advance(line)
+  }
+
+  /** Waits for the calls that are open now. Later ones don't count, so that a loop of calls can't hold up a leaving node. */
+  readonly finished: Effect.Effect<void> = Effect.callback((resume) => {
+    const last = this.#lastNumber
+    let open = this.#open
+    if (open === 0) return resume(Effect.void)
+    this.#onTicketEnd = ({ number }) => {
+      if (number <= last && --open === 0) resume(Effect.void)
+    }
+  })
+
+  close(): void {
+    this.#isClosed = true
+    for (const ticket of [...this.#lines.values()].flatMap(({ tickets }) => tickets)) {
+      const node = ticket.attempt?.node ?? ""
+      if (!ticket.isOpen) continue
+      this.#withdraw(ticket)
+      this.#fail(ticket, { ...closed, node, reason: node === "" ? "notSent" : "left" })
+    }
+  }
+
+  onAnswer(ticket: Ticket, holder: Holder, first: number, body: Uint8Array): void {
+    const { line } = ticket
+    this.#endAttempt(ticket)
+    if (first === refusal.ended) line.ended = holder
+    else if (first === refusal.early) this.#pause(line, holder)
+    else {
+      this.#remove(ticket)
+      ticket.request.onAnswer(first, body, holder.node)
+    }
+    this.#advance(line)
+  }
+
+  onFailure(ticket: Ticket, holder: Holder, failure: Failure): void {
+    const { isPermanent, reason } = failure
+    this.#endAttempt(ticket)
+    // A call for which its member is too busy waits, so that many slow keys don't make the calls to the others fail.
+    let isFinal = isPermanent === true || reason === "unsendable" || reason === "unreadable"
+    if (mayHaveRun(reason)) {
+      isFinal ||= !ticket.request.isRepeatable || ticket.hasLostHolder || ticket.runs >= maxRepeats
+      ticket.runs++
+      ticket.hasLostHolder ||= reason === "down"
+    }
+    if (isFinal) this.#fail(ticket, failure)
+    else this.#pause(ticket.line, holder)
+    this.#advance(ticket.line)
+  }
+
+  #holderOf(line: Line): Holder | undefined {
+    const holder = this.#parts.holderOf(line.key)
+    return holder === undefined || isSame(holder, line.ended) ? undefined : holder
+  }
+
+  /** Sends calls until none may go. A call that fails as it is sent comes back here, and must not start a second loop. */
+  #advance(line: Line): void {
+    if (line.isAdvancing || line.tickets.length === 0 || this.#isClosed) return
+    line.isAdvancing = true
+    try {
+      const holder = this.#holderOf(line)
+      if (holder !== undefined) while (this.#sendNext(line, holder));
+    } finally {
+      line.isAdvancing = false
+    }
+  }
+
+  /** Sends the first waiting call of a line, if all calls before it are under way to the same hold. */
+  #sendNext(line: Line, holder: Holder): boolean {
+    if (isSame(holder, line.paused)) return false
+    const { tickets } = line
+    for (let index = 0; index < tickets.length && index < maxSent; index++) {
+      const ticket = tickets[index] as Ticket
+      const { attempt } = ticket
+      if (attempt !== undefined) {
+        if (isSame(holder, attempt.holder)) continue
+        // The newer hold would refuse the later calls as early, until the older one has answered or refused this call.
+        if (attempt.node !== "") return false
+        // It is only waiting for a link to the older holder.
+        this.#withdraw(ticket)
+      }
+      const { calls, name, session } = this.#parts
+      const after = index === 0 ? 0 : (tickets[index - 1] as Ticket).number
+      const head = writeHead(line.key, session, ticket.number, after)
+      ticket.attempt = new Attempt(name, holder, head + ticket.request.body, ticket, this)
+      this.#sent++
+      calls.start(ticket.attempt)
+      return true
+    }
+    return false
+  }
+
+  #limitWaiting(ticket: Ticket): void {
+    const refuse = (detail: string): void => this.#fail(ticket, { reason: "busy", node: "", detail })
+    if (ticket.line.tickets.length > maxLine) refuse(`this node already has ${maxLine} open calls to that key`)
+    else if (this.#open - this.#sent > maxWaiting) refuse(`${maxWaiting} calls are already waiting for their keys`)
+  }
+
+  #pause(line: Line, holder: Holder): void {
+    line.paused = holder
+    if (this.#paused.size === 0) this.#parts.fork(Effect.map(Effect.sleep(retryDelay), () => this.#resume()))
+    this.#paused.add(line)
+  }
+
+  #resume(): void {
+    const lines = [...this.#paused]
+    this.#paused.clear()
+    for (const line of lines) {
+      line.paused = undefined
+      this.#advance(line)
+    }
+  }
+
+  #withdraw(ticket: Ticket): void {
+    const { attempt } = ticket
+    if (attempt === undefined) return
+    this.#endAttempt(ticket)
+    this.#parts.calls.cancel(attempt)
+  }
+
+  #endAttempt(ticket: Ticket): void {
+    ticket.attempt = undefined
+    this.#sent--
+  }
+
+  #fail(ticket: Ticket, { detail, isPermanent, node, reason }: Failure): void {
+    this.#remove(ticket)
+    this.#parts.count(`calls_${reason}`)
+    const hasPerhapsRun = mayHaveRun(reason) || ticket.runs > 0
+    ticket.request.onProblem({ code: reason, node, mayHaveRun: hasPerhapsRun, detail, isPermanent })
+  }
+
+  #remove(ticket: Ticket): void {
+    const { key, tickets } = ticket.line
+    ticket.isOpen = false
+    this.#open--
+    if (tickets[0] === ticket) tickets.shift()
+    else tickets.splice(tickets.indexOf(ticket), 1)
+    if (tickets.length === 0) this.#lines.delete(key)
+    this.#onTicketEnd?.(ticket)
+  }
+}

@@ -1,0 +1,35 @@
+import * as Field from "@gc/core/Field"
+import * as Result from "effect/Result"
+import * as Schema from "effect/Schema"
+
+const schema = (description: string) =>
+  Field.value<Schema.Top>()({
+    description,
+    otherwise: "none",
+    expected: "a schema",
+    type: "Schema",
+    read: (given) => (Schema.isSchema(given) ? Result.succeed(given) : Result.fail(""))
+  })
+
+export const schemas = Field.struct({
+  input: schema("The schema of a call's input."),
+  output: schema("The schema of an answer."),
+  error: schema("The schema of the errors with which a handler can fail.")
+})
+
+/**
+ * The options of a call, from which the comments of `Registry.CallOptions` are generated too.
+ *
+ * @public
+ */
+export const callOptions = Field.struct({
+  timeout: Field.positiveDuration({
+    description: "How long to wait for a holder and its answer. When the time is up, the handler is interrupted.",
+    default: "30 seconds"
+  }),
+  repeatable: Field.flag({
+    description:
+      "Whether it is safe for the call to run more than once. If so, and its hold ends or its answer is lost, gc repeats it up to twice with the same ID, but only once after a holder has gone down.",
+    default: false
+  })
+})

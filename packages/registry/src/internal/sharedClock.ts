@@ -1,0 +1,67 @@
+import { Call, type Calls } from "@gc/core/unstable/Calls"
+import * as Effect from "effect/Effect"
+import type * as Scope from "effect/Scope"
+import { writeTime } from "./wire.ts"
+
+/** A clock in microseconds that runs at the pace of the node's own, but jumps ahead to any later time that it hears of. */
+export class SharedClock {
+  readonly #ownMillis: () => number
+  #lead = 0
+  #last = 0
+
+  constructor(ownMillis: () => number) {
+    this.#ownMillis = ownMillis
+  }
+
+  /** Returns the time, which is later than every time that this clock has returned or heard of. */
+  next(): number {
+    return (this.#last = Math.max(this.#last + 1, this.#own + this.#lead))
+  }
+
+  hear(time: number): void {
+    this.#last = Math.max(this.#last, time)
+    this.#lead = Math.max(this.#lead, time - this.#own)
+  }
+
+  get #own(): number {
+    return Math.floor(this.#ownMillis() * 1_000)
+  }
+}
+
+class TimeCall extends Call {
+  readonly #clock: SharedClock
+  readonly #onLost: () => void
+
+  constructor(name: string, node: string, clock: SharedClock, onLost: () => void) {
+    super(name, node, "", false)
+    this.isCounted = false
+    this.#clock = clock
+    this.#onLost = onLost
+  }
+
+  override bodyFor(): string {
+    return writeTime(this.#clock.next())
+  }
+
+  onAnswer(): boolean {
+    return true
+  }
+
+  onFailure(): void {
+    this.#onLost()
+  }
+}
+
+/** Tells the time to each member that serves `name`, until the scope closes. If that fails, the member's next event repeats it. */
+export const shareTime = (clock: SharedClock, calls: Calls, name: string): Effect.Effect<void, never, Scope.Scope> =>
+  Effect.suspend(() => {
+    const told = new Set<string>()
+    const tell = (node: string): void => {
+      if (!calls.serversOf(name).some((server) => server === node)) return void told.delete(node)
+      if (told.has(node)) return
+      told.add(node)
+      calls.start(new TimeCall(name, node, clock, () => told.delete(node)))
+    }
+    for (const node of calls.serversOf(name)) tell(node)
+    return calls.listen(tell)
+  })

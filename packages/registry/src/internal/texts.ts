@@ -1,0 +1,26 @@
+/** The sentences of the errors, which are the same in both APIs. */
+import { printable } from "@gc/core/unstable/Safeguards"
+import type { Problem } from "./lines.ts"
+
+const reasons: { readonly [Code in Problem["code"]]: (node: string) => string } = {
+  notHeld: () => "nobody held the key when the call timed out",
+  timeout: (node) => `${node} did not answer in time`,
+  notSent: () => "it cannot be sent",
+  notServed: (node) => `${node} has closed the registry`,
+  busy: () => "it cannot be queued",
+  down: (node) => `${node} went down during the call`,
+  left: (node) => `this node or ${node} left the cluster during the call`,
+  stopped: (node) => `the hold on ${node} ended during the call`,
+  lost: (node) => `the link to ${node} broke, and the call or its answer was lost`,
+  silent: (node) => `${node} did not confirm the call`,
+  unsendable: (node) => `${node} cannot send its answer`,
+  unreadable: (node) => `the answer from ${node} cannot be read`
+}
+
+/** Says why a call got no answer. */
+export const problemText = (registry: string, key: string, { code, detail, mayHaveRun, node }: Problem): string =>
+  `a call to ${printable(JSON.stringify(key))} in the registry ${registry} failed, because ${reasons[code](node)}` +
+  `${detail ? `: ${detail}` : ""}${mayHaveRun ? "; the handler may have run" : ""}`
+
+export const fullText = (registry: string): string =>
+  `cannot hold another key in the registry ${registry}, because this node's keys have reached the limit of 16 MiB; use shorter keys or more nodes`
