@@ -53,9 +53,9 @@ const makeFleet = (servers) => {
 
 const resultsOf = ({ child }) => [...child.stdout.matchAll(/^ask \S+ (\S+): (answered|failed) (.*)\n/gm)]
 
-describe.each(extensions)("the recipe for connections in gateway.%s", (extension) => {
+describe("the gateways of both APIs in one cluster", () => {
   it.live(
-    "delivers every command and message to 600 devices through reconnects, a kill and a rolling deploy",
+    "deliver every command and message to 600 devices through reconnects, a kill and a rolling deploy",
     ({ annotate }) =>
       Effect.gen(function* () {
         const cluster = yield* makeCluster
@@ -68,7 +68,9 @@ describe.each(extensions)("the recipe for connections in gateway.%s", (extension
           all.map(({ child }) => (child.stdout + child.stderr).replaceAll(/^ask .*\n/gm, "").slice(-2_000))
         const wait = (what, condition) =>
           until(what, condition, { interval: "50 millis", details: () => [counts, failures(), logs()] })
+        let starts = 0
         const startServer = Effect.gen(function* () {
+          const extension = extensions[starts++ % extensions.length]
           const { child } = yield* cluster.start(`../gateway/gateway.${extension}`)
           yield* Effect.addFinalizer(() => Effect.sync(() => servers.splice(0)))
           const [, port] = yield* Effect.promise(() => child.matched(/connect to port (\d+)\n/))
