@@ -16,6 +16,7 @@ import { memory } from "./links/memory.ts"
 import { operations } from "./operations.ts"
 import { presence } from "./presence.ts"
 import { presenceGroups } from "./presenceGroups.ts"
+import { registry } from "./registry/registry.ts"
 import type { RunSection } from "./section.ts"
 import { socketIo, socketIoMany } from "./socketIo/socketIo.ts"
 import { startup } from "./startup/startup.ts"
@@ -108,6 +109,7 @@ export const sections: ReadonlyArray<NamedSection> = [
     run: presenceGroups
   },
   { name: "cache", about: "hits, misses and writes, beside BentoCache, Redis and callAll", run: cache },
+  { name: "registry", about: "calls and holds among 100,000 keys, beside cluster.call and NATS", run: registry },
   { name: "socket.io", about: "broadcasts between three servers, over gc and over Redis", run: socketIo },
   { name: "socket.io-many", about: "one broadcast in each turn, to 10 and 30 servers", run: socketIoMany },
   {

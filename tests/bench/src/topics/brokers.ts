@@ -39,7 +39,7 @@ export const obstacleTo = (broker: Broker): string | undefined => {
 }
 
 /** The CPU time of all threads of a server, in microseconds. `/proc/PID/stat` would only count steps of 10 ms. */
-export const cpuOf = ({ pid }: Child): number =>
+export const cpuOf = ({ pid }: Pick<Child, "pid">): number =>
   sum(
     readdirSync(`/proc/${pid}/task`).map(
       (thread) => Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, "utf8"), 10) / 1_000
