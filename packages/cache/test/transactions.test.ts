@@ -2,7 +2,7 @@ import { SqliteClient } from "@effect/sql-sqlite-node"
 import { assert, describe, it } from "@effect/vitest"
 import * as ClusterCache from "@gc/cache"
 import { TestNodes } from "@gc/testkit"
-import { Context, Effect, Layer } from "effect"
+import { Clock, Context, Effect, Layer } from "effect"
 import { SqlClient } from "effect/sql/SqlClient"
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -28,7 +28,7 @@ const setup = Effect.gen(function* () {
   const open = (node: TestNodes.TestNode) => Effect.map(node.build(Prices.layer), Context.get(Prices))
   const [a, b] = [yield* open(nodes.a), yield* open(nodes.b)]
   const readAll = Effect.all([a.get("tea"), b.get("tea"), b.get("milk")])
-  return { a, raise: sql`UPDATE prices SET cents = cents + 1`, readAll, run, sql }
+  return { a, nodes, raise: sql`UPDATE prices SET cents = cents + 1`, readAll, run, sql }
 })
 
 describe("a change inside a SQL transaction", () => {
@@ -41,13 +41,43 @@ describe("a change inside a SQL transaction", () => {
     })
   )
 
+  it.effect("also waits for the commit of an enclosing transaction of another client", () =>
+    Effect.gen(function* () {
+      const { a, raise, readAll, run, sql } = yield* setup
+      const audit = Context.get(yield* Layer.build(SqliteClient.layer({ filename: ":memory:" })), SqlClient)
+      yield* run(sql.withTransaction(Effect.andThen(audit.withTransaction(a.change("tea", raise)), readAll)))
+      assert.deepStrictEqual(yield* readAll, [2, 2, 1])
+    })
+  )
+
+  it.effect("casts no doubt if its fiber ends before the commit", () =>
+    Effect.gen(function* () {
+      const { a, raise, readAll, run, sql } = yield* setup
+      const writes = Effect.forEach(["tea", "milk"], (key) => a.change(key, raise), { concurrency: 2 })
+      yield* run(sql.withTransaction(Effect.andThen(writes, Effect.sleep("2 seconds"))))
+      // A value in doubt would be looked up again, and show this write.
+      yield* Effect.all([readAll, raise, run(Effect.sleep("5 seconds"))])
+      assert.deepStrictEqual(yield* readAll, [3, 3, 3])
+    })
+  )
+
+  it.effect("doesn't make its node wait until drainTimeout after a rollback", () =>
+    Effect.gen(function* () {
+      const { a, nodes, raise, sql } = yield* setup
+      yield* Effect.ignore(sql.withTransaction(Effect.andThen(a.change("tea", raise), Effect.fail("sold out"))))
+      const startedAt = yield* Clock.currentTimeMillis
+      yield* nodes.a.stop
+      assert.isBelow((yield* Clock.currentTimeMillis) - startedAt, 1_000)
+    })
+  )
+
   it.effect("is in doubt if no commit is reported, because its answer may have been lost", () =>
     Effect.gen(function* () {
       const { a, raise, readAll, run, sql } = yield* setup
       yield* readAll
       const failing = Effect.andThen(a.change("tea", raise), Effect.fail("connection reset"))
       yield* run(Effect.ignore(sql.withTransaction(failing)))
-      yield* Effect.all([run(Effect.sleep(100)), readAll, raise, run(Effect.sleep(1_000))])
+      yield* Effect.all([run(Effect.sleep(700)), readAll, raise, run(Effect.sleep(1_000))])
       assert.deepStrictEqual(yield* readAll, [2, 2, 1])
     })
   )

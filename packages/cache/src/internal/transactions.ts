@@ -1,35 +1,46 @@
 /**
  * Defers the invalidations of a SQL transaction until it has committed. Until then, every node would only look up the old row again.
  *
- * Effect tells nobody about a rollback, or about a commit whose answer was lost. If no commit has been reported when the writer's
- * fiber ends, or after a few seconds, the keys are therefore invalidated in doubt (see `doubts.ts`).
+ * Effect tells nobody about a rollback, or about a commit whose answer was lost. If no commit has been reported soon after
+ * the end of a transaction, the keys are therefore invalidated in doubt (see `doubts.ts`).
  */
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
-import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
 import type * as SqlClient from "effect/sql/SqlClient"
 import { inDoubt, type Invalidation } from "./keys.ts"
 
 type TransactionKey = SqlClient.SqlClient["transactionService"]
 
+/** One level of a transaction, which is the whole transaction or a savepoint in it. */
+type Level = readonly [connection: unknown, depth: number]
+
 /** Where Effect notes the innermost transaction. It doesn't export this reference, so a test checks that it still exists. */
 const CurrentTransaction = Context.Reference<TransactionKey | undefined>("effect/sql/CurrentTransactionService", {
   defaultValue: () => undefined
 })
 
-/** After this many milliseconds without a commit, a transaction is in doubt. */
-const patience = 10_000
+/** The milliseconds between two checks of whether a transaction has ended. */
+const pollInterval = 100
 
-const clients = new WeakMap<TransactionKey, SqlClient.SqlClient>()
+/** A transaction is in doubt if it has reported no commit this many milliseconds after its end. */
+const patience = 500
+
+/** What this file needs of the transactions of one client. */
+interface Transactions {
+  readonly afterCommit: SqlClient.SqlClient["afterCommit"]
+  readonly isOpen: (level: Level) => Effect.Effect<boolean>
+}
+
+const known = new WeakMap<TransactionKey, Transactions>()
 
 /**
- * Returns a client without a connection, whose `afterCommit` belongs to the transactions with this key. The app's own client may
+ * Uses a client without a connection, whose `afterCommit` belongs to the transactions with this key. The app's own client may
  * be hidden inside one of its services. The modules are only loaded here, where the app has already loaded them.
  */
-const clientFor = Effect.fnUntraced(function* (transactionService: TransactionKey) {
-  const known = clients.get(transactionService)
-  if (known !== undefined) return known
+const transactionsOf = Effect.fnUntraced(function* (transactionService: TransactionKey) {
+  const earlier = known.get(transactionService)
+  if (earlier !== undefined) return earlier
   const [Sql, Statement, Reactivity] = yield* Effect.promise(() =>
     Promise.all([
       import("effect/sql/SqlClient"),
@@ -39,8 +50,12 @@ const clientFor = Effect.fnUntraced(function* (transactionService: TransactionKe
   )
   const options = { acquirer: Effect.never, compiler: Statement.makeCompilerSqlite(), driver: "", spanAttributes: [] }
   const client = yield* Effect.provide(Sql.make({ ...options, transactionService }), Reactivity.layer)
-  clients.set(transactionService, client)
-  return client
+  const transactions: Transactions = {
+    afterCommit: client.afterCommit,
+    isOpen: (level) => Effect.isSuccess(Sql.activeTransactionConnection(level))
+  }
+  known.set(transactionService, transactions)
+  return transactions
 })
 
 /** Starts to invalidate keys on all nodes, and returns an effect that waits until they have forgotten them. */
@@ -48,42 +63,52 @@ export type Invalidate = (invalidations: ReadonlyArray<Invalidation>) => Effect.
 
 /** Makes `invalidate` wait for the commit if it runs inside a transaction. `fork` runs work for which a node that leaves waits. */
 export const afterCommit = (invalidate: Invalidate, fork: (work: Effect.Effect<void>) => void): Invalidate => {
-  /** The invalidations of each open transaction, which share one round trip. */
-  const deferred = new WeakMap<object, Array<Invalidation>>()
+  /** The invalidations of each open level, which share one round trip. */
+  const deferred = new WeakMap<Level, Array<Invalidation>>()
 
-  const defer = Effect.fnUntraced(function* (
-    key: TransactionKey,
-    transaction: object,
-    writer: Fiber.Fiber<unknown, unknown>
-  ) {
-    const invalidations = deferred.get(transaction) as Array<Invalidation>
+  const defer = Effect.fnUntraced(function* (key: TransactionKey, level: Level, invalidations: Array<Invalidation>) {
+    const transactions = yield* transactionsOf(key)
     const invalidated = Latch.makeUnsafe()
-    const ended = Effect.timeoutOption(Effect.raceFirst(invalidated.await, Fiber.await(writer)), patience)
+    const ended = Effect.gen(function* () {
+      while (yield* transactions.isOpen(level)) yield* Effect.sleep(pollInterval)
+      yield* Effect.sleep(patience)
+    })
     const unlessCommitted = Effect.suspend(() => {
-      deferred.delete(transaction)
+      deferred.delete(level)
       return invalidated.isOpen() ? Effect.void : Effect.asVoid(invalidate(invalidations.map(inDoubt)))
     })
-    const onCommit = Effect.suspend(() => {
-      deferred.delete(transaction)
-      return Effect.flatten(Effect.tap(invalidate(invalidations), invalidated.open))
+    const onCommit = Effect.gen(function* () {
+      deferred.delete(level)
+      const forgotten = yield* invalidate(invalidations)
+      yield* invalidated.open
+      // The write may belong to a transaction of another client, which encloses this one.
+      const enclosing = yield* CurrentTransaction
+      if (enclosing !== undefined && enclosing !== key) yield* Effect.flatten(invalidateOrDefer(invalidations))
+      yield* forgotten
     })
-    const client = yield* clientFor(key)
+    // The callback would otherwise see this transaction in place of the enclosing one.
+    const register = Effect.updateContext(transactions.afterCommit(onCommit), (context: Context.Context<never>) =>
+      Context.omit(CurrentTransaction)(context)
+    )
     // This is a defect if the fiber has outlived its transaction.
-    yield* Effect.catchDefect(client.afterCommit(onCommit), () => onCommit)
-    fork(Effect.andThen(ended, unlessCommitted))
+    yield* Effect.catchDefect(register, () => onCommit)
+    fork(Effect.andThen(Effect.raceFirst(invalidated.await, ended), unlessCommitted))
   })
 
-  return (invalidations) =>
+  const invalidateOrDefer: Invalidate = (invalidations) =>
     Effect.withFiber((fiber) => {
       const key = fiber.getRef(CurrentTransaction)
-      const transaction = key && Context.getOrUndefined(fiber.context, key)
-      if (key === undefined || transaction === undefined) return invalidate(invalidations)
-      const earlier = deferred.get(transaction)
+      const level = key && Context.getOrUndefined(fiber.context, key)
+      if (key === undefined || level === undefined) return invalidate(invalidations)
+      const earlier = deferred.get(level)
       if (earlier === undefined) {
-        deferred.set(transaction, [...invalidations])
-        return Effect.as(defer(key, transaction, fiber), Effect.void)
+        const first = [...invalidations]
+        deferred.set(level, first)
+        return Effect.as(defer(key, level, first), Effect.void)
       }
       for (const invalidation of invalidations) earlier.push(invalidation)
       return Effect.succeed(Effect.void)
     })
+
+  return invalidateOrDefer
 }
