@@ -131,6 +131,17 @@ describe("get", () => {
     })
   )
 
+  it.effect("doesn't take a lookup for stuck because its node was paused", () =>
+    Effect.gen(function* () {
+      const { a, database, network, run } = yield* setup()
+      database.delay = 500
+      yield* Effect.all([start(a.get("tea")), network.pause("a"), pass("5 seconds")])
+      const later = yield* start(a.get("tea"))
+      assert.strictEqual(database.lookups, 1)
+      yield* Effect.andThen(network.resume("a"), run(Fiber.join(later)))
+    })
+  )
+
   it.effect("starts few lookups for a key that is merely slow, and answers everyone with the first", () =>
     Effect.gen(function* () {
       const { a, database } = yield* setup()

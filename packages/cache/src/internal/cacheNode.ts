@@ -100,6 +100,11 @@ class CacheNode {
     return this.#leases.isTrusted(this.#readAt) && this.#handle.isRunning()
   }
 
+  /** Returns when this node opened its first cache or last resumed from a pause, on its own clock. */
+  resumedAt(): number {
+    return this.#leases.resumedAt(this.#handle.now())
+  }
+
   /**
    * Waits until this node trusts its values, at most until a lease after its first cache was opened. The other members then know that
    * it has a cache, or have stopped trusting their own.

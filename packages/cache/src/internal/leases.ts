@@ -213,8 +213,17 @@ export class Leases {
     for (const peer of this.#peers.values()) if (now - peer.askedAt >= age) this.#request(peer, now)
   }
 
+  /** Returns when this node last started or resumed. */
+  resumedAt(now: number): number {
+    return this.#hasPaused(now) ? now : this.#resumedAt
+  }
+
+  #hasPaused(now: number): boolean {
+    return now - this.#tickedAt > this.#settings.lease
+  }
+
   #noticePause(now: number): void {
-    if (now - this.#tickedAt > this.#settings.lease) this.onPause(now)
+    if (this.#hasPaused(now)) this.onPause(now)
   }
 
   /** Starts afresh after a time in which this node didn't run. The others may have declared it down, and dropped its leases. */

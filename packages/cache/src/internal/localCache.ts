@@ -25,6 +25,7 @@ interface Parts<A, E, R> {
   readonly services: Context.Context<R>
   /** Whether a read at this time of the wall clock may use what the node has. */
   readonly isTrusted: (wall: number) => boolean
+  readonly resumedAt: Host<A, E>["resumedAt"]
   readonly counts: Counts
 }
 
@@ -131,6 +132,7 @@ export class LocalCache<A, E, R> {
 
   readonly #host: Host<A, E> = {
     now: () => this.#parts.handle.now(),
+    resumedAt: () => this.#parts.resumedAt(),
     after: this.#after,
     start: this.#start,
     keep: (key, value) => {

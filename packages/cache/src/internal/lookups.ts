@@ -15,6 +15,8 @@ const stuckAfter = 3_000
 
 export interface Host<A, E> {
   readonly now: () => number
+  /** When the node last resumed from a pause. A lookup that was paused with it isn't stuck. */
+  readonly resumedAt: () => number
   /** Returns a function that cancels the timer. */
   readonly after: (millis: number, action: () => void) => () => void
   /** Starts a lookup, which may end before this returns. Returns a function that interrupts it. */
@@ -78,7 +80,8 @@ export class Lookups<A, E> {
   #timeLeft(): number {
     const newest = this.#running.at(-1)
     if (newest === undefined) return 0
-    return newest.startedAt + stuckAfter * 2 ** (this.#running.length - 1) - this.#host.now()
+    const since = Math.max(newest.startedAt, this.#host.resumedAt())
+    return since + stuckAfter * 2 ** (this.#running.length - 1) - this.#host.now()
   }
 
   #startWhenDue(): void {

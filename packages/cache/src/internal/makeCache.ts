@@ -38,6 +38,7 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
     lookup: options.lookup as (key: string) => Effect.Effect<A, E, R>,
     services: yield* Effect.context<R>(),
     isTrusted: (wall) => node.isTrusted(wall),
+    resumedAt: () => node.resumedAt(),
     counts
   })
   const idle = Latch.makeUnsafe(true)
