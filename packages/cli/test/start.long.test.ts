@@ -56,7 +56,7 @@ describe("gcluster start", { timeout: 2 * patience }, () => {
     c.signal("SIGTERM")
     assert.deepInclude(await c.ended, { code: 0, signal: null })
     assert.deepStrictEqual(
-      c.events.filter(({ node }) => node === "c@127.0.0.1").map(({ event }) => event),
+      c.events.filter(({ event, node }) => node === "c@127.0.0.1" && event !== "updated").map(({ event }) => event),
       ["started", "up", "leaving", "left"]
     )
     await Promise.all([a.event("left", "c@127.0.0.1"), b.event("left", "c@127.0.0.1")])

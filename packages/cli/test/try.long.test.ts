@@ -58,7 +58,7 @@ describe("gcluster try", { timeout: 2 * patience }, () => {
     await fine(b)
     await a.event("left", "hugo@127.0.0.1")
     assert.deepStrictEqual(
-      b.events.filter(({ node }) => node === "hugo@127.0.0.1").map(({ event }) => event),
+      b.events.filter(({ event, node }) => node === "hugo@127.0.0.1" && event !== "updated").map(({ event }) => event),
       ["started", "up", "leaving", "left"]
     )
   })

@@ -11,7 +11,7 @@ const nodes = 10
 describe("a rolling restart of ten nodes", () => {
   for (const [signal, end, expected] of [
     ["SIGKILL", "Down", /^Up (Suspected )?Down:(closed|restarted)$/],
-    ["SIGTERM", "Left", /^Up Left$/]
+    ["SIGTERM", "Left", /^Up Updated Left$/]
   ] as const) {
     it.live(
       `shows the others, after each ${signal}, one ${end} of the old incarnation and then one Up of the new one`,

@@ -61,7 +61,7 @@ export const rolling: Scenario = {
       times("SIGKILL: new incarnation listens, until Up", killed.ups, killed.next.length, { p99: 1_500 }),
       unexpected("SIGKILL: old incarnation: histories other than one Down", killed.old, restarted),
       times("SIGTERM: new incarnation listens, until Up", left.ups, left.next.length, { p99: 1_500 }),
-      unexpected("SIGTERM: old incarnation: histories other than Left", left.old, /^Up Left$/),
+      unexpected("SIGTERM: old incarnation: histories other than Left", left.old, /^Up Updated Left$/),
       amount("new incarnations that were Up before the end of the old one", killed.disorder + left.disorder, "", 0),
       unexpected("live nodes: unexpected events", pairs(fleet.joined, fleet.live), /^(Up)?$/)
     ]

@@ -34,7 +34,7 @@ export const term: Scenario = {
     const stayed = fleet.joined.filter((member) => !leavers.includes(member))
     return [
       times("SIGTERM, until Left at each other node", samples, allPairs.length, { p99: 250 }),
-      unexpected("leaving nodes: histories other than Left", allPairs, /^Up Left$/),
+      unexpected("leaving nodes: histories other than Left", allPairs, /^Up Updated Left$/),
       unexpected("other nodes: unexpected events", pairs(fleet.joined, stayed), /^(Up)?$/)
     ]
   })
