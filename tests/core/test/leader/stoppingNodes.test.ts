@@ -7,8 +7,8 @@ import { type Host, scheduling } from "../support/schedules.ts"
 const everyMinute = "* * * * *"
 
 /** Nodes that become candidates in the given order, shortly after noon. Their work notes what it does in `story`. */
-const deploy = Effect.fnUntraced(function* () {
-  const world = yield* scheduling("2027-05-12T12:00:10Z")
+const deploy = Effect.fnUntraced(function* (drainTimeout?: `${number} seconds`) {
+  const world = yield* scheduling("2027-05-12T12:00:10Z", 1, drainTimeout)
   const story: Array<string> = []
   const note = (text: string) => Effect.sync(() => void story.push(text))
   const signal = (host: Host) => Effect.sync(() => world.nodes[host].cluster.unstableHandle().shutdown.begin())
@@ -147,5 +147,29 @@ describe.each(["leaves", "closes its layers"])("a run that is in progress when i
     Effect.map(storyOf(Effect.delay(Effect.fail("the pool is closed"), "2 seconds")), (story) =>
       assert.deepStrictEqual(story, ["a begins 1", "b begins 1"])
     )
+  )
+})
+
+describe("a run that ignores its interruption", () => {
+  it.effect.each([
+    { drain: 3, stop: undefined, expected: 6 },
+    { drain: 3, stop: 20, expected: 23 },
+    { drain: 20, stop: undefined, expected: 23 },
+    { drain: 20, stop: 30, expected: 33 },
+    { drain: 20, stop: 5, expected: 10 }
+  ])("delays leaving by $expected s (drainTimeout: $drain, stopTimeout: $stop)", ({ drain, expected, stop }) =>
+    Effect.gen(function* () {
+      const { nodes, now, pass, passUntil, run, schedules } = yield* deploy(`${drain} seconds`)
+      yield* schedules(["a", "b"], Effect.uninterruptible(Effect.sleep("55 seconds")), {
+        stopTimeout: stop === undefined ? undefined : `${stop} seconds`
+      })
+      yield* passUntil("12:01:00.5")
+      const beganAt = now()
+      yield* run(nodes.a.cluster.leave)
+      const seconds = (now() - beganAt) / 1_000
+      yield* pass(55)
+      yield* run(nodes.b.stop)
+      assert.closeTo(seconds, expected, 0.5)
+    })
   )
 })

@@ -13,14 +13,14 @@ export const hosts = ["a", "b", "c"] as const
 export type Host = (typeof hosts)[number]
 
 /** Three nodes whose schedules read a wall clock that the test can set. The nodes' own clocks aren't affected. */
-export const scheduling = Effect.fnUntraced(function* (start: string, seed = 1) {
+export const scheduling = Effect.fnUntraced(function* (start: string, seed = 1, drainTimeout?: `${number} seconds`) {
   const clock = yield* Clock.Clock
   const warnings: Array<string> = []
   const logger = Logger.make(({ logLevel, message }) => logLevel === "Warn" && warnings.push(String(message)))
   const registry = new Map()
   const watched = <A, E, R>(effect: Effect.Effect<A, E, R>) =>
     effect.pipe(Effect.provide(Logger.layer([logger])), Effect.provideService(Metric.MetricRegistry, registry))
-  const world = yield* watched(TestNodes.make(hosts, { network: { seed } }))
+  const world = yield* watched(TestNodes.make(hosts, { network: { seed }, cluster: { drainTimeout } }))
   const nodes: Record<Host, TestNodes.TestNode> = { ...world.nodes }
   let offset = Date.parse(start) - clock.currentTimeMillisUnsafe()
   const now = () => clock.currentTimeMillisUnsafe() + offset

@@ -4,7 +4,8 @@
  * From the first sign of a stop, the leader starts no run if it has a **successor**, which is a candidate that isn't stopping. It steps
  * down instead, as soon as no run is in progress. Without a successor it carries on, because an app may keep running for minutes
  * after its signal. When the node leaves, or the app closes the schedule, the run in progress gets what is left of `drainTimeout`,
- * as the handler of a call does. Only then is it interrupted.
+ * as the handler of a call does. Only then is it interrupted. Both waits together take at most `maxExtraTime` more than the longer
+ * of `drainTimeout` and `stopTimeout`.
  */
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
@@ -16,6 +17,9 @@ import { rivalsIn } from "./participants.ts"
 
 /** How often a stopping leader looks for a successor, in milliseconds. */
 export const successorInterval = 100
+
+/** How many milliseconds a run may add to the time for leaving. That fits into the margin of the recommended grace period. */
+const maxExtraTime = 3_000
 
 export class StoppingSchedule {
   readonly #cluster: Service
@@ -40,6 +44,13 @@ export class StoppingSchedule {
   /** Whether the schedule is only waiting for its last run. */
   get isFinishing(): boolean {
     return this.#isFinishing
+  }
+
+  /** How long a leaving node waits for a run that it has interrupted, in milliseconds. */
+  get timeAfterInterruption(): number {
+    const { drainTimeout } = this.#handle
+    const stopTimeout = this.#stopTimeout === undefined ? drainTimeout : Duration.toMillis(this.#stopTimeout)
+    return Math.min(stopTimeout, Math.abs(stopTimeout - drainTimeout) + maxExtraTime)
   }
 
   /** Whether this node is stopping, and another one could take the schedule over. */
