@@ -35,8 +35,9 @@ const names = {
 
 const kinds = ["message", "activity", "singleton", "setup"] as const
 
-/** Starts servers on which one piece of work does what `state.mode` says. All other entities are healthy. */
-const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number, ending?: Ending) {
+/** Starts servers on which one piece of work, and perhaps a `second`, does what `state.mode` says. All other entities are healthy. */
+const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number, ending?: Ending, second?: Kind) {
+  const has = (each: Kind): boolean => each === kind || each === second
   const state = { mode: "crashes" as "crashes" | "lasts" | "works", isOn: false, starts: 0, isDone: false }
   const handled = new Set<string>()
   /** The hosts whose next process has the fix. */
@@ -54,16 +55,15 @@ const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number, endin
     })
     const setup = Effect.gen(function* () {
       const { entityId } = yield* Entity.CurrentAddress
-      if (kind === "setup" && entityId === "bad") yield* work
-      const handle = () =>
-        entityId === "bad" && kind !== "setup" ? work : Effect.sync(() => void handled.add(entityId))
+      if (has("setup") && entityId === "bad") yield* work
+      const handle = () => (entityId === "bad" && !has("setup") ? work : Effect.sync(() => void handled.add(entityId)))
       return Importer.of({ Ask: handle, Import: handle })
     })
     const whenOn = Effect.repeat(Effect.sleep(250), { until: () => state.isOn })
     return Layer.mergeAll(
       Importer.toLayer(setup),
       Import.toLayer(() => Activity.make({ name: "Read", execute: work })),
-      kind === "singleton"
+      has("singleton")
         ? Singleton.make(
             "Feed",
             Effect.suspend(() => (state.isOn ? work : Effect.andThen(whenOn, work)))
@@ -84,15 +84,17 @@ const withWork = Effect.fnUntraced(function* (kind: Kind, servers: number, endin
     setup: Effect.eventually(importer("bad").Ask()),
     call: importer("bad").Ask()
   }
-  const start: Effect.Effect<unknown, unknown, WorkflowEngine> = starts[kind]
-  // Cancelling a call takes time, so the clock has to advance meanwhile.
-  const begin = Effect.acquireRelease(Effect.forkDetach(Effect.provide(start, world.client)), (fiber) =>
-    world.run(Fiber.interrupt(fiber))
-  )
+  const beginWork = (each: Kind) => {
+    const start: Effect.Effect<unknown, unknown, WorkflowEngine> = starts[each]
+    // Cancelling a call takes time, so the clock has to advance meanwhile.
+    return Effect.acquireRelease(Effect.forkDetach(Effect.provide(start, world.client)), (fiber) =>
+      world.run(Fiber.interrupt(fiber))
+    )
+  }
   const rows = world.run(world.sql`SELECT deaths, runner FROM cluster_deaths WHERE shard_id <> ''`)
   /** The seconds between one crash and the next. */
   const gaps = () => world.crashes.slice(1).map(({ at }, index) => (at - world.crashes[index]!.at) / 1_000)
-  return { ...world, begin, fixed, gaps, handled, post, rows, state, ticks }
+  return { ...world, begin: beginWork(kind), beginWork, fixed, gaps, handled, post, rows, state, ticks }
 })
 
 const test = <A, E, R>(body: (log: ReadonlyArray<string>) => Effect.Effect<A, E, R>) =>
@@ -221,6 +223,27 @@ describe("a message that ends its process", () => {
   )
 })
 
+describe("a deploy of a fix to two servers that are slow to start", () => {
+  it.effect.each(["message", "singleton"] as const)("causes no crash, and ends the quarantine of a %s", (kind) =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, crashes, deploy, fixed, hosts, pass, state } = yield* withWork(kind, 2)
+        yield* begin
+        while (crashes.length < 4) yield* pass(1)
+        yield* pass(10)
+        // The survivor goes first, which leaves only the supervisor's restart of the old code.
+        const restarted = crashes.at(-1)!.host
+        for (const host of [hosts.find((each) => each !== restarted)!, restarted]) {
+          fixed.add(host)
+          yield* Effect.andThen(deploy(host, 20), pass(5))
+        }
+        assert.lengthOf(crashes, 4)
+        assert.isTrue(state.isDone)
+      })
+    )
+  )
+})
+
 describe("the count of deaths", () => {
   it.effect("is cleared for a singleton that has run for long enough", () =>
     test(
@@ -332,6 +355,36 @@ describe("in a random deploy", { timeout: 300_000 }, () => {
       })
     )
   }
+})
+
+describe("two pieces of crashing work", { timeout: 300_000 }, () => {
+  worlds(
+    "never take all servers down, and are both done after a fix",
+    Effect.fnUntraced(function* (kind, { pick }) {
+      // A message and a setup would be the work of the same entity.
+      const pairs = kind === "message" || kind === "setup" ? (["activity", "singleton"] as const) : kinds
+      const second = pick(pairs.filter((each) => each !== kind))
+      const world = yield* withWork(kind, pick([2, 2, 3, 4]), "dies", second)
+      const { begin, beginWork, crashes, deploy, fixed, gaps, hosts, pass, state } = world
+      yield* begin
+      // Nothing holds back the very first attempt, so it is made while no server is down.
+      yield* pass(pick([15, 25, 50]))
+      yield* beginWork(second)
+      yield* pass(240)
+      const most = hosts.length - Math.min(...crashes.map(({ left }) => left))
+      const context = `beside a ${second}, with these gaps: ${gaps().join(", ")}`
+      assert.isBelow(most, hosts.length, context)
+      assert.isAtMost(crashes.length, 10, context)
+      const [crashed, started] = [crashes.length, state.starts]
+      for (const host of hosts) {
+        fixed.add(host)
+        yield* Effect.andThen(deploy(host), pass(5))
+      }
+      yield* pass(15)
+      assert.isAtLeast(state.starts - started - (crashes.length - crashed), 2, context)
+      return `${crashed} crashes, at most ${most} of ${hosts.length} servers down at once`
+    })
+  )
 })
 
 describe("an ordinary call", () => {

@@ -110,12 +110,13 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
     for (const host of hosts) yield* replace(host)
   })
 
-  /** Stops a server cleanly, and starts its successor. */
-  const deploy = Effect.fnUntraced(function* (host: string) {
+  /** Stops a server cleanly, and starts its successor, which takes `startTime` seconds. */
+  const deploy = Effect.fnUntraced(function* (host: string, startTime = 0) {
     const server = servers.get(host)
     if (server === undefined) return
     servers.delete(host)
     yield* server.node.stop
+    yield* pass(startTime)
     yield* replace(host)
   })
 

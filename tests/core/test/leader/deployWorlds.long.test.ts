@@ -81,8 +81,11 @@ const replaceAll = Effect.fnUntraced(function* (seed: number, hasSignal: boolean
   return { figures, lines: servers.linesAbout("went down while"), seconds }
 })
 
-/** Starts servers with one or two pieces of work that crash every process which lacks the fix. */
-const withCulprits = Effect.fnUntraced(function* (seed: number) {
+/**
+ * Starts servers with one or two pieces of work that crash every process which lacks the fix. `delays` are the seconds that a restart
+ * may take with more than two servers. Two need a quick one, because the first death only holds the work back for five seconds.
+ */
+const withCulprits = Effect.fnUntraced(function* (seed: number, delays = [1, 4]) {
   const hosts = hostsOf(yield* pick([2, 2, 3, 4, 6]))
   const layerOf = yield* kindsOfWork
   const fixed = new Set<string>()
@@ -97,20 +100,25 @@ const withCulprits = Effect.fnUntraced(function* (seed: number) {
     }))
   )
   let now = (): number => 0
+  /** When work began to crash the only server that was up. */
+  const loneAttempts: Array<number> = []
   const app = ({ crash, host }: Process) => {
     const hasFix = fixed.has(host)
     const layers = culprits.map(({ attempts, fuse, kind, name, successes }) => {
       const work = Effect.suspend(() => {
         void (hasFix ? successes : attempts).push(now())
+        if (!hasFix && servers.up.size === 1) loneAttempts.push(now())
         return hasFix ? Effect.sleep(1_000) : Effect.andThen(Effect.sleep(fuse), crash)
       })
       return layerOf(kind, name, work)
     })
     return Layer.mergeAll(Layer.empty, ...layers)
   }
-  const restartDelay = yield* pick([1, 3])
+  const restartDelay = yield* pick(hosts.length > 2 ? delays : [1, 4])
   const servers = yield* supervised(hosts, app, seed, restartDelay * 1_000)
   now = servers.now
+  /** The seconds that a deploy needs to start a server. While it replaces one of two, the other has to wait for it. */
+  const startTime = hosts.length === 2 && seed % 3 > 0 ? 20 : restartDelay
 
   /** Waits until all work is in a quarantine of at least eight minutes, and then replaces every server in an orderly way. */
   const deploy = Effect.fnUntraced(function* (hasFix: boolean) {
@@ -125,19 +133,20 @@ const withCulprits = Effect.fnUntraced(function* (seed: number) {
     for (const host of (yield* Random.nextBoolean) ? [...servers.up.keys()] : yield* Random.shuffle(hosts)) {
       while (servers.up.size < hosts.length) yield* servers.pass(1)
       if (hasFix) fixed.add(host)
-      yield* servers.end(host, "stop")
+      yield* servers.end(host, "stop", startTime * 1_000)
       endedAt = now()
       yield* servers.pass(gap)
     }
-    yield* servers.pass(15)
+    yield* servers.pass(startTime + 15)
     return { beganAt, endedAt }
   })
   const checkServers = (): string => {
     const most = servers.takeMostCrashed()
     assert.isBelow(most, hosts.length, JSON.stringify(culprits))
+    assert.isEmpty(loneAttempts, JSON.stringify({ loneAttempts, culprits }))
     return `at most ${most} of ${hosts.length} servers down at once`
   }
-  return { checkServers, culprits, deploy, servers }
+  return { checkServers, culprits, deploy, servers, startTime }
 })
 
 describe("healthy work", { timeout: 300_000 }, () => {
@@ -154,7 +163,7 @@ describe("crashing work", { timeout: 300_000 }, () => {
   worlds(
     "never takes all servers down, and is attempted less and less often",
     Effect.fnUntraced(function* (seed) {
-      const { checkServers, culprits, servers } = yield* withCulprits(seed)
+      const { checkServers, culprits, servers } = yield* withCulprits(seed, [1, 4, 20])
       yield* servers.pass(900)
       for (const { attempts } of culprits) assert.oneOf(attempts.length, [5, 6], JSON.stringify(culprits))
       return checkServers()
@@ -164,11 +173,11 @@ describe("crashing work", { timeout: 300_000 }, () => {
   worlds(
     "starts as soon as a deploy has brought the fix",
     Effect.fnUntraced(function* (seed) {
-      const { checkServers, culprits, deploy } = yield* withCulprits(seed)
+      const { checkServers, culprits, deploy, startTime } = yield* withCulprits(seed)
       const { beganAt, endedAt } = yield* deploy(true)
       const context = JSON.stringify({ beganAt, endedAt, culprits })
       const delay = Math.max(...culprits.map(({ successes }) => (successes[0] ?? Infinity) - endedAt)) / 1_000
-      assert.isAtMost(delay, 6, context)
+      assert.isAtMost(delay, Math.max(6, startTime + 2), context)
       assert.isEmpty(
         culprits.flatMap(({ attempts }) => attempts.filter((at) => at > beganAt)),
         context

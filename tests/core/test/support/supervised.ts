@@ -24,17 +24,17 @@ export const supervised = Effect.fnUntraced(function* (
   const logged = Effect.provide(logging(lines))
   const world = yield* logged(TestNodes.make(hosts, { network: { seed } }))
   const up = new Map<string, TestNodes.TestNode>()
-  const endedAt = new Map<string, number>()
+  const restartsAt = new Map<string, number>()
   /** The servers that are down because of their work. */
   const crashed = new Set<string>()
   let [fewest, mostCrashed] = [hosts.length, 0]
 
-  const end = (host: string, how: "kill" | "stop" | "crash"): Effect.Effect<void> =>
+  const end = (host: string, how: "kill" | "stop" | "crash", delay = restartDelay): Effect.Effect<void> =>
     Effect.suspend(() => {
       const node = up.get(host)
       if (node === undefined) return Effect.void
       up.delete(host)
-      endedAt.set(host, now())
+      restartsAt.set(host, now() + delay)
       fewest = Math.min(fewest, up.size)
       if (how === "crash") mostCrashed = Math.max(mostCrashed, crashed.add(host).size)
       return how === "stop" ? node.stop : node.kill
@@ -56,9 +56,9 @@ export const supervised = Effect.fnUntraced(function* (
   const pass = Effect.fnUntraced(function* (seconds: number) {
     for (const until = now() + seconds * 1_000; now() < until;) {
       yield* TestClock.adjust(Math.min(1_000, until - now()))
-      for (const [host, at] of endedAt) {
-        if (now() - at < restartDelay) continue
-        endedAt.delete(host)
+      for (const [host, at] of restartsAt) {
+        if (now() < at) continue
+        restartsAt.delete(host)
         yield* launch(host, yield* logged(world.start(host)))
       }
     }

@@ -94,14 +94,16 @@ export const crashingWork: Correction = (node) => {
     let until = Math.min(diedAt, row.diedAt) + quarantineOf(row.id, row.deaths)
     const earlyAt = until > now ? yield* down.earlyAttemptAt(shardId.group, diedAt) : Infinity
     until = Math.min(until, earlyAt)
+    const lastUntil = lastWaitsUntil({ count: row.deaths, at: diedAt }, down.backAt())
+    const mayWait = lastUntil > Math.max(until, now) && !isGuess
+    // The quarantine stays while this runner waits for another, because that one may bring the fix.
+    if (mayWait && (yield* down.isLastIn(shardId.group))) return lastUntil
     if (earlyAt <= now) {
       logEarlyAttempt(cluster, name)
       suspect.row = withoutQuarantine(row, now)
       yield* tolerate(saveRow(sql, { ...suspect.row, runner: null }), "start")
     }
-    const lastUntil = lastWaitsUntil({ count: row.deaths, at: diedAt }, down.departedAt())
-    const mayWait = lastUntil > Math.max(until, now) && !isGuess
-    return mayWait && (yield* down.isLastIn(shardId.group)) ? lastUntil : until
+    return until
   })
 
   /** Waits until the quarantine is over. If the shard moves first, it interrupts the work, whose callers then go to the next owner. */

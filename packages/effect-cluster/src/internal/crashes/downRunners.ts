@@ -37,8 +37,8 @@ export interface DownRunners {
   readonly alive: Effect.Effect<ReadonlySet<string>>
   /** Whether at most one runner is left for a group of shards. */
   readonly isLastIn: (group: string) => Effect.Effect<boolean>
-  /** When this node last saw a runner go, for whatever reason, or `-Infinity`. */
-  readonly departedAt: () => number
+  /** Until when the runner that this node last saw go is expected back, or `-Infinity`. */
+  readonly backAt: () => number
   /** Returns when work of a group may end its quarantine because of a deploy since `diedAt`, or `Infinity`. */
   readonly earlyAttemptAt: (group: string, diedAt: number) => Effect.Effect<number>
 }
@@ -114,7 +114,7 @@ export const watchDownRunners: Effect.Effect<DownRunners, never, Needs> = Effect
     count,
     latest: () => latest,
     deathOf: (runner) => deaths.get(runner),
-    departedAt: () => departures.latest?.at ?? -Infinity,
+    backAt: () => (departures.latest?.process === predecessor ? -Infinity : departures.backAt),
     earlyAttemptAt,
     alive: Effect.map(cluster.members, (all) => new Set(all.map((member) => formatAddress(runnerAddressOf(member))))),
     isLastIn: (group) =>

@@ -294,11 +294,11 @@ export class CrashGuard {
 
   /** While other work is crashing the servers, the last one also holds back work that hasn't ended a process yet. */
   #lastWaitsUntil(): number {
-    const departedAt = this.#departures.latest?.at
-    if (departedAt === undefined) return lastWaitsUntil(this.tally.deaths, -Infinity)
+    const { backAt, latest } = this.#departures
+    if (latest === undefined) return lastWaitsUntil(this.tally.deaths, backAt)
     const now = this.#now()
     return Math.max(
-      ...this.#allDeaths().map((deaths) => (deaths.at > now ? -Infinity : lastWaitsUntil(deaths, departedAt)))
+      ...this.#allDeaths().map((deaths) => (deaths.at > now ? -Infinity : lastWaitsUntil(deaths, backAt)))
     )
   }
 
@@ -319,9 +319,11 @@ export class CrashGuard {
       // A death that lies in the future comes from a wrong clock.
       tally.moveTo(Math.min(tally.deaths.at, now))
       const earlyAt = this.#earlyAttemptAt(others)
-      if (earlyAt <= now && endOfQuarantine(this.#name, tally.deaths) > now) yield* this.#release()
-      const until = Math.min(endOfQuarantine(this.#name, tally.deaths), earlyAt)
-      return others.length > 0 ? until : Math.max(until, this.#lastWaitsUntil())
+      const lastUntil = others.length > 0 ? -Infinity : this.#lastWaitsUntil()
+      // The quarantine stays while this node waits for another, because that one may bring the fix.
+      const isReleased = Math.max(earlyAt, lastUntil) <= now
+      if (isReleased && endOfQuarantine(this.#name, tally.deaths) > now) yield* this.#release()
+      return Math.max(Math.min(endOfQuarantine(this.#name, tally.deaths), earlyAt), lastUntil)
     })
   }
 

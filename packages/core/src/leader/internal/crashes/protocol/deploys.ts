@@ -7,7 +7,7 @@
  * A deploy may also bring the fix. Once only processes are left that have started since the last death, and the latest one to go
  * was stopped on purpose, the work gets an early attempt (`Departures`). The count stays, in case that crashes too.
  */
-import { healthyAfter, restartTime } from "./quarantine.ts"
+import { healthyAfter, lastWait, restartTime } from "./quarantine.ts"
 
 /** How long the youngest process waits for a younger one if nothing says whether it has the new code, in milliseconds. */
 const doubtTime = 10_000
@@ -59,6 +59,17 @@ export class Departures {
 
   get latest(): Departure | undefined {
     return this.#latest
+  }
+
+  /**
+   * Until when the process that went last is expected back, or `-Infinity`. If it was stopped and had another version, this process
+   * may be its only replacement, and may have the fix.
+   */
+  get backAt(): number {
+    const latest = this.#latest
+    if (latest === undefined) return -Infinity
+    const isReplaced = latest.isOrderly && latest.process.appVersion !== this.#self.appVersion
+    return latest.at + (isReplaced ? lastWait : restartTime)
   }
 
   onCandidate({ instance }: Process): void {

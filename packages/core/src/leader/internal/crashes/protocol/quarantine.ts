@@ -7,8 +7,8 @@ export interface Deaths {
   readonly at: number
 }
 
-/** How long the last candidate waits for another, in milliseconds. */
-const lastWait = 5_000
+/** How long the last candidate waits for another after a single death, in milliseconds. It is short, because that delays a failover. */
+export const lastWait = 5_000
 
 /** A supervisor should restart a process within this many milliseconds, so this is the quarantine after two deaths. */
 export const restartTime = 30_000
@@ -43,10 +43,10 @@ export const quarantineOf = (key: string, deaths: number): number => {
 }
 
 /**
- * Returns until when the last candidate waits for another. Work that has ended several processes also waits if a candidate has gone
- * since, at `departedAt`, because other work may just have crashed that one.
+ * Returns until when the last candidate waits for another. After several deaths, it also waits until `backAt` for one that has gone,
+ * because a crash would now take down the last server, and with it the count of a job.
  */
-export const lastWaitsUntil = ({ at, count }: Deaths, departedAt: number): number => {
+export const lastWaitsUntil = ({ at, count }: Deaths, backAt: number): number => {
   if (count === 0) return -Infinity
-  return (count === 1 ? at : Math.max(at, departedAt)) + lastWait
+  return Math.max(at + lastWait, count === 1 ? -Infinity : backAt)
 }

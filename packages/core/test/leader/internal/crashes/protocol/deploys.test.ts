@@ -44,6 +44,15 @@ describe("the early attempt after a deploy", () => {
     expect(departures.earlyAttemptAt(diedAt, others)).toBe(Infinity)
   })
 
+  it.each([
+    ["is expected back after a stop", after(late), 30_000],
+    ["is expected back after a crash, whatever its version", after(started(31_000, "2"), [], survivor, false), 30_000],
+    ["is only briefly waited for by a new version", after(started(31_000, "2")), 5_000],
+    ["isn't waited for if there is none", new Departures(late), -Infinity]
+  ])("depends on the process that went last, which %s", (_, departures, wait) => {
+    expect(departures.backAt).toBe(leftAt + wait)
+  })
+
   it("ignores a member that was no candidate, and one that has gone before", () => {
     const departures = after(late)
     for (const process of [restart, survivor]) departures.onGone({ process, at: 0, isOrderly: false })

@@ -30,8 +30,8 @@ describe("quarantineOf", () => {
 })
 
 describe("lastWaitsUntil", () => {
-  it("counts from the last death, and after several also from a later departure", () => {
-    expect([0, 1, 2].map((count) => lastWaitsUntil({ count, at: 10 }, 20))).toEqual([-Infinity, 5_010, 5_020])
-    expect(lastWaitsUntil({ count: 2, at: 10 }, 5)).toBe(5_010)
+  it("counts from the last death, and after several leaves a departed candidate time to restart", () => {
+    expect([0, 1, 2].map((count) => lastWaitsUntil({ count, at: 10 }, 30_020))).toEqual([-Infinity, 5_010, 30_020])
+    expect(lastWaitsUntil({ count: 2, at: 10 }, -Infinity)).toBe(5_010)
   })
 })
