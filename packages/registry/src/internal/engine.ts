@@ -25,6 +25,7 @@ import { clip } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import type * as Scope from "effect/Scope"
+import { holderAmong, Holders } from "./holders.ts"
 import { type Accept, type Hold, type HoldEnd, Holds } from "./holds.ts"
 import { Lines } from "./lines.ts"
 import { SharedClock, shareTime } from "./sharedClock.ts"
@@ -39,9 +40,6 @@ export interface Engine {
   readonly hold: (key: string, accept: Accept, onEnd: (why: HoldEnd) => void) => Hold | undefined
   readonly holderOf: (key: string) => Entry<number> | undefined
 }
-
-const outranks = (a: Entry<number>, b: Entry<number>): boolean =>
-  a.value > b.value || (a.value === b.value && a.node < b.node)
 
 const invalidName = (name: unknown): OptionInvalid =>
   new OptionInvalid({
@@ -62,10 +60,12 @@ export const openEngine = Effect.fnUntraced(function* (
   const calls = yield* callsOf(cluster)
   const { opened, publications, view } = yield* openPresence(fullName, Schema.Int)
 
+  const holders = new Holders()
+  /** Whether the presence has changes that `holders` lacks. */
+  let isScheduled = false
   const holderOf = (key: string): Entry<number> | undefined => {
-    let best: Entry<number> | undefined
-    for (const entry of view.get(undefined, key)) if (best === undefined || outranks(entry, best)) best = entry
-    return best
+    view.catchUp()
+    return isScheduled ? holderAmong(view.get(undefined, key)) : holders.get(key)
   }
   const clock = new SharedClock(now)
   const holds = new Holds(publications, (node) => calls.instanceOf(node) === undefined)
@@ -88,11 +88,11 @@ export const openEngine = Effect.fnUntraced(function* (
     lines.close()
     holds.close()
   }
-  let isScheduled = false
   const readChanges = (): void => {
     isScheduled = false
     for (let changes = subscription.take(); changes?.length !== 0; changes = subscription.take()) {
       if (changes === undefined) return close()
+      for (const change of changes) holders.apply(change)
       for (const { key, value } of changes) {
         clock.hear(value)
         const own = holds.get(key)

@@ -13,16 +13,20 @@ export type Accept = (call: Served, input: Uint8Array, id: string) => void
 
 /** The latest call of one caller that has started on a hold. */
 interface Started {
+  readonly node: string
   readonly session: string
   number: number
 }
+
+const none: ReadonlyArray<Started> = []
 
 export class Hold {
   /** Why the hold has ended, once it has. */
   endedBy: HoldEnd | undefined
   readonly #accept: Accept
   readonly #onEnd: (why: HoldEnd) => void
-  #started: Map<string, Started> | undefined
+  /** A node has many holds with few callers each, and an array needs less memory than a map. */
+  #started: ReadonlyArray<Started> = none
   #running: Set<Served> | undefined
   /** It is set while the hold refuses new calls, and ends after those that are running. */
   #retiring: { readonly why: HoldEnd; readonly waiters: Array<() => void> } | undefined
@@ -59,24 +63,21 @@ export class Hold {
     started.number = Math.max(started.number, number)
     const running = (this.#running ??= new Set()).add(call)
     call.onEnded = () => {
-      running.delete(call)
+      if (running.delete(call) && running.size === 0) this.#running = undefined
       this.#endIfRetired()
     }
     this.#accept(call, input, `${session}-${number}`)
   }
 
   #startedOf(node: string, session: string, isGone: IsGone): Started {
-    const all = (this.#started ??= new Map<string, Started>())
-    const known = all.get(node)
-    if (known?.session === session) return known
-    for (const other of all.keys()) if (isGone(other)) all.delete(other)
-    const started = { session, number: 0 }
-    all.set(node, started)
+    for (const known of this.#started) if (known.session === session && known.node === node) return known
+    const started = { node, session, number: 0 }
+    this.#started = this.#started.filter((other) => other.node !== node && !isGone(other.node)).concat(started)
     return started
   }
 
   #endIfRetired(): void {
-    if (this.#retiring !== undefined && (this.#running?.size ?? 0) === 0) this.end(this.#retiring.why)
+    if (this.#retiring !== undefined && this.#running === undefined) this.end(this.#retiring.why)
   }
 }
 
