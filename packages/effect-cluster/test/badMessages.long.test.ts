@@ -1,6 +1,5 @@
 /** What becomes of calls and persisted messages that a handler, a version or a key can't cope with. */
 import { assert, describe, it } from "@effect/vitest"
-import { TestNodes } from "@gc/testkit"
 import { Persisted } from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"
 import { MessageStorage } from "effect/cluster/MessageStorage"
@@ -19,18 +18,10 @@ import { SqlClient } from "effect/sql/SqlClient"
 import { ConnectionError, SqlError } from "effect/sql/SqlError"
 import * as Stream from "effect/Stream"
 import * as EffectCluster from "../src/index.ts"
+import { serve } from "./support/served.ts"
 import { settings, withLog } from "./support/virtualNodes.ts"
 
 const Runner = EffectCluster.layer(settings())
-
-/** Starts a runner with some entities, and a node that only calls them. */
-const serve = Effect.fnUntraced(function* <R>(entities: Layer.Layer<never, never, R>) {
-  const { nodes, run, start } = yield* TestNodes.make(["runner", "client"])
-  const local = yield* nodes.runner.build(Layer.provideMerge(entities, Runner))
-  const remote = yield* nodes.client.build(EffectCluster.layerClientOnly(settings()))
-  yield* run(Effect.sleep("2 seconds"))
-  return { callers: { local, remote }, nodes, run, start }
-})
 
 /** Asserts that an effect ends with a defect and nothing else, and returns that defect as a string. */
 const defectOf = <A, E, R>(effect: Effect.Effect<A, E, R>) =>

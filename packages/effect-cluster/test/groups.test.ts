@@ -24,7 +24,8 @@ const rules: ReadonlyArray<[earlier: string, later: string, reason: string]> = [
   ["streams", "startingEntities", "nothing may copy a message that is chosen as Effect takes it"],
   ["messages", "startingEntities", "nothing may copy a message that is chosen as Effect takes it"],
   ["startingEntities", "overlappingCopies", "the wait for an old copy is a part of the setup that it watches"],
-  ["startingEntities", "throwingCalls", "it has to see which defects don't restart an entity"]
+  ["startingEntities", "throwingCalls", "it has to see which defects don't restart an entity"],
+  ["sharedResults", "movedCalls", "it copies a reply without the sentinel, and no error of a repeated call"]
 ]
 
 const placesOf = (side: string) =>

@@ -28,6 +28,7 @@ import { overlappingCopies } from "./overlappingCopies.ts"
 import { refusedCalls } from "./refusedCalls.ts"
 import { refusedFinalizers } from "./refusedFinalizers.ts"
 import { repeatedNames } from "./repeatedNames.ts"
+import { sharedResults } from "./sharedResults.ts"
 import { skippedCompensations } from "./skippedCompensations.ts"
 import { staleClaims } from "./staleClaims.ts"
 import { startingEntities } from "./startingEntities.ts"
@@ -46,7 +47,7 @@ export const groups: Readonly<Record<string, ReadonlyArray<Correction>>> = {
   /** A persisted message wakes its receiver, and its outcome reaches somebody. */
   messages: [discardedErrors, earlyWakes, cancelledMessages, firstMessages],
   /** An ordinary call has the same outcome wherever its entity is, even if that moves. */
-  calls: [movedCalls, abandonedCalls, brokenIds],
+  calls: [sharedResults, movedCalls, abandonedCalls, brokenIds],
   /** A workflow ends in one way, with all its compensations. */
   workflows: [
     skippedCompensations,

@@ -7,6 +7,7 @@ import * as Layer from "effect/Layer"
 import { SqlClient } from "effect/sql/SqlClient"
 import { withUnambiguousKeys } from "./ambiguousKeys.ts"
 import { withoutOversizedRows } from "./oversizedRows.ts"
+import { withCopiedResults } from "./sharedResults.ts"
 
 /**
  * Effect's message storage, with the corrections that `Runners` has to see too, because it stores the messages. They don't wrap
@@ -16,6 +17,6 @@ export const layerMessageStorage: Layer.Layer<MessageStorage, never, ShardingCon
   MessageStorage,
   Effect.gen(function* () {
     const sql = (yield* SqlClient).withoutTransforms()
-    return withoutOversizedRows(withUnambiguousKeys(yield* MessageStorage, sql), sql)
+    return withCopiedResults(withoutOversizedRows(withUnambiguousKeys(yield* MessageStorage, sql), sql))
   })
 ).pipe(Layer.provide(SqlMessageStorage.layer), Layer.provide(Digest.layerWebCrypto))
