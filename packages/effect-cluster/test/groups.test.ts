@@ -25,7 +25,8 @@ const rules: ReadonlyArray<[earlier: string, later: string, reason: string]> = [
   ["messages", "startingEntities", "nothing may copy a message that is chosen as Effect takes it"],
   ["startingEntities", "overlappingCopies", "the wait for an old copy is a part of the setup that it watches"],
   ["startingEntities", "throwingCalls", "it has to see which defects don't restart an entity"],
-  ["sharedResults", "movedCalls", "it copies a reply without the sentinel, and no error of a repeated call"]
+  ["sharedResults", "movedCalls", "it copies a reply without the sentinel, and no error of a repeated call"],
+  ["faultyVersions", "skippedCompensations", "it has to see the defect of a cancelled child as the failure of a step"]
 ]
 
 const placesOf = (side: string) =>

@@ -16,6 +16,7 @@ import { earlyReplies } from "./earlyReplies.ts"
 import { earlyWakes } from "./earlyWakes.ts"
 import { failedReads } from "./failedReads.ts"
 import { failedSingletons } from "./failedSingletons.ts"
+import { faultyVersions } from "./faultyVersions.ts"
 import { firstMessages } from "./firstMessages.ts"
 import { fullNode } from "./fullNode.ts"
 import { hiddenInterrupts } from "./hiddenInterrupts.ts"
@@ -50,6 +51,7 @@ export const groups: Readonly<Record<string, ReadonlyArray<Correction>>> = {
   calls: [sharedResults, movedCalls, abandonedCalls, brokenIds],
   /** A workflow ends in one way, with all its compensations. */
   workflows: [
+    faultyVersions,
     skippedCompensations,
     failedReads,
     refusedFinalizers,

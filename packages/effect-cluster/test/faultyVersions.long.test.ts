@@ -1,0 +1,107 @@
+/** What becomes of a waiting workflow when a faulty version wakes it. */
+import { assert, describe, it } from "@effect/vitest"
+import * as Effect from "effect/Effect"
+import * as Layer from "effect/Layer"
+import * as Schema from "effect/Schema"
+import * as Activity from "effect/workflow/Activity"
+import * as DurableDeferred from "effect/workflow/DurableDeferred"
+import * as Workflow from "effect/workflow/Workflow"
+import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
+import { type Body, Order, Packed, startOrder } from "./support/orders.ts"
+import { withLog } from "./support/virtualNodes.ts"
+
+const bug = Effect.sync((): void => {
+  throw new Error("no such country")
+})
+
+const faults = ["activity's schema", "answer's schema", "child's schema", "first line", "middle"] as const
+
+describe("a paid order", () => {
+  const versionOf = (events: Array<string>, fault?: (typeof faults)[number]) => {
+    const note = (event: string) => Effect.sync(() => void events.push(event))
+    const schemaOf = (place: typeof fault) => (fault === place ? Schema.Int : Schema.String) as Schema.String
+    const Label = Workflow.make("Label", { payload: {}, success: schemaOf("child's schema"), idempotencyKey: () => "" })
+    const body = Effect.gen(function* () {
+      if (fault === "first line") yield* bug
+      yield* Workflow.withCompensation(Activity.make({ name: "Reserve", execute: note("reserved") }), () =>
+        note("released")
+      )
+      if (fault === "middle") yield* bug
+      yield* Workflow.withCompensation(
+        Activity.make({
+          name: "Pay",
+          success: schemaOf("activity's schema"),
+          execute: Effect.as(note("paid"), "receipt")
+        }),
+        () => Activity.make({ name: "Refund", execute: note("refunded") })
+      )
+      yield* (yield* WorkflowEngine).execute(Label, { executionId: "label", payload: {} })
+      if (fault === "answer's schema")
+        yield* DurableDeferred.await(DurableDeferred.make("Packed", { success: Schema.Int }))
+      else yield* DurableDeferred.await(Packed)
+      yield* Activity.make({ name: "Ship", execute: note("shipped") })
+    })
+    return Layer.merge(
+      Order.toLayer(() => body),
+      Label.toLayer(() => Effect.succeed("label"))
+    )
+  }
+
+  it.effect.each(faults)("waits with an error, and is shipped after the rollback of a fault in the %s", (fault) =>
+    withLog(
+      Effect.fnUntraced(function* (log) {
+        const events: Array<string> = []
+        const order = yield* startOrder(versionOf(events))
+        yield* order.end("stop")
+        yield* order.restart(versionOf(events, fault))
+        yield* order.pack()
+        assert.strictEqual(yield* order.status, "open")
+        assert.match(log.join("\n"), /^Workflow\/Order "1" is waiting, because .*; roll back/m)
+        yield* order.end("stop")
+        yield* order.restart(versionOf(events))
+        assert.strictEqual(yield* order.status, "succeeded")
+        assert.deepStrictEqual(events, ["reserved", "paid", "shipped"])
+      })
+    )
+  )
+})
+
+describe("an exception in a version that hasn't changed is final", () => {
+  const step = (name: string, execute: Body = Effect.void) => Activity.make({ name, execute })
+  const packed = DurableDeferred.await(Packed)
+  const bodies: Record<string, Body> = {
+    "before any step": bug,
+    "after a wait": Effect.all([step("Pay"), packed, bug], { discard: true }),
+    "after an activity inside another": Effect.all([step("Pay", step("Inner")), packed, bug], { discard: true }),
+    "in an activity": Effect.all([step("Pay"), packed, step("Ship", bug)], { discard: true })
+  }
+
+  it.effect.each(Object.entries(bodies))("%s", ([, body]) =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const order = yield* startOrder(Order.toLayer(() => body))
+        yield* order.pack()
+        assert.strictEqual(yield* order.status, "failed")
+      })
+    )
+  )
+
+  it.effect("if a crash has cut its compensation short", () =>
+    withLog(
+      Effect.fnUntraced(function* (log) {
+        const versionOf = (refund: Body) =>
+          Order.toLayer(() =>
+            Effect.andThen(
+              Workflow.withCompensation(step("Pay"), () => step("Refund", refund)),
+              bug
+            )
+          )
+        const order = yield* startOrder(versionOf(Effect.interruptible(Effect.sleep("25 seconds"))))
+        yield* order.end("kill")
+        let refunds = 0
+        yield* order.restart(versionOf(Effect.sync(() => void refunds++)))
+        assert.deepStrictEqual([yield* order.status, refunds], ["failed", 1], log.join())
+      })
+    )
+  )
+})
