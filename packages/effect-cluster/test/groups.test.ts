@@ -26,7 +26,8 @@ const rules: ReadonlyArray<[earlier: string, later: string, reason: string]> = [
   ["startingEntities", "overlappingCopies", "the wait for an old copy is a part of the setup that it watches"],
   ["startingEntities", "throwingCalls", "it has to see which defects don't restart an entity"],
   ["sharedResults", "movedCalls", "it copies a reply without the sentinel, and no error of a repeated call"],
-  ["faultyVersions", "skippedCompensations", "it has to see the defect of a cancelled child as the failure of a step"]
+  ["faultyVersions", "skippedCompensations", "it has to see the defect of a cancelled child as the failure of a step"],
+  ["lateAnswers", "skippedCompensations", "it must only see the cancellations that are applied"]
 ]
 
 const placesOf = (side: string) =>

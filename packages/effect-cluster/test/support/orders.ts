@@ -24,15 +24,27 @@ export const startOrder = Effect.fnUntraced(function* (app: App) {
   const settle = <A, E>(action: Effect.Effect<A, E>) => run(Effect.andThen(action, Effect.sleep("15 seconds")))
   yield* settle(engine.execute(Order, { executionId: "1", payload: {}, discard: true }))
   let runner = nodes.runner
+  let hasCrashed = false
   return {
-    end: (how: "stop" | "kill") => runner[how],
+    end: (how: "stop" | "kill") => {
+      hasCrashed = how === "kill"
+      return Effect.andThen(runner[how], settle(Effect.void))
+    },
     restart: Effect.fnUntraced(function* (next: App) {
       runner = yield* start("runner")
       yield* runner.build(runnerOf(next))
-      yield* settle(Effect.void)
+      // After a kill, the last runner keeps the order in quarantine at first.
+      yield* settle(Effect.sleep(hasCrashed ? "30 seconds" : 0))
     }),
     pack: (workflowName = "Order", executionId = "1") =>
-      settle(engine.deferredDone(Packed, { workflowName, executionId, deferredName: Packed.name, exit: Exit.void })),
+      settle(
+        engine.deferredDone(Packed, {
+          workflowName,
+          executionId,
+          deferredName: Packed.name,
+          exit: Exit.void
+        })
+      ),
     cancel: settle(engine.interrupt(Order, "1")),
     status: Effect.map(run(engine.poll(Order, "1")), (result) => {
       if (Option.isNone(result) || result.value._tag === "Suspended") return "open"

@@ -20,6 +20,7 @@ import { faultyVersions } from "./faultyVersions.ts"
 import { firstMessages } from "./firstMessages.ts"
 import { fullNode } from "./fullNode.ts"
 import { hiddenInterrupts } from "./hiddenInterrupts.ts"
+import { lateAnswers } from "./lateAnswers.ts"
 import { lateChildren } from "./lateChildren.ts"
 import { lostAcks } from "./lostAcks.ts"
 import { missingTypes } from "./missingTypes.ts"
@@ -52,6 +53,7 @@ export const groups: Readonly<Record<string, ReadonlyArray<Correction>>> = {
   /** A workflow ends in one way, with all its compensations. */
   workflows: [
     faultyVersions,
+    lateAnswers,
     skippedCompensations,
     failedReads,
     refusedFinalizers,

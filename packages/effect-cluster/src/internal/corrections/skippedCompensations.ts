@@ -18,15 +18,24 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import { ClientAbort } from "effect/rpc/RpcSchema"
 import type * as Scope from "effect/Scope"
-import * as Workflow from "effect/workflow/Workflow"
+import type * as Workflow from "effect/workflow/Workflow"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
 import { insist, makeWaitWarning, type WarnOfWait } from "../checks/insist.ts"
 import type { Correction, Sharding, Storage } from "./correction.ts"
-import { abandon, type Engine, isClosed, withEngine, withRuns, withWorkflowSetups } from "./workflowRuns.ts"
+import {
+  abandon,
+  type Engine,
+  isClosed,
+  onCancellation,
+  postponeCancellation,
+  suspendAtChild,
+  withEngine,
+  withRuns,
+  withWorkflowSetups
+} from "./workflowRuns.ts"
 
-/** The name of the deferred that cancels a workflow, and the type of the entity that has its timers. */
+/** The name of the deferred that cancels a workflow. */
 const signal = "Workflow/InterruptSignal"
-const clockType = "Workflow/-/DurableClock"
 
 const IsInSetup = Context.Reference<boolean>("@gc/effect-cluster/IsInWorkflowSetup", { defaultValue: () => false })
 
@@ -36,19 +45,10 @@ const IsCutShort = Context.Reference<() => boolean>("@gc/effect-cluster/IsCutSho
 })
 
 /** Abandons a run that was cut short, so that its next play applies the cancellation. */
-const shortRuns = (base: Storage): Partial<Storage> => ({
-  // Clearing the timers is the first thing that the engine does when it applies a cancellation.
-  clearAddress: (address, ...rest) =>
-    Effect.withFiber((fiber) => {
-      const instance = Context.getOrUndefined(fiber.context, WorkflowInstance)
-      const isCancelling = address.entityType === clockType && instance?.interrupted === true
-      if (!isCancelling || !(instance.abandoned || fiber.getRef(IsCutShort)()))
-        return base.clearAddress(address, ...rest)
-      instance.interrupted = false
-      instance.abandoned = true
-      return abandon
-    })
-})
+const shortRuns = (base: Storage): Partial<Storage> =>
+  onCancellation(base, (instance) =>
+    IsCutShort.use((isCutShort) => (instance.abandoned || isCutShort() ? postponeCancellation(instance) : Effect.void))
+  )
 
 /** Gives the setup, which only reads the replies of its cancellation, the reply that this message is going to get. */
 const earlyCancellations = (base: Storage): Partial<Storage> => ({
@@ -115,10 +115,7 @@ const cancelledChildren = (base: Engine, messages: Messages): Partial<Engine> =>
         if (!isInterrupted || parent === undefined || isClosed(parent.scope) || !(yield* messages.isCancelled)) {
           return yield* Effect.die(defect)
         }
-        // The copy shares the count of running steps, but not the child's own entry in it, which can only be used once.
-        const awaitOthers = Workflow.wrapActivityResult(Effect.void, () => true)
-        yield* Effect.provideService(awaitOthers, WorkflowInstance, { ...parent })
-        return yield* Workflow.suspend(parent)
+        return yield* suspendAtChild(parent)
       })
     )
 })

@@ -10,11 +10,12 @@ import type { EntityAddress } from "effect/cluster/EntityAddress"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
-import type * as Workflow from "effect/workflow/Workflow"
-import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
-import { type EntityType, type Sharding, withSetups } from "./correction.ts"
+import * as Workflow from "effect/workflow/Workflow"
+import { WorkflowEngine, WorkflowInstance } from "effect/workflow/WorkflowEngine"
+import { type EntityType, type Sharding, type Storage, withSetups } from "./correction.ts"
 
 export type Engine = WorkflowEngine["Service"]
+type Instance = WorkflowInstance["Service"]
 type Run = Effect.Effect<Workflow.Result<unknown, unknown>>
 
 /** The stored request that has started an execution. */
@@ -68,3 +69,36 @@ export const withEngine = (run: Run, replace: (base: Engine) => Partial<Engine>)
     const base = Context.getOrUndefined(context, WorkflowEngine)
     return base === undefined ? context : Context.add(context, WorkflowEngine, { ...base, ...replace(base) })
   })
+
+/** The type of the entity that has the timers of workflows. */
+const clockType = "Workflow/-/DurableClock"
+
+/** Runs `before` when the engine applies a cancellation to a run. Clearing the timers is the first thing that it does then. */
+export const onCancellation = (
+  base: Storage,
+  before: (instance: Instance) => Effect.Effect<void>
+): Pick<Storage, "clearAddress"> => ({
+  clearAddress: (address, ...rest) =>
+    Effect.withFiber((fiber) => {
+      const instance = Context.getOrUndefined(fiber.context, WorkflowInstance)
+      const clear = base.clearAddress(address, ...rest)
+      return address.entityType === clockType && instance?.interrupted === true
+        ? Effect.andThen(before(instance), clear)
+        : clear
+    })
+})
+
+/** Abandons a run from within `onCancellation`, so that its next play applies the cancellation. */
+export const postponeCancellation = (instance: Instance): Effect.Effect<never> =>
+  Effect.suspend(() => {
+    instance.interrupted = false
+    instance.abandoned = true
+    return abandon
+  })
+
+/** Suspends a run at a child that has ended, once the steps beside that child have ended too. */
+export const suspendAtChild = (parent: Instance): Effect.Effect<never> => {
+  // The copy shares the count of running steps, but not the child's own entry in it, which can only be used once.
+  const awaitOthers = Workflow.wrapActivityResult(Effect.void, () => true)
+  return Effect.andThen(Effect.provideService(awaitOthers, WorkflowInstance, { ...parent }), Workflow.suspend(parent))
+}
