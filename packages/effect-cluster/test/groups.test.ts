@@ -27,7 +27,8 @@ const rules: ReadonlyArray<[earlier: string, later: string, reason: string]> = [
   ["startingEntities", "throwingCalls", "it has to see which defects don't restart an entity"],
   ["sharedResults", "movedCalls", "it copies a reply without the sentinel, and no error of a repeated call"],
   ["faultyVersions", "skippedCompensations", "it has to see the defect of a cancelled child as the failure of a step"],
-  ["lateAnswers", "skippedCompensations", "it must only see the cancellations that are applied"]
+  ["lateAnswers", "skippedCompensations", "it must only see the cancellations that are applied"],
+  ["loadingEntities", "overlappingCopies", "its finalizer has to run after those of the setup"]
 ]
 
 const placesOf = (side: string) =>

@@ -22,6 +22,7 @@ import { fullNode } from "./fullNode.ts"
 import { hiddenInterrupts } from "./hiddenInterrupts.ts"
 import { lateAnswers } from "./lateAnswers.ts"
 import { lateChildren } from "./lateChildren.ts"
+import { loadingEntities } from "./loadingEntities.ts"
 import { lostAcks } from "./lostAcks.ts"
 import { missingTypes } from "./missingTypes.ts"
 import { movedCalls } from "./movedCalls.ts"
@@ -63,5 +64,5 @@ export const groups: Readonly<Record<string, ReadonlyArray<Correction>>> = {
     repeatedNames
   ],
   /** An entity has one copy at a time, whose setup and handlers hold up no other entity. */
-  entities: [startingEntities, overlappingCopies, throwingCalls]
+  entities: [loadingEntities, startingEntities, overlappingCopies, throwingCalls]
 }
