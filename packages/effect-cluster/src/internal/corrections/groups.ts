@@ -11,6 +11,7 @@ import { backlogs } from "./backlogs.ts"
 import { brokenIds } from "./brokenIds.ts"
 import { cancelledMessages } from "./cancelledMessages.ts"
 import type { Correction } from "./correction.ts"
+import { deadReaders } from "./deadReaders.ts"
 import { discardedErrors } from "./discardedErrors.ts"
 import { earlyReplies } from "./earlyReplies.ts"
 import { earlyWakes } from "./earlyWakes.ts"
@@ -46,7 +47,7 @@ export const groups: Readonly<Record<string, ReadonlyArray<Correction>>> = {
   /** Every stored message is read, and waits if this node can't handle it. */
   reads: [staleClaims, backlogs, unreadableMessages, fullNode, missingTypes],
   /** A persisted stream delivers every item, and ends once its reader has gone. */
-  streams: [unsavedItems, lostAcks, hiddenInterrupts, movedReaders, earlyReplies],
+  streams: [unsavedItems, lostAcks, hiddenInterrupts, movedReaders, deadReaders, earlyReplies],
   /** A persisted message wakes its receiver, and its outcome reaches somebody. */
   messages: [discardedErrors, earlyWakes, cancelledMessages, firstMessages],
   /** An ordinary call has the same outcome wherever its entity is, even if that moves. */

@@ -25,7 +25,8 @@ const delay = "10 millis"
 /** Effect gives its own interruptions the same time. A longer one would hold up a node that stops. */
 const timeout = "1 second"
 
-const needsItsReader = ({ annotations, envelope, rpc }: OutgoingRequest): boolean =>
+/** Whether a request opens a persisted stream that nobody else can read, and that may be interrupted. */
+export const needsItsReader = ({ annotations, envelope, rpc }: OutgoingRequest): boolean =>
   RpcSchema.isStreamSchema(rpc.successSchema) &&
   Context.get(annotations, Persisted) &&
   Context.get(annotations, Uninterruptible) === false &&
