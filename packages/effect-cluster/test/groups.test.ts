@@ -28,7 +28,8 @@ const rules: ReadonlyArray<[earlier: string, later: string, reason: string]> = [
   ["sharedResults", "movedCalls", "it copies a reply without the sentinel, and no error of a repeated call"],
   ["faultyVersions", "skippedCompensations", "it has to see the defect of a cancelled child as the failure of a step"],
   ["lateAnswers", "skippedCompensations", "it must only see the cancellations that are applied"],
-  ["loadingEntities", "overlappingCopies", "its finalizer has to run after those of the setup"]
+  ["loadingEntities", "overlappingCopies", "its finalizer has to run after those of the setup"],
+  ["invisibleMessages", "firstMessages", "a message that is sent again is only watched once"]
 ]
 
 const placesOf = (side: string) =>

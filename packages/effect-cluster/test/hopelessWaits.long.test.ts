@@ -2,9 +2,12 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Persisted } from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"
+import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
+import * as Fiber from "effect/Fiber"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Schema from "effect/Schema"
+import { SqlClient } from "effect/sql/SqlClient"
 import * as Stream from "effect/Stream"
 import { serve } from "./support/served.ts"
 import { withLog } from "./support/virtualNodes.ts"
@@ -47,6 +50,64 @@ describe("a persisted stream", () => {
         const slowly = Stream.tap(accounts.remote("ada").Statement(), (line) => Effect.sleep(line === 1 ? 50_000 : 0))
         assert.lengthOf(yield* run(Stream.runCollect(slowly)), 30)
         assert.deepStrictEqual(log, [])
+      })
+    )
+  )
+})
+
+describe.each(["local", "remote"] as const)("a persisted message of a %s caller", (caller) => {
+  it.effect("ends with a defect if its transaction waits for it, and other messages go on", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { accounts, run } = yield* setUp
+        const sql = yield* SqlClient
+        const book = accounts[caller]("ada").Book({ takes: 0 })
+        const cause = yield* run(Effect.flip(Effect.sandbox(sql.withTransaction(book))))
+        assert.match(Cause.pretty(cause), /Book to Account "ada" inside a transaction.*discard/)
+        assert.lengthOf(yield* sql`SELECT id FROM cluster_messages`, 0)
+        yield* run(book)
+      })
+    )
+  )
+
+  it.effect("may take long after the commit of a transaction that has forked it", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { accounts, run } = yield* setUp
+        const fork = Effect.forkDetach(accounts[caller]("ada").Book({ takes: 35_000 }))
+        const fiber = yield* run((yield* SqlClient).withTransaction(Effect.tap(fork, Effect.sleep("3 seconds"))))
+        yield* run(Fiber.join(fiber))
+      })
+    )
+  )
+
+  it.effect("may be sent with discard from a long transaction, while another waits outside it", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { accounts, run } = yield* setUp
+        const send = accounts[caller]("ada").Book({ takes: 0 }, { discard: true })
+        const long = (yield* SqlClient).withTransaction(Effect.andThen(send, Effect.sleep("9 seconds")))
+        yield* run(
+          Effect.all([accounts[caller]("bob").Book({ takes: 25_000 }), Effect.delay(long, 1_000)], { concurrency: 2 })
+        )
+      })
+    )
+  )
+
+  it.effect("fails if the database loses it, while one behind a backlog keeps waiting", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { accounts, run } = yield* setUp
+        const backlog = Effect.replicateEffect(accounts[caller]("bob").Book({ takes: 10_000 }), 4, { concurrency: 4 })
+        const others = yield* Effect.forkChild(backlog)
+        const lost = yield* Effect.forkChild(Effect.flip(accounts[caller]("ada").Book({ takes: 40_000 })))
+        yield* run(Effect.sleep("1 second"))
+        yield* (yield* SqlClient)`DELETE FROM cluster_messages WHERE entity_id = 'ada'`
+        const error = yield* run(Fiber.join(lost))
+        assert.strictEqual(error._tag, "PersistenceError")
+        assert.match(error.message, /^the database has lost the persisted message Book to Account "ada"/)
+        yield* run(Fiber.join(others))
+        yield* run(accounts[caller]("ada").Book({ takes: 0 }))
       })
     )
   )

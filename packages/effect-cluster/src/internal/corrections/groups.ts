@@ -21,6 +21,7 @@ import { faultyVersions } from "./faultyVersions.ts"
 import { firstMessages } from "./firstMessages.ts"
 import { fullNode } from "./fullNode.ts"
 import { hiddenInterrupts } from "./hiddenInterrupts.ts"
+import { invisibleMessages } from "./invisibleMessages.ts"
 import { lateAnswers } from "./lateAnswers.ts"
 import { lateChildren } from "./lateChildren.ts"
 import { loadingEntities } from "./loadingEntities.ts"
@@ -49,7 +50,7 @@ export const groups: Readonly<Record<string, ReadonlyArray<Correction>>> = {
   /** A persisted stream delivers every item, and ends once its reader has gone. */
   streams: [unsavedItems, lostAcks, hiddenInterrupts, movedReaders, deadReaders, earlyReplies],
   /** A persisted message wakes its receiver, and its outcome reaches somebody. */
-  messages: [discardedErrors, earlyWakes, cancelledMessages, firstMessages],
+  messages: [discardedErrors, earlyWakes, invisibleMessages, cancelledMessages, firstMessages],
   /** An ordinary call has the same outcome wherever its entity is, even if that moves. */
   calls: [sharedResults, movedCalls, abandonedCalls, brokenIds],
   /** A workflow ends in one way, with all its compensations. */

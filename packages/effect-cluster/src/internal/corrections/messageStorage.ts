@@ -6,6 +6,7 @@ import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import { SqlClient } from "effect/sql/SqlClient"
 import { withUnambiguousKeys } from "./ambiguousKeys.ts"
+import { withSavedIds } from "./invisibleMessages.ts"
 import { withoutOversizedRows } from "./oversizedRows.ts"
 import { withCopiedResults } from "./sharedResults.ts"
 
@@ -17,6 +18,6 @@ export const layerMessageStorage: Layer.Layer<MessageStorage, never, ShardingCon
   MessageStorage,
   Effect.gen(function* () {
     const sql = (yield* SqlClient).withoutTransforms()
-    return withCopiedResults(withoutOversizedRows(withUnambiguousKeys(yield* MessageStorage, sql), sql))
+    return withCopiedResults(withSavedIds(withoutOversizedRows(withUnambiguousKeys(yield* MessageStorage, sql), sql)))
   })
 ).pipe(Layer.provide(SqlMessageStorage.layer), Layer.provide(Digest.layerWebCrypto))
