@@ -29,7 +29,8 @@ const rules: ReadonlyArray<[earlier: string, later: string, reason: string]> = [
   ["faultyVersions", "skippedCompensations", "it has to see the defect of a cancelled child as the failure of a step"],
   ["lateAnswers", "skippedCompensations", "it must only see the cancellations that are applied"],
   ["loadingEntities", "overlappingCopies", "its finalizer has to run after those of the setup"],
-  ["invisibleMessages", "firstMessages", "a message that is sent again is only watched once"]
+  ["invisibleMessages", "firstMessages", "a message that is sent again is only watched once"],
+  ["streams", "circularCalls", "it needs the message itself, and not a copy"]
 ]
 
 const placesOf = (side: string) =>

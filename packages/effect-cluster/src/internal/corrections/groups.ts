@@ -11,6 +11,7 @@ import { backlogs } from "./backlogs.ts"
 import { brokenIds } from "./brokenIds.ts"
 import { cancelledMessages } from "./cancelledMessages.ts"
 import type { Correction } from "./correction.ts"
+import { circularCalls } from "./circularCalls.ts"
 import { deadReaders } from "./deadReaders.ts"
 import { discardedErrors } from "./discardedErrors.ts"
 import { earlyReplies } from "./earlyReplies.ts"
@@ -52,7 +53,7 @@ export const groups: Readonly<Record<string, ReadonlyArray<Correction>>> = {
   /** A persisted message wakes its receiver, and its outcome reaches somebody. */
   messages: [discardedErrors, earlyWakes, invisibleMessages, cancelledMessages, firstMessages],
   /** An ordinary call has the same outcome wherever its entity is, even if that moves. */
-  calls: [sharedResults, movedCalls, abandonedCalls, brokenIds],
+  calls: [sharedResults, movedCalls, abandonedCalls, circularCalls, brokenIds],
   /** A workflow ends in one way, with all its compensations. */
   workflows: [
     faultyVersions,
