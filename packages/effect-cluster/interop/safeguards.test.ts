@@ -260,6 +260,40 @@ describe.concurrent("if new tables are granted to the roles of a web API, as on 
   )
 })
 
+describe.concurrent("a restricted user", () => {
+  const restricted = Effect.gen(function* () {
+    const server = yield* postgres()
+    yield* server.query("REVOKE EXECUTE ON FUNCTION pg_terminate_backend FROM PUBLIC")
+    yield* server.query("GRANT CREATE ON SCHEMA public TO node")
+    return { ...server, sql: clientOf(server.url.replace("owner@", "node@")) }
+  })
+
+  it.live("runs entities without pg_terminate_backend", () =>
+    Effect.gen(function* () {
+      const { sql } = yield* restricted
+      const { a } = yield* makeNodes("a")
+      assert.strictEqual(yield* (yield* echoOn(a, sql))("one").Say({ text: "hello" }), "hello")
+    })
+  )
+
+  it.live("is told the GRANT that it needs for cluster_deaths", () =>
+    Effect.gen(function* () {
+      const { query, sql } = yield* restricted
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
+      const connect = (node: TestNode) => node.build(EffectCluster.layerClientOnly(), Layer.fresh(sql))
+      yield* connect(a)
+      yield* query("ALTER TABLE cluster_deaths OWNER TO owner")
+      const { message } = yield* Effect.flip(connect(b))
+      yield* query(/GRANT .* TO node/.exec(message)![0])
+      yield* connect(b)
+      assert.notMatch(b.log.join(), /cluster_deaths/)
+      yield* query("REVOKE DELETE ON cluster_deaths FROM node")
+      yield* connect(c)
+      assert.match(c.log.join(), /run GRANT DELETE ON cluster_deaths TO node/)
+    })
+  )
+})
+
 describe("a runner that is registered but is no member", () => {
   it.live("keeps its shards while it has its session, and loses them with it", () =>
     Effect.gen(function* () {

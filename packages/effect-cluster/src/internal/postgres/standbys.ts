@@ -3,18 +3,22 @@
  *
  * The database's name can lead to the old primary for a few more seconds, although that server has returned as a standby. The pool
  * would keep those connections for ever, because they aren't broken. A client has no method that closes a connection, so gc makes the
- * session end itself. That needs no permission, and the pool then connects again.
+ * session expire as soon as it is idle. Unlike `pg_terminate_backend`, that needs no permission. The pool then connects again.
  */
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
 import type * as Scope from "effect/Scope"
 import type { SqlClient } from "effect/sql/SqlClient"
+import { ConnectionError, SqlError } from "effect/sql/SqlError"
 import { hasSqlState } from "./sqlState.ts"
 
 const readOnlyTransaction = "25006"
 
 const endIfReadOnly =
-  "SELECT pg_terminate_backend(pg_backend_pid()) WHERE current_setting('transaction_read_only') = 'on'"
+  "SELECT set_config('idle_session_timeout', '1ms', false) WHERE current_setting('transaction_read_only') = 'on'"
+
+/** For how many milliseconds an expiring session is left idle, so that no waiting statement keeps it alive. */
+const expiryTime = 100
 
 /** Milliseconds between two checks of the pool. This bounds the new connections while the name still leads to a standby. */
 const checkInterval = 1_000
@@ -24,7 +28,14 @@ const checkTimeout = 5_000
 
 /** Reserves a connection, or closes it and fails if it can't write. A standby would grant shard locks that no other node sees. */
 export const reserveWritable = (sql: SqlClient): SqlClient["reserve"] =>
-  Effect.tap(sql.reserve, (connection) => connection.executeUnprepared(endIfReadOnly, [], undefined))
+  Effect.tap(
+    sql.reserve,
+    Effect.fnUntraced(function* (connection) {
+      if ((yield* connection.executeUnprepared(endIfReadOnly, [], undefined)).length === 0) return
+      yield* Effect.sleep(expiryTime)
+      return yield* new SqlError({ reason: new ConnectionError({ cause: new Error("the server is read-only") }) })
+    })
+  )
 
 /** Counts the connections that are waiting in the pool. For a client that doesn't tell, this is the default size of a pool. */
 const countIdle = (sql: SqlClient): Effect.Effect<number> => {
