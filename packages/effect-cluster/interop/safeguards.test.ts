@@ -211,6 +211,42 @@ describe("a second app in another schema", () => {
   )
 })
 
+describe.concurrent("apps whose URLs differ in ?schema=", () => {
+  const connect = (node: TestNode, url: string) =>
+    node.build(EffectCluster.layerClientOnly(), Layer.fresh(clientOf(url)))
+
+  it.live("leave the tables to the first, with its messages, until the statement in the error frees them", () =>
+    Effect.gen(function* () {
+      const { query, url } = yield* postgres()
+      const { a, b, c } = yield* makeNodes("a", "b", "c")
+      const first = `${url}?schema=it's`
+      const echo = yield* Effect.provideContext(Echo.client, yield* connect(a, first))
+      yield* echo("one").Say({ text: "" }, { discard: true })
+      yield* a.stop
+      for (const other of [url, `${url}?schema=staging`])
+        assert.match((yield* Effect.flip(connect(b, other))).message, /^another app uses gc's tables.*that app "it's"/)
+      yield* echoOn(b, clientOf(first))
+      yield* until("the message is answered", () =>
+        Effect.map(query("SELECT FROM public.cluster_replies"), (rows) => rows.length === 1)
+      )
+
+      const { message } = yield* Effect.flip(connect(c, url))
+      yield* query(/COMMENT .* NULL/.exec(message)![0])
+      for (const same of [url, `${url}?schema=public`]) yield* connect(c, same)
+    })
+  )
+
+  it.live("can't both start at the same time", () =>
+    Effect.gen(function* () {
+      const { url } = yield* postgres()
+      yield* Effect.scoped(plainStorage(url))
+      const { a, b } = yield* makeNodes("a", "b")
+      const starts = [connect(a, `${url}?schema=a`), connect(b, `${url}?schema=b`)]
+      assert.sameMembers(yield* Effect.forEach(starts, Effect.isSuccess, { concurrency: 2 }), [true, false])
+    })
+  )
+})
+
 describe.concurrent("if new tables are granted to the roles of a web API, as on Supabase,", () => {
   const published = Effect.gen(function* () {
     const server = yield* postgres()

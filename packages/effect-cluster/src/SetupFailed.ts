@@ -14,6 +14,7 @@ const SetupFailure = Schema.Literals([
   "connections",
   "pooler",
   "locks",
+  "schema",
   "name",
   "metadata"
 ])
@@ -33,6 +34,8 @@ const SetupFailure = Schema.Literals([
  *   belong to a session.
  * - `locks`: this app is new to a PostgreSQL database in which another app is running entities. The shard locks belong to the
  *   whole database, so separate schemas aren't enough.
+ * - `schema`: the tables belong to an app whose URL has another `?schema=`. The SQL client ignores that parameter, so both apps
+ *   would run each other's messages.
  * - `name`: the node's name is longer than 238 bytes, so it doesn't fit in its database column.
  * - `metadata`: there is no room left in the node's metadata for the shard settings.
  *
@@ -55,6 +58,9 @@ const texts: { readonly [Reason in SetupFailure]: string } = {
   locks:
     "another app runs entities in this PostgreSQL database, and both would need the same shard locks; give this app its " +
     "own database, or set shardLockDisableAdvisory to true in the shardingConfig of all its nodes",
+  schema:
+    "another app uses gc's tables in this database, because the ?schema= in a URL doesn't keep entities apart; give this app its " +
+    "own database, or if both are the same app, give all its nodes the same ?schema= and run COMMENT ON TABLE cluster_deaths IS NULL",
   name: "the node's name is too long for the database; shorten it to 238 bytes or fewer",
   metadata: "the node's metadata has no room for the shard settings; shorten it to leave 200 bytes free"
 }
