@@ -55,15 +55,14 @@ const names: ReadonlyArray<Trouble> = [
         if (!isFromStart) for (const name of deadNames) machine.zone.set(`${name}.internal`, "127.0.0.9")
         const nodes = [...deadNames, "good"].map((name) => `${transport}://${name}:4371`)
         await machine.start({ transport: { [transport]: { host: "127.0.0.1" } }, discovery: { static: { nodes } } })
-        // A new name waits for each dead one before it.
-        await machine.timeMember("found the peer", isFromStart ? 75 : 15)
+        await machine.timeMember("found the peer", 15)
         for (const name of deadNames) machine.zone.delete(`${name}.internal`)
         await restartAt("127.0.0.2")
         // This is less than one lookup that times out.
         await machine.timeMember("reconnected", 9)
         if (!isFull) return
         await restartAt("127.0.0.3")
-        await machine.timeMember("found its new address", 75)
+        await machine.timeMember("found its new address", 45)
       }
     }))
   ),

@@ -5,10 +5,14 @@ import { LookupQueue } from "../../../src/os/internal/lookupQueue.ts"
 const sleep = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis))
 
 /** A queue in front of a resolver that takes `delay` for the names in `zone`, and times out after 10 seconds for all others. */
-const fixture = ({ delay = 2 } = {}) => {
+const fixture = ({ delay = 2, isProbed = (_host: string): boolean => true } = {}) => {
   const zone = new Map<string, string>()
-  const counts = { running: 0, most: 0, lookups: 0 }
-  const queue = new LookupQueue()
+  const counts = { running: 0, most: 0, lookups: 0, probes: 0 }
+  const queue = new LookupQueue(async (hosts) => {
+    counts.probes++
+    await sleep(300)
+    return new Set(hosts.filter((host) => zone.has(host) && isProbed(host)))
+  })
   const ask = (host: string) => {
     const asked: { answer?: string } = {}
     const run = async () => {
@@ -40,18 +44,22 @@ describe("LookupQueue", () => {
   afterEach(() => void vi.useRealTimers())
 
   it.each(seeds(20, 500))(
-    "runs one lookup at a time, and a name that has worked waits for one dead name at most (seed %i)",
+    "runs one lookup at a time, and a working name waits for one dead name at most (seed %i)",
     async (seed) => {
       let state = seed * 7_919
       const below = (limit: number) => (state = (state * 48_271) % 2_147_483_647) % limit
       const { ask, counts, zone } = fixture()
       const others = names(1 + below(20))
       for (const host of others) {
+        if (below(2) === 0) zone.set(host, "10.0.0.9")
         setInterval(() => ask(host), 1_000 + below(5_000))
       }
+      await pass(below(30_000))
+      zone.clear()
+      await pass(below(30_000))
       zone.set("good", "10.0.0.1")
       const first = ask("good")
-      await pass(1_000)
+      await pass(11_000)
       expect(first.answer).toBe("10.0.0.1")
       await pass(below(30_000))
       zone.set("good", "10.0.0.2")
@@ -70,9 +78,10 @@ describe("LookupQueue", () => {
     let state = seed * 7_919
     const below = (limit: number) => (state = (state * 48_271) % 2_147_483_647) % limit
     const quick = [2, 30, 400][below(3)]!
-    const times = { working: quick, slow: 1_000 + below(3_000), absent: quick, dead: 10_000 }
+    const times = { working: quick, unseen: quick, slow: 1_000 + below(3_000), absent: quick, dead: 10_000 }
     const most = {
       working: 4_000 / Math.max(quick, 30),
+      unseen: 5,
       slow: 5,
       absent: 8_000 / Math.max(quick, 40),
       dead: 4
@@ -84,11 +93,18 @@ describe("LookupQueue", () => {
     const kindOf = (host: string) => host.split("-")[0] as keyof typeof times
     const timeOf = (...kinds: ReadonlyArray<string>) =>
       hosts.reduce((sum, host) => sum + (kinds.includes(kindOf(host)) ? times[kindOf(host)] : 0), 0)
-    const queue = new LookupQueue()
+    const queue = new LookupQueue(async (some) => {
+      await sleep(300)
+      return new Set(some.filter((host) => kindOf(host) === "working"))
+    })
     const waitingSince = new Map<string, number>()
-    let longest = 0
+    let longest = { any: 0, seen: 0 }
     const noteWait = (host: string) => {
-      longest = Math.max(longest, performance.now() - waitingSince.get(host)!)
+      const waited = performance.now() - waitingSince.get(host)!
+      longest = {
+        any: Math.max(longest.any, waited),
+        seen: Math.max(longest.seen, kindOf(host) === "working" ? waited : 0)
+      }
     }
     const ask = (host: string) => {
       if (!waitingSince.has(host)) waitingSince.set(host, performance.now())
@@ -108,16 +124,20 @@ describe("LookupQueue", () => {
       .toSorted(([a], [b]) => a - b)
       .map(([, each]) => each))
       setTimeout(() => (ask(host), setInterval(() => ask(host), 5_000)), below(4) === 0 ? below(30_000) : 0)
-    const found = timeOf("working", "slow")
+    const probing = 300 * Math.ceil(hosts.length / 64) + 50
+    const found = timeOf("working", "unseen", "slow")
     // In a round, every name has one turn, and those that work have another at the start and after each timeout.
-    const round = timeOf(...Object.keys(times)) + (1 + timeOf("dead") / times.dead) * (50 + found)
+    const round = timeOf(...Object.keys(times)) + (1 + timeOf("dead") / times.dead) * (probing + found)
     await pass(30_000 + 2 * round)
     for (const host of waitingSince.keys()) noteWait(host)
-    expect(longest).toBeLessThanOrEqual(round)
+    expect(longest.any).toBeLessThanOrEqual(round)
+    expect(longest.seen).toBeLessThanOrEqual(
+      timeOf("absent") + 2 * (probing + found) + Math.min(timeOf("dead"), times.dead)
+    )
   })
 
   it("says that a name doesn't exist without a wait behind the others, and that a name is only queued", async () => {
-    const queue = new LookupQueue()
+    const queue = new LookupQueue(async () => new Set())
     const run = () => sleep(400).then(() => Promise.reject(Object.assign(new Error("absent"), { code: "ENOTFOUND" })))
     for (const host of names(30)) queue.lookUp(host, 0, run).catch(() => {})
     await pass(6_000)
@@ -136,6 +156,14 @@ describe("LookupQueue", () => {
     const asked = ask("seed")
     await pass(1_100)
     expect(asked.answer).toBe("10.0.0.1")
+  })
+
+  it("starts a new list with its working name", async () => {
+    const { ask, zone } = fixture()
+    zone.set("web-5", "10.0.0.1")
+    const last = names(6).map(ask)[5]
+    await pass(400)
+    expect(last?.answer).toBe("10.0.0.1")
   })
 
   it("waits for fresh addresses behind a name that works", async () => {
@@ -163,7 +191,7 @@ describe("LookupQueue", () => {
     expect(asked.answer).toBe("10.0.0.1")
   })
 
-  it("shares lookups and returns fresh addresses while all names work", async () => {
+  it("shares lookups, returns fresh addresses and stops probing while all names work", async () => {
     const { ask, counts, zone } = fixture()
     for (const address of ["10.0.0.1", "10.0.0.2", "10.0.0.3"]) {
       for (const host of names(3)) zone.set(host, address)
@@ -171,16 +199,16 @@ describe("LookupQueue", () => {
       await pass(5_000)
       expect(new Set(asked.map(({ answer }) => answer))).toEqual(new Set([address]))
     }
-    expect(counts.lookups).toBe(9)
+    expect(counts).toMatchObject({ lookups: 9, probes: 1 })
   })
 
-  it("reaches a new name, even if all lookups are slow", async () => {
-    const { ask, zone } = fixture({ delay: 5_000 })
+  it("reaches a name that no probe sees, even if all lookups are slow", async () => {
+    const { ask, zone } = fixture({ delay: 5_000, isProbed: (host) => host !== "web.local" })
     for (const host of [...names(3), "web.local"]) zone.set(host, "10.0.0.1")
     setInterval(() => names(3).map(ask), 1_000)
     await pass(2_000)
     const asked = ask("web.local")
-    await pass(35_000)
+    await pass(25_000)
     expect(asked.answer).toBe("10.0.0.1")
   })
 
