@@ -3,6 +3,8 @@ import { assert, describe, it } from "@effect/vitest"
 import { until } from "@gc/harness/until"
 import { Effect } from "effect"
 import { once } from "node:events"
+import { get } from "node:http"
+import { text } from "node:stream/consumers"
 import { follow } from "../test/support/http.ts"
 import { codeOf } from "../test/support/snippets.ts"
 import { edited } from "../test/support/workflowsGuide.ts"
@@ -33,7 +35,7 @@ describe("nginx", () => {
   it.live("passes on a WebSocket, and an upload that its location allows", () =>
     Effect.gen(function* () {
       const app = { name: "echo", main: "echo.mjs", files: { "echo.mjs": echoServer } }
-      const configuration = edited(manualConfiguration, [["location / {", "location / { client_max_body_size 5m;"]])
+      const configuration = edited(manualConfiguration, [["server {", "server { client_max_body_size 5m;"]])
       const { port, ports, startServer } = yield* startSite(app, configuration)
       yield* startServer(ports[0] ?? 0)
       yield* Effect.promise(async () => {
@@ -44,6 +46,66 @@ describe("nginx", () => {
         socket.close()
         assert.strictEqual(event.type, "open")
       })
+    })
+  )
+})
+
+describe("the configuration in a site with its own settings", () => {
+  const whoAmI = `
+    import { createServer } from "node:http"
+    createServer(({ headers, url }, response) => response.end(url + " " + (headers["x-user"] ?? "nobody")))
+      .listen(process.env.PORT, "127.0.0.1")`
+  const app = { name: "who am I", main: "app.mjs", files: { "app.mjs": whoAmI, users: "ada:{PLAIN}secret" } }
+
+  /** Returns a function that asks for a page from an address, and gives its text or the status of its refusal. */
+  const siteWith = Effect.fnUntraced(function* (inHttp: string, inServer = "") {
+    const configuration = edited(manualConfiguration, [["server {", `server { ${inServer}`]])
+    const { port, ports, startServer } = yield* startSite(app, `${inHttp} ${configuration}`)
+    yield* startServer(ports[0] ?? 0)
+    return (localAddress: string, headers = {}, path = "/orders") =>
+      Effect.promise(async () => {
+        const options = { host: "127.0.0.1", port, path, localAddress, headers: { host: "example.com", ...headers } }
+        const [response] = await once(get({ ...options, agent: false }), "response")
+        const body = await text(response)
+        return response.statusCode === 200 ? body : response.statusCode
+      })
+  })
+  const [office, elsewhere] = ["127.0.0.2", "127.0.0.9"]
+  const password = { authorization: `Basic ${btoa("ada:secret")}` }
+  const page = "/orders nobody"
+
+  it.live.each([
+    ["any", [401, page, page, page]],
+    ["all", [403, 403, 401, page]]
+  ] as const)("admits those whom satisfy %s admits", ([mode, expected]) =>
+    Effect.gen(function* () {
+      const ask = yield* siteWith(
+        `satisfy ${mode}; allow ${office}; deny all; auth_basic staff; auth_basic_user_file users;`
+      )
+      const visits = [ask(elsewhere), ask(elsewhere, password), ask(office), ask(office, password)]
+      assert.deepStrictEqual(yield* Effect.all(visits), [...expected])
+    })
+  )
+
+  it.live("keeps another auth_request, and the header that names its user", () =>
+    Effect.gen(function* () {
+      const signOn = `
+        auth_request /sign-on;
+        auth_request_set $user ada;
+        proxy_set_header X-User $user;
+        location = /sign-on { internal; if ($cookie_session != good) { return 401; } return 204; }`
+      const ask = yield* siteWith("", signOn)
+      assert.strictEqual(yield* ask(office), 401)
+      assert.strictEqual(yield* ask(office, { cookie: "session=good", "x-user": "admin" }), "/orders ada")
+    })
+  )
+
+  it.live("serves its pages beside a cache and a default site", () =>
+    Effect.gen(function* () {
+      const ask = yield* siteWith(`
+        proxy_cache_path cache keys_zone=pages:1m; proxy_cache pages; proxy_cache_valid 1m;
+        server { listen 80 default_server; server_name _; return 404; }`)
+      for (const path of ["/a", "/b%2Fc?d=e", "/a"]) assert.strictEqual(yield* ask(office, {}, path), `${path} nobody`)
     })
   )
 })

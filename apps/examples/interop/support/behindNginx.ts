@@ -53,7 +53,7 @@ export const startSite = Effect.fnUntraced(function* ({ files, main, modules }: 
   const epmd = yield* Effect.orDie(Daemon.serve({ host: "127.0.0.1", port: 0 }))
   const [port = 0, ...ports] = yield* Effect.promise(() => freePorts(4))
   const onOurPorts = configuration
-    .replace("listen 80", `listen 127.0.0.1:${port}`)
+    .replaceAll("listen 80", `listen 127.0.0.1:${port}`)
     .replaceAll(/:300([123])\b/g, (_, digit: string) => `:${ports[Number(digit) - 1]}`)
   const cwd = yield* saveProject({ ...files, "nginx.conf": surround(onOurPorts) }, modules)
   const nginx = yield* start(["nginx", "-p", cwd, "-c", join(cwd, "nginx.conf"), "-e", "stderr"])
