@@ -12,6 +12,8 @@ export interface UnstableAdapterAccess {
   /** Stands for the node, whichever cluster object has opened the channel. */
   readonly node: object
   readonly maxMessageSize: number
+  /** The silence after which a member is declared down, in milliseconds. */
+  readonly downAfter: number
   /** Returns all members. Unlike reading `cluster.members`, it includes those whose `up` is pending, and doesn't cancel that event. */
   readonly members: () => ReadonlyArray<Member>
   /** Returns the instance of the node that a link leads to, if there is one. A link exists a moment before its member is `up`. */

@@ -55,6 +55,21 @@ describe("three servers of socket.io over gc", () => {
     await Promise.all([a.until("count", 2), b.until("count", 2)])
   })
 
+  it.each([
+    ["the default detector", "lan"],
+    ["a slower one", { heartbeat: "2 seconds", suspectAfter: "7 seconds", downAfter: "13 seconds" }]
+  ])("complete their requests once a frozen server is declared down by %s", async (_, detector) => {
+    const { servers } = await three("gc", "", "", JSON.stringify(detector))
+    const [a, b, c] = servers
+    c.child.signal("SIGSTOP")
+    const [sockets, answers] = await Promise.all([a.call("fetch"), b.call("askServers", { values: ["this"] })])
+    assert.deepStrictEqual(answers, ["a heard this"])
+    assert.sameMembers(
+      (sockets as ReadonlyArray<{ at: string }>).map(({ at }) => at),
+      ["a", "b"]
+    )
+  })
+
   it("complete a broadcast without a server that is killed before it reaches its clients", async () => {
     const { clients, servers } = await three("gc")
     servers[2].child.signal("SIGSTOP")
