@@ -43,7 +43,7 @@ const setup = Effect.gen(function* () {
       assert.deepStrictEqual([prices, messages], [[250], []])
       yield* end
     }).pipe(sql.withTransaction, Effect.provideContext(writer), Effect.ensuring(TestClock.adjust("1 second")))
-  return { messages, prices, transaction }
+  return { database, messages, nodes, prices, sql, transaction, reactivity: Context.get(writer, Reactivity.Reactivity) }
 })
 
 describe("a mutation in an SQL transaction", () => {
@@ -61,6 +61,69 @@ describe("a mutation in an SQL transaction", () => {
       const { messages, prices, transaction } = yield* setup
       assert.strictEqual(yield* Effect.flip(transaction(Effect.fail("changed my mind"))), "changed my mind")
       assert.deepStrictEqual([prices, messages], [[250], []])
+    })
+  )
+})
+
+describe("a Reactivity that was obtained before the transaction", () => {
+  it.effect.each(["alone", "in a batch"])("invalidates after the commit, %s", (kind) =>
+    Effect.gen(function* () {
+      const { prices, reactivity, sql } = yield* setup
+      const write = reactivity.mutation(["prices"], sql`UPDATE prices SET cents = 300`)
+      const step = kind === "alone" ? write : reactivity.withBatch(write)
+      yield* sql.withTransaction(Effect.andThen(step, TestClock.adjust("1 second")))
+      yield* TestClock.adjust("1 minute")
+      assert.deepStrictEqual(prices, [250, 300])
+    })
+  )
+})
+
+describe("a write that commits after its mutation has ended", () => {
+  const cancelled = {
+    "is interrupted": (mutate) => mutate(Effect.interrupt),
+    "times out": (mutate) => mutate(Effect.timeout(Effect.never, 0))
+  }
+
+  it.effect.each(Object.keys(cancelled))("reaches the queries if the mutation %s", (kind) =>
+    Effect.gen(function* () {
+      const { prices, reactivity, sql } = yield* setup
+      yield* Effect.exit(cancelled[kind]((write) => reactivity.mutation(["prices"], write)))
+      yield* TestClock.adjust("20 seconds")
+      yield* sql`UPDATE prices SET cents = 300`
+      yield* TestClock.adjust("11 seconds")
+      assert.strictEqual(prices.at(-1), 300)
+    })
+  )
+
+  it.effect("shares its repeats with the other failures of that second", () =>
+    Effect.gen(function* () {
+      const { messages, reactivity } = yield* setup
+      yield* Effect.replicateEffect(Effect.exit(reactivity.mutation(["prices"], Effect.fail("no"))), 50)
+      yield* TestClock.adjust("1 minute")
+      assert.lengthOf(messages, 50 + 3)
+    })
+  )
+})
+
+describe("sql.reactive of a client from its own layer", () => {
+  it.effect.each(["before", "after"])("follows writes and gaps if the client is built %s the Reactivity", (order) =>
+    Effect.gen(function* () {
+      const { database, nodes, reactivity, sql } = yield* setup
+      const [client, cluster] = [SqliteClient.layer(database), ClusterReactivity.layer()]
+      const layer = order === "before" ? Layer.provideMerge(cluster, client) : Layer.provideMerge(client, cluster)
+      const own = Context.get(yield* nodes.reader.build(layer), SqlClient.SqlClient)
+      const prices: Array<unknown> = []
+      const rows = own.reactive(["prices"], own`SELECT cents FROM prices`)
+      yield* Effect.forkScoped(Stream.runForEach(rows, ([row]) => Effect.succeed(prices.push(row?.cents))))
+      yield* TestClock.adjust("1 second")
+      yield* reactivity.mutation(["prices"], sql`UPDATE prices SET cents = 300`)
+      yield* TestClock.adjust("1 second")
+      assert.deepStrictEqual(prices, [250, 300])
+
+      yield* sql`UPDATE prices SET cents = 350`
+      yield* nodes.writer.kill
+      yield* TestClock.adjust("20 seconds")
+      assert.strictEqual(prices.at(-1), 350)
     })
   )
 })

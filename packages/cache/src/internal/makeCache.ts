@@ -6,6 +6,7 @@ import { ChannelError, NotConnected } from "@gc/core/ChannelError"
 import { Cluster, type OptionInvalid } from "@gc/core/Cluster"
 import { cacheChannel } from "@gc/core/unstable/Features"
 import { beforeLeaving } from "@gc/core/unstable/Node"
+import { afterCommit, type Invalidate } from "@gc/core/unstable/Transactions"
 import * as Deferred from "effect/Deferred"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
@@ -15,10 +16,9 @@ import type * as Scope from "effect/Scope"
 import type { ClusterCache, Options } from "../ClusterCache.ts"
 import { CacheMetrics } from "./cacheMetrics.ts"
 import { cacheNodeOf } from "./cacheNode.ts"
-import { inDoubt, readKeys } from "./keys.ts"
+import { inDoubt, type Invalidation, readKeys } from "./keys.ts"
 import { LocalCache } from "./localCache.ts"
 import { invalidKey, readLimits } from "./options.ts"
-import { afterCommit, type Invalidate } from "./transactions.ts"
 
 export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, R>(
   name: string,
@@ -79,7 +79,7 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
     `the other nodes may serve an old value of the cache ${name} until its maxAge, because this node left the cluster during a change; finish your writes before you leave, or raise drainTimeout`
   )
 
-  const invalidateNow: Invalidate = (invalidations) =>
+  const invalidateNow: Invalidate<Invalidation> = (invalidations) =>
     Effect.suspend(() => {
       const startedAt = handle.now()
       const ended = Deferred.makeUnsafe<void>()
@@ -94,7 +94,7 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
       return Effect.as(hasLeft ? warnUntold : Effect.void, Deferred.await(ended))
     })
 
-  const invalidate = afterCommit(invalidateNow, (work) => {
+  const invalidate = afterCommit(invalidateNow, inDoubt, (work) => {
     beginWrite()
     handle.fork(work).addObserver(endWrite)
   })

@@ -13,7 +13,7 @@ const topic = "keys"
  */
 export const everything = Symbol("everything")
 
-type Keys = ReadonlyArray<string | typeof everything>
+export type Keys = ReadonlyArray<string | typeof everything>
 
 /** Returns the keys of a message, or the reason why it is invalid. */
 const parseKeys = (payload: Payload): Keys | string => {

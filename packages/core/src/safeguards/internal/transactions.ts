@@ -1,14 +1,15 @@
 /**
- * Defers the invalidations of a SQL transaction until it has committed. Until then, every node would only look up the old row again.
+ * Defers the invalidations of a SQL transaction until it has committed. Until then, every node would only read the old row again.
+ * Caches and `Reactivity` share this. It needs unstable modules of Effect, so only packages that pin Effect's minor version may import it.
  *
  * Effect tells nobody about a rollback, or about a commit whose answer was lost. If no commit has been reported soon after
- * the end of a transaction, the keys are therefore invalidated in doubt (see `doubts.ts`).
+ * the end of a transaction, the keys are therefore invalidated in doubt.
  */
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
+// oxlint-disable-next-line no-restricted-imports -- see above
 import type * as SqlClient from "effect/sql/SqlClient"
-import { inDoubt, type Invalidation } from "./keys.ts"
 
 type TransactionKey = SqlClient.SqlClient["transactionService"]
 
@@ -43,9 +44,11 @@ const transactionsOf = Effect.fnUntraced(function* (transactionService: Transact
   if (earlier !== undefined) return earlier
   const [Sql, Statement, Reactivity] = yield* Effect.promise(() =>
     Promise.all([
+      // oxlint-disable no-restricted-imports -- see the top of this file
       import("effect/sql/SqlClient"),
       import("effect/sql/Statement"),
       import("effect/reactivity/Reactivity")
+      // oxlint-enable no-restricted-imports
     ])
   )
   const options = { acquirer: Effect.never, compiler: Statement.makeCompilerSqlite(), driver: "", spanAttributes: [] }
@@ -59,14 +62,21 @@ const transactionsOf = Effect.fnUntraced(function* (transactionService: Transact
 })
 
 /** Starts to invalidate keys on all nodes, and returns an effect that waits until they have forgotten them. */
-export type Invalidate = (invalidations: ReadonlyArray<Invalidation>) => Effect.Effect<Effect.Effect<void>>
+export type Invalidate<A> = (invalidations: ReadonlyArray<A>) => Effect.Effect<Effect.Effect<void>>
 
-/** Makes `invalidate` wait for the commit if it runs inside a transaction. `fork` runs work for which a node that leaves waits. */
-export const afterCommit = (invalidate: Invalidate, fork: (work: Effect.Effect<void>) => void): Invalidate => {
+/**
+ * Makes `invalidate` wait for the commit if it runs inside a transaction. `inDoubt` marks an invalidation whose write may still
+ * commit, and `fork` runs the wait for a commit that may never be reported.
+ */
+export const afterCommit = <A>(
+  invalidate: Invalidate<A>,
+  inDoubt: (invalidation: A) => A,
+  fork: (work: Effect.Effect<void>) => void
+): Invalidate<A> => {
   /** The invalidations of each open level, which share one round trip. */
-  const deferred = new WeakMap<Level, Array<Invalidation>>()
+  const deferred = new WeakMap<Level, Array<A>>()
 
-  const defer = Effect.fnUntraced(function* (key: TransactionKey, level: Level, invalidations: Array<Invalidation>) {
+  const defer = Effect.fnUntraced(function* (key: TransactionKey, level: Level, invalidations: Array<A>) {
     const transactions = yield* transactionsOf(key)
     const invalidated = Latch.makeUnsafe()
     const ended = Effect.gen(function* () {
@@ -95,7 +105,7 @@ export const afterCommit = (invalidate: Invalidate, fork: (work: Effect.Effect<v
     fork(Effect.andThen(Effect.raceFirst(invalidated.await, ended), unlessCommitted))
   })
 
-  const invalidateOrDefer: Invalidate = (invalidations) =>
+  const invalidateOrDefer: Invalidate<A> = (invalidations) =>
     Effect.withFiber((fiber) => {
       const key = fiber.getRef(CurrentTransaction)
       const level = key && Context.getOrUndefined(fiber.context, key)
