@@ -1,5 +1,7 @@
 /** What a node knows about the app's readers of channels and topics, so that it can let them finish (see `shutdown/readerDrain.ts`). */
+import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
+import * as Exit from "effect/Exit"
 import type * as Fiber from "effect/Fiber"
 import { remember } from "../../../protocol/wire/remember.ts"
 import { limits } from "../../../protocol/node/base/limits.ts"
@@ -15,6 +17,7 @@ export interface Consumer {
   readonly isHandling: boolean
   /** How many async listeners are still running. Unlike a loop, they don't hold up later messages. */
   readonly runningListeners?: number
+  readonly isSingleRead?: boolean
 }
 
 /** The owner of the consumers that a fiber starts. */
@@ -26,13 +29,27 @@ export const ConsumerOwner: Context.Reference<object | undefined> = Context.Refe
 /** A fiber that pulls messages. It sets `isHandling` itself. */
 export interface FiberConsumer extends Consumer {
   isHandling: boolean
+  /** Whether it has only made one `receive` or `consume` so far. */
+  isSingleRead: boolean
 }
 
 export const consumerOf = (fiber: AnyFiber): FiberConsumer => ({
   owner: fiber.getRef(ConsumerOwner),
   fiber,
-  isHandling: false
+  isHandling: false,
+  isSingleRead: false
 })
+
+/**
+ * Whether a consumer that has stopped was the end of the app's reader, and not just one of its steps. An app may run each step in a
+ * fiber of its own, as `runPromise` and `timeout` do. Such a fiber returns its messages, or makes a single read.
+ */
+export const hasEnded = ({ fiber, isSingleRead = false }: Consumer): boolean => {
+  const exit = fiber?.pollUnsafe()
+  if (exit === undefined) return false
+  if (Exit.isSuccess(exit)) return exit.value === undefined && !isSingleRead
+  return !Cause.hasInterruptsOnly(exit.cause) || !isSingleRead
+}
 
 /** The messages that have arrived for a channel or a subscription. */
 export interface Intake {
