@@ -108,7 +108,7 @@ export interface Service {
   readonly leave: Effect.Effect<void>
   /**
    * Opens a byte channel for sending only. Use it when the messages are read by other nodes, or by another part of your
-   * app. You can open any number of senders.
+   * app. You can open any number of senders. The first waits up to 3 seconds for the nodes from the first lookups.
    */
   readonly openSender: (name: string) => Effect.Effect<ByteSender, ChannelError>
   /**
