@@ -196,6 +196,7 @@ describe("a process with a backlog of calls of 40 ms", () => {
   const answered = (count: number) => ({ answers: range(count), downs: 0 })
 
   same("stays a member, even if an observer disconnects", answered(400), (api) => outcomeOf(api, 400, "observer"))
+  same("stays a member if its handlers await before they work", answered(300), (api) => outcomeOf(api, 300, "awaits"))
   same("answers them all after a SIGTERM during a break", answered(90), (api) => outcomeOf(api, 90, "signal"))
 
   it.each(["node", "effect"] as const)("starts no waiting call if it exits during a break, with %s", async (api) => {
@@ -229,6 +230,22 @@ const countedWork = () => {
   }
   return { counts, work }
 }
+
+it("handlers that await start in order, and before a message that was sent behind their calls", async () => {
+  const seen: Array<number | string> = []
+  const server = await start("node")
+  await server.on({
+    node: (cluster) => {
+      cluster.serve("render", async ({ id }) => void (id >= 0 && seen.push(id)))
+      cluster.channel("notes").on("message", ({ message }) => seen.push(message))
+    }
+  })
+  const caller = await callerOf(server)
+  const notes = caller.channel("notes")
+  await caller.call("render", { id: -1 })
+  await Promise.all([...range(100).map((id) => caller.call("render", { id })), notes.send(server.name, "note")])
+  await expect.poll(() => seen).toEqual([...range(100), "note"])
+})
 
 same("handlers of calls that take turns let timers run in between", { done: 100, most: 1 }, async (api) => {
   const { counts, work } = countedWork()

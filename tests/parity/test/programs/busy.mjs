@@ -32,16 +32,21 @@ const render = ({ id }) => {
   return id
 }
 
+/** Waits for a value that is already there, such as a cached setting. */
+const renderLater = async (payload) => render(await payload)
+
 const tcp = { host: "127.0.0.1", port: 0 }
 
 if (api === "node") {
   const cluster = await join({ cluster: "parity", transport: { tcp }, discovery: { static: { nodes: [] } } })
-  cluster.serve("render", render)
+  cluster.serve("render", twist === "awaits" ? renderLater : render)
   console.log(`listening at ${cluster.self.addresses[0]}`)
 } else {
   const group = RpcGroup.make(Rpc.make("render", { payload: { id: Schema.Int }, success: Schema.Int }))
+  const handle = (payload) =>
+    twist === "awaits" ? Effect.promise(() => renderLater(payload)) : Effect.sync(() => render(payload))
   const layer = Procedures.layerServer(group).pipe(
-    Layer.provide(group.toLayer({ render: (payload) => Effect.sync(() => render(payload)) })),
+    Layer.provide(group.toLayer({ render: handle })),
     Layer.provideMerge(Cluster.layer({ cluster: "parity" })),
     Layer.provide([Static.layer([]), Tcp.layer(tcp)])
   )

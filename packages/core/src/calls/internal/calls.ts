@@ -12,9 +12,9 @@
  * member. It can still be suspected, and usually warns about the pause. During such a break, timers, messages and events
  * overtake the waiting calls. This applies to the servers of both APIs and to entities, with these limits:
  *
- * - Work after an `await` or behind an asynchronous schema isn't counted.
- * - After a break, the waiting requests start in a row, and their answers leave together. If each takes seconds, or they do
- *   seconds of work after an `await`, the node can still be declared down.
+ * - Work that follows a wait for a timer or for I/O isn't counted.
+ * - After a break, the waiting requests start in a row, and their answers leave together. If each takes seconds, the
+ *   node can still be declared down. The same goes for 16 handlers that arrive together, and take seconds in all after an `await`.
  * - A caller whose requests wait behind the backlog for about 7 seconds or more can get the error `silent`.
  *
  * [The reference](https://github.com/gc-cluster/gc/blob/main/docs/reference/membership.md#a-backlog-of-handlers) tells users what to do.
