@@ -34,6 +34,28 @@ describe("the metric of jobs without a leader", () => {
       })
   )
 
+  it.effect.each(["kill", "stop"] as const)("keeps a job through a %s and a restart of each other node", (how) =>
+    Effect.gen(function* () {
+      const { hostsOf, nodes, on, pass, restart } = yield* world
+      yield* on("c", Leader.run("outbox", Effect.never))
+      yield* pass(10)
+      yield* nodes.c[how]
+      for (const host of ["a", "b"] as const) {
+        yield* pass(15)
+        yield* nodes[host][how]
+        yield* restart(host)
+      }
+      yield* pass(15)
+      const listed = Effect.map(nodes.a.cluster.members, (all) => all.filter(({ metadata }) => "gc.lost" in metadata))
+      assert.includeMembers(yield* hostsOf(leaderless), ["a", "b"])
+      assert.lengthOf(yield* listed, 1)
+      yield* restart("c")
+      yield* pass(65)
+      assert.deepStrictEqual(yield* hostsOf(leaderless), [])
+      assert.lengthOf(yield* listed, 0)
+    })
+  )
+
   it.effect("drops a job that a deploy has removed", () =>
     Effect.gen(function* () {
       const { hostsOf, nodes, on, pass, restart } = yield* world
@@ -42,7 +64,7 @@ describe("the metric of jobs without a leader", () => {
       yield* nodes.c.stop
       yield* restart("c")
       yield* pass(30)
-      assert.deepStrictEqual(yield* hostsOf(leaderless), ["a", "b"])
+      assert.deepStrictEqual(yield* hostsOf(leaderless), ["a", "b", "c"])
       yield* pass(35)
       assert.deepStrictEqual(yield* hostsOf(leaderless), [])
     })

@@ -5,6 +5,8 @@
  * remembers such a **lost** job, even if it has no jobs itself, and so does the live page. A job is lost if its last candidate goes away
  * or is stopping. If that node withdraws and stays, the app has ended the job on purpose.
  *
+ * Nodes that start later can't have seen the loss, so the oldest member lists the lost jobs in its metadata, and all others adopt them.
+ *
  * A deploy that removes a job looks like a loss too, and nothing announces it. The job is forgotten once a **successor** of the last
  * candidate has been up for a minute without becoming a candidate. If none comes, it is forgotten after an hour, or after a day if the
  * candidate has crashed. Where the evidence is unclear, the job stays, because a false alarm is better than a false all-clear.
@@ -12,9 +14,10 @@
  * Times are in milliseconds since 1970.
  */
 import type { Member } from "../../nodes/Member.ts"
-import { keysOfKind, ownKeys } from "../../protocol/wire/ownKeys.ts"
+import { keysOfKind, ownKeys, ownValue } from "../../protocol/wire/ownKeys.ts"
 import { remember } from "../../protocol/wire/remember.ts"
 import type { LeaderlessJob } from "./events/reportTypes.ts"
+import { type Lost, readLostJobs, writeLostJobs } from "./lostJobs.ts"
 
 /** How long a node may take to become a candidate, and a job to start or move. */
 const startTime = 60_000
@@ -46,19 +49,15 @@ interface Dropped {
   readonly candidate: Node
 }
 
-interface Lost extends Dropped {
-  readonly how: keyof typeof lifetimes
-}
-
 const jobsOf = ({ metadata }: Node): ReadonlyArray<string> =>
   keysOfKind(metadata, ownKeys.job).map((key) => key.slice(ownKeys.job.key.length))
 
 /** Returns the first word of a node's name, which usually says what kind of node it is, as in `worker-2@10.0.0.7`. */
-const kindOf = ({ name }: Node): string => name.replace(/[^a-z].*/is, "")
+const kindOf = ({ name }: Lost["candidate"]): string => name.replace(/[^a-z].*/is, "")
 
 /** Whether a node has probably been started to replace the last candidate. After a crash, the timing alone doesn't show that. */
 const isSuccessor = (node: Node, { candidate, how, since }: Lost): boolean => {
-  if (node.name === candidate.name) return node.instance !== candidate.instance
+  if (node.name === candidate.name) return node.generation !== candidate.generation
   const isInSameDeploy = Math.abs(node.generation - since) <= deployTime
   const isLater = node.generation >= candidate.generation + startTime
   const isPlanned = how === "left" || node.appVersion !== candidate.appVersion
@@ -88,6 +87,8 @@ export class LeaderlessJobs {
         if (!jobs.has(job)) this.#withdraw(job, member, now)
       }
       for (const job of jobs) this.#offer(job, member, now)
+      const listed = ownValue(member.metadata, ownKeys.lostJobs)
+      if (listed !== undefined && listed !== before?.metadata[ownKeys.lostJobs.key]) this.#adopt(listed)
     }
     if (member.state === "stopping") this.#loseJobsOf(member, "left", now)
   }
@@ -119,6 +120,20 @@ export class LeaderlessJobs {
       if (since !== undefined) jobs.push({ name, since, isOverdue: now - since >= startTime })
     }
     return jobs.toSorted((one, other) => Number(other.isOverdue) - Number(one.isOverdue))
+  }
+
+  /** Returns the value that a member has to publish, as of the last call of `current`. Only the oldest member has one. */
+  entryOf(name: string): string | undefined {
+    const self = this.#members.get(name)
+    if (self === undefined || this.#lost.size === 0) return undefined
+    const isOldest = [...this.#members.values()].every(({ generation }) => generation >= self.generation)
+    return isOldest ? writeLostJobs(this.#lost) : undefined
+  }
+
+  #adopt(listed: string): void {
+    for (const [name, lost] of readLostJobs(listed)) {
+      if (!this.#offered.has(name) && !this.#lost.has(name)) remember(this.#lost, name, lost, maxJobs)
+    }
   }
 
   #offer(name: string, member: Node, now: number): void {

@@ -1,13 +1,16 @@
-/** Shows the jobs that nobody runs in a node's metrics, and in its reports to observers. */
+/** Shows the jobs that nobody runs in a node's metrics, in its reports to observers, and to the members that start later. */
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
+import * as ScopedRef from "effect/ScopedRef"
 import * as Stream from "effect/Stream"
 import { removeSeries } from "../../../metrics/internal/metricNode.ts"
 import { gauge } from "../../../metrics/NodeMetric.ts"
 import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
+import { ownKeys } from "../../../protocol/wire/ownKeys.ts"
 import type { LeaderlessJob } from "../events/reportTypes.ts"
 import { LeaderlessJobs } from "../leaderlessJobs.ts"
 import type { NodeHandle } from "../nodeHandle.ts"
+import type { Service } from "../service.ts"
 
 const metric = "gc_job_leaderless_since_timestamp_seconds"
 
@@ -27,7 +30,7 @@ const isWorthShowing = ({ isOverdue, lastCandidate }: LeaderlessJob): boolean =>
 /** Follows the jobs of all members, until the events end. */
 export const watchJobs = (
   { clock, context, counters }: Pick<NodeHandle, "clock" | "context" | "counters">,
-  events: Stream.Stream<ClusterEvent>
+  { annotate, events, self }: Pick<Service, "annotate" | "events" | "self">
 ): Effect.Effect<void> => {
   const jobs = new LeaderlessJobs()
   const now = (): number => Math.floor(clock.currentTimeMillisUnsafe())
@@ -47,11 +50,23 @@ export const watchJobs = (
     for (const [name, since] of next) leaderlessSince.set(context, since / 1_000, { name })
     shown = next
   }
+  const publish = (value: string | undefined) =>
+    value === undefined
+      ? Effect.succeed(value)
+      : annotate(ownKeys.lostJobs.key, value).pipe(
+          Effect.catch(({ message }) =>
+            Effect.logWarning(`new members won't learn which jobs have no leader: ${message}`)
+          ),
+          Effect.as(value)
+        )
   const measuring = Effect.gen(function* () {
+    const published = yield* ScopedRef.make<string | undefined>(() => undefined)
     for (;;) {
       yield* changed.await
       const current = jobs.current(now())
       show(new Map(current.filter(isWorthShowing).map(({ name, since }) => [name, since])))
+      const entry = jobs.entryOf(self.name)
+      if (entry !== ScopedRef.getUnsafe(published)) yield* ScopedRef.set(published, publish(entry))
       // Time alone only changes something for a job that has no leader.
       if (current.length === 0) changed.closeUnsafe()
       else yield* Effect.sleep(interval)
@@ -60,7 +75,7 @@ export const watchJobs = (
 
   const following = Stream.runForEach(events, (event) => Effect.sync(() => onEvent(event)))
   return Effect.ensuring(
-    Effect.raceFirst(following, measuring),
+    Effect.raceFirst(following, Effect.scoped(measuring)),
     Effect.sync(() => show(new Map()))
   )
 }
