@@ -1,13 +1,13 @@
 /** Converts the values of Effect schemas from and to the JSON of procedures. */
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
-import * as Schema from "effect/Schema"
+import type * as Schema from "effect/Schema"
 import type * as SchemaAST from "effect/SchemaAST"
 import { errorMessage } from "../../safeguards/internal/errorText.ts"
 import { Oversize } from "../../safeguards/internal/foreign.ts"
+import { jsonCodec } from "../../safeguards/internal/jsonCodec.ts"
 import { jsonWithin } from "../../safeguards/internal/jsonLoss.ts"
 import { tooDeep } from "../../safeguards/internal/nesting.ts"
-import { jsonCodecOf } from "../../safeguards/internal/openTypes.ts"
 import { maxReason } from "./procedureErrors.ts"
 
 /**
@@ -20,17 +20,15 @@ export interface Codec {
 }
 
 export const codecOf = (schema: Schema.Top, options?: SchemaAST.ParseOptions): Codec => {
-  const json = () => jsonCodecOf(schema as Schema.Codec<unknown, unknown>)
-  let encode: Codec["encode"] | undefined
-  let decode: Codec["decode"] | undefined
+  const { decode, encode } = jsonCodec(schema as Schema.Codec<unknown, unknown>, options)
   // An empty payload stands for `undefined`, whose JSON form in Effect is `null`.
   return {
     encode: (value) =>
       Effect.map(
-        Effect.suspend(() => (encode ??= Schema.encodeUnknownEffect(json(), options))(value)),
+        Effect.suspend(() => encode(value)),
         (encoded) => (value === undefined && encoded === null ? undefined : encoded)
       ),
-    decode: (given) => Effect.suspend(() => (decode ??= Schema.decodeUnknownEffect(json(), options))(given ?? null))
+    decode: (given) => Effect.suspend(() => decode(given ?? null))
   }
 }
 

@@ -91,11 +91,16 @@ export const describeInput = (tag: string, cause: Cause.Cause<Schema.SchemaError
   return { name, code, message, fields: { issues }, cause: Cause.hasDies(cause) ? describeDefect(cause) : undefined }
 }
 
-/** Writes an error. If that takes more than `maxBytes`, the caller gets only its name, its code and the start of its message. */
+/** Writes an error. If JSON can't carry it in `maxBytes`, the caller gets only its name, its code and the start of its message. */
 export const writeError = (error: WireError, maxBytes: number): string => {
-  const whole = jsonWithin(error, maxBytes)
-  if (typeof whole === "string" && Buffer.byteLength(whole) <= maxBytes) return whole
-  const { code, message, name } = error
+  const { code, name } = error
+  let { message } = error
+  try {
+    const whole = jsonWithin(error, maxBytes)
+    if (typeof whole === "string" && Buffer.byteLength(whole) <= maxBytes) return whole
+  } catch (problem) {
+    message = `the handler's error can't be sent: ${reasonOf(Cause.die(problem))}: ${message}`
+  }
   return write({ name, code, message: message.slice(0, maxReason), fields: { defect: true } })
 }
 

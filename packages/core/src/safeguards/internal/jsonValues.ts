@@ -1,10 +1,11 @@
 import * as Cause from "effect/Cause"
+import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
-import * as Schema from "effect/Schema"
+import type * as Schema from "effect/Schema"
 import { copyOf, muteStreams, type Oversize } from "./foreign.ts"
+import { jsonCodec } from "./jsonCodec.ts"
 import { jsonWithin } from "./jsonLoss.ts"
 import { tooDeep } from "./nesting.ts"
-import { jsonCodecOf } from "./openTypes.ts"
 
 /** Stands for a value that does not match the schema of this node. */
 export class Mismatch {
@@ -34,9 +35,9 @@ const attempt = <A>(run: () => Exit.Exit<A, unknown>): A | Mismatch => {
 }
 
 export const jsonValues = <A, I>(schema: Schema.Codec<A, I>): JsonValues<A> => {
-  const codec = jsonCodecOf(schema)
-  const toJson = Schema.encodeUnknownExit(codec)
-  const fromParsed = Schema.decodeUnknownExit(codec)
+  const codec = jsonCodec(schema)
+  const toJson = (value: A) => Effect.runSyncExit(codec.encode(value))
+  const fromParsed = (parsed: unknown) => Effect.runSyncExit(codec.decode(parsed))
   return {
     // `Schema.fromJsonString` would start a fiber for each value.
     stringify: (value, limit) => {

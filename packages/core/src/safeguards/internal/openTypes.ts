@@ -1,8 +1,8 @@
 /**
  * Guards the types of a schema that accept any value, where Effect would change a value before gc writes it.
  *
- * `SchemaBinary` passes the values of `Unknown`, `Any` and `ObjectKeyword` to `JSON.stringify`. Effect's JSON codec checks `Unknown` and
- * leaves `Any` to gc, but copies the fields of an `ObjectKeyword`. These types get a check for what JSON would lose.
+ * `SchemaBinary` passes the values of `Unknown`, `Any` and `ObjectKeyword` to `JSON.stringify`. They get a check for what JSON
+ * would lose. Effect's JSON codec leaves `Any` to gc, but rejects even a `Date` inside the other two, which are therefore treated like `Any`.
  */
 import * as Exit from "effect/Exit"
 import { memoize } from "effect/Function"
@@ -27,17 +27,19 @@ const isOneOf = (node: object, tags: ReadonlyArray<string>): node is SchemaAST.A
 
 const isLazy = (node: object): node is SchemaAST.Suspend => isOneOf(node, ["Suspend"])
 
-/** Returns a function that adds a check to the types with these tags. It only copies what leads to such a type or to a lazy one. */
-const guarding = (tags: ReadonlyArray<string>, check: (value: unknown) => string | undefined) => {
-  const filter = Schema.makeFilter(check)
+const copyWith = <Node extends object>(node: Node, changes: object): Node =>
+  Object.assign(Array.isArray(node) ? [] : Object.create(Object.getPrototypeOf(node)), node, changes) as Node
+
+const withCheck = (ast: SchemaAST.AST, check: SchemaAST.Check<unknown>): SchemaAST.AST =>
+  copyWith(ast, { checks: [...(ast.checks ?? []), check] })
+
+/** Returns a function that replaces types and fields, from the leaves up. It only copies what leads to those, or to a lazy type. */
+const rewriting = (replace: (node: object) => object) => {
   const rewrite: (node: object) => object = memoize((node: object): object => {
     const changes: Record<string, unknown> = {}
     for (const [key, part] of partsOf(node)) if (rewrite(part) !== part) changes[key] = rewrite(part)
     if (isLazy(node)) changes["thunk"] = () => rewrite(node.thunk())
-    if (isOneOf(node, tags)) changes["checks"] = [...(node.checks ?? []), filter]
-    if (Object.keys(changes).length === 0) return node
-    const blank: object = Array.isArray(node) ? [] : Object.create(Object.getPrototypeOf(node))
-    return Object.assign(blank, node, changes)
+    return replace(Object.keys(changes).length === 0 ? node : copyWith(node, changes))
   })
   return <S extends Schema.Top>(schema: S): S => {
     const ast = rewrite(schema.ast) as SchemaAST.AST
@@ -54,7 +56,9 @@ const hasOpenType = (node: object, seen: Set<object>): boolean => {
   return isOneOf(node, openTags) || partsOf(node).some(([, part]) => hasOpenType(part, seen))
 }
 
-const guardOpenTypes = guarding(openTags, findLoss)
+const hasNoLoss = Schema.makeFilter(findLoss)
+
+const guardOpenTypes = rewriting((node) => (isOneOf(node, openTags) ? withCheck(node, hasNoLoss) : node))
 
 /** Returns the schema with which to write values with `SchemaBinary`. It is the same schema if that has no type that accepts any value. */
 export const guardedForBinary = (schema: Schema.Top): Schema.Top =>
@@ -104,13 +108,34 @@ export const screenOf = (ast: SchemaAST.AST): Screen => {
   return () => false
 }
 
-const guardObjects = guarding(["ObjectKeyword"], (value) => {
+/** Rejects a value whose content JSON would lose, so that a union tries its later members. `jsonWithin` looks at its parts. */
+const isKept = Schema.makeFilter((value: unknown) => {
+  const why =
+    typeof value === "bigint" ? "cannot represent a bigint" : lossOf(value, Predicate.isFunction(peek(value, "toJSON")))
+  return why && `JSON ${why}`
+})
+
+const isKeptObject = Schema.makeFilter((value: unknown) => {
+  if (!Predicate.isObjectKeyword(value)) return "Expected an object"
   const why = lossOf(value, false)
   // If the check only failed, a union would try a later member, whose JSON the reader would take for a plain object.
   if (why !== undefined) throw new JsonLoss(`JSON ${why}`)
-  return undefined
+  return typeof peek(value, "toJSON") === "function" ? "Expected an object without a toJSON method" : undefined
 })
 
-/** Works like `Schema.toCodecJson`, but the codec rejects an object whose content it would lose. */
-export const jsonCodecOf = <S extends Schema.Top>(schema: S): Schema.toCodecJson<S> =>
-  Schema.toCodecJson(guardObjects(schema))
+const isDefined = Schema.makeFilter((value: unknown) =>
+  value === undefined ? "JSON would leave out this required field, because it is undefined" : undefined
+)
+
+const checksForJson: Readonly<Record<string, SchemaAST.Check<unknown>>> = {
+  Unknown: isKept,
+  ObjectKeyword: isKeptObject
+}
+
+/** Returns the schema to pass to `Schema.toCodecJson`, in which `Any` stands in for the other open types. */
+export const guardedForJson = rewriting((node) => {
+  if (node instanceof SchemaAST.PropertySignature && !SchemaAST.isOptional(node.type) && isOneOf(node.type, openTags))
+    return new SchemaAST.PropertySignature(node.name, withCheck(node.type, isDefined))
+  const check = isOneOf(node, openTags) ? checksForJson[node._tag] : undefined
+  return check === undefined ? node : withCheck(copyWith(Schema.Any.ast, { ...node, _tag: "Any" }), check)
+})

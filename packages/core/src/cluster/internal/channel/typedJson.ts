@@ -1,9 +1,9 @@
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
-import { Oversize } from "../../../safeguards/internal/foreign.ts"
-import { jsonWithin } from "../../../safeguards/internal/jsonLoss.ts"
-import { jsonCodecOf } from "../../../safeguards/internal/openTypes.ts"
+import { copyOf, Oversize } from "../../../safeguards/internal/foreign.ts"
+import { jsonCodec } from "../../../safeguards/internal/jsonCodec.ts"
+import { JsonLoss, jsonWithin } from "../../../safeguards/internal/jsonLoss.ts"
 
 /**
  * Converts the values that JSON lacks, such as dates and bigints, with Effect's JSON codec of the schema (GC/1 section 4.6).
@@ -12,7 +12,7 @@ import { jsonCodecOf } from "../../../safeguards/internal/openTypes.ts"
  */
 export interface JsonConversion {
   /** Returns the JSON of a value, with a leading space if it is converted. */
-  readonly stringify: (value: unknown) => Effect.Effect<string | Oversize, Schema.SchemaError>
+  readonly stringify: (value: unknown) => Effect.Effect<string | Oversize, { readonly message: string }>
   /**
    * Restores a value from parsed JSON. `isMarked` says whether the text began with the space that marks converted JSON.
    * Apps without a schema send dates without that space.
@@ -28,9 +28,7 @@ export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConver
   const encoded = Schema.toEncoded(schema)
   if (!hasNonJsonTypes(encoded.ast)) return undefined
   const matches = Schema.is(encoded)
-  const codec = jsonCodecOf(encoded)
-  const encode = Schema.encodeUnknownEffect(codec)
-  const decode = Schema.decodeUnknownEffect(codec)
+  const { decode, encode } = jsonCodec(encoded)
   /** Returns the plain JSON of a value, if the schema accepts it. */
   const plainText = (value: unknown): string | Oversize | undefined => {
     try {
@@ -46,11 +44,14 @@ export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConver
       if (text !== undefined) return Effect.succeed(text)
       return Effect.matchEffect(encode(value), {
         onSuccess: (json) => {
-          const converted = jsonWithin(json, limit)
-          return Effect.succeed(converted instanceof Oversize ? converted : ` ${converted}`)
+          try {
+            const converted = jsonWithin(json, limit)
+            return Effect.succeed(converted instanceof Oversize ? converted : ` ${converted ?? null}`)
+          } catch (problem) {
+            return Effect.fail(JsonLoss.is(problem) ? problem : copyOf(problem))
+          }
         },
-        // Effect's JSON codec rejects a class instance in a `Schema.Unknown` field. Plain JSON can still call its
-        // `toJSON`.
+        // Effect's JSON codec rejects a class instance inside a `Schema.declare`. Plain JSON can still call its `toJSON`.
         onFailure: (error) => {
           const other = plainText(value)
           return other === undefined ? Effect.fail(error) : Effect.succeed(other)

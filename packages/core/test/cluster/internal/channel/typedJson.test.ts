@@ -95,7 +95,6 @@ const plain: ReadonlyArray<Row> = [
 /** Messages that JSON keeps, although their schemas have other types, too. */
 const kept: ReadonlyArray<Row> = [
   ["a member of a union", Event, { _tag: "Noted", text: undefined, extra: { none: undefined } }],
-  ["an instance in an unknown field", Event, { _tag: "Noted", extra: at }],
   ["an absent date", Schema.Struct({ at: Schema.optional(Schema.Date) }), { at: undefined }],
   ["a string that could be a bigint", Schema.Union([Schema.String, Schema.BigInt]), "1"]
 ]
