@@ -7,6 +7,7 @@ import { Effect, Exit, Layer, Logger, ManagedRuntime, Scope } from "effect"
 import { once } from "node:events"
 import { setImmediate as turn } from "node:timers/promises"
 import { describe, expect, it, onTestFinished, vi } from "vitest"
+import * as z from "zod"
 import { joinTest, settings } from "./support/nodes.ts"
 
 /** A schema that checks nothing until the test lets it, apart from the `free` first values, which a sender checks. */
@@ -97,7 +98,7 @@ it("a handler doesn't start if its server has closed while a schema was checking
   const a = await joinTest({ ...settings("a"), drainTimeout: 1 })
   const { open, schema, started } = gated()
   const handler = vi.fn<() => void>()
-  const server = a.serve({ name: "order", input: schema, output: schema }, handler)
+  const server = a.serve({ name: "order", input: schema, output: z.void() }, handler)
   const call = a.call("order", 1).catch(({ code }) => code)
   await started
   await server.close()

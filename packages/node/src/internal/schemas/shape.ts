@@ -1,0 +1,194 @@
+/**
+ * Says which fields a schema lists, in a form that doesn't depend on its library.
+ *
+ * A server only sends the listed fields of an answer. The caller applies the schema again, so what travels is the schema's input, and
+ * not its result. A Standard Schema can only validate, and some libraries pass unlisted fields on. We therefore read each schema's
+ * definition once, into a `Shape`. There is one reader for each library, and `shapeOf.ts` chooses among them.
+ *
+ * `listedJson.ts` then copies the listed parts of an answer, and the schema validates that copy. A shape never decides whether an answer
+ * is valid. If a reader can't tell which fields a schema needs, it throws `Unlisted`, so that nothing is leaked or lost in silence.
+ */
+import type { StandardSchema } from "../../Cluster.ts"
+
+export type Shape = Leaf | ObjectShape | ArrayShape | UnionShape | IntersectionShape | LazyShape
+
+interface Checked {
+  /** Tests the value itself, without its parts. It helps to choose among the members of a union. */
+  readonly test?: (value: unknown) => boolean
+}
+
+/** An `open` shape lists everything, and a `scalar` has no parts. An `opaque` shape may need fields, but doesn't say which. */
+interface Leaf extends Checked {
+  readonly kind: "open" | "scalar" | "opaque"
+}
+
+export interface ObjectShape extends Checked {
+  readonly kind: "object"
+  readonly fields: ReadonlyMap<string, Shape>
+  /** The shapes of the other fields, as in a record. The first one that matches a name applies. */
+  readonly others: ReadonlyArray<Others>
+  /** Whether the schema rejects the fields that it doesn't list. */
+  readonly isStrict: boolean
+}
+
+export interface Others {
+  readonly shape: Shape
+  readonly matches?: (name: string) => boolean
+}
+
+export interface ArrayShape extends Checked {
+  readonly kind: "array"
+  /** Returns the shape of an item, or `undefined` if the schema drops the items from there on. */
+  readonly itemAt: (index: number, length: number) => Shape | undefined
+  readonly items: ReadonlyArray<Shape>
+}
+
+export interface UnionShape extends Checked {
+  readonly kind: "union"
+  readonly members: ReadonlyArray<Member>
+  /** Whether only the first member that accepts a value applies. Otherwise they all do. */
+  readonly isOrdered: boolean
+}
+
+export interface Member {
+  readonly shape: Shape
+  /** The member's own schema. Without one, the tests of its shape decide whether it accepts a value. */
+  readonly schema?: StandardSchema<unknown>
+}
+
+interface IntersectionShape extends Checked {
+  readonly kind: "intersection"
+  readonly parts: ReadonlyArray<Shape>
+}
+
+interface LazyShape extends Checked {
+  readonly kind: "lazy"
+  readonly resolve: (value: unknown) => Shape
+}
+
+/** Says why the fields that a schema needs can't be known, and how to change that. */
+export class Unlisted extends Error {}
+
+export const open: Shape = { kind: "open" }
+
+export const scalar: Shape = { kind: "scalar" }
+
+export const opaque: Shape = { kind: "opaque" }
+
+export const oneOf = (values: ReadonlyArray<unknown>): Shape => ({
+  kind: "scalar",
+  test: (value) => values.includes(value)
+})
+
+/** Returns the shape of a schema that accepts more than the one that it wraps, such as `null`, or anything if it has a fallback. */
+export const widened = (shape: Shape): Shape => (shape.kind === "scalar" ? scalar : shape)
+
+export const object = (
+  fields: Iterable<readonly [string, Shape]>,
+  others: ReadonlyArray<Others> = [],
+  isStrict = false
+): ObjectShape => ({ kind: "object", fields: new Map(fields), others, isStrict })
+
+/** Reads the schemas of an object's fields. */
+export const fieldsOf = <Node>(
+  schemas: Readonly<Record<string, Node>>,
+  read: (schema: Node) => Shape
+): Array<[string, Shape]> => Object.entries(schemas).map(([name, schema]) => [name, read(schema)])
+
+export const fieldOf = ({ fields, others }: ObjectShape, name: string): Shape | undefined => {
+  const listed = fields.get(name)
+  if (listed !== undefined || others.length === 0) return listed
+  return others.find(({ matches }) => matches?.(name) ?? true)?.shape
+}
+
+/** Describes an array or a tuple, which has the items `first`, any number of `rest`, and then `last`. */
+export const array = (
+  first: ReadonlyArray<Shape>,
+  rest: Shape | undefined,
+  last: ReadonlyArray<Shape> = []
+): ArrayShape => ({
+  kind: "array",
+  items: [...first, ...(rest ? [rest] : []), ...last],
+  itemAt:
+    first.length + last.length === 0
+      ? () => rest
+      : (index, length) => first[index] ?? last[index - length + last.length] ?? rest
+})
+
+export const union = (members: ReadonlyArray<Member>, isOrdered = true): Shape => ({
+  kind: "union",
+  members,
+  isOrdered
+})
+
+export const intersection = (parts: ReadonlyArray<Shape>): Shape => ({ kind: "intersection", parts })
+
+export const lazy = (resolve: (value: unknown) => Shape): Shape => ({ kind: "lazy", resolve })
+
+/** Whether a shape, or one of its alternatives, passes a test. */
+const some = (shape: Shape, test: (shape: Shape) => boolean): boolean => {
+  if (shape.kind === "union") return shape.members.some((member) => some(member.shape, test))
+  return shape.kind === "intersection" ? shape.parts.some((part) => some(part, test)) : test(shape)
+}
+
+const isLoose = (shape: Shape): boolean =>
+  shape.kind === "object" && shape.others.some((others) => others.shape.kind === "open" && !others.matches)
+
+/** Whether a shape accepts objects with any fields. */
+export const isOpen = (shape: Shape): boolean => some(shape, (each) => each.kind === "open" || isLoose(each))
+
+const hasFields = (shape: Shape): boolean =>
+  some(shape, (each) =>
+    each.kind === "array" ? each.items.some(hasFields) : each.kind === "object" || each.kind === "lazy"
+  )
+
+export const unlistedInput = (): Unlisted =>
+  new Unlisted(
+    "it transforms an object without listing the fields of that object first; list the fields that your handler returns, and transform them afterwards"
+  )
+
+/** Returns the shape of a schema that passes its `input` to a function of the app, and perhaps the result to another schema. */
+export const transformed = (input: Shape, result: Shape = scalar): Shape => {
+  if (some(input, isLoose)) throw unlistedInput()
+  if (!some(input, ({ kind }) => kind === "open" || kind === "opaque")) return input
+  if (hasFields(result)) throw unlistedInput()
+  return opaque
+}
+
+/** Returns the shape of a schema that passes its result straight to a second one, which may list what the first has left open. */
+export const piped = (first: Shape, second: Shape | undefined): Shape => {
+  if (second === undefined) return first
+  if (first.kind === "open") return second
+  if (first.kind === "array" && second.kind === "array" && first.items.length === 1 && second.items.length === 1)
+    return array([], piped(first.items[0] ?? open, second.items[0]))
+  if (first.kind !== "object" || second.kind !== "object") return transformed(first, second)
+  const fields = Array.from(first.fields, ([name, shape]) => [name, piped(shape, fieldOf(second, name))] as const)
+  return isLoose(first) ? object([...second.fields, ...fields], second.others) : object(fields, first.others)
+}
+
+/** The number of schemas that are read in one go. A recursive schema can create new ones without end, so the rest wait for a value. */
+const maxEager = 500
+
+/** Makes a reader that reads each schema once, also if it contains itself. */
+export const reader = <Node extends object>(
+  describe: (schema: Node, read: (schema: Node) => Shape) => Shape
+): ((schema: Node) => Shape) => {
+  const known = new WeakMap<Node, Shape>()
+  const reading = new Set<Node>()
+  let count = 0
+  const read = (schema: Node): Shape => {
+    const found = known.get(schema)
+    if (found !== undefined) return found
+    if (reading.size === 0) count = 0
+    if (reading.has(schema) || ++count > maxEager) return lazy(() => read(schema))
+    reading.add(schema)
+    try {
+      const shape = describe(schema, read)
+      known.set(schema, shape)
+      return shape
+    } finally {
+      reading.delete(schema)
+    }
+  }
+  return read
+}

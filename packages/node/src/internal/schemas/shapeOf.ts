@@ -1,0 +1,58 @@
+/** Chooses the reader for a schema's library. `shape.ts` explains the mechanism. */
+import { peek, textOf } from "@gc/core/unstable/Safeguards"
+import type * as SchemaAST from "effect/SchemaAST"
+import type { StandardSchema } from "../../Cluster.ts"
+import { GcError } from "../../GcError.ts"
+import { readEffect } from "./effect.ts"
+import { type Joi, readJoi } from "./joi.ts"
+import { type JsonSchema, readJsonSchema } from "./jsonSchema.ts"
+import { type Shape, Unlisted } from "./shape.ts"
+import { readValibot, type Valibot } from "./valibot.ts"
+import { readYup, type Yup } from "./yup.ts"
+import { readZod3, readZod4, type Zod3, type Zod4 } from "./zod.ts"
+
+interface Describing {
+  readonly vendor: string
+  readonly jsonSchema?: { input(options: object): JsonSchema }
+}
+
+/** Lets ArkType leave out the checks that JSON Schema can't express. */
+const libraryOptions = { fallback: ({ base }: { readonly base: unknown }): unknown => base }
+
+const read = (schema: StandardSchema<unknown>): Shape => {
+  const { jsonSchema, vendor }: Describing = schema["~standard"]
+  if (vendor === "zod" && "_zod" in schema) return readZod4(schema as Zod4)
+  if (vendor === "zod" && "_def" in schema) return readZod3(schema as Zod3)
+  if (vendor === "valibot" && "kind" in schema) return readValibot(schema as Valibot)
+  if (vendor === "yup" && "resolve" in schema) return readYup(schema as unknown as Yup)
+  if (vendor === "joi" && "$_terms" in schema) return readJoi(schema as Joi)
+  // The trees of Effect 3 have other types, and no `encoding`.
+  const ast = vendor === "effect" ? peek(schema, "ast") : undefined
+  if (ast !== undefined && "encoding" in Object(ast)) return readEffect(ast as SchemaAST.AST)
+  if (jsonSchema !== undefined)
+    return readJsonSchema(
+      jsonSchema.input({ target: "draft-2020-12", ...(vendor === "arktype" && { libraryOptions }) })
+    )
+  throw new Unlisted(
+    `this schema of "${vendor}" doesn't describe its fields; use a current version of zod, valibot, ArkType, Effect, yup or Joi, or a library that implements Standard JSON Schema`
+  )
+}
+
+const known = new WeakMap<object, Shape>()
+
+/** Returns the shape of a schema. Throws if it can't be known. */
+export const shapeOf = (schema: StandardSchema<unknown>): Shape => {
+  let shape = known.get(schema)
+  if (shape === undefined) known.set(schema, (shape = read(schema)))
+  return shape
+}
+
+/** Throws `OptionInvalid` unless a server can tell which fields of its answers a schema lists. `what` names the schema. */
+export const expectListed = (schema: StandardSchema<unknown> | undefined, what: string): void => {
+  try {
+    if (schema !== undefined) shapeOf(schema)
+  } catch (error) {
+    const why = error instanceof Unlisted ? error.message : `describing it threw ${textOf(error)}`
+    throw new GcError("OptionInvalid", `cannot tell which fields ${what} allows the server to send, because ${why}`)
+  }
+}
