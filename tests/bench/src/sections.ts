@@ -4,6 +4,7 @@ import { calls } from "./calls/calls.ts"
 import { changedSchemas, entities, schemas } from "./calls/costs.ts"
 import { largeRows, ownRunners } from "./calls/overheads/overheads.ts"
 import { streams } from "./calls/streams.ts"
+import { typedCalls } from "./calls/typedCalls.ts"
 import { deploys } from "./deploys.ts"
 import { detection } from "./detection.ts"
 import { formation } from "./formation.ts"
@@ -44,6 +45,7 @@ export const sections: ReadonlyArray<NamedSection> = [
   },
   { name: "schemas", about: "the same for calls and streamed rows with 3 and 200 fields", run: schemas },
   { name: "changed-schemas", about: "the same for calls between two versions of a large app", run: changedSchemas },
+  { name: "typed-calls", about: "the same for calls with an output schema of zod, beside 0.4.10", run: typedCalls },
   {
     name: "operations",
     about: "the same for every kind of operation, beside the other build; only with --against",

@@ -1,6 +1,7 @@
 import { sized } from "@gc/harness/size"
 import { describe, expect, it } from "vitest"
 import { changedSchemas, entities, schemas } from "../src/calls/costs.ts"
+import { typedCalls } from "../src/calls/typedCalls.ts"
 import { operations } from "../src/operations.ts"
 import type { RunContext } from "../src/section.ts"
 
@@ -9,6 +10,7 @@ describe("the benchmark's comparison with the last release", () => {
     ["entities", entities, 3],
     ["schemas", schemas, 6],
     ["changed-schemas", changedSchemas, 1],
+    ["typed-calls", typedCalls, 3],
     // Unless it is published, the other build runs these sources too.
     ["operations", (context: RunContext) => operations({ ...context, against: "." }), 23]
   ] as const

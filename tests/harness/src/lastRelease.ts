@@ -15,13 +15,18 @@ const run = promisify(execFile)
 /** The folder with the packages of the last release. Modules in it import `@gc/*` from there. */
 export const releasedFolder: string = join(cache, lastRelease.version)
 
-const unpack = async (folder: string): Promise<void> => {
+interface Release {
+  readonly version: string
+  readonly commit: string
+}
+
+const unpack = async ({ commit, version }: Release, folder: string): Promise<void> => {
   const archive = join(folder, "packages.tar")
   try {
-    await run("git", ["-C", root, "archive", `--output=${archive}`, lastRelease.commit, "packages"])
+    await run("git", ["-C", root, "archive", `--output=${archive}`, commit, "packages"])
   } catch (error) {
     const fix = "fetch the whole history with git fetch --unshallow"
-    throw new Error(`cannot read the packages of ${lastRelease.version}: ${(error as Error).message}: ${fix}`, {
+    throw new Error(`cannot read the packages of ${version}: ${(error as Error).message}: ${fix}`, {
       cause: error
     })
   }
@@ -31,21 +36,26 @@ const unpack = async (folder: string): Promise<void> => {
   symlinkSync(join("..", "packages"), join(folder, "node_modules", "@gc"))
 }
 
-/** Unpacks the packages of the last release from the history of this clone, once. Node runs their sources without a build. */
-export const unpackReleased = async (): Promise<void> => {
-  if (existsSync(releasedFolder)) return
+/** Unpacks the packages of a release from the history of this clone, once, and returns their folder. Node runs their sources without a build. */
+export const unpackRelease = async (release: Release): Promise<string> => {
+  const folder = join(cache, release.version)
+  if (existsSync(folder)) return folder
   mkdirSync(cache, { recursive: true })
   const draft = mkdtempSync(join(cache, "draft-"))
   try {
-    await unpack(draft)
-    renameSync(draft, releasedFolder)
+    await unpack(release, draft)
+    renameSync(draft, folder)
   } catch (error) {
     // Another process may have unpacked them first.
-    if (!existsSync(releasedFolder)) throw error
+    if (!existsSync(folder)) throw error
   } finally {
     rmSync(draft, { recursive: true, force: true })
   }
+  return folder
 }
+
+/** Unpacks the packages of the last release into `releasedFolder`. */
+export const unpackReleased = async (): Promise<void> => void (await unpackRelease(lastRelease))
 
 /** Changes a command that starts with Node's executable, so that its program uses the last release. Call `unpackReleased` first. */
 export const asReleased = (command: ReadonlyArray<string>): ReadonlyArray<string> =>

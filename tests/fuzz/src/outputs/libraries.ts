@@ -1,0 +1,206 @@
+/** Builds the schema of a model with each library. */
+import type { StandardSchema } from "@gc/node"
+import { type, type Type } from "arktype"
+import * as Effect from "effect/Effect"
+import * as Schema from "effect/Schema"
+import Joi from "joi"
+import * as v from "valibot"
+import * as yup from "yup"
+import * as z from "zod"
+import * as z3 from "zod/v3"
+import type { Fields, Model } from "./models.ts"
+
+/** What a library calls each kind of model. `S` is the type of its schemas. */
+interface Library<S> {
+  readonly leaves: Readonly<Record<"text" | "number" | "unknown" | "default" | "parsed", S>>
+  readonly wrappers: Readonly<Record<"array" | "record" | "optional" | "nullable", (of: S) => S>>
+  readonly object: (fields: Record<string, S>) => S
+  readonly renamed: (fields: Record<string, S>) => S
+  readonly union: (first: S, second: S) => S
+  readonly literal: (text: string) => S
+  readonly positive: S
+  readonly negative: S
+}
+
+const builder = <S>(library: Library<S>): ((model: Model) => S) => {
+  const all = (fields: Fields): Record<string, S> =>
+    Object.fromEntries(Object.entries(fields).map(([name, model]) => [name, build(model)]))
+  const build = (model: Model): S => {
+    if ("of" in model) return library.wrappers[model.kind](build(model.of))
+    if ("fields" in model) return library[model.kind](all(model.fields))
+    if (!("first" in model)) return library.leaves[model.kind]
+    const [one, other] =
+      model.kind === "tagged"
+        ? [{ tag: library.literal("first") }, { tag: library.literal("second") }]
+        : [{ rank: library.positive }, { rank: library.negative }]
+    return library.union(
+      library.object({ ...all(model.first), ...one }),
+      library.object({ ...all(model.second), ...other })
+    )
+  }
+  return build
+}
+
+const shout = (fields: object): object =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [name.toUpperCase(), value]))
+
+/** Both versions of zod have the same names for all this. `positive` is passed in, so that it can be asynchronous. */
+const withZod = (zod: typeof z, positive: z.ZodType): ((model: Model) => z.ZodType) =>
+  builder<z.ZodType>({
+    leaves: {
+      text: zod.string(),
+      number: zod.number(),
+      unknown: zod.unknown(),
+      default: zod.string().default("none"),
+      parsed: zod.string().transform(Number)
+    },
+    wrappers: {
+      array: (of) => zod.array(of),
+      record: (of) => zod.record(zod.string(), of),
+      optional: (of) => of.optional(),
+      nullable: (of) => of.nullable()
+    },
+    object: (fields) => zod.object(fields),
+    renamed: (fields) => zod.object(fields).transform(shout),
+    union: (first, second) => zod.union([first, second]),
+    literal: (text) => zod.literal(text),
+    positive,
+    negative: zod.number().negative()
+  })
+
+const withValibot = builder<v.GenericSchema>({
+  leaves: {
+    text: v.string(),
+    number: v.number(),
+    unknown: v.unknown(),
+    default: v.optional(v.string(), "none"),
+    parsed: v.pipe(v.string(), v.transform(Number))
+  },
+  wrappers: {
+    array: (of) => v.array(of),
+    record: (of) => v.record(v.string(), of),
+    optional: (of) => v.optional(of),
+    nullable: (of) => v.nullable(of)
+  },
+  object: (fields) => v.object(fields),
+  renamed: (fields) => v.pipe(v.object(fields), v.transform(shout)),
+  union: (first, second) => v.union([first, second]),
+  literal: (text) => v.literal(text),
+  positive: v.pipe(v.number(), v.minValue(1)),
+  negative: v.pipe(v.number(), v.maxValue(-1))
+})
+
+/** ArkType's definitions are plain values, whose types are too exact for generated ones. */
+const ark = (definition: unknown): Type => type.raw(definition) as Type
+
+const withArkType = builder<unknown>({
+  leaves: {
+    text: "string",
+    number: "number",
+    unknown: "unknown",
+    default: "string = 'none'",
+    parsed: "string.numeric.parse"
+  },
+  wrappers: {
+    array: (of) => [of, "[]"],
+    record: (of) => ({ "[string]": of }),
+    optional: (of) => [of, "?"],
+    nullable: (of) => [of, "|", "null"]
+  },
+  object: (fields) => fields,
+  renamed: (fields) => [fields, "=>", shout],
+  union: (first, second) => [first, "|", second],
+  literal: (text) => `'${text}'`,
+  positive: "number > 0",
+  negative: "number < 0"
+})
+
+const withEffect = builder<Schema.Top>({
+  leaves: {
+    text: Schema.String,
+    number: Schema.Finite,
+    unknown: Schema.Unknown,
+    default: Schema.String.pipe(Schema.withDecodingDefault(Effect.succeed("none"))),
+    parsed: Schema.FiniteFromString
+  },
+  wrappers: {
+    array: (of) => Schema.Array(of),
+    record: (of) => Schema.Record(Schema.String, of),
+    optional: (of) => Schema.optional(of),
+    nullable: (of) => Schema.NullOr(of)
+  },
+  object: (fields) => Schema.Struct(fields),
+  renamed: (fields) =>
+    Schema.Struct(shout(fields) as typeof fields).pipe(
+      Schema.encodeKeys(Object.fromEntries(Object.keys(fields).map((name) => [name.toUpperCase(), name])))
+    ),
+  union: (first, second) => Schema.Union([first, second]),
+  literal: (text) => Schema.Literal(text),
+  positive: Schema.Finite.check(Schema.isGreaterThan(0)),
+  negative: Schema.Finite.check(Schema.isLessThan(0))
+})
+
+type Yup = yup.Schema | yup.Lazy<unknown>
+
+const yupObject = (fields: Record<string, Yup>): Yup => yup.object(fields).default(undefined)
+
+/** yup writes records and unions with `lazy`. It can only rename before it has listed the fields, which `serve` rejects. */
+const withYup = builder<Yup>({
+  leaves: {
+    text: yup.string(),
+    number: yup.number(),
+    unknown: yup.mixed(),
+    default: yup.string().default("none"),
+    parsed: yup.number()
+  },
+  wrappers: {
+    array: (of) => yup.array(of),
+    record: (of) =>
+      yup.lazy((value) => yupObject(Object.fromEntries(Object.keys(value ?? {}).map((name) => [name, of])))),
+    optional: (of) => of,
+    nullable: (of) => yup.lazy((value) => (value === null ? yup.mixed().nullable() : of))
+  },
+  object: yupObject,
+  renamed: yupObject,
+  union: (first, second) => yup.lazy((value) => (value?.tag === "first" || value?.rank > 0 ? first : second)),
+  literal: (text) => yup.string().oneOf([text]),
+  positive: yup.number().positive(),
+  negative: yup.number().negative()
+})
+
+const withJoi = builder<Joi.Schema>({
+  leaves: {
+    text: Joi.string(),
+    number: Joi.number(),
+    unknown: Joi.any(),
+    default: Joi.string().default("none"),
+    parsed: Joi.number()
+  },
+  wrappers: {
+    array: (of) => Joi.array().items(of),
+    record: (of) => Joi.object().pattern(/./, of),
+    optional: (of) => of,
+    nullable: (of) => of.allow(null)
+  },
+  object: (fields) => Joi.object(fields),
+  renamed: (fields) =>
+    Object.keys(fields).reduce((schema, name) => schema.rename(name, name.toUpperCase()), Joi.object(shout(fields))),
+  union: (first, second) => Joi.alternatives(first, second),
+  literal: (text) => Joi.valid(text),
+  positive: Joi.number().positive(),
+  negative: Joi.number().negative()
+})
+
+export const libraries: Readonly<Record<string, (model: Model) => StandardSchema<unknown>>> = {
+  zod: withZod(z, z.number().positive()),
+  "zod with an asynchronous check": withZod(
+    z,
+    z.number().refine(async (number) => number > 0)
+  ),
+  "zod 3": withZod(z3 as never, z3.number().positive() as never),
+  valibot: withValibot,
+  ArkType: (model) => ark(withArkType(model)),
+  Effect: (model) => Schema.toStandardSchemaV1(withEffect(model) as Schema.Codec<unknown>),
+  yup: withYup,
+  Joi: withJoi
+}
