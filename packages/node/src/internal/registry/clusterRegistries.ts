@@ -12,6 +12,8 @@ import type { Handling } from "../calls/callHandler.ts"
 import { CallTimers } from "../calls/callTimers.ts"
 import { aSchema, expectKnown, isSchema } from "../options.ts"
 import { left, type Runner } from "../runner.ts"
+import { expectListed } from "../schemas/shapeOf.ts"
+import { guardZod } from "../schemas/zodPromises.ts"
 import { rejectUnlessEnding } from "../signals.ts"
 import { ClusterRegistry, type Schemas } from "./clusterRegistry.ts"
 
@@ -37,6 +39,9 @@ export class ClusterRegistries {
   async open(name: string, options: RegistryOptions | undefined): Promise<Registry> {
     expectKnown(options ?? {}, ["input", "output"])
     const schemas = { input: schemaOf(options, "input"), output: schemaOf(options, "output") }
+    expectListed(schemas.output, `the "output" of the registry "${name}"`)
+    // A hold wraps this schema, which hides its parts from `validate`.
+    if (schemas.input?.["~standard"].vendor === "zod") guardZod(schemas.input)
     if (this.#runner.ended) return rejectUnlessEnding(left())
     const opened = this.#opened.get(name) ?? { ...schemas, registry: this.#start(name, schemas) }
     this.#opened.set(name, opened)
