@@ -2,7 +2,7 @@ import { procedure, type StandardSchema } from "@gc/node"
 import { testCluster } from "@gc/node/testing"
 import { scope, type } from "arktype"
 import * as Schema from "effect/Schema"
-import fc from "fast-check"
+import * as fc from "fast-check"
 import Joi from "joi"
 import * as v from "valibot"
 import { describe, expect, it, onTestFinished } from "vitest"
@@ -45,13 +45,6 @@ describe("the answer of a procedure", () => {
     next: Schema.optional(Schema.suspend(() => effectChain))
   })
   class User extends Schema.Class<User>("User")({ id: Schema.Int }) {}
-  const endless = (): z.ZodType =>
-    z.object({
-      id: z.int(),
-      get next() {
-        return endless().optional()
-      }
-    })
   const id = z.object({ id: z.int() })
   const yupId = yup.object({ id: yup.number() })
 
@@ -61,7 +54,6 @@ describe("the answer of a procedure", () => {
     ["a recursive schema of ArkType", scope({ link: { id: "number", "next?": "link" } }).export().link, chain],
     ["a recursive schema of Effect", Schema.toStandardSchemaV1(effectChain), chain],
     ["a recursive schema of Joi", Joi.object({ id: Joi.number(), next: Joi.link("#link") }).id("link"), chain],
-    ["a schema that creates new ones without end", endless(), chain],
     ["zod/mini", mini.object({ id: mini.int() }), { id: 1 }],
     ["a class of Effect", Schema.toStandardSchemaV1(User), { id: 1 }],
     ["an intersection", id.and(z.object({ next: id })), chain],

@@ -41,7 +41,7 @@ const builder = <S>(library: Library<S>): ((model: Model) => S) => {
   return build
 }
 
-const shout = (fields: object): object =>
+const shout = (fields: object): Record<string, unknown> =>
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [name.toUpperCase(), value]))
 
 /** Both versions of zod have the same names for all this. `positive` is passed in, so that it can be asynchronous. */
@@ -83,7 +83,11 @@ const withValibot = builder<v.GenericSchema>({
     nullable: (of) => v.nullable(of)
   },
   object: (fields) => v.object(fields),
-  renamed: (fields) => v.pipe(v.object(fields), v.transform(shout)),
+  renamed: (fields) =>
+    v.pipe(
+      v.object(fields),
+      v.transform((each) => shout(each))
+    ),
   union: (first, second) => v.union([first, second]),
   literal: (text) => v.literal(text),
   positive: v.pipe(v.number(), v.minValue(1)),
@@ -140,7 +144,7 @@ const withEffect = builder<Schema.Top>({
   negative: Schema.Finite.check(Schema.isLessThan(0))
 })
 
-type Yup = yup.Schema | yup.Lazy<unknown>
+type Yup = yup.Schema<unknown, yup.AnyObject, unknown, yup.Flags> | yup.Lazy<unknown>
 
 const yupObject = (fields: Record<string, Yup>): Yup => yup.object(fields).default(undefined)
 
@@ -184,7 +188,10 @@ const withJoi = builder<Joi.Schema>({
   },
   object: (fields) => Joi.object(fields),
   renamed: (fields) =>
-    Object.keys(fields).reduce((schema, name) => schema.rename(name, name.toUpperCase()), Joi.object(shout(fields))),
+    Object.keys(fields).reduce(
+      (schema, name) => schema.rename(name, name.toUpperCase()),
+      Joi.object(shout(fields) as typeof fields)
+    ),
   union: (first, second) => Joi.alternatives(first, second),
   literal: (text) => Joi.valid(text),
   positive: Joi.number().positive(),

@@ -1,5 +1,5 @@
 /** Generates the description of an output schema, together with an answer that has unlisted fields, and the same answer without them. */
-import fc from "fast-check"
+import * as fc from "fast-check"
 
 export type Fields = Readonly<Record<string, Model>>
 

@@ -12,17 +12,21 @@ const maxRounds = 32
 /** A member that throws on its own, such as one that refers to its parent, is left to the whole schema. */
 const isAccepted = (checked: Decoded<unknown>): boolean => "value" in checked || checked.thrown !== undefined
 
+/** The copy for a member that doesn't apply may contain a bigint. */
+const keyOf = (copy: unknown): string =>
+  JSON.stringify(copy, (_, part: unknown) => (typeof part === "bigint" ? `${part}n` : part))
+
 /** The verdicts of the members of unions. If one is asynchronous, the answer is copied again once that verdict is known. */
 class Verdicts {
   readonly pending: Array<Promise<unknown>> = []
   #awaited: Map<object, Map<string, boolean>> | undefined
 
   of(schema: StandardSchema<unknown>, copy: unknown): boolean {
-    const known = this.#awaited?.get(schema)?.get(JSON.stringify(copy))
+    const known = this.#awaited?.get(schema)?.get(keyOf(copy))
     if (known !== undefined) return known
     const checked = validate(schema, copy)
     if (!(checked instanceof Promise)) return isAccepted(checked)
-    const json = JSON.stringify(copy)
+    const json = keyOf(copy)
     const byJson = (this.#awaited ??= new Map()).get(schema) ?? new Map<string, boolean>()
     this.#awaited.set(schema, byJson.set(json, false))
     this.pending.push(checked.then((result) => byJson.set(json, isAccepted(result))))

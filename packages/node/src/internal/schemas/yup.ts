@@ -17,6 +17,11 @@ type Read = (schema: Yup) => Shape
 
 const isConditional = ({ conditions = [], type }: Yup): boolean => type === "lazy" || conditions.length > 0
 
+const castScalar = (field: Yup, value: unknown): unknown =>
+  isConditional(field) || !/^(string|number|boolean|date)$/.test(field.type ?? "")
+    ? value
+    : field.cast(value, { assert: false })
+
 const objectOf = (fields: Yup["fields"], read: Read): Shape =>
   object(fieldsOf(fields, read).filter(([name]) => fields[name]?.spec?.strip !== true))
 
@@ -28,7 +33,7 @@ const readObject = (schema: Yup, read: Read): Shape => {
   if (!fields.some(([, field]) => isConditional(field))) return objectOf(schema.fields, read)
   return lazy((value) => {
     // A condition sees the other fields after their defaults and conversions.
-    const parent = schema.cast(value, { assert: false })
+    const parent = Object.fromEntries(fields.map(([name, field]) => [name, castScalar(field, Object(value)[name])]))
     const resolved = fields.map(([name, field]) => [name, field.resolve({ value: Object(value)[name], parent })])
     return objectOf(Object.fromEntries(resolved), read)
   })
