@@ -69,7 +69,7 @@ describe("the answer of a procedure", () => {
 
   it.each<[string, StandardSchema<unknown>]>([
     ["preprocess of zod", z.preprocess((value) => value, id)],
-    ["a loose object with a transformation", id.loose().transform(({ hash: _, ...rest }) => rest)],
+    ["a loose object with a transformation", id.loose().transform((user) => ({ ...user, hash: undefined }))],
     ["a transformation of valibot before its object", v.pipe(v.unknown(), v.transform(Object), v.object({}))],
     ["camelCase of yup", yupId.camelCase()],
     [

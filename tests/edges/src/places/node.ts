@@ -13,7 +13,7 @@ type Place = AnyPlace<NodeScene>
 const { argument, each, keyed, options } = placesOn<NodeScene>()
 
 const schemaOf = (validate: (value: unknown) => unknown): StandardSchema<never> => ({
-  "~standard": { version: 1, vendor: "test", validate: validate as never, ...{ jsonSchema: { input: () => ({}) } } }
+  "~standard": { version: 1, vendor: "test", validate, jsonSchema: { input: () => ({}) } } as never
 })
 const accept = (value: unknown) => ({ value })
 const anything = schemaOf(accept)

@@ -1,6 +1,6 @@
 /** Reads the Standard JSON Schema of a schema's input, which ArkType and other libraries provide. */
-import { isDeepStrictEqual } from "node:util"
 import { peek } from "@gc/core/unstable/Safeguards"
+import { isObject } from "./fits.ts"
 import {
   array,
   fieldsOf,
@@ -60,7 +60,7 @@ const testOf = (schema: JsonSchema): ((value: unknown) => boolean) => {
   const { exclusiveMaximum = Infinity, exclusiveMinimum = -Infinity, required = [] } = schema
   return (value) => {
     if (types?.some((type) => hasType(value, type)) === false) return false
-    if (values?.some((each) => isDeepStrictEqual(each, value)) === false) return false
+    if (values?.some((each) => each === value || (isObject(each) && isObject(value))) === false) return false
     if (typeof value === "number")
       return isWithin(value, schema.minimum, schema.maximum) && value > exclusiveMinimum && value < exclusiveMaximum
     if (typeof value === "string")

@@ -1,5 +1,4 @@
 /** Copies the parts of a value that a shape lists, as `JSON.stringify` would read them. `shape.ts` explains the mechanism. */
-import { types } from "node:util"
 import { lossOf } from "@gc/core/unstable/Safeguards"
 import type { StandardSchema } from "../../Cluster.ts"
 import { tooLarge } from "../codecs.ts"
@@ -37,11 +36,14 @@ const merge = (one: unknown, other: unknown): unknown => {
   return one
 }
 
+const isBoxed = (value: object): boolean =>
+  /^\[object (String|Number|Boolean)\]$/.test(Object.prototype.toString.call(value))
+
 /** Whether JSON writes exactly the own fields or the items of an object. */
 const isOrdinary = (value: object): boolean =>
   value.constructor === Object ||
   Array.isArray(value) ||
-  (lossOf(value, false) === undefined && !types.isBoxedPrimitive(value) && isRawJSON?.(value) !== true)
+  (lossOf(value, false) === undefined && !isBoxed(value) && isRawJSON?.(value) !== true)
 
 /** The copy for one member of a union. */
 interface Candidate {
