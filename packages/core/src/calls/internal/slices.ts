@@ -34,6 +34,11 @@ export class Slices {
     return this.#count > 0
   }
 
+  /** Whether the last slice was so quick that its size hasn't been reduced. */
+  get isQuick(): boolean {
+    return this.#size === maxSize
+  }
+
   get isFull(): boolean {
     return this.#count >= this.#size
   }

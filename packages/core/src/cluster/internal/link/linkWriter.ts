@@ -2,6 +2,7 @@ import { isReadonlyArrayNonEmpty } from "effect/Array"
 import * as Effect from "effect/Effect"
 import type { Connection, OutboundFrame } from "../../../transport/Transport.ts"
 import type { TransportError } from "../../../errors/TransportError.ts"
+import { deferWrite } from "../../../safeguards/internal/heldWrites.ts"
 import { soon } from "../../../safeguards/internal/soon.ts"
 import { type DirectSender, directSenderOf } from "../../../transport/internal/fastPath.ts"
 
@@ -115,6 +116,7 @@ export class LinkWriter {
   }
 
   readonly #endOfTurn = (): void => {
+    if (deferWrite(this.#endOfTurn)) return
     this.#isScheduled = false
     this.#hasWrittenEarly = false
     this.#gathered = 0
