@@ -2,8 +2,24 @@ import { assert, describe, it } from "@effect/vitest"
 import { until } from "@gc/harness/until"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
+import { onTestFinished, vi } from "vitest"
 import { sell } from "./support/carts.ts"
 import { makeNodes } from "./support/nodes.ts"
+
+describe("a node in next build", () => {
+  it.live("registers no runner", () =>
+    Effect.gen(function* () {
+      const { a, b, sql } = yield* makeNodes("a", "b")
+      onTestFinished(() => void vi.unstubAllEnvs())
+      vi.stubEnv("NEXT_PHASE", "phase-production-build")
+      yield* sell(a)
+      vi.unstubAllEnvs()
+      const carts = yield* sell(b)
+      assert.strictEqual(yield* carts("one").Where(), "node@b")
+      assert.lengthOf(yield* sql`SELECT * FROM cluster_runners`, 1)
+    })
+  )
+})
 
 describe("a runner whose row is deleted", () => {
   it.live("registers again until the row stays, at most ten times a second", () =>

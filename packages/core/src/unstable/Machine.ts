@@ -6,6 +6,7 @@
  */
 export { decodeText } from "../options/internal/fileText.ts"
 export { readInTurn } from "../os/internal/backgroundReads.ts"
+export { isBuild } from "../os/internal/buildPhase.ts"
 export * from "../os/internal/entropy.ts"
 export * from "../os/internal/httpResponses.ts"
 export { listenAddressOf, lookUpHost } from "../os/internal/lookUpHost.ts"
