@@ -46,6 +46,15 @@ const endsWithTested = (range) => {
   return parts.every((part) => part.startsWith("~")) && parts.at(-1).startsWith(`~${minor}`)
 }
 
+/** Core never loads this file itself, so what it uses counts for the packages that import its entry point. */
+const lent = { file: "packages/core/src/safeguards/internal/transactions.ts", entry: "@gc/core/unstable/Transactions" }
+
+const unstableOf = (file) => {
+  if (file === lent.file) return []
+  const text = read(file)
+  return [...unstableIn(text), ...(importsOf(text).includes(lent.entry) ? unstableIn(read(lent.file)) : [])]
+}
+
 /** A package that is one build has its own effect inside. */
 const libraries = packages().filter(({ manifest }) => !isOneBuild(manifest))
 
@@ -53,12 +62,19 @@ describe("the version range of the dependency on effect", () => {
   it.each(libraries)(
     "ends at the tested minor version if $folder uses an unstable part of Effect",
     ({ folder, manifest }) => {
-      const unstable = new Set(sourceFiles(`${folder}/src`).flatMap((file) => unstableIn(read(file))))
+      const unstable = new Set(sourceFiles(`${folder}/src`).flatMap(unstableOf))
       const ranges = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies })
       const wrong = ranges.filter(([name, range]) => isEffect(name) && unstable.size > 0 && !endsWithTested(range))
       expect(wrong, `${folder} uses ${[...unstable].join(", ")}: write ~ before each tested minor version`).toEqual([])
     }
   )
+
+  it("can stay open for core, because only an entry point of its own imports the file that uses SQL", () => {
+    const importers = sourceFiles("packages/core/src").filter((file) =>
+      importsOf(read(file)).some((specifier) => /\/transactions\.ts$/i.test(specifier))
+    )
+    expect(importers).toEqual(["packages/core/src/unstable/Transactions.ts"])
+  })
 
   it("is checked by a search that finds unstable modules and exports", () => {
     const text = [
