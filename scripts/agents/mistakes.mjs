@@ -125,10 +125,6 @@ export const mistakes = [
   ],
   [
     named("reactivity"),
-    "Use `Reactivity.stream` instead of `sql.reactive`, because the layers of Effect's SQL clients have a private `Reactivity`."
-  ],
-  [
-    named("reactivity"),
     "Put `Reactivity.mutation` around the whole transaction. Inside one, a service that you yielded earlier invalidates before the commit."
   ],
   [named("reactivity"), "Use strings and numbers as keys, because the hash of an object can differ between nodes."],
