@@ -83,6 +83,26 @@ describe("cluster.registry", () => {
     expect(await failureOf(a.call("lamp", "on"))).toMatchObject({ code: "notSent", retryable: false })
   })
 
+  it("finishes a call that a leaving node makes while it waits for an earlier one", async () => {
+    const { a, b, net } = await setUp()
+    b.hold("lamp", (command) => net.advance(500).then(() => command))
+    await net.advance("1 second")
+    const before = a.call("lamp", "before")
+    const after = net.advance(300).then(() => a.call("lamp", "after"))
+    await net.run(net.nodes.a.leave())
+    expect([await before, await after]).toEqual(["before", "after"])
+  })
+
+  it("doesn't report a repeatable call as not sent once a handler has received it", async () => {
+    const { a, b, net } = await setUp()
+    const held = b.hold("lamp", hang)
+    const call = failureOf(a.call("lamp", "on", { repeatable: true }))
+    await net.advance("1 second")
+    held.end()
+    await net.run(net.nodes.a.leave())
+    expect(await call).toMatchObject({ code: "stopped", mayHaveRun: true })
+  })
+
   it("checks and strips values, and keeps the order behind an asynchronous schema", async () => {
     const net = await simulate(["a"])
     const slowly = async (text: string) => {
@@ -106,6 +126,7 @@ describe("cluster.registry", () => {
     const devices = await net.run(net.nodes.a.registry("devices"))
     expect(() => devices.hold(7 as never, hang)).toThrow("the key is of type number")
     await expect(devices.call("lamp", 1, { node: "b" } as never)).rejects.toMatchObject({ code: "OptionInvalid" })
+    await expect(devices.call("lamp", 1, { repeat: true } as never)).rejects.not.toThrow("headers")
     // JSON needs six bytes for each of these characters.
     const padding = "\u0001".repeat(250)
     const fill = () => {

@@ -110,7 +110,9 @@ export const openEngine = Effect.fnUntraced(function* (
   // The holds end first, so that their connections move, and this node's own calls find them there.
   const finish = Effect.suspend(() => {
     startWaitingCalls(cluster)
-    return Effect.all([holds.retire(), lines.finished], { concurrency: "unbounded", discard: true })
+    const first = Effect.all([holds.retire(), lines.finished], { concurrency: "unbounded", discard: true })
+    // As with other calls, those that the app has made in the meantime get one more wait.
+    return Effect.andThen(first, lines.finished)
   })
   yield* beforeLeaving(cluster, finish)
   yield* opened

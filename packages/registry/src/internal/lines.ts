@@ -47,7 +47,8 @@ export interface Ticket {
   attempt: Attempt | undefined
   /** How many of its earlier attempts may have run. */
   runs: number
-  hasLostHolder: boolean
+  /** How the latest of those has failed. */
+  setback: Failure | undefined
   isOpen: boolean
 }
 
@@ -125,7 +126,7 @@ export class Lines {
       this.#lines.set(key, line)
     }
     const number = ++this.#lastNumber
-    const ticket: Ticket = { request, line, number, attempt: undefined, runs: 0, hasLostHolder: false, isOpen: true }
+    const ticket: Ticket = { request, line, number, attempt: undefined, runs: 0, setback: undefined, isOpen: true }
     line.tickets.push(ticket)
     this.#open++
     if (this.#isClosed) this.#fail(ticket, { reason: "notSent", ...closed })
@@ -192,9 +193,9 @@ export class Lines {
     // A call for which its member is too busy waits, so that many slow keys don't make the calls to the others fail.
     let isFinal = isPermanent === true || reason === "unsendable" || reason === "unreadable"
     if (mayHaveRun(reason)) {
-      isFinal ||= !ticket.request.isRepeatable || ticket.hasLostHolder || ticket.runs >= maxRepeats
+      isFinal ||= !ticket.request.isRepeatable || ticket.setback?.reason === "down" || ticket.runs >= maxRepeats
       ticket.runs++
-      ticket.hasLostHolder ||= reason === "down"
+      ticket.setback = failure
     }
     if (isFinal) this.#fail(ticket, failure)
     else this.#pause(ticket.line, holder)
@@ -276,11 +277,13 @@ export class Lines {
     this.#sent--
   }
 
-  #fail(ticket: Ticket, { detail, isPermanent, node, reason }: Failure): void {
+  #fail(ticket: Ticket, failure: Failure): void {
+    // A reason such as `notSent` promises that no handler has received the call, so it must not hide an attempt that may have run.
+    const { detail, node, reason } = mayHaveRun(failure.reason) ? failure : (ticket.setback ?? failure)
+    const { isPermanent } = failure
     this.#remove(ticket)
     this.#parts.count(`calls_${reason}`)
-    const hasPerhapsRun = mayHaveRun(reason) || ticket.runs > 0
-    ticket.request.onProblem({ code: reason, node, mayHaveRun: hasPerhapsRun, detail, isPermanent })
+    ticket.request.onProblem({ code: reason, node, mayHaveRun: mayHaveRun(reason), detail, isPermanent })
   }
 
   #remove(ticket: Ticket): void {

@@ -114,10 +114,11 @@ export class ClusterRegistry implements Registry {
   }
 
   #settingsOf(options: RegistryCallOptions): Settings {
-    // This comes first, because it rejects values such as a buffer, whose keys would take long to list.
-    const settings = settingsOf(options)
-    for (const name in options) if (!callOptions.includes(name)) expectKnown(options, callOptions)
-    return settings
+    // `settingsOf` rejects values such as a buffer, whose keys would take long to list.
+    if (typeof options === "object" && options !== null && !(Symbol.iterator in options) && !("then" in options)) {
+      for (const name in options) if (!callOptions.includes(name)) expectKnown(options, callOptions)
+    }
+    return settingsOf(options)
   }
 
   /** Returns the error for an input that is too large, so that its call fails with `notSent`. */
