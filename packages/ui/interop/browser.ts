@@ -10,7 +10,7 @@ export const launch = (): Promise<Browser> =>
 
 /** Opens a page, which runs `script` first. An error in it, or a request to another server, fails the test. */
 export const open = async (browser: Browser, url: string, script = ""): Promise<Page> => {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 900 } })
+  const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, ignoreHTTPSErrors: true })
   const page = await context.newPage()
   page.setDefaultTimeout(patience)
   const wrong: Array<string> = []

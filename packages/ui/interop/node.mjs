@@ -1,6 +1,7 @@
 /** Runs the node that the argument describes (see `NodeOptions`), until the process is asked to end. */
 const options = JSON.parse(process.argv[2])
 const { advertise, cookie, job, metadata, name, peers, port, presences = {}, schedule, version } = options
+const { downAfter = "10 minutes", host = "127.0.0.1", redis } = options
 const { join } = await import(options.library)
 
 const cluster = await join(
@@ -10,10 +11,9 @@ const cluster = await join(
     cookie,
     appVersion: version,
     metadata,
-    // A node is only ever down because its process has exited, however slow the machine is.
-    detector: { heartbeat: "1 second", suspectAfter: "3 seconds", downAfter: "10 minutes" },
-    transport: { tcp: { host: "127.0.0.1", port, advertise } },
-    discovery: { static: { nodes: peers.map((peer) => `tcp://127.0.0.1:${peer}`) } }
+    detector: { heartbeat: "1 second", suspectAfter: "3 seconds", downAfter },
+    transport: { tcp: { host, port, advertise } },
+    discovery: redis ? { redis: { url: redis } } : { static: { nodes: peers.map((peer) => `tcp://${host}:${peer}`) } }
   },
   { settle: 0 }
 )

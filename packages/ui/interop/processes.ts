@@ -21,6 +21,12 @@ export interface NodeOptions {
   readonly version: string
   /** The ports of the nodes that it lists. */
   readonly peers: ReadonlyArray<number>
+  /** The address on which it and its peers listen. Default: 127.0.0.1. */
+  readonly host?: string
+  /** The URL of a Redis server in which it finds its peers instead. */
+  readonly redis?: string
+  /** Default: so long that a node is only ever down because its process has exited, however slow the machine is. */
+  readonly downAfter?: string
   /** The address that other nodes dial. Default: its port on 127.0.0.1. */
   readonly advertise?: string
   /** The keys that it publishes, by the names of the presences. */
@@ -44,14 +50,28 @@ export interface NodeOptions {
   readonly floods?: string
 }
 
+/** The options of a page whose server runs in its own process. */
+interface PageOptions {
+  /** The addresses that it lists. Default: those of all nodes. */
+  readonly peers?: ReadonlyArray<string>
+  /** The URL of a Redis server in which it finds the nodes instead. */
+  readonly redis?: string
+  readonly hosts?: ReadonlyArray<string>
+  /** Default: a free port of 127.0.0.1. */
+  readonly listen?: { readonly path: string }
+}
+
 const cookie = `hex:${"5a".repeat(32)}`
 
 const library = new URL("../../node/src/index.ts", import.meta.url).href
+
+const redisLibrary = new URL("../../discovery-redis/src/Redis.ts", import.meta.url).href
 
 /** Nodes on this machine, each in its own process, and the page that shows them. */
 export class Processes {
   readonly ports: ReadonlyMap<string, number>
   readonly running = new Map<string, Child>()
+  readonly #servers: Array<Child> = []
   readonly #scope = Scope.makeUnsafe()
   url = ""
 
@@ -80,12 +100,27 @@ export class Processes {
     this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/#${page.token}`
   })
 
-  /** Starts a node. It lists all nodes by default. */
-  start(name: string, options: Partial<NodeOptions> = {}): void {
+  /** Starts a node. It lists all nodes by default. `prefix` comes before its command. */
+  start(name: string, options: Partial<NodeOptions> = {}, prefix: ReadonlyArray<string> = []): void {
     const port = this.ports.get(name) ?? 0
     const given = { name, port, cookie, library, version: "2.4.0", peers: [...this.ports.values()], ...options }
     const program = node(new URL("./node.mjs", import.meta.url), JSON.stringify(given))
-    this.running.set(name, new Child(program, { name }))
+    this.running.set(name, new Child([...prefix, ...program], { name }))
+  }
+
+  /** Starts another page, whose server runs in its own process. */
+  async servePage(
+    { redis, ...options }: PageOptions = {},
+    prefix: ReadonlyArray<string> = []
+  ): Promise<{ readonly server: Child; readonly url: string }> {
+    const peers = [...this.ports.values()].map((port) => `tcp://127.0.0.1:${port}`)
+    const listen = { host: "127.0.0.1", port: 0 }
+    const given = { cookie, peers, listen, redis: redis && { library: redisLibrary, url: redis }, ...options }
+    const program = node(new URL("./server.mjs", import.meta.url), JSON.stringify(given))
+    const server = new Child([...prefix, ...program], { name: "the page" })
+    this.#servers.push(server)
+    const [, path, port] = await server.matched(/serving (\S+) on (\S+)/)
+    return { server, url: `http://127.0.0.1:${port}${path}` }
   }
 
   signal(name: string, signal: NodeJS.Signals): void {
@@ -98,7 +133,7 @@ export class Processes {
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.running.values()].map((child) => child.kill()))
+    await Promise.all([...this.running.values(), ...this.#servers].map((child) => child.kill()))
     await this.closePage()
   }
 }

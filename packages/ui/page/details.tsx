@@ -1,16 +1,27 @@
 /** The details of whatever the reader has chosen: a card beside the tables, or a sheet on a narrow screen. */
 import type { ComponentChildren, VNode } from "preact"
 import { useLayoutEffect, useRef } from "preact/hooks"
-import type { Absent, Breakdown, Links, Node } from "../src/internal/update.ts"
+import type { Absent, Breakdown, Difference, Links, Node } from "../src/internal/update.ts"
 import { CallDetails, TopicDetails } from "./activity.tsx"
-import { isBlind } from "./judge.ts"
+import { differenceOf, hasView } from "./known.ts"
 import { Cell, Foreign, Name, none, Sentence, Unanswered } from "./parts.tsx"
 import { usePolled } from "./polling.ts"
 import { PresenceDetails } from "./presences.tsx"
 import { Problems } from "./problems.tsx"
 import { type Choice, type Shown, useShown } from "./shown.ts"
 import { type Row, Table } from "./table.tsx"
-import { asSentence, bytes, figure, list, millis, type Part, when, wholePercent, withoutPrefix } from "./words.ts"
+import {
+  asSentence,
+  bytes,
+  count,
+  figure,
+  list,
+  millis,
+  type Part,
+  when,
+  wholePercent,
+  withoutPrefix
+} from "./words.ts"
 
 /** The maximum number of calls, sets of topics or jobs that the details of a node name. */
 const maxNamed = 20
@@ -49,12 +60,21 @@ const processOf = ({ known }: Shown, name: string): ReadonlyArray<Part> => {
 
 const viewOf = ({ judgement, known }: Shown, name: string): string => {
   const others = judgement.names.filter((each) => each !== name)
-  const seenBy = others.filter((each) => !isBlind(known.views.get(each)?.differs[name])).length
-  const view = known.views.get(name)
-  const blind = Object.values(view?.differs ?? {}).filter(isBlind).length
-  const sees =
-    view === undefined || view.error !== undefined ? "" : `, and sees ${others.length - blind} of ${others.length}`
-  return others.length === 0 ? "No other node is up." : `Seen by ${seenBy} of ${others.length} other nodes${sees}.`
+  if (others.length === 0) return "No other node is known to be up."
+  const tally = (differences: ReadonlyArray<Difference | undefined>, noun: string): string => {
+    const seen = differences.filter((how) => how === undefined).length
+    const unknown = differences.filter((how) => how === "unknown").length
+    return `${seen} of ${count(others.length, noun)}${unknown === 0 ? "" : ` (${unknown} unknown)`}`
+  }
+  const seenBy = tally(
+    others.map((each) => differenceOf(known, each, name)),
+    "other node"
+  )
+  const sees = tally(
+    others.map((each) => differenceOf(known, name, each)),
+    "node"
+  )
+  return hasView(known, name) ? `Seen by ${seenBy}, and sees ${sees}.` : `Seen by ${seenBy}. What it sees is unknown.`
 }
 
 const SlowestLinks = ({ name }: { readonly name: string }): VNode | null => {
@@ -144,7 +164,7 @@ const MemberDetails = ({ name, node }: { readonly name: string; readonly node: N
 
 const AbsentDetails = ({ absent, name }: { readonly name: string; readonly absent: Absent }): VNode => {
   const shown = useShown()
-  const { addresses, detail, remedy, since, sources, version, was, why } = absent
+  const { addresses, detail, mayBeOlder, remedy, since, sources, version, was, why } = absent
   return (
     <>
       <p>
@@ -154,7 +174,7 @@ const AbsentDetails = ({ absent, name }: { readonly name: string; readonly absen
       <dl>
         <Fact term="Fix" parts={lines([remedy && asSentence(remedy)])} />
         <Fact term="What failed" parts={lines([detail && asSentence(detail)])} />
-        <Fact term="Since" parts={[when(since, shown.known.at)]} />
+        <Fact term="Since" parts={[when(since, shown.known.at), ...(mayBeOlder ? [" or earlier"] : [])]} />
         {was !== "never" && <Fact term="Process" parts={processOf(shown, name)} />}
         <Fact term="Node" parts={lines([name])} isCode />
         <Fact term="Address" parts={lines(addresses)} isCode />

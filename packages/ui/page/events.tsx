@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from "preact"
 import { useState } from "preact/hooks"
-import type { Happening, Kind, Start } from "../src/internal/update.ts"
+import type { Gap, Happening, Kind } from "../src/internal/update.ts"
 import { Foreign, Glyph, Sentence, ShowAll, type Sign } from "./parts.tsx"
 import { useShown } from "./shown.ts"
 import { byName, list, when } from "./words.ts"
@@ -16,13 +16,16 @@ const texts: Readonly<Record<Exclude<Kind, "leader">, readonly [one: string, sev
   recovered: ["is responding again", "are responding again", "ok"],
   unreachable: ["can only be reached by some nodes", "can only be reached by some nodes", "soft"],
   reachable: ["is reachable again", "are reachable again", "ok"],
+  dropped: ["was dropped by some nodes", "were dropped by some nodes", "soft"],
+  lost: ["stopped responding to this page", "stopped responding to this page", "none"],
+  regained: ["is known to be up again", "are known to be up again", "none"],
   down: ["is down", "are down", "bad"],
   left: ["left", "left", "left"],
   name_conflict: ["shares its name with another node", "share their names with other nodes", "bad"]
 }
 
 /** Events that nodes can report differently, so the number of reporters is shown. */
-const disputable: ReadonlySet<Kind> = new Set(["down", "suspected", "recovered", "unreachable", "reachable"])
+const disputable: ReadonlySet<Kind> = new Set(["dropped", "down", "suspected", "recovered", "unreachable", "reachable"])
 
 interface LineProps {
   readonly at: number
@@ -38,7 +41,9 @@ const Line = ({ at, children, nodes, sign }: LineProps): VNode => {
       <time dateTime={new Date(at).toJSON()}>{when(at, known.at)}</time>
       <Glyph sign={sign} />
       <span>
-        <Sentence parts={list(nodes.toSorted((a, b) => byName(label(a), label(b))))} /> {children}
+        <Sentence parts={list(nodes.toSorted((a, b) => byName(label(a), label(b))))} />
+        {nodes.length > 0 && " "}
+        {children}
       </span>
     </li>
   )
@@ -66,28 +71,35 @@ const Event = ({ among, at, by, from, job = "", kind, nodes, why }: Happening): 
   )
 }
 
+const Unwatched = ({ from, to }: Gap): VNode => (
+  <Line at={from} sign="left" nodes={[]}>
+    This page wasn't watching until {when(to, useShown().known.at)}, so events may be missing
+  </Line>
+)
+
 /** Lists the latest events, the newest first. */
 export const Events = (): VNode | null => {
-  const { happened, starts } = useShown().known
+  const { gaps, happened, starts } = useShown().known
   const [showsAll, setShowsAll] = useState(false)
   // The server learns of some events long after they have happened.
-  const lines: ReadonlyArray<Start | Happening> = [...starts, ...happened]
+  const lines = [
+    ...starts.map(({ at, nodes }) => ({
+      at,
+      line: (
+        <Line key={`start ${at}`} at={at} sign="none" nodes={nodes}>
+          started
+        </Line>
+      )
+    })),
+    ...happened.map((each) => ({ at: each.at, line: <Event key={each.id} {...each} /> })),
+    ...gaps.map((each) => ({ at: each.from, line: <Unwatched key={`gap ${each.to}`} {...each} /> }))
+  ]
   const all = lines.toSorted((a, b) => a.at - b.at).toReversed()
   if (all.length === 0) return null
   return (
     <section id="events" aria-label="Events">
       <h2>Events</h2>
-      <ol>
-        {(showsAll ? all : all.slice(0, fewEvents)).map((each) =>
-          "id" in each ? (
-            <Event key={each.id} {...each} />
-          ) : (
-            <Line key={`start ${each.at}`} at={each.at} sign="none" nodes={each.nodes}>
-              started
-            </Line>
-          )
-        )}
-      </ol>
+      <ol>{(showsAll ? all : all.slice(0, fewEvents)).map(({ line }) => line)}</ol>
       {all.length > fewEvents && (
         <p class="rest">
           <ShowAll all={`${all.length} events`} isOn={showsAll} onChange={setShowsAll} />

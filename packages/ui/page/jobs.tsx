@@ -25,7 +25,8 @@ export const Jobs = (): VNode => {
   const { known, label } = useShown()
   const hasSchedules = [...known.jobs.values()].some(({ schedule }) => schedule !== undefined)
   const hasFailures = [...known.jobs.values()].some(({ failure }) => failure !== undefined)
-  const rows = [...known.jobs].map(([name, { candidates, failure, leaderless, leaders, schedule }]): Row => {
+  const rows = [...known.jobs].map(([name, job]): Row => {
+    const { candidates, failure, leaderless, leaders, schedule, unknown = [] } = job
     const [leader, second] = leaders
     const cells = (
       <>
@@ -35,11 +36,11 @@ export const Jobs = (): VNode => {
           </span>
         </td>
         <td class={leaders.length === 1 ? "text" : "text alarm"}>
-          {leader === undefined && "none"}
+          {leader === undefined && (unknown.length > 0 ? "unknown" : "none")}
           {leader !== undefined && second === undefined && <Name kind="node" name={leader} />}
           {second !== undefined && <Sentence parts={[...list(leaders), " at the same time"]} />}
         </td>
-        <Cell value={String(leaders.length + candidates.length)} />
+        <Cell value={String(leaders.length + candidates.length + unknown.length)} />
         {hasFailures && <Cell value={failure ? failureOf(failure, known.at) : none} alarm={failure !== undefined} />}
         {hasSchedules && (
           <>

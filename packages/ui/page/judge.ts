@@ -1,5 +1,5 @@
 import type { Absent, Difference } from "../src/internal/update.ts"
-import type { Known } from "./known.ts"
+import { differenceOf, hasView, type Known } from "./known.ts"
 import { nodeStates, troubleOf, troubleProblems } from "./troubles.ts"
 import { asSentence, byName, count, list, type Part } from "./words.ts"
 
@@ -37,6 +37,8 @@ interface Pair {
   readonly b: string
   readonly aIsBlind: boolean
   readonly bIsBlind: boolean
+  /** Whether one of them is known to see the other. */
+  readonly isOneWay: boolean
 }
 
 type Level = "ok" | "soft" | "bad" | "none"
@@ -59,8 +61,10 @@ export interface Judgement {
   readonly broken: ReadonlyArray<Pair>
   /** For each node, the number of nodes that do not see it. */
   readonly unseenBy: ReadonlyMap<string, number>
-  /** For each node, the number of nodes that wait for a reply from it. */
+  /** For each node, the number of nodes that wait for a reply from it. It is 0 if only the page's server does. */
   readonly silent: ReadonlyMap<string, number>
+  /** Whether it is known for all members how they see each other. */
+  readonly isComplete: boolean
   /** The running versions, beginning with that of the node that started last. */
   readonly versions: ReadonlyArray<Version>
 }
@@ -122,7 +126,7 @@ const obstacleBetween = ({ views }: Known, pairs: ReadonlyArray<Pair>): Pick<Pro
 
 const splitProblem = (
   known: Known,
-  { blind, broken, groups }: Pick<Judgement, "blind" | "broken" | "groups">
+  { blind, broken, groups, isComplete }: Pick<Judgement, "blind" | "broken" | "groups" | "isComplete">
 ): Problem => {
   const isOneWay = blind.some(({ aIsBlind, bIsBlind }) => !(aIsBlind && bIsBlind))
   const [first = [], ...others] = groups.slice(0, 4)
@@ -137,15 +141,16 @@ const splitProblem = (
       "Check the routes and firewalls between them, and make sure that discovery lists every node on each " +
         "side. You don't need to restart any node."
     ],
-    ...(broken.length === 0 && { why: "the nodes on each side can still see each other." }),
+    ...(broken.length === 0 && isComplete && { why: "the nodes on each side can still see each other." }),
     ...obstacleBetween(known, blind)
   }
 }
 
-const pairVerdict = ({ a, aIsBlind, b, bIsBlind }: Pair): ReadonlyArray<Part> =>
-  aIsBlind && bIsBlind
-    ? [{ name: a }, " and ", { name: b }, " do not see each other"]
-    : [{ name: aIsBlind ? a : b }, " does not see ", { name: aIsBlind ? b : a }, ", although that node sees it"]
+const pairVerdict = ({ a, aIsBlind, b, bIsBlind, isOneWay }: Pair): ReadonlyArray<Part> => {
+  if (aIsBlind && bIsBlind) return [{ name: a }, " and ", { name: b }, " do not see each other"]
+  const [from, to] = aIsBlind ? [a, b] : [b, a]
+  return [{ name: from }, " does not see ", { name: to }, ...(isOneWay ? [", although that node sees it"] : [])]
+}
 
 const pairProblem = (known: Known, pair: Pair): Problem => ({
   key: `pair ${pair.a} ${pair.b}`,
@@ -170,37 +175,53 @@ const absentProblem = ([name, absent]: readonly [string, Absent]): Problem => ({
   absent
 })
 
+/** The nodes of which nothing is known, because the server behind the page can't reach them, and no other node sees them. */
+const lostProblems = (lost: ReadonlyArray<readonly [string, Absent]>): ReadonlyArray<Problem> => {
+  const [first] = lost
+  if (first === undefined) return []
+  const names = lost.map(([name]) => name)
+  const remedy = [
+    "Check the network between this page's server and the nodes, and whether their machines and processes are running."
+  ]
+  const what = ["The state of ", ...list(names), " is unknown"]
+  const why = `${names.length === 1 ? "" : "for example, "}${first[1].why}`
+  return [{ key: "lost", nodes: names, isBad: false, what, why, remedy }]
+}
+
 const silentProblems = (silent: ReadonlyMap<string, number>, others: number): ReadonlyArray<Problem> => {
   const names = [...silent.keys()].toSorted(byName)
+  const shared = {
+    isBad: false,
+    remedy: ["Check whether the process is paused or overloaded, and whether its machine and the network are up."]
+  }
   if (names.length > 2) {
-    const byAll = [...silent.values()].every((by) => by >= others)
-    const why = byAll ? "none of the other nodes get a response from them." : "some nodes get no response from them."
-    return [{ key: "silent", nodes: names, isBad: false, what: [...list(names), " are silent"], why }]
+    const counts = [...silent.values()]
+    const who = counts.every((by) => by >= others)
+      ? "none of the other nodes get a"
+      : counts.every((by) => by > 0)
+        ? "some nodes get no"
+        : "this page or some nodes get no"
+    const why = `${who} response from them.`
+    return [{ ...shared, key: "silent", nodes: names, what: [...list(names), " are silent"], why }]
   }
   return names.map((name) => {
     const by = silent.get(name) ?? 0
-    const why = `${by} of ${count(others, "other node")} ${by === 1 ? "gets" : "get"} no response from it.`
-    return { key: `silent ${name}`, nodes: [name], isBad: false, what: [{ name }, " is silent"], why }
+    const who = by === 0 ? "this page" : `${by} of ${count(others, "other node")}`
+    const why = `${who} ${by <= 1 ? "gets" : "get"} no response from it.`
+    return { ...shared, key: `silent ${name}`, nodes: [name], what: [{ name }, " is silent"], why }
   })
 }
 
 /** The members that others see, but to which the server behind the page can't connect. */
-const unaskedProblems = ({ nodes, views }: Known): ReadonlyArray<Problem> => {
-  const found = [...views].flatMap(([name, { error }]) =>
-    error === undefined || !nodes.has(name) ? [] : [{ name, error }]
-  )
-  const groups = found.length > 2 ? [found] : found.map((each) => [each])
-  return groups.map((group) => {
-    const names = group.map(({ name }) => name)
-    const what = [...list(names), ` ${names.length === 1 ? "is" : "are"} not responding to this page's queries`]
-    return {
-      key: `view ${names[0]}`,
-      nodes: names,
-      isBad: false,
-      what,
-      why: `${names.length === 1 ? "" : "for example, "}${group[0]?.error}.`
-    }
-  })
+const unaskedProblems = ({ nodes, views }: Known, silent: ReadonlyMap<string, number>): ReadonlyArray<Problem> => {
+  const found = [...views].filter(([name, { error }]) => error !== undefined && nodes.has(name) && !silent.has(name))
+  const [first] = found
+  if (first === undefined) return []
+  const [, view] = first
+  const names = found.map(([name]) => name).toSorted(byName)
+  const what = [...list(names), ` ${names.length === 1 ? "is" : "are"} not responding to this page's queries`]
+  const why = `${found.every(([, { error }]) => error === view.error) ? "" : "for example, "}${view.error}`
+  return [{ key: "unasked", nodes: names, isBad: false, what, why, ...remedyOf(view) }]
 }
 
 /** The jobs that nobody runs, beginning with those that have no candidates either. */
@@ -240,15 +261,41 @@ const rivalProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
       remedy: ["All but one of them stop once they see each other."]
     }))
 
+/** The verdict on members among which nothing is known to be wrong. */
+const calmVerdictOf = (known: Known, names: ReadonlyArray<string>, isComplete: boolean): ReadonlyArray<Part> => {
+  const unasked = names.filter((name) => known.views.get(name)?.error !== undefined)
+  if (unasked.length > 0) {
+    const who = unasked.length <= 2 ? list(unasked) : [`${unasked.length} of them`]
+    const what = unasked.length === 1 ? " sees the others" : " see each other"
+    return [`${names.length} nodes are up, but it is unknown whether `, ...who, what]
+  }
+  if (!known.isSettled || !isComplete) return [`Checking ${count(names.length, "node")}`]
+  if (names.length === 1) return ["Only one node is up"]
+  return [
+    names.length === 2 ? "Both nodes are up and see each other" : `All ${names.length} nodes are up and see each other`
+  ]
+}
+
 const verdictOf = (
-  { broken, groups, names, silent }: Pick<Judgement, "broken" | "groups" | "names" | "silent">,
-  absent: ReadonlyMap<string, Absent>,
-  isSettled: boolean
+  known: Known,
+  {
+    broken,
+    groups,
+    isComplete,
+    names,
+    silent
+  }: Pick<Judgement, "broken" | "groups" | "isComplete" | "names" | "silent">,
+  absent: ReadonlyMap<string, Absent>
 ): ReadonlyArray<Part> => {
   const total = names.length + absent.size
   const gone = [...absent].filter(([, { was }]) => was !== "left")
   const [largest = [], second = []] = groups
-  if (names.length === 0) return [total === 0 ? "No nodes have been found yet" : "No nodes are responding"]
+  const unknown = gone.filter(([, { was }]) => was === "unknown").length
+  if (unknown > 0 && gone.every(([name]) => known.checking.includes(name))) return [`Checking ${count(total, "node")}`]
+  if (names.length === 0) {
+    if (total === 0) return ["No nodes have been found yet"]
+    return [unknown > 0 ? "This page can't reach any node" : "No nodes are responding"]
+  }
   if (groups.length === 2 && second.length === 1 && largest.length > 1) {
     return [{ name: second[0] ?? "" }, ` is cut off from the ${count(largest.length, "other node")}`]
   }
@@ -260,6 +307,7 @@ const verdictOf = (
         "not see each other"
     ]
   }
+  if (unknown > 0) return [`${names.length} of ${total} nodes are up; the state of ${unknown} is unknown`]
   const [one] = gone
   if (one !== undefined && gone.length === 1) {
     const [name, { was }] = one
@@ -282,12 +330,10 @@ const verdictOf = (
   if (quiet !== undefined) {
     return silent.size === 1 ? [{ name: quiet }, " is silent"] : [`${silent.size} of ${total} nodes are silent`]
   }
-  if (!isSettled) return [`Checking ${count(names.length, "node")}`]
-  if (names.length === 1) return ["Only one node is up"]
-  return [
-    names.length === 2 ? "Both nodes are up and see each other" : `All ${names.length} nodes are up and see each other`
-  ]
+  return calmVerdictOf(known, names, isComplete)
 }
+
+const isUnknown = ({ was }: Absent): boolean => was === "unknown"
 
 /** Derives the judgement from the state. */
 export const judge = (known: Known): Judgement => {
@@ -300,13 +346,16 @@ export const judge = (known: Known): Judgement => {
   const blind: Array<Pair> = []
   const unlinked = new Set<string>()
   const [unseenBy, silent] = [new Map<string, number>(), new Map<string, number>()]
+  for (const name of names) if (views.get(name)?.isSilent) silent.set(name, 0)
+  let isComplete = names.every((name) => hasView(known, name)) && ![...absent.values()].some(isUnknown)
   names.forEach((a, index) => {
     for (const b of names.slice(index + 1)) {
-      const [ofB, ofA] = [views.get(a)?.differs[b], views.get(b)?.differs[a]]
+      const [ofB, ofA] = [differenceOf(known, a, b), differenceOf(known, b, a)]
       if (ofB === undefined && ofA === undefined) continue
+      if (ofB === "unknown" || ofA === "unknown") isComplete = false
       const [aIsBlind, bIsBlind] = [isBlind(ofB), isBlind(ofA)]
       if (aIsBlind || bIsBlind) {
-        blind.push({ a, b, aIsBlind, bIsBlind })
+        blind.push({ a, b, aIsBlind, bIsBlind, isOneWay: ofB === undefined || ofA === undefined })
         unlinked.add(`${a}\n${b}`).add(`${b}\n${a}`)
       }
       if (aIsBlind) add(unseenBy, b)
@@ -319,7 +368,8 @@ export const judge = (known: Known): Judgement => {
   const groupOf = new Map(groups.flatMap((group, index) => group.map((name) => [name, index] as const)))
   const broken = blind.filter(({ a, b }) => groupOf.get(a) === groupOf.get(b))
 
-  const absences = [...absent].map(absentProblem)
+  const absences = [...absent].filter(([, each]) => !isUnknown(each)).map(absentProblem)
+  const lost = [...absent].filter(([name, each]) => isUnknown(each) && !known.checking.includes(name))
   const pairs: ReadonlyArray<Problem> =
     broken.length <= 4
       ? broken.map((pair) => pairProblem(known, pair))
@@ -338,29 +388,32 @@ export const judge = (known: Known): Judgement => {
     known.figures.troubles.filter(({ kind, name }) => kind !== "overdue" || !silent.has(name))
   )
   const problems: ReadonlyArray<Problem> = [
-    ...(groups.length > 1 ? [splitProblem(known, { blind, broken, groups })] : []),
+    ...(groups.length > 1 ? [splitProblem(known, { blind, broken, groups, isComplete })] : []),
     ...absences.filter(({ isBad }) => isBad),
     ...pairs,
+    ...lostProblems(lost),
     ...silentProblems(silent, names.length - 1),
     ...rivalProblems(known),
     ...jobProblems(known),
     ...troubles,
     ...absences.filter(({ isBad }) => !isBad),
-    ...unaskedProblems(known)
+    ...unaskedProblems(known, silent)
   ]
-  const isUnknown = names.length === 0 || !known.isSettled
-  const level = problems.some(({ isBad }) => isBad) ? "bad" : problems.length > 0 ? "soft" : isUnknown ? "none" : "ok"
-  const found = { names, groups, blind, broken, unseenBy, silent }
-  const membership = verdictOf(found, absent, known.isSettled)
-  const headline = problems[0]?.headline
-  const [verdict, aside] = headline === undefined ? [membership, []] : [headline, isUnknown ? [] : membership]
+  const isKnown = names.length > 0 && known.isSettled && isComplete
+  const calm = isKnown && known.checking.length === 0 ? "ok" : "none"
+  const level = problems.some(({ isBad }) => isBad) ? "bad" : problems.length > 0 ? "soft" : calm
+  const found = { names, groups, blind, broken, unseenBy, silent, isComplete }
+  const membership = verdictOf(known, found, absent)
+  const headline =
+    level === "none" && isKnown ? ["Checking ", ...list(known.checking.toSorted(byName), 2)] : problems[0]?.headline
+  const [verdict, aside] = headline === undefined ? [membership, []] : [headline, isKnown ? membership : []]
   return { ...found, level, problems, verdict, aside, versions: versionsOf(known) }
 }
 
 /** The state of a node in a word or two. */
 export const stateOf = (known: Known, { silent, unseenBy }: Judgement, name: string): string => {
   const absent = known.nodes.has(name) ? undefined : known.absent.get(name)
-  if (absent !== undefined) return { left: "left", never: "cannot join", down: "down" }[absent.was]
+  if (absent !== undefined) return { left: "left", never: "cannot join", down: "down", unknown: "unknown" }[absent.was]
   if (silent.has(name)) return "silent"
   const by = unseenBy.get(name)
   if (by !== undefined) return `not seen by ${by}`

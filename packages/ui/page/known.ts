@@ -1,4 +1,16 @@
-import type { Absent, Figures, Happening, Job, Node, Process, Start, Update, View } from "../src/internal/update.ts"
+import type {
+  Absent,
+  Difference,
+  Figures,
+  Gap,
+  Happening,
+  Job,
+  Node,
+  Process,
+  Start,
+  Update,
+  View
+} from "../src/internal/update.ts"
 
 /** A value in a chart. */
 interface Point {
@@ -19,10 +31,12 @@ export interface Known {
   readonly nodes: Map<string, Node>
   readonly views: Map<string, View>
   readonly absent: Map<string, Absent>
+  checking: ReadonlyArray<string>
   readonly jobs: Map<string, Job>
   readonly processes: Map<string, Process>
   happened: ReadonlyArray<Happening>
   starts: ReadonlyArray<Start>
+  gaps: ReadonlyArray<Gap>
   figures: Figures
   /** The points of each chart, by the name of its node, call or set of topics. Only a node's name contains an `@`. */
   readonly charts: Map<string, ReadonlyArray<Point>>
@@ -36,13 +50,25 @@ export const unknown = (): Known => ({
   nodes: new Map(),
   views: new Map(),
   absent: new Map(),
+  checking: [],
   jobs: new Map(),
   processes: new Map(),
   happened: [],
   starts: [],
+  gaps: [],
   figures: { at: 0, span: 0, isFlawless: false, loads: [], calls: [], topics: [], troubles: [] },
   charts: new Map()
 })
+
+/** Whether it is known how a member sees the others. */
+export const hasView = ({ views }: Known, name: string): boolean => {
+  const view = views.get(name)
+  return view !== undefined && view.error === undefined
+}
+
+/** How one member sees another, or `undefined` if it considers it alive. */
+export const differenceOf = (known: Known, from: string, to: string): Difference | undefined =>
+  hasView(known, from) ? known.views.get(from)?.differs[to] : "unknown"
 
 const change = <A>(map: Map<string, A>, changes: Readonly<Record<string, A | null>> = {}): void => {
   for (const [name, value] of Object.entries(changes)) {
@@ -79,6 +105,8 @@ export const apply = (known: Known, update: Update): void => {
   change(known.absent, update.absent)
   change(known.jobs, update.jobs)
   change(known.processes, update.processes)
+  known.checking = update.checking ?? known.checking
+  known.gaps = update.gaps ?? known.gaps
   known.starts = update.starts ?? known.starts
   if (update.figures !== undefined) {
     if (update.figures.at !== known.figures.at) extendCharts(known.charts, update.figures)

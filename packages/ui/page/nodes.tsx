@@ -2,7 +2,7 @@
 import type { VNode } from "preact"
 import type { Load } from "../src/internal/update.ts"
 import { isHealthy, stateOf } from "./judge.ts"
-import type { Known } from "./known.ts"
+import { hasView, type Known } from "./known.ts"
 import { maxRows } from "./order.ts"
 import { Cell, Clipped, Foreign, Glyph, Name, none, Trend } from "./parts.tsx"
 import { type Shown, useShown } from "./shown.ts"
@@ -16,7 +16,7 @@ const loadsOf = ({ figures }: Known): ReadonlyMap<string, Load> =>
 const toneOf = (state: string): Row["tone"] => {
   if (isHealthy(state)) return ""
   if (state === "left") return "gone"
-  return ["silent", ...Object.values(nodeStates)].includes(state) ? "soft" : "bad"
+  return ["silent", "unknown", ...Object.values(nodeStates)].includes(state) ? "soft" : "bad"
 }
 
 const signs = { "": "ok", gone: "left", soft: "soft", bad: "bad" } as const
@@ -41,6 +41,7 @@ const rowOf = (shown: Shown, name: string, load: Load | undefined, hasVersions: 
   const version = (node ?? known.absent.get(name))?.version
   const state = stateOf(known, judgement, name)
   const tone = toneOf(state)
+  const isChecked = known.isSettled && hasView(known, name) && !known.checking.includes(name)
   const figures =
     node === undefined ? (
       <td class={tone === "bad" ? "state alarm" : "state"} colSpan={4}>
@@ -63,7 +64,7 @@ const rowOf = (shown: Shown, name: string, load: Load | undefined, hasVersions: 
     <>
       <td>
         <span class="who">
-          <Glyph sign={tone === "" && !known.isSettled ? "none" : signs[tone]} meaning={state} />
+          <Glyph sign={tone === "" && !isChecked ? "none" : signs[tone]} meaning={state} />
           <Name kind="node" name={name} />
           {noteOf(shown, name, state)}
         </span>

@@ -1,5 +1,5 @@
 import { type Judgement, stateOf } from "./judge.ts"
-import type { Known } from "./known.ts"
+import { differenceOf, type Known } from "./known.ts"
 import { labelOffset, layOut, type Spot } from "./layout.ts"
 import { byName, plain } from "./words.ts"
 
@@ -46,7 +46,7 @@ const shapeOf = (state: string): string => {
 
 const classOf = ({ known }: Shown, name: string, state: string): string => {
   const node = known.nodes.get(name)
-  if (node === undefined) return state === "left" ? "absent left" : "absent"
+  if (node === undefined) return state === "left" || state === "unknown" ? "absent left" : "absent"
   return state === "silent" ? "silent" : ""
 }
 
@@ -223,10 +223,8 @@ export class Picture {
       element.setAttribute("opacity", opacity.toFixed(2))
     }
     const { chosen, judgement, known } = this.#shown
-    const unlinked = new Set(judgement.blind.map(({ a, b }) => `${a}\n${b}`))
-    const repliesTo = (a: string, b: string) => known.views.get(a)?.differs[b] !== "suspect"
-    const isLinked = ([a, b]: readonly [string, string]) =>
-      !unlinked.has(`${a}\n${b}`) && repliesTo(a, b) && repliesTo(b, a)
+    const sees = (a: string, b: string) => differenceOf(known, a, b) === undefined
+    const isLinked = ([a, b]: readonly [string, string]) => sees(a, b) && sees(b, a)
     const draw = (pairs: ReadonlyArray<readonly [string, string]>) =>
       pairs.map(([a, b]) => lineBetween(this.#dots.get(a), this.#dots.get(b))).join("")
     const mesh = judgement.groups

@@ -16,7 +16,8 @@ const findingTime = 10_000
 const sinceOf = ({ absent, since }: Problem, { at, watchedSince }: Known): ReadonlyArray<string> => {
   if (since === undefined) return []
   const isEvent = absent !== undefined && absent.was !== "never"
-  const mayBeOlder = !isEvent && since >= watchedSince && since < watchedSince + findingTime
+  const isEarly = !isEvent && since >= watchedSince && since < watchedSince + findingTime
+  const mayBeOlder = isEarly || absent?.mayBeOlder === true
   return [`since ${when(since, at)}${mayBeOlder ? " or earlier" : ""}`]
 }
 

@@ -20,8 +20,8 @@ const aboutVersions = ({ at }: Known, { names, versions }: Judgement): ReadonlyA
 }
 
 const aboutFigures = (
-  { absent, figures, isSettled }: Known,
-  { blind, names, silent }: Judgement
+  { absent, checking, figures, isSettled }: Known,
+  { blind, isComplete, names, silent }: Judgement
 ): ReadonlyArray<Part> => {
   const measured = new Set(figures.loads.map(({ name }) => name))
   const missing = names.filter((name) => !measured.has(name)).length
@@ -31,7 +31,8 @@ const aboutFigures = (
   // Calls are counted by their servers, so the figures say nothing about those that get no response.
   if (silent.size > 0 || blind.length > 0 || [...absent.values()].some(({ was }) => was === "down"))
     return figures.calls.length === 0 ? [] : ["The figures leave out calls that failed because a node didn't respond."]
-  return figures.isFlawless ? ["No handlers are failing, and no messages are being dropped."] : []
+  const isFlawless = figures.isFlawless && isComplete && checking.length === 0
+  return isFlawless ? ["No handlers are failing, and no messages are being dropped."] : []
 }
 
 export const summaryOf = (known: Known, judgement: Judgement): ReadonlyArray<Part> => {

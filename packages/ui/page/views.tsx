@@ -2,6 +2,7 @@
 import type { VNode } from "preact"
 import { useLayoutEffect, useRef, useState } from "preact/hooks"
 import { isBlind } from "./judge.ts"
+import { differenceOf } from "./known.ts"
 import { Sentence } from "./parts.tsx"
 import { Picture } from "./picture.ts"
 import { type Shown, useShown } from "./shown.ts"
@@ -83,12 +84,11 @@ const Matrix = (): VNode => {
   const size = cell * order.length
   const marks = { self: "", unseen: "", doubted: "", unknown: "" }
   order.forEach((from, y) => {
-    const view = shown.known.views.get(from)
     order.forEach((to, x) => {
-      const how = view?.differs[to]
+      const how = differenceOf(shown.known, from, to)
       const square = `M${x * cell} ${y * cell}h${cell}v${cell}h${-cell}z`
       if (from === to) marks.self += square
-      else if (view === undefined || view.error !== undefined) marks.unknown += square
+      else if (how === "unknown") marks.unknown += square
       else if (isBlind(how)) marks.unseen += square
       else if (how === "suspect") marks.doubted += `M${x * cell} ${y * cell}h${cell}l${-cell} ${cell}z`
     })
@@ -126,10 +126,10 @@ const Matrix = (): VNode => {
 
 /** The card that shows which nodes see each other. It only appears while some pair of nodes doesn't. */
 export const Views = (): VNode | null => {
-  const { blind, broken, groups, names, silent } = useShown().judgement
+  const { blind, broken, groups, isComplete, names, silent } = useShown().judgement
   if (blind.length === 0) return null
   const hasMap = names.length <= maxMapped
-  const isFew = blind.length <= 3 && silent.size === 0
+  const isFew = blind.length <= 3 && silent.size === 0 && isComplete
   // If whole parts don't see each other, the map and the headline already say so.
   const isSaid = broken.length === 0 && groups.length > 1 && !isFew
   return (
@@ -144,7 +144,7 @@ export const Views = (): VNode | null => {
             {isFew
               ? "All other pairs see each other."
               : "Each row shows how one node sees the others. A red square is a node that it doesn't see, a triangle " +
-                "is a silent one, and an empty row is unknown."}
+                "is a silent one, and an empty square is unknown."}
           </p>
         </div>
       </div>

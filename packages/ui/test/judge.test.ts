@@ -165,6 +165,22 @@ describe("the verdict on a cluster", () => {
       ["bad", "a does not see b, although that node sees it", "a does not see b, although that node sees it"]
     ],
     [
+      "with two nodes that the page can't ask",
+      cluster("abc", {}, { views: { a: { differs: {}, error: "refused." }, b: { differs: {}, error: "refused." } } }),
+      [
+        "soft",
+        "3 nodes are up, but it is unknown whether a and b see each other",
+        "a and b are not responding to this page's queries"
+      ]
+    ],
+    [
+      "in which a node doesn't see one that the page can't ask",
+      cluster("abc", { a: { b: "unseen" } }, { views: { b: { differs: {}, error: "refused." } } }),
+      ["bad", "a does not see b", "a does not see b", "b is not responding to this page's queries"]
+    ],
+    ["whose nodes have just begun to disagree", cluster("abc", { a: { b: "unknown" } }), ["none", "Checking 3 nodes"]],
+    ["with a new node", cluster("abc", {}, { checking: ["c"] }), ["none", "Checking c"]],
+    [
       "with a silent node",
       cluster("abc", { a: { c: "suspect" }, b: { c: "suspect" } }),
       ["soft", "c is silent", "c is silent"]

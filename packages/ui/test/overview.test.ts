@@ -57,12 +57,16 @@ describe("the overview of all reports", () => {
     assert.deepStrictEqual([Object.keys(state.absent), state.happened, until], [[], [], Infinity])
   })
 
-  it("shows that a node doesn't see another only after 2.5 seconds, but shows a suspicion at once", () => {
+  it("shows a disagreement as unknown for 2.5 seconds, but a node that is silent to the server too at once", () => {
     const overview = meshOf("a", "b", "c")
     overview.onEvent("a@a", down("b", "timeout"), 1_000)
     overview.onEvent("a@a", { _tag: "Suspected", member: member("c", 1, { state: "suspect" }) }, 1_000)
+    overview.onEvent("c@c", { _tag: "Silent" }, 1_000)
     const first = overview.state(1_000)
-    assert.deepStrictEqual([{ ...first.state.views["a@a"]?.differs }, first.until], [{ "c@c": "suspect" }, 3_500])
+    assert.deepStrictEqual(
+      [{ ...first.state.views["a@a"]?.differs }, first.until],
+      [{ "b@b": "unknown", "c@c": "suspect" }, 3_500]
+    )
     assert.deepStrictEqual(
       { ...overview.state(3_500).state.views["a@a"]?.differs },
       { "b@b": "unseen", "c@c": "suspect" }
@@ -97,6 +101,7 @@ describe("the overview of all reports", () => {
       overview.onEvent(`${by}@${by}`, down("c", "closed"), 1_000)
       overview.onEvent(`${by}@${by}`, down("d", "closed"), 1_500)
     }
+    for (const name of ["c@c", "d@d"]) overview.onLinkEnd(name, false, 1_500)
     const before = overview.state(2_000).state
     assert.deepStrictEqual(
       before.happened.map(({ by, kind, nodes, why }) => [kind, by, nodes, why]),
@@ -140,8 +145,8 @@ describe("the overview of all reports", () => {
     assert.deepStrictEqual(
       overview.state(9_000).state.happened.map(({ kind, nodes }) => [kind, nodes]),
       [
-        ["down", ["b@b"]],
-        ["up", ["b@b"]]
+        ["dropped", ["b@b"]],
+        ["reachable", ["b@b"]]
       ]
     )
   })
@@ -314,7 +319,7 @@ describe("the events of the overview", () => {
     const overview = meshOf("a", "b")
     overview.onEvent("a@a", down("b", "closed"), 1_000)
     for (const name of ["c", "d", "e"]) overview.onEvent("a@a", up(name), 9_000)
-    assert.deepInclude(overview.state(9_000).state.happened[0], { kind: "down", by: 1, among: 2 })
+    assert.deepInclude(overview.state(9_000).state.happened[0], { kind: "dropped", by: 1, among: 2 })
   })
 
   it("have the same time as the problem, although the nodes report at different times", () => {
@@ -352,20 +357,38 @@ describe("a node that no other node is left to report", () => {
   const events = (overview: Overview, at: number) =>
     overview.state(at).state.happened.map(({ kind, why }) => [kind, why])
 
-  it("gets an event when its link closes", () => {
+  const refuseAt = (overview: Overview, host: string) => {
+    const steps = [{ step: "connect", ok: false, detail: "no", reason: "refused" }] as const
+    const peer = Peer.fromAddress(Address.make("tcp", host, 4370))
+    overview.onDiagnosis({ key: "a@a", peer }, { peer: host, address: undefined, ok: false, steps }, 2_000)
+    return overview.state(2_000).state.absent["a@a"]?.was
+  }
+
+  it("is only down once the address at which it was reached refuses connections", () => {
     const overview = meshOf("a")
+    overview.onReached("a@a", Peer.fromAddress(member("a").addresses[0]!))
     overview.onLinkEnd("a@a", false, 1_000)
-    assert.deepStrictEqual(events(overview, 1_000), [["down", closed]])
+    assert.deepStrictEqual(events(overview, 1_000), [])
+    assert.strictEqual(refuseAt(overview, "a"), "down")
+    assert.deepStrictEqual(events(overview, 2_000), [["down", closed]])
   })
 
-  it("gets an event when it falls silent, and another when it responds again", () => {
+  it("stays unknown if another address refuses connections", () => {
+    const overview = meshOf("a")
+    overview.onLinkEnd("a@a", false, 1_000)
+    overview.state(1_000)
+    assert.strictEqual(refuseAt(overview, "advertised"), "unknown")
+  })
+
+  it("gets an event when it has been silent for a while, and another when it responds again", () => {
     const overview = meshOf("a")
     overview.onEvent("a@a", { _tag: "Silent" }, 1_000)
-    overview.state(1_000)
-    overview.onEvent("a@a", { _tag: "Heard" }, 2_000)
-    assert.deepStrictEqual(events(overview, 2_000), [
-      ["down", `${Reason.explain("timeout").detail}.`],
-      ["recovered", undefined]
+    assert.deepStrictEqual(events(overview, 1_000), [])
+    overview.state(3_500)
+    overview.onEvent("a@a", { _tag: "Heard" }, 4_000)
+    assert.deepStrictEqual(events(overview, 4_000), [
+      ["lost", undefined],
+      ["regained", undefined]
     ])
   })
 

@@ -89,11 +89,12 @@ export class Activities {
   /** The time at which each current problem was first seen, by its name. */
   #since: ReadonlyMap<string, number> = new Map()
   #measured: Rates.Figures | undefined
+  /** The instances that the last measurement has covered for long enough to reveal their problems. */
+  #covered: ReadonlySet<string> = new Set()
 
-  /** Whether the last measurement has covered these members for long enough to reveal their problems. */
-  covers(members: ReadonlyMap<string, unknown>): boolean {
-    const covered = this.#measured?.nodes.filter(({ name, period = 0 }) => members.has(name) && period >= minBusyPeriod)
-    return covered?.length === members.size
+  /** The names of the members whose problems the last measurement can't have revealed. */
+  uncovered(members: Iterable<Member>): ReadonlyArray<string> {
+    return [...members].filter(({ instance }) => !this.#covered.has(instance)).map(({ name }) => name)
   }
 
   onReport(node: Pick<Member, "instance">, report: Activity, at: number): void {
@@ -110,6 +111,8 @@ export class Activities {
 
   measure(members: ReadonlyArray<Member>, at: number): Figures {
     const measured = (this.#measured = this.#history.figuresOf(members, at, this.#overdue(members, at)))
+    const covered = new Set(measured.nodes.flatMap(({ name, period = 0 }) => (period >= minBusyPeriod ? name : [])))
+    this.#covered = new Set(members.filter(({ name }) => covered.has(name)).map(({ instance }) => instance))
     const latest = this.#latest(members, at)
     // The page finds missing links by comparing the members of all nodes.
     const problems = measured.problems.filter(({ kind }) => kind !== "unlinked").slice(0, maxRows)

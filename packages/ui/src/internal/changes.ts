@@ -32,7 +32,9 @@ export const changes = (before: State, now: State, at: number): Update | undefin
     if (found !== undefined) parts[part] = found
   }
   if (before.isSettled !== now.isSettled) parts["isSettled"] = now.isSettled
-  if (!isSame(before.starts, now.starts)) parts["starts"] = now.starts
+  for (const part of ["checking", "starts", "gaps"] as const) {
+    if (!isSame(before[part], now[part])) parts[part] = now[part]
+  }
   const happened = changedEvents(before.happened, now.happened)
   if (happened.length > 0) parts["happened"] = happened
   return Object.keys(parts).length === 0 ? undefined : { at, ...parts }

@@ -46,6 +46,11 @@ export class FormerMembers {
     return added
   }
 
+  /** Listens to what members say about a node again. */
+  reconsider(name: string): void {
+    this.#ruledOut.delete(name)
+  }
+
   /** Removes a node, and ignores what members say about it from now on. */
   ruleOut(name: string): void {
     this.#members.delete(name)

@@ -1,12 +1,12 @@
 import type { Member } from "@gc/core/Member"
 import type { JobStatus } from "@gc/core/Observer"
-import type { Happening, Kind, Start } from "./update.ts"
+import type { Gap, Happening, Kind, Start } from "./update.ts"
 
 /** A change of a node, and the nodes that reported it. */
 interface Incident {
   readonly id: number
   readonly at: number
-  readonly kind: Kind
+  kind: Kind
   readonly name: string
   readonly instance: string
   readonly why: string | undefined
@@ -15,6 +15,8 @@ interface Incident {
   readonly among: number
   readonly handover?: Pick<Happening, "job" | "from">
 }
+
+type Incarnation = Pick<Incident, "name" | "instance">
 
 /** The maximum number of incidents to keep. */
 const maxIncidents = 200
@@ -31,11 +33,18 @@ const shownStarts = 5
 /** The maximum number of nodes whose start is remembered. */
 const maxStarts = 1_024
 
+/** The maximum number of times without observation to keep. */
+const maxGaps = 20
+
 /**
  * The history of events in the cluster. Many nodes report the same event, and their reports are merged into one entry.
+ *
+ * A node that declares another down may itself be cut off, so its report is only recorded as `dropped`. That entry becomes `down`
+ * once no node sees the other any more.
  */
 export class Incidents {
   #list: Array<Incident> = []
+  #gaps: ReadonlyArray<Gap> = []
   #ids = 0
   #memberCount = 0
   /** The nodes that were already running when the server began to watch them, by instance. */
@@ -44,31 +53,63 @@ export class Incidents {
   #jobs: ReadonlyMap<string, { readonly isRunning: boolean; readonly latest: string | undefined }> | undefined
 
   /** Records an event. `by` is the node that has reported it, unless the server has found out in another way. */
-  add(
-    by: string | undefined,
-    kind: Kind,
-    node: { readonly name: string; readonly instance: string },
-    at: number,
-    why: string | undefined
-  ): void {
+  add(by: string | undefined, kind: Kind, node: Incarnation, at: number, why: string | undefined): void {
     const same = this.#recent(kind, node, at)
     const isRepeated = by !== undefined && kind !== "updated" && same?.reporters.has(by) === true
     if (same !== undefined && !isRepeated) {
       if (by !== undefined) same.reporters.add(by)
       return
     }
+    if (kind === "recovered" && this.#latest(node, "suspected", "recovered")?.kind !== "suspected") return
     const { instance, name } = node
-    if (kind === "up" || kind === "restarted") this.#starts.delete(instance)
+    const isFirstJoin = (kind === "up" || kind === "restarted") && !this.has("down", node)
+    if (isFirstJoin) this.#starts.delete(instance)
     this.#push({ at, kind, name, instance, why, reporters: new Set(by === undefined ? [] : [by]) })
   }
 
+  /** Records that no node sees a member any more, and that it has been declared down or its process has exited. */
+  addDown(node: Incarnation, at: number, why: string): void {
+    const reported = this.#recent("dropped", node, at)
+    if (reported === undefined) this.add(undefined, "down", node, at, why)
+    else reported.kind = "down"
+  }
+
+  /** Records that the server has lost track of a node, or has found it again, unless that is no change. */
+  onContact({ instance, name }: Incarnation, kind: "lost" | "regained", at: number): void {
+    const latest = this.#latest({ instance, name }, "lost", "regained", "down")
+    if ((latest?.kind === "lost") !== (kind === "lost"))
+      this.#push({ at, kind, name, instance, why: undefined, reporters: new Set() })
+  }
+
+  /** Records a time in which the server wasn't watching. A leader that is new afterwards has taken over at an unknown time. */
+  onGap(from: number, to: number): void {
+    this.#gaps = [...this.#gaps, { from, to }].slice(-maxGaps)
+    this.#jobs = undefined
+  }
+
+  gaps(): ReadonlyArray<Gap> {
+    return this.#gaps
+  }
+
+  /** Returns how a node has been lost, if a report that it is up ends that loss. */
+  lossOf(node: Incarnation, at: number): Kind | undefined {
+    const loss = this.#latest(node, "dropped", "down")
+    const end = this.#latest(node, "up", "reachable")
+    const isOver = end !== undefined && end.id > (loss?.id ?? 0) && at - end.at >= maxReportDelay
+    return isOver ? undefined : loss?.kind
+  }
+
   /** Returns the time at which a change that is being reported now was reported first. */
-  firstReportOf(kind: Kind, node: Pick<Incident, "name" | "instance">, at: number): number {
+  firstReportOf(kind: Kind, node: Incarnation, at: number): number {
     return this.#recent(kind, node, at)?.at ?? at
   }
 
-  #recent(kind: Kind, { instance, name }: Pick<Incident, "name" | "instance">, at: number): Incident | undefined {
-    const last = this.#list.findLast((each) => each.kind === kind && each.name === name && each.instance === instance)
+  #latest({ instance, name }: Incarnation, ...kinds: ReadonlyArray<Kind>): Incident | undefined {
+    return this.#list.findLast((each) => each.name === name && each.instance === instance && kinds.includes(each.kind))
+  }
+
+  #recent(kind: Kind, node: Incarnation, at: number): Incident | undefined {
+    const last = kind === "dropped" ? this.#latest(node, kind, "down") : this.#latest(node, kind)
     return last !== undefined && at - last.at < maxReportDelay ? last : undefined
   }
 
@@ -87,14 +128,18 @@ export class Incidents {
    * new, that event replaces this record.
    */
   addStart({ generation, instance, name }: Pick<Member, "generation" | "instance" | "name">): void {
-    if (this.#starts.size < maxStarts) this.#starts.set(instance, { name, at: generation })
+    if (this.#latest({ instance, name }, "up", "restarted") !== undefined) return
+    this.#starts.set(instance, { name, at: generation })
+    const [oldest] = this.#starts.keys()
+    if (oldest !== undefined && this.#starts.size > maxStarts) this.#starts.delete(oldest)
   }
 
   /**
    * Adds an event for each job that has a new leader. While a job has several, it is still open which of them stays.
-   * The first call only records the current leaders.
+   * The first call only records the current leaders, and so does the first after the jobs have been unknown.
    */
-  onJobs(jobs: ReadonlyArray<JobStatus>, at: number): void {
+  onJobs(jobs: ReadonlyArray<JobStatus> | undefined, at: number): void {
+    if (jobs === undefined) return void (this.#jobs = undefined)
     const before = this.#jobs
     this.#jobs = new Map(
       jobs.map(({ leaders, name }) => {
@@ -124,8 +169,8 @@ export class Incidents {
   }
 
   /** Whether an event of this kind has been recorded for this incarnation of a node. */
-  has(kind: Kind, { instance }: { readonly instance: string }): boolean {
-    return this.#list.some((each) => each.kind === kind && each.instance === instance)
+  has(kind: Kind, node: Incarnation): boolean {
+    return this.#latest(node, kind) !== undefined
   }
 
   /** The lines to show, in the order in which the server has learnt of them. */

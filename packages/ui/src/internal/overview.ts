@@ -1,3 +1,13 @@
+/**
+ * The model of the live page. Its one rule is that **each statement rests on a fresh observation, and everything else is unknown.**
+ *
+ * There are two kinds of observation: a node's fresh report (`reports.ts`), and the server's latest diagnosis of an address.
+ *
+ * - A node is a member while a fresh report lists it.
+ * - It is down if it is no member, and either a node has declared it down or its address refuses connections.
+ * - If it has merely dropped out of the fresh reports, its state is unknown, because the server may be the one that is cut off.
+ * - When the server stops watching, all observations expire (`onWatch`). The events stay, and the gap in them is marked.
+ */
 import * as Address from "@gc/core/Address"
 import type { Diagnosis, PeerStatus } from "@gc/core/Cluster"
 import type { ClusterEvent, DownReason } from "@gc/core/ClusterEvent"
@@ -11,13 +21,8 @@ import { Incidents } from "./incidents.ts"
 import { Jobs } from "./jobs.ts"
 import { Processes } from "./processes.ts"
 import { type DetailedObstacle, causeOf, findFailedStep, obstacleOf } from "./reasons.ts"
-import type { Absent, Difference, Kind, Node, Obstacle, State, View } from "./update.ts"
-
-/**
- * Nodes learn of a change at slightly different times, so a disagreement between them is only shown after this many
- * milliseconds.
- */
-const settleTime = 2_500
+import { type Expires, type Report, Reports, settleTime } from "./reports.ts"
+import type { Absent, Kind, Node, Obstacle, State, View } from "./update.ts"
 
 /** Milliseconds for which a node that left is shown, unless a source lists it. */
 const leftFor = 10_000
@@ -37,13 +42,6 @@ const dialedFor = 7_000
 /** The maximum number of nodes to remember, present and absent. */
 const maxNodes = 4_096
 
-/** The members that a node reports. */
-interface Report {
-  readonly members: Map<string, Member>
-  isSynced: boolean
-  isSilent: boolean
-}
-
 /** A node that is not a member. */
 interface Gone {
   readonly was: Absent["was"]
@@ -52,8 +50,10 @@ interface Gone {
   cause: DetailedObstacle
   /** The number of members before it, and the others that are still missing, went down. */
   readonly among?: number
-  /** The instance of the node, if it has vanished without a report. */
-  readonly vanished?: string
+  /** Whether the latest diagnosis has got an answer, which may be a refusal, so the server isn't cut off from the address. */
+  isConfirmed?: boolean
+  /** Set if the node has gone at an unknown time before `since`. */
+  readonly mayBeOlder?: true
 }
 
 /** A peer that should be a member and is not. */
@@ -64,6 +64,13 @@ export interface Missing {
 
 const leaving: DetailedObstacle = { why: "it left the cluster." }
 
+const unobserved: DetailedObstacle = { why: "no node that responds to this page sees it." }
+
+const vanished: DetailedObstacle = {
+  why: "it no longer runs at its address, and this page didn't see whether it crashed or left.",
+  remedy: "check the node's log, and start it again unless it was stopped on purpose"
+}
+
 const kinds: Partial<Readonly<Record<ClusterEvent["_tag"], Kind>>> = {
   Up: "up",
   Updated: "updated",
@@ -71,7 +78,7 @@ const kinds: Partial<Readonly<Record<ClusterEvent["_tag"], Kind>>> = {
   Recovered: "recovered",
   Unreachable: "unreachable",
   Reachable: "reachable",
-  Down: "down",
+  Down: "dropped",
   Left: "left",
   NameConflict: "name_conflict"
 }
@@ -84,8 +91,11 @@ const nameOrAddress = (peer: Peer.Peer): string =>
 
 /** Combines what all nodes report about each other with what discovery lists. Times are milliseconds since 1970. */
 export class Overview {
-  readonly #reports = new Map<string, Report>()
-  readonly #errors = new Map<string, string>()
+  #reports = new Reports()
+  /** The address at which the server has reached each node. A refusal elsewhere says nothing about the node. */
+  readonly #places = new Map<string, Address.Address>()
+  /** The nodes whose link has closed while they were responding, until a diagnosis has shown why. */
+  readonly #closed = new Set<string>()
   /** The latest incarnation of each name. */
   readonly #known = new Map<string, Member>()
   /**
@@ -99,19 +109,41 @@ export class Overview {
    * The name of the node that answered at each dialled `host:port`, which may be an address that no node advertises.
    */
   readonly #aliases = new Map<string, string>()
-  readonly #differing = new Map<string, { readonly how: Difference; readonly since: number }>()
   /** For each node, the peers that it should have a link to but doesn't, by their names or addresses. */
   readonly #missedBy = new Map<string, Map<string, PeerStatus>>()
   /** For each source, the nodes that it hears but rejects, and of which it therefore knows no name. */
   readonly #rejected = new Map<string, Absent>()
-  readonly #formerMembers = new FormerMembers()
+  #formerMembers = new FormerMembers()
   readonly #jobs = new Jobs()
   readonly #incidents = new Incidents()
   readonly #processes = new Processes()
   #schedules: ReadonlyArray<ScheduleStatus> = []
   #present: ReadonlyMap<string, Member> = new Map()
   /** The time of the last call of `state`. */
-  #at = 0
+  #at: number | undefined
+  /** The time at which the server began to watch, or resumed. */
+  #watchedSince = 0
+  /** The last time at which there was a member, or at which the server began to watch. */
+  #informedAt = 0
+  /** Whether no node has reported since a time without observation. */
+  #isAfterGap = false
+
+  /** Handles the start of the queries. If there have been earlier ones, what they have observed is no longer known. */
+  onWatch(at: number): void {
+    this.#watchedSince = this.#informedAt = at
+    if (this.#at === undefined) return
+    this.#incidents.onGap(this.#at, at)
+    this.#isAfterGap = true
+    this.#reports = new Reports()
+    this.#schedules = []
+    this.#jobs.forgetReports()
+    for (const each of [this.#closed, this.#listed, this.#aliases, this.#missedBy, this.#rejected]) each.clear()
+    for (const [key, gone] of this.#gone) {
+      if (gone.was === "never" || gone.was === "left") this.#dropGone(key)
+      else gone.isConfirmed = false
+    }
+    this.#formerMembers = new FormerMembers()
+  }
 
   /** Whether a member has been asked for its peers, and every missing peer has been diagnosed. */
   get isSurveyed(): boolean {
@@ -150,22 +182,40 @@ export class Overview {
 
   /** Handles an event that a node reports. */
   onEvent(by: string, event: ClusterEvent | Synced | Silent | Heard, at: number): void {
-    const report = this.#reports.get(by) ?? { members: new Map<string, Member>(), isSynced: false, isSilent: false }
-    this.#reports.set(by, report)
-    this.#errors.delete(by)
+    if (event._tag === "Silent") return this.#reports.onSilent(by)
+    const report = this.#reports.heardFrom(by)
     switch (event._tag) {
       case "Synced":
         report.isSynced = true
+        this.#closed.delete(by)
+        if (this.#isAfterGap) this.#catchUp(by, report)
         return
-      case "Silent":
       case "Heard":
-        report.isSilent = event._tag === "Silent"
-        return
       case "Removed":
         return
       default:
         this.#apply(by, report, event, at)
     }
+  }
+
+  /**
+   * Handles the first report after a time without observation. A node that was running then knows better what has happened, so
+   * the server forgets the nodes that it has lost track of, and asks about them as it does when it first watches.
+   */
+  #catchUp(by: string, { members }: Report): void {
+    this.#isAfterGap = false
+    if ((members.get(by)?.generation ?? Infinity) > this.#watchedSince) return
+    for (const [name, { mayBeOlder, was }] of this.#gone) {
+      if (members.has(name) || (was !== "unknown" && mayBeOlder === undefined)) continue
+      this.#dropGone(name)
+      this.#formerMembers.reconsider(name)
+      this.#jobs.forgetMembers()
+    }
+  }
+
+  /** Handles the address at which a node has answered. */
+  onReached(name: string, { address }: Peer.Peer): void {
+    if (address !== undefined) this.#places.set(name, address)
   }
 
   /** Handles what a node reports about its process and the jobs. */
@@ -176,14 +226,22 @@ export class Overview {
 
   #apply(by: string, report: Report, event: ClusterEvent, at: number): void {
     const { member } = event
+    // A node that was paused or cut off may still list one that has left.
+    if (event._tag !== "Left" && this.#incidents.has("left", member)) {
+      if (report.members.get(member.name)?.instance === member.instance) report.members.delete(member.name)
+      return
+    }
     const before = this.#known.get(member.name)
     const isNew = before === undefined || before.generation < member.generation
     // A change of only gc's own metadata isn't shown as an update. It has a better event, such as that of a new
     // leader.
     const isOwnChange = event._tag === "Updated" && hasSameEntries(member, report.members.get(member.name))
-    if (report.isSynced && !isOwnChange) this.#addIncident(by, event, before, at)
-    if (!report.isSynced && isNew) this.#incidents.addStart(member)
-    if (isNew) this.#formerMembers.ruleOut(member.name)
+    // A node that has just joined may be the first to tell the server of nodes that have long been running.
+    const isOld = before === undefined && member.generation < this.#watchedSince && !this.#gone.has(member.name)
+    const isNews = report.isSynced && !isOld
+    if (isNews && !isOwnChange) this.#addIncident(by, event, before, at)
+    if (!isNews && isNew) this.#incidents.addStart(member)
+    if (isNew || !report.isSynced) this.#formerMembers.ruleOut(member.name)
     if (isNew || before.instance === member.instance) this.#known.set(member.name, member)
     if (isNew && before !== undefined) {
       this.#earlier.set(member.name, before)
@@ -193,6 +251,7 @@ export class Overview {
       case "Down":
       case "Left":
         if (report.members.get(member.name)?.instance === member.instance) report.members.delete(member.name)
+        if (event._tag === "Down") report.dropped.set(member.name, event.reason)
         this.#markGone(
           member,
           event._tag === "Left" ? "left" : "down",
@@ -204,6 +263,7 @@ export class Overview {
         return
       default:
         report.members.set(member.name, member)
+        report.dropped.delete(member.name)
         if (event._tag === "Up") this.#missedBy.get(by)?.delete(member.name)
     }
   }
@@ -216,8 +276,12 @@ export class Overview {
       return this.#incidents.add(by, kind, member, at, event._tag === "Down" ? causeOf(event.reason).why : undefined)
     }
     // A node that has just joined reports all others as up, although nothing happened to them.
-    if (before?.instance === member.instance && !this.#incidents.has("down", member) && this.#present.has(member.name))
-      return
+    const isSame = before?.instance === member.instance
+    const loss = this.#incidents.lossOf(member, at)
+    if (isSame && loss !== undefined)
+      return this.#incidents.add(by, loss === "down" ? "up" : "reachable", member, at, undefined)
+    const wasRunning = this.#present.has(member.name) || this.#gone.get(member.name)?.was === "unknown"
+    if (isSame && wasRunning) return
     const isFirst = !this.#incidents.has("up", member)
     const last = before?.instance !== member.instance ? before : isFirst ? this.#earlier.get(member.name) : undefined
     const [old, now] = [last, member].map((each) =>
@@ -232,14 +296,15 @@ export class Overview {
   #markGone(member: Member, was: "down" | "left", at: number, reason?: DownReason): void {
     if (this.#known.get(member.name)?.instance !== member.instance) return
     const gone = this.#gone.get(member.name)
-    if (gone !== undefined && gone.was !== "never" && !(gone.was === "down" && was === "left")) return
+    if (gone?.was === "left" || gone?.was === was) return
     // A node stays a member until the last node has reported it, but its event has the time of the first report.
-    const since = gone?.was === "down" ? gone.since : this.#incidents.firstReportOf(was, member, at)
+    const since =
+      gone?.was === "down" ? gone.since : this.#incidents.firstReportOf(was === "down" ? "dropped" : was, member, at)
     this.#gone.set(member.name, this.#goneOf(member, was, since, reason))
   }
 
-  #goneOf({ addresses, name }: Member, was: "down" | "left", since: number, reason?: DownReason): Gone {
-    const cause = reason === undefined ? leaving : causeOf(reason)
+  #goneOf({ addresses, name }: Member, was: Absent["was"], since: number, reason?: DownReason): Gone {
+    const cause = was === "unknown" ? unobserved : reason === undefined ? leaving : causeOf(reason)
     // If several nodes go down in turn, the return of one must not pass for the replacement of the next.
     const sizes = Array.from(this.#gone.values(), (each) => (each.was === "down" ? (each.among ?? 0) : 0))
     const among = Math.max(this.#present.size + Number(!this.#present.has(name)), ...sizes)
@@ -248,7 +313,7 @@ export class Overview {
 
   /** Handles the end of the link to a node. */
   onLinkEnd(by: string, isLeaving: boolean, at: number): void {
-    this.#reports.delete(by)
+    if (this.#reports.onLinkEnd(by)) this.#closed.add(by)
     this.#missedBy.delete(by)
     this.#jobs.onLinkEnd(by)
     const member = this.#known.get(by)
@@ -259,8 +324,8 @@ export class Overview {
   }
 
   /** Handles a failed connection to a node that others see. */
-  onConnectError(name: string, why: string): void {
-    this.#errors.set(name, why)
+  onConnectError(name: string, obstacle: Obstacle): void {
+    this.#reports.onConnectError(name, obstacle)
   }
 
   /**
@@ -268,20 +333,15 @@ export class Overview {
    * which dials absent peers and remembers the most former members.
    */
   witnesses(): ReadonlyArray<string> {
-    const partial = new Set<string>()
-    for (const pair of this.#differing.keys()) partial.add(pair.split("\n")[0] ?? "")
+    const partial = new Set(this.#reports.dissenters())
     const startOf = (name: string) => this.#known.get(name)?.generation ?? 0
-    const [oldest] = this.#views()
+    const [oldest] = this.#reports
+      .fresh()
       .map(([name]) => name)
       .toSorted((a, b) => startOf(a) - startOf(b))
     const isNeeded = (name: string) => !this.#missedBy.has(name) || (partial.size === 0 && this.#gone.size > 0)
     if (oldest !== undefined && isNeeded(oldest)) partial.add(oldest)
-    return [...partial].filter((name) => this.#reports.has(name))
-  }
-
-  /** The reports that are complete and up to date. */
-  #views(): ReadonlyArray<readonly [name: string, report: Report]> {
-    return [...this.#reports].filter(([, { isSilent, isSynced }]) => isSynced && !isSilent)
+    return [...partial].filter((name) => this.#reports.isFresh(name))
   }
 
   /** Handles a node's report about the peers that it should be connected to. Returns whether it names new peers. */
@@ -291,7 +351,12 @@ export class Overview {
       if (peer.state === "connected") continue
       const [address] = peer.addresses
       const key = peer.name ?? (address === undefined ? undefined : (this.#nodeOf({ address }) ?? hostAndPort(address)))
-      if (key !== undefined) missed.set(key, peer)
+      if (key === undefined) continue
+      missed.set(key, peer)
+      // The members know what has become of a node while the server was cut off from them.
+      const { addresses, ended: was, name, since } = peer
+      if (name !== undefined && was !== undefined && this.#gone.get(key)?.was === "unknown")
+        this.#markFormer({ addresses, name, since, was }, this.#at ?? since)
     }
     this.#missedBy.set(by, missed)
     const added = this.#formerMembers.add(peers)
@@ -324,20 +389,44 @@ export class Overview {
     const gone = this.#gone.get(key)
     const addresses = peer.address === undefined ? [] : [Address.format(peer.address)]
     const { cause, isShutOut, reason } = found
+    const isConfirmed = isShutOut || reason === "refused"
     // A former member may have restarted with another cookie, for example.
-    if (gone === undefined || (isShutOut && gone.was !== "never" && this.#sources().has(key))) {
-      this.#gone.set(key, { was: "never", since: at, addresses, cause })
+    // A handshake also fails if the server's own network has only just returned, so it proves nothing after an unanswered attempt.
+    const hasGone = (gone?.was === "down" || gone?.was === "left") && gone.isConfirmed !== false
+    if (gone === undefined || (isShutOut && hasGone && this.#sources().has(key))) {
+      this.#gone.set(key, { was: "never", since: at, addresses, cause, isConfirmed })
+      return
+    }
+    gone.isConfirmed = isConfirmed
+    if (gone.was === "unknown") {
+      gone.cause = cause
+      if (reason === "refused" || reason === "another_node") this.#onVacant(key, gone, peer, at)
+      this.#closed.delete(key)
     } else if (gone.was === "down" && reason === "refused" && peer.address !== undefined) {
-      gone.cause = { ...cause, ...causeOf("closed") }
+      gone.cause = { ...cause, ...(gone.mayBeOlder ? vanished : causeOf("closed")) }
     } else if (gone.was !== "left") gone.cause = cause
   }
 
+  /** Handles an address at which a node in an unknown state isn't running. */
+  #onVacant(name: string, gone: Gone, { address }: Peer.Peer, at: number): void {
+    const [member, place] = [this.#known.get(name), this.#places.get(name)]
+    if (member === undefined || place === undefined || address === undefined) return
+    if (hostAndPort(place) !== hostAndPort(address)) return
+    // A node that leaves says so before it closes the link.
+    if (this.#closed.has(name)) {
+      this.#gone.set(name, { ...gone, was: "down", cause: { ...gone.cause, ...causeOf("closed") } })
+      this.#incidents.addDown(member, gone.since, causeOf("closed").why)
+    } else this.#gone.set(name, { ...gone, was: "down", since: at, cause: vanished, mayBeOlder: true })
+  }
+
   /** Counts a node as gone since the time that the members remember. */
-  #markFormer({ addresses, name, since, was }: FormerMember, at: number): void {
+  #markFormer({ addresses, name, since, was }: Omit<FormerMember, "isMissed">, at: number): void {
     const among = this.#present.size + this.#recentlyLost(at).length
-    // For a node that is down, the diagnosis goes on to replace the cause.
-    this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause: leaving, among })
-    this.#incidents.add(undefined, was, { name, instance: "" }, since, undefined)
+    const cause = was === "left" ? leaving : { why: "the other nodes have declared it down." }
+    this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause, among })
+    // What has happened before the latest time without observation is among the events already.
+    if (since < (this.#incidents.gaps().at(-1)?.from ?? -Infinity)) return
+    this.#incidents.add(undefined, was, this.#known.get(name) ?? { name, instance: "" }, since, undefined)
   }
 
   /** The former members that are worth showing even if no source lists them. */
@@ -381,10 +470,12 @@ export class Overview {
     }
     for (const [key, { was }] of this.#gone) {
       const member = this.#known.get(key)
-      const address = member?.addresses[0]
-      if (was === "down" && address !== undefined) missing.set(key, { key, peer: { name: member?.name, address } })
+      const address = this.#places.get(key) ?? member?.addresses[0]
+      // A listed address is tried without the name, because another node may have taken it.
+      if ((was === "down" || was === "unknown") && address !== undefined && !missing.has(key))
+        missing.set(key, { key, peer: { name: member?.name, address } })
     }
-    for (const { addresses, name } of this.#recentlyLost(this.#at)) {
+    for (const { addresses, name } of this.#recentlyLost(this.#at ?? 0)) {
       if (!missing.has(name)) missing.set(name, { key: name, peer: { name, address: addresses[0] } })
     }
     return [...missing.values()]
@@ -392,14 +483,9 @@ export class Overview {
 
   /** The present state, and the time at which it changes even if nothing is reported. */
   state(at: number): { readonly state: Omit<State, "isSettled">; readonly until: number } {
-    const views = this.#views()
-    const found = new Map<string, Member>()
-    for (const [, { members }] of views) {
-      for (const [name, member] of members) {
-        if ((found.get(name)?.generation ?? -1) < member.generation) found.set(name, member)
-      }
-    }
-    this.#markVanished(found, at)
+    const found = this.#reports.members()
+    this.#markChanges(found, at)
+    if (found.size > 0 || this.#present.size > 0) this.#informedAt = at
     this.#present = found
     this.#incidents.onMembers(found.size)
     this.#at = at
@@ -411,18 +497,19 @@ export class Overview {
     }
     const absent = this.#absent(found, expires)
     const nodes = record([...found].map(([name, member]) => [name, nodeOf(member)]))
-    const seen = record(views.map(([name, { members }]) => [name, this.#view(name, members, found, at, expires)]))
-    for (const [name, error] of this.#errors)
-      if (found.has(name) && !(name in seen)) seen[name] = { differs: {}, error }
-    if (found.size > 0) this.#incidents.onJobs(jobsOf([...found.values()]), at)
+    const views = this.#reports.views(found, at, expires)
+    const seen = record([...views].map(([name, view]) => [name, this.#withObstacles(name, view)]))
+    this.#incidents.onJobs(found.size > 0 ? jobsOf([...found.values()]) : undefined, at)
     const jobs = record(
       this.#jobs
-        .current(found, (name) => absent[name]?.was === "left", at)
+        .current(found, this.#reports.silent(found), (name) => this.#gone.get(name)?.was, at, expires)
         .map(([name, job]) => {
           const schedule = this.#schedules.find((each) => each.name === name && job.leaders.includes(each.leader))
           return [name, { ...job, ...(schedule && { schedule }) }]
         })
     )
+    const unsure = Object.values(jobs).flatMap(({ unknown = [] }) => unknown.filter((name) => found.has(name)))
+    const checking = [...this.#checking(absent, expires), ...unsure]
     const happened = this.#incidents.happenings()
     const starts = this.#incidents.starts()
     const mentioned = new Set([
@@ -432,49 +519,46 @@ export class Overview {
     ])
     const listed = new Set([...found.keys(), ...Object.keys(absent)])
     const processes = record(this.#processes.current(found, listed, (name) => mentioned.has(name)))
-    return { state: { nodes, views: seen, absent, jobs, happened, starts, processes }, until }
+    const gaps = this.#incidents.gaps()
+    return { state: { nodes, views: seen, absent, checking, jobs, happened, starts, gaps, processes }, until }
+  }
+
+  /** Returns the absent nodes whose state has only just become unknown, and records that the server has lost the others. */
+  #checking(absent: State["absent"], expires: Expires): ReadonlyArray<string> {
+    const checking: Array<string> = []
+    for (const [name, gone] of this.#gone) {
+      if (absent[name]?.was !== "unknown") continue
+      const member = this.#known.get(name)
+      const since = gone.was === "unknown" ? Math.max(gone.since, this.#watchedSince) : this.#informedAt
+      if (!expires(since + settleTime)) checking.push(name)
+      else if (gone.was === "unknown" && member !== undefined) this.#incidents.onContact(member, "lost", since)
+    }
+    return checking
   }
 
   #forget(name: string): void {
     this.#known.delete(name)
     this.#earlier.delete(name)
+    this.#places.delete(name)
+    this.#closed.delete(name)
+    this.#reports.forget(name)
     this.#formerMembers.ruleOut(name)
   }
 
-  #view(
-    from: string,
-    members: ReadonlyMap<string, Member>,
-    found: ReadonlyMap<string, Member>,
-    at: number,
-    expires: (time: number) => boolean
-  ): View {
-    const differs: Record<string, Difference> = Object.create(null)
-    for (const [name, { instance }] of found) {
-      if (name === from) continue
-      const member = members.get(name)
-      const pair = `${from}\n${name}`
-      const how = member?.instance !== instance ? "unseen" : member.state
-      if (how === "alive" || how === "stopping") {
-        this.#differing.delete(pair)
-        continue
-      }
-      const last = this.#differing.get(pair)
-      const since = last?.how === how ? last.since : at
-      if (last?.how !== how) this.#differing.set(pair, { how, since })
-      if (how === "suspect" || expires(since + settleTime)) differs[name] = how
-    }
+  /** Adds to a view why its node has no link to the members that it doesn't see. */
+  #withObstacles(from: string, view: View): View {
     const missed = this.#missedBy.get(from)
     const obstacles: Record<string, Obstacle> = Object.create(null)
-    for (const [name, how] of Object.entries(differs)) {
-      const peer = how === "suspect" ? undefined : missed?.get(name)
+    for (const [name, how] of Object.entries(view.differs)) {
+      const peer = how === "unseen" || how === "unreachable" ? missed?.get(name) : undefined
       const obstacle = peer === undefined ? undefined : obstacleOf(peer)
       if (obstacle !== undefined) obstacles[name] = obstacle
     }
-    return { differs, ...(Object.keys(obstacles).length > 0 && { obstacles }) }
+    return { ...view, ...(Object.keys(obstacles).length > 0 && { obstacles }) }
   }
 
   /** The time at which a node dials a peer next. */
-  #nextTryOf(key: string, expires: (time: number) => boolean): number | undefined {
+  #nextTryOf(key: string, expires: Expires): number | undefined {
     const times = [...this.#missedBy.values()].flatMap((missed) => missed.get(key)?.nextTryAt ?? [])
     const coming = times.filter((time) => !expires(time))
     if (coming.length > 0) return Math.min(...coming)
@@ -482,12 +566,12 @@ export class Overview {
     return past.length > 0 ? Math.max(...past) : undefined
   }
 
-  #absent(found: ReadonlyMap<string, Member>, expires: (time: number) => boolean): State["absent"] {
+  #absent(found: ReadonlyMap<string, Member>, expires: Expires): State["absent"] {
     const sources = this.#sources()
     const absent: Record<string, Absent> = Object.create(null)
     for (const [key, gone] of this.#gone) {
       const listedBy = sources.get(key) ?? []
-      const isOver = listedBy.length === 0 && isOutdated(gone, found.size, expires)
+      const isOver = listedBy.length === 0 && isOutdated(gone, found.size, this.#watchedSince, expires)
       // Until a member has been asked, an address that doesn't answer may belong to a node that was a member.
       const isUnclear = gone.was === "never" && this.#missedBy.size === 0 && !expires(gone.since + settleTime)
       if (found.has(key)) this.#gone.delete(key)
@@ -496,30 +580,33 @@ export class Overview {
     }
     for (const [source, rejected] of this.#rejected) absent[`a node that ${source} hears`] = rejected
     this.#limitGone()
-    this.#dropDifferencesOfAbsent(found)
     return absent
   }
 
-  /**
-   * Counts a node as down if it has vanished without a report, which happens when no other node is left to report it.
-   * If it returns, nobody reports that either.
-   */
-  #markVanished(found: ReadonlyMap<string, Member>, at: number): void {
+  /** Records which nodes have stopped being members since the last call of `state`, and which have become members again. */
+  #markChanges(found: ReadonlyMap<string, Member>, at: number): void {
     for (const [name, member] of this.#known) {
       const gone = this.#gone.get(name)
       if (found.has(name)) {
-        if (gone?.vanished === member.instance) this.#incidents.add(undefined, "recovered", member, at, undefined)
-      } else if (gone === undefined && this.#present.has(name)) {
-        const reason = this.#reports.get(name)?.isSilent ? "timeout" : "closed"
-        this.#gone.set(name, { ...this.#goneOf(member, "down", at, reason), vanished: member.instance })
-        this.#incidents.add(undefined, "down", member, at, causeOf(reason).why)
+        if (gone !== undefined) this.#incidents.onContact(member, "regained", at)
+        continue
       }
+      // Without a member that has reported it, a node in `#known` is one whose first report is still arriving.
+      if (gone === undefined && !this.#present.has(name)) continue
+      const reason = this.#reports.whyDropped(name)
+      if (reason !== undefined && gone?.was !== "never") this.#markGone(member, "down", at, reason)
+      else if (gone === undefined) this.#gone.set(name, this.#goneOf(member, "unknown", at))
+      const now = this.#gone.get(name)
+      if (now?.was === "down" && (now !== gone || this.#present.has(name)))
+        this.#incidents.addDown(member, at, now.cause.why)
     }
   }
 
   /** What the page shows about a node that is not a member. */
-  #absentOf(key: string, gone: Gone, listedBy: ReadonlyArray<string>, expires: (time: number) => boolean): Absent {
-    const { addresses, cause, was } = gone
+  #absentOf(key: string, gone: Gone, listedBy: ReadonlyArray<string>, expires: Expires): Absent {
+    const { addresses, cause, isConfirmed, mayBeOlder, was } = gone
+    // While no node responds, only the server's own diagnosis shows that a node is still missing.
+    const isKnown = was === "left" || this.#present.size > 0 || isConfirmed === true
     // The members may have been trying to reach it since before the server began to watch.
     const missedSince =
       was === "never" ? [...this.#missedBy.values()].flatMap((missed) => missed.get(key)?.since ?? []) : []
@@ -529,8 +616,9 @@ export class Overview {
     const nextTryAt = was === "left" ? undefined : this.#nextTryOf(key, expires)
     const version = was === "never" ? undefined : this.#known.get(key)?.appVersion
     return {
-      was,
+      was: isKnown ? was : "unknown",
       since,
+      ...(mayBeOlder && { mayBeOlder }),
       ...cause,
       why,
       sources: was === "left" && !isStale ? [] : listedBy,
@@ -552,22 +640,16 @@ export class Overview {
       this.#dropGone(key)
     }
   }
-
-  #dropDifferencesOfAbsent(found: ReadonlyMap<string, Member>): void {
-    for (const pair of this.#differing.keys()) {
-      const [from = "", to = ""] = pair.split("\n")
-      if (!found.has(from) || !found.has(to)) this.#differing.delete(pair)
-    }
-  }
 }
 
 /** Whether an absent node that no source lists is no longer worth showing. */
-const isOutdated = (gone: Gone, memberCount: number, expires: (time: number) => boolean): boolean => {
+const isOutdated = (gone: Gone, memberCount: number, watchedSince: number, expires: Expires): boolean => {
   const { among = Infinity, since, was } = gone
   if (was === "never") return true
   if (was === "left") return expires(since + leftFor)
+  if (was === "unknown" && memberCount === 0) return false
   // A crashed node has been replaced once the cluster has its earlier size again.
-  return memberCount >= among || expires(since + downFor)
+  return memberCount >= among || expires((memberCount > 0 ? since : Math.max(since, watchedSince)) + downFor)
 }
 
 const appEntriesOf = (metadata: Member["metadata"]): ReadonlyArray<readonly [string, string]> =>

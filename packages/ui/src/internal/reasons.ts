@@ -1,4 +1,5 @@
 import type { Diagnosis, DiagnosisReason, PeerStatus } from "@gc/core/Cluster"
+import type { ConnectError } from "@gc/core/ClusterError"
 import { Reason } from "@gc/core/unstable/Errors"
 import type { Obstacle } from "./update.ts"
 
@@ -29,15 +30,26 @@ const away: ReadonlySet<DiagnosisReason | undefined> = new Set([
   "no_answer",
   "no_connection",
   "no_transport",
+  "no_gc_node",
   "hangs",
   "busy",
   "shutting_down"
 ])
 
-/** Why a node has no link to a peer; `undefined` if it has one, or does not know. */
+/** The usual advice for a closed port is to start the node, which is wrong for a node that is known to be running. */
+const advertise =
+  "the node is running, so check that its transport's advertise and host options give an address that other machines can reach, and that no firewall is in the way"
+
+/** Why a node has no link to a member; `undefined` if it has one, or does not know. */
 export const obstacleOf = ({ failure, heldBecause }: PeerStatus): Obstacle | undefined => {
   if (heldBecause !== undefined) return { why: `${heldBecause}.` }
-  return failure && causeOf(failure.reason, failure)
+  return failure && causeOf(failure.reason, failure.reason === "refused" ? { remedy: advertise } : failure)
+}
+
+/** Why the server can't connect to a member that other nodes see. */
+export const connectObstacleOf = ({ detail, reason }: ConnectError): Obstacle => {
+  if (reason === "refused") return causeOf(reason, { remedy: advertise })
+  return { why: `${detail}.`, ...(reason === "failed" && { remedy: advertise }) }
 }
 
 /** The result of a diagnosis that failed. */

@@ -26,8 +26,11 @@ export interface Process {
   readonly label?: string
 }
 
-/** How one node sees another that it doesn't consider alive. `unseen` means that the other is not among its members. */
-export type Difference = "suspect" | "unreachable" | "unseen"
+/**
+ * How one node sees another that it doesn't consider alive. `unseen` means that the other is not among its members, and `unknown`
+ * that the nodes have only just begun to disagree.
+ */
+export type Difference = "suspect" | "unreachable" | "unseen" | "unknown"
 
 /** Why a node has no link to another one, as reported by the node. */
 export interface Obstacle {
@@ -40,14 +43,20 @@ export interface View {
   readonly differs: Readonly<Record<string, Difference>>
   /** Why it does not see them, by their names. */
   readonly obstacles?: Readonly<Record<string, Obstacle>>
-  /** Why the page cannot connect to it, although others see it. */
+  /** Why its view is unknown, although others see it. */
   readonly error?: string
+  readonly remedy?: string
+  /** Set if the reason is that it has stopped responding to the server. */
+  readonly isSilent?: true
 }
 
 /** A node that is not a member, although it was one, or a source lists it. */
 export interface Absent {
-  readonly was: "down" | "left" | "never"
+  /** `unknown` means that the server can't reach it, and no node that the server reaches knows what has become of it. */
+  readonly was: "down" | "left" | "never" | "unknown"
   readonly since: number
+  /** Set if `since` is only the time at which the server has found out. */
+  readonly mayBeOlder?: true
   readonly why: string
   readonly remedy?: string
   /** The detail of the diagnosis step that failed. */
@@ -86,6 +95,13 @@ export interface Start {
   readonly nodes: ReadonlyArray<string>
 }
 
+/** A time in which the server wasn't watching. */
+export interface Gap {
+  readonly from: number
+  readonly to: number
+}
+
+/** `dropped` means that only some nodes have declared a node down. `lost` and `regained` are about the server's own contact with it. */
 export type Kind =
   | "up"
   | "restarted"
@@ -94,7 +110,10 @@ export type Kind =
   | "recovered"
   | "unreachable"
   | "reachable"
+  | "dropped"
   | "down"
+  | "lost"
+  | "regained"
   | "left"
   | "name_conflict"
   | "leader"
@@ -105,6 +124,8 @@ export interface Job {
   readonly leaders: ReadonlyArray<string>
   /** The other participants. */
   readonly candidates: ReadonlyArray<string>
+  /** The participants of which it is unknown whether they run the job. They are in neither of the other lists. */
+  readonly unknown?: ReadonlyArray<string>
   /** Set if it is a problem that the job has no leader. If no candidate remains, `lost` contains the last one. */
   readonly leaderless?: { readonly since: number; readonly lost: ReadonlyArray<string> }
   /** Set if the job is failing, with the node and the time of its last error. Nodes of 0.5.0 report no time. */
@@ -238,11 +259,14 @@ export interface State {
   readonly views: Readonly<Record<string, View>>
   /** By name, or by `host:port` if the name is unknown. */
   readonly absent: Readonly<Record<string, Absent>>
+  /** The members whose jobs are unknown or whose figures don't cover enough time yet, and the absent nodes whose state has only just become unknown. */
+  readonly checking: ReadonlyArray<string>
   readonly jobs: Readonly<Record<string, Job>>
   /** The events, the oldest first. */
   readonly happened: ReadonlyArray<Happening>
   /** The latest start times, the oldest first. */
   readonly starts: ReadonlyArray<Start>
+  readonly gaps: ReadonlyArray<Gap>
   /** Also contains the nodes that are gone, for as long as the page mentions them. */
   readonly processes: Readonly<Record<string, Process>>
 }
@@ -302,10 +326,12 @@ export interface Update {
   readonly nodes?: Changes<Node>
   readonly views?: Changes<View>
   readonly absent?: Changes<Absent>
+  readonly checking?: ReadonlyArray<string>
   readonly jobs?: Changes<Job>
   /** New events, and those that replace one with the same id. */
   readonly happened?: ReadonlyArray<Happening>
   readonly starts?: ReadonlyArray<Start>
+  readonly gaps?: ReadonlyArray<Gap>
   readonly processes?: Changes<Process>
   /** Sent every 2 seconds, and always complete. */
   readonly figures?: Figures

@@ -32,7 +32,8 @@ import { listStats } from "../../../../packages/cli/src/internal/stats/tables.ts
 import { judge } from "../../../../packages/ui/page/judge.ts"
 import { apply, unknown } from "../../../../packages/ui/page/known.ts"
 import { textOf } from "../../../../packages/ui/page/words.ts"
-import { query } from "../../../../packages/ui/src/internal/query.ts"
+import { Overview } from "../../../../packages/ui/src/internal/overview.ts"
+import { watch } from "../../../../packages/ui/src/internal/watch.ts"
 
 export const plugins: Plugins = {
   discovery: [Static.plugin, Dns.plugin, Gossip.plugin, Epmd.plugin, Postgres.plugin, Redis.plugin],
@@ -101,7 +102,8 @@ export const stats = Effect.fnUntraced(function* (settings: object) {
 export const page = Effect.fnUntraced(function* (settings: object) {
   const { configuration, first, observer } = yield* enter(settings)
   const known = unknown()
-  yield* query({
+  yield* watch({
+    overview: new Overview(),
     observer,
     first,
     discovery: yield* discoveriesOf(configuration),
