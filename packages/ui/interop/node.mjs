@@ -51,6 +51,7 @@ for (const [procedure, outcome] of Object.entries(options.serves ?? {})) {
   })
   setInterval(() => void cluster.call(procedure).catch(() => {}), 200)
 }
+if (options.calls !== undefined) setInterval(() => void cluster.call(options.calls).catch(() => {}), 200)
 if (options.floods !== undefined) {
   const topics = cluster.topics(options.floods)
   // Nothing reads this subscription, which holds 4 MiB.

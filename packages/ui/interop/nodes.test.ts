@@ -186,6 +186,18 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     expect(await read(page, "#problems, #jobs")).not.toContain("personal data")
   })
 
+  it("counts the calls that find no server as failed, both in the row and in its details", async () => {
+    nodes = await Processes.of("web-1", "worker-1")
+    nodes.start("web-1", { calls: "invoice" })
+    nodes.start("worker-1", { serves: { invoice: "answers" } })
+    const page = await open(browser, nodes.url)
+    await says(page, "#calls tbody tr", /^invoice\|1\|/)
+    nodes.signal("worker-1", "SIGKILL")
+    await says(page, "#calls tbody tr", /^invoice\|0\|.*\|100%$/)
+    await choose(page, "#calls", "invoice")
+    await says(page, "#detail p", /^Of (\d+) calls in the last \d+ seconds, \1 failed: .*\d+ found no server\.$/m)
+  })
+
   it("marks a node that is stopping, and reports no problem about it or its job", async () => {
     nodes = await Processes.of("web-1", "web-2")
     nodes.start("web-1", { job: "outbox", drains: true })

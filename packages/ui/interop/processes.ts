@@ -46,6 +46,8 @@ export interface NodeOptions {
   readonly metadata?: Readonly<Record<string, string>>
   /** The procedures that it serves and keeps calling. */
   readonly serves?: Readonly<Record<string, "answers" | "throws">>
+  /** A procedure that it keeps calling without serving it. */
+  readonly calls?: string
   /** A set of topics in which it overfills a subscription of its own. */
   readonly floods?: string
 }

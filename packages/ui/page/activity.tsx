@@ -71,10 +71,16 @@ export const Topics = (): VNode => {
 const aboutCalls = ({ answered, cancelled, failed, unserved }: CallFigures, span: number): string => {
   const all = answered + cancelled + failed + unserved
   if (all === 0) return `There were no calls in ${period(span)}.`
-  const some = (number: number) => (number === 0 ? "none" : number.toLocaleString("en"))
-  const served = unserved === 0 ? "all found a server" : `${some(unserved)} found no server`
-  const stopped = cancelled === 0 ? "None timed out" : `Callers cancelled ${some(cancelled)} or let them time out`
-  return `Of ${count(all, "call")} in ${period(span)}, ${some(failed)} failed. ${stopped}, and ${served}.`
+  // As in the row and the problem, every call without an answer has failed.
+  const causes = [
+    [failed, "ended with an error"],
+    [cancelled, "timed out or got cancelled"],
+    [unserved, "found no server"]
+  ] as const
+  const why = causes.flatMap(([number, how]) => (number === 0 ? [] : `${number.toLocaleString("en")} ${how}`))
+  const outcome =
+    all === answered ? "none failed" : `${(all - answered).toLocaleString("en")} failed: ${why.join(", ")}`
+  return `Of ${count(all, "call")} in ${period(span)}, ${outcome}.`
 }
 
 const aboutTopics = ({ published, received }: TopicFigures, span: number): string =>
