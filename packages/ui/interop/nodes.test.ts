@@ -4,10 +4,13 @@
  */
 import { Reason } from "@gc/core/unstable/Errors"
 import { releasedFolder, unpackReleased } from "@gc/harness/lastRelease"
+import { once } from "node:events"
+import { createServer } from "node:http"
+import type { AddressInfo } from "node:net"
 import { hostname } from "node:os"
 import { pathToFileURL } from "node:url"
 import type { Browser, Page } from "playwright-core"
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest"
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest"
 import { choose, eventually, expectUsable, launch, lookUp, open, read, says, titled, usePhone } from "./browser.ts"
 import { Processes } from "./processes.ts"
 
@@ -259,6 +262,30 @@ describe("the page of real nodes", { timeout: 240_000 }, () => {
     await says(late, "#page", "This page is already open 16 times, which is the limit.")
     for (const { body } of others) await body?.cancel()
     await says(late, "h1, #summary", "Only one node is up")
+  })
+
+  it("opens from a link on another site, which can neither read nor embed it", async () => {
+    nodes = await Processes.of("a")
+    nodes.start("a")
+    const wiki = createServer((_, response) => {
+      response.writeHead(200, { "content-type": "text/html" })
+      response.end(`<a href="${nodes.url}">cluster</a><iframe src="${nodes.url}"></iframe>`)
+    })
+    const page = await browser.newPage()
+    onTestFinished(async () => {
+      await page.close()
+      wiki.close()
+    })
+    await once(wiki.listen(0, "127.0.0.1"), "listening")
+    const framed = page.waitForResponse((response) => nodes.url.startsWith(response.url()))
+    await page.goto(`http://localhost:${(wiki.address() as AddressInfo).port}/`)
+    expect((await framed).status()).toBe(403)
+    expect(await page.evaluate(`fetch("${nodes.url}").then(() => "read", () => "refused")`)).toBe("refused")
+
+    await page.getByRole("link").click()
+    await says(page, "h1, #summary", "Only one node is up")
+    await page.reload()
+    await says(page, "h1, #summary", "Only one node is up")
   })
 
   it("shows the cluster as split if each half lists only its own nodes, and lets the keyboard move through the map", async () => {

@@ -18,7 +18,8 @@ const sum = (text: string): Buffer => createHash("sha256").update(text).digest()
 
 /**
  * Refuses requests that another site makes in a browser; `undefined` if the request is allowed. The Host header is checked because another
- * site can point its own name to this machine by DNS.
+ * site can point its own name to this machine by DNS. Another site may link to the page, because it can't read a document that
+ * opens in a tab, and the data needs the token anyway.
  */
 export const refusalOf = ({ headers, method }: Request, hosts: ReadonlyArray<string>): Refusal | undefined => {
   const { host = "", origin } = headers
@@ -34,7 +35,8 @@ export const refusalOf = ({ headers, method }: Request, hosts: ReadonlyArray<str
   }
   const site = headers["sec-fetch-site"] ?? "none"
   const isForeign = origin !== undefined && URL.parse(origin)?.host !== host.toLowerCase()
-  if (isForeign || !["none", "same-origin"].includes(String(site))) {
+  const isLink = headers["sec-fetch-mode"] === "navigate" && headers["sec-fetch-dest"] === "document"
+  if (isForeign || !(isLink || site === "none" || site === "same-origin")) {
     return {
       status: 403,
       text: "This request came from another site. Open the printed address directly, in its own tab."

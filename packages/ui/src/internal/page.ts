@@ -40,6 +40,8 @@ export const readPage = (): Page => {
   const headers = {
     ...common,
     "content-type": "text/html; charset=utf-8",
+    // A site that links to the page must not keep a handle on its tab.
+    "cross-origin-opener-policy": "same-origin",
     "content-security-policy": policy.join("; ")
   }
   page = { html: Buffer.from(html), headers }
