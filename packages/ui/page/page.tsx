@@ -9,7 +9,7 @@ import { Heading, Headline } from "./headline.tsx"
 import { Jobs } from "./jobs.tsx"
 import { Nodes, Versions } from "./nodes.tsx"
 import { Foreign } from "./parts.tsx"
-import { Presence } from "./presences.tsx"
+import { FilteredKey, Presence } from "./presences.tsx"
 import { type Shown, ShownContext } from "./shown.ts"
 import { Views } from "./views.tsx"
 import { count, period } from "./words.ts"
@@ -34,7 +34,8 @@ const { timeZone } = Intl.DateTimeFormat().resolvedOptions()
 export const Page = ({ judgement, known, label, outage }: PageProps): VNode => {
   const { choose, chosen } = useChoice()
   const [filter, setFilter] = useState("")
-  const matches = (texts: ReadonlyArray<string>) => texts.some((text) => text.toLowerCase().includes(filter))
+  const matches = (texts: ReadonlyArray<string>) =>
+    texts.some((text) => text.toLowerCase().includes(filter.toLowerCase()))
   const answered = [...known.views.values()].filter(({ error }) => error === undefined).length
   const { span } = known.figures
   return (
@@ -54,11 +55,12 @@ export const Page = ({ judgement, known, label, outage }: PageProps): VNode => {
           aria-label="Filter"
           placeholder="Filter"
           spellcheck={false}
-          onInput={(event) => setFilter(event.currentTarget.value.trim().toLowerCase())}
+          onInput={(event) => setFilter(event.currentTarget.value.trim())}
         />
       </header>
       <main class={outage === "" ? undefined : "stale"}>
         <Headline />
+        {filter !== "" && <FilteredKey text={filter} />}
         <div class="columns">
           <div class="column" id="tables">
             <Views />

@@ -1,6 +1,6 @@
 /** The card of the presences, the lookup of a key, and the details of one presence. */
 import type { VNode } from "preact"
-import { useState } from "preact/hooks"
+import { useEffect, useState } from "preact/hooks"
 import type { Counts, Presences } from "../src/internal/update.ts"
 import { Cell, Name, Sentence, Unanswered } from "./parts.tsx"
 import { type Polled, usePolled } from "./polling.ts"
@@ -13,6 +13,9 @@ const maxNamed = 20
 
 /** The maximum number of presences in which a key is looked up. Each lookup connects to a node. */
 const maxSearched = 5
+
+/** The milliseconds for which the text in the filter has to stay the same before it is looked up. */
+const typingDelay = 500
 
 const unopened = "No running node has this presence."
 
@@ -36,24 +39,52 @@ const outcomeOf = (name: string, { answer, failure }: Polled<Presences>): Readon
   return answer.chosen?.name === name ? answerOf(answer.chosen) : [` cannot be looked up. ${unopened}`]
 }
 
-const Found = ({ name, wanted }: { readonly name: string; readonly wanted: string }): VNode => {
-  const answer = outcomeOf(name, usePolled<Presences>("presences", { name, key: wanted }))
+interface FoundProps {
+  readonly name: string
+  readonly wanted: string
+  /** Whether the reader may have meant something else, so that only a node that has the key is worth mentioning. */
+  readonly isGuess?: boolean
+}
+
+const Found = ({ isGuess = false, name, wanted }: FoundProps): VNode | null => {
+  const polled = usePolled<Presences>("presences", { name, key: wanted })
+  const { chosen } = polled.answer ?? {}
+  if (isGuess && !(chosen?.name === name && chosen.participants.some(({ hasKey }) => hasKey))) return null
   return (
     <p>
-      <Sentence parts={["In ", { text: name }, ", “", { text: wanted }, "”", ...answer]} />
+      <Sentence parts={["In ", { text: name }, ", “", { text: wanted }, "”", ...outcomeOf(name, polled)]} />
     </p>
   )
 }
 
-const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => {
+/** Says which nodes have the text in the filter as a key, if any do. */
+export const FilteredKey = ({ text }: { readonly text: string }): VNode => {
+  const { all = [] } = usePolled<Presences>("presences").answer ?? {}
   const [wanted, setWanted] = useState("")
+  useEffect(() => {
+    const timer = setTimeout(() => setWanted(text), typingDelay)
+    return () => clearTimeout(timer)
+  }, [text])
+  return (
+    <div id="filtered-key" role="status">
+      {wanted === text &&
+        all.slice(0, maxSearched).map(({ name }) => <Found key={name} name={name} wanted={wanted} isGuess />)}
+    </div>
+  )
+}
+
+const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => {
+  const [entered, setEntered] = useState("")
+  // A space around a key has usually been pasted by accident, but it can be part of the key.
+  const wanted = entered.trim()
+  const searched = wanted === "" ? [] : names.slice(0, maxSearched)
   return (
     <>
       <form
         id="find"
         onSubmit={(event) => {
           event.preventDefault()
-          setWanted(event.currentTarget.querySelector("input")?.value ?? "")
+          setEntered(event.currentTarget.querySelector("input")?.value ?? "")
         }}
       >
         <input
@@ -64,13 +95,16 @@ const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => 
           aria-label="Key"
           aria-describedby="about-keys"
           placeholder="Find a key"
-          onInput={(event) => event.currentTarget.value === "" && setWanted("")}
+          onInput={(event) => event.currentTarget.value === "" && setEntered("")}
         />
         <button>Look up</button>
         <p id="about-keys">Enter the exact key. Keys aren't listed, because they can be personal data.</p>
       </form>
       <div id="found" role="status">
-        {wanted !== "" && names.slice(0, maxSearched).map((name) => <Found key={name} name={name} wanted={wanted} />)}
+        {searched.map((name) => (
+          <Found key={name} name={name} wanted={wanted} />
+        ))}
+        {entered !== wanted && searched.map((name) => <Found key={name} name={name} wanted={entered} isGuess />)}
         {wanted !== "" && names.length > maxSearched && (
           <p class="dim">To search another presence, filter by its name.</p>
         )}

@@ -80,7 +80,7 @@ export const Card = ({ children, columns, rows, title, total = String(rows.lengt
       {matching.length > 0 ? (
         <Table columns={columns} rows={matching} />
       ) : (
-        <p class="rest">Nothing matches the filter.</p>
+        <p class="rest">No name here matches the filter.</p>
       )}
       {children}
     </section>
