@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import {
   boxesOf,
   choose,
+  eventually,
   expectApart,
   expectUsable,
   launch,
@@ -184,16 +185,23 @@ describe("the page", () => {
     await says(page, "#presence", "Enter the exact key. Keys aren't listed")
   })
 
-  it("shows a node's load and problems in its details, which Back closes and a reload keeps", async () => {
+  it("shows a node's load and problems in its details, to which Back returns, and which a reload keeps", async () => {
     const page = await openWith(3)
     feed.send({ at: Date.now(), figures: { ...figures(3, () => 0.95), troubles: [overloaded(nameOf(2))] } })
     await choose(page, "#problems", "web-2")
-    await says(page, "#detail :is(li, dd)", /^web-2 was busy\.Add processes\..*\n95% busy\n100 MiB\n12\n/)
+    await says(page, "#detail :is(li, dd)", /^2\.4\.0\n95% busy\n100 MiB\n12\nweb-2 was busy\.Add processes\./)
     await choose(page, "#detail", "web-3")
     await page.reload()
     await says(page, "#detail h2", /^web-3$/)
     expect(await read(page, "#detail li")).toBe("")
     await page.goBack()
+    await says(page, "#detail h2", /^web-2$/)
+    await choose(page, "#detail", "web-1")
+    await page.getByRole("searchbox", { name: "Filter" }).fill("web")
+    await page.keyboard.press("Escape")
+    await expect.poll(() => page.getByRole("searchbox", { name: "Filter" }).inputValue()).toBe("")
+    expect(await page.evaluate("history.state.name")).toBe(nameOf(1))
+    await page.getByRole("button", { name: "Close" }).click()
     await says(page, "#detail", /^$/)
     expect(page.url()).toBe(feed.url)
 
@@ -205,6 +213,32 @@ describe("the page", () => {
     await says(page, "h1:focus", "All 3 nodes are up")
     await choose(page, "#nodes", "web-1")
     await says(page, "#detail h2", /^web-1$/)
+  })
+
+  it("stays where it is when a node's details open, and after a reload", async () => {
+    const page = await openWith(12)
+    await page.setViewportSize({ width: 1_280, height: 500 })
+    const happened = Array.from({ length: 14 }, (_, id) => ({
+      id,
+      at: id,
+      kind: "up" as const,
+      nodes: [nameOf(1)],
+      by: 1,
+      among: 1
+    }))
+    feed.send({ at: Date.now(), happened })
+    await says(page, "#events", "joined")
+    await page.locator("#jobs").scrollIntoViewIfNeeded()
+    const position = await page.evaluate<number>("scrollY")
+    expect(position).toBeGreaterThan(100)
+    await choose(page, "#jobs", "web-1")
+    await says(page, "#detail h2:focus", "web-1")
+    expect(await page.evaluate("scrollY")).toBe(position)
+    await page.keyboard.press("Escape")
+    await says(page, "#detail", /^$/)
+    expect(await page.evaluate("scrollY")).toBe(position)
+    await page.reload()
+    await eventually(() => page.evaluate("scrollY")).toBe(position)
   })
 
   it("says what it can't load after the server has ended, and keeps the banner off the details", async () => {
@@ -247,6 +281,7 @@ describe("the page", () => {
       // The start of a name needs room for a character and an ellipsis.
       for (const { left, right } of await boxesOf(page, ".clipped span")) expect(right - left).toBeGreaterThan(24)
     }
+    for (const { bottom, top } of await boxesOf(page, "td button")) expect(bottom - top).toBeGreaterThanOrEqual(44)
     await page.locator(names).first().click()
     const [close] = await boxesOf(page, "#close")
     expect(close!.bottom - close!.top).toBeGreaterThanOrEqual(44)

@@ -1,28 +1,41 @@
-/** Keeps the chosen details in the browser's history, so that Back closes them and a reload keeps them open. */
+/** Keeps the chosen details in the browser's history, so that Back returns to the previous ones, and a reload keeps them open. */
 import { useLayoutEffect, useRef, useState } from "preact/hooks"
 import type { Choice, Shown } from "./shown.ts"
 
+/** The details in an entry of the history, and the number of entries since the one without details. */
+type Entry = Choice & { readonly depth: number }
+
+/** A browser only keeps some dozens of entries, and closing has to get back to the first. */
+const maxDepth = 20
+
 /** The address stays the same, because its `#` contains the token. */
-const stored = (): Choice | undefined => (history.state as Choice | null) ?? undefined
+const stored = (): Entry | undefined => (history.state as Entry | null) ?? undefined
+
+/** In a field that contains text, Escape clears that text. */
+const isClosing = ({ key, target }: KeyboardEvent): boolean =>
+  key === "Escape" && !(target instanceof HTMLInputElement && target.value !== "")
 
 /** Keeps track of the chosen details. When they close, the focus returns to the element that opened them. */
 export const useChoice = (): Pick<Shown, "choose" | "chosen"> => {
-  const [chosen, setChosen] = useState(stored)
+  const [chosen, setChosen] = useState<Choice | undefined>(stored)
   const opener = useRef<HTMLElement | null>(null)
   /** Going back takes a moment, and a second step would leave the page. */
   const isGoingBack = useRef(false)
 
   const close = (): void => {
-    if (stored() === undefined || isGoingBack.current) return
+    const depth = stored()?.depth
+    if (depth === undefined || isGoingBack.current) return
     isGoingBack.current = true
-    history.back()
+    history.go(-depth)
   }
 
   const open = (choice: Choice): void => {
     const focused = document.activeElement as HTMLElement | null
     if (focused?.closest("#detail") === null) opener.current = focused
-    if (stored() === undefined) history.pushState(choice, "")
-    else history.replaceState(choice, "")
+    const { depth = 0, kind, name } = stored() ?? {}
+    if (depth >= maxDepth || (kind === choice.kind && name === choice.name))
+      history.replaceState({ ...choice, depth }, "")
+    else history.pushState({ ...choice, depth: depth + 1 }, "")
     setChosen(choice)
   }
 
@@ -35,7 +48,7 @@ export const useChoice = (): Pick<Shown, "choose" | "chosen"> => {
       setChosen(stored())
     }
     addEventListener("popstate", onMove, stop)
-    addEventListener("keydown", ({ key }) => void (key === "Escape" && close()), stop)
+    addEventListener("keydown", (event) => void (isClosing(event) && close()), stop)
     return () => stop.abort()
   }, [])
 

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from "preact/hooks"
 import type { Absent, Breakdown, Difference, Links, Node } from "../src/internal/update.ts"
 import { CallDetails, TopicDetails } from "./activity.tsx"
 import { differenceOf, hasView } from "./known.ts"
-import { Cell, Foreign, Name, none, Sentence, Unanswered } from "./parts.tsx"
+import { Cell, Foreign, Name, Sentence, Unanswered } from "./parts.tsx"
 import { usePolled } from "./polling.ts"
 import { PresenceDetails } from "./presences.tsx"
 import { Problems } from "./problems.tsx"
@@ -88,7 +88,7 @@ const SlowestLinks = ({ name }: { readonly name: string }): VNode | null => {
         <td>
           <Name kind="node" name={link.name} />
         </td>
-        <Cell value={link.rtt === undefined ? none : millis(link.rtt)} />
+        <Cell value={link.rtt === undefined ? undefined : millis(link.rtt)} />
         <Cell value={bytes(link.waiting)} />
       </>
     )
@@ -138,17 +138,20 @@ const MemberDetails = ({ name, node }: { readonly name: string; readonly node: N
       maxNamed,
       (text) => ({ text })
     )
-  const version = node.version === undefined ? [] : [", with version ", { text: node.version }]
   return (
     <>
       <p>{viewOf(shown, name)}</p>
+      <dl>
+        <Fact term="Version" parts={lines([node.version])} />
+        <LoadFacts name={name} />
+      </dl>
+      <SlowestLinks name={name} />
       <OwnProblems name={name} />
       <dl>
-        <LoadFacts name={name} />
         <Fact term="Process" parts={processOf(shown, name)} />
         <Fact term="Node" parts={lines([name])} isCode />
         <Fact term="Address" parts={lines(node.addresses)} isCode />
-        <Fact term="Started" parts={[when(node.startedAt, known.at), ...version]} />
+        <Fact term="Started" parts={[when(node.startedAt, known.at)]} />
         <Fact term="Serves" parts={keysOf(false)} />
         <Fact term="Topics" parts={keysOf(true)} />
         <Fact term="Leads" parts={jobsOf("leaders")} />
@@ -157,7 +160,6 @@ const MemberDetails = ({ name, node }: { readonly name: string; readonly node: N
         <Fact term="Instance" parts={lines([node.instance])} isCode />
       </dl>
       <Unanswered polled={polled} what="Its calls and topics" />
-      <SlowestLinks name={name} />
     </>
   )
 }

@@ -5,6 +5,7 @@ import { judge } from "./judge.ts"
 import { apply, type Known, unknown } from "./known.ts"
 import { NoData, Page } from "./page.tsx"
 import { token } from "./polling.ts"
+import { keepScroll } from "./scroll.ts"
 import { labeller, plain, textOf } from "./words.ts"
 
 const root = document.getElementById("page") as HTMLElement
@@ -40,6 +41,7 @@ const showSoon = (): void => {
 }
 
 show()
+keepScroll()
 void follow(token, {
   take: (update) => {
     apply(known, update)

@@ -1,6 +1,6 @@
 /** The layout of the page, with the state that belongs to the reader: the filter and the chosen details. */
 import type { VNode } from "preact"
-import { useState } from "preact/hooks"
+import { useMemo, useRef, useState } from "preact/hooks"
 import { Calls, Topics } from "./activity.tsx"
 import { useChoice } from "./choice.ts"
 import { Details } from "./details.tsx"
@@ -37,6 +37,10 @@ export const Page = ({ judgement, known, label, outage }: PageProps): VNode => {
   const matches = (texts: ReadonlyArray<string>) =>
     texts.some((text) => text.toLowerCase().includes(filter.toLowerCase()))
   const answered = [...known.views.values()].filter(({ error }) => error === undefined).length
+  const columns = useRef<HTMLDivElement>(null)
+  const isOpen = chosen !== undefined
+  // The details limit the height of their column, and a page that became shorter would scroll.
+  const height = useMemo(() => `${columns.current?.offsetHeight ?? 0}px`, [isOpen])
   const { span } = known.figures
   return (
     <ShownContext.Provider value={{ known, judgement, label, chosen, choose, matches }}>
@@ -61,7 +65,7 @@ export const Page = ({ judgement, known, label, outage }: PageProps): VNode => {
       <main class={outage === "" ? undefined : "stale"}>
         <Headline />
         {filter !== "" && <FilteredKey text={filter} />}
-        <div class="columns">
+        <div class="columns" ref={columns} style={{ "--height": height }}>
           <div class="column" id="tables">
             <Views />
             <Versions />

@@ -50,16 +50,24 @@ export const maxNameLength = 40
 export const Name = ({ inSentence = false, kind, name }: Choice & { readonly inSentence?: boolean }): VNode => {
   const { choose, label } = useShown()
   const text = kind === "node" ? label(name) : kind === "activity" ? withoutPrefix(name) : name
+  const shared = { class: "name", title: plain(text), "aria-label": plain(text), onClick: () => choose({ kind, name }) }
+  if (!inSentence) {
+    return (
+      <button type="button" {...shared}>
+        <Clipped text={text} />
+      </button>
+    )
+  }
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== "Enter" && event.key !== " ") return
+    event.preventDefault()
+    shared.onClick()
+  }
+  // A real button is a box that can't wrap with the sentence around it.
   return (
-    <button
-      class="name"
-      type="button"
-      title={plain(text)}
-      aria-label={plain(text)}
-      onClick={() => choose({ kind, name })}
-    >
-      {inSentence ? <Foreign text={cut(text, maxNameLength)} /> : <Clipped text={text} />}
-    </button>
+    <span role="button" tabIndex={0} onKeyDown={onKeyDown} {...shared}>
+      <Foreign text={cut(text, maxNameLength)} />
+    </span>
   )
 }
 
