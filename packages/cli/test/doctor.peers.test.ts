@@ -116,6 +116,7 @@ describe("the peers that doctor checks", () => {
           report: (finding) => Effect.sync(() => void findings.push(finding))
         })
         assert.deepInclude(findings[0], { status: "failed", reason: "same_address" })
+        assert.include(JSON.stringify(findings[0]), "ignore this just after a restart")
       })
     ))
 })

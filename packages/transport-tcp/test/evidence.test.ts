@@ -92,6 +92,26 @@ describe("a dial that times out while its name is being looked up", () => {
   )
 })
 
+describe("the diagnosis of a paused peer", () => {
+  it.live("leaves no unencrypted probe in its backlog, about which it would warn when it resumes", () =>
+    Effect.gen(function* () {
+      const sockets: Array<net.Socket> = []
+      const paused = net.createServer((socket) => sockets.push(socket.on("error", () => {})))
+      yield* Effect.addFinalizer(() =>
+        Effect.sync(() => {
+          paused.close()
+          for (const socket of sockets) socket.destroy()
+        })
+      )
+      yield* Effect.promise(() => once(paused.listen(local), "listening"))
+      const { cluster } = yield* start(tcp, "a", { transport: Tcp.make({ ...local, connectTimeout: "2 seconds" }) })
+      const address = Address.make("tcp", local.host, (paused.address() as net.AddressInfo).port)
+      const { steps } = yield* cluster.diagnose(Peer.fromAddress(address))
+      assert.deepStrictEqual([steps.at(-1)?.reason, sockets.length], ["hangs", 1])
+    })
+  )
+})
+
 describe("a member whose link is lost", () => {
   it.live("is down if a fresh address of its name refuses", () =>
     Effect.gen(function* () {

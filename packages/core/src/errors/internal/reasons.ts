@@ -333,8 +333,8 @@ const rows = table({
     "check the admit option and the names in the certificates; if this node was restored from a snapshot, restart it"
   ],
   same_address: [
-    "a peer's address points back to this node, either because discovery lists this node under a different name or because two machines share an address, for example behind NAT",
-    "make the listed name match the node option, or set the advertise option on both nodes to an address that the other machine can reach"
+    "a peer's address points back to this node, because discovery still lists its name from before a restart, or lists it under a different name, or because two machines share an address, for example behind NAT",
+    "ignore this just after a restart; if it lasts, make the listed name match the node option, or set the advertise option on both nodes to an address that the other machine can reach"
   ],
   load_balancer: [
     "different nodes answer at the same listed address, so it probably belongs to a load balancer; nodes that start together may form separate clusters until gc has merged them",

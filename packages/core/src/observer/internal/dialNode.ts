@@ -54,7 +54,7 @@ export const dialNode = (
       duration: handshakeTimeout,
       orElse: () =>
         Effect.fail(
-          failed(subject, `no response within ${handshakeTimeout} ms; run diagnose to find out which step hangs`)
+          failed(subject, `no response within ${handshakeTimeout} ms; run gcluster doctor to find out which step hangs`)
         )
     })
   )
