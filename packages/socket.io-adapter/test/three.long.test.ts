@@ -70,6 +70,20 @@ describe("three servers of socket.io over gc", () => {
     )
   })
 
+  it("answer the fetchSockets that a server makes as it resumes after it was declared down", async () => {
+    const { servers } = await three("gc")
+    const [a, , c] = servers
+    c.child.signal("SIGSTOP")
+    await a.call("fetch")
+    await servers[1].call("fetch")
+    const fetching = c.call("fetch")
+    c.child.signal("SIGCONT")
+    assert.sameMembers(
+      ((await fetching) as ReadonlyArray<{ at: string }>).map(({ at }) => at),
+      ["a", "b", "c"]
+    )
+  })
+
   it("complete a broadcast without a server that is killed before it reaches its clients", async () => {
     const { clients, servers } = await three("gc")
     servers[2].child.signal("SIGSTOP")
