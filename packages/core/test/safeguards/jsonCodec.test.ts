@@ -58,10 +58,14 @@ describe.each(Object.entries(ways))("an open field of %s", (_, carry) => {
 })
 
 describe("the JSON codec", () => {
-  it("rejects undefined in a required open field, which the reader would miss", () => {
-    const { stringify } = jsonValues(Schema.Struct({ details: Schema.Unknown }))
-    assert.instanceOf(stringify({ details: undefined }, Infinity), Mismatch)
-  })
+  it.effect("rejects undefined in a required open field before it is sent, because the reader would miss it", () =>
+    Effect.gen(function* () {
+      const [schema, value] = [Schema.Struct({ details: Schema.Unknown }), { details: undefined }]
+      assert.instanceOf(jsonValues(schema).stringify(value, Infinity), Mismatch)
+      const refusal = yield* Effect.flip(messageCodec(schema).encode?.(value) ?? Effect.void)
+      assert.include(refusal.message, "JSON would leave out this required field")
+    })
+  )
 
   it("still answers a call whose error has an open field that JSON can't carry", () => {
     const json = writeError({ message: "no stock", fields: { details: { count: 7n } } }, 1_000)

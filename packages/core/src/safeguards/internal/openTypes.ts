@@ -127,6 +127,14 @@ const isDefined = Schema.makeFilter((value: unknown) =>
   value === undefined ? "JSON would leave out this required field, because it is undefined" : undefined
 )
 
+const requireField = (node: object): object =>
+  node instanceof SchemaAST.PropertySignature && !SchemaAST.isOptional(node.type) && isOneOf(node.type, openTags)
+    ? new SchemaAST.PropertySignature(node.name, withCheck(node.type, isDefined))
+    : node
+
+/** Returns a schema that rejects `undefined` in a required field of an open type. */
+export const guardedForPlainJson = rewriting(requireField)
+
 const checksForJson: Readonly<Record<string, SchemaAST.Check<unknown>>> = {
   Unknown: isKept,
   ObjectKeyword: isKeptObject
@@ -134,8 +142,6 @@ const checksForJson: Readonly<Record<string, SchemaAST.Check<unknown>>> = {
 
 /** Returns the schema to pass to `Schema.toCodecJson`, in which `Any` stands in for the other open types. */
 export const guardedForJson = rewriting((node) => {
-  if (node instanceof SchemaAST.PropertySignature && !SchemaAST.isOptional(node.type) && isOneOf(node.type, openTags))
-    return new SchemaAST.PropertySignature(node.name, withCheck(node.type, isDefined))
   const check = isOneOf(node, openTags) ? checksForJson[node._tag] : undefined
-  return check === undefined ? node : withCheck(copyWith(Schema.Any.ast, { ...node, _tag: "Any" }), check)
+  return check === undefined ? requireField(node) : withCheck(copyWith(Schema.Any.ast, { ...node, _tag: "Any" }), check)
 })
