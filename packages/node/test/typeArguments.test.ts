@@ -1,4 +1,4 @@
-import type { Channel, Cluster, Topics } from "@gc/node"
+import type { Channel, Cluster, Registry, Topics } from "@gc/node"
 import { expectTypeOf, it } from "vitest"
 import * as z from "zod"
 
@@ -30,6 +30,12 @@ const changed = (cluster: Cluster): ReadonlyArray<unknown> => [
   cluster.stream<Row | null>("rows"),
   // @ts-expect-error a Date arrives as a string
   cluster.serve("save", (row: Row) => row.at.getTime()),
+  // @ts-expect-error a registry only takes its types from schemas
+  cluster.registry<Row>("rows"),
+  // @ts-expect-error a registry only takes its types from schemas
+  cluster.registry("rows") satisfies Promise<Registry<Row>>,
+  // @ts-expect-error a registry only takes its types from schemas
+  cluster.registry("rows") satisfies Promise<Registry<unknown, Row>>,
   // @ts-expect-error an instance arrives without its methods
   cluster.call<{ link: URL }>("link"),
   // @ts-expect-error JSON has no bytes

@@ -47,6 +47,13 @@ describe("the answer of a procedure", () => {
   class User extends Schema.Class<User>("User")({ id: Schema.Int }) {}
   const id = z.object({ id: z.int() })
   const yupId = yup.object({ id: yup.number() })
+  const arkId = type({ id: "number" })
+  const arkHash = type({ id: "number", hash: "string" })
+  const arkChain = type({ id: "number", next: arkId })
+  const longHash = Schema.Trim.check(Schema.isMinLength(10))
+  const effectUnion = (first: Schema.Codec<unknown, unknown>) =>
+    Schema.toStandardSchemaV1(Schema.Union([first, Schema.Struct({ id: Schema.Int })]))
+  const joiId = Joi.object({ id: Joi.number() })
 
   it.each<[string, StandardSchema<unknown>, unknown]>([
     ["a recursive schema of zod", zodChain, chain],
@@ -62,6 +69,22 @@ describe("the answer of a procedure", () => {
     ["a fallback", id.extend({ next: z.string().catch("") }), { id: 1, next: {} }],
     ["a condition of yup", yupId.shape({ next: yup.mixed().when("id", () => yupId) }), chain],
     ["a field that Joi strips", Joi.object({ id: Joi.number(), hash: Joi.any().strip() }), { id: 1 }],
+    ["ArkType's union with undefined", type({ id: "number", next: arkId.or("undefined") }), chain],
+    ["ArkType's union with a class", type({ id: "number", next: arkId.or("Date").or("bigint") }), chain],
+    ["the member that passes ArkType's narrow", arkHash.narrow(({ id }) => id > 5).or(arkChain), chain],
+    ["the member that passes ArkType's divisor", arkHash.and({ id: "number % 2" }).or(arkChain), chain],
+    ["a pipe of ArkType from an open type", type("unknown").to(arkChain), chain],
+    [
+      "the member of Effect that passes a later check",
+      effectUnion(Schema.Struct({ id: Schema.Int, hash: longHash })),
+      { id: 1 }
+    ],
+    [
+      "the member of Effect that can be transformed",
+      effectUnion(Schema.Struct({ id: Schema.Int, hash: Schema.FiniteFromString })),
+      { id: 1 }
+    ],
+    ["Effect's union with a class", effectUnion(Schema.instanceOf(Error)), { id: 1 }],
     ["any object of ArkType", type({ next: "object" }), { next: row.next }]
   ])("has the fields that are listed by %s", async (_, schema, expected) => {
     expect(await (await start())(schema, row)).toEqual(expected)
@@ -71,6 +94,15 @@ describe("the answer of a procedure", () => {
     ["preprocess of zod", z.preprocess((value) => value, id)],
     ["a loose object with a transformation", id.loose().transform((user) => ({ ...user, hash: undefined }))],
     ["a transformation of valibot before its object", v.pipe(v.unknown(), v.transform(Object), v.object({}))],
+    ["a transformation of any object of ArkType", type("object").pipe((user) => ({ ...user, hash: undefined }))],
+    [
+      "a condition of Joi that strips",
+      joiId.keys({ hash: Joi.string().when("id", { is: 2, otherwise: Joi.any().strip() }) })
+    ],
+    [
+      "a condition of Joi beside stripUnknown",
+      joiId.when(".id", { is: 1, otherwise: Joi.object({ hash: Joi.string() }) }).prefs({ stripUnknown: true })
+    ],
     ["camelCase of yup", yupId.camelCase()],
     [
       "a library that describes nothing",
@@ -81,6 +113,25 @@ describe("the answer of a procedure", () => {
       code: "OptionInvalid",
       message: expect.stringContaining('cannot tell which fields the "output" of the procedure "get" allows')
     })
+  })
+
+  it("has the listed getters of an instance, and no others", async () => {
+    class Account {
+      id = 1
+      get name() {
+        return `user ${this.id}`
+      }
+      get hash() {
+        return `secret ${this.id}`
+      }
+    }
+    const schema = id.extend({ name: z.string().optional() })
+    expect(await (await start())(schema, new Account())).toEqual({ id: 1, name: "user 1" })
+  })
+
+  it("has the fields of each item in a tuple of ArkType", async () => {
+    const schema = type([arkChain, "...", "unknown[]", arkId])
+    expect(await (await start())(schema, [row, row, row])).toEqual([chain, row, { id: 1 }])
   })
 
   it("fails if a transformation would get an object whose fields aren't listed", async () => {

@@ -119,6 +119,14 @@ const withArkType = builder<unknown>({
   negative: "number < 0"
 })
 
+/** Hides a schema's library, so that only its Standard JSON Schema describes it. */
+const described = ({ "~standard": { jsonSchema, validate } }: Type): StandardSchema<unknown> => {
+  const libraryOptions = { fallback: ({ base }: { readonly base: unknown }): unknown => base }
+  const input = (): unknown => jsonSchema.input({ target: "draft-2020-12", libraryOptions } as never)
+  const standard = { version: 1, vendor: "other", validate, jsonSchema: { input } } as const
+  return { "~standard": standard }
+}
+
 const withEffect = builder<Schema.Top>({
   leaves: {
     text: Schema.String,
@@ -207,6 +215,7 @@ export const libraries: Readonly<Record<string, (model: Model) => StandardSchema
   "zod 3": withZod(z3 as never, z3.number().positive() as never),
   valibot: withValibot,
   ArkType: (model) => ark(withArkType(model)),
+  "another library": (model) => described(ark(withArkType(model))),
   Effect: (model) => Schema.toStandardSchemaV1(withEffect(model) as Schema.Codec<unknown>),
   yup: withYup,
   Joi: withJoi

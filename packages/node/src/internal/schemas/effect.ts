@@ -1,5 +1,7 @@
-/** Reads the encoded side of an Effect schema. It imports no code, because the app's version of Effect needn't be that of gc. */
+/** Reads the encoded side of an Effect schema. The app's copy of Effect needn't be that of gc, so it compares tags and not classes. */
+import * as Schema from "effect/Schema"
 import type * as SchemaAST from "effect/SchemaAST"
+import type { StandardSchema } from "../../Cluster.ts"
 import { fits } from "./fits.ts"
 import { array, isOpen, lazy, object, oneOf, open, reader, type Shape, transformed, union } from "./shape.ts"
 
@@ -45,6 +47,10 @@ const readObject = ({ indexSignatures, propertySignatures }: SchemaAST.Objects, 
   }
 }
 
+/** Only a member's own schema can run its declarations, its transformations and the checks that follow those. */
+const schemaOf = (member: SchemaAST.AST): StandardSchema<unknown> =>
+  Schema.toStandardSchemaV1(Schema.make<Schema.Codec<unknown>>(member))
+
 const readType = (ast: SchemaAST.AST, read: Read): Shape => {
   switch (ast._tag) {
     case "Any":
@@ -60,7 +66,7 @@ const readType = (ast: SchemaAST.AST, read: Read): Shape => {
       return { ...array(ast.elements.map(read), rest, last), test: (value) => Object(value).length >= least }
     }
     case "Union":
-      return union(ast.types.map((type) => ({ shape: read(type) })))
+      return union(ast.types.map((type) => ({ schema: schemaOf(type), shape: read(type) })))
     case "Suspend":
       return lazy(() => read(ast.thunk()))
     case "Literal":

@@ -36,6 +36,7 @@ export interface Joi extends StandardSchema<unknown> {
     readonly link: Terms<{ readonly ref: { readonly key: string } }>
     readonly shared: Terms<Joi>
   }
+  readonly _preferences?: { readonly allowUnknown?: boolean; readonly stripUnknown?: unknown } | null
   $_getFlag(name: string): unknown
   validate(value: unknown): { readonly error?: unknown }
 }
@@ -95,10 +96,26 @@ const readType = (schema: Joi, read: Read): Shape => {
 const isBare = ({ $_terms: { items, keys, patterns }, type }: Joi): boolean =>
   /^(any|object|array)$/.test(type) && !keys && !patterns && !items?.length
 
+/** Whether a branch strips its value or one of its fields. */
+const strips = (branch: Joi): boolean =>
+  isStripped(branch) || branch.$_terms.keys?.some(({ schema }) => strips(schema)) === true
+
+/** Every branch of a condition counts as listed. That is only safe if Joi rejects the fields of a branch that doesn't apply. */
+const expectRejecting = ({ $_terms: { matches, whens } }: Joi, isLenient: boolean): void => {
+  const branches = [...(matches ?? []), ...(whens ?? [])].flatMap(branchesOf)
+  if (branches.some((branch) => strips(branch) || (isLenient && branch.$_terms.keys)))
+    throw new Unlisted(
+      "a condition decides which fields it drops; remove strip(), stripUnknown and allowUnknown, or list each case in alternatives()"
+    )
+}
+
 export const readJoi = (root: Joi): Shape => {
   const byId = new Map<unknown, Joi>()
+  let isLenient = false
   return reader<Joi>((schema, read) => {
     const { link, shared, whens } = schema.$_terms
+    isLenient ||= Boolean(schema._preferences?.allowUnknown) || Boolean(schema._preferences?.stripUnknown)
+    expectRejecting(schema, isLenient)
     for (const each of [schema, ...(shared ?? [])]) byId.set(each.$_getFlag("id"), each)
     const id = link?.[0]?.ref.key
     if (id !== undefined)
@@ -106,7 +123,6 @@ export const readJoi = (root: Joi): Shape => {
         const target = byId.get(id)
         return target === undefined ? opaque : read(target)
       })
-    // Every branch of a condition counts. If a field belongs to one that doesn't apply, Joi rejects the answer.
     const branches = (whens ?? []).flatMap(branchesOf).filter((branch) => !isBare(branch) || branch.$_terms.whens)
     if (branches.length === 0) return readType(schema, read)
     return intersection([...(isBare(schema) ? [] : [readType(schema, read)]), ...branches.map(read)])

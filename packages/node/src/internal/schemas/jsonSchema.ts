@@ -1,4 +1,4 @@
-/** Reads the Standard JSON Schema of a schema's input, which ArkType and other libraries provide. */
+/** Reads the Standard JSON Schema of a schema's input, for the libraries that have no reader of their own. */
 import { peek } from "@gc/core/unstable/Safeguards"
 import { isObject } from "./fits.ts"
 import {
@@ -76,7 +76,7 @@ const readObject = (schema: JsonSchema, read: Read): Shape => {
     const pattern = new RegExp(source)
     return { shape, matches: (name) => pattern.test(name) }
   })
-  // A type that names no field at all, such as ArkType's "object", stands for any object.
+  // A type that names no field at all stands for any object.
   const { additionalProperties = fields.length + others.length === 0 } = schema
   return object(fields, additionalProperties === false ? others : [...others, { shape: read(additionalProperties) }])
 }

@@ -148,7 +148,20 @@ export class ListedCopy {
       setField(copy, name, part)
       this.#count(name.length + 3)
     }
+    if (shape !== undefined && fields.constructor !== Object) this.#visitGetters(fields, shape, copy, depth)
     return copy
+  }
+
+  /** Adds the listed fields that an instance inherits, as from the getters of its class. JSON would leave them out. */
+  #visitGetters(instance: Fields, shape: ObjectShape, copy: Fields, depth: number): void {
+    for (const [name, field] of shape.fields) {
+      if (hasOwnProperty.call(instance, name) || name in Object.prototype) continue
+      const given = instance[name]
+      const part = typeof given === "function" ? undefined : this.visit(given, field, name, depth)
+      if (part === undefined) continue
+      copy[name] = part
+      this.#count(name.length + 3)
+    }
   }
 
   /** Copies a value without counting it yet. */

@@ -3,6 +3,7 @@ import { peek, textOf } from "@gc/core/unstable/Safeguards"
 import type * as SchemaAST from "effect/SchemaAST"
 import type { StandardSchema } from "../../Cluster.ts"
 import { GcError } from "../../GcError.ts"
+import { type ArkNode, readArkType } from "./arkType.ts"
 import { readEffect } from "./effect.ts"
 import { type Joi, readJoi } from "./joi.ts"
 import { type JsonSchema, readJsonSchema } from "./jsonSchema.ts"
@@ -16,23 +17,18 @@ interface Describing {
   readonly jsonSchema?: { input(options: object): JsonSchema }
 }
 
-/** Lets ArkType leave out the checks that JSON Schema can't express. */
-const libraryOptions = { fallback: ({ base }: { readonly base: unknown }): unknown => base }
-
 const read = (schema: StandardSchema<unknown>): Shape => {
   const { jsonSchema, vendor }: Describing = schema["~standard"]
   if (vendor === "zod" && "_zod" in schema) return readZod4(schema as Zod4)
   if (vendor === "zod" && "_def" in schema) return readZod3(schema as Zod3)
   if (vendor === "valibot" && "kind" in schema) return readValibot(schema as Valibot)
+  if (vendor === "arktype" && "inner" in schema) return readArkType(schema as unknown as ArkNode)
   if (vendor === "yup" && "resolve" in schema) return readYup(schema as unknown as Yup)
   if (vendor === "joi" && "$_terms" in schema) return readJoi(schema as Joi)
   // The trees of Effect 3 have other types, and no `encoding`.
   const ast = vendor === "effect" ? peek(schema, "ast") : undefined
   if (ast !== undefined && "encoding" in Object(ast)) return readEffect(ast as SchemaAST.AST)
-  if (jsonSchema !== undefined)
-    return readJsonSchema(
-      jsonSchema.input({ target: "draft-2020-12", ...(vendor === "arktype" && { libraryOptions }) })
-    )
+  if (jsonSchema !== undefined) return readJsonSchema(jsonSchema.input({ target: "draft-2020-12" }))
   throw new Unlisted(
     `this schema of "${vendor}" doesn't describe its fields; use a current version of zod, valibot, ArkType, Effect, yup or Joi, or a library that implements Standard JSON Schema`
   )

@@ -1,0 +1,118 @@
+/** Reads the nodes of ArkType. Its JSON Schema would hide `narrow` and `pipe`, and turn a class into a type that lists everything. */
+import type { StandardSchema } from "../../Cluster.ts"
+import {
+  array,
+  lazy,
+  object,
+  oneOf,
+  opaque,
+  open,
+  piped,
+  reader,
+  scalar,
+  type Shape,
+  transformed,
+  union
+} from "./shape.ts"
+
+interface Sequence {
+  readonly prefix?: ReadonlyArray<ArkNode>
+  readonly defaultables?: ReadonlyArray<readonly [ArkNode, unknown]>
+  readonly optionals?: ReadonlyArray<ArkNode>
+  readonly variadic?: ArkNode
+  readonly postfix?: ReadonlyArray<ArkNode>
+}
+
+interface Field {
+  readonly key: string | symbol
+  readonly value: ArkNode
+}
+
+interface Structure {
+  readonly required?: ReadonlyArray<Field>
+  readonly optional?: ReadonlyArray<Field>
+  readonly index?: ReadonlyArray<{ readonly signature: ArkNode; readonly value: ArkNode }>
+  readonly sequence?: { readonly inner: Sequence }
+}
+
+/** Each kind of node only has some of these parts. */
+export interface ArkNode {
+  readonly kind: string
+  readonly inner: {
+    readonly branches: ReadonlyArray<ArkNode>
+    readonly in?: ArkNode
+    readonly morphs: ReadonlyArray<ArkNode | ((value: unknown) => unknown)>
+    readonly structure?: { readonly inner: Structure }
+    readonly domain: string
+    readonly proto: unknown
+    readonly unit: unknown
+  }
+  readonly basis?: ArkNode | null
+  readonly resolution: ArkNode
+  allows(value: unknown): boolean
+}
+
+type Read = (node: ArkNode) => Shape
+
+const anyArray = array([], open)
+
+const anyObject = union([{ shape: object([], [{ shape: open }]) }, { shape: anyArray }])
+
+/** Returns a schema that runs the checks of a member, but not its transformations. */
+const inputOf = (member: ArkNode): StandardSchema<unknown> => ({
+  "~standard": {
+    version: 1,
+    vendor: "arktype",
+    validate: (value) => (member.allows(value) ? { value } : { issues: [] })
+  }
+})
+
+const readSequence = (sequence: Sequence, read: Read): Shape => {
+  const { defaultables = [], optionals = [], postfix = [], prefix = [], variadic } = sequence
+  const first = [...prefix, ...defaultables.map(([node]) => node), ...optionals]
+  return array(first.map(read), variadic ? read(variadic) : scalar, postfix.map(read))
+}
+
+const readStructure = ({ index = [], optional = [], required = [], sequence }: Structure, read: Read): Shape => {
+  if (sequence !== undefined) return readSequence(sequence.inner, read)
+  return object(
+    [...required, ...optional].map(({ key, value }) => [String(key), read(value)] as const),
+    index.map(({ signature, value }) => ({ shape: read(value), matches: (name) => signature.allows(name) }))
+  )
+}
+
+const readMorph = ({ inner }: ArkNode, read: Read): Shape => {
+  // ArkType 3 keeps the input as its first step.
+  let shape = inner.in ? read(inner.in) : open
+  let hasFunction = false
+  for (const step of inner.morphs) {
+    hasFunction ||= !("inner" in step)
+    shape = (hasFunction ? transformed : piped)(shape, "inner" in step ? read(step) : undefined)
+  }
+  return shape
+}
+
+export const readArkType: Read = reader<ArkNode>((node, read) => {
+  const { basis, inner } = node
+  switch (node.kind) {
+    case "union": {
+      const members = inner.branches.map((branch) => ({ schema: inputOf(branch), shape: read(branch) }))
+      return union(members, false)
+    }
+    case "intersection":
+      if (inner.structure !== undefined) return readStructure(inner.structure.inner, read)
+      return basis ? read(basis) : open
+    case "morph":
+      return readMorph(node, read)
+    case "alias":
+      return lazy(() => read(node.resolution))
+    case "unit":
+      return oneOf([inner.unit])
+    case "domain":
+      return inner.domain === "object" ? anyObject : scalar
+    case "proto":
+      return inner.proto === Array ? anyArray : inner.proto === Object ? anyObject : scalar
+    default:
+      return opaque
+  }
+})
