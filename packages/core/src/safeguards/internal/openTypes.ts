@@ -10,7 +10,7 @@ import * as Predicate from "effect/Predicate"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
 import { peek } from "./foreign.ts"
-import { findLoss, JsonLoss, lossOf } from "./jsonLoss.ts"
+import { findLoss, JsonLoss, jsonWithin, lossOf } from "./jsonLoss.ts"
 
 /** The properties through which a type or a field refers to other types. */
 const edges = /^(types?|typeParameters|elements|rest|propertySignatures|indexSignatures|to)$/
@@ -140,8 +140,32 @@ const checksForJson: Readonly<Record<string, SchemaAST.Check<unknown>>> = {
   ObjectKeyword: isKeptObject
 }
 
+/** The number of bytes of a value's JSON that `isWritable` tries. */
+const maxTried = 1024 * 1024
+
+const isWritable = Schema.makeFilter((value: unknown) => {
+  try {
+    return void jsonWithin(value, maxTried)
+  } catch (problem) {
+    return JsonLoss.is(problem) ? problem.message : "JSON cannot represent this value"
+  }
+})
+
+const isEmptyType = ({ _tag }: SchemaAST.AST): boolean => _tag === "Null" || _tag === "Undefined"
+
+/** Lets `Unknown` in a union look at all parts of a value, if a later member may be able to convert those that JSON would lose. */
+const passingOn = (union: SchemaAST.AST): SchemaAST.AST => {
+  if (!SchemaAST.isUnion(union)) return union
+  const last = union.types.findLastIndex((type) => !isEmptyType(type))
+  const isTooEarly = (type: SchemaAST.AST, index: number): boolean => index < last && type.checks?.at(-1) === isKept
+  if (!union.types.some(isTooEarly)) return union
+  const types = union.types.map((type, index) => (isTooEarly(type, index) ? withCheck(type, isWritable) : type))
+  return copyWith(union, { types })
+}
+
 /** Returns the schema to pass to `Schema.toCodecJson`, in which `Any` stands in for the other open types. */
 export const guardedForJson = rewriting((node) => {
+  if (isOneOf(node, ["Union"])) return passingOn(node)
   const check = isOneOf(node, openTags) ? checksForJson[node._tag] : undefined
   return check === undefined ? requireField(node) : withCheck(copyWith(Schema.Any.ast, { ...node, _tag: "Any" }), check)
 })
