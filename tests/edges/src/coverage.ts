@@ -160,6 +160,7 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
 export const untried: Readonly<Record<string, ReadonlyArray<string>>> = {
   "It takes objects that gc, Effect or Node.js has made.": [
     "core/Discovery merge",
+    "core/Discovery layerEffect",
     "core/Discovery layerMerge",
     "core/Discovery orElse",
     "core/Discovery withLastGood",
