@@ -69,6 +69,11 @@ describe("the answer of a procedure", () => {
     ["a fallback", id.extend({ next: z.string().catch("") }), { id: 1, next: {} }],
     ["a condition of yup", yupId.shape({ next: yup.mixed().when("id", () => yupId) }), chain],
     ["a field that Joi strips", Joi.object({ id: Joi.number(), hash: Joi.any().strip() }), { id: 1 }],
+    [
+      "a stripped field of Joi beside a pattern",
+      joiId.keys({ hash: Joi.any().strip() }).pattern(/^h/, Joi.any()),
+      { id: 1 }
+    ],
     ["ArkType's union with undefined", type({ id: "number", next: arkId.or("undefined") }), chain],
     ["ArkType's union with a class", type({ id: "number", next: arkId.or("Date").or("bigint") }), chain],
     ["the member that passes ArkType's narrow", arkHash.narrow(({ id }) => id > 5).or(arkChain), chain],
@@ -103,6 +108,9 @@ describe("the answer of a procedure", () => {
       "a condition of Joi beside stripUnknown",
       joiId.when(".id", { is: 1, otherwise: Joi.object({ hash: Joi.string() }) }).prefs({ stripUnknown: true })
     ],
+    ["a pattern that Joi strips", joiId.pattern(/^h/, Joi.any().strip())],
+    ["an item that Joi strips", Joi.array().items(Joi.number(), Joi.any().strip())],
+    ["an alternative that Joi strips", joiId.keys({ hash: Joi.alternatives(Joi.number(), Joi.string().strip()) })],
     ["camelCase of yup", yupId.camelCase()],
     [
       "a library that describes nothing",

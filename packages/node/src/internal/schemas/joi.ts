@@ -55,12 +55,13 @@ const isStripped = (schema: Joi): boolean =>
 const readObject = (schema: Joi, read: Read): Shape => {
   const { keys, patterns, renames } = schema.$_terms
   const fields = new Map(keys?.filter((each) => !isStripped(each.schema)).map((each) => [each.key, read(each.schema)]))
+  const isOther = (name: string): boolean => !keys?.some(({ key }) => key === name)
   const others: Array<Others> = (patterns ?? []).map(({ regex, rule, schema: key }) => ({
     shape: read(rule),
-    matches: (name) => (regex ? regex.test(name) : key?.validate(name).error === undefined)
+    matches: (name) => isOther(name) && (regex ? regex.test(name) : key?.validate(name).error === undefined)
   }))
   const isLoose = schema.$_getFlag("unknown") === true || (!keys && !patterns)
-  if (isLoose) others.push({ shape: open, matches: (name) => !keys?.some(({ key }) => key === name) })
+  if (isLoose) others.push({ shape: open, matches: isOther })
   for (const { from, to } of renames?.toReversed() ?? []) {
     if (typeof from !== "string" || typeof to !== "string")
       throw new Unlisted("it renames the fields that match a pattern; pass each name to rename()")
@@ -109,6 +110,14 @@ const expectRejecting = ({ $_terms: { matches, whens } }: Joi, isLenient: boolea
     )
 }
 
+/** A shape can only leave out a field that has a name. */
+const expectNamedStrips = ({ $_terms: { items, matches, ordered, patterns } }: Joi): void => {
+  const members = (matches ?? []).flatMap(({ schema }) => schema ?? [])
+  const rules = (patterns ?? []).map(({ rule }) => rule)
+  if ([...(items ?? []), ...(ordered ?? []), ...members, ...rules].some(isStripped))
+    throw new Unlisted("it strips an item, an alternative or a pattern; only call strip() on a field that has a name")
+}
+
 export const readJoi = (root: Joi): Shape => {
   const byId = new Map<unknown, Joi>()
   let isLenient = false
@@ -116,6 +125,7 @@ export const readJoi = (root: Joi): Shape => {
     const { link, shared, whens } = schema.$_terms
     isLenient ||= Boolean(schema._preferences?.allowUnknown) || Boolean(schema._preferences?.stripUnknown)
     expectRejecting(schema, isLenient)
+    expectNamedStrips(schema)
     for (const each of [schema, ...(shared ?? [])]) byId.set(each.$_getFlag("id"), each)
     const id = link?.[0]?.ref.key
     if (id !== undefined)
