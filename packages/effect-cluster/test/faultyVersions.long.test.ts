@@ -4,6 +4,7 @@ import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as Schema from "effect/Schema"
 import * as Activity from "effect/workflow/Activity"
+import * as DurableClock from "effect/workflow/DurableClock"
 import * as DurableDeferred from "effect/workflow/DurableDeferred"
 import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
@@ -64,6 +65,41 @@ describe("a paid order", () => {
       })
     )
   )
+
+  it.effect("waits if the only step that a faulty version misses is a timer", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const timer = DurableClock.sleep({ name: "Delay", duration: "40 seconds", inMemoryThreshold: 1 })
+        const order = yield* startOrder(Order.toLayer(() => timer))
+        yield* order.end("stop")
+        yield* order.restart(Order.toLayer(() => Effect.andThen(bug, timer)))
+        yield* order.pack()
+        assert.strictEqual(yield* order.status, "open")
+        yield* order.end("stop")
+        yield* order.restart(Order.toLayer(() => timer))
+        assert.strictEqual(yield* order.status, "succeeded")
+      })
+    )
+  )
+
+  it.effect.each(["activity's schema", "middle"] as const)(
+    "is refunded after the rollback if it was cancelled during a fault in the %s",
+    (fault) =>
+      withLog(
+        Effect.fnUntraced(function* () {
+          const events: Array<string> = []
+          const order = yield* startOrder(versionOf(events))
+          yield* order.end("stop")
+          yield* order.restart(versionOf(events, fault))
+          yield* order.cancel
+          assert.strictEqual(yield* order.status, "open")
+          yield* order.end("stop")
+          yield* order.restart(versionOf(events))
+          assert.strictEqual(yield* order.status, "cancelled")
+          assert.deepStrictEqual(events, ["reserved", "paid", "refunded", "released"])
+        })
+      )
+  )
 })
 
 describe("an exception in a version that hasn't changed is final", () => {
@@ -82,6 +118,53 @@ describe("an exception in a version that hasn't changed is final", () => {
         const order = yield* startOrder(Order.toLayer(() => body))
         yield* order.pack()
         assert.strictEqual(yield* order.status, "failed")
+      })
+    )
+  )
+
+  it.effect("after the timer of a finished race has fired", () =>
+    withLog(
+      Effect.fnUntraced(function* (log) {
+        const race = DurableDeferred.raceAll({
+          name: "Check",
+          success: Schema.Void,
+          error: Schema.Never,
+          effects: [
+            DurableClock.sleep({ name: "Deadline", duration: "25 seconds", inMemoryThreshold: 1 }),
+            step("Ask", Effect.sleep("1 second"))
+          ]
+        })
+        const body = Effect.all([race, packed, step("Ship", Effect.sleep("25 seconds")), bug], { discard: true })
+        const order = yield* startOrder(Order.toLayer(() => body))
+        yield* order.pack()
+        yield* order.pack()
+        assert.strictEqual(yield* order.status, "failed", log.join())
+      })
+    )
+  )
+
+  const Label = Workflow.make("Label", {
+    payload: { to: Schema.Unknown },
+    success: Schema.Int,
+    idempotencyKey: () => ""
+  })
+  const children = {
+    "returns a value that its schema rejects": { to: "", result: Effect.succeed(1.5) },
+    "fails to decode something": { to: "", result: Effect.orDie(Schema.decodeEffect(Schema.Int)(1.5)) },
+    "gets a payload that can't be stored": { to: 1n, result: Effect.succeed(1) }
+  }
+
+  it.effect.each(Object.entries(children))("if a child %s", ([, { result, to }]) =>
+    withLog(
+      Effect.fnUntraced(function* (log) {
+        const body = WorkflowEngine.use((engine) => engine.execute(Label, { executionId: "label", payload: { to } }))
+        const order = yield* startOrder(
+          Layer.merge(
+            Order.toLayer(() => Effect.asVoid(body)),
+            Label.toLayer(() => result)
+          )
+        )
+        assert.strictEqual(yield* order.status, "failed", log.join())
       })
     )
   )

@@ -10,7 +10,9 @@
  */
 import * as Cause from "effect/Cause"
 import { MalformedMessage } from "effect/cluster/ClusterError"
-import type { EntityAddress } from "effect/cluster/EntityAddress"
+import { type EntityAddress, make as makeAddress } from "effect/cluster/EntityAddress"
+import * as EntityId from "effect/cluster/EntityId"
+import * as EntityType from "effect/cluster/EntityType"
 import type { PartialRequestEncoded } from "effect/cluster/Envelope"
 import { MessageStorage } from "effect/cluster/MessageStorage"
 import * as Context from "effect/Context"
@@ -24,12 +26,12 @@ import { innermost } from "../checks/innermost.ts"
 import { insist, makeWaitWarning } from "../checks/insist.ts"
 import { makeReporter } from "../checks/warning.ts"
 import { addHeader, type Correction, withNotifications } from "./correction.ts"
-import { abandon, type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
+import { abandon, clockType, type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 
 /** The header's name is a stored format. */
 const header = "gc-cleanup"
 
-/** Effect's prefix for the deferred that a stored timer answers. Other answers can arrive before any run has waited for them. */
+/** Effect's prefix for the deferred that a stored timer answers. */
 const timerPrefix = "DurableClock/"
 
 const checkInterval = "1 second"
@@ -57,6 +59,12 @@ interface Step {
   readonly attempt?: number
 }
 
+/** The payload of a stored timer. Executions of different workflows can have the same ID. */
+interface Timer {
+  readonly name: string
+  readonly workflowName: string
+}
+
 const keyOf = ({ attempt, name }: Step): string => `${attempt ?? "deferred"} ${name}`
 
 const noteFailures = ({ failures }: Replay, { reasons }: Cause.Cause<unknown>): void => {
@@ -65,15 +73,25 @@ const noteFailures = ({ failures }: Replay, { reasons }: Cause.Cause<unknown>): 
   }
 }
 
-/** Returns a step that an earlier run took after all those that this one has reached. Older ones can be inside a finished race or activity. */
-const missedStep = ({ reached }: Replay, stored: ReadonlyArray<PartialRequestEncoded>): Step | undefined => {
+/** The storage finds the requests of an address by its type and ID alone, so the shard doesn't matter. */
+const addressOf = ({ address }: Replay, type: string, id: string = address.entityId): EntityAddress =>
+  makeAddress({ shardId: address.shardId, entityType: EntityType.make(type), entityId: EntityId.make(id) })
+
+/**
+ * Returns a step that an earlier run took after all those that this one has reached. Older ones can be inside a finished race or activity.
+ * A timer counts from when it was set, because one that has lost its race still fires.
+ */
+const missedStep = ({ address, reached }: Replay, stored: ReadonlyArray<PartialRequestEncoded>): Step | undefined => {
   if (stored.some(({ headers }) => header in headers)) return undefined
   const steps = stored
     .toSorted((a, b) => Number(BigInt(a.requestId) - BigInt(b.requestId)))
-    .map(({ payload }) => payload as Step)
-  return steps
-    .slice(steps.findLastIndex((step) => reached.has(keyOf(step))) + 1)
-    .find(({ attempt, name }) => attempt !== undefined || name.startsWith(timerPrefix))
+    .flatMap(({ payload, tag }): Array<Step> => {
+      if (tag === "activity") return [payload as Step]
+      if (tag === "deferred") return reached.has(keyOf(payload as Step)) ? [payload as Step] : []
+      const { name, workflowName } = payload as Timer
+      return address.entityType === `Workflow/${workflowName}` ? [{ name: timerPrefix + name }] : []
+    })
+  return steps[steps.findLastIndex((step) => reached.has(keyOf(step))) + 1]
 }
 
 /** The engine decodes the results of activities and deferreds, and the storage decodes those of child workflows. */
@@ -108,11 +126,20 @@ export const faultyVersions: Correction = ({ context }) => {
     Effect.ensuring(Effect.sync(() => held--))
   )
 
+  const requestsOf = (
+    replay: Replay,
+    address: EntityAddress,
+    tag: string
+  ): Effect.Effect<ReadonlyArray<PartialRequestEncoded>> =>
+    insist(storage.requestsForAddress({ address, tag }), Effect.sync(replay.isHere), warn).pipe(
+      Effect.catch(() => abandon)
+    )
+
   const watchSteps = (base: Engine, replay: Replay): Partial<Engine> => {
+    const holdAt = (name: string, cause: Cause.Cause<unknown>): Effect.Effect<never> =>
+      hold(replay, `this version can't read the stored result of its step ${name}`, Cause.squash(cause))
     const readable = <A, E, R>(name: string, read: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
-      Effect.catchCauseIf(read, isUnreadable, (cause) =>
-        hold(replay, `this version can't read the stored result of its step ${name}`, Cause.squash(cause))
-      )
+      Effect.catchCauseIf(read, isUnreadable, (cause) => holdAt(name, cause))
     return {
       activityExecute: Effect.fnUntraced(function* (activity, attempt) {
         replay.reached.add(keyOf({ name: activity.name, attempt }))
@@ -127,8 +154,15 @@ export const faultyVersions: Correction = ({ context }) => {
         return answer
       }),
       execute: (child, options) =>
-        Effect.tapCause(readable(child._tag, base.execute(child, options)), (cause) =>
-          Effect.sync(() => noteFailures(replay, cause))
+        Effect.tapCause(
+          base.execute(child, options),
+          Effect.fnUntraced(function* (cause) {
+            noteFailures(replay, cause)
+            if (!isUnreadable(cause)) return
+            // A payload that can't be encoded has the same defect, but then no child has been stored.
+            const address = addressOf(replay, `Workflow/${child._tag}`, options.executionId)
+            if ((yield* requestsOf(replay, address, "run")).length > 0) yield* holdAt(child._tag, cause)
+          })
         )
     }
   }
@@ -138,9 +172,11 @@ export const faultyVersions: Correction = ({ context }) => {
     if (Exit.isSuccess(exit)) return
     const thrown = exit.cause.reasons.filter(Cause.isDieReason).find(({ defect }) => !replay.failures.has(defect))
     if (thrown === undefined) return
-    const { address } = replay
-    const read = Effect.forEach(["activity", "deferred"], (tag) => storage.requestsForAddress({ address, tag }))
-    const stored = yield* insist(read, Effect.sync(replay.isHere), warn).pipe(Effect.catch(() => abandon))
+    const stored = yield* Effect.all([
+      requestsOf(replay, replay.address, "activity"),
+      requestsOf(replay, replay.address, "deferred"),
+      requestsOf(replay, addressOf(replay, clockType), "run")
+    ])
     const missed = missedStep(replay, stored.flat())
     if (missed === undefined) return
     yield* hold(replay, `its body has thrown before the step ${missed.name}, which it had already taken`, thrown.defect)

@@ -71,7 +71,7 @@ export const withEngine = (run: Run, replace: (base: Engine) => Partial<Engine>)
   })
 
 /** The type of the entity that has the timers of workflows. */
-const clockType = "Workflow/-/DurableClock"
+export const clockType = "Workflow/-/DurableClock"
 
 /** Runs `before` when the engine applies a cancellation to a run. Clearing the timers is the first thing that it does then. */
 export const onCancellation = (
