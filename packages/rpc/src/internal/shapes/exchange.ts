@@ -21,7 +21,7 @@ const idsIn = (bytes: Uint8Array): ReadonlyArray<string> => {
   if (!isStampAt(stamps.value, bytes, 0)) return []
   const ids = [idAt(bytes, 0)]
   if (keptShape(ids[0] as string)?.hasNested !== true) return ids
-  for (let at = stampLength; at < bytes.length; at++) {
+  for (let at = bytes.indexOf(0, stampLength); at !== -1; at = bytes.indexOf(0, at + 1)) {
     const id = isStampAt(stamps.value, bytes, at) ? idAt(bytes, at) : undefined
     const shape = id === undefined ? undefined : keptShape(id)
     if (id === undefined || shape === undefined) continue
