@@ -8,8 +8,8 @@
  *
  * A probe is an acknowledgement with a special ID, which a node without this correction ignores.
  *
- * Nothing tells whether a handler waits for a call or has only forked it, which is why the call has to be old. A forked call is safe once
- * its handler has ended. Circles through a workflow, or through an entity with a higher `concurrency` that is full, aren't found.
+ * A handler may only have forked a call, so a probe doesn't follow that call while the handler is busy with something else.
+ * Circles through a workflow, or through an entity with a higher `concurrency` that is full, aren't found.
  */
 import { monotonicMillis } from "@gc/core/unstable/Machine"
 import { printable } from "@gc/core/unstable/Safeguards"
@@ -25,6 +25,7 @@ import * as Fiber from "effect/Fiber"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
+import * as Supervisor from "effect/Supervisor"
 import { discardOf } from "./abandonedCalls.ts"
 import {
   type Correction,
@@ -36,6 +37,7 @@ import {
   withNotifications,
   withSetups
 } from "./correction.ts"
+import { type AnyFiber, makeFiberWaits } from "./fiberWaits.ts"
 import { isWorkflow } from "./workflowRuns.ts"
 
 /** For how many milliseconds a call waits before its first probe, and between two probes. */
@@ -52,6 +54,8 @@ interface Handling {
   /** Whether the entity's other calls wait for it. */
   readonly isExclusive: boolean
   readonly calls: Set<Call>
+  /** The handler's fiber, while it runs. */
+  fiber: AnyFiber | undefined
   isOver: boolean
 }
 
@@ -59,6 +63,8 @@ interface Handling {
 interface Call {
   readonly message: OutgoingRequest
   readonly handling: Handling
+  /** The fiber that has first sent it. */
+  readonly sender: AnyFiber | undefined
   /** Whether it is being failed. */
   isDoomed?: boolean
   /** When a check first saw it. */
@@ -89,6 +95,7 @@ export const circularCalls: Correction = ({ context, scope, withSharding }) => {
   const entities = new Map<string, Set<Handling>>()
   const calls = new Map<Snowflake, Call>()
   const known = new WeakMap<OutgoingRequest, Call>()
+  const waits = makeFiberWaits((fiber) => fiber.getRef(CurrentHandling) !== undefined)
   const fork = (work: Effect.Effect<unknown, unknown>): void =>
     void Fiber.runIn(Effect.runForkWith(context)(Effect.ignoreCause(work)), scope)
 
@@ -124,7 +131,9 @@ export const circularCalls: Correction = ({ context, scope, withSharding }) => {
   const follow = ({ address, replyId: origin, requestId }: AckChunk): void => {
     const running = [...(entities.get(keyOf(address)) ?? [])]
     const blocker = running.find((each) => each.requestId === requestId) ?? running.find((each) => each.isExclusive)
-    for (const call of blocker?.calls ?? []) {
+    if (blocker?.fiber === undefined) return
+    for (const call of blocker.calls) {
+      if (!waits.mayWaitFor(blocker.fiber, call.sender)) continue
       const id = call.message.envelope.requestId
       if (id === origin) {
         forget(id)
@@ -140,6 +149,7 @@ export const circularCalls: Correction = ({ context, scope, withSharding }) => {
     envelope._tag === "AckChunk" && envelope.id === probeId ? Effect.sync(() => follow(envelope)) : pass()
 
   const check = Effect.map(monotonicMillis, (now) => {
+    waits.tick()
     for (const [id, call] of calls) {
       call.passedOn = undefined
       if (now - (call.seenAt ??= now) >= patience) probe(call, id)
@@ -148,7 +158,7 @@ export const circularCalls: Correction = ({ context, scope, withSharding }) => {
   fork(Effect.forever(Effect.delay(check, probeInterval)))
 
   const watchReplies = (message: OutgoingRequest, handling: Handling): Call => {
-    const call: Call = { message, handling }
+    const call: Call = { message, handling, sender: Fiber.getCurrent() }
     const { respond } = message
     const watchedRespond: typeof respond = (reply) => {
       if (reply._tag === "Chunk") return respond(reply)
@@ -182,10 +192,20 @@ export const circularCalls: Correction = ({ context, scope, withSharding }) => {
     (request, options) => {
       const result = handler(request, options)
       const isExclusive = isSerial && !(Rpc.isWrapper(result) && result.fork)
-      const handling: Handling = { requestId: request.requestId, isExclusive, calls: new Set(), isOver: false }
-      const begin = Effect.sync(() => running.add(handling))
+      const handling: Handling = {
+        requestId: request.requestId,
+        isExclusive,
+        calls: new Set(),
+        fiber: undefined,
+        isOver: false
+      }
+      const begin = Effect.sync(() => {
+        handling.fiber = Fiber.getCurrent()
+        running.add(handling)
+      })
       const end = Effect.sync(() => {
         handling.isOver = true
+        handling.fiber = undefined
         running.delete(handling)
         for (const { message } of handling.calls) forget(message.envelope.requestId)
       })
@@ -218,7 +238,9 @@ export const circularCalls: Correction = ({ context, scope, withSharding }) => {
             return Effect.as(Scope.addFinalizer(handlersScope, leave), Object.fromEntries(entries) as typeof handlers)
           })
         )
-        return register(entity, build, options)
+        return Effect.updateService(register(entity, build, options), Supervisor.Supervisor, (outer) =>
+          outer === undefined ? waits.supervisor : Supervisor.combine(outer, waits.supervisor)
+        )
       },
       send: (message) => receive(message, () => base.send(message))
     }),
