@@ -38,7 +38,7 @@ const falsehoods = (known: Known, faults: ReadonlyArray<Fault>): ReadonlyArray<s
     if (kind === "left") return had(at, ["stopped"], name)
     if (kind === "restarted") return had(at, ["killed", "stopped"], name)
     if (kind === "up") return had(at, ["stopped"], name) || looksDead(at, name)
-    if (kind === "lost" || kind === "regained") return had(at, [...ofServer, "hidden", "frozen", "killed"])
+    if (kind === "lost" || kind === "regained") return had(at, ofServer) || had(at, [...ofNodes, "hidden"], name)
     if (kind === "leader") return candidates.includes(hostOf(name)) && (at < 20_000 || had(at, ofNodes))
     if (kind === "updated" || kind === "name_conflict") return false
     return had(at, ofNodes, name) || had(at, ["isolated"])
@@ -50,12 +50,16 @@ const falsehoods = (known: Known, faults: ReadonlyArray<Fault>): ReadonlyArray<s
     if (absent !== undefined) return had(at, ofNodes, name)
     if (/^(split|pair|leaders)/.test(key)) return had(at, ["isolated"])
     if (key.startsWith("job")) return candidates.every((host) => had(at, ofNodes, host)) || had(at, ["isolated"])
+    if (key.startsWith("silent ")) return had(at, [...ofNodes, "hidden"], name) || had(at, ["isolated", "cut"])
     return had(at, [...ofNodes, "hidden", "cut"])
   }
   const unnoticed = faults.filter(({ from, host, kind, to }) => {
     // It is no problem that a node has left, as long as the page doesn't count it.
     if (kind === "stopped" && !known.nodes.has(`node@${host}`)) return false
-    return at < to && at - from > (kind === "killed" || kind === "stopped" ? noticeTime.exit : noticeTime.silence)
+    // Behind a cut, an exit is a silence too.
+    const isHeard = !faults.some((each) => each.kind === "cut" && each.from <= from && from <= each.to)
+    const isExit = (kind === "killed" || kind === "stopped") && isHeard
+    return at < to && at - from > (isExit ? noticeTime.exit : noticeTime.silence)
   })
   return [
     ...known.happened.flatMap(({ at: then, kind, nodes }) =>
@@ -137,6 +141,47 @@ describe("the model of the page, against a simulated cluster", { timeout: 120_00
         yield* untilClear
         assert.deepStrictEqual([events(), known.gaps.length], [before, 1])
       })
+  )
+
+  it.effect("gives no all-clear to a page that reconnects before its server has noticed a pause", () =>
+    Effect.gen(function* () {
+      const { begin, known, reconnect, wait } = yield* checked(0)
+      yield* begin("paused")
+      yield* wait(20_000)
+      reconnect()
+      assert.strictEqual(verdictOf(known), "Checking 4 nodes")
+    })
+  )
+
+  it.effect("doesn't believe a resumed node about one that has left while the page wasn't watching", () =>
+    Effect.gen(function* () {
+      const { begin, events, untilClear, wait } = yield* checked(0)
+      const thaw = yield* begin("frozen", "c")
+      yield* wait(8_000)
+      const reopen = yield* begin("closed")
+      const restart = yield* begin("stopped", "b")
+      yield* wait(20_000)
+      yield* reopen
+      yield* wait(20_000)
+      yield* thaw
+      yield* wait(10_000)
+      yield* restart
+      yield* untilClear
+      assert.include(events(), "b left")
+    })
+  )
+
+  it.effect("doesn't date a crash back to when a node that was cut off dropped the victim", () =>
+    Effect.gen(function* () {
+      const { begin, events, untilClear, wait } = yield* checked(0)
+      const heal = yield* begin("isolated", "c")
+      yield* wait(10_000)
+      const restart = yield* begin("killed", "d")
+      yield* wait(5_000)
+      yield* Effect.all([heal, restart])
+      yield* untilClear
+      assert.includeMembers(events(), ["d dropped", "d down"])
+    })
   )
 
   it.effect("still knows the nodes and the job if all nodes have died while it wasn't watching", () =>

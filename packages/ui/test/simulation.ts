@@ -55,15 +55,22 @@ export const simulate = Effect.fnUntraced(function* (
   const faults: Array<Fault> = []
   const onUpdate = (update: Update): void => {
     apply(known, JSON.parse(JSON.stringify(update)))
-    // All nodes share this process, which may really be overloaded.
-    known.figures = { ...known.figures, troubles: known.figures.troubles.filter(({ kind }) => kind !== "overloaded") }
+    // All nodes share this process, which may really be overloaded. Three faults are rightly a problem for 10 minutes.
+    const hasRecurred = faults.filter(({ host, kind }) => host !== "page" && kind !== "hidden").length >= 3
+    const expected = ["overloaded", ...(hasRecurred ? ["breaking", "restarting"] : [])]
+    known.figures = {
+      ...known.figures,
+      troubles: known.figures.troubles.filter(({ kind }) => !expected.includes(kind))
+    }
     onShown(known, faults)
   }
   let scope = Scope.makeUnsafe()
+  let everything: () => Update
   const open = Effect.gen(function* () {
     scope = Scope.makeUnsafe()
     const current = yield* Scope.provide(onServer(watch({ observer, discovery, first: [], overview, onUpdate })), scope)
-    onUpdate(current().everything())
+    everything = () => current().everything()
+    onUpdate(everything())
   })
   const close = Effect.suspend(() => run(Scope.close(scope, Exit.void)))
   yield* open
@@ -94,6 +101,8 @@ export const simulate = Effect.fnUntraced(function* (
   return {
     known,
     faults,
+    /** Sends the whole state, as to a page that has reconnected. */
+    reconnect: () => onUpdate(everything()),
     wait: (millis: number) => run(Effect.sleep(millis)),
     /** Begins a fault, and returns the effect that ends it. */
     begin: Effect.fnUntraced(function* (kind: Fault["kind"], host = "page") {

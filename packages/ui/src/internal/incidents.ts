@@ -13,6 +13,8 @@ interface Incident {
   readonly reporters: Set<string>
   /** The number of members at that time. */
   readonly among: number
+  /** Whether the server still heard from a node that was dropped, so that a later crash is another event. */
+  readonly isDisputed?: boolean
   readonly handover?: Pick<Happening, "job" | "from">
 }
 
@@ -53,8 +55,15 @@ export class Incidents {
   #jobs: ReadonlyMap<string, { readonly isRunning: boolean; readonly latest: string | undefined }> | undefined
 
   /** Records an event. `by` is the node that has reported it, unless the server has found out in another way. */
-  add(by: string | undefined, kind: Kind, node: Incarnation, at: number, why: string | undefined): void {
-    const same = this.#recent(kind, node, at)
+  add(
+    by: string | undefined,
+    kind: Kind,
+    node: Incarnation,
+    at: number,
+    why: string | undefined,
+    isDisputed = false
+  ): void {
+    const same = this.#recent(kind, node, at, isDisputed)
     const isRepeated = by !== undefined && kind !== "updated" && same?.reporters.has(by) === true
     if (same !== undefined && !isRepeated) {
       if (by !== undefined) same.reporters.add(by)
@@ -64,7 +73,7 @@ export class Incidents {
     const { instance, name } = node
     const isFirstJoin = (kind === "up" || kind === "restarted") && !this.has("down", node)
     if (isFirstJoin) this.#starts.delete(instance)
-    this.#push({ at, kind, name, instance, why, reporters: new Set(by === undefined ? [] : [by]) })
+    this.#push({ at, kind, name, instance, why, isDisputed, reporters: new Set(by === undefined ? [] : [by]) })
   }
 
   /** Records that no node sees a member any more, and that it has been declared down or its process has exited. */
@@ -108,8 +117,9 @@ export class Incidents {
     return this.#list.findLast((each) => each.name === name && each.instance === instance && kinds.includes(each.kind))
   }
 
-  #recent(kind: Kind, node: Incarnation, at: number): Incident | undefined {
+  #recent(kind: Kind, node: Incarnation, at: number, isDisputed = false): Incident | undefined {
     const last = kind === "dropped" ? this.#latest(node, kind, "down") : this.#latest(node, kind)
+    if (last?.kind === "dropped" && last.isDisputed !== isDisputed) return undefined
     return last !== undefined && at - last.at < maxReportDelay ? last : undefined
   }
 

@@ -226,7 +226,10 @@ export class Overview {
 
   #apply(by: string, report: Report, event: ClusterEvent, at: number): void {
     const { member } = event
-    // A node that was paused or cut off may still list one that has left.
+    // A node that was paused or cut off may still list one that has left, even if only the other members have seen it leave.
+    const former = report.isSynced || by === member.name ? undefined : this.#formerMembers.get(member.name)
+    if (former?.was === "left" && member.generation < former.since && !this.#incidents.has("left", member))
+      this.#incidents.add(undefined, "left", member, former.since, undefined)
     if (event._tag !== "Left" && this.#incidents.has("left", member)) {
       if (report.members.get(member.name)?.instance === member.instance) report.members.delete(member.name)
       return
@@ -272,9 +275,12 @@ export class Overview {
     const { member } = event
     const kind = kinds[event._tag]
     if (kind === undefined || (event._tag === "Down" && event.reason === "restarted")) return
-    if (event._tag !== "Up") {
-      return this.#incidents.add(by, kind, member, at, event._tag === "Down" ? causeOf(event.reason).why : undefined)
+    if (event._tag === "Down") {
+      // The report of a crash can overtake the end of the server's own link, but a timeout takes longer than a silence.
+      const isDisputed = event.reason !== "closed" && this.#reports.isFresh(member.name)
+      return this.#incidents.add(by, kind, member, at, causeOf(event.reason).why, isDisputed)
     }
+    if (event._tag !== "Up") return this.#incidents.add(by, kind, member, at, undefined)
     // A node that has just joined reports all others as up, although nothing happened to them.
     const isSame = before?.instance === member.instance
     const loss = this.#incidents.lossOf(member, at)
