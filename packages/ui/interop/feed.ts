@@ -34,6 +34,7 @@ const breakdown: Breakdown = { calls: [], topics: [], names: [] }
 /** Serves the page with updates from a test instead of a cluster. */
 export class Feed {
   readonly #server = createServer((request, response) => {
+    if (this.isFrozen) return
     if (/^\/(links|presences)\?/.test(request.url ?? "")) {
       response.writeHead(200, { "content-type": "application/json" })
       return void response.end(JSON.stringify(request.url?.startsWith("/links") ? links : presences))
@@ -46,10 +47,12 @@ export class Feed {
     response.writeHead(200, { "content-type": "text/event-stream" })
     this.#open.add(response)
     // Without a sign of life, the page would report an outage in the middle of a slow test.
-    const heartbeat = setInterval(() => response.write(":\n\n"), 1_000)
+    const heartbeat = setInterval(() => this.isFrozen || response.write(":\n\n"), 1_000)
     response.on("close", () => clearInterval(heartbeat))
     for (const update of this.#sent) this.#write(response, update)
   })
+  /** Whether the server has stopped responding and sending signs of life. */
+  isFrozen = false
   readonly #open = new Set<ServerResponse>()
   readonly #sent: Array<Update> = []
 

@@ -308,6 +308,16 @@ describe("the page", () => {
     }
   })
 
+  it("withdraws the all-clear after a few missed signs of life", async () => {
+    const page = await openWith(3)
+    await page.clock.install()
+    await page.reload()
+    await titled(page, "All 3 nodes are up and see each other")
+    feed.isFrozen = true
+    for (let step = 0; step < 8 && !(await page.title()).includes("No updates"); step++) await page.clock.runFor(1_000)
+    expect(await page.title()).toBe("? No updates")
+  })
+
   it("turns grey with the time of the last update when the server ends, and continues when it is back", async () => {
     const page = await openWith(3)
     const port = Number(new URL(feed.url).port)

@@ -2,8 +2,11 @@ import type { Update } from "../src/internal/update.ts"
 import { claimFeed, untilVisible } from "./tabs.ts"
 import { asSentence, plain, timeOfDay } from "./words.ts"
 
-/** The time without data after which the connection to the server is reopened, in milliseconds. */
-const silenceTimeout = 12_000
+/** The milliseconds that the server has to begin its response. */
+const connectTimeout = 12_000
+
+/** The milliseconds without data after which the page is out of date, and reconnects. The server sends something every second. */
+const silenceTimeout = 4_000
 
 /** The delay before the next attempt, in milliseconds. It doubles from the first to the last. */
 const delays = { first: 500, last: 10_000 }
@@ -55,11 +58,12 @@ export const follow = async (token: string, { lost, paused, take }: Listener): P
   let delay = delays.first
   for (;;) {
     const stop = new AbortController()
-    const onData = () => void (receivedAt = Date.now())
-    const started = Date.now()
-    const watchdog = setInterval(() => {
-      if (Date.now() - Math.max(receivedAt, started) > silenceTimeout) stop.abort()
-    }, 1_000)
+    let watchdog = setTimeout(() => stop.abort(), connectTimeout)
+    const onData = (): void => {
+      receivedAt = Date.now()
+      clearTimeout(watchdog)
+      watchdog = setTimeout(() => stop.abort(), silenceTimeout)
+    }
     let why = noResponse
     let isPaused = false
     try {
@@ -79,7 +83,7 @@ export const follow = async (token: string, { lost, paused, take }: Listener): P
     } catch {
       // Every error has the same effect: the page shows the time of the last data, and tries again.
     } finally {
-      clearInterval(watchdog)
+      clearTimeout(watchdog)
       stop.abort()
     }
     if (isPaused) {

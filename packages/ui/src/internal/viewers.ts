@@ -7,8 +7,8 @@ const maxPages = 16
 /** The maximum number of unread bytes. A page with more gets no updates until it has read them, and then the whole state. */
 const maxUnread = 4 * 1024 * 1024
 
-/** The interval between two signs of life from the server, in milliseconds. */
-const heartbeat = 4_000
+/** The interval between two signs of life from the server, in milliseconds. `feed.ts` gives up after a few missed ones. */
+const heartbeat = 1_000
 
 interface Viewer {
   readonly response: ServerResponse
