@@ -61,7 +61,12 @@ const falsehoods = (known: Known, faults: ReadonlyArray<Fault>): ReadonlyArray<s
     const isExit = (kind === "killed" || kind === "stopped") && isHeard
     return at < to && at - from > (isExit ? noticeTime.exit : noticeTime.silence)
   })
+  const unmarked = faults.filter(({ from, kind, to }) => {
+    const isGap = kind === "closed" || (kind === "paused" && to - from > noticeTime.silence)
+    return isGap && at > to + noticeTime.exit && !known.gaps.some((gap) => gap.from <= from && to <= gap.to)
+  })
   return [
+    ...unmarked.map(({ from }) => `no gap at ${from}`),
     ...known.happened.flatMap(({ at: then, kind, nodes }) =>
       nodes.filter((name) => !isTrue(kind, then, name)).map((name) => `event: ${name} ${kind} at ${then}`)
     ),
