@@ -120,7 +120,7 @@ export const healthy = (size: number): Update => {
     absent: {},
     jobs: {
       report: { leaders: [nameOf(1)], candidates: [nameOf(2)] },
-      bills: { leaders: [], candidates: [nameOf(1), nameOf(2)] }
+      bills: { leaders: [nameOf(2)], candidates: [nameOf(1)] }
     },
     happened: [],
     figures: figures(size, (index) => index / 200)

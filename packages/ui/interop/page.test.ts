@@ -163,7 +163,13 @@ describe("the page", () => {
     await says(page, "#presence tbody tr", /^online\|3\|1,234 counted on 2 nodes\nrooms\|1\|unknown$/)
     await choose(page, "#presence", "online")
     await says(page, "#detail tbody tr", /^web-1\|1,234\nweb-2\|unknown\nweb-3\|0$/)
-    feed.send({ at: Date.now(), jobs: { report: { leaders: [nameOf(1), nameOf(2)], candidates: [] } } })
+    feed.send({
+      at: Date.now(),
+      jobs: {
+        report: { leaders: [nameOf(1), nameOf(2)], candidates: [] },
+        bills: { leaders: [], candidates: [nameOf(1), nameOf(2)] }
+      }
+    })
     await says(page, "#jobs tbody tr", /^report\|web-1 and web-2 at the same time\|2\nbills\|none\|2$/)
     feed.close()
     await says(page, "#presence", "These counts are out of date. The server behind this page is not responding.")

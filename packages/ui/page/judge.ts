@@ -333,6 +333,15 @@ const verdictOf = (
   return calmVerdictOf(known, names, isComplete)
 }
 
+/** Says what keeps the page from giving the all-clear, although it is no problem yet. A job has no leader while a deploy moves it. */
+const pendingOf = ({ checking, jobs }: Known): ReadonlyArray<Part> | undefined => {
+  if (checking.length > 0) return ["Checking ", ...list(checking.toSorted(byName), 2)]
+  const [first, ...others] = [...jobs].filter(([, { leaders }]) => leaders.length === 0)
+  if (first === undefined) return undefined
+  if (others.length > 0) return [`${others.length + 1} jobs are waiting for a leader`]
+  return ["The job ", { text: first[0] }, " is waiting for a leader"]
+}
+
 const isUnknown = ({ was }: Absent): boolean => was === "unknown"
 
 /** Derives the judgement from the state. */
@@ -400,12 +409,12 @@ export const judge = (known: Known): Judgement => {
     ...unaskedProblems(known, silent)
   ]
   const isKnown = names.length > 0 && known.isSettled && isComplete
-  const calm = isKnown && known.checking.length === 0 ? "ok" : "none"
+  const pending = pendingOf(known)
+  const calm = isKnown && pending === undefined ? "ok" : "none"
   const level = problems.some(({ isBad }) => isBad) ? "bad" : problems.length > 0 ? "soft" : calm
   const found = { names, groups, blind, broken, unseenBy, silent, isComplete }
   const membership = verdictOf(known, found, absent)
-  const headline =
-    level === "none" && isKnown ? ["Checking ", ...list(known.checking.toSorted(byName), 2)] : problems[0]?.headline
+  const headline = level === "none" && isKnown ? pending : problems[0]?.headline
   const [verdict, aside] = headline === undefined ? [membership, []] : [headline, isKnown ? membership : []]
   return { ...found, level, problems, verdict, aside, versions: versionsOf(known) }
 }

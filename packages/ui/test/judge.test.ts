@@ -84,6 +84,11 @@ describe("the verdict on a cluster", () => {
       cluster("ab", {}, { jobs: { outbox: { leaders: ["a", "b"], candidates: [] } } }),
       ["bad", "The job outbox has 2 leaders", "The job outbox runs on a and b at the same time"]
     ],
+    [
+      "with a job that has only just lost its leader",
+      cluster("ab", {}, { jobs: { outbox: { leaders: [], candidates: [] } } }),
+      ["none", "The job outbox is waiting for a leader"]
+    ],
     ["healthy", cluster("abc"), ["ok", "All 3 nodes are up and see each other"]],
     [
       "with a node that is down",

@@ -618,7 +618,7 @@ export class Overview {
       was === "never" ? [...this.#missedBy.values()].flatMap((missed) => missed.get(key)?.since ?? []) : []
     const since = Math.min(gone.since, ...missedSince)
     const isStale = was === "left" && listedBy.length > 0 && expires(since + noticeTime)
-    const why = isStale ? "it left the cluster, but a discovery source still lists it." : cause.why
+    const why = isStale ? "a discovery source still lists it." : cause.why
     const nextTryAt = was === "left" ? undefined : this.#nextTryOf(key, expires)
     const version = was === "never" ? undefined : this.#known.get(key)?.appVersion
     return {
