@@ -60,8 +60,12 @@ const findingsOfWork = (members: ReadonlyArray<Member>, work: WorkReports): Read
     ...work.quarantined.map(checkQuarantine)
   ]
   if (jobs.length === 0) return warnings
-  if (work.unasked.length > 0)
-    return [...warnings, skipped(step, "", `cannot ask ${work.unasked.join(", ")} about their work`)]
+  if (work.unasked.length > 0) {
+    const detail = `cannot ask ${work.unasked.join(", ")} about their work, so it is unknown`
+    const remedy =
+      'if this machine should be able to reach those nodes, check that they respond, and their "advertise" option'
+    return [...warnings, warn("", "work_unknown", detail, remedy)]
+  }
   return warnings.length > 0 ? warnings : [ok(step, "", "no job is failing, is quarantined or has lost its leader")]
 }
 
