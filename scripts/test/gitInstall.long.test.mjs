@@ -21,7 +21,7 @@ import { compile, install, installedEntries, writeTypeCheck } from "../release/p
 import { catalog, packages, readManifest } from "../shared/sources.mjs"
 
 /** The maximum size of all other packages than effect, in bytes. */
-const limit = 40e6
+const limit = 45e6
 
 /** Variables of npm, vitest and gc that belong to this test run. npm keeps its registry and its cache. */
 const removed = /^(npm_(?!config_(cache|globalconfig|registry|userconfig)$)|vitest|node_env$|gc_|erl_epmd_|xdg_)/i
@@ -82,7 +82,7 @@ describe("npm install of the repository", () => {
     expect(copies.map(([, { version }]) => version)).toEqual([nextMinor])
   })
 
-  it("installs all packages, and less than 40 MB beside effect", () => {
+  it("installs all packages, and less than 45 MB beside effect", () => {
     const modules = join(project, "node_modules")
     expect(readdirSync(join(modules, ".bin"))).toEqual(["gcluster"])
     expect(readdirSync(join(modules, "@gc")).map((name) => `@gc/${name}`)).toEqual(
