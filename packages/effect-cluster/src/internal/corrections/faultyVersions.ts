@@ -161,7 +161,7 @@ export const faultyVersions: Correction = ({ context }) => {
             if (!isUnreadable(cause)) return
             // A payload that can't be encoded has the same defect, but then no child has been stored.
             const address = addressOf(replay, `Workflow/${child._tag}`, options.executionId)
-            if ((yield* requestsOf(replay, address, "run")).length > 0) yield* holdAt(child._tag, cause)
+            if ((yield* requestsOf(replay, address, "run")).length > 0) return yield* holdAt(child._tag, cause)
           })
         )
     }
@@ -179,7 +179,11 @@ export const faultyVersions: Correction = ({ context }) => {
     ])
     const missed = missedStep(replay, stored.flat())
     if (missed === undefined) return
-    yield* hold(replay, `its body has thrown before the step ${missed.name}, which it had already taken`, thrown.defect)
+    return yield* hold(
+      replay,
+      `its body has thrown before the step ${missed.name}, which it had already taken`,
+      thrown.defect
+    )
   })
 
   /** Adds the last finalizer of a run, which is the first to be called. The others skip a run that is marked as abandoned. */
