@@ -140,7 +140,7 @@ const checksForJson: Readonly<Record<string, SchemaAST.Check<unknown>>> = {
   ObjectKeyword: isKeptObject
 }
 
-/** The number of bytes of a value's JSON that `isWritable` tries. */
+/** How many bytes or parts of a value the next two checks look at. */
 const maxTried = 1024 * 1024
 
 const isWritable = Schema.makeFilter((value: unknown) => {
@@ -151,16 +151,33 @@ const isWritable = Schema.makeFilter((value: unknown) => {
   }
 })
 
+/** The reader takes the JSON of every object for `ObjectKeyword`, so a later member can't restore a date in it. */
+const hasNoToJson = Schema.makeFilter((value: unknown) => {
+  const parts = new Set([value])
+  for (const part of parts) {
+    if (!Predicate.isObjectKeyword(part) || ArrayBuffer.isView(part) || parts.size > maxTried) continue
+    if (Predicate.isFunction(peek(part, "toJSON")))
+      throw new JsonLoss(
+        "JSON would change a part of this object, because its union lists ObjectKeyword too early; move that to the end"
+      )
+    for (const inner of Object.values(part)) parts.add(inner)
+  }
+  return undefined
+})
+
 const isEmptyType = ({ _tag }: SchemaAST.AST): boolean => _tag === "Null" || _tag === "Undefined"
 
-/** Lets `Unknown` in a union look at all parts of a value, if a later member may be able to convert those that JSON would lose. */
+const hasParts = ({ _tag }: SchemaAST.AST): boolean => ["Arrays", "Objects", "Suspend", "Union"].includes(_tag)
+
+/** Lets an open member of a union look at all parts of a value, if a later member may be meant for those that JSON would change. */
 const passingOn = (union: SchemaAST.AST): SchemaAST.AST => {
   if (!SchemaAST.isUnion(union)) return union
-  const last = union.types.findLastIndex((type) => !isEmptyType(type))
-  const isTooEarly = (type: SchemaAST.AST, index: number): boolean => index < last && type.checks?.at(-1) === isKept
-  if (!union.types.some(isTooEarly)) return union
-  const types = union.types.map((type, index) => (isTooEarly(type, index) ? withCheck(type, isWritable) : type))
-  return copyWith(union, { types })
+  const types = union.types.map((type, index) => {
+    const check = type.checks?.at(-1)
+    if (check === isKept && !union.types.slice(index + 1).every(isEmptyType)) return withCheck(type, isWritable)
+    return check === isKeptObject && union.types.slice(index + 1).some(hasParts) ? withCheck(type, hasNoToJson) : type
+  })
+  return types.every((type, index) => type === union.types[index]) ? union : copyWith(union, { types })
 }
 
 /** Returns the schema to pass to `Schema.toCodecJson`, in which `Any` stands in for the other open types. */
