@@ -120,7 +120,7 @@ export const clusterStreams = (subject: TransportUnderTest): void => {
           yield* sees(other, "b")
           assert.deepStrictEqual(
             other.events.filter(({ member }) => member.name === name).map(({ _tag }) => _tag),
-            ["Up", "Left"]
+            ["Up", "Updated", "Left"]
           )
         })
       )

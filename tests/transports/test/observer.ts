@@ -55,8 +55,8 @@ export const observers = (subject: TransportUnderTest): void => {
           yield* until(() => watching.events.length === 3)
           assert.deepStrictEqual(watching.events, known)
           yield* b.leave
-          yield* until(() => watching.events.length === 4)
-          assert.strictEqual(watching.events[3], "Left b@b.test")
+          yield* until(() => watching.events.length === 5)
+          assert.deepStrictEqual(watching.events.slice(3), ["Updated b@b.test", "Left b@b.test"])
           assert.lengthOf(yield* a.members, 1)
           yield* a.leave
           assert.strictEqual(yield* watching.end, "shutting_down")

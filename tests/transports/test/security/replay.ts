@@ -46,7 +46,7 @@ export const replays = (subject: TransportUnderTest): void => {
     yield* untilCounted("gc_events_total", 1, { node: victim.name, event: "events_Left" })
     assert.deepStrictEqual(
       victim.events.map(({ _tag, member }) => `${_tag} ${member.name}`),
-      ["Up victim@127.0.0.1", "Up member@127.0.0.1", "Left member@127.0.0.1"]
+      ["Up victim@127.0.0.1", "Up member@127.0.0.1", "Updated member@127.0.0.1", "Left member@127.0.0.1"]
     )
     return { up: tape.up(), down: tape.down() }
   })
