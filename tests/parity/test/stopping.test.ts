@@ -188,6 +188,30 @@ describe("a leaving node", () => {
   })
 })
 
+describe("a reader that is a fiber of an app with a slow finalizer", () => {
+  it("gets no further broadcast once it has missed one", async () => {
+    const net = await simulate("effect", ["a", "b"])
+    const only = <A>(effect: Code<A>["effect"]): Code<A> => ({
+      node: () => expect.unreachable("it has no fibers"),
+      effect
+    })
+    const done: Array<number> = []
+    const reading = Effect.gen(function* () {
+      const { messages } = yield* Channel.make("jobs", Schema.Int)
+      const handle = ({ message }: { message: number }) => Effect.map(Effect.sleep(25), () => done.push(message))
+      yield* Effect.forkScoped(Stream.runForEach(messages, handle))
+    })
+    await net.on("b", only(reading))
+    await net.start("a", broadcast(net, "jobs", []))
+    await net.advance(1)
+    await net.on("b", signal)
+    await net.on("b", only(Cluster.Cluster.use((cluster) => cluster.unstableHandle().shutdown.beforeInterruption)))
+    await net.advance(3)
+    expect(done.length).toBeGreaterThan(30)
+    expect(done).toEqual(done.map((_, index) => index))
+  })
+})
+
 describe("closing a channel after the answer to a call", () => {
   it.for(["listener", "loop"])("delivers every message that was sent before the answer to a %s", async (form) => {
     const net = await simulate("node", ["a", "b"])

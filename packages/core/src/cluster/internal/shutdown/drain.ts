@@ -1,6 +1,6 @@
 import * as Latch from "effect/Latch"
 import { allChannels, type GateState } from "../../../protocol/wire/linkFrames.ts"
-import { channels } from "../../../protocol/wire/ownChannels.ts"
+import { channels, isAppChannel } from "../../../protocol/wire/ownChannels.ts"
 import { type AnyFiber, type Intake, isBusy } from "../channel/intakes.ts"
 import type { Gates } from "./gates.ts"
 import { closeReaders, Pace } from "./readerRule.ts"
@@ -20,6 +20,8 @@ export class Drain {
   deadline: number
   /** Whether the node is leaving, so that one gate covers all channels, including those that nothing reads. */
   readonly isLast: boolean
+  /** Whether the readers are fibers of the app, which keep running until the finalizers before theirs have ended. */
+  outlivesEnd = false
   readonly #gates: Gates
 
   constructor(gates: Gates, deadline: number, isLast: boolean) {
@@ -59,6 +61,8 @@ export class Drain {
       this.isLast && !pace.isClosed ? allChannels : intake.channel
     const wanted = new Map<string, GateState>()
     for (const [intake, pace] of this.readers) {
+      // Broadcasts have left this node out by then, so its reader would miss some without a gap if the gate opened again.
+      if (isAppChannel(intake.channel) && this.#gates.hasExpired(this, gateOf(intake, pace))) pace.isClosed = true
       const gate = gateOf(intake, pace)
       if (pace.isClosed) wanted.set(gate, "closed")
       else if (!wanted.has(gate)) wanted.set(gate, isNeeded ? "open" : "paused")

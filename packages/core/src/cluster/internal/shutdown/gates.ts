@@ -53,6 +53,12 @@ export class Gates {
     for (const name of links.reachableNames) links.linkTo(name)?.setGate(channel, result)
   }
 
+  /** Whether a user has paused a gate of a stopping node for so long that it has closed. */
+  hasExpired(user: object, channel: string): boolean {
+    const gate = this.#gates.get(channel)
+    return gate?.users.get(user) === "paused" && this.#engine.shutdown.isStopping && gate.waited() >= longestPause
+  }
+
   /** Returns the channels whose gates a user has set. */
   channelsOf(user: object): ReadonlyArray<string> {
     return [...this.#gates].flatMap(([channel, { users }]) => (users.has(user) ? [channel] : []))

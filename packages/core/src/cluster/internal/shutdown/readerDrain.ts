@@ -91,7 +91,11 @@ export class ReaderDrain {
     return Effect.withFiber((caller) => {
       const intakes = new Set(this.#readBy(undefined))
       const rest = this.#read().filter((intake) => !intakes.has(intake))
-      return this.#join({}, caller, [...intakes], [...others, ...rest.map((intake) => () => isBusy(intake))])
+      const graph = {}
+      const ended = this.#join(graph, caller, [...intakes], [...others, ...rest.map((intake) => () => isBusy(intake))])
+      const drain = this.#drains.get(graph)
+      if (drain !== undefined) drain.outlivesEnd = true
+      return ended
     })
   }
 
@@ -203,7 +207,9 @@ export class ReaderDrain {
       const read = new Set(this.#read().map(({ channel }) => channel))
       const isUnread = (channel: string): boolean => shutdown.isStopping && isAppChannel(channel) && !read.has(channel)
       for (const channel of this.#gates.channelsOf(drain)) {
-        if (drain.isLast ? isOver : isUnread(channel)) this.#gates.set(drain, channel, "closed")
+        // A reader that is still running must not get later broadcasts after it has missed some.
+        const hasMissed = drain.outlivesEnd && isAppChannel(channel) && drain.hasClosed(channel)
+        if (drain.isLast ? isOver : hasMissed || isUnread(channel)) this.#gates.set(drain, channel, "closed")
         else if (isOver) this.#gates.set(drain, channel, "open")
       }
       if (!isOver || drain.isLast) return false
