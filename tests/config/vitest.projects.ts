@@ -37,7 +37,8 @@ export const common: TestUserConfig = {
   setupFiles: process.platform === "win32" ? ["tests/config/vitest.windows.ts"] : []
 }
 
-export const within = (timeout: number) => ({ testTimeout: timeout, hookTimeout: timeout })
+/** Hooks get longer than tests, because on a busy disk it can take minutes to delete the projects that a test has installed. */
+export const within = (timeout: number) => ({ testTimeout: timeout, hookTimeout: 600_000 })
 
 /** Returns a project that starts once those with a lower `groupOrder` have finished. */
 export const project = (name: string, groupOrder: number, test: TestUserConfig) => ({
