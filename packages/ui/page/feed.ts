@@ -1,3 +1,4 @@
+import { type Delays, doublingDelay } from "@gc/core/unstable/Delays"
 import type { Update } from "../src/internal/update.ts"
 import { claimFeed, untilVisible } from "./tabs.ts"
 import { asSentence, plain, timeOfDay } from "./words.ts"
@@ -8,8 +9,8 @@ const connectTimeout = 12_000
 /** The milliseconds without data after which the page is out of date, and reconnects. The server sends something every second. */
 const silenceTimeout = 4_000
 
-/** The delay before the next attempt, in milliseconds. It doubles from the first to the last. */
-const delays = { first: 500, last: 10_000 }
+/** The delays between the attempts to connect. */
+const delays: Delays = { first: 500, longest: 10_000 }
 
 /** The callbacks of the feed. */
 export interface Listener {
@@ -55,7 +56,7 @@ export const noResponse = "The server behind this page is not responding."
 /** Receives updates for as long as the page is open. Ends if the token is refused. */
 export const follow = async (token: string, { lost, paused, take }: Listener): Promise<void> => {
   let receivedAt = 0
-  let delay = delays.first
+  let failures = 0
   for (;;) {
     const stop = new AbortController()
     let watchdog = setTimeout(() => stop.abort(), connectTimeout)
@@ -77,7 +78,7 @@ export const follow = async (token: string, { lost, paused, take }: Listener): P
         })
         await readEvents(answer.body, onData, (data) => {
           take(JSON.parse(data) as Update)
-          delay = delays.first
+          failures = 0
         })
       }
     } catch {
@@ -94,7 +95,6 @@ export const follow = async (token: string, { lost, paused, take }: Listener): P
     const stale = `No updates have arrived since ${timeOfDay(receivedAt)}. You are seeing the cluster as it was then.`
     lost(receivedAt === 0 ? why : `${stale} ${why}`)
     if (why === wrongToken) return
-    await sleep(delay)
-    delay = Math.min(delay * 2, delays.last)
+    await sleep(doublingDelay(delays, ++failures))
   }
 }

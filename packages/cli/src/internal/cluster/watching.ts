@@ -1,4 +1,5 @@
 import type * as Peer from "@gc/core/Peer"
+import { type Delays, doublingDelay } from "@gc/core/unstable/Delays"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
@@ -9,8 +10,8 @@ import type { Entrance } from "./entrance.ts"
 import { reach, type Reached } from "./reach.ts"
 import { difference, View } from "./view.ts"
 
-/** The delay between two attempts to find a node, in milliseconds. It doubles from the first to the last. */
-const delays = { first: 500, last: 15_000 }
+/** The delays between the attempts to find a node. */
+const delays: Delays = { first: 500, longest: 15_000 }
 
 /** The number of attempts to read the members, each from another node if one ends meanwhile. */
 const attempts = 3
@@ -103,19 +104,18 @@ export const watchCluster = (entrance: Entrance, output: Output): Effect.Effect<
     const state: { view: View | undefined } = { view: undefined }
     let by = yield* reach(entrance)
     for (;;) {
-      let delay = delays.first
-      if (!(yield* watchNode(entrance, by, state, output))) yield* Effect.sleep(delay)
+      if (!(yield* watchNode(entrance, by, state, output))) yield* Effect.sleep(delays.first)
       const known = remainingPeers(state.view, by)
       yield* output.say(`lost the link to ${by.node.name}; connecting to another node`)
-      for (;;) {
+      for (let failures = 1; ; failures++) {
         const next = yield* Effect.result(reach(entrance, known))
         if (Result.isSuccess(next)) {
           by = next.success
           break
         }
+        const delay = doublingDelay(delays, failures)
         yield* output.say(`${next.failure.message}\nretrying in ${Duration.toSeconds(delay)} s`)
         yield* Effect.sleep(delay)
-        delay = Math.min(delay * 2, delays.last)
       }
     }
   })

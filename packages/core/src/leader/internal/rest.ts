@@ -1,11 +1,12 @@
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
 import type { OptionInvalid } from "../../errors/ClusterError.ts"
-import { maxDelay, minDelay, nextDelay, untilSuccess } from "../../safeguards/internal/background.ts"
+import { untilSuccess } from "../../safeguards/internal/background.ts"
+import { doublingDelay, restartDelays } from "../../safeguards/internal/doublingDelay.ts"
 import { logSafely } from "../../safeguards/internal/logLines.ts"
 
 /** If a node has been a candidate for this long before its job fails, the backoff is reset. In milliseconds. */
-const stableAfter = 2 * maxDelay
+const stableAfter = 2 * restartDelays.longest
 
 /** How a candidate withdraws and comes back. */
 interface Steps {
@@ -51,10 +52,11 @@ export class Rest {
           "Warn",
           `a job has failed, and another job of the leader ${name} did not stop within ${stopTimeout / 1_000} s, so the next leader may start it while it is still running here; stop the job when it is told to, or raise its stopTimeout option`
         )
-      for (let delay = minDelay; ; delay = nextDelay(delay)) {
+      for (let failures = 1; ; failures++) {
         const enteredAt = yield* now
         yield* this.#failed.await
-        if ((yield* now) - enteredAt >= stableAfter) delay = minDelay
+        if ((yield* now) - enteredAt >= stableAfter) failures = 1
+        const delay = doublingDelay(restartDelays, failures)
         onChange()
         yield* Effect.timeoutOrElse(this.#idle.await, { duration: stopTimeout, orElse: giveUp })
         yield* withdraw

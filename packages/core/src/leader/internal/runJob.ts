@@ -6,7 +6,8 @@ import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
 import * as Stream from "effect/Stream"
 import type { Leader } from "../Leader.ts"
-import { isolated, maxDelay, onFailure } from "../../safeguards/internal/background.ts"
+import { isolated, onFailure } from "../../safeguards/internal/background.ts"
+import { restartDelays } from "../../safeguards/internal/doublingDelay.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import { reportFailure } from "./failingJobs.ts"
 import type { Rest } from "./rest.ts"
@@ -20,7 +21,7 @@ type Role = Pick<Leader, "changes" | "isSelf">
 const interruptionTime = Duration.seconds(1)
 
 /** How long the tools show a job as failing, in milliseconds. It covers the longest delay between two attempts. */
-const failingFor = 2 * maxDelay
+const failingFor = 2 * restartDelays.longest
 
 /**
  * Runs a job with a clock whose timers only fire once this node is sure that it is still the leader. After a pause of
