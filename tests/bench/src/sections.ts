@@ -2,6 +2,7 @@
 import { cache } from "./cache/cache.ts"
 import { calls } from "./calls/calls.ts"
 import { changedSchemas, entities, schemas } from "./calls/costs.ts"
+import { corrections } from "./calls/overheads/corrections.ts"
 import { largeRows, ownRunners } from "./calls/overheads/overheads.ts"
 import { streams } from "./calls/streams.ts"
 import { typedCalls } from "./calls/typedCalls.ts"
@@ -53,6 +54,7 @@ export const sections: ReadonlyArray<NamedSection> = [
   },
   { name: "large-rows", about: "the CPU time of streamed rows of 10 KiB, beside plain HTTP", run: largeRows },
   { name: "own-runners", about: "the CPU time of an entity call, beside Effect's own runners", run: ownRunners },
+  { name: "corrections", about: "the same without each group of corrections to Effect Cluster", run: corrections },
   { name: "topics", about: "one publisher and two subscribers, over gc, Redis, NATS and bare TLS", run: topics },
   {
     name: "lone-message",

@@ -1,5 +1,6 @@
 import { sized } from "@gc/harness/size"
 import { describe, expect, it } from "vitest"
+import { corrections } from "../src/calls/overheads/corrections.ts"
 import { largeRows, ownRunners } from "../src/calls/overheads/overheads.ts"
 import { subscribed } from "../src/startup/subscribed.ts"
 
@@ -7,7 +8,8 @@ describe("the benchmark's comparison with the alternatives", () => {
   const all = [
     ["subscribed", subscribed, 2],
     ["large-rows", largeRows, 4],
-    ["own-runners", ownRunners, 4]
+    ["own-runners", ownRunners, 4],
+    ["corrections", corrections, 20]
   ] as const
 
   it.for(all.slice(0, sized(1, all.length)))(

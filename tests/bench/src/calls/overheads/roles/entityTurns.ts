@@ -15,8 +15,9 @@ import { documentSchema } from "./documentSchema.ts"
 
 type Node = Context.Context<Sharding>
 
-const entity = Entity.make("Mirror", [Rpc.make("Echo", { payload: documentSchema, success: documentSchema })])
-const calls = Array.from({ length: 64 })
+export const entity = Entity.make("Mirror", [Rpc.make("Echo", { payload: documentSchema, success: documentSchema })])
+export const handlers = entity.toLayer({ Echo: ({ payload }) => Effect.succeed(payload) })
+export const calls = Array.from({ length: 64 })
 
 export const shardingConfig = { shardsPerGroup: 1 }
 
@@ -26,7 +27,7 @@ export const serveEntityTurns = (
   const runtime = ManagedRuntime.make(SqliteClient.layer({ filename: ":memory:" }))
   const started = Effect.gen(function* () {
     const [runner, client] = yield* start
-    yield* Effect.provide(Layer.build(entity.toLayer({ Echo: ({ payload }) => Effect.succeed(payload) })), runner)
+    yield* Effect.provide(Layer.build(handlers), runner)
     return (yield* Effect.provide(entity.client, client))("one")
   }).pipe(Scope.provide(runtime.scope), (effect) => runtime.runPromise(effect))
 
