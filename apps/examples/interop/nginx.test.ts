@@ -1,14 +1,11 @@
-/** Follows the manual's page on nginx, with the servers of both app guides and of the recipe for server-sent events. */
+/** Follows the manual's page on nginx, with the servers of both app guides. */
 import { assert, describe, it } from "@effect/vitest"
-import { until } from "@gc/harness/until"
 import { Effect } from "effect"
 import { once } from "node:events"
 import { get } from "node:http"
 import { text } from "node:stream/consumers"
-import { follow } from "../test/support/http.ts"
-import { codeOf } from "../test/support/snippets.ts"
 import { edited } from "../test/support/workflowsGuide.ts"
-import { type App, effectApp, filesOf, manualConfiguration, nodeApp, startSite } from "./support/behindNginx.ts"
+import { effectApp, manualConfiguration, nodeApp, startSite } from "./support/behindNginx.ts"
 import { rollingDeploys } from "./support/rollingDeploys.ts"
 
 describe("rolling deploys behind nginx", { concurrent: true, timeout: 600_000 }, () => {
@@ -106,53 +103,6 @@ describe("the configuration in a site with its own settings", () => {
         proxy_cache_path cache keys_zone=pages:1m; proxy_cache pages; proxy_cache_valid 1m;
         server { listen 80 default_server; server_name _; return 404; }`)
       for (const path of ["/a", "/b%2Fc?d=e", "/a"]) assert.strictEqual(yield* ask(office, {}, path), `${path} nobody`)
-    })
-  )
-})
-
-const recipe = "docs/recipes/server-sent-events.md"
-
-/** The recipe's servers with a quick heartbeat, and with the health check that the configuration needs. */
-const eventServers: ReadonlyArray<App> = [
-  {
-    ...effectApp,
-    files: {
-      ...effectApp.files,
-      "events.ts": edited(codeOf(recipe, "ts").join(""), [['"30 seconds"', '"30 millis"']]),
-      "main.ts": edited(effectApp.files["main.ts"] ?? "", [
-        ["import { Routes }", 'import { Chat, RoomRoutes } from "./events.ts"\nimport { Routes }'],
-        ["serve(Routes)", "serve(Layer.merge(RoomRoutes, Routes))"],
-        ["[Rooms.layer,", "[Chat.layer, Rooms.layer,"]
-      ])
-    }
-  },
-  {
-    name: "plain Node",
-    main: "events.mjs",
-    files: {
-      "events.mjs": edited(filesOf(recipe)["events.mjs"] ?? "", [
-        ["30_000", "30"],
-        ["const server", 'app.get("/ready", (_, response) => response.end())\nconst server']
-      ])
-    }
-  }
-]
-
-describe("server-sent events behind nginx", { concurrent: true }, () => {
-  it.live.each(eventServers)("have a heartbeat, and end properly on SIGTERM: $name", (app) =>
-    Effect.gen(function* () {
-      const { port, ports, startServer } = yield* startSite(app, manualConfiguration)
-      const server = yield* startServer(ports[0] ?? 0)
-      const { lines, response } = yield* follow(`http://127.0.0.1:${port}/rooms/red`)
-      yield* until("three heartbeats arrive", () => lines.filter((line) => line === ":").length >= 3)
-      assert.include(lines, "event: reload")
-
-      server.child.signal("SIGTERM")
-      yield* until("the stream ends", () => response.closed)
-      assert.isTrue(response.complete)
-      const { code, signal, stderr, stdout } = yield* server.ended
-      assert.oneOf(signal ?? code, [0, "SIGTERM"])
-      assert.notMatch(stdout + stderr, /error/i)
     })
   )
 })

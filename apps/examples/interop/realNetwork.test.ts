@@ -122,7 +122,10 @@ describe("a visitor who loses the network", { concurrent: true, timeout: sized(2
     })
   )
 
-  it.live.each(servers)("is disconnected from a quiet stream: $name", (each) =>
+  // The other servers send heartbeats, so their streams are never quiet.
+  const quietServers = servers.filter(({ census }) => census !== undefined)
+
+  it.live.each(quietServers)("is disconnected from a quiet stream: $name", (each) =>
     Effect.gen(function* () {
       const { poster, ...network } = yield* startFollowing(each, 3000)
       yield* Effect.promise(async () => poster?.child.kill())

@@ -5,11 +5,12 @@ import { runInNewContext } from "node:vm"
 import { codeOf } from "./support/snippets.ts"
 
 describe("the page of the recipe for server-sent events", () => {
-  /** Runs the page's script. Its requests and timers wait in lists, until the test answers or fires them. */
+  /** Runs the page's script. Its requests wait in a list until the test answers them, and its timers wait for `advance`. */
   const openPage = () => {
     const [html = ""] = codeOf("docs/recipes/server-sent-events.md", "html")
     const requests: Array<(response: Response | Promise<Response>) => void> = []
-    const timers: Array<() => void> = []
+    const timers = new Set<{ readonly at: number; readonly callback: () => void }>()
+    let now = 0
     const sources: Array<Source> = []
     class Source extends EventTarget {
       onmessage?: (event: { data: string }) => void
@@ -37,13 +38,26 @@ describe("the page of the recipe for server-sent events", () => {
           requests.push(resolve)
           signal?.addEventListener("abort", reject)
         }),
-      setTimeout: (callback: () => void) => timers.push(callback)
+      setTimeout: (callback: () => void, delay: number) => {
+        const timer = { at: now + delay, callback }
+        timers.add(timer)
+        return timer
+      },
+      clearTimeout: (timer: never) => timers.delete(timer)
     }) as Map<string, unknown>
+    const advance = (seconds: number) => {
+      for (let second = 0; second < seconds; second++) {
+        now += 1_000
+        for (const timer of timers) if (timer.at <= now && timers.delete(timer)) timer.callback()
+      }
+    }
     return {
+      advance,
       requests,
       sources,
       timeouts,
-      timers,
+      /** Whether a timer is waiting beside the watchdog. */
+      willRetry: () => timers.size > 1,
       reload: () => sources.at(-1)?.dispatchEvent(new Event("reload")),
       receive: (id: string) => sources.at(-1)?.onmessage?.({ data: JSON.stringify({ id }) }),
       ids: () => [...messages.keys()].toSorted()
@@ -75,7 +89,7 @@ describe("the page of the recipe for server-sent events", () => {
   it("opens a new stream when the old one fails, and reloads through it", async () => {
     const page = openPage()
     page.sources[0]?.onerror?.()
-    page.timers[0]?.()
+    page.advance(1)
     assert.deepStrictEqual(
       page.sources.map(({ isClosed }) => isClosed),
       [true, false]
@@ -85,12 +99,30 @@ describe("the page of the recipe for server-sent events", () => {
     await eventually(() => page.ids().includes("a"))
   })
 
+  it("keeps a stream whose heartbeats are stuck behind its messages", () => {
+    const page = openPage()
+    for (const id of ["a", "b", "c"]) {
+      page.advance(10)
+      page.receive(id)
+    }
+    assert.lengthOf(page.sources, 1)
+  })
+
+  it("keeps opening new streams while none of them answers", () => {
+    const page = openPage()
+    page.advance(40)
+    assert.deepStrictEqual(
+      page.sources.map(({ isClosed }) => isClosed),
+      [true, true, false]
+    )
+  })
+
   it("reloads again if a request hangs", async () => {
     const page = openPage()
     page.reload()
     page.timeouts[0]?.abort()
-    await eventually(() => page.timers.length > 0)
-    page.timers[0]?.()
+    await eventually(page.willRetry)
+    page.advance(1)
     page.requests[1]?.(history("a"))
     await eventually(() => page.ids().includes("a"))
   })
@@ -104,8 +136,8 @@ describe("the page of the recipe for server-sent events", () => {
     const page = openPage()
     page.reload()
     page.requests[0]?.(failure())
-    await eventually(() => page.timers.length > 0)
-    page.timers[0]?.()
+    await eventually(page.willRetry)
+    page.advance(1)
     page.requests[1]?.(history("a"))
     await eventually(() => page.ids().includes("a"))
   })

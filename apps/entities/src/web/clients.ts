@@ -37,9 +37,12 @@ const watch = (url: string, seen: Seen) =>
     const { body } = await fetch(url, { signal })
     let rest = ""
     for await (const part of body?.pipeThrough(new TextDecoderStream()) ?? []) {
-      const lines = (rest + part).split("\n")
-      rest = lines.pop() ?? ""
-      for (const line of lines) if (line.startsWith("data: ")) seen.watched = JSON.parse(line.slice(6)) as Standing
+      const events = (rest + part).split("\n\n")
+      rest = events.pop() ?? ""
+      for (const event of events) {
+        if (event.startsWith("event: heartbeat")) continue
+        seen.watched = JSON.parse(event.slice(event.indexOf("{"))) as Standing
+      }
     }
   }).pipe(Effect.ignore, Effect.andThen(Effect.sleep("500 millis")), Effect.forever)
 

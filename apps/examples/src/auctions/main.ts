@@ -34,10 +34,7 @@ const DatabaseLive = Layer.unwrap(
   )
 )
 
-/** A watcher that loses its network never closes its connection, so let TCP find out. */
-const keepAlive = { keepAlive: true, keepAliveInitialDelay: 15_000 }
-
-const ServerLive = NodeHttpServer.layerConfig(() => createServer(keepAlive), {
+const ServerLive = NodeHttpServer.layerConfig(createServer, {
   host: Config.withDefault(Config.String("HOST"), "127.0.0.1"),
   port: Config.withDefault(Config.Int("PORT"), 3000),
   gracefulShutdownTimeout: Config.succeed("2 seconds")

@@ -9,6 +9,7 @@ const cluster = await join({
 })
 const chat = cluster.topics("chat")
 const reload = "event: reload\ndata: {}\n\n"
+const heartbeat = "event: heartbeat\ndata: {}\n\n"
 const app = express()
 
 app.get("/rooms/:room", async ({ params }, response) => {
@@ -17,7 +18,7 @@ app.get("/rooms/:room", async ({ params }, response) => {
   const signal = AbortSignal.any([closed.signal, cluster.draining])
   response.on("close", () => closed.abort())
 
-  let heartbeat
+  let timer
   try {
     const subscription = await chat.subscribe(`room/${params.room}`, { signal })
     response.writeHead(200, {
@@ -26,7 +27,7 @@ app.get("/rooms/:room", async ({ params }, response) => {
       "x-accel-buffering": "no"
     })
     response.write(reload)
-    heartbeat = setInterval(() => response.write(":\n\n"), 30_000)
+    timer = setInterval(() => response.write(heartbeat), 5_000)
     for await (const event of subscription) {
       const chunk =
         event.type === "gap"
@@ -37,7 +38,7 @@ app.get("/rooms/:room", async ({ params }, response) => {
   } catch (error) {
     if (!signal.aborted) throw error
   } finally {
-    clearInterval(heartbeat)
+    clearInterval(timer)
   }
   response.end()
 })
@@ -53,4 +54,3 @@ const server = app.listen(process.env.PORT, () =>
   console.log(`http://localhost:${server.address().port}`)
 )
 cluster.closeOnShutdown(server)
-server.on("connection", (socket) => socket.setKeepAlive(true, 15_000))
