@@ -61,19 +61,19 @@ const startEffect = async (seeds: ReadonlyArray<string>) => {
   return { server, stop: () => runtime.dispose() }
 }
 
-/** Opens a stream. `users` returns the last list that it has received. */
+/** Opens a stream. `users` returns the last list that it has received, or `undefined` before the first. */
 const visit = (server: Server, path: string) => {
-  let last = "[]"
+  let last: Array<string> | undefined
   let hasEnded = false
   const { port } = server.address() as AddressInfo
   const request = get({ host: tcp.host, port, path: `/team/${path}`, agent: false }, (input) =>
     createInterface({ input: input.on("end", () => (hasEnded = true)) })
-      .on("line", (line) => (last = line))
+      .on("line", (line) => (last = JSON.parse(line) as Array<string>))
       .on("error", () => {})
   )
   const leave = () => void request.on("error", () => {}).destroy()
   onTestFinished(leave)
-  return { users: () => (JSON.parse(last) as Array<string>).toSorted().join(), hasEnded: () => hasEnded, leave }
+  return { users: () => last?.toSorted().join(), hasEnded: () => hasEnded, leave }
 }
 
 it("the routes in the guide to presence stream the users of a tenant, whichever API their servers use", async () => {
@@ -90,4 +90,22 @@ it("the routes in the guide to presence stream the users of a tenant, whichever 
 
   await Promise.all([cluster.leave(), stop()])
   await expect.poll(() => [bob.hasEnded(), eve.hasEnded()], patient).toEqual([true, true])
+})
+
+it("those routes send a watcher of an empty group a first list, and list a user on two servers once", async () => {
+  const { cluster, server: plain } = await startPlain()
+  const { server: effect } = await startEffect(cluster.self.addresses)
+  const watchers = [visit(plain, "shop"), visit(effect, "shop")]
+  const expectLists = (list: string) =>
+    expect.poll(() => watchers.map(({ users }) => users()), patient).toEqual([list, list])
+  await expectLists("")
+
+  const tabs = [visit(plain, "shop/ada"), visit(effect, "shop/ada")]
+  await expect.poll(() => tabs.every(({ users }) => users() !== undefined), patient).toBe(true)
+  // A node's changes arrive in order, so a list with these two users also has both of Ada's entries.
+  tabs.push(visit(plain, "shop/bob"), visit(effect, "shop/eve"))
+  await expectLists("ada,bob,eve")
+
+  for (const { leave } of tabs) leave()
+  await expectLists("")
 })
