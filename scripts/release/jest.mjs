@@ -4,13 +4,21 @@ import { join } from "node:path"
 import { root } from "../shared/bootstrap.mjs"
 import { run } from "./bounded.mjs"
 
+/** Makes the changes that the guide asks of a job in Jest, which can't fake `node:timers/promises`. */
+const withGlobalTimer = (code) =>
+  code
+    .replace('import { setTimeout } from "node:timers/promises"\n', "")
+    .replace("setTimeout(1_000, undefined, { signal })", "new Promise((resolve) => setTimeout(resolve, 1_000))")
+
 /** Runs them in a CommonJS project that has @gc/node installed. */
 export const runGuideInJest = async ({ env, project, tools }) => {
   const guide = readFileSync(join(root, "docs", "guides", "testing.md"), "utf8")
   const blocks = Array.from(guide.matchAll(/^```js\n([^]*?)```/gm), ([, code]) => code)
   const tests = blocks.filter((code) => /^test\(/m.test(code) && !code.includes('"node:test"'))
   for (const [index, code] of tests.entries()) {
-    const required = code.replace(/^import (.*) from (.*)$/gm, "const $1 = require($2)").replace(/\bvi\./g, "jest.")
+    const required = withGlobalTimer(code)
+      .replace(/^import (.*) from (.*)$/gm, "const $1 = require($2)")
+      .replace(/\bvi\./g, "jest.")
     writeFileSync(join(project, `guide${index}.test.js`), required)
   }
   const jest = join(tools, "node_modules", "jest", "bin", "jest.js")
