@@ -2,7 +2,7 @@
 import type { ChannelError } from "@gc/core/ChannelError"
 import type { OptionInvalid, Service } from "@gc/core/Cluster"
 import { cacheChannel, frameCost, listen, type NodeHandle, soon, unavailable } from "@gc/core/unstable/Features"
-import { ownKeys, tryFirstPeers } from "@gc/core/unstable/Node"
+import { ownKeys, perNode, tryFirstPeers } from "@gc/core/unstable/Node"
 import * as Effect from "effect/Effect"
 import * as Scope from "effect/Scope"
 import type { Invalidation } from "./keys.ts"
@@ -243,24 +243,24 @@ class CacheNode {
 
 type Opening = Effect.Effect<CacheNode, ChannelError | OptionInvalid>
 
-const nodes = new WeakMap<NodeHandle, CacheNode>()
+const stateOf = perNode<{ node?: CacheNode }>(() => ({}))
 
 /** Returns the part that the caches of a node share, and starts it for the first. */
 export const cacheNodeOf: (cluster: Service) => Opening = Effect.fnUntraced(function* (cluster: Service) {
   const handle = cluster.unstableHandle()
-  if (nodes.has(handle)) return nodes.get(handle) as CacheNode
+  const state = stateOf(handle)
+  if (state.node !== undefined) return state.node
   // The entry goes first, so that no member takes this node for one of the previous release.
   yield* Scope.provide(cluster.annotate(metadataKey, format), Scope.makeUnsafe())
   const older = yield* OlderNodes.make(cluster)
   // Another fiber may have opened a cache in the meantime.
-  if (nodes.has(handle)) return nodes.get(handle) as CacheNode
+  if (state.node !== undefined) return state.node
   const mailbox = handle.mailboxes.open(cacheChannel)
   if (mailbox === undefined) {
     const detail =
       "your app has opened the channel that caches need; give that channel another name, or check that only one copy of @gc/cache is installed"
     return yield* unavailable(cacheChannel, detail)
   }
-  const node = new CacheNode(cluster, mailbox, older)
-  nodes.set(handle, node)
-  return node
+  state.node = new CacheNode(cluster, mailbox, older)
+  return state.node
 }, Effect.uninterruptible)

@@ -26,6 +26,7 @@ import type { Service } from "../../cluster/Cluster.ts"
 import { makeCalls } from "./makeCalls.ts"
 import type { Served } from "./served.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import { perNode } from "../../cluster/internal/perNode.ts"
 import type { NodeName } from "../../nodes/NodeName.ts"
 import type { Call } from "../protocol/call.ts"
 import type { Body } from "../protocol/frames.ts"
@@ -50,6 +51,8 @@ export interface Serving {
 
 /** Makes and serves calls between this node and the other members. A node can also call itself. */
 export interface Calls {
+  /** The node that this engine belongs to. */
+  readonly handle: NodeHandle
   /** The size of the largest frame that this node sends, in bytes. */
   readonly maxMessageSize: number
   /** Starts a call. If the call fails immediately, its `onFailure` runs before `start` returns. */
@@ -74,6 +77,8 @@ export interface Calls {
   ) => Effect.Effect<Serving, ChannelError, Scope.Scope>
   /** Returns the members that currently serve a name, in sorted order. */
   readonly serversOf: (name: string) => ReadonlyArray<NodeName>
+  /** Returns some of the names with a prefix that members serve, for the hints in error messages. */
+  readonly samplesOf: (prefix: string) => ReadonlyArray<{ readonly name: string; readonly node: string }>
   /**
    * Returns the members whose lists of names are on their way. Until the list of a member arrives, `serversOf` may be
    * wrong about that member.
@@ -87,7 +92,7 @@ export interface Calls {
   readonly listen: (listener: Listener) => Effect.Effect<void, never, Scope.Scope>
 }
 
-const started = new WeakMap<NodeHandle, Calls>()
+const stateOf = perNode<{ calls?: Calls }>(() => ({}))
 
 /**
  * Returns the call engine of a cluster. Each node has a single engine, which starts when it is first used and stops
@@ -96,7 +101,5 @@ const started = new WeakMap<NodeHandle, Calls>()
 export const callsOf = (cluster: Service): Effect.Effect<Calls> =>
   Effect.sync(() => {
     const handle = cluster.unstableHandle()
-    const calls = started.get(handle) ?? makeCalls(cluster, handle)
-    started.set(handle, calls)
-    return calls
+    return (stateOf(handle).calls ??= makeCalls(cluster, handle))
   })

@@ -101,6 +101,3 @@ export class Members {
     return samples
   }
 }
-
-/** Gives error messages access to the `Members` behind a `Calls` object, which its public interface doesn't expose. */
-export const membersOf = new WeakMap<object, Members>()

@@ -4,7 +4,7 @@
  */
 import type { Calls } from "./calls.ts"
 import { ownKeys } from "../../protocol/wire/ownKeys.ts"
-import { maxSamples, membersOf } from "./members.ts"
+import { maxSamples } from "./members.ts"
 
 /** The prefix of the metadata key under which a procedure is published. */
 export const prefix: string = ownKeys.procedure.key
@@ -32,7 +32,7 @@ export const notServedText = (name: string, node: string, how: string): string =
  * Callers can't see the RPCs inside a group, so any of them may be what the user meant.
  */
 const otherKind = (calls: Calls, isGroup: boolean, node: string): string | undefined => {
-  const samples = membersOf.get(calls)?.samplesOf(isGroup ? prefix : groupPrefix) ?? []
+  const samples = calls.samplesOf(isGroup ? prefix : groupPrefix)
   const servers = new Map(
     samples.filter((each) => node === "" || each.node === node).map((each) => [each.name, each.node])
   )

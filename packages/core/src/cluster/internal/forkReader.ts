@@ -3,14 +3,12 @@ import type * as Scope from "effect/Scope"
 import type { NodeHandle } from "./nodeHandle.ts"
 import { ConsumerOwner } from "./channel/intakes.ts"
 
-/** The node of each service for a channel or for topics. A `layerHandler` only requires that service, and not the cluster. */
-const nodes = new WeakMap<object, NodeHandle>()
+/** The key under which a channel or a set of topics has its node. A `layerHandler` only requires that service, and not the cluster. */
+const ownNode = Symbol("node")
 
 /** Records the node of a service, and returns that service. */
-export const belongingTo = <Service extends object>(handle: NodeHandle, service: Service): Service => {
-  nodes.set(service, handle)
-  return service
-}
+export const belongingTo = <Service extends object>(handle: NodeHandle, service: Service): Service =>
+  Object.defineProperty(service, ownNode, { value: handle })
 
 /** Runs the loop of a `layerHandler` until the scope closes. It then gets the time to finish its messages first. */
 export const forkReader = <R>(
@@ -19,7 +17,8 @@ export const forkReader = <R>(
 ): Effect.Effect<void, never, R | Scope.Scope> =>
   Effect.gen(function* () {
     const owner = {}
-    const handle = nodes.get(service)
+    // A test may provide a service of its own, which has no node.
+    const handle = (service as { readonly [ownNode]?: NodeHandle })[ownNode]
     yield* Effect.forkScoped(Effect.provideService(read, ConsumerOwner, owner), { startImmediately: true })
     if (handle === undefined) return
     handle.shutdown.startReaders(owner)

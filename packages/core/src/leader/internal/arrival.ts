@@ -1,6 +1,7 @@
 import * as Effect from "effect/Effect"
 import type { Service } from "../../cluster/Cluster.ts"
 import { isLockedOut } from "../../cluster/internal/nodeReadiness.ts"
+import { startOf } from "../../cluster/internal/nodeStart.ts"
 import type { Member } from "../../nodes/Member.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import { haveConfirmed } from "./participants.ts"
@@ -13,9 +14,6 @@ const joinTimeout = 30_000
  * ever comes.
  */
 const listTimeout = 2_000
-
-/** The nodes on which a candidate has waited and then known a leader. They aren't new, even if the app never asks whether they are ready. */
-const arrived = new WeakSet<NodeHandle>()
 
 /**
  * The waits of a new candidate, which last until it knows a leader. It waits for `settle`, for its node to connect to
@@ -46,7 +44,7 @@ export class Arrival {
 
   /** Updates `isLockedOut`, and warns when it begins to hold the job back. */
   checkCookie(cluster: Service, job: string): Effect.Effect<void> {
-    const isExempt = this.#isOver || this.isSettling || arrived.has(this.#handle)
+    const isExempt = this.#isOver || this.isSettling || !startOf(this.#handle).isNew
     return Effect.map(isExempt ? Effect.succeed(false) : isLockedOut(cluster), (isLocked) => {
       if (isLocked && !this.isLockedOut) {
         const text = `the job ${job} is not starting, because this node has no members and a peer refuses its cookie; give all nodes the same cookie, or give separate clusters different names`
@@ -80,7 +78,7 @@ export class Arrival {
   }
 
   end(): void {
-    if (this.#settle > 0) arrived.add(this.#handle)
+    if (this.#settle > 0) startOf(this.#handle).isNew = false
     this.#isOver = true
     this.#unsureSince = undefined
     this.isSettling = false

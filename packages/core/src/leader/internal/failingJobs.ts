@@ -5,6 +5,7 @@ import type * as Fiber from "effect/Fiber"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import { removeSeries } from "../../metrics/internal/metricNode.ts"
 import { gauge } from "../../metrics/NodeMetric.ts"
+import { jobsOn } from "./nodeJobs.ts"
 
 const metric = "gc_job_failed_timestamp_seconds"
 
@@ -17,31 +18,27 @@ const failedAt = gauge({
 /** The maximum number of jobs that a node shows as failing. */
 const maxFailing = 64
 
-interface Failure {
+export interface Failure {
   /** The time of the error, in milliseconds since 1970. */
   readonly at: number
   /** The fiber that ends the report. */
   readonly timer: Fiber.Fiber<void> | undefined
 }
 
-/** The failing jobs of each node, beginning with the one whose last error is the oldest. */
-const failing = new WeakMap<NodeHandle, Map<string, Failure>>()
-
 const forget = (handle: NodeHandle, name: string): void => {
   handle.setFailing(name, 0)
-  if (failing.get(handle)?.delete(name) === true) removeSeries(handle.context, (each) => each === metric, { name })
+  if (jobsOn(handle).failing.delete(name)) removeSeries(handle.context, (each) => each === metric, { name })
 }
 
 /** Stops showing a job as failing. */
 export const clearFailure = (handle: NodeHandle, name: string): void => {
-  failing.get(handle)?.get(name)?.timer?.interruptUnsafe()
+  jobsOn(handle).failing.get(name)?.timer?.interruptUnsafe()
   forget(handle, name)
 }
 
 /** Shows a job as failing for this many milliseconds, in place of any earlier time. */
 export const reportFailure = (handle: NodeHandle, name: string, millis: number): void => {
-  const jobs = failing.get(handle) ?? new Map<string, Failure>()
-  failing.set(handle, jobs)
+  const jobs = jobsOn(handle).failing
   handle.counters.jobFailures = () => Array.from(jobs, ([job, { at }]) => ({ name: job, at }))
   clearFailure(handle, name)
   const [oldest] = jobs.keys()

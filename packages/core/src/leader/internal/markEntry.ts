@@ -9,10 +9,10 @@
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
-import * as Semaphore from "effect/Semaphore"
+import type * as Semaphore from "effect/Semaphore"
 import { Cluster } from "../../cluster/Cluster.ts"
-import type { LocalNode } from "../../nodes/LocalNode.ts"
 import { markPrefix } from "../protocol/jobMetadata.ts"
+import { jobsOn } from "./nodeJobs.ts"
 
 interface Shown {
   readonly time: number
@@ -22,12 +22,10 @@ interface Shown {
 }
 
 /** The schedules' progress entries in one node's metadata, oldest first. Adding one requires the `turn` semaphore. */
-interface Room {
+export interface Room {
   readonly marks: Set<Shown>
   readonly turn: Semaphore.Semaphore
 }
-
-const rooms = new WeakMap<LocalNode, Room>()
 
 export interface MarkEntry {
   /** Publishes a time in milliseconds since 1970, or removes the entry. It skips the time that it has last published. */
@@ -46,8 +44,7 @@ export const markEntry = Effect.fnUntraced(function* (
   const cluster = yield* Cluster
   const handle = cluster.unstableHandle()
   const outer = yield* Scope.fork(yield* Effect.scope)
-  const room = rooms.get(cluster.self) ?? { marks: new Set<Shown>(), turn: Semaphore.makeUnsafe(1) }
-  rooms.set(cluster.self, room)
+  const { room } = jobsOn(handle)
   let wanted: number | undefined
   let own: Shown | undefined
   const isCurrent = (): boolean => wanted === (own !== undefined && room.marks.has(own) ? own.time : undefined)

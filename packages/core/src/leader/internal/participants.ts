@@ -1,7 +1,6 @@
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { OptionInvalid } from "../../errors/ClusterError.ts"
-import type { LocalNode } from "../../nodes/LocalNode.ts"
 import type { Member } from "../../nodes/Member.ts"
 import type { Participant } from "../protocol/election.ts"
 import { jobPrefix, readEntry } from "../protocol/jobMetadata.ts"
@@ -9,12 +8,7 @@ import { metadataProblem } from "../../protocol/wire/metadata.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import { clip } from "../../safeguards/internal/foreign.ts"
 import { show } from "../../options/internal/optionValues.ts"
-
-/**
- * The metadata keys that each node's jobs are using. We can't look them up in the metadata itself, because changes made
- * inside an event listener only show up there later.
- */
-const reserved = new WeakMap<LocalNode, Set<string>>()
+import { jobsOn } from "./nodeJobs.ts"
 
 const refuseName = (name: unknown, expected: string): Effect.Effect<never, OptionInvalid> =>
   Effect.fail(new OptionInvalid({ key: "name", value: show(name), expected }))
@@ -26,10 +20,9 @@ export const checkJobName = (name: unknown): Effect.Effect<void, OptionInvalid> 
     : refuseName(name, 'a string of 1 to 57 letters, digits, "_", "." or "-"')
 
 /** Returns the metadata key of a job with a valid name, and reserves it until the scope closes. Fails if this node already runs the job. */
-export const reserveKey = (name: string, self: LocalNode): Effect.Effect<string, OptionInvalid, Scope.Scope> => {
+export const reserveKey = (name: string, handle: NodeHandle): Effect.Effect<string, OptionInvalid, Scope.Scope> => {
   const key = jobPrefix + name
-  const keys = reserved.get(self) ?? new Set()
-  reserved.set(self, keys)
+  const keys = jobsOn(handle).reserved
   const reserve = Effect.suspend(() => {
     if (keys.has(key)) return refuseName(name, "a name that no other job on this node is using")
     keys.add(key)

@@ -4,6 +4,7 @@ import { counter, gauge } from "../../metrics/NodeMetric.ts"
 import { clearFailure } from "./failingJobs.ts"
 import { encodeSchedules, type ScheduleReport, schedulesQuestion } from "./scheduleReports.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
+import { jobsOn } from "./nodeJobs.ts"
 
 const dueTime = gauge({
   name: "gc_schedule_due_timestamp_seconds",
@@ -16,9 +17,6 @@ const runs = counter({
     'Runs that have ended, by the attributes "name" and "result": stored if lastRun or the store returned the run afterwards, or if it succeeded in a schedule that has neither; otherwise unstored',
   values: { result: ["stored", "unstored"] }
 })
-
-/** The schedules that each node is leading. */
-const led = new WeakMap<NodeHandle, Set<Progress>>()
 
 /** Tracks what one schedule is doing on this node, for metrics and observers. Times are in milliseconds since 1970. */
 export class Progress {
@@ -54,10 +52,8 @@ export class Progress {
     // A leader that cannot find its next run counts as late from then on, so that the alert fires.
     this.#unknownSince = next === undefined ? (this.#unknownSince ?? since) : undefined
     this.#setDue(next ?? this.#unknownSince ?? since)
-    const handle = this.#handle
-    const all = led.get(handle) ?? new Set<Progress>()
-    led.set(handle, all.add(this))
-    handle.onQuestion(() => encodeSchedules([...all].map((each) => each.#report())), schedulesQuestion)
+    const all = jobsOn(this.#handle).led.add(this)
+    this.#handle.onQuestion(() => encodeSchedules([...all].map((each) => each.#report())), schedulesQuestion)
   }
 
   onRunEnded(due: number): void {
@@ -77,7 +73,7 @@ export class Progress {
     this.#unknownSince = undefined
     this.#setDue(0)
     clearFailure(this.#handle, this.#about.name)
-    led.get(this.#handle)?.delete(this)
+    jobsOn(this.#handle).led.delete(this)
   }
 
   get #isStored(): boolean {

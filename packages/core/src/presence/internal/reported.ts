@@ -1,6 +1,7 @@
 import { answerQuestion, type KeysByNode } from "./presenceReports.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Entries } from "../protocol/entries.ts"
+import { perNode } from "../../cluster/internal/perNode.ts"
 
 /** Lets an observer count a member's entries, and find a key whichever group it is in. */
 export const keysOf = ({ groups, size }: Entries<unknown>["values"]): KeysByNode[number][1] => ({
@@ -8,12 +9,12 @@ export const keysOf = ({ groups, size }: Entries<unknown>["values"]): KeysByNode
   has: (key) => [...groups.values()].some((values) => values.has(key))
 })
 
-const reported = new WeakMap<NodeHandle, Map<string, () => KeysByNode>>()
+/** The open presences of a node, by name. */
+const presencesOn = perNode(() => new Map<string, () => KeysByNode>())
 
 /** Includes a presence in the reports of its node to observers. Returns the function that removes it. */
 export const reportPresence = (handle: NodeHandle, name: string, held: () => KeysByNode): (() => void) => {
-  const open = reported.get(handle) ?? new Map<string, () => KeysByNode>()
-  reported.set(handle, open.set(name, held))
+  const open = presencesOn(handle).set(name, held)
   handle.onQuestion((question) =>
     answerQuestion(
       question,

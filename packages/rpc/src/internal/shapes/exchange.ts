@@ -6,6 +6,7 @@
  * A lost message therefore does no harm, and no call needs another round trip.
  */
 import type { Calls } from "@gc/core/unstable/Calls"
+import { perNode } from "@gc/core/unstable/Node"
 import { endOfValue, idAt, isStampAt, stampLength, stamps, writeStamp } from "./stamps.ts"
 import { maxShapeBytes } from "./parse.ts"
 import { addMemberShape, keptShape, type Shape } from "./store.ts"
@@ -93,16 +94,16 @@ export class Exchange {
   }
 }
 
-const byEngine = new WeakMap<Calls, Map<string, Exchange>>()
+const exchangesOn = perNode(() => new Map<string, Exchange>())
 
 /** Returns the exchange with the current run of a member. All clients and servers of a node share it. */
 export const exchangeWith = (calls: Calls, node: string): Exchange => {
-  const exchanges = byEngine.get(calls) ?? new Map<string, Exchange>()
+  const exchanges = exchangesOn(calls.handle)
   const instance = calls.instanceOf(node)
   const known = exchanges.get(node)
   if (known !== undefined && known.instance === instance) return known
   for (const [name, each] of exchanges) if (calls.instanceOf(name) !== each.instance) exchanges.delete(name)
   const exchange = new Exchange(instance)
-  if (instance !== undefined) byEngine.set(calls, exchanges.set(node, exchange))
+  if (instance !== undefined) exchanges.set(node, exchange)
   return exchange
 }

@@ -1,9 +1,9 @@
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
-import type { LocalNode } from "../../../nodes/LocalNode.ts"
 import * as NodeMetric from "../../../metrics/NodeMetric.ts"
 import { MetricNode } from "../../../metrics/internal/metricNode.ts"
 import type { NodeHandle } from "../nodeHandle.ts"
+import { perNode } from "../perNode.ts"
 
 const undecodable = NodeMetric.counter({
   name: "gc_messages_undecodable_total",
@@ -16,7 +16,7 @@ const undecodable = NodeMetric.counter({
  */
 const maxStarted = 64
 
-const startedChannels = new WeakMap<LocalNode, Set<string>>()
+const startedChannels = perNode(() => new Set<string>())
 
 /** Starts the count of undecodable messages of a channel, and returns the effect that counts one. */
 export const undecodableCounter = (handle: NodeHandle, channel: string): Effect.Effect<Effect.Effect<void>> => {
@@ -25,9 +25,9 @@ export const undecodableCounter = (handle: NodeHandle, channel: string): Effect.
   const atNode = (update: (context: Context.Context<never>) => void) =>
     Effect.map(Effect.context<never>(), (context) => update(Context.add(context, MetricNode, node)))
   const start = atNode((context) => {
-    const started = startedChannels.get(self) ?? new Set()
+    const started = startedChannels(handle)
     if (started.size >= maxStarted) return
-    startedChannels.set(self, started.add(channel))
+    started.add(channel)
     undecodable.start(context, { channel })
   })
   return Effect.as(

@@ -23,12 +23,12 @@ import * as Latch from "effect/Latch"
 import * as Scope from "effect/Scope"
 import { Cluster, type Service } from "../../../cluster/Cluster.ts"
 import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
-import type { LocalNode } from "../../../nodes/LocalNode.ts"
 import type { Member } from "../../../nodes/Member.ts"
 import { isStopping } from "../../../protocol/wire/ownKeys.ts"
 import { rankWhileStopping } from "../../protocol/election.ts"
 import { jobPrefix, readEntry } from "../../protocol/jobMetadata.ts"
 import { isGone } from "../jobEvents.ts"
+import { jobsOn } from "../nodeJobs.ts"
 import { type Publish, publisher } from "../publisher.ts"
 import {
   deathsPrefix,
@@ -44,9 +44,6 @@ import { Departures, type Process, youngestOf } from "./protocol/deploys.ts"
 import { type Deaths, healthyAfter, lastWaitsUntil } from "./protocol/quarantine.ts"
 import { logEarlyAttempt, reportQuarantine } from "./reportQuarantine.ts"
 import { type Uncaught, watchUncaught } from "./uncaught.ts"
-
-/** The guards of each node. */
-const neighbours = new WeakMap<LocalNode, Set<CrashGuard>>()
 
 const stateOf = (event: ClusterEvent): Sighting["state"] => {
   if (event._tag === "Down" && event.reason !== "disconnected") return "lost"
@@ -106,8 +103,7 @@ export class CrashGuard {
       // Only the member has the version of the app.
       const self = (yield* cluster.members).find((member) => member.self) ?? cluster.self
       const guard = new CrashGuard(name, cluster, yield* Clock.Clock, scope, yield* watchUncaught(cluster), self)
-      const all = neighbours.get(cluster.self) ?? new Set<CrashGuard>()
-      neighbours.set(cluster.self, all.add(guard))
+      const all = jobsOn(cluster.unstableHandle()).guards.add(guard)
       yield* Effect.addFinalizer(() => Effect.sync(() => all.delete(guard)))
       return guard
     }
@@ -285,7 +281,7 @@ export class CrashGuard {
 
   /** Returns the deaths during each job of this node. */
   #allDeaths(): ReadonlyArray<Deaths> {
-    return [this, ...(neighbours.get(this.#cluster.self) ?? [])].map(({ tally }) => tally.deaths)
+    return [this, ...jobsOn(this.#cluster.unstableHandle()).guards].map(({ tally }) => tally.deaths)
   }
 
   #earlyAttemptAt(others: ReadonlyArray<Member>): number {
