@@ -19,6 +19,7 @@ export interface Options {
   readonly rounds: number
   readonly subjects?: ReadonlyArray<string>
   readonly against?: string
+  readonly operations?: ReadonlyArray<string>
   readonly nodes?: ReadonlyArray<number>
   readonly rates?: ReadonlyArray<Rate>
   readonly noBuild?: true
@@ -32,12 +33,13 @@ export const help = `Compares gc with raw sockets and with its alternatives, in 
 
   --quick           a first impression in about a minute, without targets
   --only S          measure only these sections
-  --rounds N        the number of rounds, from 1 to 50 (default: ${defaultRounds}, with --quick 1)
+  --rounds N        the number of rounds, from 1 to 50 (default: ${defaultRounds}, with --quick 1); operations chooses its own
   --json            print one JSON object instead of tables
   --markdown        print tables in Markdown, which scripts/measurements/main.mjs writes into the manual
   --against DIR     alternate gc with the build of another checkout, after "npm run build" there; measure others
                     only if --contestants names them
   --contestants C   measure only these contestants
+  --operations TEXT measure only the rows of operations whose names contain TEXT; repeat it for several texts
   --nodes N         the numbers of nodes for fan-out, all-publish, rare-topics, questions, formation, growth, large,
                     large-one and socket.io-many, from 2 to 300
   --rates R         the messages per second for fan-out, all-publish and rare-topics, up to 20000, or "max"
@@ -108,6 +110,7 @@ export const readArguments = commandLine(
     markdown: { type: "boolean", default: false },
     against: { type: "string" },
     contestants: { type: "string", multiple: true },
+    operations: { type: "string", multiple: true },
     nodes: { type: "string", multiple: true },
     rates: { type: "string", multiple: true },
     "no-build": { type: "boolean", default: false },
@@ -123,6 +126,7 @@ export const readArguments = commandLine(
     "no-build": noBuild,
     nodes,
     only,
+    operations,
     quick,
     rates,
     rounds,
@@ -134,6 +138,7 @@ export const readArguments = commandLine(
     form: formOf(json, markdown),
     ...(named !== undefined && { subjects: names(chosen("contestant", named, allSubjects)) }),
     ...(against !== undefined && { against: resolve(against) }),
+    ...(operations !== undefined && { operations }),
     ...(nodes !== undefined && { nodes: integers("nodes", nodes, 2, 300) }),
     ...(rates !== undefined && { rates: ratesOf(rates) }),
     ...(noBuild && { noBuild }),

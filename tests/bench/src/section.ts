@@ -21,6 +21,9 @@ export interface Target {
 export const atLeast = (bound: number): Target => ({ op: ">=", bound })
 export const atMost = (bound: number): Target => ({ op: "<=", bound })
 
+/** Whether a target is met. It is "undecided" if the rounds disagree too much to tell. */
+export type Verdict = "met" | "missed" | "undecided"
+
 /** A ratio of two subjects, or the value of one. */
 export interface Ratio {
   readonly what: string
@@ -32,6 +35,8 @@ export interface Ratio {
   /** The smallest and the largest ratio. */
   readonly spread?: readonly [number, number]
   readonly target?: Target
+  /** The verdict of a section that measures until it has one. Without it, the report judges by `value` and `spread`. */
+  readonly verdict?: Verdict
   /** A weaker bound. A full run that misses it fails. */
   readonly required?: Target
   /** The differences between the two subjects that matter for the comparison. */
@@ -51,6 +56,8 @@ export interface RunContext {
   readonly subjects?: ReadonlyArray<string>
   /** The folder of another checkout, whose build of gc alternates with this one. */
   readonly against?: string
+  /** Parts of the names of the rows that the section `operations` measures. Default: all. */
+  readonly operations?: ReadonlyArray<string>
   /** The sizes of clusters to measure. */
   readonly nodes?: ReadonlyArray<number>
   /** The rates at which to publish. */

@@ -1,34 +1,51 @@
 import { sized } from "@gc/harness/size"
+import { fileURLToPath } from "node:url"
 import { describe, expect, it } from "vitest"
-import { changedSchemas, entities, schemas } from "../src/calls/costs.ts"
+import { changedSchemas, cpuUnit, entities, schemas } from "../src/calls/costs.ts"
 import { typedCalls } from "../src/calls/typedCalls.ts"
 import { operations } from "../src/operations.ts"
 import type { RunContext } from "../src/section.ts"
+
+const root = fileURLToPath(new URL("../../../", import.meta.url))
+
+const quickRun = { published: false, quick: true, rounds: 1, progress: () => {} }
 
 describe("the benchmark's comparison with the last release", () => {
   const all = [
     ["entities", entities, 3],
     ["schemas", schemas, 6],
     ["changed-schemas", changedSchemas, 1],
-    ["typed-calls", typedCalls, 3],
     // Unless it is published, the other build runs these sources too.
-    ["operations", (context: RunContext) => operations({ ...context, against: "." }), 23]
+    ["operations", (context: RunContext) => operations({ ...context, against: root }), 38]
   ] as const
 
   it.for(all.slice(0, sized(1, all.length)))(
     "returns the ratios of %s",
     { timeout: 180_000 },
     async ([, section, count], { signal }) => {
-      const subjects = ["gc", "gc-released"]
-      const { ratios } = await section({
-        published: false,
-        subjects,
-        quick: true,
-        rounds: 1,
-        progress: () => {},
-        signal
-      })
+      const { ratios } = await section({ ...quickRun, subjects: ["gc", "gc-released"], signal })
       expect(ratios.filter(({ value }) => value > 0 && Number.isFinite(value))).toHaveLength(count)
     }
   )
+
+  it("only measures the operations that are named", { timeout: 60_000 }, async ({ signal }) => {
+    const { ratios } = await operations({ ...quickRun, against: root, operations: ["popular key"], signal })
+    expect(ratios.map(({ verdict, what }) => [what, verdict])).toStrictEqual([
+      ["@gc/node: a hit on a popular key in a full cache", "undecided"],
+      ["Effect: a hit on a popular key in a full cache", "undecided"]
+    ])
+  })
+
+  it("rejects a name that matches no operation", async ({ signal }) => {
+    await expect(operations({ ...quickRun, against: root, operations: ["cache", "cahce"], signal })).rejects.toThrow(
+      'option "--operations" is cahce'
+    )
+  })
+})
+
+describe("the benchmark's section about typed calls", () => {
+  it("measures each kind of schema in both APIs", { timeout: 120_000 }, async ({ signal }) => {
+    const { measurements } = await typedCalls({ ...quickRun, signal })
+    expect(measurements.filter(({ samples, unit }) => unit === cpuUnit && (samples[0] ?? 0) > 0)).toHaveLength(7)
+  })
 })

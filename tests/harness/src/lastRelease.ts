@@ -15,12 +15,8 @@ const run = promisify(execFile)
 /** The folder with the packages of the last release. Modules in it import `@gc/*` from there. */
 export const releasedFolder: string = join(cache, lastRelease.version)
 
-interface Release {
-  readonly version: string
-  readonly commit: string
-}
-
-const unpack = async ({ commit, version }: Release, folder: string): Promise<void> => {
+const unpack = async (folder: string): Promise<void> => {
+  const { commit, version } = lastRelease
   const archive = join(folder, "packages.tar")
   try {
     await run("git", ["-C", root, "archive", `--output=${archive}`, commit, "packages"])
@@ -36,26 +32,21 @@ const unpack = async ({ commit, version }: Release, folder: string): Promise<voi
   symlinkSync(join("..", "packages"), join(folder, "node_modules", "@gc"))
 }
 
-/** Unpacks the packages of a release from the history of this clone, once, and returns their folder. Node runs their sources without a build. */
-export const unpackRelease = async (release: Release): Promise<string> => {
-  const folder = join(cache, release.version)
-  if (existsSync(folder)) return folder
+/** Unpacks the packages of the last release from the history of this clone into `releasedFolder`, once. Node runs their sources without a build. */
+export const unpackReleased = async (): Promise<void> => {
+  if (existsSync(releasedFolder)) return
   mkdirSync(cache, { recursive: true })
   const draft = mkdtempSync(join(cache, "draft-"))
   try {
-    await unpack(release, draft)
-    renameSync(draft, folder)
+    await unpack(draft)
+    renameSync(draft, releasedFolder)
   } catch (error) {
     // Another process may have unpacked them first.
-    if (!existsSync(folder)) throw error
+    if (!existsSync(releasedFolder)) throw error
   } finally {
     rmSync(draft, { recursive: true, force: true })
   }
-  return folder
 }
-
-/** Unpacks the packages of the last release into `releasedFolder`. */
-export const unpackReleased = async (): Promise<void> => void (await unpackRelease(lastRelease))
 
 /** Changes a command that starts with Node's executable, so that its program uses the last release. Call `unpackReleased` first. */
 export const asReleased = (command: ReadonlyArray<string>): ReadonlyArray<string> =>

@@ -12,20 +12,14 @@ import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
 import * as References from "effect/References"
 import { createClient } from "redis"
-import { awaited, type Batch, keysOf, measure, shared, tcp } from "./measure.ts"
+import { awaited, type Batch, measure, shared, tcp } from "./measure.ts"
+import { allKeys, capacity, evictedKeys, oneKey, valueOf, zipfKeys } from "./workloads.ts"
 
-const capacity = 10_000
 const turns = Number(process.argv[2])
 const redisUrl = process.argv[3]
 
 /** Redis only gets this many reads in a turn, because each takes as long as a hundred hits. */
 const readsOfRedis = 500
-
-const keys = keysOf(capacity, 16)
-const valueOf = (key: string) => ({ id: key, role: "editor" })
-
-/** The key of rank N is read 1/N as often as the first. The multiples of the golden ratio spread the reads evenly over that curve. */
-const zipf = keys.map((_, index) => keys[Math.floor(capacity ** ((index * 0.618_033_988_75) % 1)) - 1] as string)
 
 const inFiber =
   (operation: (key: string) => Effect.Effect<unknown, unknown>): Batch =>
@@ -44,7 +38,7 @@ const openRivals = async (url: string) => {
   const stores = { bench: bentostore().useL1Layer(memoryDriver({ maxItems: capacity, serialize: false })) }
   const bento = new BentoCache({ default: "bench", stores })
   const client = await createClient({ url }).connect()
-  await client.mSet(keys.map((key): [string, string] => [key, JSON.stringify(valueOf(key))]))
+  await client.mSet(allKeys.map((key): [string, string] => [key, JSON.stringify(valueOf(key))]))
   const fromRedis = awaited((key) => client.get(key))
   const subjects: Record<string, Batch> = {
     bentocache: awaited((key) => bento.getOrSet({ key, factory: () => valueOf(key), ttl: "1h" })),
@@ -78,14 +72,10 @@ const program = Effect.gen(function* () {
     const hits = (what: string, some: ReadonlyArray<string>) =>
       measure(what, some, turns, { ...own, ...rivals?.subjects }, rivals?.othersTime)
     const costs = [
-      ...(await hits("a hit, all keys alike", keys)),
-      ...(await hits("a hit, Zipf", zipf)),
-      ...(await hits(
-        "a hit, one key",
-        keys.map(() => keys[0] as string)
-      )),
-      // With more keys than there is room for, each has been evicted before its next read.
-      ...(await measure("a miss", keysOf(capacity + 1, 16), Math.min(turns, 5), own))
+      ...(await hits("a hit, all keys alike", allKeys)),
+      ...(await hits("a hit, Zipf", zipfKeys)),
+      ...(await hits("a hit, one key", oneKey)),
+      ...(await measure("a miss", evictedKeys, Math.min(turns, 5), own))
     ]
     await rivals?.close()
     return costs

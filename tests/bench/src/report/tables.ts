@@ -28,10 +28,13 @@ const digits = (value: number): string => {
 const targetText = (target: Target | undefined): string =>
   target === undefined ? "" : `${target.op === ">=" ? "≥" : "≤"} ${digits(target.bound)}`
 
-export const verdict = ({ required, target, value }: Ratio): string => {
+/** A target only counts as missed if no sample meets it, because the median of a few can miss it by chance. */
+export const verdict = ({ required, spread, target, value, verdict: decided }: Ratio): string => {
   if (required !== undefined && !meets(value, required)) return `MISSED, required ${targetText(required)}`
   if (target === undefined) return ""
-  return meets(value, target) ? "met" : "missed"
+  if (decided !== undefined) return decided
+  if (meets(value, target)) return "met"
+  return spread?.some((end) => meets(end, target)) ? "undecided" : "missed"
 }
 
 /** Whether all required targets are met. */

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
-import { type Built, chosenOf, homeOf, rivals } from "../builds.ts"
+import { type Built, homeOf, rivals } from "../builds.ts"
 import { compiled } from "../cluster/compiled.ts"
 import { ratioOf } from "../report/statistics.ts"
 import { schedule } from "../rounds.ts"
@@ -48,16 +48,18 @@ export const start = async (
   return [Number(values[1]), Number(values[2])]
 }
 
+export const startLabel = "the start"
+
 /** Measures the CPU time that an unbundled app needs to start, with each build in turn. */
-export const measureStarts = async (context: RunContext, api: keyof typeof sources): Promise<Samples> => {
-  const { progress, published, quick, rounds, signal } = context
+export const measureStarts = async (
+  { published, quick, signal }: RunContext,
+  builds: ReadonlyArray<Built>,
+  api: keyof typeof sources
+): Promise<Samples> => {
   const samples = new Samples("startup")
-  const builds = chosenOf<Built>([{ name: "gc" }], context, () => true)
-  const starts = quick ? 1 : 5 * rounds
-  progress(`the start of ${api}: ${starts} new processes each`)
-  for (const [, build] of schedule(builds, () => starts)) {
+  for (const [, build] of schedule(builds, () => (quick ? 1 : 3))) {
     const [cpu] = await start([published ? compiled(sources[api], homeOf(build)) : sources[api]], root, signal)
-    samples.add(build.name, "the start", "ms", cpu)
+    samples.add(build.name, startLabel, "ms", cpu)
   }
   return samples
 }

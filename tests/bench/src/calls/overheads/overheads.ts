@@ -12,11 +12,12 @@ import { ratioOf } from "../../report/statistics.ts"
 import { roundsOf } from "../../rounds.ts"
 import { Samples } from "../../samples.ts"
 import { atMost, type RunSection } from "../../section.ts"
-import { cpuUnit, takeTurns, type Turns } from "../costs.ts"
+import { cpuUnit, takeTurns } from "../costs.ts"
+import type { Turns } from "../plans.ts"
 
 interface Subject extends Built {
   readonly role: string
-  /** For gc, the highest ratio to the rival that meets the target. */
+  /** The highest ratio to the rival that meets the target, if there is one. */
   readonly bound?: number
 }
 
@@ -51,31 +52,33 @@ const sectionOf =
       await withWorkers({ name: `process of ${name}`, program: "", signal }, round)
     }
     const ratios = Object.values(labels).flatMap((what) =>
-      chosen.flatMap(({ bound = 1, name: of, old }) =>
+      chosen.flatMap(({ bound, name: of, old }) =>
         ratioOf(samples.of(of, what, cpuUnit), samples.of(rival.name, what, cpuUnit), {
           what,
           likeForLike: "only gc encrypts",
-          ...(!old && { target: atMost(bound) })
+          ...(!old && bound !== undefined && { target: atMost(bound) })
         })
       )
     )
     return { name, measurements: samples.measurements, ratios }
   }
 
+export const rowLabels = { text: "a row with a text of 10 KiB", records: "a row with 10 KiB of records" } as const
+
 export const largeRows: RunSection = sectionOf({
   name: "large-rows",
   ofGc: [
-    { name: "@gc/node", role: "roles/nodeRows.ts", bound: 1.2 },
-    { name: "gc with Effect", role: "roles/effectRows.ts", bound: 1.8 }
+    { name: "@gc/node", role: "roles/nodeRows.ts" },
+    { name: "gc with Effect", role: "roles/effectRows.ts" }
   ],
   rival: { name: "HTTP", role: "roles/httpRows.ts" },
-  labels: { text: "a row with a text of 10 KiB", records: "a row with 10 KiB of records" },
+  labels: rowLabels,
   turns: { warmUp: 1, measured: 10 }
 })
 
 export const ownRunners: RunSection = sectionOf({
   name: "own-runners",
-  ofGc: [{ name: "gc", role: "roles/gcRunners.ts" }],
+  ofGc: [{ name: "gc", role: "roles/gcRunners.ts", bound: 1 }],
   rival: { name: "Effect's runners", role: "roles/effectRunners.ts" },
   labels: {
     small: "an entity call with 100 bytes",

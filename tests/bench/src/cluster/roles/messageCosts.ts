@@ -9,10 +9,10 @@ import * as Layer from "effect/Layer"
 import * as Schema from "effect/Schema"
 import * as Stream from "effect/Stream"
 import { samples } from "../../calls/costSchemas.ts"
-import { Arrivals, type Batch, keys } from "./turns.ts"
+import type { Work } from "./effectTurns.ts"
+import { Arrivals, type Batch, keys, keySets } from "./turns.ts"
 
 type Node = Context.Context<Cluster.Cluster>
-type Work = Effect.Effect<unknown, unknown>
 
 const { schema, value } = samples.small
 
@@ -34,10 +34,9 @@ export const makeMessageBatches = Effect.fnUntraced(function* (sender: Node, rec
   const publisher = yield* onSender(Topics.make("rooms", schema))
   const subscriber = yield* onReceiver(Topics.make("rooms", schema))
   yield* read(yield* subscriber.subscribe("lobby"))
-  const subscription: Batch<Work> = [
-    keys.length,
-    Effect.scoped(Effect.forEach(keys, (key) => subscriber.subscribe(key), { discard: true }))
-  ]
+  const subscribeAndClose = (set: ReadonlyArray<string>): Work =>
+    Effect.scoped(Effect.forEach(set, (key) => subscriber.subscribe(key), { discard: true }))
+  const subscription: Batch<Work> = [keys.length, Effect.forEach(keySets, subscribeAndClose, { discard: true })]
 
   const channel = yield* onSender(Channel.make("notes", schema))
   yield* read((yield* onReceiver(Channel.make("notes", schema))).messages)
@@ -57,7 +56,7 @@ export const makeMessageBatches = Effect.fnUntraced(function* (sender: Node, rec
   return {
     topicMessage: sending(keys, () => publisher.publish("lobby", value)),
     subscription,
-    channelMessage: sending(keys, () => channel.send(self.name, value)),
+    typedChannelMessage: sending(keys, () => channel.send(self.name, value)),
     topicHandler: sending(keys, () => events.publish("lobby", value)),
     channelHandler: sending(keys, () => jobs.send(self.name, value)),
     presenceUpdate: sending(entries, (entry) => entry.update(++updates))

@@ -7,31 +7,31 @@ import type { AddressInfo } from "node:net"
 import { setTimeout } from "node:timers/promises"
 import { Server } from "socket.io"
 import { io } from "socket.io-client"
+import * as z from "zod"
 import { host, startNodePair } from "./nodePair.ts"
-import { Arrivals, type Batch, keys, serveTurns } from "./turns.ts"
+import { Arrivals, type Batch, calling, keys, keySets, serveTurns } from "./turns.ts"
 
 const value = { id: 7, name: "customer 7", cents: 250 }
+const schema = z.object({ id: z.int(), name: z.string(), cents: z.int() })
 const arrivals = new Arrivals()
 
 /** A batch that performs an operation for each key. */
 const batch = (work: () => Promise<void>): Batch => [keys.length, work]
-
-/** A batch of calls, of which 32 are in flight. */
-const calling = (call: () => Promise<unknown>): Batch => {
-  const [callers, calls] = [32, 16]
-  const caller = async (): Promise<void> => {
-    for (let made = 0; made < calls; made++) await call()
-  }
-  return [callers * calls, () => Promise.all(Array.from({ length: callers }, caller))]
-}
 
 const messageBatches = async (sender: Cluster, receiver: Cluster) => {
   const [publisher, subscriber] = [sender.topics("rooms"), receiver.topics("rooms")]
   const lobby = await subscriber.subscribe("lobby")
   lobby.on("message", () => arrivals.add(1))
 
-  const channel = sender.channel("notes")
-  receiver.channel("notes").on("message", () => arrivals.add(1))
+  const sending = (name: string, options: { readonly schema?: typeof schema }): Batch => {
+    const channel = sender.channel(name, options)
+    receiver.channel(name, options).on("message", () => arrivals.add(1))
+    return batch(async () => {
+      const to = receiver.self.name
+      for (const _ of keys) await channel.send(to, value)
+      await arrivals.take(keys.length)
+    })
+  }
 
   const [online, seen] = [await sender.presence("online"), await receiver.presence("online")]
   seen.on("change", ({ length }) => arrivals.add(length))
@@ -40,19 +40,18 @@ const messageBatches = async (sender: Cluster, receiver: Cluster) => {
   let updates = 0
 
   return {
-    nodeTopicMessage: batch(async () => {
+    topicMessage: batch(async () => {
       for (const _ of keys) publisher.publish("lobby", value)
       await arrivals.take(keys.length)
     }),
-    nodeSubscription: batch(async () => {
-      for (const subscription of await Promise.all(keys.map((key) => subscriber.subscribe(key)))) subscription.close()
+    subscription: batch(async () => {
+      for (const set of keySets) {
+        for (const subscription of await Promise.all(set.map((key) => subscriber.subscribe(key)))) subscription.close()
+      }
     }),
-    nodeChannelMessage: batch(async () => {
-      const { name } = receiver.self
-      for (const _ of keys) await channel.send(name, value)
-      await arrivals.take(keys.length)
-    }),
-    nodePresenceUpdate: batch(async () => {
+    channelMessage: sending("notes", {}),
+    typedChannelMessage: sending("orders", { schema }),
+    presenceUpdate: batch(async () => {
       for (const entry of entries) entry.update(++updates)
       await arrivals.take(keys.length)
     })
@@ -65,8 +64,8 @@ const callBatches = (caller: Cluster, server: Cluster) => {
     for (const _ of keys) yield value
   })
   return {
-    nodeCall: calling(() => caller.call("echo", value)),
-    nodeRow: batch(async () => {
+    smallCall: calling(512, () => caller.call("echo", value)),
+    smallRow: batch(async () => {
       for await (const _ of caller.stream("rows", null)) arrivals.add(1)
       await arrivals.take(keys.length)
     })
@@ -88,7 +87,7 @@ const socketIoBatches = async (sender: Cluster, receiver: Cluster) => {
       for (const room of keys.with(-1, "lobby")) near.to(room).emit("note", value)
       await arrivals.take(1)
     }),
-    fetchSockets: calling(() => near.fetchSockets())
+    fetchSockets: calling(512, () => near.fetchSockets())
   }
 }
 

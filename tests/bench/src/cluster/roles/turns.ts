@@ -6,6 +6,15 @@ import { serveOrders } from "./orders.ts"
 /** Work that a turn repeats, and the number of operations in it. */
 export type Batch<Work = () => Promise<unknown>> = readonly [count: number, work: Work]
 
+/** A batch of calls, of which 32 are in flight. `count` has to be a multiple of that. */
+export const calling = (count: number, call: () => Promise<unknown>): Batch => {
+  const callers = 32
+  const caller = async (): Promise<void> => {
+    for (let made = 0; made < count / callers; made++) await call()
+  }
+  return [count, () => Promise.all(Array.from({ length: callers }, caller))]
+}
+
 /** Asks a process to work for at least `millis` of CPU time. */
 export interface Order<Kind> {
   readonly order: "turn"
@@ -55,3 +64,11 @@ export class Arrivals {
 
 /** The names of the topics or entries in a batch. */
 export const keys: ReadonlyArray<string> = Array.from({ length: 2_000 }, (_, index) => `user:${index}`)
+
+/**
+ * The same names, in the sets that are subscribed to at one time. If thousands of subscriptions are open at once, about as many survive a
+ * garbage collection as V8 needs to allocate all later ones in the old generation. A tiny change can then cost half as much again.
+ */
+export const keySets: ReadonlyArray<ReadonlyArray<string>> = Array.from({ length: keys.length / 50 }, (_, set) =>
+  keys.slice(50 * set, 50 * (set + 1))
+)

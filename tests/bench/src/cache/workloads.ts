@@ -1,0 +1,19 @@
+/** The size of a full cache, its values, and the sequences of keys that are read from it. */
+import { keysOf } from "./measure.ts"
+
+export const capacity = 10_000
+
+export const valueOf = (key: string): object => ({ id: key, role: "editor" })
+
+/** The keys that fill the cache. */
+export const allKeys: ReadonlyArray<string> = keysOf(capacity, 16)
+
+/** The key of rank N is read 1/N as often as the first. The multiples of the golden ratio spread the reads evenly over that curve. */
+export const zipfKeys: ReadonlyArray<string> = allKeys.map(
+  (_, index) => allKeys[Math.floor(capacity ** ((index * 0.618_033_988_75) % 1)) - 1] as string
+)
+
+export const oneKey: ReadonlyArray<string> = allKeys.map(() => allKeys[0] as string)
+
+/** With more keys than there is room for, each has been evicted before its next read. */
+export const evictedKeys: ReadonlyArray<string> = keysOf(capacity + 1, 16)
