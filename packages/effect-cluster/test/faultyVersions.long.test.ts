@@ -1,7 +1,12 @@
 /** What becomes of a waiting workflow when a faulty version wakes it. */
 import { assert, describe, it } from "@effect/vitest"
+import * as Cause from "effect/Cause"
+import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
 import * as Layer from "effect/Layer"
+import * as Logger from "effect/Logger"
+import * as Option from "effect/Option"
 import * as Schema from "effect/Schema"
 import * as Activity from "effect/workflow/Activity"
 import * as DurableClock from "effect/workflow/DurableClock"
@@ -9,13 +14,27 @@ import * as DurableDeferred from "effect/workflow/DurableDeferred"
 import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
 import { type Body, Order, Packed, startOrder } from "./support/orders.ts"
+import { serve } from "./support/served.ts"
 import { withLog } from "./support/virtualNodes.ts"
 
 const bug = Effect.sync((): void => {
   throw new Error("no such country")
 })
 
-const faults = ["activity's schema", "answer's schema", "child's schema", "first line", "middle"] as const
+const faults = [
+  "activity's schema",
+  "answer's schema",
+  "child's schema",
+  "first line",
+  "line after a new activity",
+  "middle",
+  "line before the wait",
+  "line after the wait",
+  "last line"
+] as const
+
+const step = (name: string, execute: Body = Effect.void) => Activity.make({ name, execute })
+const packed = DurableDeferred.await(Packed)
 
 describe("a paid order", () => {
   const versionOf = (events: Array<string>, fault?: (typeof faults)[number]) => {
@@ -24,6 +43,7 @@ describe("a paid order", () => {
     const Label = Workflow.make("Label", { payload: {}, success: schemaOf("child's schema"), idempotencyKey: () => "" })
     const body = Effect.gen(function* () {
       if (fault === "first line") yield* bug
+      if (fault === "line after a new activity") yield* Effect.andThen(step("Check"), bug)
       yield* Workflow.withCompensation(Activity.make({ name: "Reserve", execute: note("reserved") }), () =>
         note("released")
       )
@@ -37,10 +57,13 @@ describe("a paid order", () => {
         () => Activity.make({ name: "Refund", execute: note("refunded") })
       )
       yield* (yield* WorkflowEngine).execute(Label, { executionId: "label", payload: {} })
+      if (fault === "line before the wait") yield* bug
       if (fault === "answer's schema")
         yield* DurableDeferred.await(DurableDeferred.make("Packed", { success: Schema.Int }))
       else yield* DurableDeferred.await(Packed)
+      if (fault === "line after the wait") yield* bug
       yield* Activity.make({ name: "Ship", execute: note("shipped") })
+      if (fault === "last line") yield* bug
     })
     return Layer.merge(
       Order.toLayer(() => body),
@@ -56,7 +79,7 @@ describe("a paid order", () => {
         yield* order.end("stop")
         yield* order.restart(versionOf(events, fault))
         yield* order.pack()
-        assert.strictEqual(yield* order.status, "open")
+        assert.isTrue(Option.isNone(yield* order.poll))
         assert.match(log.join("\n"), /^Workflow\/Order "1" is waiting, because .*; roll back/m)
         yield* order.end("stop")
         yield* order.restart(versionOf(events))
@@ -102,43 +125,58 @@ describe("a paid order", () => {
   )
 })
 
-describe("an exception in a version that hasn't changed is final", () => {
-  const step = (name: string, execute: Body = Effect.void) => Activity.make({ name, execute })
-  const packed = DurableDeferred.await(Packed)
-  const bodies: Record<string, Body> = {
-    "before any step": bug,
-    "after a wait": Effect.all([step("Pay"), packed, bug], { discard: true }),
-    "after an activity inside another": Effect.all([step("Pay", step("Inner")), packed, bug], { discard: true }),
-    "in an activity": Effect.all([step("Pay"), packed, step("Ship", bug)], { discard: true })
-  }
-
-  it.effect.each(Object.entries(bodies))("%s", ([, body]) =>
+describe("many held executions", () => {
+  it.effect("are counted within seconds, and only some are named", () =>
     withLog(
-      Effect.fnUntraced(function* () {
-        const order = yield* startOrder(Order.toLayer(() => body))
-        yield* order.pack()
-        assert.strictEqual(yield* order.status, "failed")
+      Effect.fnUntraced(function* (log) {
+        const { callers, run } = yield* serve(
+          Order.toLayer(() => Effect.all([step("Pay"), packed, bug], { discard: true }))
+        )
+        const engine = Context.get(callers.local, WorkflowEngine)
+        const ids = Array.from({ length: 25 }, (_, index) => `${index}`)
+        const forAll = (action: (executionId: string) => Effect.Effect<unknown>) =>
+          run(Effect.andThen(Effect.forEach(ids, action), Effect.sleep("10 seconds")))
+        yield* forAll((executionId) => engine.execute(Order, { executionId, payload: {}, discard: true }))
+        yield* forAll((executionId) =>
+          engine.deferredDone(Packed, {
+            workflowName: "Order",
+            executionId,
+            deferredName: Packed.name,
+            exit: Exit.void
+          })
+        )
+        assert.match(log.at(-1)!, /^25 executions of workflows are waiting on this node/)
+        yield* run(Effect.sleep("30 seconds"))
+        assert.lengthOf(log, 11, log.join("\n"))
       })
     )
   )
+})
 
-  it.effect("after the timer of a finished race has fired", () =>
+describe("an exception is final", () => {
+  const bodies: Record<string, Body> = {
+    "before any step": bug,
+    "in a first run": Effect.all([step("Pay"), step("Ship", step("Inner")), bug], { discard: true }),
+    "in an activity": Effect.all([step("Pay"), packed, step("Ship", bug)], { discard: true }),
+    "in a finalizer": Effect.andThen(
+      Workflow.addFinalizer(() => bug),
+      packed
+    )
+  }
+
+  it.effect.each(Object.entries(bodies))("and is logged once with its cause %s", ([, body]) =>
     withLog(
       Effect.fnUntraced(function* (log) {
-        const race = DurableDeferred.raceAll({
-          name: "Check",
-          success: Schema.Void,
-          error: Schema.Never,
-          effects: [
-            DurableClock.sleep({ name: "Deadline", duration: "25 seconds", inMemoryThreshold: 1 }),
-            step("Ask", Effect.sleep("1 second"))
-          ]
-        })
-        const body = Effect.all([race, packed, step("Ship", Effect.sleep("25 seconds")), bug], { discard: true })
-        const order = yield* startOrder(Order.toLayer(() => body))
+        const causes: Array<string> = []
+        const logger = Logger.make(({ cause }) => void causes.push(Cause.pretty(cause)))
+        const order = yield* Effect.provide(
+          startOrder(Order.toLayer(() => body)),
+          Logger.layer([logger], { mergeWithExisting: true })
+        )
         yield* order.pack()
-        yield* order.pack()
-        assert.strictEqual(yield* order.status, "failed", log.join())
+        assert.strictEqual(yield* order.status, "failed")
+        assert.deepStrictEqual(log, [`Workflow/Order "1" has ended with a defect, and won't be tried again:`])
+        assert.include(causes.join(), "no such country")
       })
     )
   )

@@ -23,6 +23,7 @@ export const startOrder = Effect.fnUntraced(function* (app: App) {
   const engine = Context.get(callers.remote, WorkflowEngine)
   const settle = <A, E>(action: Effect.Effect<A, E>) => run(Effect.andThen(action, Effect.sleep("15 seconds")))
   yield* settle(engine.execute(Order, { executionId: "1", payload: {}, discard: true }))
+  const poll = run(engine.poll(Order, "1"))
   let runner = nodes.runner
   let hasCrashed = false
   return {
@@ -46,7 +47,8 @@ export const startOrder = Effect.fnUntraced(function* (app: App) {
         })
       ),
     cancel: settle(engine.interrupt(Order, "1")),
-    status: Effect.map(run(engine.poll(Order, "1")), (result) => {
+    poll,
+    status: Effect.map(poll, (result) => {
       if (Option.isNone(result) || result.value._tag === "Suspended") return "open"
       const { exit } = result.value
       return Exit.isSuccess(exit) ? "succeeded" : Exit.hasInterrupts(exit) ? "cancelled" : "failed"

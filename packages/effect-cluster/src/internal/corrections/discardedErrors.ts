@@ -1,13 +1,17 @@
 /**
  * If a persisted message was sent with `discard` and its handler fails, Effect stores the error as the message's result, where nobody sees
  * it. This logs that error. The receiver can't tell whether anybody waits for a result, so the sender adds a header.
+ *
+ * The defect with which a workflow ends is stored in the same silence. That is always logged, because the caller may have gone days ago.
  */
 import { printable } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
+import * as Workflow from "effect/workflow/Workflow"
 import {
   addHeader,
+  type AnyReply,
   type Correction,
   type Incoming,
   isPersisted,
@@ -22,17 +26,34 @@ const header = "gc-discard"
 const isUnwatched = ({ envelope, rpc }: OutgoingRequest): boolean =>
   isPersisted(rpc) && !envelope.address.entityType.startsWith("Workflow/")
 
+/** Returns the cause of a message's failure. */
+const failureOf = (reply: AnyReply): Cause.Cause<unknown> | undefined =>
+  reply._tag === "WithExit" && Exit.isFailure(reply.exit) && !Cause.hasInterruptsOnly(reply.exit.cause)
+    ? reply.exit.cause
+    : undefined
+
+/** Returns the cause with which a workflow has ended, if that contains a defect. */
+const defectOf = (reply: AnyReply): Cause.Cause<unknown> | undefined => {
+  if (reply._tag === "Chunk" || Exit.isFailure(reply.exit)) return failureOf(reply)
+  const result: unknown = reply.exit.value
+  if (!Workflow.isResult(result) || result._tag === "Suspended" || Exit.isSuccess(result.exit)) return undefined
+  return Cause.hasDies(result.exit.cause) ? result.exit.cause : undefined
+}
+
 const logged = (message: Incoming): Incoming => {
-  if (message._tag !== "IncomingRequest" || message.envelope.headers[header] === undefined) return message
+  if (message._tag !== "IncomingRequest") return message
+  const { address, headers, tag } = message.envelope
+  const isRun = tag === "run" && address.entityType.startsWith("Workflow/")
+  if (!isRun && headers[header] === undefined) return message
   return withRespond(message, (answer) => {
-    const { reply } = answer
     const saved = message.respond(answer)
-    if (reply._tag === "Chunk" || Exit.isSuccess(reply.exit) || Cause.hasInterruptsOnly(reply.exit.cause)) return saved
-    const { address, tag } = message.envelope
-    const text =
-      `the persisted message ${tag} to ${address.entityType} ${JSON.stringify(address.entityId)} was sent with "discard" ` +
-      "and has failed, so it won't be tried again:"
-    return Effect.andThen(saved, Effect.logError(printable(text), reply.exit.cause))
+    const cause = isRun ? defectOf(answer.reply) : failureOf(answer.reply)
+    if (cause === undefined) return saved
+    const entity = `${address.entityType} ${JSON.stringify(address.entityId)}`
+    const text = isRun
+      ? `${entity} has ended with a defect, and won't be tried again:`
+      : `the persisted message ${tag} to ${entity} was sent with "discard" and has failed, so it won't be tried again:`
+    return Effect.andThen(saved, Effect.logError(printable(text), cause))
   })
 }
 

@@ -3,11 +3,13 @@
  * such a run until its shard moves, as `unreadableMessages.ts` holds a message, so that a rollback or a fix lets it go on. A run is held if:
  *
  * - A stored result or answer doesn't match the schema of its step.
- * - Its body throws before it has reached an activity or a timer of an earlier run. That is checked before any compensation starts.
+ * - It is a replay, and its body throws. That is checked before any compensation starts. A run is a replay if its execution has a step
+ *   that the run hasn't stored itself. Nothing tells a new version from an old one, so it doesn't matter where the body throws.
  *
- * Any other exception stays a final result. So does one that a step has stored, or whose compensations have begun. The activities of
- * compensations and finalizers get a header for that, because a replay only reaches them after its exception.
+ * An exception in a first run stays a final result. So does one that a step has returned, or whose compensations have begun. The activities
+ * of compensations and finalizers get a header for that, because a replay only reaches them after its exception.
  */
+import { monotonicMillis } from "@gc/core/unstable/Machine"
 import * as Cause from "effect/Cause"
 import { MalformedMessage } from "effect/cluster/ClusterError"
 import { type EntityAddress, make as makeAddress } from "effect/cluster/EntityAddress"
@@ -15,6 +17,7 @@ import * as EntityId from "effect/cluster/EntityId"
 import * as EntityType from "effect/cluster/EntityType"
 import type { PartialRequestEncoded } from "effect/cluster/Envelope"
 import { MessageStorage } from "effect/cluster/MessageStorage"
+import * as Snowflake from "effect/cluster/Snowflake"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -31,19 +34,25 @@ import { abandon, clockType, type Engine, isClosed, withEngine, withRuns } from 
 /** The header's name is a stored format. */
 const header = "gc-cleanup"
 
-/** Effect's prefix for the deferred that a stored timer answers. */
-const timerPrefix = "DurableClock/"
+/** The requests to an execution that record a step. A child that has ended sends `resume`, and the timers have an entity of their own. */
+const stepTags = ["activity", "deferred", "resume"]
 
 const checkInterval = "1 second"
+
+/** The least number of milliseconds between two reports about the held runs. A line that hasn't changed is repeated once a minute. */
+const reportInterval = 5_000
+
+/** How many held runs are logged by name. */
+const maxNamed = 10
 
 /** One run of a workflow. */
 interface Replay {
   readonly address: EntityAddress
   /** Whether this node still runs the execution. */
   readonly isHere: () => boolean
-  /** The keys of the steps that the run has reached. */
-  readonly reached: Set<string>
-  /** The errors and defects that those steps have returned. */
+  /** An ID that this node made as the run began. */
+  readonly firstId: Snowflake.Snowflake
+  /** The errors and defects that the run's steps have returned. */
   readonly failures: Set<unknown>
   hasEnded: boolean
   wasHeld: boolean
@@ -52,20 +61,6 @@ interface Replay {
 const CurrentReplay = Context.Reference<Replay | undefined>("@gc/effect-cluster/CurrentReplay", {
   defaultValue: () => undefined
 })
-
-/** Identifies an activity, or a deferred, which has no attempts. */
-interface Step {
-  readonly name: string
-  readonly attempt?: number
-}
-
-/** The payload of a stored timer. Executions of different workflows can have the same ID. */
-interface Timer {
-  readonly name: string
-  readonly workflowName: string
-}
-
-const keyOf = ({ attempt, name }: Step): string => `${attempt ?? "deferred"} ${name}`
 
 const noteFailures = ({ failures }: Replay, { reasons }: Cause.Cause<unknown>): void => {
   for (const reason of reasons) {
@@ -77,21 +72,14 @@ const noteFailures = ({ failures }: Replay, { reasons }: Cause.Cause<unknown>): 
 const addressOf = ({ address }: Replay, type: string, id: string = address.entityId): EntityAddress =>
   makeAddress({ shardId: address.shardId, entityType: EntityType.make(type), entityId: EntityId.make(id) })
 
-/**
- * Returns a step that an earlier run took after all those that this one has reached. Older ones can be inside a finished race or activity.
- * A timer counts from when it was set, because one that has lost its race still fires.
- */
-const missedStep = ({ address, reached }: Replay, stored: ReadonlyArray<PartialRequestEncoded>): Step | undefined => {
-  if (stored.some(({ headers }) => header in headers)) return undefined
-  const steps = stored
-    .toSorted((a, b) => Number(BigInt(a.requestId) - BigInt(b.requestId)))
-    .flatMap(({ payload, tag }): Array<Step> => {
-      if (tag === "activity") return [payload as Step]
-      if (tag === "deferred") return reached.has(keyOf(payload as Step)) ? [payload as Step] : []
-      const { name, workflowName } = payload as Timer
-      return address.entityType === `Workflow/${workflowName}` ? [{ name: timerPrefix + name }] : []
-    })
-  return steps[steps.findLastIndex((step) => reached.has(keyOf(step))) + 1]
+/** Executions of different workflows can have the same ID, and then share the entity for their timers. */
+const isTimerOf = ({ address }: Replay, { payload }: PartialRequestEncoded): boolean =>
+  address.entityType === `Workflow/${(payload as { readonly workflowName: string }).workflowName}`
+
+/** Whether a request was stored by this node during the run. The IDs of other nodes aren't compared, because their clocks can differ. */
+const isOwn = ({ firstId }: Replay, { requestId }: PartialRequestEncoded): boolean => {
+  const id = Snowflake.Snowflake(requestId)
+  return Snowflake.machineId(id) === Snowflake.machineId(firstId) && id > firstId
 }
 
 /** The engine decodes the results of activities and deferreds, and the storage decodes those of child workflows. */
@@ -101,29 +89,45 @@ const isUnreadable = (cause: Cause.Cause<unknown>): boolean =>
       Cause.isDieReason(reason) && (Schema.isSchemaError(reason.defect) || reason.defect instanceof MalformedMessage)
   )
 
-export const faultyVersions: Correction = ({ context }) => {
+export const faultyVersions: Correction = ({ context, withSharding }) => {
   const storage = Context.getUnsafe(context, MessageStorage)
   const report = makeReporter(0, Effect.logError)
   const warn = makeWaitWarning()
-  let held = 0
+  const nextId = withSharding(({ getSnowflake }) => getSnowflake)
+  /** The log line of each held run. */
+  const held = new Map<Replay, string>()
+  let reportAt = 0
+
+  /** Each line is its own key, so a new count is logged without waiting for a minute. */
+  const reportIfDue = Effect.flatMap(monotonicMillis, (now) => {
+    if (now < reportAt) return Effect.void
+    reportAt = now + reportInterval
+    const lines = [...held.values()].slice(0, maxNamed)
+    if (held.size > 1)
+      lines.push(`${held.size} executions of workflows are waiting on this node for a rollback or a fix`)
+    return report(Object.fromEntries(lines.map((line) => [line, line])))
+  })
 
   const hold = Effect.fnUntraced(
     function* (replay: Replay, problem: string, error: unknown) {
       const { entityId, entityType } = replay.address
-      held++
       replay.wasHeld = true
+      held.set(
+        replay,
+        `${entityType} ${JSON.stringify(entityId)} is waiting, because ${problem} (${innermost(error)}); ` +
+          "roll back, or deploy a version that can continue it"
+      )
       while (replay.isHere()) {
-        const others = held > 1 ? `, like ${held - 1} more` : ""
-        yield* report({
-          text:
-            `${entityType} ${JSON.stringify(entityId)} is waiting${others}, because ${problem} (${innermost(error)}); ` +
-            "roll back, or deploy a version that can continue it"
-        })
+        yield* reportIfDue
         yield* Effect.sleep(checkInterval)
       }
       return yield* abandon
     },
-    Effect.ensuring(Effect.sync(() => held--))
+    (wait, replay) =>
+      Effect.ensuring(
+        wait,
+        Effect.sync(() => held.delete(replay))
+      )
   )
 
   const requestsOf = (
@@ -142,13 +146,11 @@ export const faultyVersions: Correction = ({ context }) => {
       Effect.catchCauseIf(read, isUnreadable, (cause) => holdAt(name, cause))
     return {
       activityExecute: Effect.fnUntraced(function* (activity, attempt) {
-        replay.reached.add(keyOf({ name: activity.name, attempt }))
         const result = yield* readable(activity.name, base.activityExecute(activity, attempt))
         if (result._tag === "Complete" && Exit.isFailure(result.exit)) noteFailures(replay, result.exit.cause)
         return result
       }),
       deferredResult: Effect.fnUntraced(function* (deferred) {
-        replay.reached.add(keyOf({ name: deferred.name }))
         const answer = yield* readable(deferred.name, base.deferredResult(deferred))
         if (Option.isSome(answer) && Exit.isFailure(answer.value)) noteFailures(replay, answer.value.cause)
         return answer
@@ -172,18 +174,11 @@ export const faultyVersions: Correction = ({ context }) => {
     if (Exit.isSuccess(exit)) return
     const thrown = exit.cause.reasons.filter(Cause.isDieReason).find(({ defect }) => !replay.failures.has(defect))
     if (thrown === undefined) return
-    const stored = yield* Effect.all([
-      requestsOf(replay, replay.address, "activity"),
-      requestsOf(replay, replay.address, "deferred"),
-      requestsOf(replay, addressOf(replay, clockType), "run")
-    ])
-    const missed = missedStep(replay, stored.flat())
-    if (missed === undefined) return
-    return yield* hold(
-      replay,
-      `its body has thrown before the step ${missed.name}, which it had already taken`,
-      thrown.defect
-    )
+    const requests = yield* Effect.forEach(stepTags, (tag) => requestsOf(replay, replay.address, tag))
+    const timers = yield* requestsOf(replay, addressOf(replay, clockType), "run")
+    const steps = [...requests.flat(), ...timers.filter((timer) => isTimerOf(replay, timer))]
+    if (steps.every((step) => isOwn(replay, step)) || steps.some(({ headers }) => header in headers)) return
+    return yield* hold(replay, "its body has thrown an exception", thrown.defect)
   })
 
   /** Adds the last finalizer of a run, which is the first to be called. The others skip a run that is marked as abandoned. */
@@ -198,12 +193,12 @@ export const faultyVersions: Correction = ({ context }) => {
 
   return {
     sharding: withRuns((run, handlers, isMoving, { address }) =>
-      Effect.suspend(() => {
+      Effect.flatMap(nextId, (firstId) => {
         const isHere = (): boolean => !isMoving() && !isClosed(handlers)
         const replay: Replay = {
           address,
           isHere,
-          reached: new Set(),
+          firstId,
           failures: new Set(),
           hasEnded: false,
           wasHeld: false
