@@ -1,10 +1,12 @@
 /** Checks that a wait that can never end is ended, and that one which only takes long isn't. */
 import { assert, describe, it } from "@effect/vitest"
-import { Persisted } from "effect/cluster/ClusterSchema"
+import { Persisted, WithTransaction } from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"
 import * as Cause from "effect/Cause"
+import * as Deferred from "effect/Deferred"
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
+import * as Layer from "effect/Layer"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Schema from "effect/Schema"
 import { SqlClient } from "effect/sql/SqlClient"
@@ -21,6 +23,9 @@ const AccountLive = Account.toLayer({
   Book: ({ payload }) => Effect.sleep(payload.takes),
   Statement: () => Stream.rechunk(Stream.range(1, 30), 1)
 })
+
+/** This has many steps, because a sleep on the test clock waits for a latch, which the call could open. */
+const longWork = Effect.replicateEffect(Effect.sleep("1 second"), 9)
 
 const setUp = Effect.gen(function* () {
   const fixture = yield* serve(AccountLive)
@@ -70,6 +75,56 @@ describe.each(["local", "remote"] as const)("a persisted message of a %s caller"
     )
   )
 
+  type Work = Effect.Effect<unknown, unknown>
+
+  const waits: Record<string, (call: Work) => Work> = {
+    "a join": (call) => Effect.flatMap(Effect.forkChild(call), Fiber.join),
+    "a long timeout": (call) => Effect.timeout(call, "1 hour"),
+    "a deferred": (call) =>
+      Effect.flatMap(Deferred.make<unknown, unknown>(), (result) =>
+        Effect.andThen(Effect.forkChild(Deferred.into(call, result)), Deferred.await(result))
+      )
+  }
+
+  it.effect.each(Object.entries(waits))("ends with a defect if its transaction waits for it through %s", ([, wait]) =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { accounts, run } = yield* setUp
+        const transaction = (yield* SqlClient).withTransaction(wait(accounts[caller]("ada").Book({ takes: 0 })))
+        assert.match(Cause.pretty(yield* run(Effect.flip(Effect.sandbox(transaction)))), /inside a transaction/)
+      })
+    )
+  )
+
+  it.effect.each([false, true])(
+    "is answered after a long transaction that has only forked it (nested: %s)",
+    (isNested) =>
+      withLog(
+        Effect.fnUntraced(function* () {
+          const { accounts, run } = yield* setUp
+          const sql = yield* SqlClient
+          const fork = Effect.forkDetach(accounts[caller]("ada").Book({ takes: 0 }))
+          const body = Effect.tap(fork, longWork)
+          yield* run(Fiber.join(yield* run(sql.withTransaction(isNested ? sql.withTransaction(body) : body))))
+        })
+      )
+  )
+
+  it.effect("ends with a defect if the transaction that has forked it is rolled back", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const { accounts, run } = yield* setUp
+        const fork = Effect.forkDetach(accounts[caller]("ada").Book({ takes: 0 }))
+        const body = Effect.flatMap(Effect.tap(fork, longWork), Effect.fail)
+        const fiber = yield* run(
+          Effect.flip(Effect.catchTag((yield* SqlClient).withTransaction(body), "SqlError", Effect.die))
+        )
+        const cause = yield* run(Effect.flip(Effect.sandbox(Fiber.join(fiber))))
+        assert.match(Cause.pretty(cause), /Book to Account "ada", because its transaction was rolled back/)
+      })
+    )
+  )
+
   it.effect("may take long after the commit of a transaction that has forked it", () =>
     withLog(
       Effect.fnUntraced(function* () {
@@ -108,6 +163,29 @@ describe.each(["local", "remote"] as const)("a persisted message of a %s caller"
         assert.match(error.message, /^the database has lost the persisted message Book to Account "ada"/)
         yield* run(Fiber.join(others))
         yield* run(accounts[caller]("ada").Book({ takes: 0 }))
+      })
+    )
+  )
+})
+
+describe("a handler that runs in a transaction", () => {
+  const Import = Entity.make("Import", [Rpc.make("Run").annotate(Persisted, true).annotate(WithTransaction, true)])
+
+  it.effect("may fork a persisted call, and then take long", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const booked = yield* Deferred.make<void, unknown>()
+        const ImportLive = Import.toLayer(
+          Effect.map(Account.client, (accounts) => ({
+            Run: () =>
+              Effect.asVoid(
+                Effect.andThen(Effect.forkDetach(Deferred.into(accounts("ada").Book({ takes: 0 }), booked)), longWork)
+              )
+          }))
+        )
+        const { callers, run } = yield* serve(Layer.merge(AccountLive, ImportLive))
+        yield* run((yield* Effect.provide(Import.client, callers.local))("all").Run())
+        yield* run(Deferred.await(booked))
       })
     )
   )

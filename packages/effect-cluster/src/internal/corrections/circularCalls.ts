@@ -25,7 +25,6 @@ import * as Fiber from "effect/Fiber"
 import * as Rpc from "effect/rpc/Rpc"
 import * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
-import * as Supervisor from "effect/Supervisor"
 import { discardOf } from "./abandonedCalls.ts"
 import {
   type Correction,
@@ -43,6 +42,9 @@ import { isWorkflow } from "./workflowRuns.ts"
 /** For how many milliseconds a call waits before its first probe, and between two probes. */
 const patience = 25_000
 const probeInterval = 5_000
+
+/** For how many of those intervals a handler has to wait for something unknown, before that may be one of its calls. */
+const minChecks = 3
 
 /** No real acknowledgement has this ID. In a probe, `replyId` names the call that has sent it. */
 const probeId = Snowflake(1n)
@@ -95,7 +97,7 @@ export const circularCalls: Correction = ({ context, scope, withSharding }) => {
   const entities = new Map<string, Set<Handling>>()
   const calls = new Map<Snowflake, Call>()
   const known = new WeakMap<OutgoingRequest, Call>()
-  const waits = makeFiberWaits((fiber) => fiber.getRef(CurrentHandling) !== undefined)
+  const waits = makeFiberWaits((fiber) => fiber.getRef(CurrentHandling) !== undefined, minChecks)
   const fork = (work: Effect.Effect<unknown, unknown>): void =>
     void Fiber.runIn(Effect.runForkWith(context)(Effect.ignoreCause(work)), scope)
 
@@ -238,9 +240,7 @@ export const circularCalls: Correction = ({ context, scope, withSharding }) => {
             return Effect.as(Scope.addFinalizer(handlersScope, leave), Object.fromEntries(entries) as typeof handlers)
           })
         )
-        return Effect.updateService(register(entity, build, options), Supervisor.Supervisor, (outer) =>
-          outer === undefined ? waits.supervisor : Supervisor.combine(outer, waits.supervisor)
-        )
+        return waits.superviseForks(register(entity, build, options))
       },
       send: (message) => receive(message, () => base.send(message))
     }),

@@ -4,13 +4,11 @@
  * Effect's `Supervisor` reports what a fiber is blocked on. That is certain for a join, a race or a timeout, and for a timer or I/O. Anybody
  * can complete a `Deferred` or fill a `Queue`, so such a wait counts for every fiber, but only once it has lasted for some time.
  */
+import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
-import type { Supervisor } from "effect/Supervisor"
+import { combine, Supervisor } from "effect/Supervisor"
 
 export type AnyFiber = Fiber.Fiber<unknown, unknown>
-
-/** For how many ticks a wait has to last if its cause is unknown. */
-const minTicks = 3
 
 interface Wait {
   readonly on: object | undefined
@@ -18,7 +16,10 @@ interface Wait {
 }
 
 export interface FiberWaits {
-  readonly supervisor: Supervisor
+  /** Records the waits of the fibers that an effect starts. */
+  readonly superviseForks: <A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.Effect<A, E, R>
+  /** Records the waits of a fiber that is already running. */
+  readonly adopt: (fiber: AnyFiber) => void
   /** Advances the time by which waits are measured. */
   readonly tick: () => void
   /** Whether `fiber` may be waiting for `other`, directly or through other fibers. That is assumed if it isn't supervised. */
@@ -27,8 +28,8 @@ export interface FiberWaits {
 
 const isCollection = (on: object): on is Iterable<unknown> => Array.isArray(on) || on instanceof Set
 
-/** `isRelevant` selects the fibers whose waits are recorded. */
-export const makeFiberWaits = (isRelevant: (fiber: AnyFiber) => boolean): FiberWaits => {
+/** `isRelevant` selects the fibers whose waits are recorded. A wait whose cause is unknown only counts after `minTicks`. */
+export const makeFiberWaits = (isRelevant: (fiber: AnyFiber) => boolean, minTicks: number): FiberWaits => {
   const waits = new WeakMap<AnyFiber, Wait>()
   /** The root fiber that a fiber has started since it last waited. An RPC client sends with one, and then waits for a callback. */
   const roots = new WeakMap<AnyFiber, AnyFiber>()
@@ -64,5 +65,15 @@ export const makeFiberWaits = (isRelevant: (fiber: AnyFiber) => boolean): FiberW
     return false
   }
 
-  return { supervisor, tick: () => void now++, mayWaitFor }
+  const addedTo = (outer: Supervisor | undefined): Supervisor =>
+    outer === undefined ? supervisor : combine(outer, supervisor)
+
+  return {
+    superviseForks: (effect) => Effect.updateService(effect, Supervisor, addedTo),
+    // Effect has no function for this. If it stops reading the field, the fiber only counts as one that isn't supervised.
+    adopt: (fiber) =>
+      void Object.assign(fiber, { supervisor: addedTo((fiber as { readonly supervisor?: Supervisor }).supervisor) }),
+    tick: () => void now++,
+    mayWaitFor
+  }
 }
