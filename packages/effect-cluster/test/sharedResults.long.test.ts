@@ -1,7 +1,9 @@
 /** Checks that a caller gets the same result on the entity's node as on any other. */
 import { assert, describe, it } from "@effect/vitest"
+import { MalformedMessage } from "effect/cluster/ClusterError"
 import { Persisted } from "effect/cluster/ClusterSchema"
 import * as Entity from "effect/cluster/Entity"
+import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -56,13 +58,34 @@ describe.each(["local", "remote"] as const)("a %s caller", (caller) => {
     )
   )
 
-  it.effect("gets a defect for a result that doesn't match its schema, and the entity carries on", () =>
+  it.effect.each([false, true])(
+    "gets MalformedMessage for an invalid result, which is logged once, and the entity carries on (persisted: %s)",
+    (isPersisted) =>
+      withLog(
+        Effect.fnUntraced(function* (log) {
+          const { run, users } = yield* setUp(isPersisted)
+          for (const call of [users.Half(), users.Half(), Stream.runDrain(users.Halves())]) {
+            const cause = yield* run(Effect.flip(Effect.sandbox(Effect.asVoid(call))))
+            assert.isTrue(Cause.hasDies(cause))
+            assert.match(String(Cause.squash(cause)), /MalformedMessage/)
+            assert.notInstanceOf(Cause.squash(cause), MalformedMessage, "the defect is a copy too")
+          }
+          assertCopy(yield* run(users.Get()))
+          assert.lengthOf(log, 2, log.join("\n"))
+          assert.match(log[0]!, /^the result of Half from Users "all" doesn't match its schema.*integer/)
+          assert.match(log[1]!, /^the result of Halves from/)
+        })
+      )
+  )
+
+  it.effect("leaves an error in the log if a workflow's result is invalid", () =>
     withLog(
-      Effect.fnUntraced(function* () {
-        const { run, users } = yield* setUp(false)
-        assert.isTrue(Exit.hasDies(yield* run(Effect.exit(users.Half()))))
-        assert.isTrue(Exit.hasDies(yield* run(Effect.exit(Stream.runDrain(users.Halves())))))
-        assertCopy(yield* run(users.Get()))
+      Effect.fnUntraced(function* (log) {
+        const Count = Workflow.make("Count", { payload: {}, success: Schema.Int, idempotencyKey: () => "" })
+        const { callers, run } = yield* serve(Count.toLayer(() => Effect.succeed(0.5)))
+        const execute = Context.get(callers[caller], WorkflowEngine).execute(Count, { executionId: "1", payload: {} })
+        assert.isTrue(Exit.hasDies(yield* run(Effect.exit(execute))))
+        assert.match(log.join(), /^the result of run from Workflow\/Count "1" doesn't match its schema/)
       })
     )
   )

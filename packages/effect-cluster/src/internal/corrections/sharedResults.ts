@@ -3,8 +3,11 @@
  * later, and has the fields that its schema would leave out. This encodes and decodes it, as it would be for a caller on another node.
  *
  * The result of a persisted message or a workflow reaches a local caller through the storage, which `withCopiedResults` wraps.
+ *
+ * Effect replaces a result that it can't encode with a defect, and logs nothing. The entity's node logs that here, wherever the caller is.
  */
-import { Interrupt } from "effect/cluster/Envelope"
+import { MalformedMessage } from "effect/cluster/ClusterError"
+import { Interrupt, type Request } from "effect/cluster/Envelope"
 import { IncomingRequest } from "effect/cluster/Message"
 import * as Reply from "effect/cluster/Reply"
 import * as Cause from "effect/Cause"
@@ -12,21 +15,39 @@ import type * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Option from "effect/Option"
+import type * as Rpc from "effect/rpc/Rpc"
 import * as RpcSchema from "effect/rpc/RpcSchema"
 import type { CodecFor } from "effect/rpc/RpcSerialization"
 import * as Schema from "effect/Schema"
+import { innermost } from "../checks/innermost.ts"
+import { makeReporter } from "../checks/warning.ts"
 import { discardOf } from "./abandonedCalls.ts"
-import type { AnyReply, Correction, OutgoingRequest, Storage } from "./correction.ts"
+import {
+  type AnyReply,
+  type Correction,
+  type IncomingRequest as Received,
+  type OutgoingRequest,
+  type Storage,
+  withRespond,
+  withResponders
+} from "./correction.ts"
 import { deliver } from "./openStreams.ts"
 
 const json = Schema.toCodecJson as CodecFor
 
-/** Returns a copy of a reply, or a defect if it doesn't match its schema. `services` are those of the entity, which encodes it. */
+type Answer = Reply.ReplyWithContext<Rpc.Any>
+type Target = Pick<Request.Any, "address" | "tag">
+
+/**
+ * Returns a copy of a reply, or a defect if it doesn't match its schema. `services` are those of the entity, which encodes it.
+ * That defect is encoded and decoded too, as it is for a remote caller.
+ */
 const copyOf = (
   reply: AnyReply,
   { context, rpc }: OutgoingRequest,
   services: Context.Context<never>,
-  codecFor: CodecFor
+  codecFor: CodecFor,
+  onInvalid: (error: MalformedMessage) => Effect.Effect<void> = () => Effect.void
 ): Effect.Effect<AnyReply> => {
   // An interruption has no value, and its annotations tell this node whether the work was abandoned.
   if (reply._tag === "WithExit" && Exit.isFailure(reply.exit) && Cause.hasInterruptsOnly(reply.exit.cause))
@@ -34,6 +55,11 @@ const copyOf = (
   const schema = Reply.Reply(rpc, codecFor) as unknown as Schema.Codec<AnyReply, unknown>
   const { id, requestId } = reply
   return Effect.provideContext(Schema.encodeEffect(schema)(reply), services).pipe(
+    Effect.catchCause((cause) => {
+      const defect = new MalformedMessage({ cause: Cause.squash(cause) })
+      const replacement = Reply.ReplyWithContext.fromDefect({ id, requestId, defect })
+      return Effect.andThen(onInvalid(defect), Reply.serialize(replacement, codecFor))
+    }),
     Effect.flatMap((encoded) => Effect.provideContext(Schema.decodeEffect(schema)(encoded), context)),
     Effect.catchCause((cause) =>
       Effect.succeed(new Reply.WithExit({ id, requestId, exit: Exit.die(Cause.squash(cause)) }))
@@ -41,9 +67,12 @@ const copyOf = (
   )
 }
 
-/** The items of a stream are read from the database, and the workflow engine encodes the results of its steps itself. */
-const isShared = ({ envelope: { address, tag }, rpc }: OutgoingRequest): boolean =>
-  !RpcSchema.isStreamSchema(rpc.successSchema) && (tag === "run" || !address.entityType.startsWith("Workflow/"))
+/** The workflow engine encodes the results of its steps itself. */
+const isStep = ({ address, tag }: Target): boolean => tag !== "run" && address.entityType.startsWith("Workflow/")
+
+/** The items of a stream are read from the database. */
+const isShared = ({ envelope, rpc }: OutgoingRequest): boolean =>
+  !RpcSchema.isStreamSchema(rpc.successSchema) && !isStep(envelope)
 
 /** Registers a local caller like one from another node, whose replies come with the services that encode them. */
 export const withCopiedResults = (base: Storage): Storage => ({
@@ -61,25 +90,93 @@ export const withCopiedResults = (base: Storage): Storage => ({
   }
 })
 
+/** Returns a function that logs an invalid result, once a minute for each RPC. */
+const makeInvalidLog = (): ((target: Target, error: MalformedMessage) => Effect.Effect<void>) => {
+  const reporters = new Map<string, ReturnType<typeof makeReporter>>()
+  return ({ address: { entityId, entityType }, tag }, error) => {
+    const key = `${entityType} ${tag}`
+    const report = reporters.get(key) ?? makeReporter(0, Effect.logError)
+    reporters.set(key, report)
+    return report({
+      text:
+        `the result of ${tag} from ${entityType} ${JSON.stringify(entityId)} doesn't match its schema, so its caller gets a defect ` +
+        `(${innermost(error)})`
+    })
+  }
+}
+
+const guards = new WeakMap<Rpc.Any, (reply: unknown) => boolean>()
+
+/** Checks a reply without encoding it, which is much cheaper. */
+const isValid = ({ reply, rpc }: Answer): boolean => {
+  let guard = guards.get(rpc)
+  if (guard === undefined) guards.set(rpc, (guard = Schema.is(Reply.Reply(rpc, json))))
+  return guard(reply)
+}
+
 export const sharedResults: Correction = (node) => {
   const { codecFor, config, types } = node
-  if (!config.simulateRemoteSerialization) return {}
+  const logInvalid = makeInvalidLog()
+
+  /** Tries to encode a reply, and logs why that has failed. */
+  const canEncode = (target: Target, answer: Answer, codec: CodecFor): Effect.Effect<boolean> =>
+    Effect.matchEffect(Reply.serialize(answer, codec), {
+      onSuccess: () => Effect.succeed(true),
+      onFailure: (error) => Effect.as(logInvalid(target, error), false)
+    })
+
+  /** An invalid item ends a stream for its reader, so its handler would wait for an acknowledgement for ever. */
+  const endStream = ({ address }: Target, { id, requestId }: AnyReply): Effect.Effect<void> =>
+    deliver(node, new Interrupt({ id, address, requestId }))
+
+  const respondToStored = ({ envelope, respond }: Received): Received["respond"] => {
+    if (isStep(envelope)) return respond
+    let hasEnded = false
+    return Effect.fnUntraced(function* (answer) {
+      // The defect has been stored as the request's last reply, and there can only be one.
+      if (hasEnded) return
+      const isEncoded = yield* canEncode(envelope, answer, json)
+      yield* respond(answer)
+      if (isEncoded || answer.reply._tag !== "Chunk") return
+      hasEnded = true
+      yield* endStream(envelope, answer.reply)
+    })
+  }
 
   const respondWithCopy = (request: OutgoingRequest, reply: AnyReply): Effect.Effect<void> => {
-    const { address, requestId } = request.envelope
-    return Effect.flatMap(copyOf(reply, request, types.get(address.entityType)!.context, codecFor), (copy) =>
+    const { envelope } = request
+    const services = types.get(envelope.address.entityType)!.context
+    const copied = copyOf(reply, request, services, codecFor, (error) => logInvalid(envelope, error))
+    return Effect.flatMap(copied, (copy) =>
       copy._tag === reply._tag
         ? request.respond(copy)
-        : // The stream has ended for its reader, so its handler would wait for an acknowledgement for ever.
-          Effect.andThen(request.respond(copy), deliver(node, new Interrupt({ id: reply.id, address, requestId })))
+        : Effect.andThen(request.respond(copy), endStream(envelope, reply))
     )
   }
 
   return {
+    storage: (base) => withResponders(base, respondToStored),
+    // These are the ordinary calls from other nodes.
+    sharding: (base) => ({
+      send: (message) => {
+        if (message._tag !== "IncomingRequest") return base.send(message)
+        const { envelope, respond } = message
+        return base.send(
+          withRespond(message, (answer) =>
+            isValid(answer) ? respond(answer) : Effect.andThen(canEncode(envelope, answer, codecFor), respond(answer))
+          )
+        )
+      }
+    }),
     runners: (base) => ({
       sendLocal: (options) => {
         const { message } = options
-        if (message._tag !== "OutgoingRequest" || discardOf(message) !== undefined) return base.sendLocal(options)
+        if (
+          !config.simulateRemoteSerialization ||
+          message._tag !== "OutgoingRequest" ||
+          discardOf(message) !== undefined
+        )
+          return base.sendLocal(options)
         const respond = (reply: AnyReply): Effect.Effect<void> => respondWithCopy(message as OutgoingRequest, reply)
         // Effect creates the incoming message for this attempt alone, so it needs no copy.
         return base.sendLocal({ ...options, send: (incoming) => options.send(Object.assign(incoming, { respond })) })
