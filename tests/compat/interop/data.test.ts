@@ -125,6 +125,45 @@ describe.each(commitsWith("crashed"))("the count of deaths that %s stored", (com
   )
 })
 
+describe.each(commitsWith("undone"))("the work that was cut short when %s was killed", (commit) => {
+  it.live.each(Object.entries(databases))(
+    "ends two half-refunded orders, and the stream of the killed reader, in %s",
+    ([, database]) =>
+      Effect.gen(function* () {
+        const node = yield* program("undone", [yield* database(dataOf(commit), "undone")])
+        const { code, stderr, stdout } = yield* node.ended
+        const said = stdout.split("\n").filter((line) => /^(order|ledger)/.test(line))
+        assert.deepStrictEqual(
+          { code, said: said.toSorted() },
+          {
+            code: 0,
+            said: [
+              // Without `gc-reader`, the stream would block the ledger.
+              "ledger main is closed",
+              // Without `gc-cleanup`, this order would be held.
+              "order apples has failed",
+              "order apples is refunded",
+              // Without `gc/Unanswered`, this order would succeed.
+              "order pears is cancelled",
+              "order pears is refunded"
+            ]
+          },
+          stderr
+        )
+      })
+  )
+
+  it.live("keeps an app with another ?schema= out of its tables", () =>
+    Effect.gen(function* () {
+      const url = new URL(yield* databases.PostgreSQL(dataOf(commit), "undone"))
+      url.searchParams.set("schema", "billing")
+      const { code, stderr, stdout } = yield* (yield* program("undone", [url.href])).ended
+      assert.strictEqual(code, 1)
+      assert.include(stdout + stderr, 'this node has the schema "billing", and that app "public"')
+    })
+  )
+})
+
 describe.each(commitsWith("schedule"))("the last run of a schedule that %s stored", (commit) => {
   it.live.each(Object.entries(databases))(
     "lets the schedule do each later run once, and store the last under the same key in %s",
