@@ -3,7 +3,7 @@ import * as Duration from "effect/Duration"
 import { readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 
-const tables = ["../../../docs/guides/entities.md", "../src/EffectCluster.ts"]
+const tables = ["../../../docs/reference/entities.md", "../src/EffectCluster.ts"]
   .map((path) => readFileSync(new URL(path, import.meta.url), "utf8").replaceAll(/^ +\* /gm, ""))
   .join("\n")
 const documented = (key: string): string =>

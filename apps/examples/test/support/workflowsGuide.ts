@@ -6,10 +6,11 @@ import { assert } from "vitest"
 import { importInProject } from "./project.ts"
 import { codeOf, root } from "./snippets.ts"
 
-/** The first block of the guide to workflows that contains this text. */
-export const blockWith = (text: string): string =>
-  codeOf("docs/guides/workflows.md", "ts").find((code) => code.includes(text)) ??
-  assert.fail(`the guide to workflows has no block with ${text}`)
+const reference = "docs/reference/entities.md"
+
+/** The first block of a page about workflows that contains this text. */
+export const blockWith = (text: string, page = "docs/guides/workflows.md"): string =>
+  codeOf(page, "ts").find((code) => code.includes(text)) ?? assert.fail(`${page} has no block with ${text}`)
 
 /** A text, and what replaces it. */
 export type Edit = readonly [from: string, to: string]
@@ -24,14 +25,14 @@ export const edited = (code: string, edits: ReadonlyArray<Edit>): string =>
 /** The file that the guide's workflows import, with a shorter delay between its retries. */
 export const helpers = { "retried.ts": edited(blockWith("const retried"), [["5 seconds", "20 millis"]]) }
 
-/** Creates the table of the strict deadline in a database, and returns the guide's `decide` for May. */
+/** Creates the table of the strict deadline in a database, and returns the manual's `decide` for May. */
 export const makeDecide = Effect.fnUntraced(function* <E>(DatabaseLive: Layer.Layer<SqlClient.SqlClient, E>) {
   const database = yield* Layer.build(DatabaseLive)
-  const [, table] = /a table `(decisions .*?)`/.exec(readFileSync(join(root, "docs/guides/workflows.md"), "utf8")) ?? []
+  const [, table] = /a table `(decisions .*?)`/.exec(readFileSync(join(root, reference), "utf8")) ?? []
   yield* Effect.provide(
     SqlClient.SqlClient.use((sql) => sql.unsafe(`CREATE TABLE ${table}`)),
     database
   )
-  const { decide } = yield* importInProject(blockWith("const decide"))
+  const { decide } = yield* importInProject(blockWith("const decide", reference))
   return (value: boolean): Effect.Effect<boolean> => Effect.provide(decide("May", value), database)
 })
