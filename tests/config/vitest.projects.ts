@@ -32,7 +32,7 @@ const excluded = process.argv.flatMap((argument) => /^--exclude=(.*)/.exec(argum
 
 export const common: TestUserConfig = {
   ...shared,
-  execArgv: [...(shared.execArgv ?? []), quickStart],
+  execArgv: [quickStart],
   exclude: ["**/node_modules/**", "**/.released/**", ...excluded],
   setupFiles: process.platform === "win32" ? ["tests/config/vitest.windows.ts"] : []
 }

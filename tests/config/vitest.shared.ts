@@ -9,8 +9,6 @@ export const shared: TestUserConfig = {
   // The dots keep their colour codes even in a file.
   reporters: [process.stdout.isTTY ? "dot" : "minimal", skipReasons()],
   silent: "passed-only",
-  // Tests cause these warnings on purpose. They still reach the listeners of the `warning` event.
-  execArgv: ["--disable-warning=GcAdapterWarning"],
   // The default of one second is too short for a busy machine.
   expect: { poll: { timeout: 20_000 } }
 }

@@ -26,8 +26,8 @@ export interface UnstableAdapterAccess {
   readonly keepSending: () => void
   /** Counts a discarded message, so that gc's metrics and tools show it. */
   readonly countDiscarded: (cause: "invalid" | "unsent") => void
-  /** Writes a warning to the node's log. */
-  readonly logWarning: (text: string) => void
+  /** Writes a warning to the node's log, at most once a minute for each kind. */
+  readonly warn: (kind: string, text: string) => void
   /** Says what JSON would lose from a value itself, as in "would turn NaN into null", without looking at its fields. */
   readonly lossOf: (value: unknown, hasToJson: boolean) => string | undefined
   /** Marks a listener, so that it stays when the app calls `removeAllListeners` on the cluster or a channel. */

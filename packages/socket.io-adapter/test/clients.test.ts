@@ -1,16 +1,9 @@
 import { createAdapter } from "@gc/socket.io-adapter"
 import { expect, onTestFinished, test } from "vitest"
 import { start } from "./support/likeOneServer.ts"
+import { collectWarnings } from "./support/warnings.ts"
 
 const nested = (depth: number, innermost = "") => `${"[".repeat(depth)}${innermost}${"]".repeat(depth)}`
-
-const collectWarnings = () => {
-  const warnings: Array<string> = []
-  const onWarning = ({ message }: Error) => void warnings.push(message)
-  process.on("warning", onWarning)
-  onTestFinished(() => void process.off("warning", onWarning))
-  return warnings
-}
 
 /** Connects a client that writes its packets by hand, because socket.io's own client cannot encode them. */
 const rawClient = (port: number, auth: string, acknowledge: (id: string) => Array<string | Uint8Array<ArrayBuffer>>) =>

@@ -2,10 +2,11 @@ import { testCluster } from "@gc/node/testing"
 import { createAdapter } from "@gc/socket.io-adapter"
 import { Server } from "socket.io"
 import { describe, expect, it, onTestFinished } from "vitest"
+import { collectWarnings, log } from "./support/warnings.ts"
 
 /** Starts three servers without clients on a simulated network, and records what `b` and `c` receive from `a`. */
 const simulate = async () => {
-  const net = await testCluster(["a", "b", "c"])
+  const net = await testCluster(["a", "b", "c"], { log })
   onTestFinished(() => net.close())
   const serve = (host: "a" | "b" | "c") => {
     const io = new Server({ adapter: createAdapter(net.nodes[host]) })
@@ -77,10 +78,7 @@ describe("a paused server", () => {
 
   it("delays no other server, and misses messages once 64 MiB are waiting for it", async () => {
     const { atB, atC, io, net } = await simulate()
-    const warnings: Array<string> = []
-    const onWarning = ({ message }: Error) => void warnings.push(message)
-    process.on("warning", onWarning)
-    onTestFinished(() => void process.off("warning", onWarning))
+    const warnings = collectWarnings()
     const [numbers, bytes] = [[0, 1, 2, 3, 4, 5, 6, 7], Buffer.alloc(12 * 2 ** 20)]
     net.freeze("b")
     for (const number of numbers) {

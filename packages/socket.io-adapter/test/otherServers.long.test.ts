@@ -1,10 +1,10 @@
 import { createAdapter } from "@gc/socket.io-adapter"
-import { once } from "node:events"
 import { createServer } from "node:http"
 import { Server } from "socket.io"
 import { assert, describe, expect, it, onTestFinished } from "vitest"
 import { start } from "./support/likeOneServer.ts"
 import { connect } from "./support/servers.ts"
+import { nextWarning } from "./support/warnings.ts"
 
 const tenants = (io: Server): void => void io.of(/^\/tenant-\d$/)
 
@@ -149,10 +149,10 @@ describe("a socket.io server in a cluster", () => {
       socket.data = data
       return (await io.in(socket.id).fetchSockets())[0]?.data
     }
-    const warned = once(process, "warning") as Promise<[Error]>
+    const warned = nextWarning()
     const user = { name: "ada", roles: new Set(["editor"]), score: Number.NaN, since: new Date(0) }
     assert.deepStrictEqual(await fetchWith({ user }), { user: { name: "ada", since: "1970-01-01T00:00:00.000Z" } })
-    assert.include((await warned)[0].message, "without data.user.roles, because JSON would turn this Set into {}")
+    assert.include(await warned, "without data.user.roles, because JSON would turn this Set into {}")
     assert.deepStrictEqual(await fetchWith(new Map([[1, 2]])), {})
   })
 })
@@ -188,9 +188,9 @@ describe("serverSideEmit", () => {
   it("drops a reply that JSON would change, with a warning, and doesn't throw in its listener", async () => {
     const { all, io } = await start(2, { clients: 0 })
     all[1]?.on("ask", (answer: (value: Error) => void) => answer(new Error("no")))
-    const warned = once(process, "warning") as Promise<[Error]>
+    const warned = nextWarning()
     await expect(io.serverSideEmitWithAck("ask")).rejects.toMatchObject({ missing: ["1@127.0.0.1"] })
-    assert.match((await warned)[0].message, /^dropped a reply to serverSideEmit for 0@.*the message of this Error/)
+    assert.match(await warned, /^dropped a reply to serverSideEmit for 0@.*the message of this Error/)
   })
 })
 
@@ -209,11 +209,10 @@ describe("serverSideEmitWithAck", () => {
   it("warns at the server whose reply exceeds maxMessageSize", async () => {
     const { all, io } = await start(2, { clients: 0, maxMessageSize: 10_000 })
     all[1]?.on("ask", (answer: (value: string) => void) => answer("x".repeat(20_000)))
-    const warned = once(process, "warning") as Promise<[Error]>
+    const warned = nextWarning()
     io.serverSideEmit("ask", () => {})
-    const [{ message }] = await warned
     assert.match(
-      message,
+      await warned,
       /^dropped a message or reply: channel socket\.io to 0@127\.0\.0\.1: cannot send a message of 2\d{4} bytes, because maxMessageSize/
     )
   })

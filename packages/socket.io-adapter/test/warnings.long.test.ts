@@ -3,9 +3,12 @@ import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 import { expect, it } from "vitest"
 
-it("the adapter's warnings reach the node's log and the app's listeners, and never touch stderr, which may be broken", async () => {
+it.each(["node", "effect"])("the default log of the %s API shows each of the adapter's warnings once", async (api) => {
   const program = fileURLToPath(new URL("support/warning.mjs", import.meta.url))
-  const { stderr, stdout } = await promisify(execFile)(process.execPath, [program], { timeout: 50_000 })
-  expect(stdout.match(/^\w+(?=: ignored a message)/gm)).toEqual(["log", "GcAdapterWarning", "log", "GcAdapterWarning"])
-  expect(stderr).not.toContain("ignored a message")
+  const { stderr, stdout } = await promisify(execFile)(process.execPath, [program, api], { timeout: 50_000 })
+  expect((stdout + stderr).match(/ignored a message|did not reach all servers/g)).toEqual([
+    "ignored a message",
+    "ignored a message",
+    "did not reach all servers"
+  ])
 })

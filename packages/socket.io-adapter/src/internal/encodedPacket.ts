@@ -1,4 +1,4 @@
-import type { Warn } from "./warnings.ts"
+import type { Warn } from "./clusterOfServers.ts"
 import type { Part } from "./wire.ts"
 
 /** The decoder of a server's `parser` option. */

@@ -1,7 +1,6 @@
 /** What happens to the parts of a message that JSON would lose, such as a `Set` or `NaN`. */
-import type { Access } from "./clusterOfServers.ts"
+import type { Access, Warn } from "./clusterOfServers.ts"
 import type { SocketDetails } from "./socketDetails.ts"
-import type { Warn } from "./warnings.ts"
 import type { Screen } from "./wire.ts"
 
 /** A client may have chosen the keys of a path, so a text only shows this many characters of it. */

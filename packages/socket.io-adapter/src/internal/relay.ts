@@ -10,7 +10,6 @@ import { accessTo, type ClusterOfServers } from "./clusterOfServers.ts"
 import type { Engine, Handlers } from "./engine.ts"
 import { forwardRequest, forwardUpgrade } from "./forward.ts"
 import { Tunnels } from "./tunnels.ts"
-import { createWarn } from "./warnings.ts"
 
 const tagPattern = /[?&]sid=([\w-]{8})/
 
@@ -29,7 +28,7 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
   }
   access.sendWithoutCopies()
   const tag = randomBytes(6).toString("base64url")
-  const warn = createWarn(access)
+  const { warn } = access
   const generateId = engine.generateId.bind(engine)
   const close = engine.close.bind(engine)
   const local: Handlers = {

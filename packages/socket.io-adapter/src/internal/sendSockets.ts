@@ -1,6 +1,6 @@
 import type { Outcome } from "./backlog.ts"
 import { type SocketDetails, withoutUnencodable } from "./socketDetails.ts"
-import type { Warn } from "./warnings.ts"
+import type { Warn } from "./clusterOfServers.ts"
 
 /** The maximum number of sockets in one message. */
 const socketsPerMessage = 100

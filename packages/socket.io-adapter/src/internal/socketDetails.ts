@@ -1,4 +1,4 @@
-import type { Warn } from "./warnings.ts"
+import type { Warn } from "./clusterOfServers.ts"
 import { isEncodable } from "./wire.ts"
 
 /** A socket as `fetchSockets` returns it on another server. The program may have assigned any value to `data`. */

@@ -2,7 +2,6 @@ import type { Member, Message } from "@gc/node"
 import { randomInt } from "node:crypto"
 import type { Access, ClusterOfServers } from "./clusterOfServers.ts"
 import { type Signal, Tunnel } from "./tunnel.ts"
-import { createWarn, type Warn } from "./warnings.ts"
 import { prepare, read, write } from "./wire.ts"
 
 /**
@@ -31,7 +30,6 @@ export class Tunnels {
   readonly #maxCount: number
   readonly #onTunnel: (tunnel: Tunnel, client: object, server: string) => void
   readonly #byServer = new Map<string, Map<number, Entry>>()
-  readonly #warn: Warn
   /** The number of tunnels, including closed ones whose messages still wait for the link. */
   #count = 0
   #refusals = 0
@@ -50,7 +48,6 @@ export class Tunnels {
   ) {
     this.#cluster = cluster
     this.#access = access
-    this.#warn = createWarn(access)
     this.#maxCount = maxCount
     this.#onTunnel = onTunnel
     access.channel.on("message", access.asOwn(this.#onMessage))
@@ -77,7 +74,7 @@ export class Tunnels {
     const text =
       `rejected a request, because this server is already relaying ${this.#maxCount} requests and WebSockets; ` +
       "raise the maxRelayed option, or add more servers"
-    this.#warn("full", text)
+    this.#access.warn("full", text)
     return true
   }
 
@@ -112,7 +109,10 @@ export class Tunnels {
       .send(server, write([prepare(header, parts)]))
       .catch(({ code }: { readonly code?: string }) => {
         if (code === "MessageTooLarge")
-          this.#warn(code, "cannot relay a request, because maxMessageSize is too small; raise it to 16384 or more")
+          this.#access.warn(
+            code,
+            "cannot relay a request, because maxMessageSize is too small; raise it to 16384 or more"
+          )
         this.#byServer.get(server)?.get(header[0])?.tunnel.destroy()
       })
   }
@@ -128,7 +128,7 @@ export class Tunnels {
         `ignored a message from ${from} on the channel "${this.#access.channel.name}", because it did not come from ` +
         "relaySessions; use a different name for your own channel"
       this.#access.countDiscarded("invalid")
-      return this.#warn("decode", text)
+      return this.#access.warn("decode", text)
     }
     const [id, position, value] = decoded
     const entry = this.#byServer.get(from)?.get(id)
