@@ -5,20 +5,17 @@
  * would lose. Effect's JSON codec leaves `Any` to gc, but rejects even a `Date` inside the other two, which are therefore treated like `Any`.
  */
 import * as Exit from "effect/Exit"
-import { memoize } from "effect/Function"
 import * as Predicate from "effect/Predicate"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
 import { peek } from "./foreign.ts"
 import { findLoss, JsonLoss, jsonWithin, lossOf } from "./jsonLoss.ts"
-
-/** The properties through which a type or a field refers to other types. */
-const edges = /^(types?|typeParameters|elements|rest|propertySignatures|indexSignatures|to)$/
+import { copyWith, type Parts, type Rewriter, schemaParts, schemaRewriter } from "./schemaTree.ts"
 
 /** Returns the parts of a type, a field or a list of those, with their keys. Of a type with transformations, only the encoded side travels. */
-const partsOf = (node: object): ReadonlyArray<readonly [key: string, part: object]> => {
+const partsOf = (node: object): Parts => {
   if (SchemaAST.isAST(node) && node.encoding !== undefined) return [["encoding", node.encoding]]
-  const parts = Object.entries(node).filter(([key, part]) => part && (Array.isArray(node) || edges.test(key)))
+  const parts = schemaParts(node)
   return Array.isArray(node) && node[0] instanceof SchemaAST.Link ? parts.slice(-1) : parts
 }
 
@@ -27,25 +24,11 @@ const isOneOf = (node: object, tags: ReadonlyArray<string>): node is SchemaAST.A
 
 const isLazy = (node: object): node is SchemaAST.Suspend => isOneOf(node, ["Suspend"])
 
-const copyWith = <Node extends object>(node: Node, changes: object): Node =>
-  Object.assign(Array.isArray(node) ? [] : Object.create(Object.getPrototypeOf(node)), node, changes) as Node
-
 const withCheck = (ast: SchemaAST.AST, check: SchemaAST.Check<unknown>): SchemaAST.AST =>
   copyWith(ast, { checks: [...(ast.checks ?? []), check] })
 
-/** Returns a function that replaces types and fields, from the leaves up. It only copies what leads to those, or to a lazy type. */
-const rewriting = (replace: (node: object) => object) => {
-  const rewrite: (node: object) => object = memoize((node: object): object => {
-    const changes: Record<string, unknown> = {}
-    for (const [key, part] of partsOf(node)) if (rewrite(part) !== part) changes[key] = rewrite(part)
-    if (isLazy(node)) changes["thunk"] = () => rewrite(node.thunk())
-    return replace(Object.keys(changes).length === 0 ? node : copyWith(node, changes))
-  })
-  return <S extends Schema.Top>(schema: S): S => {
-    const ast = rewrite(schema.ast) as SchemaAST.AST
-    return ast === schema.ast ? schema : Schema.make<S>(ast)
-  }
-}
+/** Returns a function that replaces the types and fields that travel. */
+const rewriting = (replace: (node: object) => object): Rewriter => schemaRewriter({ isLazy, partsOf, replace })
 
 const openTags = ["Unknown", "Any", "ObjectKeyword"]
 
