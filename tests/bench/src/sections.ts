@@ -46,10 +46,10 @@ export const sections: ReadonlyArray<NamedSection> = [
   },
   { name: "schemas", about: "the same for calls and streamed rows with 3 and 200 fields", run: schemas },
   { name: "changed-schemas", about: "the same for calls between two versions of a large app", run: changedSchemas },
-  { name: "typed-calls", about: "the same for calls with an output schema of zod, beside 0.4.10", run: typedCalls },
+  { name: "typed-calls", about: "the CPU time of calls whose schema lists, strips or renames fields", run: typedCalls },
   {
     name: "operations",
-    about: "the same for every kind of operation, beside the other build; only with --against",
+    about: "the CPU time of every kind of operation, beside the other build; only with --against",
     run: operations
   },
   { name: "large-rows", about: "the CPU time of streamed rows of 10 KiB, beside plain HTTP", run: largeRows },
