@@ -71,7 +71,7 @@ export const mistakes = [
   [named("cli"), "Use `--json` instead of parsing the tables. If nodes don't connect, run `gcluster doctor` first."],
   [
     isDiscovery,
-    "To use two discoveries, combine them with `Discovery.layerMerge`. If you pass both to `Layer.provide`, only one is used."
+    "To use two discoveries, combine them with `Discovery.layerMerge`. If you pass both to `Layer.provide`, the node fails to start."
   ],
   [
     isDiscovery,
@@ -125,7 +125,7 @@ export const mistakes = [
   ],
   [
     named("reactivity"),
-    "Put `Reactivity.mutation` around the whole transaction. Inside one, a service that you yielded earlier invalidates before the commit."
+    "Put `Reactivity.mutation` around the whole transaction. A transaction can commit even though its connection breaks."
   ],
   [named("reactivity"), "Use strings and numbers as keys, because the hash of an object can differ between nodes."],
   [
@@ -146,7 +146,7 @@ export const mistakes = [
   ],
   [
     named("socket.io-adapter"),
-    "On SIGTERM, call `io.close()` and then `cluster.leave()`. On its own, `server.close()` waits until every client has disconnected."
+    "To shut down gracefully, call `cluster.closeOnShutdown(io)` at startup. On its own, `server.close()` waits until every client has disconnected."
   ],
   [
     named("testkit"),
