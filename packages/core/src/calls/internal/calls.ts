@@ -17,7 +17,7 @@
  *   node can still be declared down. The same goes for 16 handlers that arrive together, and take seconds in all after an `await`.
  * - A caller whose requests wait behind the backlog for about 7 seconds or more can get the error `silent`.
  *
- * [The reference](https://github.com/gc-cluster/gc/blob/main/docs/reference/membership.md#a-backlog-of-handlers) tells users what to do.
+ * [The reference](https://github.com/gc-cluster/gc/blob/main/docs/reference/limits.md#a-backlog-of-handlers) tells users what to do.
  */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
