@@ -1,11 +1,13 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Cluster } from "@gc/core/Cluster"
 import * as Discovery from "@gc/core/Discovery"
+import * as Leader from "@gc/core/Leader"
 import * as Readiness from "@gc/core/Readiness"
 import * as Cause from "effect/Cause"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
+import * as Redacted from "effect/Redacted"
 import * as Stream from "effect/Stream"
 import * as TestClock from "effect/testing/TestClock"
 import { makeWorld, peersOf, seenBy, until } from "../support/world.ts"
@@ -40,6 +42,20 @@ describe("a server with Readiness.around", () => {
       )
       assert.approximately(yield* until("ready", isReady), 4_500, 500)
       assert.deepStrictEqual(yield* seenBy(a), ["a", "b"])
+    })
+  )
+
+  it.effect("isn't ready with a wrong cookie, even if a job has elected its node during a slow lookup", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      yield* world.start("a", { cookie: Redacted.make(`hex:${"0b".repeat(32)}`) })
+      const { cluster } = yield* world.start("b", { peers: slowly(4_000) })
+      const onNode = Effect.provideService(Cluster, cluster)
+      const { isReady } = yield* onNode(serve(around(ServerLive)))
+      const leader = yield* onNode(Leader.make("job", { settle: "1 second" }))
+      yield* until("b leads", Effect.sync(leader.isSelfUnsafe))
+      yield* TestClock.adjust("1 minute")
+      assert.isFalse(yield* isReady)
     })
   )
 
