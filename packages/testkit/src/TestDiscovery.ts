@@ -3,10 +3,12 @@
  *
  * @since 0.1.0
  */
-import { expectKnown } from "@gc/core/unstable/Errors"
+import * as Field from "@gc/core/Field"
+import { expectOptions, optional } from "@gc/core/unstable/Errors"
 import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
+import * as Predicate from "effect/Predicate"
 import * as Queue from "effect/Queue"
 import * as Stream from "effect/Stream"
 import * as SubscriptionRef from "effect/SubscriptionRef"
@@ -56,6 +58,11 @@ interface Run {
   readonly lookups: Lookups
 }
 
+const described = Field.struct({
+  name: optional<string>("The name of the source.", "a string", Predicate.isString),
+  peers: optional<ReadonlyArray<Peer>>("The peers of the first lookup.", "a list of peers", Array.isArray)
+})
+
 /**
  * Creates a discovery that your test controls. Its name defaults to `test`. If you pass `peers`, they become its first
  * lookup.
@@ -66,10 +73,9 @@ interface Run {
 export const make = Effect.fnUntraced(function* (
   options: { readonly name?: string | undefined; readonly peers?: ReadonlyArray<Peer> | undefined } = {}
 ): Effect.fn.Return<TestDiscovery> {
-  expectKnown(options, ["name", "peers"])
-  const name = options.name ?? "test"
+  const { name = "test", peers } = expectOptions(described, options)
   const runs = yield* SubscriptionRef.make<ReadonlyArray<Run>>([])
-  let last: Discovery.Lookup | undefined = options.peers === undefined ? undefined : Discovery.peers(options.peers)
+  let last: Discovery.Lookup | undefined = peers === undefined ? undefined : Discovery.peers(peers)
   let ended = false
 
   const each = (act: (lookups: Lookups) => void) =>

@@ -4,6 +4,7 @@
  * @since 0.1.0
  */
 import * as Cause from "effect/Cause"
+import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Layer from "effect/Layer"
@@ -11,11 +12,21 @@ import * as Option from "effect/Option"
 import * as Runtime from "effect/Runtime"
 import type * as Scope from "effect/Scope"
 import { constants } from "node:os"
-import { expectKnown } from "../errors/internal/knownOptions.ts"
+import * as Field from "../options/Field.ts"
+import { optional } from "../options/internal/codeFields.ts"
 import { fallbackCount, handlerCount } from "../os/internal/signalListeners.ts"
 import * as LocalMachine from "../os/internal/localMachine.ts"
 import { isError } from "../safeguards/internal/foreign.ts"
+import { expectOptions } from "./internal/options/optionInvalid.ts"
 import { stopNodes } from "./internal/shutdown/signals.ts"
+
+const described = Field.struct({
+  logger: optional<Layer.Layer<never>>(
+    "The layer that sets the program's logger.",
+    "a layer, such as that of Logger.layer",
+    (given) => Layer.isLayer(given) || Context.isContext(given) || Array.isArray(given)
+  )
+})
 
 /** The milliseconds within which a second signal is ignored: npm repeats the Ctrl-C that the terminal also sends. */
 const signalEcho = 500
@@ -135,14 +146,14 @@ export const run = <A, E, R = Scope.Scope>(
       "Program.run expects an effect; wrap a layer in Layer.launch, or call the function that returns your effect"
     )
   }
-  expectKnown(options, ["logger"])
+  const { logger } = expectOptions(described, options)
   surviveOutputErrors()
   runMain(
     Effect.scoped(program as Effect.Effect<A, E, Scope.Scope>).pipe(
       Effect.tapCause((cause) =>
         Cause.hasInterruptsOnly(cause) ? Effect.void : Effect.logFatal(failureMessage(cause))
       ),
-      Effect.provide(options.logger ?? Layer.empty)
+      Effect.provide(logger ?? Layer.empty)
     ),
     { disableErrorReporting: true }
   )

@@ -1,8 +1,10 @@
-import { expectKnown } from "@gc/core/unstable/Errors"
+import { anyDuration, expectKnown, expectOptions, optional } from "@gc/core/unstable/Errors"
 import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Layer from "effect/Layer"
+import * as Predicate from "effect/Predicate"
 import * as Address from "@gc/core/Address"
+import * as Field from "@gc/core/Field"
 import * as Transport from "@gc/core/Transport"
 import type { Options, Route, SimulatedNetwork } from "../SimulatedNetwork.ts"
 import type { Endpoint } from "./endpoint.ts"
@@ -17,7 +19,18 @@ const defaultWindow = 262_144
 
 const millis = (input: Duration.Input): number => Duration.toMillis(Duration.fromInputUnsafe(input))
 
-const optionalMillis = (input: Duration.Input | undefined): number => (input === undefined ? 0 : millis(input))
+const isNumeric = (given: unknown): boolean => typeof given !== "object" && !Number.isNaN(Number(given))
+
+const networkOptions = Field.struct({
+  latency: anyDuration("How long a packet takes to travel one way.", 0),
+  jitter: anyDuration("The maximum random delay that is added to the latency.", 0),
+  loss: optional<number>("The fraction of packets that are lost.", "a number from 0 to 1", isNumeric),
+  seed: optional<string | number>("The seed for all random numbers.", "a string or a number", () => true),
+  window: optional<number>("How many unread bytes a connection can hold.", "a number of bytes", isNumeric),
+  onEvent: optional<Options["onEvent"]>("Is called for every event.", "a function", Predicate.isFunction)
+})
+
+const transportOptions = Field.struct({ port: optional<number>("The port to listen on.", "a port", isNumeric) })
 
 /**
  * Returns the directions that a route covers: one for `{ from, to }`, and both for a pair of hosts.
@@ -70,14 +83,14 @@ const makeEvents = (now: () => number, onEvent: ((event: NetworkEvent) => void) 
   return { record, read: Effect.sync(() => events.slice(-maxEvents)) }
 }
 
-export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
-  expectKnown(options, ["latency", "jitter", "loss", "seed", "window", "onEvent"])
+export const makeNetwork = Effect.fnUntraced(function* (given: Options) {
+  const options = expectOptions(networkOptions, given)
   const timeline = yield* makeTimeline
   const machines = makeMachines()
   const events = makeEvents(timeline.now, options.onEvent)
   const paths = makePaths(options.seed ?? 0, {
-    latency: optionalMillis(options.latency),
-    jitter: optionalMillis(options.jitter),
+    latency: millis(options.latency),
+    jitter: millis(options.jitter),
     loss: options.loss ?? 0
   })
   const endpoints = new Set<Endpoint>()
@@ -95,9 +108,9 @@ export const makeNetwork = Effect.fnUntraced(function* (options: Options) {
   const note = (event: NetworkEvent["event"], from = "", to = "") => events.record({ event, from, to, bytes: 0 })
   const endpointsOf = (machine: Machine) => [...endpoints].filter((endpoint) => endpoint.machine === machine)
   const acknowledge = () => endpoints.forEach((endpoint) => endpoint.acknowledge())
-  const transport = (host = `host-${++unnamed}`, settings: { readonly port?: number | undefined } = {}) => {
-    expectKnown(settings, ["port"])
-    return memoryTransport(simulation, machines.machine(host).name, settings.port ?? 0)
+  const transport = (host = `host-${++unnamed}`, settings?: unknown) => {
+    const { port = 0 } = expectOptions(transportOptions, settings)
+    return memoryTransport(simulation, machines.machine(host).name, port)
   }
 
   const stop = (machine: Machine, reason: Transport.TransportReason): void => {

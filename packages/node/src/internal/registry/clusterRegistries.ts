@@ -5,23 +5,16 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Scope from "effect/Scope"
-import type { StandardSchema } from "../../Cluster.ts"
 import { GcError } from "../../GcError.ts"
 import type { Registry, RegistryOptions } from "../../Registry.ts"
 import type { Handling } from "../calls/callHandler.ts"
 import { CallTimers } from "../calls/callTimers.ts"
-import { aSchema, expectKnown, isSchema } from "../options.ts"
+import { readOptions, registryOptions } from "../options.ts"
 import { left, type Runner } from "../runner.ts"
 import { expectListed } from "../schemas/shapeOf.ts"
 import { guardZod } from "../schemas/zodPromises.ts"
 import { rejectUnlessEnding } from "../signals.ts"
 import { ClusterRegistry, type Schemas } from "./clusterRegistry.ts"
-
-const schemaOf = (options: RegistryOptions | undefined, part: keyof Schemas): StandardSchema<unknown> | undefined => {
-  const schema = options?.[part]
-  if (schema === undefined || isSchema(schema)) return schema
-  throw new GcError("OptionInvalid", `option "${part}" is not a schema: expected ${aSchema}`)
-}
 
 /** The registries of one cluster object, by name. */
 export class ClusterRegistries {
@@ -37,8 +30,7 @@ export class ClusterRegistries {
   }
 
   async open(name: string, options: RegistryOptions | undefined): Promise<Registry> {
-    expectKnown(options ?? {}, ["input", "output"])
-    const schemas = { input: schemaOf(options, "input"), output: schemaOf(options, "output") }
+    const schemas = readOptions(registryOptions, options)
     expectListed(schemas.output, `the "output" of the registry "${name}"`)
     // A hold wraps this schema, which hides its parts from `validate`.
     if (schemas.input?.["~standard"].vendor === "zod") guardZod(schemas.input)
