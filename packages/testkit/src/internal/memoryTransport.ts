@@ -2,7 +2,9 @@ import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import * as Address from "@gc/core/Address"
 import * as Transport from "@gc/core/Transport"
+import type { WithShutdownTimers } from "@gc/core/unstable/Node"
 import { Dial } from "./dial.ts"
+import { timersOfEitherClock } from "./eitherClock.ts"
 import { MemoryListener } from "./memoryListener.ts"
 import { freePort } from "./ports.ts"
 import type { Machine, Simulation } from "./simulation.ts"
@@ -52,12 +54,17 @@ const dial = (
   )
 
 /** The transport of a machine in a simulated network. */
-export const memoryTransport = (simulation: Simulation, host: string, port: number): Transport.Transport["Service"] => {
+export const memoryTransport = (
+  simulation: Simulation,
+  host: string,
+  port: number
+): Transport.Transport["Service"] & WithShutdownTimers => {
   const machine = simulation.machine(host)
   return {
     name,
     protocols: ["memory"],
     listen: () => listen(simulation, machine, port),
-    dial: (address) => dial(simulation, machine, address)
+    dial: (address) => dial(simulation, machine, address),
+    unstableShutdownTimers: timersOfEitherClock
   }
 }

@@ -42,8 +42,7 @@ export const makeMachine = Effect.fnUntraced(function* () {
   const recorded = (host: string, transport: Transport["Service"]): Transport["Service"] => {
     const note = (verb: string, mode: SecurityMode) => modes.push(`${host} ${verb} ${mode}`)
     return {
-      name: transport.name,
-      protocols: transport.protocols,
+      ...transport,
       listen: (security) => Effect.suspend(() => (note("listens", security.mode), transport.listen(security))),
       dial: (to, security) => Effect.suspend(() => (note("dials", security.mode), transport.dial(to, security)))
     }

@@ -27,8 +27,7 @@ export const withMode = <E>(layer: Layer.Layer<Transport, E>, mode: SecurityMode
   Layer.effect(
     Transport,
     Effect.map(Transport, (transport) => ({
-      name: transport.name,
-      protocols: transport.protocols,
+      ...transport,
       listen: (security) => transport.listen({ ...security, mode }),
       dial: Object.assign(
         (address: Address, security: LinkSecurity) =>

@@ -1,5 +1,4 @@
-import type * as Clock from "effect/Clock"
-import { stopwatch } from "../../../safeguards/internal/eitherClock.ts"
+import type { ShutdownTimers } from "../../../transport/internal/shutdownTimers.ts"
 
 /** The milliseconds that a wait gets even if earlier ones have used up the time, because work may send as it is stopped. */
 const leastTime = 400
@@ -11,16 +10,16 @@ const leastTime = 400
 export class Budget {
   /** The shortest time that `timeLeft` returns. */
   readonly least: number
-  readonly #clock: Clock.Clock
+  readonly #timers: ShutdownTimers
   readonly #isStopping: () => boolean
   #remaining: number
   readonly #waiting = new Set<object>()
   /** Returns the milliseconds since the first of the waits in progress began. */
   #elapsed: (() => number) | undefined
 
-  constructor(clock: Clock.Clock, drainTimeout: number, isStopping: () => boolean) {
+  constructor(timers: ShutdownTimers, drainTimeout: number, isStopping: () => boolean) {
     this.least = Math.min(drainTimeout, leastTime)
-    this.#clock = clock
+    this.#timers = timers
     this.#isStopping = isStopping
     this.#remaining = drainTimeout
   }
@@ -34,7 +33,7 @@ export class Budget {
   setWaiting(waiter: object, isWaiting: boolean): void {
     if (isWaiting && this.#isStopping()) {
       this.#waiting.add(waiter)
-      this.#elapsed ??= stopwatch(this.#clock)
+      this.#elapsed ??= this.#timers.stopwatch()
     } else if (this.#waiting.delete(waiter) && this.#waiting.size === 0) {
       this.#remaining -= this.#elapsed?.() ?? 0
       this.#elapsed = undefined

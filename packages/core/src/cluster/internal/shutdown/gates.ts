@@ -1,5 +1,4 @@
 import type { GateState } from "../../../protocol/wire/linkFrames.ts"
-import { stopwatch } from "../../../safeguards/internal/eitherClock.ts"
 import type { Engine } from "../node/engine.ts"
 
 /**
@@ -41,10 +40,14 @@ export class Gates {
 
   /** Sets what one user needs of a channel's gate, and announces the result on every link that doesn't know it yet. */
   set(user: object, channel: string, state: GateState): void {
-    const { links, parts } = this.#engine
+    const { links } = this.#engine
     const known = this.#gates.get(channel)
     if (known === undefined && state === "open") return
-    const gate = known ?? { users: new Map(), setAt: this.#engine.now(), waited: stopwatch(parts.clock) }
+    const gate = known ?? {
+      users: new Map(),
+      setAt: this.#engine.now(),
+      waited: this.#engine.shutdownTimers.stopwatch()
+    }
     if (state === "open") gate.users.delete(user)
     else gate.users.set(user, state)
     if (gate.users.size === 0) this.#gates.delete(channel)

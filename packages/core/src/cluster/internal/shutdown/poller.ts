@@ -1,19 +1,18 @@
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
-import { sleepByEitherClock } from "../../../safeguards/internal/eitherClock.ts"
-import type { EngineParts } from "../node/engine.ts"
+import type { ShutdownTimers } from "../../../transport/internal/shutdownTimers.ts"
 
 /** The time between two checks, in milliseconds. */
 const checkInterval = 5
 
 /** Waits for conditions that cause no event, such as a reader becoming idle. An event for that would cost time for each message. */
 export class Poller {
-  readonly #parts: EngineParts
+  readonly #timers: ShutdownTimers
   /** The latches of the waits in progress. Opening one makes it check again. */
   readonly #latches = new Set<Latch.Latch>()
 
-  constructor(parts: EngineParts) {
-    this.#parts = parts
+  constructor(timers: ShutdownTimers) {
+    this.#timers = timers
   }
 
   /** Makes the waits in progress check again now. */
@@ -27,7 +26,7 @@ export class Poller {
       const woken = Latch.makeUnsafe()
       // Yielding lets listeners take the messages that came with an answer, so that they don't count as busy.
       const pause = Effect.andThen(
-        Effect.raceFirst(Effect.interruptible(woken.await), sleepByEitherClock(this.#parts.clock, checkInterval)),
+        Effect.raceFirst(Effect.interruptible(woken.await), this.#timers.sleep(checkInterval)),
         Effect.yieldNow
       )
       const check: Effect.Effect<void> = Effect.suspend(() => {

@@ -16,7 +16,6 @@
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
 import { isAppChannel } from "../../../protocol/wire/ownChannels.ts"
-import { stopwatch } from "../../../safeguards/internal/eitherClock.ts"
 import { type AnyFiber, type Intake, isBusy } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
 import type { Budget } from "./budget.ts"
@@ -41,12 +40,12 @@ export class ReaderDrain {
   #lifted = Latch.makeUnsafe()
 
   constructor(engine: Engine, budget: Budget, isWorking: (graph: LayerGraph) => boolean) {
-    this.poller = new Poller(engine.parts)
+    this.poller = new Poller(engine.shutdownTimers)
     this.#engine = engine
     this.#budget = budget
     this.#isWorking = isWorking
     this.#gates = new Gates(engine)
-    this.#now = stopwatch(engine.parts.clock)
+    this.#now = engine.shutdownTimers.stopwatch()
   }
 
   get isFinishing(): boolean {

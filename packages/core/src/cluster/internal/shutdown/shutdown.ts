@@ -15,7 +15,7 @@
  * `leaveAtExit.ts` says the same goodbye synchronously.
  */
 import * as Effect from "effect/Effect"
-import { sleepByEitherClock } from "../../../safeguards/internal/eitherClock.ts"
+import type { ShutdownTimers } from "../../../transport/internal/shutdownTimers.ts"
 import { isBusy } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
 import { Budget } from "./budget.ts"
@@ -51,6 +51,7 @@ export type FeatureShutdown = Omit<Shutdown, "budget" | "enter" | "participants"
 
 export class Shutdown {
   readonly participants = new Set<Participant>()
+  readonly timers: ShutdownTimers
   readonly budget: Budget
   readonly readers: ReaderDrain
   readonly #engine: Engine
@@ -58,9 +59,10 @@ export class Shutdown {
   readonly #work = { calls: new Work(), other: new Work() }
 
   constructor(engine: Engine) {
-    const { clock, drainTimeout } = engine.parts
+    const { drainTimeout } = engine.parts
+    this.timers = engine.shutdownTimers
     this.#engine = engine
-    this.budget = new Budget(clock, drainTimeout, () => this.isStopping)
+    this.budget = new Budget(this.timers, drainTimeout, () => this.isStopping)
     this.readers = new ReaderDrain(
       engine,
       this.budget,
@@ -184,7 +186,7 @@ export class Shutdown {
 
   /** Waits for an effect for at most the time that is left. */
   #within(effect: Effect.Effect<unknown>): Effect.Effect<void> {
-    const timeout = sleepByEitherClock(this.#engine.parts.clock, this.timeLeft())
+    const timeout = this.timers.sleep(this.timeLeft())
     return Effect.raceFirst(Effect.interruptible(Effect.asVoid(effect)), timeout)
   }
 }

@@ -11,7 +11,6 @@
  */
 import * as Effect from "effect/Effect"
 import { channels, presencePrefix, topicsPrefix } from "../../../protocol/wire/ownChannels.ts"
-import { stopwatch } from "../../../safeguards/internal/eitherClock.ts"
 import type { Link } from "../link/link.ts"
 import type { Engine } from "../node/engine.ts"
 
@@ -60,7 +59,7 @@ export class UnsentMessages {
     const engine = this.#engine
     const { closedQueues } = engine.links
     if (this.#isInTime === undefined) {
-      const elapsed = stopwatch(engine.parts.clock)
+      const elapsed = engine.shutdownTimers.stopwatch()
       const millis = engine.shutdown.timeLeft()
       this.#isInTime = () => elapsed() < millis
     }
