@@ -12,7 +12,7 @@ import type { EpmdError } from "../EpmdError.ts"
 import * as Client from "./client.ts"
 import * as Daemon from "./daemon/serve.ts"
 import type { Entry } from "./codec.ts"
-import { Expansion, isLimited, ownAddresses, ownHosts } from "./expansion.ts"
+import { Expansion, interfaceAddresses, isLimited, ownHosts } from "./expansion.ts"
 import { isGcNode, parse } from "./extra.ts"
 import { environmentAddresses, type Settings } from "./settings.ts"
 import { isErlangInstalled, startErlangEpmd } from "./startErlangEpmd.ts"
@@ -48,7 +48,7 @@ const startAndAwait = Effect.fnUntraced(function* (settings: Settings, addresses
 const hostsOfNode = ({ hosts, needsAddress }: Settings, self: LocalNode | undefined, entry: Entry) => {
   const node = parse(entry.extra, entry)
   if (node === undefined || Address.isLoopback(node.address)) return []
-  if (!ownAddresses().includes(node.address.host)) return ownHosts()
+  if (!interfaceAddresses().includes(node.address.host)) return ownHosts()
   const addresses = node.name === self?.name ? self.addresses : [node.address]
   return [...addresses.map(({ host }) => host), ...(needsAddress ? hosts : [NodeName.host(node.name)])]
 }

@@ -16,7 +16,7 @@ export const urlOf = (sql: SqlClient): Redacted.Redacted | undefined => {
 }
 
 /** Quotes the name of a table for SQL: `"ops"."gc_nodes"`. The schema of a URL can contain any character, even a dot. */
-export const quoted = (table: string): string =>
+export const quotedTable = (table: string): string =>
   table
     .split(/\.(?=[^.]*$)/)
     .map((part) => `"${part.replaceAll('"', '""')}"`)
@@ -48,7 +48,7 @@ END LOOP;`
  * that start at the same time executes it.
  */
 export const migrationOf = (table: string): string => {
-  const name = quoted(table)
+  const name = quotedTable(table)
   const literal = `'${name.replaceAll("'", "''")}'`
   const steps = versions.map(
     (step, index) => `IF version < ${index + 1} THEN

@@ -19,7 +19,7 @@ export interface Engine extends Handlers {
  * Returns the engine.io server behind a socket.io server. Throws an error with the fix if there is
  * none, or if it can't relay sessions.
  */
-export const engineOf = (io: unknown): Engine => {
+export const engineIoOf = (io: unknown): Engine => {
   const engine = (io as { readonly engine?: Partial<Engine> } | undefined)?.engine
   if (typeof engine?.handleUpgrade !== "function") {
     throw new TypeError(

@@ -133,7 +133,7 @@ export const wire = [
   parser({
     name: "job-entry",
     values: struct({ since: fc.nat(10 ** 13 - 1), runs: fc.boolean() }),
-    encode: ({ runs, since }) => jobMetadata.entryOf(since, runs),
+    encode: ({ runs, since }) => jobMetadata.participantEntryOf(since, runs),
     decode: (input) => jobMetadata.readEntry(input.toString()) ?? refused,
     expected: (value) => value,
     words: ["0", "999", " ", "runs", "\n", "-", "."]

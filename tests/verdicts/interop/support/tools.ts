@@ -20,7 +20,7 @@ import * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import { discoveriesOf } from "../../../../packages/cli/src/internal/cluster/discoveriesOf.ts"
-import { type Entrance, ownAddresses } from "../../../../packages/cli/src/internal/cluster/entrance.ts"
+import { type Entrance, listeningPeers } from "../../../../packages/cli/src/internal/cluster/entrance.ts"
 import { examine } from "../../../../packages/cli/src/internal/doctor/examine.ts"
 import type { Finding } from "../../../../packages/cli/src/internal/doctor/finding.ts"
 import { prepare } from "../../../../packages/cli/src/internal/cluster/prepare.ts"
@@ -55,7 +55,7 @@ const enter = Effect.fnUntraced(function* (settings: object) {
   const prepared = yield* Effect.flatMap(read(settings), prepare)
   const { configuration, observer, problem } = prepared
   if (observer === undefined) return yield* Effect.die(problem)
-  const first = configuration.transports.flatMap(ownAddresses)
+  const first = configuration.transports.flatMap(listeningPeers)
   return { ...prepared, observer, first, via: undefined } satisfies Entrance
 })
 

@@ -92,7 +92,7 @@ const schemeOf = ({ key, security, settings }: ConfiguredTransport): string | un
 }
 
 /** The addresses at which the configured node listens if it runs on this machine. */
-export const ownAddresses = (transport: ConfiguredTransport): ReadonlyArray<Peer.Peer> => {
+export const listeningPeers = (transport: ConfiguredTransport): ReadonlyArray<Peer.Peer> => {
   const { settings } = transport
   const scheme = schemeOf(transport)
   if (scheme === undefined) return []
@@ -145,6 +145,6 @@ export const enter = Effect.fnUntraced(function* (given: Given): Effect.fn.Retur
     ...prepared,
     observer,
     via: named[0],
-    first: named.length > 0 ? named : configuration.transports.flatMap(ownAddresses)
+    first: named.length > 0 ? named : configuration.transports.flatMap(listeningPeers)
   }
 })

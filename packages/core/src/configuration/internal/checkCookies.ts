@@ -13,7 +13,7 @@ import type { Cookie } from "../../protocol/handshake/keys.ts"
 import type { SecurityMode } from "../../transport/Transport.ts"
 import type { Source, Tree } from "./fileSource.ts"
 import type { Findings } from "./problems.ts"
-import { exposed, modeText, unreadable } from "./settingFiles.ts"
+import { exposed, modeText, unreadableFile } from "./settingFiles.ts"
 import { shellPath } from "../../options/internal/shellPath.ts"
 
 /** The cookies in one place. There are none if that place is unusable. */
@@ -41,8 +41,8 @@ const inNamedFile = Effect.fnUntraced(function* (
   const path = absolute(trimText(given), source.directory)
   const file = readBounded(path)
   const shown = shownPath(trimText(given), source.directory)
-  if (file._tag === "Missing") problems.push(unreadable(key, shown, "it does not exist"))
-  if (file._tag === "Failed") problems.push(unreadable(key, shown, file.detail))
+  if (file._tag === "Missing") problems.push(unreadableFile(key, shown, "it does not exist"))
+  if (file._tag === "Failed") problems.push(unreadableFile(key, shown, file.detail))
   if (file._tag !== "Read") return []
   if (file.isExposed) problems.push(exposed(key, path, file.mode))
   const text = yield* parseCookieFile(file.bytes)

@@ -13,7 +13,7 @@ import { decodeText } from "../../options/internal/fileText.ts"
 import { trimText } from "../../options/internal/freeText.ts"
 import { wrapped } from "../../options/internal/optionKeys.ts"
 import { type Environment, type Variable } from "./environment.ts"
-import { kindOf, maxDepth, type Path, valuesInvalid } from "./problems.ts"
+import { kindOrMissing, maxDepth, type Path, valuesInvalid } from "./problems.ts"
 
 /** An object of the configuration file, with any keys. */
 export type Tree = Readonly<Record<string, unknown>>
@@ -90,7 +90,7 @@ const sourceOfObject = (given: object): Effect.Effect<Source, ConfigurationError
     const expected = 'an object such as { cluster: "orders" }'
     const reason = new ValuesInvalid({
       source: name,
-      problems: [{ key: "configuration", value: kindOf(given), expected }]
+      problems: [{ key: "configuration", value: kindOrMissing(given), expected }]
     })
     return Effect.fail(new ConfigurationError({ reason }))
   }

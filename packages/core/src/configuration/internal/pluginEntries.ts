@@ -1,7 +1,7 @@
 import type { DiscoveryPlugin, Plugins, ResolverPlugin, TransportPlugin } from "../../plugin/Plugin.ts"
 import type { SecurityMode } from "../../transport/Transport.ts"
 import { unknownOption } from "../../options/internal/optionSentence.ts"
-import { type Findings, kindOf, maxProblems, unknownKey } from "./problems.ts"
+import { type Findings, kindOrMissing, maxProblems, unknownKey } from "./problems.ts"
 import { type AnyPlugin, type Group, ownOptions } from "./fileSchema.ts"
 import { isTree, type Tree } from "./fileSource.ts"
 import { readStruct } from "./readFields.ts"
@@ -47,7 +47,7 @@ const decodeEntry = <Plugin extends AnyPlugin>(
 ): Decoded<Plugin> | undefined => {
   const prefix = [group, plugin.key]
   if (!isTree(entry)) {
-    findings.problems.push({ key: findings.locate(prefix), value: kindOf(entry), expected: anEntry })
+    findings.problems.push({ key: findings.locate(prefix), value: kindOrMissing(entry), expected: anEntry })
     return undefined
   }
   const own = readStruct(ownOptions(group), entry, prefix, findings, Object.keys(entry))
@@ -79,7 +79,7 @@ const decodeGroup = <Plugin extends AnyPlugin>(
   if (!isTree(entries)) {
     problems.push({
       key: locate([group]),
-      value: kindOf(entries),
+      value: kindOrMissing(entries),
       expected: `an object with entries${known.length === 0 ? ` such as ${example[group]}` : `: ${noneOf(group, known)}`}`
     })
     return []

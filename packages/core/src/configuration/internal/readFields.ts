@@ -16,19 +16,19 @@ import { durationOf, holdsSecret, show } from "../../options/internal/optionValu
 import { scalarOf } from "./environment.ts"
 import { accepts, fieldsInFile, formsOf, isRequired, objectOf, partOf } from "./fileForms.ts"
 import { isTree, type Tree } from "./fileSource.ts"
-import { type Findings, kindOf, maxProblems, type Path, unknownKey, valueAt } from "./problems.ts"
+import { type Findings, kindOrMissing, maxProblems, type Path, unknownKey, valueAt } from "./problems.ts"
 
 /** Takes the place of a value whose problem has been reported. No field accepts it. */
 const invalid = Symbol("invalid")
 
 /** Formats a value for an error. It only shows the type if the value may be a secret, or isn't meant to be a scalar. */
 const shown = (field: Field, value: unknown): string => {
-  if (value === undefined || typeof value === "object") return kindOf(value)
-  if (formsOf(field).some(({ kind }) => holdsSecret(kind))) return kindOf(value)
+  if (value === undefined || typeof value === "object") return kindOrMissing(value)
+  if (formsOf(field).some(({ kind }) => holdsSecret(kind))) return kindOrMissing(value)
   if (typeof value !== "string") return show(value)
   const isScalar = ["string", "number", "boolean"].some((type) => accepts(field, type))
   // A cookie may have been given as another option by mistake.
-  return isScalar && !/^\s*hex:/i.test(value) ? show(value) : kindOf(value)
+  return isScalar && !/^\s*hex:/i.test(value) ? show(value) : kindOrMissing(value)
 }
 
 const refuse = (field: Field, value: unknown, path: Path, findings: Findings, expected?: string): typeof invalid => {

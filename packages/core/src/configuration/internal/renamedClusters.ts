@@ -19,7 +19,7 @@ const key = Symbol("naming")
 const running = new Set<Naming>()
 
 /** Notes that the variable has set the name of a cluster, in place of `own` if the configuration has one. */
-export const renamed = (configuration: Configuration, own: unknown): Configuration => {
+export const noteRenamed = (configuration: Configuration, own: unknown): Configuration => {
   const { cluster } = configuration.options
   return Object.assign(configuration, { [key]: { cluster, own: own ?? cluster } satisfies Naming })
 }

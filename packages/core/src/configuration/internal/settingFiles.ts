@@ -19,7 +19,7 @@ export const exposed = (key: string, path: string, mode: number): Problem => ({
 })
 
 /** Describes the configuration error for a file that can't be read. */
-export const unreadable = (key: string, path: string, why: string): Problem => ({
+export const unreadableFile = (key: string, path: string, why: string): Problem => ({
   key,
   value: `${JSON.stringify(path)}, which cannot be read (${why})`,
   expected: "the path of a file that this process can read"
@@ -35,9 +35,9 @@ export const makeFiles = (source: string, directory: string | undefined): Files 
       const file = yield* readOptionFile(path)
       switch (file._tag) {
         case "Missing":
-          return yield* refuse(unreadable(key, shownPath(given, directory), "it does not exist"))
+          return yield* refuse(unreadableFile(key, shownPath(given, directory), "it does not exist"))
         case "Failed":
-          return yield* refuse(unreadable(key, shownPath(given, directory), file.detail))
+          return yield* refuse(unreadableFile(key, shownPath(given, directory), file.detail))
         case "Read":
           return secret && file.isExposed ? yield* refuse(exposed(key, path, file.mode)) : file.bytes
       }

@@ -22,7 +22,7 @@ export interface JobEntry {
 }
 
 /** Returns the metadata value of a participant. Its length never changes, so that it always fits. */
-export const entryOf = (since: number, runs: boolean): string =>
+export const participantEntryOf = (since: number, runs: boolean): string =>
   `${String(Math.floor(since)).padStart(13, "0")} ${runs ? "runs" : "idle"}`
 
 /** Reads a metadata value. Returns `undefined` if the member does not participate. */

@@ -2,7 +2,7 @@
 import { BlockList, isIP } from "node:net"
 
 /** Parses a network such as "10.20.0.0/16". Returns the test whether an address is in it, or `undefined` if it is invalid. */
-export const networkOf = (text: string): ((address: string) => boolean) | undefined => {
+export const parseNetwork = (text: string): ((address: string) => boolean) | undefined => {
   const [, base, length] = /^([^/%]+)(?:%[^/]+)?\/(\d{1,3})$/.exec(text) ?? []
   // Node needs several milliseconds to compile its test for IPv6, which most apps never need.
   if (base === undefined) return undefined

@@ -3,7 +3,7 @@ import * as Latch from "effect/Latch"
 import type { Message } from "../../cluster/internal/types/channel.ts"
 import type { NodeName } from "../../nodes/NodeName.ts"
 import type { MemberEvent } from "../../protocol/node/base/inputsAndOutputs.ts"
-import { partsOf } from "../protocol/groups.ts"
+import { groupAndKeyOf } from "../protocol/groups.ts"
 import { announcedSession, metadataKeyOf } from "../protocol/names.ts"
 import { Replica } from "../protocol/replica.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
@@ -77,7 +77,7 @@ export class Participants<A> {
     const problem = replica.read(message, (id, parsed) => {
       const value = codec.decode(parsed)
       if (value instanceof Mismatch) {
-        const [group, key] = partsOf(id)
+        const [group, key] = groupAndKeyOf(id)
         mismatch ??= { ...(group !== undefined && { group }), key, detail: value.detail }
       }
       return value

@@ -5,7 +5,7 @@ import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Publication } from "../Presence.ts"
 import { EntryInvalid, PresenceError, PresenceFull } from "../PresenceError.ts"
 import { type Entries, isKey, maxEntryLength, maxKeyLength, maxMapBytes, type Value } from "../protocol/entries.ts"
-import { type GroupName, idOf, partsOf } from "../protocol/groups.ts"
+import { groupAndKeyOf, type GroupName, idOf } from "../protocol/groups.ts"
 import { WaitingRoom } from "../protocol/waitingRoom.ts"
 import { show } from "../../options/internal/optionValues.ts"
 import type { Mismatch } from "../../safeguards/internal/jsonValues.ts"
@@ -92,13 +92,13 @@ export class Publications<A> {
     const bytes = value && this.#room.bytesWanted(id)
     return bytes === undefined
       ? undefined
-      : this.#errorOf(...partsOf(id), new PresenceFull({ bytes, limit: maxMapBytes }))
+      : this.#errorOf(...groupAndKeyOf(id), new PresenceFull({ bytes, limit: maxMapBytes }))
   }
 
   #write(written: Written<A>, given: A): PresenceError | undefined {
     const { id } = written
     const value = this.#codec.encode(id, given)
-    if (typeof value === "string") return this.#errorOf(...partsOf(id), new EntryInvalid({ detail: value }))
+    if (typeof value === "string") return this.#errorOf(...groupAndKeyOf(id), new EntryInvalid({ detail: value }))
     this.#makeNewest(written)
     written.value = value
     this.#set(id, value)

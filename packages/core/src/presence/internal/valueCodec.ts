@@ -1,5 +1,5 @@
 import type * as Schema from "effect/Schema"
-import { maxEntryLength, maxMessageBytes, measure, type Value } from "../protocol/entries.ts"
+import { maxEntryLength, maxMessageBytes, measureEntry, type Value } from "../protocol/entries.ts"
 import { Oversize } from "../../safeguards/internal/foreign.ts"
 import { frozenCopy } from "../../safeguards/internal/frozenCopy.ts"
 import { jsonValues, Mismatch } from "../../safeguards/internal/jsonValues.ts"
@@ -24,7 +24,7 @@ export const valueCodec = <A, I>(schema: Schema.Codec<A, I>): ValueCodec<A> => {
         return `the value is at least ${json.bytes} characters long as JSON, but the limit is ${maxEntryLength}`
       if (json instanceof Mismatch) return refuse(json)
       const value = decode(JSON.parse(json))
-      return value instanceof Mismatch ? refuse(value) : measure(id, json, value)
+      return value instanceof Mismatch ? refuse(value) : measureEntry(id, json, value)
     }
   }
 }

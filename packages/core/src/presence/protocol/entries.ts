@@ -1,5 +1,5 @@
 import { utf8Length } from "../../protocol/wire/bytes.ts"
-import { GroupedMap, partsOf } from "./groups.ts"
+import { groupAndKeyOf, GroupedMap } from "./groups.ts"
 
 /** The maximum number of characters of a key. */
 export const maxKeyLength = 256
@@ -32,16 +32,16 @@ export const isKey = (key: unknown): key is string =>
 
 /** Returns the JSON that names an entry in a message, which is `key` or `[group, key]`. */
 export const quote = (id: string): string => {
-  const parts = partsOf(id)
+  const parts = groupAndKeyOf(id)
   return JSON.stringify(parts[0] === undefined ? parts[1] : parts)
 }
 
 /** Wraps a value with its JSON and its size in a message. Returns an error text instead if the entry is too long. */
-export const measure = <A>(id: string, json: string, value: A): Value<A> | string => {
+export const measureEntry = <A>(id: string, json: string, value: A): Value<A> | string => {
   const quoted = quote(id)
   const length = quoted.length + 1 + json.length
   if (length <= maxEntryLength) return { json, bytes: utf8Length(quoted) + utf8Length(json) + 2, value }
-  const subject = partsOf(id)[0] === undefined ? "the key and value" : "the group's name, the key and the value"
+  const subject = groupAndKeyOf(id)[0] === undefined ? "the key and value" : "the group's name, the key and the value"
   return `${subject} are ${length} characters long as JSON, but the limit is ${maxEntryLength}`
 }
 

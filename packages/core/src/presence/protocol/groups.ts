@@ -16,7 +16,7 @@ export const idOf = (group: GroupName, key: string): string => {
 }
 
 /** Returns the group and the key that an ID was made from. */
-export const partsOf = (id: string): readonly [group: GroupName, key: string] => {
+export const groupAndKeyOf = (id: string): readonly [group: GroupName, key: string] => {
   if (!id.startsWith(marker)) return [undefined, id]
   const start = id.indexOf(":") + 1
   if (start === 2) return [undefined, id.slice(start)]
@@ -39,13 +39,13 @@ export class GroupedMap<V> {
   }
 
   get(id: string): V | undefined {
-    const [group, key] = partsOf(id)
+    const [group, key] = groupAndKeyOf(id)
     return this.#groups.get(group)?.get(key)
   }
 
   /** Sets a value, or removes it. */
   set(id: string, value: V | undefined): void {
-    const [group, key] = partsOf(id)
+    const [group, key] = groupAndKeyOf(id)
     const values = this.#groups.get(group) ?? new Map<string, V>()
     this.#size -= values.size
     if (value === undefined) values.delete(key)

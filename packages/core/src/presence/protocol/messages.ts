@@ -1,5 +1,5 @@
 import { type Parsed, parsed, refused, utf8Length } from "../../protocol/wire/bytes.ts"
-import { isKey, mapOverhead, maxKeyLength, maxMessageBytes, measure, quote, type Value } from "./entries.ts"
+import { isKey, mapOverhead, maxKeyLength, maxMessageBytes, measureEntry, quote, type Value } from "./entries.ts"
 import { idOf } from "./groups.ts"
 
 /** The size of a message's head, which is `session u32 · from u48 · to u48`. */
@@ -101,7 +101,7 @@ const readBody = (json: string): Pick<Message, "changes" | "place"> | string => 
   for (let index = 0; index < set.length; index += 2) {
     const id = readId(set[index])
     if (!isNew(id)) return wrongKey
-    const value = measure<unknown>(id, JSON.stringify(set[index + 1]), set[index + 1])
+    const value = measureEntry<unknown>(id, JSON.stringify(set[index + 1]), set[index + 1])
     if (typeof value === "string") return value
     changes.set(id, value)
   }

@@ -30,7 +30,7 @@ export const takeMemory = (size: number): Buffer<ArrayBuffer> => {
 }
 
 /** Copies a message of the app, which may then reuse, transfer or resize its own memory. */
-export const copyOf = (bytes: Uint8Array): Uint8Array => {
+export const copyOfBytes = (bytes: Uint8Array): Uint8Array => {
   const { length } = bytes
   const copy = length > maxShared ? takeMemory(length).subarray(0, length) : Buffer.allocUnsafe(length)
   copy.set(bytes)
@@ -54,7 +54,7 @@ export const giveMemory = (memory: Buffer<ArrayBuffer>): void => {
 
 /**
  * Returns a large message's buffer to the pool once all of it has been written. The message must come from a
- * `ValueWriter` or `copyOf`, be sent over only one link, and not be used by any other code.
+ * `ValueWriter` or `copyOfBytes`, be sent over only one link, and not be used by any other code.
  */
 export const reuseOnceWritten = ({ buffer, length }: Uint8Array): void => {
   if (length > maxShared) unwritten.set(buffer, length)

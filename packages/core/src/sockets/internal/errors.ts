@@ -50,7 +50,7 @@ export const tlsReason = (error: Error): Transport.SecurityFailed => {
   const problem = securityProblem(error)
   const words = "reason" in error && typeof error.reason === "string" ? error.reason : error.message
   const isVague = problem === undefined || problem === "certificate_invalid" || problem === "certificate_name"
-  const seen = isVague ? `${words}, ${errorCode(error)}` : errorCode(error)
+  const seen = isVague ? `${words}, ${socketErrorCode(error)}` : socketErrorCode(error)
   return insecure(Reason.explain(problem ?? "tls_failed", seen).detail, problem)
 }
 
@@ -113,4 +113,4 @@ export const streamReason = (error: unknown): Transport.TransportReason => {
  * Returns the system or OpenSSL code of an error, for use in metrics and logs. It returns `unknown` if the error has no
  * code.
  */
-export const errorCode = (error: unknown): string => systemCode(error) || "unknown"
+export const socketErrorCode = (error: unknown): string => systemCode(error) || "unknown"

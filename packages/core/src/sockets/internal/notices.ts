@@ -5,7 +5,7 @@ import { isLogDue } from "../../protocol/node/base/logLimit.ts"
 import * as Reason from "../../errors/internal/reasons.ts"
 import type { SecurityProblem } from "../../errors/TransportError.ts"
 import { endingWith } from "../../safeguards/internal/logLines.ts"
-import { errorCode, tlsReason } from "./errors.ts"
+import { socketErrorCode, tlsReason } from "./errors.ts"
 
 /** Each warning is logged once, for at most 64 different ones. */
 const warningLimit = { every: Infinity, keys: 64 }
@@ -72,7 +72,7 @@ export class Notices {
    * keeps listening.
    */
   acceptError(error: Error): void {
-    const code = errorCode(error)
+    const code = socketErrorCode(error)
     this.#counters.acceptErrors.add(this.#context, 1, { code })
     this.#warnOnce("cannot accept a connection", code)
   }
@@ -83,7 +83,7 @@ export class Notices {
    * processes was paused, and that process names the cause in its own log.
    */
   handshakeError(error: Error, host?: string): void {
-    if (["ECONNRESET", "ERR_TLS_HANDSHAKE_TIMEOUT"].includes(errorCode(error))) return
+    if (["ECONNRESET", "ERR_TLS_HANDSHAKE_TIMEOUT"].includes(socketErrorCode(error))) return
     const { message, problem } = tlsReason(error)
     this.#warnOnce("refused a connection", message, host, problem)
   }

@@ -3,7 +3,7 @@ import * as Effect from "effect/Effect"
 import * as Result from "effect/Result"
 import { certificateProblems, dateProblems, warnOfProblems } from "./certificateProblems.ts"
 import { renewalInterval } from "./certificates.ts"
-import { copyOf, isSameMaterial, mtlsMode, type TlsMaterial, type TlsMode, unusable } from "./tlsModes.ts"
+import { copyOfMaterial, isSameMaterial, mtlsMode, type TlsMaterial, type TlsMode, unusable } from "./tlsModes.ts"
 
 /** The part of a server of `node:tls` that replaces its certificate. */
 export interface RenewingServer {
@@ -33,7 +33,7 @@ export const followCertificate = Effect.fnUntraced(function* (options: {
   const follow = Effect.gen(function* () {
     const now = yield* Clock.currentTimeMillis
     if (!isSameMaterial(tried, material)) {
-      tried = copyOf(material)
+      tried = copyOfMaterial(material)
       const replaced = Result.flatMap(mtlsMode(tried, ""), (mode) =>
         Result.try({ try: () => server.setSecureContext?.(mode.server), catch: unusable })
       )

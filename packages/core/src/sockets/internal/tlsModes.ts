@@ -267,7 +267,7 @@ const proveMtls = (socket: TlsStream, alpn: string): Proof =>
   })
 
 /** Takes a snapshot of a node's certificates and key, because renewing them changes the original object. */
-export const copyOf = ({ ca, cert, key }: TlsMaterial): TlsMaterial => ({ ca, cert, key })
+export const copyOfMaterial = ({ ca, cert, key }: TlsMaterial): TlsMaterial => ({ ca, cert, key })
 
 /** Whether two sets of certificates and keys are the same, compared with `===`. */
 export const isSameMaterial = (one: TlsMaterial | undefined, other: TlsMaterial | undefined): boolean =>

@@ -8,7 +8,7 @@ import {
   type View,
   waitsForPeers
 } from "../../../src/leader/protocol/election.ts"
-import { entryOf, readEntry } from "../../../src/leader/protocol/jobMetadata.ts"
+import { participantEntryOf, readEntry } from "../../../src/leader/protocol/jobMetadata.ts"
 
 const now = Date.UTC(2030, 0)
 const idle = (name: string, since: number) => ({ name, since: now + since, runs: false })
@@ -98,7 +98,7 @@ describe("the ranks of leaders", () => {
   it("put one without a pause first, then those that have continued, and then those that wait, and all fit into an entry", () => {
     const ranks = [now + 1e12, ...[now, now + 1, 1e15].map(rankAfterPause), ...[0, 1, 1e15].map(rankInPause)]
     expect(ranks).toEqual([...new Set(ranks)].toSorted((one, other) => one - other))
-    expect(ranks.map((rank) => readEntry(entryOf(rank, true))?.since)).toEqual(ranks)
+    expect(ranks.map((rank) => readEntry(participantEntryOf(rank, true))?.since)).toEqual(ranks)
   })
 
   it("are those of the previous release during a pause, because its leaders compare them", () => {

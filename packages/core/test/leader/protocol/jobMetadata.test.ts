@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest"
-import { entryOf, readEntry, readMark } from "../../../src/leader/protocol/jobMetadata.ts"
+import { participantEntryOf, readEntry, readMark } from "../../../src/leader/protocol/jobMetadata.ts"
 
 describe("the metadata entry of a leader's job", () => {
   it("has the same length for any start time, running or idle, and is read back unchanged", () => {
-    const values = [entryOf(1_750_000_000_000.9, true), entryOf(7, false)]
+    const values = [participantEntryOf(1_750_000_000_000.9, true), participantEntryOf(7, false)]
     expect(values).toEqual(["1750000000000 runs", "0000000000007 idle"])
     expect(values.map((value) => readEntry(value))).toEqual([
       { since: 1_750_000_000_000, runs: true },

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { networkOf } from "../../../src/os/internal/networks.ts"
+import { parseNetwork } from "../../../src/os/internal/networks.ts"
 
 describe("a network in CIDR notation", () => {
   it.each([
@@ -13,7 +13,7 @@ describe("a network in CIDR notation", () => {
     ["fdaa:0:18::/48", "fdaa:0:18::3", "fdaa:0:19::3"],
     ["fd00::1:0/112", "fd00::1:ffff", "fd00::2:0"]
   ])("%s contains %s, but not %s", (network, inside, outside) => {
-    const isInside = networkOf(network)
+    const isInside = parseNetwork(network)
     assert.isTrue(isInside?.(inside))
     assert.isFalse(isInside?.(outside))
     assert.isFalse(isInside?.("rosa"))
@@ -21,6 +21,6 @@ describe("a network in CIDR notation", () => {
 
   it.each(["10.0.0.0", "10.0.0.0/33", "10.0.0/8", "rosa/8", "fdaa::/129", "/8", "10.0.0.0/", "10.0.0.0/8/8", "::g/8"])(
     "is not parsed from the invalid text %s",
-    (text) => assert.isUndefined(networkOf(text))
+    (text) => assert.isUndefined(parseNetwork(text))
   )
 })

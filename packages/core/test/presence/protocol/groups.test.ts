@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { GroupedMap, idOf, partsOf } from "../../../src/presence/protocol/groups.ts"
+import { groupAndKeyOf, GroupedMap, idOf } from "../../../src/presence/protocol/groups.ts"
 import { makeRandom } from "../../../src/protocol/node/base/random.ts"
 
 /** All strings up to this length that consist of the characters with a meaning in an ID. */
@@ -10,7 +10,7 @@ describe("the ID of an entry", () => {
   it("leads back to its own group and key, whatever characters they have", () => {
     const groups = [undefined, "a group with a long name", ...stringsUpTo(3)]
     const pairs = groups.flatMap((group) => stringsUpTo(4).map((key) => [group, key] as const))
-    const wrong = pairs.filter((pair) => partsOf(idOf(...pair)).some((part, index) => part !== pair[index]))
+    const wrong = pairs.filter((pair) => groupAndKeyOf(idOf(...pair)).some((part, index) => part !== pair[index]))
     expect(wrong).toEqual([])
   })
 
@@ -32,7 +32,7 @@ describe("a map with groups", () => {
       else model.set(id, value)
       expect([map.get(id), map.groups.get(group)?.get(key), map.size]).toEqual([value, value, model.size])
       expect(new Map(map)).toEqual(model)
-      expect(new Set(map.groups.keys())).toEqual(new Set(Array.from(model.keys(), (each) => partsOf(each)[0])))
+      expect(new Set(map.groups.keys())).toEqual(new Set(Array.from(model.keys(), (each) => groupAndKeyOf(each)[0])))
     }
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest"
 import { makeRandom, type Random } from "../../../src/protocol/node/base/random.ts"
-import { maxMapBytes, maxMessageBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
+import { maxMapBytes, maxMessageBytes, measureEntry, type Value } from "../../../src/presence/protocol/entries.ts"
 import { idOf } from "../../../src/presence/protocol/groups.ts"
 import {
   decodeMessage,
@@ -34,7 +34,7 @@ const jsonOf = (random: Random, depth = 0): unknown => {
   return kinds[below(random, depth < 3 ? 6 : 4)]?.()
 }
 
-const valueOf = (key: string, value: unknown) => measure(key, JSON.stringify(value), value) as Value<unknown>
+const valueOf = (key: string, value: unknown) => measureEntry(key, JSON.stringify(value), value) as Value<unknown>
 
 const messageOf = (random: Random): Message => {
   const from = below(random, 2) * below(random, 2 ** 47)

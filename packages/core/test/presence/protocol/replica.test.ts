@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest"
-import { isKey, mapOverhead, maxMapBytes, measure, type Value } from "../../../src/presence/protocol/entries.ts"
+import { isKey, mapOverhead, maxMapBytes, measureEntry, type Value } from "../../../src/presence/protocol/entries.ts"
 import { encodeUpdate } from "../../../src/presence/protocol/messages.ts"
 import { isPresenceName, metadataKeyOf } from "../../../src/presence/protocol/names.ts"
 import { Published, sendInterval } from "../../../src/presence/protocol/published.ts"
@@ -11,7 +11,7 @@ const makeReplica = () => {
   /** Reads changes from this state to the next. A number is the length of a string, `undefined` removes the key. */
   const change = (from: number, lengths: Record<string, number | undefined>) => {
     const changes = Object.entries(lengths).map(([key, length]) => {
-      const value = length === undefined ? undefined : measure(key, JSON.stringify("x".repeat(length)), "")
+      const value = length === undefined ? undefined : measureEntry(key, JSON.stringify("x".repeat(length)), "")
       return [key, value as Value<string> | undefined] as const
     })
     return encodeUpdate({ session: 7, from, to: from + 1, changes: new Map(changes) })
@@ -70,8 +70,8 @@ describe("a presence", () => {
   it("increments its state number once per change, even after trimming its change log", () => {
     const published = new Published<string>(7, () => {})
     for (let count = 0; count < 3_000; count++)
-      published.entries.set("a", measure("a", `${count}`, "") as Value<string>)
-    published.entries.set("a", measure("a", "2999", "") as Value<string>)
+      published.entries.set("a", measureEntry("a", `${count}`, "") as Value<string>)
+    published.entries.set("a", measureEntry("a", "2999", "") as Value<string>)
     expect(published.state).toBe(3_001)
   })
 

@@ -5,7 +5,7 @@ import { Pieces, Slab } from "../../../src/protocol/channel/messageMemory.ts"
 import { worthSending } from "../../../src/protocol/channel/sendWindow.ts"
 import {
   copied,
-  copyOf,
+  copyOfBytes,
   giveMemory,
   keepOnceWritten,
   maxShared,
@@ -172,7 +172,7 @@ describe("the memory of a sent message", () => {
       const pooled = Buffer.allocUnsafeSlow(length + 1)
       giveMemory(pooled)
       const bytes = new Uint8Array(length).fill(7)
-      const copy = copyOf(bytes)
+      const copy = copyOfBytes(bytes)
       bytes.fill(0)
       expect([copy.length, copy.every((byte) => byte === 7)]).toEqual([length, true])
       expect(copy.buffer === pooled.buffer).toBe(length > maxShared)

@@ -4,7 +4,7 @@ import type { Runner } from "effect/cluster/Runner"
 import type { RunnerAddress } from "effect/cluster/RunnerAddress"
 import { isAnnounced } from "../runners/announcement.ts"
 import type { RunnerHealth } from "../runners/health.ts"
-import { runnerAddressOf, formatAddress } from "../runners/runnerAddress.ts"
+import { formatRunnerAddress, runnerAddressOf } from "../runners/runnerAddress.ts"
 import type { Problems } from "./warning.ts"
 
 /** The maximum number of runners that the warning names. */
@@ -44,10 +44,12 @@ export const namesakeWarning = (self: RunnerAddress, registered: ReadonlyArray<R
  * registration has expired.
  */
 export const otherDatabaseWarnings = (members: ReadonlyArray<Member>, registered: ReadonlyArray<Runner>): Problems => {
-  const listed = new Set(registered.map(({ address }) => formatAddress(address)))
-  const missing = members.filter((member) => isAnnounced(member) && !listed.has(formatAddress(runnerAddressOf(member))))
+  const listed = new Set(registered.map(({ address }) => formatRunnerAddress(address)))
+  const missing = members.filter(
+    (member) => isAnnounced(member) && !listed.has(formatRunnerAddress(runnerAddressOf(member)))
+  )
   return Object.fromEntries(
-    missing.map((member) => [formatAddress(runnerAddressOf(member)), notRegisteredWarning(member.name)])
+    missing.map((member) => [formatRunnerAddress(runnerAddressOf(member)), notRegisteredWarning(member.name)])
   )
 }
 

@@ -37,7 +37,7 @@ import * as Scope from "effect/Scope"
 import { innermost } from "../checks/innermost.ts"
 import { makeWarning } from "../checks/warning.ts"
 import { type Correction, type Incoming, withRespond, withSetups } from "../corrections/correction.ts"
-import { formatAddress } from "../runners/runnerAddress.ts"
+import { formatRunnerAddress } from "../runners/runnerAddress.ts"
 import { deleteRow, releaseRow, saveNotice, saveRow, withoutQuarantine } from "./deathTable.ts"
 import { makeSuspects, type Suspect } from "./suspects.ts"
 
@@ -59,7 +59,7 @@ const failureWarning = (error: unknown): string =>
 export const crashingWork: Correction = (node) => {
   const { cluster, config, context, crashedAt, down, sql, withSharding } = node
   if (Option.isNone(config.runnerAddress)) return {}
-  const self = formatAddress(config.runnerAddress.value)
+  const self = formatRunnerAddress(config.runnerAddress.value)
   const handle = cluster.unstableHandle()
   const suspects = makeSuspects(node)
   const warn = makeWarning()

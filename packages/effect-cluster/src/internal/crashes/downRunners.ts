@@ -10,7 +10,7 @@ import type * as Scope from "effect/Scope"
 import { SqlClient } from "effect/sql/SqlClient"
 import * as Stream from "effect/Stream"
 import { isAnnounced } from "../runners/announcement.ts"
-import { formatAddress, runnerAddressOf } from "../runners/runnerAddress.ts"
+import { formatRunnerAddress, runnerAddressOf } from "../runners/runnerAddress.ts"
 import { readRows, saveNotice } from "./deathTable.ts"
 import { isToldToStop } from "./uncaught.ts"
 
@@ -80,10 +80,10 @@ export const watchDownRunners: Effect.Effect<DownRunners, never, Needs> = Effect
     if (Option.isNone(found)) return Infinity
     const [rows, runners] = found.value
     const elsewhere = new Set(
-      runners.flatMap(([{ address, groups }]) => (groups.includes(group) ? [] : formatAddress(address)))
+      runners.flatMap(([{ address, groups }]) => (groups.includes(group) ? [] : formatRunnerAddress(address)))
     )
     const others = (yield* cluster.members).filter(
-      (member) => !member.self && isAnnounced(member) && !elsewhere.has(formatAddress(runnerAddressOf(member)))
+      (member) => !member.self && isAnnounced(member) && !elsewhere.has(formatRunnerAddress(runnerAddressOf(member)))
     )
     // A single runner is also alone after a crash, so `suspects.ts` decides for it.
     if (others.length === 0 && departures.latest?.process === predecessor) return Infinity
@@ -102,7 +102,7 @@ export const watchDownRunners: Effect.Effect<DownRunners, never, Needs> = Effect
     departures.onGone({ process: member, at: clock.currentTimeMillisUnsafe(), isOrderly })
     if (isOrderly) return forget
     if (event.reason === "disconnected" || !isAnnounced(member)) return Effect.void
-    const runner = formatAddress(runnerAddressOf(member))
+    const runner = formatRunnerAddress(runnerAddressOf(member))
     latest = { index: count(), at: clock.currentTimeMillisUnsafe() }
     deaths.set(runner, latest)
     if (deaths.size > maxDeaths) deaths.delete(deaths.keys().next().value!)
@@ -116,7 +116,10 @@ export const watchDownRunners: Effect.Effect<DownRunners, never, Needs> = Effect
     deathOf: (runner) => deaths.get(runner),
     backAt: () => (departures.latest?.process === predecessor ? -Infinity : departures.backAt),
     earlyAttemptAt,
-    alive: Effect.map(cluster.members, (all) => new Set(all.map((member) => formatAddress(runnerAddressOf(member))))),
+    alive: Effect.map(
+      cluster.members,
+      (all) => new Set(all.map((member) => formatRunnerAddress(runnerAddressOf(member))))
+    ),
     isLastIn: (group) =>
       storage.getRunners.pipe(
         Effect.map((all) => all.filter(([{ groups }, isHealthy]) => isHealthy && groups.includes(group)).length <= 1),

@@ -15,7 +15,7 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import type { Correction, Outgoing } from "../corrections/correction.ts"
-import { formatAddress } from "../runners/runnerAddress.ts"
+import { formatRunnerAddress } from "../runners/runnerAddress.ts"
 
 /** A failed attempt. */
 interface Attempt {
@@ -42,7 +42,7 @@ export const lostCalls: Correction = ({ down }) => {
   const remember = (message: Outgoing, attempt: Attempt): void => {
     if (message._tag !== "OutgoingRequest" || Context.get(message.annotations, Persisted)) return
     const failed = attempts.get(message) ?? new Map<string, Attempt>()
-    const key = formatAddress(attempt.runner)
+    const key = formatRunnerAddress(attempt.runner)
     if (!failed.has(key)) attempts.set(message, failed.set(key, attempt))
   }
 

@@ -17,7 +17,7 @@ export const isToldToStop = ({ metadata }: Member): boolean =>
  * Watches for uncaught exceptions until the scope closes, by the same rules as the guard of jobs. A node that begins to stop after one
  * may exit before it reaches the database, so it publishes a report of deaths without the name of a job.
  */
-export const watchUncaught: Effect.Effect<CrashedAt, never, Cluster | Scope.Scope> = Effect.gen(function* () {
+export const watchCrashes: Effect.Effect<CrashedAt, never, Cluster | Scope.Scope> = Effect.gen(function* () {
   const cluster = yield* Cluster
   const scope = yield* Effect.scope
   const handle = cluster.unstableHandle()

@@ -1,5 +1,5 @@
 import type { Runner } from "effect/cluster/Runner"
-import { formatAddress } from "./runnerAddress.ts"
+import { formatRunnerAddress } from "./runnerAddress.ts"
 
 /** A registered runner, and whether it is healthy. Only healthy runners get shards. */
 export type RunnerHealth = readonly [runner: Runner, isHealthy: boolean]
@@ -26,11 +26,11 @@ const withHealth = (side: ReadonlyArray<Runner>, isHealthy: boolean): ReadonlyAr
   side.map((runner) => [runner, isHealthy])
 
 const lowest = (side: ReadonlyArray<Runner>): string =>
-  side.map(({ address }) => formatAddress(address)).toSorted()[0] ?? ""
+  side.map(({ address }) => formatRunnerAddress(address)).toSorted()[0] ?? ""
 
 /**
  * Decides which runners are healthy once this node has left the cluster: all the others, so that
  * they take over its shards. If it is the only runner, it stays healthy.
  */
 export const healthAfterLeaving = (self: string, registered: ReadonlyArray<Runner>): ReadonlyArray<RunnerHealth> =>
-  registered.map((runner) => [runner, registered.length === 1 || formatAddress(runner.address) !== self])
+  registered.map((runner) => [runner, registered.length === 1 || formatRunnerAddress(runner.address) !== self])

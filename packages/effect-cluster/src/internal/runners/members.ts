@@ -3,7 +3,7 @@ import type { Member } from "@gc/core/Member"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import * as Stream from "effect/Stream"
-import { runnerAddressOf, formatAddress } from "./runnerAddress.ts"
+import { formatRunnerAddress, runnerAddressOf } from "./runnerAddress.ts"
 
 /** The live members of the cluster, and the runners that ended. */
 export interface Members {
@@ -31,7 +31,7 @@ export const watchMembers = (
       Effect.sync(() => {
         onChange()
         if (event._tag === "NameConflict") return
-        const address = formatAddress(runnerAddressOf(event.member))
+        const address = formatRunnerAddress(runnerAddressOf(event.member))
         if (event._tag === "Left") ends.set(address, "ended")
         if (event._tag !== "Down") return
         if (event.reason === "closed") ends.set(address, "dead")

@@ -19,7 +19,7 @@ export const runnerAddressOf = ({ instance, name }: Node): RunnerAddress.RunnerA
   RunnerAddress.make(name, incarnationOf(instance))
 
 /** Formats a runner address as `host:port`, as the database stores it. */
-export const formatAddress = ({ host, port }: RunnerAddress.RunnerAddress): string => `${host}:${port}`
+export const formatRunnerAddress = ({ host, port }: RunnerAddress.RunnerAddress): string => `${host}:${port}`
 
 /** The longest name, in bytes, that fits into the address column with a colon and 16 digits. */
 const maxNameBytes = 238

@@ -30,7 +30,7 @@ import { makeAnnouncement } from "./announcement.ts"
 import { awaitRunners } from "./awaitRunners.ts"
 import { healthAfterLeaving, healthOf } from "./health.ts"
 import { type Members, watchMembers } from "./members.ts"
-import { runnerAddressOf, formatAddress } from "./runnerAddress.ts"
+import { formatRunnerAddress, runnerAddressOf } from "./runnerAddress.ts"
 import { makeFindVanished } from "./vanishedRunners.ts"
 
 type Storage = RunnerStorage.RunnerStorage["Service"]
@@ -65,7 +65,7 @@ export const makeRunnerList = (
   areAllShardsFree: Effect.Effect<boolean, PersistenceError> = Effect.succeed(false)
 ): Effect.Effect<RunnerList, never, Scope.Scope> =>
   Effect.gen(function* () {
-    const self = formatAddress(runnerAddressOf(cluster.self))
+    const self = formatRunnerAddress(runnerAddressOf(cluster.self))
     const report = makeReporter(problemDelay, Effect.logError)
     /**
      * Incremented by every event that can change the list of runners, so that a result read during
@@ -84,7 +84,7 @@ export const makeRunnerList = (
     const removeEnded = Effect.fnUntraced(function* (listed: ReadonlyArray<Runner>, ends: Members["ends"]) {
       const remaining: Array<Runner> = []
       for (const runner of listed) {
-        const end = ends.get(formatAddress(runner.address))
+        const end = ends.get(formatRunnerAddress(runner.address))
         if (end === undefined) remaining.push(runner)
         else {
           if (areLocksRows && end === "dead") yield* base.releaseAll(runner.address)

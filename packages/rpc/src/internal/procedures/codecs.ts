@@ -19,7 +19,7 @@ export interface Codecs {
 
 const byRpc = new WeakMap<Rpc.Any, Codecs>()
 
-export const codecsOf = (rpc: Rpc.Any): Codecs => {
+export const procedureCodecsOf = (rpc: Rpc.Any): Codecs => {
   const known = byRpc.get(rpc)
   if (known !== undefined) return known
   const { annotations, defectSchema, errorSchema, middlewares, payloadSchema, successSchema } = propsOf(rpc)

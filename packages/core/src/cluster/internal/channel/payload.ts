@@ -5,7 +5,7 @@ import type { NodeName } from "../../../nodes/NodeName.ts"
 import type { Link } from "../link/link.ts"
 
 /** The reason why a node that has left can't send or publish. */
-export const hasLeft = (): NotConnected => new NotConnected({ detail: "this node has left the cluster" })
+export const leftCluster = (): NotConnected => new NotConnected({ detail: "this node has left the cluster" })
 
 /** Why a message couldn't be encoded. */
 export type Refusal = EncodeFailed | MessageTooLarge

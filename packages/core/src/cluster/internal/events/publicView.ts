@@ -29,7 +29,7 @@ const stateOf = ({ metadata, state }: MemberView): MemberState => {
 }
 
 /** Converts a member of the protocol to that of the API. */
-export const memberOf = (view: MemberView, self: string): Member => ({
+export const publicMemberOf = (view: MemberView, self: string): Member => ({
   name: view.name as NodeName,
   instance: view.instance,
   generation: view.generation,
@@ -42,7 +42,7 @@ export const memberOf = (view: MemberView, self: string): Member => ({
 
 /** Converts an event of the protocol to that of the API. */
 export const eventOf = (event: MemberEvent, self: string): ClusterEvent => {
-  const member = memberOf(event.member, self)
+  const member = publicMemberOf(event.member, self)
   switch (event._tag) {
     case "Down":
       return { _tag: "Down", member, reason: event.reason }

@@ -10,11 +10,11 @@ import { viewOf } from "../../../protocol/node/membership/members.ts"
 import { canonicalName } from "../../../protocol/wire/names.ts"
 import type { Engine } from "./engine.ts"
 import { isPeer, noPeer, notConnected } from "../handshake/connectErrors.ts"
-import { memberOf } from "../events/publicView.ts"
+import { publicMemberOf } from "../events/publicView.ts"
 
 /** The live members. */
 export const membersOf = (engine: Engine): Effect.Effect<ReadonlyArray<Member>> =>
-  Effect.sync(() => engine.members().map((view) => memberOf(view, engine.state.self.name)))
+  Effect.sync(() => engine.members().map((view) => publicMemberOf(view, engine.state.self.name)))
 
 /** Connects to a peer, and returns the member. */
 export const connect = (engine: Engine, peer: Peer): Effect.Effect<Member, ConnectError> =>
@@ -29,7 +29,7 @@ export const connect = (engine: Engine, peer: Peer): Effect.Effect<Member, Conne
       if (typeof result !== "string") return fail(result.reason, result.why)
       const member = engine.state.members.get(result)
       if (member === undefined) return fail("failed")
-      resume(Effect.sync(() => memberOf(viewOf(member), engine.state.self.name)))
+      resume(Effect.sync(() => publicMemberOf(viewOf(member), engine.state.self.name)))
     })
     return Effect.sync(cancel)
   })

@@ -6,7 +6,7 @@ import { listName, ownKeys } from "../../../protocol/wire/ownKeys.ts"
 import { maxMetadataBytes, type Metadata, metadataProblem } from "../../../protocol/wire/metadata.ts"
 import { textOf } from "../../../safeguards/internal/foreign.ts"
 import * as OwnMetadata from "../ownMetadata.ts"
-import { readMetadata } from "../options/clusterOptions.ts"
+import { readMetadataOption } from "../options/clusterOptions.ts"
 import { show } from "../../../options/internal/optionValues.ts"
 
 /** The metadata value of each name that this node serves. Callers accept any digit (GC/1 section 11). */
@@ -43,7 +43,7 @@ export class NodeMetadata {
   /** Replaces the metadata of the program. */
   replace(given: Readonly<Record<string, string>>): Effect.Effect<void, OptionInvalid> {
     return Effect.suspend(() => {
-      const read = readMetadata(given)
+      const read = readMetadataOption(given)
       const problem = Result.isFailure(read) ? read.failure : this.#change(read.success, this.#annotations, this.#shown)
       return problem === undefined ? Effect.void : Effect.fail(new OptionInvalid(wrong(given, problem)))
     })
@@ -170,7 +170,7 @@ export class NodeMetadata {
 
 /** Returns the rule that metadata breaks, or `undefined` if it is valid. */
 const validate = (metadata: Metadata): string | undefined =>
-  Result.match(readMetadata(metadata), { onFailure: (expected) => expected, onSuccess: () => undefined })
+  Result.match(readMetadataOption(metadata), { onFailure: (expected) => expected, onSuccess: () => undefined })
 
 const validateEntry = ({ key, value }: Annotation): string | undefined => validate({ [key]: value })
 

@@ -3,7 +3,7 @@ import * as Fiber from "effect/Fiber"
 import * as Scope from "effect/Scope"
 import type { Service } from "../service.ts"
 import type { ClusterError } from "../../../errors/ClusterError.ts"
-import { Advice, explainPort, remember } from "./joinedTwice.ts"
+import { Advice, explainPort, rememberNode } from "./joinedTwice.ts"
 import { logSafely } from "../../../safeguards/internal/logLines.ts"
 
 /** The seconds that the discoveries and transports of a configuration have to close, after the node has left. */
@@ -28,6 +28,6 @@ export const ownNode = Effect.fnUntraced(function* <E, R>(
   const cluster = yield* Effect.mapError(Scope.provide(joining, scope), (error) => explainPort(error, fix))
   // This finalizer runs first, outside `closeTimeout`, because leaving has its own timeout, which may be longer.
   yield* Effect.addFinalizer(() => cluster.leave)
-  yield* remember(cluster.unstableHandle())
+  yield* rememberNode(cluster.unstableHandle())
   return cluster
 })
