@@ -1,3 +1,8 @@
+/**
+ * The compact format of typed channels, which only exists for speed. JSON carries the same messages, but costs the sender and the
+ * reader about twice as much CPU time, both for one row and for a hundred. A channel uses this format for each member whose schema
+ * has the same layout, and JSON for all others.
+ */
 import { MalformedError, u32At } from "../wire/bytes.ts"
 import { type Field, type Layout, layoutNumber } from "./layouts.ts"
 import { ValueReader } from "./valueReader.ts"
