@@ -1,6 +1,4 @@
-// oxlint-disable-next-line no-restricted-imports -- a query takes no thread, and only decides the order of the lookups
 import dns from "node:dns"
-// oxlint-disable-next-line no-restricted-imports -- the queue runs one probe at a time, and no lookup beside it
 import { readFile } from "node:fs/promises"
 
 /** How long a probe waits for the name server, in milliseconds. */

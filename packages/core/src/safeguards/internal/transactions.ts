@@ -8,7 +8,6 @@
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
-// oxlint-disable-next-line no-restricted-imports -- see above
 import type * as SqlClient from "effect/sql/SqlClient"
 
 type TransactionKey = SqlClient.SqlClient["transactionService"]
@@ -44,11 +43,9 @@ const transactionsOf = Effect.fnUntraced(function* (transactionService: Transact
   if (earlier !== undefined) return earlier
   const [Sql, Statement, Reactivity] = yield* Effect.promise(() =>
     Promise.all([
-      // oxlint-disable no-restricted-imports -- see the top of this file
       import("effect/sql/SqlClient"),
       import("effect/sql/Statement"),
       import("effect/reactivity/Reactivity")
-      // oxlint-enable no-restricted-imports
     ])
   )
   const options = { acquirer: Effect.never, compiler: Statement.makeCompilerSqlite(), driver: "", spanAttributes: [] }
