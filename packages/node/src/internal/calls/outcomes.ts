@@ -1,4 +1,5 @@
 /** Handles what the app's functions return and throw. */
+import { soon } from "@gc/core/unstable/Features"
 import { peek } from "@gc/core/unstable/Safeguards"
 
 export const isPromise = (value: unknown): value is PromiseLike<unknown> =>
@@ -6,12 +7,6 @@ export const isPromise = (value: unknown): value is PromiseLike<unknown> =>
 
 /** Whether an error only says that a signal has stopped something. */
 export const isAbort = (error: unknown): boolean => peek(error, "name") === "AbortError"
-
-/**
- * Runs an action in a microtask. It uses a promise, because Jest's fake timers would hold back
- * `process.nextTick` and `queueMicrotask`.
- */
-export const soon = (action: () => void): void => void Promise.resolve().then(action)
 
 /** `process.nextTick` as it was when gc was loaded, so that a test can replace it without holding up messages. */
 const nextTick: (action: () => void) => void = process.nextTick.bind(process)
