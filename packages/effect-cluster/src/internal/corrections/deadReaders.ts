@@ -60,7 +60,7 @@ export const deadReaders: Correction = (node) => {
   })
 
   return {
-    storage: (base) => withSearch(base, { respondTo, search, streams }),
+    storage: (base) => withSearch(node, base, { respondTo, search, streams }),
     runners: (base) =>
       withNotifications(base, ({ message }, send) => {
         if (message._tag === "OutgoingRequest" && needsItsReader(message))

@@ -20,7 +20,8 @@ import * as Effect from "effect/Effect"
 import * as Option from "effect/Option"
 import type * as Scope from "effect/Scope"
 import type { SqlClient } from "effect/sql/SqlClient"
-import { insist, makeWaitWarning, type WarnOfWait } from "../checks/insist.ts"
+import { insist, warnOfWait } from "../checks/insist.ts"
+import type { Warn } from "../checks/warning.ts"
 import type { Correction } from "./correction.ts"
 import { abandon, type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 
@@ -69,19 +70,18 @@ const readRows = <A, E>(
     return all.some((id) => lookup.executions.has(id)) ? lookup.insist(read(all)) : read(all)
   })
 
-const repeatActivities = (base: Engine, warn: WarnOfWait): Partial<Engine> => {
+const repeatActivities = (base: Engine, warn: Warn): Partial<Engine> => {
   // A defect of the activity's own code doesn't arrive here, because it is part of the result.
   const activityExecute: Engine["activityExecute"] = (...given) =>
     Effect.catchCauseIf(
       base.activityExecute(...given),
       ({ reasons }) => reasons.every((reason) => reason._tag === "Die" && reason.defect instanceof PersistenceError),
-      (cause) => Effect.andThen(warn(Cause.squash(cause)), activityExecute(...given))
+      (cause) => Effect.andThen(warnOfWait(warn, Cause.squash(cause)), activityExecute(...given))
     )
   return { activityExecute }
 }
 
-export const failedReads: Correction = ({ sql }) => {
-  const warn = makeWaitWarning()
+export const failedReads: Correction = ({ sql, warn }) => {
   return {
     sharding: withRuns((run, handlers) =>
       Effect.provideService(
@@ -116,7 +116,7 @@ export const failedReads: Correction = ({ sql }) => {
           CurrentLookup.use((lookup) =>
             lookup !== undefined && isClosed(lookup.handlers)
               ? abandon
-              : Effect.andThen(warn(error), Effect.fail(error))
+              : Effect.andThen(warnOfWait(warn, error), Effect.fail(error))
           )
         ),
       repliesForUnfiltered: (ids, ...rest) => readRows(ids, (all) => base.repliesForUnfiltered(all, ...rest)),

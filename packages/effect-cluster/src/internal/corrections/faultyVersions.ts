@@ -26,7 +26,7 @@ import * as Schema from "effect/Schema"
 import * as Scope from "effect/Scope"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
 import { innermost } from "../checks/innermost.ts"
-import { insist, makeWaitWarning } from "../checks/insist.ts"
+import { insist } from "../checks/insist.ts"
 import { makeReporter } from "../checks/warning.ts"
 import { addHeader, type Correction, withNotifications } from "./correction.ts"
 import { abandon, clockType, type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
@@ -89,10 +89,9 @@ const isUnreadable = (cause: Cause.Cause<unknown>): boolean =>
       Cause.isDieReason(reason) && (Schema.isSchemaError(reason.defect) || reason.defect instanceof MalformedMessage)
   )
 
-export const faultyVersions: Correction = ({ context, withSharding }) => {
+export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
   const storage = Context.getUnsafe(context, MessageStorage)
   const report = makeReporter(0, Effect.logError)
-  const warn = makeWaitWarning()
   const nextId = withSharding(({ getSnowflake }) => getSnowflake)
   /** The log line of each held run. */
   const held = new Map<Replay, string>()

@@ -40,5 +40,5 @@ export const lostAcks: Correction = (node) => {
     }
   })
 
-  return { storage: (base) => withSearch(base, { respondTo, search, streams }) }
+  return { storage: (base) => withSearch(node, base, { respondTo, search, streams }) }
 }

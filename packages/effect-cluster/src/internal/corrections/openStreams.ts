@@ -8,7 +8,6 @@ import * as Equal from "effect/Equal"
 import { SafeIntegers } from "effect/sql/SqlClient"
 import type { SqlError } from "effect/sql/SqlError"
 import { innermost } from "../checks/innermost.ts"
-import { makeWarning } from "../checks/warning.ts"
 import { type IncomingRequest, type Node, type Storage, withResponders } from "./correction.ts"
 
 /** The least number of milliseconds between two searches. A busy node reads its messages far more often. */
@@ -54,14 +53,13 @@ interface Search {
 }
 
 /** Wraps a storage so that it searches before it reads messages. A node without open streams never searches. */
-export const withSearch = (base: Storage, { respondTo, search, streams }: Search): Partial<Storage> => {
+export const withSearch = ({ warn }: Node, base: Storage, { respondTo, search, streams }: Search): Partial<Storage> => {
   const reads = withResponders(base, respondTo)
-  const warn = makeWarning()
   let searchedAt = -Infinity
   const searchIfDue = Effect.flatMap(monotonicMillis, (now) => {
     if (streams.size === 0 || now - searchedAt < interval) return Effect.void
     searchedAt = now
-    return Effect.catchTag(search, "SqlError", (error) => warn(failureWarning(error)))
+    return Effect.catchTag(search, "SqlError", (error) => warn("failed search", failureWarning(error)))
   })
   return {
     ...reads,

@@ -20,7 +20,8 @@ import { ClientAbort } from "effect/rpc/RpcSchema"
 import type * as Scope from "effect/Scope"
 import type * as Workflow from "effect/workflow/Workflow"
 import { WorkflowInstance } from "effect/workflow/WorkflowEngine"
-import { insist, makeWaitWarning, type WarnOfWait } from "../checks/insist.ts"
+import { insist } from "../checks/insist.ts"
+import type { Warn } from "../checks/warning.ts"
 import type { Correction, Sharding, Storage } from "./correction.ts"
 import {
   abandon,
@@ -74,7 +75,7 @@ const hasSuspendedItself = (reply: Reply.Encoded): boolean => {
   return result._tag === "Suspended" && "cause" in result
 }
 
-const messagesOf = (storage: Storage, address: EntityAddress, handlers: Scope.Scope, warn: WarnOfWait): Messages => {
+const messagesOf = (storage: Storage, address: EntityAddress, handlers: Scope.Scope, warn: Warn): Messages => {
   const isOpen = Effect.sync(() => !isClosed(handlers))
   const orAbandon = <A, E>(read: Effect.Effect<A, E>): Effect.Effect<A> =>
     insist(read, isOpen, warn).pipe(Effect.catch(() => abandon))
@@ -125,9 +126,8 @@ const isAborted = ({ reasons }: Cause.Cause<unknown>): boolean =>
 
 type DeferredHandler = (request: { readonly payload: { readonly name: string } }, ...more: Array<unknown>) => unknown
 
-export const skippedCompensations: Correction = ({ context }) => {
+export const skippedCompensations: Correction = ({ context, warn }) => {
   const storage = Context.getUnsafe(context, MessageStorage)
-  const warn = makeWaitWarning()
   /** The handlers whose latest run has received the answer to a deferred or a timer, which can interrupt it at any point. */
   const answered = new WeakSet<Scope.Scope>()
   /** The handlers whose run was ended with `interruptUnsafe`, which is meant to give up on an activity that hangs. */
