@@ -21,6 +21,8 @@ const bug = Effect.sync((): void => {
   throw new Error("no such country")
 })
 
+const typo = Effect.sync((): void => void Object().address.country)
+
 const faults = [
   "activity's schema",
   "answer's schema",
@@ -57,13 +59,13 @@ describe("a paid order", () => {
         () => Activity.make({ name: "Refund", execute: note("refunded") })
       )
       yield* (yield* WorkflowEngine).execute(Label, { executionId: "label", payload: {} })
-      if (fault === "line before the wait") yield* bug
+      if (fault === "line before the wait") yield* typo
       if (fault === "answer's schema")
         yield* DurableDeferred.await(DurableDeferred.make("Packed", { success: Schema.Int }))
       else yield* DurableDeferred.await(Packed)
-      if (fault === "line after the wait") yield* bug
+      if (fault === "line after the wait") yield* typo
       yield* Activity.make({ name: "Ship", execute: note("shipped") })
-      if (fault === "last line") yield* bug
+      if (fault === "last line") yield* typo
     })
     return Layer.merge(
       Order.toLayer(() => body),
@@ -130,7 +132,7 @@ describe("many held executions", () => {
     withLog(
       Effect.fnUntraced(function* (log) {
         const { callers, run } = yield* serve(
-          Order.toLayer(() => Effect.all([step("Pay"), packed, bug], { discard: true }))
+          Order.toLayer(() => Effect.all([step("Pay"), packed, typo], { discard: true }))
         )
         const engine = Context.get(callers.local, WorkflowEngine)
         const ids = Array.from({ length: 25 }, (_, index) => `${index}`)
@@ -157,6 +159,8 @@ describe("an exception is final", () => {
   const bodies: Record<string, Body> = {
     "before any step": bug,
     "in a first run": Effect.all([step("Pay"), step("Ship", step("Inner")), bug], { discard: true }),
+    "after a wait": Effect.all([step("Pay"), packed, bug], { discard: true }),
+    "after an activity inside another": Effect.all([step("Pay", step("Inner")), packed, bug], { discard: true }),
     "in an activity": Effect.all([step("Pay"), packed, step("Ship", bug)], { discard: true }),
     "in a finalizer": Effect.andThen(
       Workflow.addFinalizer(() => bug),
@@ -177,6 +181,27 @@ describe("an exception is final", () => {
         assert.strictEqual(yield* order.status, "failed")
         assert.deepStrictEqual(log, [`Workflow/Order "1" has ended with a defect, and won't be tried again:`])
         assert.include(causes.join(), "no such country")
+      })
+    )
+  )
+
+  it.effect("after the timer of a finished race has fired", () =>
+    withLog(
+      Effect.fnUntraced(function* (log) {
+        const race = DurableDeferred.raceAll({
+          name: "Check",
+          success: Schema.Void,
+          error: Schema.Never,
+          effects: [
+            DurableClock.sleep({ name: "Deadline", duration: "25 seconds", inMemoryThreshold: 1 }),
+            step("Ask", Effect.sleep("1 second"))
+          ]
+        })
+        const body = Effect.all([race, packed, step("Ship", Effect.sleep("25 seconds")), bug], { discard: true })
+        const order = yield* startOrder(Order.toLayer(() => body))
+        yield* order.pack()
+        yield* order.pack()
+        assert.strictEqual(yield* order.status, "failed", log.join())
       })
     )
   )

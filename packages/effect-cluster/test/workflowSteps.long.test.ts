@@ -7,7 +7,6 @@ import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import * as Layer from "effect/Layer"
-import * as Option from "effect/Option"
 import * as Schema from "effect/Schema"
 import type * as Scope from "effect/Scope"
 import * as Activity from "effect/workflow/Activity"
@@ -86,26 +85,15 @@ describe("repeatedNames.ts: a loop repeats the name of a step", () => {
     ["concurrent activities", "activity", forBoth(() => step("Pay"), 2)],
     ["one activity that is used twice", "activity", forBoth(() => onePayment)],
     ["activities that fail", "activity", forBoth(() => Effect.ignore(step("Pay", Effect.fail("declined"))))],
+    ["activities around a wait", "activity", forBoth((who) => Effect.andThen(step("Pay"), stored(who)))],
     ["activities inside different activities", "activity", forBoth((who) => step(who, step("Pay")))],
     ["timers in memory", "timer", forBoth(() => DurableClock.sleep({ name: "Pay", duration: 10 }))],
-    ["races", "race", forBoth((who) => race("Pay", step(who)))]
-  ])("is corrected for %s", ([, kind, body]) =>
-    withLog(() => Effect.map(endOf(body), (end) => assert.include(end, `the name "Pay" for more than one ${kind}`)))
-  )
-
-  it.effect.each<readonly [string, string, Body]>([
-    ["activities around a wait", "activity", forBoth((who) => Effect.andThen(step("Pay"), stored(who)))],
     ["stored timers", "timer", forBoth(() => stored("Pay"))],
+    ["races", "race", forBoth((who) => race("Pay", step(who)))],
     ["deferreds", "deferred", approved(forBoth((who) => Effect.andThen(approval, step(who))))],
     ["deferreds around a wait", "deferred", approved(forBoth((who) => Effect.andThen(approval, stored(who))))]
-  ])("holds a replay for %s", ([, kind, body]) =>
-    withLog(
-      Effect.fnUntraced(function* (log) {
-        const { engine, run } = yield* engineWith(() => body)
-        assert.isTrue(Option.isNone(yield* run(Effect.timeoutOption(Effect.exit(start(engine)), "20 seconds"))))
-        assert.match(log.join(), new RegExp(`is waiting, because .*the name "Pay" for more than one ${kind}`))
-      })
-    )
+  ])("is corrected for %s", ([, kind, body]) =>
+    withLog(() => Effect.map(endOf(body), (end) => assert.include(end, `the name "Pay" for more than one ${kind}`)))
   )
 
   it.effect("lets an execution finish that began without the check, with a warning", () =>

@@ -3,11 +3,12 @@
  * such a run until its shard moves, as `unreadableMessages.ts` holds a message, so that a rollback or a fix lets it go on. A run is held if:
  *
  * - A stored result or answer doesn't match the schema of its step.
- * - It is a replay, and its body throws. That is checked before any compensation starts. A run is a replay if its execution has a step
- *   that the run hasn't stored itself. Nothing tells a new version from an old one, so it doesn't matter where the body throws.
+ * - It is a replay, and its body throws by mistake. A run is a replay if its execution has a step that the run hasn't stored itself. An
+ *   exception is a mistake if an earlier run got further, or if it is one of JavaScript's own errors, such as a `TypeError`.
  *
- * An exception in a first run stays a final result. So does one that a step has returned, or whose compensations have begun. The activities
- * of compensations and finalizers get a header for that, because a replay only reaches them after its exception.
+ * That is checked before any compensation starts. Any other exception stays a final result, because a body can fail on purpose. So does one
+ * that a step has returned, or whose compensations have begun. The activities of compensations and finalizers get a header for that,
+ * because a replay only reaches them after its exception.
  */
 import { monotonicMillis } from "@gc/core/unstable/Machine"
 import * as Cause from "effect/Cause"
@@ -37,6 +38,12 @@ const header = "gc-cleanup"
 /** The requests to an execution that record a step. A child that has ended sends `resume`, and the timers have an entity of their own. */
 const stepTags = ["activity", "deferred", "resume"]
 
+/** Effect's prefix for the deferred that a stored timer answers. */
+const timerPrefix = "DurableClock/"
+
+/** JavaScript throws these when code is wrong. */
+const languageErrors = [RangeError, ReferenceError, SyntaxError, TypeError]
+
 const checkInterval = "1 second"
 
 /** The least number of milliseconds between two reports about the held runs. A line that hasn't changed is repeated once a minute. */
@@ -52,7 +59,9 @@ interface Replay {
   readonly isHere: () => boolean
   /** An ID that this node made as the run began. */
   readonly firstId: Snowflake.Snowflake
-  /** The errors and defects that the run's steps have returned. */
+  /** The keys of the steps that the run has reached. */
+  readonly reached: Set<string>
+  /** The errors and defects that those steps have returned. */
   readonly failures: Set<unknown>
   hasEnded: boolean
   wasHeld: boolean
@@ -61,6 +70,14 @@ interface Replay {
 const CurrentReplay = Context.Reference<Replay | undefined>("@gc/effect-cluster/CurrentReplay", {
   defaultValue: () => undefined
 })
+
+/** Identifies an activity, or a deferred, which has no attempts. */
+interface Step {
+  readonly name: string
+  readonly attempt?: number
+}
+
+const keyOf = ({ attempt, name }: Step): string => `${attempt ?? "deferred"} ${name}`
 
 const noteFailures = ({ failures }: Replay, { reasons }: Cause.Cause<unknown>): void => {
   for (const reason of reasons) {
@@ -80,6 +97,22 @@ const isTimerOf = ({ address }: Replay, { payload }: PartialRequestEncoded): boo
 const isOwn = ({ firstId }: Replay, { requestId }: PartialRequestEncoded): boolean => {
   const id = Snowflake.Snowflake(requestId)
   return Snowflake.machineId(id) === Snowflake.machineId(firstId) && id > firstId
+}
+
+/**
+ * Whether an earlier run took a step after all those that this one has reached. Older ones can be inside a finished race or activity.
+ * A timer counts from when it was set, because one that has lost its race still fires.
+ */
+const hasStoppedEarly = ({ reached }: Replay, earlier: ReadonlyArray<PartialRequestEncoded>): boolean => {
+  const keys = earlier
+    .toSorted((a, b) => Number(BigInt(a.requestId) - BigInt(b.requestId)))
+    .flatMap(({ payload, tag }): Array<string> => {
+      if (tag === "resume") return []
+      const key = keyOf(tag === "run" ? { name: timerPrefix + (payload as Step).name } : (payload as Step))
+      // An answer can arrive before any run has reached its deferred.
+      return tag === "deferred" && !reached.has(key) ? [] : [key]
+    })
+  return keys.length > 0 && !reached.has(keys.at(-1)!)
 }
 
 /** The engine decodes the results of activities and deferreds, and the storage decodes those of child workflows. */
@@ -145,11 +178,13 @@ export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
       Effect.catchCauseIf(read, isUnreadable, (cause) => holdAt(name, cause))
     return {
       activityExecute: Effect.fnUntraced(function* (activity, attempt) {
+        replay.reached.add(keyOf({ name: activity.name, attempt }))
         const result = yield* readable(activity.name, base.activityExecute(activity, attempt))
         if (result._tag === "Complete" && Exit.isFailure(result.exit)) noteFailures(replay, result.exit.cause)
         return result
       }),
       deferredResult: Effect.fnUntraced(function* (deferred) {
+        replay.reached.add(keyOf({ name: deferred.name }))
         const answer = yield* readable(deferred.name, base.deferredResult(deferred))
         if (Option.isSome(answer) && Exit.isFailure(answer.value)) noteFailures(replay, answer.value.cause)
         return answer
@@ -176,8 +211,10 @@ export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
     const requests = yield* Effect.forEach(stepTags, (tag) => requestsOf(replay, replay.address, tag))
     const timers = yield* requestsOf(replay, addressOf(replay, clockType), "run")
     const steps = [...requests.flat(), ...timers.filter((timer) => isTimerOf(replay, timer))]
-    if (steps.every((step) => isOwn(replay, step)) || steps.some(({ headers }) => header in headers)) return
-    return yield* hold(replay, "its body has thrown an exception", thrown.defect)
+    const earlier = steps.filter((step) => !isOwn(replay, step))
+    if (earlier.length === 0 || steps.some(({ headers }) => header in headers)) return
+    const isMistake = languageErrors.some((type) => thrown.defect instanceof type) || hasStoppedEarly(replay, earlier)
+    if (isMistake) return yield* hold(replay, "its body has thrown an exception", thrown.defect)
   })
 
   /** Adds the last finalizer of a run, which is the first to be called. The others skip a run that is marked as abandoned. */
@@ -198,6 +235,7 @@ export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
           address,
           isHere,
           firstId,
+          reached: new Set(),
           failures: new Set(),
           hasEnded: false,
           wasHeld: false
