@@ -2,7 +2,7 @@ import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import type * as Schema from "effect/Schema"
-import { copyOf, muteStreams, type Oversize } from "./foreign.ts"
+import { copyOfError, muteStreams, type Oversize } from "./foreign.ts"
 import { jsonCodec } from "./jsonCodec.ts"
 import { jsonWithin } from "./jsonLoss.ts"
 import { tooDeep } from "./nesting.ts"
@@ -12,7 +12,7 @@ export class Mismatch {
   readonly detail: string
 
   constructor(problem: unknown) {
-    const { message, name } = copyOf(problem, 1)
+    const { message, name } = copyOfError(problem, 1)
     this.detail =
       name === "AsyncFiberError" ? "the schema must be synchronous" : (tooDeep(problem) ?? message.slice(0, 500))
   }

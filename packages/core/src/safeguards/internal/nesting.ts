@@ -4,10 +4,10 @@
  * `JSON.parse` reads any depth, but `JSON.stringify` and schemas recurse until the stack is full. gc doesn't count the levels of a
  * message in advance, because that would cost a second walk, and reject messages that this runtime can send.
  */
-import { copyOf, isError } from "./foreign.ts"
+import { copyOfError, isError } from "./foreign.ts"
 
 /** Returns an explanation if an error says that the stack was full, and otherwise `undefined`. */
 export const tooDeep = (error: unknown): string | undefined =>
-  isError(error) && copyOf(error, 1).message.startsWith("Maximum call stack size exceeded")
+  isError(error) && copyOfError(error, 1).message.startsWith("Maximum call stack size exceeded")
     ? "the value is nested too deeply (JSON is limited to 2,000 levels, and a recursive schema to fewer)"
     : undefined

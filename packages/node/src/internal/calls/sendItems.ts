@@ -1,5 +1,5 @@
 import { Parts, type Served } from "@gc/core/unstable/Calls"
-import { attempt, copyOf, peek, releaseStreams } from "@gc/core/unstable/Safeguards"
+import { attempt, copyOfError, peek, releaseStreams } from "@gc/core/unstable/Safeguards"
 
 /**
  * A uniform reader for the stream or iterable that a handler has returned. `close` ends it even
@@ -82,7 +82,7 @@ export const sendItems = async (
       } catch (error) {
         releaseStreams(value)
         await drain()
-        call.stop("unsendable", copyOf(error).message)
+        call.stop("unsendable", copyOfError(error).message)
         break
       }
       if (!call.isOpen) break

@@ -1,7 +1,7 @@
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
 import * as SchemaAST from "effect/SchemaAST"
-import { copyOf, Oversize } from "../../../safeguards/internal/foreign.ts"
+import { copyOfError, Oversize } from "../../../safeguards/internal/foreign.ts"
 import { jsonCodec } from "../../../safeguards/internal/jsonCodec.ts"
 import { JsonLoss, jsonWithin } from "../../../safeguards/internal/jsonLoss.ts"
 
@@ -48,7 +48,7 @@ export const jsonConversion = (schema: Schema.Top, limit = Infinity): JsonConver
             const converted = jsonWithin(json, limit)
             return Effect.succeed(converted instanceof Oversize ? converted : ` ${converted ?? null}`)
           } catch (problem) {
-            return Effect.fail(JsonLoss.is(problem) ? problem : copyOf(problem))
+            return Effect.fail(JsonLoss.is(problem) ? problem : copyOfError(problem))
           }
         },
         // Effect's JSON codec rejects a class instance inside a `Schema.declare`. Plain JSON can still call its `toJSON`.

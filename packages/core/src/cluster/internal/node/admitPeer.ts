@@ -5,7 +5,7 @@ import { certifies } from "../../../protocol/handshake/certificates.ts"
 import { codes } from "../../../protocol/handshake/decisions.ts"
 import { type Identity, isObserver } from "../../../protocol/wire/identity.ts"
 import type { Connection } from "../../../transport/Transport.ts"
-import { copyOf } from "../../../safeguards/internal/foreign.ts"
+import { copyOfError } from "../../../safeguards/internal/foreign.ts"
 import { endingWith } from "../../../safeguards/internal/logLines.ts"
 import { withoutContext } from "../../../safeguards/internal/noContext.ts"
 import type { Engine } from "./engine.ts"
@@ -70,6 +70,6 @@ const findAdmissionProblem = (engine: Engine, connection: Connection, peer: Iden
   } catch (error) {
     const text =
       "refused a node, because the admit option threw an error; no node can join as long as it keeps throwing"
-    return { key: "admit throws", text, detail: copyOf(error).message }
+    return { key: "admit throws", text, detail: copyOfError(error).message }
   }
 }

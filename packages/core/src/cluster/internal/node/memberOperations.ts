@@ -13,7 +13,7 @@ import { isPeer, noPeer, notConnected } from "../handshake/connectErrors.ts"
 import { publicMemberOf } from "../events/publicView.ts"
 
 /** The live members. */
-export const membersOf = (engine: Engine): Effect.Effect<ReadonlyArray<Member>> =>
+export const liveMembersOf = (engine: Engine): Effect.Effect<ReadonlyArray<Member>> =>
   Effect.sync(() => engine.members().map((view) => publicMemberOf(view, engine.state.self.name)))
 
 /** Connects to a peer, and returns the member. */
