@@ -59,6 +59,20 @@ describe("a server with Readiness.around", () => {
     })
   )
 
+  it.effect("isn't ready with a wrong cookie if it only starts after a job has elected its node", () =>
+    Effect.gen(function* () {
+      const world = yield* makeWorld()
+      yield* world.start("a", { cookie: Redacted.make(`hex:${"0b".repeat(32)}`) })
+      const { cluster } = yield* world.start("b", { peers: slowly(4_000) })
+      const onNode = Effect.provideService(Cluster, cluster)
+      const leader = yield* onNode(Leader.make("job", { settle: "1 second" }))
+      yield* until("b leads", Effect.sync(leader.isSelfUnsafe))
+      const { isReady } = yield* onNode(serve(around(ServerLive)))
+      yield* TestClock.adjust("1 minute")
+      assert.isFalse(yield* isReady)
+    })
+  )
+
   it.effect("is ready after 30 seconds if a discovery never answers", () =>
     Effect.gen(function* () {
       const world = yield* makeWorld()

@@ -8,14 +8,15 @@ interface NodeStart {
   /** Whether a test has seen it meet its peers. The test's clock may stand still while it opens a channel. */
   hasMet: boolean
   /**
-   * A node is new until it has become ready, or one of its candidates has waited and then known a leader. Only a new node can be
-   * locked out by its cookie, because a newcomer with a wrong cookie must not take the others out of service.
+   * What a refused cookie can still hold back, because a newcomer with a wrong cookie must not take the others out of service. Jobs
+   * only wait while the node is `"new"`. It is `"working"` once a candidate has waited and then known a leader. That leader may be the
+   * node itself, elected during a slow lookup, so the cookie can still keep it from becoming `"ready"`.
    */
-  isNew: boolean
+  stage: "new" | "working" | "ready"
 }
 
 export const startOf: (handle: NodeHandle) => NodeStart = perNode(() => ({
   hasWaited: false,
   hasMet: false,
-  isNew: true
+  stage: "new"
 }))

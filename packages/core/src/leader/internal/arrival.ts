@@ -44,7 +44,7 @@ export class Arrival {
 
   /** Updates `isLockedOut`, and warns when it begins to hold the job back. */
   checkCookie(cluster: Service, job: string): Effect.Effect<void> {
-    const isExempt = this.#isOver || this.isSettling || !startOf(this.#handle).isNew
+    const isExempt = this.#isOver || this.isSettling || startOf(this.#handle).stage !== "new"
     return Effect.map(isExempt ? Effect.succeed(false) : isLockedOut(cluster), (isLocked) => {
       if (isLocked && !this.isLockedOut) {
         const text = `the job ${job} is not starting, because this node has no members and a peer refuses its cookie; give all nodes the same cookie, or give separate clusters different names`
@@ -78,7 +78,8 @@ export class Arrival {
   }
 
   end(): void {
-    if (this.#settle > 0) startOf(this.#handle).isNew = false
+    const start = startOf(this.#handle)
+    if (this.#settle > 0 && start.stage === "new") start.stage = "working"
     this.#isOver = true
     this.#unsureSince = undefined
     this.isSettling = false
