@@ -58,8 +58,8 @@ const relay = (input: Buffer) => {
     close: () => Promise.resolve()
   })
   let hasWarned = false
-  const logWarning = () => (hasWarned = true)
-  const access = { channel, logWarning, countDiscarded: () => {}, asOwn: (listener: object) => listener }
+  const warn = () => (hasWarned = true)
+  const access = { channel, warn, countDiscarded: () => {}, asOwn: (listener: object) => listener }
   const all = new tunnels.Tunnels(new EventEmitter() as never, access as never, maxTunnels, (tunnel) => {
     opened.push(tunnel)
     tunnel.write(response)
