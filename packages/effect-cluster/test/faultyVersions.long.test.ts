@@ -147,6 +147,7 @@ describe("many held executions", () => {
             exit: Exit.void
           })
         )
+        assert.match(log[0]!, /has thrown an exception at .*faultyVersions\.long\.test\.ts/)
         assert.match(log.at(-1)!, /^25 executions of workflows are waiting on this node/)
         yield* run(Effect.sleep("30 seconds"))
         assert.lengthOf(log, 11, log.join("\n"))

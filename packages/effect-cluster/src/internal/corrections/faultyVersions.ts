@@ -11,6 +11,7 @@
  * because a replay only reaches them after its exception.
  */
 import { monotonicMillis } from "@gc/core/unstable/Machine"
+import { isError, oneLine } from "@gc/core/unstable/Safeguards"
 import * as Cause from "effect/Cause"
 import { MalformedMessage } from "effect/cluster/ClusterError"
 import { type EntityAddress, make as makeAddress } from "effect/cluster/EntityAddress"
@@ -122,6 +123,12 @@ const isUnreadable = (cause: Cause.Cause<unknown>): boolean =>
       Cause.isDieReason(reason) && (Schema.isSchemaError(reason.defect) || reason.defect instanceof MalformedMessage)
   )
 
+/** Returns the first line of an exception's stack, with which a developer can find the mistake. */
+const placeOf = (error: unknown): string => {
+  const [, place] = (isError(error) && /^ +(at .*)/m.exec(error.stack ?? "")) || []
+  return place === undefined ? "" : ` ${oneLine(place)}`
+}
+
 export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
   const storage = Context.getUnsafe(context, MessageStorage)
   const report = makeReporter(0, Effect.logError)
@@ -214,7 +221,8 @@ export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
     const earlier = steps.filter((step) => !isOwn(replay, step))
     if (earlier.length === 0 || steps.some(({ headers }) => header in headers)) return
     const isMistake = languageErrors.some((type) => thrown.defect instanceof type) || hasStoppedEarly(replay, earlier)
-    if (isMistake) return yield* hold(replay, "its body has thrown an exception", thrown.defect)
+    if (isMistake)
+      return yield* hold(replay, `its body has thrown an exception${placeOf(thrown.defect)}`, thrown.defect)
   })
 
   /** Adds the last finalizer of a run, which is the first to be called. The others skip a run that is marked as abandoned. */
