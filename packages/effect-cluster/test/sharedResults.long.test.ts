@@ -59,7 +59,7 @@ describe.each(["local", "remote"] as const)("a %s caller", (caller) => {
   )
 
   it.effect.each([false, true])(
-    "gets MalformedMessage for an invalid result, which is logged once, and the entity carries on (persisted: %s)",
+    "gets MalformedMessage for an invalid result, and the entity carries on (persisted: %s)",
     (isPersisted) =>
       withLog(
         Effect.fnUntraced(function* (log) {
@@ -67,10 +67,11 @@ describe.each(["local", "remote"] as const)("a %s caller", (caller) => {
           for (const call of [users.Half(), users.Half(), Stream.runDrain(users.Halves())]) {
             const cause = yield* run(Effect.flip(Effect.sandbox(Effect.asVoid(call))))
             assert.isTrue(Cause.hasDies(cause))
-            assert.match(String(Cause.squash(cause)), /MalformedMessage/)
+            assert.match(Cause.pretty(cause), /MalformedMessage.*Expected an integer/s)
             assert.notInstanceOf(Cause.squash(cause), MalformedMessage, "the defect is a copy too")
           }
           assertCopy(yield* run(users.Get()))
+          if (!isPersisted) return assert.isEmpty(log)
           assert.lengthOf(log, 2, log.join("\n"))
           assert.match(log[0]!, /^the result of Half from Users "all" doesn't match its schema.*integer/)
           assert.match(log[1]!, /^the result of Halves from/)

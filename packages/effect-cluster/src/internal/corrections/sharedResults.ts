@@ -4,7 +4,8 @@
  *
  * The result of a persisted message or a workflow reaches a local caller through the storage, which `withCopiedResults` wraps.
  *
- * Effect replaces a result that it can't encode with a defect, and logs nothing. The entity's node logs that here, wherever the caller is.
+ * Effect replaces a result that it can't encode with a defect, and logs nothing. A persisted message may have no caller who would see that
+ * defect, so the entity's node logs it here.
  */
 import { MalformedMessage } from "effect/cluster/ClusterError"
 import { Interrupt, type Request } from "effect/cluster/Envelope"
@@ -28,7 +29,6 @@ import {
   type IncomingRequest as Received,
   type OutgoingRequest,
   type Storage,
-  withRespond,
   withResponders
 } from "./correction.ts"
 import { deliver } from "./openStreams.ts"
@@ -46,8 +46,7 @@ const copyOf = (
   reply: AnyReply,
   { context, rpc }: OutgoingRequest,
   services: Context.Context<never>,
-  codecFor: CodecFor,
-  onInvalid: (error: MalformedMessage) => Effect.Effect<void> = () => Effect.void
+  codecFor: CodecFor
 ): Effect.Effect<AnyReply> => {
   // An interruption has no value, and its annotations tell this node whether the work was abandoned.
   if (reply._tag === "WithExit" && Exit.isFailure(reply.exit) && Cause.hasInterruptsOnly(reply.exit.cause))
@@ -58,7 +57,7 @@ const copyOf = (
     Effect.catchCause((cause) => {
       const defect = new MalformedMessage({ cause: Cause.squash(cause) })
       const replacement = Reply.ReplyWithContext.fromDefect({ id, requestId, defect })
-      return Effect.andThen(onInvalid(defect), Reply.serialize(replacement, codecFor))
+      return Reply.serialize(replacement, codecFor)
     }),
     Effect.flatMap((encoded) => Effect.provideContext(Schema.decodeEffect(schema)(encoded), context)),
     Effect.catchCause((cause) =>
@@ -105,22 +104,13 @@ const makeInvalidLog = (): ((target: Target, error: MalformedMessage) => Effect.
   }
 }
 
-const guards = new WeakMap<Rpc.Any, (reply: unknown) => boolean>()
-
-/** Checks a reply without encoding it, which is much cheaper. */
-const isValid = ({ reply, rpc }: Answer): boolean => {
-  let guard = guards.get(rpc)
-  if (guard === undefined) guards.set(rpc, (guard = Schema.is(Reply.Reply(rpc, json))))
-  return guard(reply)
-}
-
 export const sharedResults: Correction = (node) => {
   const { codecFor, config, types } = node
   const logInvalid = makeInvalidLog()
 
   /** Tries to encode a reply, and logs why that has failed. */
-  const canEncode = (target: Target, answer: Answer, codec: CodecFor): Effect.Effect<boolean> =>
-    Effect.matchEffect(Reply.serialize(answer, codec), {
+  const canEncode = (target: Target, answer: Answer): Effect.Effect<boolean> =>
+    Effect.matchEffect(Reply.serialize(answer, json), {
       onSuccess: () => Effect.succeed(true),
       onFailure: (error) => Effect.as(logInvalid(target, error), false)
     })
@@ -135,7 +125,7 @@ export const sharedResults: Correction = (node) => {
     return Effect.fnUntraced(function* (answer) {
       // The defect has been stored as the request's last reply, and there can only be one.
       if (hasEnded) return
-      const isEncoded = yield* canEncode(envelope, answer, json)
+      const isEncoded = yield* canEncode(envelope, answer)
       yield* respond(answer)
       if (isEncoded || answer.reply._tag !== "Chunk") return
       hasEnded = true
@@ -146,7 +136,7 @@ export const sharedResults: Correction = (node) => {
   const respondWithCopy = (request: OutgoingRequest, reply: AnyReply): Effect.Effect<void> => {
     const { envelope } = request
     const services = types.get(envelope.address.entityType)!.context
-    const copied = copyOf(reply, request, services, codecFor, (error) => logInvalid(envelope, error))
+    const copied = copyOf(reply, request, services, codecFor)
     return Effect.flatMap(copied, (copy) =>
       copy._tag === reply._tag
         ? request.respond(copy)
@@ -156,18 +146,6 @@ export const sharedResults: Correction = (node) => {
 
   return {
     storage: (base) => withResponders(base, respondToStored),
-    // These are the ordinary calls from other nodes.
-    sharding: (base) => ({
-      send: (message) => {
-        if (message._tag !== "IncomingRequest") return base.send(message)
-        const { envelope, respond } = message
-        return base.send(
-          withRespond(message, (answer) =>
-            isValid(answer) ? respond(answer) : Effect.andThen(canEncode(envelope, answer, codecFor), respond(answer))
-          )
-        )
-      }
-    }),
     runners: (base) => ({
       sendLocal: (options) => {
         const { message } = options
