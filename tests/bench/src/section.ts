@@ -34,6 +34,8 @@ export interface Ratio {
   readonly value: number
   /** The smallest and the largest ratio. */
   readonly spread?: readonly [number, number]
+  /** The confidence interval of the median. */
+  readonly interval?: readonly [number, number]
   readonly target?: Target
   /** The verdict of a section that measures until it has one. Without it, the report judges by `value` and `spread`. */
   readonly verdict?: Verdict

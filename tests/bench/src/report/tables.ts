@@ -28,13 +28,13 @@ const digits = (value: number): string => {
 const targetText = (target: Target | undefined): string =>
   target === undefined ? "" : `${target.op === ">=" ? "≥" : "≤"} ${digits(target.bound)}`
 
-/** A target only counts as missed if no sample meets it, because the median of a few can miss it by chance. */
-export const verdict = ({ required, spread, target, value, verdict: decided }: Ratio): string => {
+/** A target only counts as missed if the whole confidence interval misses it, because the median of a few samples can miss it by chance. */
+export const verdict = ({ interval, required, target, value, verdict: decided }: Ratio): string => {
   if (required !== undefined && !meets(value, required)) return `MISSED, required ${targetText(required)}`
   if (target === undefined) return ""
   if (decided !== undefined) return decided
   if (meets(value, target)) return "met"
-  return spread?.some((end) => meets(end, target)) ? "undecided" : "missed"
+  return interval?.some((end) => meets(end, target)) ? "undecided" : "missed"
 }
 
 /** Whether all required targets are met. */
