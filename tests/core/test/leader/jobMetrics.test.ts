@@ -91,6 +91,19 @@ describe("the metric of failing jobs", () => {
     }).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
   )
 
+  it.effect("doesn't outlast its node, so that a process that joins again raises no alert", () =>
+    Effect.gen(function* () {
+      const { hostsOf, nodes, on, pass, schedule } = yield* world
+      yield* schedule("a", "report", { cron: "* * * * *" }, () => Effect.fail("the database is down"))
+      yield* on("a", Leader.run("backup", Effect.fail("the database is down")))
+      yield* pass(70)
+      assert.deepStrictEqual(yield* hostsOf(failed), ["a", "a"])
+      yield* nodes.a.stop
+      yield* pass(120)
+      assert.deepStrictEqual(yield* hostsOf(failed), [])
+    }).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
+  )
+
   it.effect("shows a schedule from a failed run until the next successful one", () =>
     Effect.gen(function* () {
       const { hostsOf, pass, schedule } = yield* world

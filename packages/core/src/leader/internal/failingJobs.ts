@@ -21,8 +21,8 @@ const maxFailing = 64
 export interface Failure {
   /** The time of the error, in milliseconds since 1970. */
   readonly at: number
-  /** The fiber that ends the report. */
-  readonly timer: Fiber.Fiber<void> | undefined
+  /** The fiber that ends the report, when its time is up or its node stops. */
+  timer?: Fiber.Fiber<void>
 }
 
 const forget = (handle: NodeHandle, name: string): void => {
@@ -44,8 +44,11 @@ export const reportFailure = (handle: NodeHandle, name: string, millis: number):
   const [oldest] = jobs.keys()
   if (oldest !== undefined && jobs.size >= maxFailing) clearFailure(handle, oldest)
   const at = Math.floor(handle.clock.currentTimeMillisUnsafe())
-  const expire = Effect.map(handle.clock.sleep(Duration.millis(millis)), () => forget(handle, name))
-  jobs.set(name, { at, timer: millis === Infinity ? undefined : handle.fork(expire) })
+  const failure: Failure = { at }
+  jobs.set(name, failure)
   handle.setFailing(name, millis)
   failedAt.set(handle.context, at / 1_000, { name })
+  const wait = millis === Infinity ? Effect.never : handle.clock.sleep(Duration.millis(millis))
+  const expire = Effect.sync(() => jobs.get(name) === failure && forget(handle, name))
+  failure.timer = handle.fork(Effect.ensuring(wait, expire))
 }
