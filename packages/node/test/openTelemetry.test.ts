@@ -15,7 +15,7 @@ class Reader extends MetricReader {
   protected async onShutdown(): Promise<void> {}
 }
 
-const start = async () => {
+const start = async (now?: Date) => {
   const exporter = new InMemorySpanExporter()
   const reader = new Reader()
   api.trace.setGlobalTracerProvider(new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] }))
@@ -23,7 +23,7 @@ const start = async () => {
   api.propagation.setGlobalPropagator(new W3CTraceContextPropagator())
   api.metrics.setGlobalMeterProvider(new MeterProvider({ readers: [reader] }))
   onTestFinished(() => [api.trace, api.context, api.propagation, api.metrics].forEach((each) => each.disable()))
-  const net = await simulate(["a", "b"], { openTelemetry: api })
+  const net = await simulate(["a", "b"], { now, openTelemetry: api })
   const spans = (kind: api.SpanKind) => exporter.getFinishedSpans().filter((span) => span.kind === kind)
   return {
     ...net.nodes,
@@ -75,7 +75,8 @@ describe("with OpenTelemetry", () => {
   })
 
   it("the gauge of a failing job becomes 0 once it has recovered, because exporters would repeat its last value", async () => {
-    const { a, net, reader } = await start()
+    // The runs are then due after 25 and 55 seconds.
+    const { a, net, reader } = await start(new Date("2027-05-12T12:00:05Z"))
     const values = async () =>
       (await reader.collect()).resourceMetrics.scopeMetrics
         .flatMap(({ metrics }) => metrics)
