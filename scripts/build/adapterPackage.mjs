@@ -17,7 +17,7 @@ export const buildAdapterPackage = async ({ folder, manifest }) => {
     input: { index: join(folder, "src", "index.ts") },
     external: Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }),
     platform: "node",
-    transform: { target: "es2023" },
+    transform: { target: "es2026" },
     checks: { bundlerTimings: false },
     onLog: (level, log) => {
       if (level === "warn") throw new Error(log.message)

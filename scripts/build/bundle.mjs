@@ -43,8 +43,7 @@ export const bundle = async ({ folder, manifest }) => {
     external: (specifier) => !specifier.startsWith(".") && !isAbsolute(specifier),
     platform: "node",
     preserveEntrySignatures: "strict",
-    transform: { target: "es2023" },
-    experimental: { nativeMagicString: true },
+    transform: { target: "es2026" },
     plugins: [keepEntries(entries), markPure, eager.has(manifest.name) && markEager],
     // All warnings fail the build, but this one depends on the speed of the machine.
     checks: { bundlerTimings: false },

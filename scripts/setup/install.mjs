@@ -1,4 +1,4 @@
-/** Runs `pnpm install` on a machine that only has Node 20 and npm. */
+/** Runs `pnpm install` on a machine that only has Node and npm. */
 import { existsSync, readFileSync, rmSync } from "node:fs"
 import { join } from "node:path"
 import { root, say } from "../shared/bootstrap.mjs"

@@ -35,7 +35,7 @@ const run = async (plugins) => {
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   writeFileSync(join(cwd, "module.ts"), source)
   writeFileSync(join(cwd, "program.mjs"), program)
-  const bundle = await rolldown({ cwd, input: "module.ts", experimental: { nativeMagicString: true }, plugins })
+  const bundle = await rolldown({ cwd, input: "module.ts", plugins })
   await bundle.write({ file: join(cwd, "module.mjs"), sourcemap: true })
   await bundle.close()
   const flags = ["--enable-source-maps", "--log-function-events", "--no-logfile-per-isolate", "--logfile=v8.log"]

@@ -9,21 +9,25 @@ import { importsOf, readManifest } from "../shared/sources.mjs"
 
 const program = join(root, "packages/cli/src/bin.ts")
 
-const check = (node) =>
-  runInNewContext(engineCheck({ name: "@gc/core", engines: { node: ">=22.19" } }), {
-    process: { version: `v${node}`, versions: { node } }
+const check = (node, others) =>
+  runInNewContext(engineCheck({ name: "@gc/core", engines: { node: ">=26" } }), {
+    process: { version: `v${node}`, versions: { node, ...others } }
   })
 
-it.each(["18.20.8", "20.20.2", "22.9.0", "22.18.3"])("the libraries reject Node %s", (version) => {
-  expect(() => check(version)).toThrow(`@gc/core needs Node.js 22.19 or newer, and this is v${version}`)
+it.each(["18.20.8", "20.20.2", "22.19.0", "24.21.0", "25.9.0"])("the libraries reject Node %s", (version) => {
+  expect(() => check(version)).toThrow(`@gc/core needs Node.js 26 or newer, and this is v${version}`)
 })
 
-it.each(["22.19.0", "23.0.0", "24.1.0", "100.0.0"])("the libraries accept Node %s", (version) => {
+it.each(["26.0.0", "27.1.0", "100.0.0"])("the libraries accept Node %s", (version) => {
   expect(() => check(version)).not.toThrow()
 })
 
+it.each(["bun", "deno"])("the libraries accept %s, whichever version of Node it reports", (runtime) => {
+  expect(() => check("24.3.0", { [runtime]: "2.0.0" })).not.toThrow()
+})
+
 it("gcluster rejects an old Node in one sentence, before it loads modules that need a newer one", () => {
-  const old = `data:text/javascript,Object.defineProperty(process, "versions", { value: { node: "22.18.3" } })`
+  const old = `data:text/javascript,Object.defineProperty(process, "versions", { value: { node: "24.21.0" } })`
   const { status, stderr, stdout } = spawnSync("node", ["--import", old, program, "--version"], { encoding: "utf8" })
   const oldest = readManifest("packages/cli").engines.node.replace(">=", "")
   expect({ status, stdout }).toEqual({ status: 1, stdout: "" })

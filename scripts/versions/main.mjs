@@ -7,6 +7,7 @@ import { root, say } from "../shared/bootstrap.mjs"
 import { copyCheckout } from "../shared/checkout.mjs"
 import { packages } from "../shared/sources.mjs"
 import { run } from "../shared/spawn.mjs"
+import { adopt } from "./adopt.mjs"
 import { failuresOf } from "./failures.mjs"
 import { admits } from "./ranges.mjs"
 import { compare, installedVersion, libraries, nodeOf, outputOf, versionOf, withCompanions } from "./registry.mjs"
@@ -135,9 +136,7 @@ const testWith = async (args, env) => {
   }
   say(`\nWith ${what}, nothing breaks (${tasks.join(", ")}).`)
   if (!values.adopt || newer.length === 0) return 0
-  // Node 20, which may run this file, has no `globSync`.
-  const adopting = `import { adopt } from "./scripts/versions/adopt.mjs"; adopt(".", ${JSON.stringify(await versionsOf(newer))})`
-  await outputOf(node, ["--input-type=module", "--eval", adopting])
+  adopt(root, await versionsOf(newer))
   await install(root)
   // An installation keeps the locked version of a library whose range has not changed.
   const updates = newer.map((name) => `${name}@${tried[name]}`)

@@ -49,7 +49,7 @@ const companions = {
   "socket.io": ["socket.io-client"]
 }
 
-/** Returns the lowest version of a range such as `>=22.19` or `~4.1.0 || ~4.2.1`. `*` has none. */
+/** Returns the lowest version of a range such as `>=26` or `~4.1.0 || ~4.2.1`. `*` has none. */
 export const lowerEndOf = (range) => {
   const [, major, minor = 0, patch = 0] = /(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(range) ?? []
   return major === undefined ? undefined : `${major}.${minor}.${patch}`

@@ -11,13 +11,10 @@ const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.
 }
 const oldest = manifest.engines.node.replace(">=", "")
 
-/** Converts a version to a number that can be compared. No major version has 1,000 minor versions. */
-const rank = (version: string): number => {
-  const [major, minor] = version.split(".")
-  return Number(major) * 1000 + Number(minor)
-}
+/** Bun and Deno report an older version of Node.js than gc needs. */
+const isNode = !("bun" in process.versions || "deno" in process.versions)
 
-if (rank(process.versions.node) < rank(oldest)) {
+if (isNode && Number.parseInt(process.versions.node) < Number(oldest)) {
   process.stderr.write(
     `gcluster needs Node.js ${oldest} or later, but you are running ${process.version}. Upgrade Node.js and ` +
       "try again.\n"

@@ -8,7 +8,7 @@ allowBuilds:
   yarn: false
 
 pmOnFail: ignore
-nodeVersion: 24.21.0
+nodeVersion: 26.15.1
 updateNotifier: false
 
 # verdaccio requires a version that some registries do not have.

@@ -7,5 +7,5 @@ allowBuilds:
   deno: true
 
 pmOnFail: ignore
-nodeVersion: 24.21.0
+nodeVersion: 26.15.1
 updateNotifier: false

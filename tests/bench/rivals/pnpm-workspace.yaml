@@ -2,7 +2,7 @@
 packages: []
 
 pmOnFail: ignore
-nodeVersion: 24.21.0
+nodeVersion: 26.15.1
 
 # Only its Redis modules need redis, and no program here uses them.
 packageExtensions:

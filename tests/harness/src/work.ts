@@ -43,7 +43,7 @@ const receiveOrders = <Order extends { readonly order: string }>() =>
       })
       return orders
     }),
-    () => Effect.sync(() => (process.connected ? process.disconnect() : undefined))
+    () => Effect.sync(() => (process.connected ? process.disconnect?.() : undefined))
   )
 
 /**

@@ -5,24 +5,25 @@ import { getCiphers, subtle } from "node:crypto"
 
 const name = "ChaCha20-Poly1305"
 
-/** The types of Node.js 22 don't know this format of a key yet. */
-const keyFormat = "raw-secret" as "raw"
-
 /** Whether `node:crypto` has the cipher of beacons. */
 export const hasNodeCipher = (): boolean => getCiphers().includes("chacha20-poly1305")
+
+/** WebCrypto's types exclude shared memory, which neither packets nor keys use. */
+const unshared = (bytes: Uint8Array): Uint8Array<ArrayBuffer> => bytes as Uint8Array<ArrayBuffer>
 
 const apply = async (
   use: "encrypt" | "decrypt",
   { content, head, nonce }: BeaconParts,
   key: Uint8Array
 ): Promise<Uint8Array> => {
-  const imported = await subtle.importKey(keyFormat, key, name, false, [use])
-  return new Uint8Array(await subtle[use]({ name, iv: nonce, additionalData: head }, imported, content))
+  const imported = await subtle.importKey("raw-secret", unshared(key), name, false, [use])
+  const algorithm = { name, iv: unshared(nonce), additionalData: unshared(head) }
+  return new Uint8Array(await subtle[use](algorithm, imported, unshared(content)))
 }
 
 /** Whether WebCrypto has the cipher of beacons. */
 export const hasWebCipher = (): Promise<boolean> =>
-  subtle.importKey(keyFormat, new Uint8Array(32), name, false, ["encrypt"]).then(
+  subtle.importKey("raw-secret", new Uint8Array(32), name, false, ["encrypt"]).then(
     () => true,
     () => false
   )

@@ -117,7 +117,7 @@ export class Tunnels {
       })
   }
 
-  readonly #onBreak = ({ name }: Pick<Member, "name">): void => {
+  readonly #onBreak = (...[{ name }]: [Pick<Member, "name">, ...Array<unknown>]): void => {
     for (const { tunnel } of this.#byServer.get(name)?.values() ?? []) tunnel.destroy()
   }
 

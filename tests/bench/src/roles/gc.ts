@@ -87,7 +87,7 @@ const pair = (transport: TransportLayer, security: "plain" | "psk"): Pair => ({
   }
 })
 
-export const fatal = (error: unknown): void => {
+const fatal = (error: unknown): void => {
   process.stderr.write(`${String(error)}\n`)
   process.exit(1)
 }

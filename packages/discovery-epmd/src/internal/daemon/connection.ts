@@ -41,7 +41,7 @@ export class Connection {
     this.#handle = handle
     this.#isLocal = isLocalClient(socket)
     socket.setTimeout(owner.idleTimeout, () => this.#drop("idle"))
-    socket.on("data", (chunk) => this.#onData(chunk))
+    socket.on("data", (chunk: Buffer) => this.#onData(chunk))
     socket.on("end", () => this.#unregister())
     socket.on("close", () => this.#unregister())
     socket.on("error", () => {})

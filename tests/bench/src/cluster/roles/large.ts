@@ -47,7 +47,7 @@ const start = async ({ name, port }: Slot, { isLight = false, seeds, waits = fal
     { environment: false, signals: false, log: () => {}, ...(!waits && { settle: 0 }) }
   )
   for (const event of ["suspected", "down"] as const) {
-    cluster.on(event, ({ instance }: { readonly instance: string }) => {
+    cluster.on(event, (...[{ instance }]) => {
       if (!doomed.has(instance)) counts[event]++
     })
   }
