@@ -5,11 +5,10 @@ import { join } from "@gc/node"
 import { make } from "@gc/node/effect"
 import { createAdapter } from "@gc/socket.io-adapter"
 import * as Tcp from "@gc/transport-tcp"
-import { Effect, Layer, ManagedRuntime, Redacted } from "effect"
-import { once } from "node:events"
+import { Effect, Layer, Logger, ManagedRuntime, Redacted } from "effect"
 import { createServer } from "node:http"
 import { Server } from "socket.io"
-import { describe, expect, it, onTestFinished } from "vitest"
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest"
 import { start } from "./support/likeOneServer.ts"
 
 type Worker = (nodes: ReadonlyArray<string>, work: (io: Server) => unknown) => Promise<unknown>
@@ -18,10 +17,14 @@ const cookie = `hex:${"5a".repeat(32)}`
 const tcp = { host: "127.0.0.1", port: 0 }
 const settings = { cluster: "one", drainTimeout: "30 seconds" } as const
 
+/** What the worker's node has logged. */
+const logged: Array<string> = []
+beforeEach(() => void (logged.length = 0))
+
 const withNode: Worker = async (nodes, work) => {
   const cluster = await join(
     { ...settings, cookie, transport: { tcp }, discovery: { static: { nodes } } },
-    { environment: false, signals: false, settle: "20 seconds", log: () => {} }
+    { environment: false, signals: false, settle: "20 seconds", log: ({ message }) => logged.push(message) }
   )
   onTestFinished(() => cluster.leave())
   await work(new Server({ adapter: createAdapter(cluster) }))
@@ -30,7 +33,9 @@ const withNode: Worker = async (nodes, work) => {
 
 const runtimeOf = (nodes: ReadonlyArray<string>) => {
   const layer = Cluster.layer({ ...settings, cookie: Redacted.make(cookie) })
-  const runtime = ManagedRuntime.make(Layer.provide(layer, [Static.layer(nodes), Tcp.layer(tcp)]))
+  const logger = Logger.layer([Logger.make(({ message }) => void logged.push(String(message)))])
+  const node = Layer.provide(layer, [Static.layer(nodes), Tcp.layer(tcp)])
+  const runtime = ManagedRuntime.make(Layer.provideMerge(node, logger))
   onTestFinished(() => runtime.dispose())
   return runtime
 }
@@ -79,9 +84,8 @@ describe.each([
   it("warns about an emit that comes too late", async () => {
     let ended: Server | undefined
     await run((await startWeb()).nodes, (worker) => (ended = worker))
-    const warned = once(process, "warning")
     ended?.emit("news")
-    expect(String(await warned)).toContain("this node left the cluster")
+    await expect.poll(() => logged.join("\n")).toContain("this node left the cluster")
   })
 })
 
@@ -95,9 +99,8 @@ it("a Server on a second make throws while the first Server is open, and takes i
     yield* Effect.promise(async () => {
       await first.close()
       expect(await new Server({ adapter }).fetchSockets()).toHaveLength(2)
-      const warned = once(process, "warning")
       first.of("/late").emit("news")
-      expect(String(await warned)).toContain("closed and replaced")
+      await expect.poll(() => logged.join("\n")).toContain("closed and replaced")
     })
   })
   await runtimeOf(nodes).runPromise(Effect.scoped(program))
