@@ -1,7 +1,7 @@
 /**
  * Puts function expressions in parentheses. V8 compiles such a function with its module instead of at its first call, so it is parsed once
- * instead of twice, and Node's compile cache keeps it. Declarations and methods have no such form, and Node 22 ignores it on
- * arrow functions. Rolldown keeps the parentheses.
+ * instead of twice, and Node's compile cache keeps it. Declarations and methods have no such form.
+ * Rolldown keeps the parentheses.
  */
 import { parseAst } from "rolldown/parseAst"
 import { Visitor } from "rolldown/utils"

@@ -1,10 +1,10 @@
 /**
  * A statement that throws if Node is older than the manifest allows, in syntax that all versions can parse. It is at the beginning of the
- * entry points of core, which all other libraries import first. Bun and Deno are left alone, because they report an older Node than gc needs.
+ * entry points of core, which all other libraries import first.
  */
 export const engineCheck = ({ engines, name }) => {
   const oldest = engines.node.replace(">=", "")
-  return `if (!process.versions.bun && !process.versions.deno && parseInt(process.versions.node) < ${oldest}) {
+  return `if (parseInt(process.versions.node) < ${oldest}) {
   throw new Error("${name} needs Node.js ${oldest} or newer, and this is " + process.version);
 }`
 }

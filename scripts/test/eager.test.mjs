@@ -48,9 +48,8 @@ const run = async (plugins) => {
 it("markEager makes V8 compile functions when their module loads, except for methods", async () => {
   const all = ["innerArrow", "namedExpression", "outerArrow", "plainMethod"]
   expect((await run([markPure])).lazy).toEqual(all)
-  const marksArrows = Number.parseInt(process.versions.node) >= 24
   const { lazy } = await run([markPure, markEager])
-  expect(lazy.filter((name) => marksArrows || !name.endsWith("Arrow"))).toEqual(["plainMethod"])
+  expect(lazy).toEqual(["plainMethod"])
 })
 
 it("markEager preserves the names of functions, and their lines in the source map", async () => {

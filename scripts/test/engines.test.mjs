@@ -9,9 +9,9 @@ import { importsOf, readManifest } from "../shared/sources.mjs"
 
 const program = join(root, "packages/cli/src/bin.ts")
 
-const check = (node, others) =>
+const check = (node) =>
   runInNewContext(engineCheck({ name: "@gc/core", engines: { node: ">=26" } }), {
-    process: { version: `v${node}`, versions: { node, ...others } }
+    process: { version: `v${node}`, versions: { node } }
   })
 
 it.each(["18.20.8", "20.20.2", "22.19.0", "24.21.0", "25.9.0"])("the libraries reject Node %s", (version) => {
@@ -20,10 +20,6 @@ it.each(["18.20.8", "20.20.2", "22.19.0", "24.21.0", "25.9.0"])("the libraries r
 
 it.each(["26.0.0", "27.1.0", "100.0.0"])("the libraries accept Node %s", (version) => {
   expect(() => check(version)).not.toThrow()
-})
-
-it.each(["bun", "deno"])("the libraries accept %s, whichever version of Node it reports", (runtime) => {
-  expect(() => check("24.3.0", { [runtime]: "2.0.0" })).not.toThrow()
 })
 
 it("gcluster rejects an old Node in one sentence, before it loads modules that need a newer one", () => {

@@ -11,10 +11,7 @@ const manifest = JSON.parse(readFileSync(new URL("../package.json", import.meta.
 }
 const oldest = manifest.engines.node.replace(">=", "")
 
-/** Bun and Deno report an older version of Node.js than gc needs. */
-const isNode = !("bun" in process.versions || "deno" in process.versions)
-
-if (isNode && Number.parseInt(process.versions.node) < Number(oldest)) {
+if (Number.parseInt(process.versions.node) < Number(oldest)) {
   process.stderr.write(
     `gcluster needs Node.js ${oldest} or later, but you are running ${process.version}. Upgrade Node.js and ` +
       "try again.\n"

@@ -12,9 +12,7 @@ const outputOf = async (flags: ReadonlyArray<string>, ...args: ReadonlyArray<str
 }
 
 /** Selects the implementation of `AsyncLocalStorage` that isn't the default. */
-const otherStorage = process.versions.node.startsWith("22.")
-  ? "--experimental-async-context-frame"
-  : "--no-async-context-frame"
+const otherStorage = "--no-async-context-frame"
 
 it.for([[[]], [[otherStorage]]] as const)(
   "a handler sees neither the context in which gc was loaded nor that of an earlier call, with the flags %j",

@@ -11,9 +11,7 @@ const program = `
   await join(${JSON.stringify(settings("a"))}, { environment: false }).catch(report)
   await Effect.runPromise(Effect.scoped(Daemon.serve({ port: 0 }))).catch(report)`
 
-// This starts a process, but has to be a quick test, because only those run on Node 26.
-it("without --allow-net, join rejects with the fix", { timeout: 120_000 }, async ({ skip }) => {
-  skip(!process.allowedNodeEnvironmentFlags.has("--allow-net"), "this version of Node does not restrict the network")
+it("without --allow-net, join rejects with the fix", { timeout: 120_000 }, async () => {
   const args = ["--permission", "--allow-fs-read=*", "--input-type=module", "--eval", program]
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname })
   expect(stdout.trim().split("\n")).toEqual([

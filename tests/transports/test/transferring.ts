@@ -27,7 +27,7 @@ const ways: ReadonlyArray<(bytes: Uint8Array<ArrayBuffer>) => unknown> = [
   (bytes) => bytes.fill(0xff)
 ]
 
-/** Sends resizable memory until V8 has optimised the code for it. Node.js 22 then misreports the `length` of transferred bytes. */
+/** Sends resizable memory until V8 has optimised the code for it. Such code has misreported the `length` of transferred bytes. */
 const warmUpWithResizable = Effect.fnUntraced(function* (
   outgoing: Channel.ByteSender,
   to: string,

@@ -67,11 +67,10 @@ const maxWaiting = 1_000
 /** Returns the series of a metric by attributes. */
 const seriesOf = (metric: Series, node: MetricNode | undefined, attributes: Attributes): Series => {
   if (node === undefined) return Metric.withAttributes(metric, attributes)
-  const known = node.series.get(metric) ?? new Map<string, Series>()
-  const key = JSON.stringify(attributes)
-  const series = known.get(key) ?? Metric.withAttributes(metric, { ...node.attributes, ...attributes })
-  node.series.set(metric, known.set(key, series))
-  return series
+  const known = node.series.getOrInsertComputed(metric, () => new Map())
+  return known.getOrInsertComputed(JSON.stringify(attributes), () =>
+    Metric.withAttributes(metric, { ...node.attributes, ...attributes })
+  )
 }
 
 const make = (row: Row, type: Declared["type"], metric: Series): Gauge => {

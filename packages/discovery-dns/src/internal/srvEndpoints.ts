@@ -28,9 +28,7 @@ export const srvEndpoints = Effect.fnUntraced(function* (
   for (const { address, name, type } of additional) {
     if (!targets.has(name)) continue
     includedFamilies.add(type)
-    const addresses = included.get(name) ?? new Map<Family, Array<string>>()
-    addresses.set(type, [...(addresses.get(type) ?? []), address])
-    included.set(name, addresses)
+    included.getOrInsert(name, new Map()).getOrInsert(type, []).push(address)
   }
   const families: ReadonlyArray<Family> = includedFamilies.size === 0 ? ["A", "AAAA"] : [...includedFamilies]
   const resolved = yield* resolveAll([...targets], (target) => {

@@ -82,11 +82,7 @@ export const makePaths = (seed: string | number, defaults: Quality): Paths => {
   let groups: Map<string, number> | undefined
   const pathKey = (from: string, to: string) => `${from} ${to}`
 
-  const qualityOf = (key: string): Quality => {
-    let quality = merged.get(key)
-    if (quality === undefined) merged.set(key, (quality = { ...defaults, ...own.get(key) }))
-    return quality
-  }
+  const qualityOf = (key: string): Quality => merged.getOrInsertComputed(key, () => ({ ...defaults, ...own.get(key) }))
 
   return {
     get: (from, to) => {

@@ -35,8 +35,8 @@ describe.each([
       const results = yield* Effect.forEach(attempts, (attempt) => Effect.result(attempt))
       const errors = results.filter(Result.isFailure).map(({ failure }) => failure)
       for (const { message } of errors) assert.match(message, /nested too deeply|the limit is 4096/)
-      // From version 25 on, Node converts any depth, and some schemas don't use the stack either. The entry is then too large.
-      assert.isAtLeast(errors.length, Number.parseInt(process.versions.node, 10) < 25 ? 3 : 1)
+      // Node converts any depth, and some schemas don't use the stack either. The entry is then too large.
+      assert.isAtLeast(errors.length, 1)
     })
   )
 

@@ -19,9 +19,7 @@ const instancesOf = (examined: ReadonlyArray<Examined>): ReadonlyMap<string, Rea
   for (const { diagnosis } of examined) {
     const { address = "", node } = diagnosis
     if (node === undefined) continue
-    const known = byName.get(node.name) ?? new Map<string, string>()
-    known.set(node.instance, address)
-    byName.set(node.name, known)
+    byName.getOrInsert(node.name, new Map()).set(node.instance, address)
   }
   return byName
 }

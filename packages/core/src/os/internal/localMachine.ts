@@ -117,7 +117,7 @@ export const monotonicMillis: Effect.Effect<number> = Effect.map(
  *
  * **When to use**
  *
- * Use it whenever you connect to a host name. By default, Node.js 22 and 24 allow only 250 milliseconds for each
+ * Use it whenever you connect to a host name. By default, Node.js allows only 500 milliseconds for each
  * address. If the round trip takes longer than that, and one of the host's IPv4 or IPv6 addresses leads nowhere, the
  * connection never succeeds.
  */

@@ -1,7 +1,7 @@
 /**
  * Explains values that are nested too deeply.
  *
- * `JSON.parse` reads any depth, but `JSON.stringify` and schemas recurse until the stack is full. gc doesn't count the levels of a
+ * `JSON.parse` reads any depth, but schemas, and `JSON.stringify` for all but plain values, recurse until the stack is full. gc doesn't count the levels of a
  * message in advance, because that would cost a second walk, and reject messages that this runtime can send.
  */
 import { copyOfError, isError } from "./foreign.ts"

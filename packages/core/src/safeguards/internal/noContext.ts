@@ -8,14 +8,10 @@
 import { AsyncLocalStorage, AsyncResource } from "node:async_hooks"
 
 /**
- * The descriptions of the symbols under which a resource of Node.js keeps its stores: one for each storage in 22, one frame since 24, and
- * one object with `--no-async-context-frame`.
+ * The descriptions of the symbols under which a resource of Node.js keeps its stores: one frame, or one object with
+ * `--no-async-context-frame`.
  */
-const storeKeys: ReadonlySet<string | undefined> = new Set([
-  "kResourceStore",
-  "context_frame",
-  "kAsyncLocalStorageContext"
-])
+const storeKeys: ReadonlySet<string | undefined> = new Set(["context_frame", "kAsyncLocalStorageContext"])
 
 /** What gc reads from the global object. */
 interface Globals {
@@ -64,7 +60,7 @@ const inherit = (resource: AsyncResource): AsyncResource => Object.create(resour
 const isInheritable = needsCopies && orElse(() => inherit(root).runInAsyncScope(() => true), false)
 
 /**
- * Returns a cheap copy of an `AsyncResource`, because `enterWith` in Node 22 writes to the current one. Creating a new
+ * Returns a cheap copy of an `AsyncResource`, because with `--no-async-context-frame`, `enterWith` writes to the current one. Creating a new
  * resource makes each call a tenth more expensive, so that is only the fallback.
  */
 const copyOf = (resource: AsyncResource): AsyncResource => {
@@ -89,7 +85,7 @@ const probe = (): boolean => {
       return copyOf(resource).runInAsyncScope(read) === undefined
     })
   } finally {
-    // In Node 22, an enabled storage slows down every promise.
+    // With `--no-async-context-frame`, an enabled storage slows down every promise.
     storage.disable()
   }
 }

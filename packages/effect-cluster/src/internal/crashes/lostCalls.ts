@@ -41,9 +41,7 @@ export const lostCalls: Correction = ({ down }) => {
 
   const remember = (message: Outgoing, attempt: Attempt): void => {
     if (message._tag !== "OutgoingRequest" || Context.get(message.annotations, Persisted)) return
-    const failed = attempts.get(message) ?? new Map<string, Attempt>()
-    const key = formatRunnerAddress(attempt.runner)
-    if (!failed.has(key)) attempts.set(message, failed.set(key, attempt))
+    attempts.getOrInsert(message, new Map()).getOrInsert(formatRunnerAddress(attempt.runner), attempt)
   }
 
   /** Runs `send`, unless the call has to end or to wait. Effect repeats a call that isn't assigned to a runner. */

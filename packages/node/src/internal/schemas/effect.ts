@@ -22,7 +22,7 @@ const ofType = (type: string): Shape => ({ kind: "scalar", test: (value) => type
 /** Returns a regular expression for the strings that a part of a template, or the key of a record, can be. */
 const patternOf = (given: SchemaAST.AST): string => {
   const ast = encodedOf(given)
-  if (ast._tag === "Literal") return String(ast.literal).replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&")
+  if (ast._tag === "Literal") return RegExp.escape(String(ast.literal))
   if (ast._tag === "TemplateLiteral") return ast.parts.map(patternOf).join("")
   if (ast._tag === "Union") return `(?:${ast.types.map(patternOf).join("|")})`
   return ast._tag === "Number" || ast._tag === "BigInt" ? String.raw`[+-]?\d*\.?\d+(?:[Ee][+-]?\d+)?` : ".*"

@@ -34,14 +34,10 @@ const read = (schema: StandardSchema<unknown>): Shape => {
   )
 }
 
-const known = new WeakMap<object, Shape>()
+const known = new WeakMap<StandardSchema<unknown>, Shape>()
 
 /** Returns the shape of a schema. Throws if it can't be known. */
-export const shapeOf = (schema: StandardSchema<unknown>): Shape => {
-  let shape = known.get(schema)
-  if (shape === undefined) known.set(schema, (shape = read(schema)))
-  return shape
-}
+export const shapeOf = (schema: StandardSchema<unknown>): Shape => known.getOrInsertComputed(schema, read)
 
 /** Throws `OptionInvalid` unless a server can tell which fields of its answers a schema lists. `what` names the schema. */
 export const expectListed = (schema: StandardSchema<unknown> | undefined, what: string): void => {

@@ -66,7 +66,7 @@ export class UnsentMessages {
     reportUnsent(engine, lostOf(engine, this.#unsent))
     this.#unsent = unsentOf(engine)
     for (const { channel, peer } of this.#unsent) {
-      closedQueues.set(peer, (closedQueues.get(peer) ?? new Set()).add(channel))
+      closedQueues.getOrInsert(peer, new Set()).add(channel)
     }
     return this.#unsent.length > 0 && this.#isInTime()
   }
