@@ -109,7 +109,11 @@ export class ClosingServer {
     return connection
   }
 
-  #onRequest({ response, server, socket }: RequestStart): boolean {
+  #onRequest(start: RequestStart): boolean {
+    const { response, server, socket } = start as RequestStart & {
+      readonly socket: Socket
+      readonly response: ServerResponse
+    }
     if (server !== this.#http && !this.#connections.has(socket)) return false
     const connection = this.#connectionOf(socket)
     connection.requests++

@@ -2,9 +2,14 @@ import { subscribe, unsubscribe } from "node:diagnostics_channel"
 import type { Server, ServerResponse } from "node:http"
 import type { Socket } from "node:net"
 
-/** The start of an HTTP request, as the runtime reports it. */
+/** The start of an HTTP request, as the runtime reports it. Apps without Node's types have to be able to compile this. */
 export interface RequestStart {
   readonly server: object
+  readonly socket: object
+  readonly response: object
+}
+
+interface Exchange extends RequestStart {
   readonly socket: Socket
   readonly response: ServerResponse
 }
@@ -31,7 +36,7 @@ const sparing = (sockets: ReadonlyArray<Socket>, close: () => void): void => {
  *   connection is spared.
  */
 export class HttpResponses {
-  readonly #open = new Set<RequestStart>()
+  readonly #open = new Set<Exchange>()
   /** The servers whose `closeIdleConnections` has been replaced, each with its own method. */
   readonly #guarded = new Map<Server, Server["closeIdleConnections"]>()
   readonly #follows: (start: RequestStart) => boolean
@@ -56,7 +61,7 @@ export class HttpResponses {
   }
 
   readonly #onRequest = (message: unknown): void => {
-    const start = message as RequestStart
+    const start = message as Exchange
     if (!this.#follows(start)) return
     this.#open.add(start)
     start.response.on("close", () => this.#open.delete(start))
@@ -64,7 +69,7 @@ export class HttpResponses {
   }
 
   /** Prepares a request in progress for the moment when its server closes. */
-  #prepare({ response, server }: RequestStart): void {
+  #prepare({ response, server }: Exchange): void {
     if (!response.headersSent) response.setHeader("connection", "close")
     // A server of HTTP/2 that also accepts HTTP/1 may lack this method.
     if ("closeIdleConnections" in server) this.#guard(server as Server)

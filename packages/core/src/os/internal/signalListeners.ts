@@ -13,23 +13,23 @@ const signalExitListeners = (signal: string): number => {
   return (version3?.count ?? 0) + (version4?.count ?? 0)
 }
 
-type Listener = (signal: NodeJS.Signals) => void
+type Listener = (signal: never) => void
 
 /** It is the same symbol in every copy of gc in the process. */
 const watcher = Symbol.for("@gc/core/signalWatcher")
 
 /** Marks a listener that only takes note of a signal, and leaves it to others. */
-export const asWatcher = (listener: Listener): Listener => Object.assign(listener, { [watcher]: true })
+export const asWatcher = <L extends Listener>(listener: L): L => Object.assign(listener, { [watcher]: true })
 
 const fallback = Symbol.for("@gc/core/signalFallback")
 
 /** Marks a listener that only handles a signal if no other one does. */
-export const asFallback = (listener: Listener): Listener => Object.assign(listener, { [fallback]: true })
+export const asFallback = <L extends Listener>(listener: L): L => Object.assign(listener, { [fallback]: true })
 
 /** The number of listeners that decide what a signal does. */
-export const handlerCount = (signal: NodeJS.Signals): number =>
+export const handlerCount = (signal: string): number =>
   process.listeners(signal).filter((listener) => !(watcher in listener)).length - signalExitListeners(signal)
 
 /** How many of those would leave the signal to any other. */
-export const fallbackCount = (signal: NodeJS.Signals): number =>
+export const fallbackCount = (signal: string): number =>
   process.listeners(signal).filter((listener) => fallback in listener).length

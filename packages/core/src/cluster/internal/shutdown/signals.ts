@@ -32,7 +32,7 @@ export const stopNodes = (): Effect.Effect<void> => {
   return together([...nodes].map(({ shutdown }) => shutdown.beforeInterruption))
 }
 
-const onStop = asWatcher((signal) => {
+const onStop = asWatcher((signal: NodeJS.Signals) => {
   process.off(signal, onStop)
   beginAll()
 })
@@ -40,7 +40,7 @@ const onStop = asWatcher((signal) => {
 /** Whether the nodes are leaving because of SIGUSR2. A second one then ends the process immediately. */
 let isRestarting = false
 
-const onRestart = asWatcher((signal) => {
+const onRestart = asWatcher((signal: NodeJS.Signals) => {
   if (handlerCount(signal) > 0) return void process.off(signal, onRestart)
   isRestarting = true
   // This listener stays until the others have run, because signal-exit would otherwise end the process immediately.
