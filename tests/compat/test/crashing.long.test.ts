@@ -18,7 +18,7 @@ describe.each(["job", "singleton"])("a %s that crashes a cluster of both release
       /** The servers that are up, with their addresses. */
       const servers = new Map<Started, string>()
       const startServer = Effect.fnUntraced(function* (build: Build) {
-        const server = yield* startProgram(build, "crashing.ts", kind, shared, ...servers.values())
+        const server = yield* startProgram(build, "support/crashing.ts", kind, shared, ...servers.values())
         servers.set(server, (yield* server.matched(/^ready (\S+)$/m))[1]!)
         void server.child.ended.then(() => servers.delete(server))
         return server

@@ -68,7 +68,7 @@ export const runtimes = (subject: TransportUnderTest): void => {
   const exchanges: Readonly<Record<Runtime, Readonly<Record<Runtime, keyof typeof groups>>>> = {
     node: { node: "x25519", bun: "hybrid", deno: "hybrid" },
     bun: { node: "hybrid", bun: "hybrid", deno: "hybrid" },
-    deno: { node: "x25519", bun: "hybrid", deno: "x25519" }
+    deno: { node: "x25519", bun: "hybrid", deno: "hybrid" }
   }
 
   const otherKey = generateKeyPairSync("ec", { namedCurve: "prime256v1" }).privateKey
