@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import type { Handlers } from "./engine.ts"
 import { maxHeaderSize } from "./forward.ts"
-import type { Tunnel } from "./tunnel.ts"
+import { ignore, type Tunnel } from "./tunnel.ts"
 
 /**
  * The properties of the client's socket that are copied to `request.socket` on the server that owns
@@ -41,6 +41,8 @@ export const createAccept = (handlers: Handlers, hasWebSocket: boolean): ((tunne
   // engine.io's `handleUpgrade` throws if the WebSocket transport is disabled.
   if (hasWebSocket) {
     server.on("upgrade", (request, socket, head) => {
+      // If the request has a body, this is a wrapper that repeats the errors of the tunnel.
+      socket.on("error", ignore)
       if (isFirst(request)) handlers.handleUpgrade(request, socket as Socket, head)
     })
   }

@@ -3,7 +3,7 @@
  * into a tunnel, and the response back to the client.
  */
 import { type IncomingMessage, request as sendRequest, type ServerResponse } from "node:http"
-import type { Socket } from "node:net"
+import type { Duplex } from "node:stream"
 import { ignore, lingerTimeout, type Tunnel } from "./tunnel.ts"
 
 /** The limit for headers in a tunnel, in bytes. The HTTP server of the relay has already applied its own. */
@@ -57,8 +57,11 @@ export const forwardRequest = (request: IncomingMessage, response: ServerRespons
   }
 }
 
-/** Forwards an upgrade, and then all bytes in both directions. Responds with 502 like `forwardRequest`. */
-export const forwardUpgrade = (request: IncomingMessage, socket: Socket, head: Uint8Array, tunnel?: Tunnel): void => {
+/**
+ * Forwards an upgrade, and then all bytes in both directions. Responds with 502 like `forwardRequest`. If the request has a body,
+ * `socket` is only a stream that wraps the real one.
+ */
+export const forwardUpgrade = (request: IncomingMessage, socket: Duplex, head: Uint8Array, tunnel?: Tunnel): void => {
   let hasResponse = false
   const end = (): void => {
     if (socket.destroyed) return
@@ -68,7 +71,7 @@ export const forwardUpgrade = (request: IncomingMessage, socket: Socket, head: U
   }
   socket.on("error", ignore)
   if (tunnel === undefined) return end()
-  socket.setTimeout(0).setNoDelay()
+  request.socket.setTimeout(0).setNoDelay()
   socket.once("close", () => tunnel.destroy())
   tunnel.once("close", end).once("data", () => (hasResponse = true))
   const lines = headersOf(request).map((each, at) => (at % 2 === 0 ? `${each}: ` : `${each}\r\n`))

@@ -78,7 +78,7 @@ export const relay = (cluster: ClusterOfServers, engine: Engine, channelName: st
   engine.handleUpgrade = (request, socket, head) => {
     const owner = ownerOf(request)
     if (owner === undefined) local.handleUpgrade(request, socket, head)
-    else forwardUpgrade(request, socket, head, tunnels.open(owner, clientOf(socket)))
+    else forwardUpgrade(request, socket, head, tunnels.open(owner, clientOf(request.socket)))
   }
   engine.close = () => {
     const result = close()

@@ -1,4 +1,5 @@
 import type { Notices } from "@gc/core/unstable/Sockets"
+import type { EventEmitter } from "node:events"
 import type { IncomingMessage, ServerResponse } from "node:http"
 import type { Socket } from "node:net"
 import { type WebSocket, WebSocketServer } from "ws"
@@ -14,16 +15,16 @@ export interface Upgrade {
 }
 
 /**
- * Bundles an upgrade request with its socket. The stream that comes with the event can't be used, because from Node.js
- * 26 on it isn't the socket if the request has a body.
+ * Bundles an upgrade request with its socket, and keeps a reset from crashing the process. If the request has a body, the
+ * stream that comes with the event isn't the socket, but a wrapper that repeats the socket's errors.
  *
  * @internal
  */
-export const upgradeOf = (request: IncomingMessage, head: Buffer): Upgrade => ({
-  request,
-  socket: request.socket,
-  head
-})
+export const upgradeOf = (request: IncomingMessage, stream: EventEmitter, head: Buffer): Upgrade => {
+  const { socket } = request
+  for (const emitter of new Set([stream, socket])) emitter.on("error", () => {})
+  return { request, socket, head }
+}
 
 /** Returns the path of a request, without its query. @internal */
 export const pathOf = (request: IncomingMessage): string => (request.url ?? "").split("?", 1)[0] ?? ""
@@ -43,7 +44,6 @@ export const refuse = ({ socket }: Upgrade, status: number, text: string): void 
   const head = `HTTP/1.1 ${status} ${phrases[status]}\r\n${version}Connection: close\r\nContent-Type: text/plain\r\n`
   const timer = setTimeout(() => socket.destroy(), 1000).unref()
   socket.once("close", () => clearTimeout(timer))
-  socket.on("error", () => {})
   socket.resume()
   socket.end(`${head}Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`, () => socket.destroy())
 }
@@ -57,7 +57,6 @@ export const refuse = ({ socket }: Upgrade, status: number, text: string): void 
 export const closeAfterResponse = (socket: Socket & { readonly _httpMessage?: ServerResponse | null }): boolean => {
   const response = socket._httpMessage ?? undefined
   if (response === undefined) return false
-  socket.on("error", () => {})
   socket.resume()
   response.once("close", () => socket.end(() => socket.destroy()))
   return true

@@ -34,8 +34,8 @@ const close = async (socket: Socket): Promise<void> => {
 const upgrade = async (input: Buffer) => {
   let result: unknown = refused
   const server = createServer((_, response) => response.end())
-  server.on("upgrade", (request, _, head) =>
-    wsUpgrades.acceptUpgrade(webSockets, wsUpgrades.upgradeOf(request, head), settings, notices, (ws) => {
+  server.on("upgrade", (request, stream, head) =>
+    wsUpgrades.acceptUpgrade(webSockets, wsUpgrades.upgradeOf(request, stream, head), settings, notices, (ws) => {
       ws.on("error", () => {})
       ok(request.headers.origin === undefined, "a browser was accepted")
       result = accepted
@@ -62,11 +62,16 @@ const read = async (chunks: ReadonlyArray<Buffer>) => {
   let failure: Error | undefined
   let isEnded = false
   const request = { method: "GET", headers, socket } as unknown as IncomingMessage
-  wsUpgrades.acceptUpgrade(webSockets, wsUpgrades.upgradeOf(request, Buffer.alloc(0)), settings, notices, (ws) =>
-    new wsStream.WebSocketStream(ws, socket)
-      .on("data", (data: Buffer) => received.push(data))
-      .on("end", () => (isEnded = true))
-      .on("error", (error: Error) => (failure = error))
+  wsUpgrades.acceptUpgrade(
+    webSockets,
+    wsUpgrades.upgradeOf(request, socket, Buffer.alloc(0)),
+    settings,
+    notices,
+    (ws) =>
+      new wsStream.WebSocketStream(ws, socket)
+        .on("data", (data: Buffer) => received.push(data))
+        .on("end", () => (isEnded = true))
+        .on("error", (error: Error) => (failure = error))
   )
   // `ws` removes the mask in place.
   for (const chunk of chunks) socket.emit("data", Buffer.from(chunk))
