@@ -33,8 +33,6 @@
  * - The network has split, and the node and the writer don't count each other as members. That ends when they are connected again,
  *   or when the node sees the writer's replacement join.
  *
- * Nodes of release 0.5 neither wait nor are waited for, so they and the newer ones follow each other's writes a moment later.
- *
  * @since 0.5.0
  */
 import type { ChannelError } from "@gc/core/ChannelError"

@@ -44,9 +44,9 @@ describe("the verdict about an operation", () => {
 
 describe("the bound of an operation", () => {
   it("only allows for an accepted cost in the comparison with the version that lacked it", () => {
-    const operation = "Effect: a call to a local entity"
-    expect(boundOf(operation, "0.5.0")).toMatchObject({ reason: expect.stringContaining("copied") })
-    expect(boundOf(operation, "0.6.0")).toStrictEqual({ ratio: bound })
-    expect(boundOf("Effect: a call to a remote entity", "0.5.0")).toStrictEqual({ ratio: bound })
+    const operation = "Effect: a hit in a full cache"
+    expect(boundOf(operation, "0.6.0")).toMatchObject({ reason: expect.stringContaining("copy") })
+    expect(boundOf(operation, "0.7.0")).toStrictEqual({ ratio: bound })
+    expect(boundOf("Effect: a call to a remote entity", "0.6.0")).toStrictEqual({ ratio: bound })
   })
 })

@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
 
-export const lastRelease = { version: "0.5.0", commit: "f1aa2047143d23adb0238e2dd9fe0f6db0e05163" } as const
+export const lastRelease = { version: "0.6.0", commit: "5d1cd841c179bdd237d816798cdd3d798bb3ae85" } as const
 
 const root = fileURLToPath(new URL("../../../", import.meta.url))
 const cache = fileURLToPath(new URL("../.released/", import.meta.url))

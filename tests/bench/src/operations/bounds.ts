@@ -9,17 +9,18 @@ export interface Bound {
 
 const usual: Bound = { ratio: 1.1 }
 
-const cacheWrite: Bound = { ratio: 3.3, reason: "a write waits for the other nodes" }
+const cacheHit: Bound = { ratio: 3, reason: "each reader gets its own copy of the value" }
 
 /**
  * The costs that the next release accepts on purpose, by the version that it is compared with. They don't apply to any other
  * version, so they can't hide a later regression. Delete them after the release.
  */
 const accepted: Readonly<Record<string, Readonly<Record<string, Bound>>>> = {
-  "0.5.0": {
-    "Effect: a call to a local entity": { ratio: 2, reason: "the result is copied through its schema" },
-    "Effect: a write of a cache": cacheWrite,
-    "@gc/node: a write of a cache": cacheWrite
+  "0.6.0": {
+    "Effect: a hit in a full cache": cacheHit,
+    "Effect: a hit on a popular key in a full cache": cacheHit,
+    "@gc/node: a hit in a full cache": cacheHit,
+    "@gc/node: a hit on a popular key in a full cache": cacheHit
   }
 }
 

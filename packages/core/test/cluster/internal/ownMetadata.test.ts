@@ -26,8 +26,7 @@ describe("summarise", () => {
       "effect-cluster.runner": "7",
       "effect-cluster.shards": "300 default",
       "socket.io": "1",
-      "socket.io.relay": "Zk3-a_9Q",
-      "gc.socket.io-adapter": "1"
+      "socket.io.relay": "Zk3-a_9Q"
     }
     expect(summarise(metadata)).toEqual({ counts: ["entities", "socket.io"], entries: [] })
   })

@@ -14,8 +14,7 @@ describe("the table of gc's metadata keys", () => {
     ["runner", "effect-cluster.runner", "12"],
     ["shards", "effect-cluster.shards", "300 default"],
     ["socketIo", "socket.io", "1"],
-    ["socketIoRelay", "socket.io.relay", "Zk3-a_9Q"],
-    ["socketIoReplies", "gc.socket.io-adapter", "1"]
+    ["socketIoRelay", "socket.io.relay", "Zk3-a_9Q"]
   ])("recognises the kind %s in %s=%s, but leaves the same key with other values to the app", (name, key, value) => {
     const kindsOf = (given: string) =>
       Object.entries(ownKeys).flatMap(([each, kind]) => (isEntryOf(kind, key, given) ? [each] : []))
