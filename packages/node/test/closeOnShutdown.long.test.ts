@@ -43,10 +43,11 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
     const port = await listen(server)
     const agent = new client.Agent({ keepAlive: true, rejectUnauthorized: false })
     onTestFinished(() => agent.destroy())
+    let last: http.IncomingMessage | undefined
     /** Returns the body of the response, or the code of the error. */
     const get = (path: string, headers = {}): Promise<string> =>
       new Promise<string>((resolve, reject) => {
-        const onResponse = (response: http.IncomingMessage) => resolve(text(response))
+        const onResponse = (response: http.IncomingMessage) => resolve(text((last = response)))
         client.get({ agent, headers, host: "127.0.0.1", path, port }, onResponse).on("error", reject)
       }).catch(({ code }) => code)
     /** Makes a request, and returns its two ends once it has arrived. */
@@ -55,7 +56,7 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
       const [, response] = (await once(server, "request")) as [unknown, http.ServerResponse]
       return { answer, response }
     }
-    return { a, begin, get, port, server }
+    return { a, begin, get, lastHeaders: () => last?.headers, port, server }
   }
 
   it("answers every request that arrives, and has no connection reused while it drains", async () => {
@@ -83,12 +84,13 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
   })
 
   it("tells the client of a request that began before the drain not to reuse its connection", async () => {
-    const { a, begin } = await start({ drainDelay: 0 })
+    const { a, begin, lastHeaders, server } = await start({ drainDelay: 0 })
     const { answer, response } = await begin()
     const leaving = a.leave()
-    await expect.poll(() => response.getHeader("connection")).toBe("close")
-    response.end("late")
+    await expect.poll(() => server.listening).toBe(false)
+    response.writeHead(200, [["etag", "1"]]).end("late")
     expect(await answer).toBe("late")
+    expect(lastHeaders()).toMatchObject({ connection: "close", etag: "1" })
     await leaving
   })
 

@@ -30,7 +30,8 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "the format of metrics": "Cluster.metrics",
     "the peer of diagnose": "Cluster.diagnose",
     "the metadata": "Cluster.updateMetadata",
-    "the value of annotate": "Cluster.annotate"
+    "the value of annotate": "Cluster.annotate",
+    "the promise of waitUntil": "Cluster.waitUntil"
   },
   "node/Leader": {
     "the job of a leader": "Leader.run",

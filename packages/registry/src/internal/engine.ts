@@ -107,14 +107,15 @@ export const openEngine = Effect.fnUntraced(function* (
   })
   yield* Effect.addFinalizer(() => Effect.sync(close))
 
+  const retire = Effect.suspend(() => holds.retire())
   // The holds end first, so that their connections move, and this node's own calls find them there.
   const finish = Effect.suspend(() => {
     startWaitingCalls(cluster)
-    const first = Effect.all([holds.retire(), lines.finished], { concurrency: "unbounded", discard: true })
+    const first = Effect.all([retire, lines.finished], { concurrency: "unbounded", discard: true })
     // As with other calls, those that the app has made in the meantime get one more wait.
     return Effect.andThen(first, lines.finished)
   })
-  yield* beforeLeaving(cluster, finish)
+  yield* beforeLeaving(cluster, finish, retire)
   yield* opened
 
   const hold: Engine["hold"] = (key, accept, onEnd) => {

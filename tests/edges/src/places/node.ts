@@ -394,6 +394,7 @@ export const nodePlaces: Places<NodeScene> = {
   "an entry of the metadata": argument(({ a }, role) => a.updateMetadata({ role })),
   "the key of annotate": argument(({ a }, key) => a.annotate(key, "x")),
   "the value of annotate": argument(({ a }, value) => a.annotate("role", value)),
+  "the promise of waitUntil": argument(({ a }, promise) => a.waitUntil(promise)),
   "the members of awaitMembers": argument(({ a }, members) => a.awaitMembers(members, { timeout })),
   ...options("awaitMembers", ["timeout"], ({ a }, given) => a.awaitMembers(2, given)),
   "the peer of diagnose": argument(({ a }, peer) => a.diagnose(peer)),

@@ -17,6 +17,9 @@ interface Exchange extends RequestStart {
 /** Unlike a listener on a server, this sees every request, although socket.io and others replace a server's listeners. */
 const channel = "http.server.request.start"
 
+/** The property in which a server of Bun keeps its native part. */
+const bunServer = Symbol.for("::bunternal::")
+
 /** Runs `close` without letting it destroy these sockets. */
 const sparing = (sockets: ReadonlyArray<Socket>, close: () => void): void => {
   for (const socket of sockets) socket.destroy = () => socket
@@ -70,7 +73,11 @@ export class HttpResponses {
 
   /** Prepares a request in progress for the moment when its server closes. */
   #prepare({ response, server }: Exchange): void {
-    if (!response.headersSent) response.setHeader("connection", "close")
+    if (!response.headersSent) {
+      response.shouldKeepAlive = false
+      // Setting a first header would change which forms of headers `writeHead` accepts.
+      if (response.hasHeader("connection")) response.setHeader("connection", "close")
+    }
     // A server of HTTP/2 that also accepts HTTP/1 may lack this method.
     if ("closeIdleConnections" in server) this.#guard(server as Server)
   }
@@ -83,8 +90,11 @@ export class HttpResponses {
       const inUse = Array.from(this.#open, ({ socket }) => socket)
       sparing(inUse, closeIdle)
     }
+    // Bun's `close` goes past that method, and can only spare all idle connections or none.
+    const native = (server as { readonly [bunServer]?: { closeIdleConnections(): number } })[bunServer]
+    if (native === undefined) return
+    const closeNatively = native.closeIdleConnections.bind(native)
+    native.closeIdleConnections = () =>
+      this.#open.values().some(({ response }) => response.writableEnded) ? 0 : closeNatively()
   }
 }
-
-/** The connections that gc's own links have on a server of the app. They have to outlast that server, until the node has left. */
-export const linkSockets: WeakSet<object> = new WeakSet()

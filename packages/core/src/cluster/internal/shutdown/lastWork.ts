@@ -6,15 +6,16 @@ import type { Service } from "../service.ts"
 
 /**
  * Runs the last work of a package once, when the node begins to leave or the scope closes. The node can still send then, and waits
- * for what remains of `drainTimeout`.
+ * for what remains of `drainTimeout`. `beforeDisconnect` is the part of that work which can't wait if the app closes its WebSockets earlier.
  */
 export const beforeLeaving = Effect.fnUntraced(function* (
   cluster: Service,
-  work: Effect.Effect<void>
+  work: Effect.Effect<void>,
+  beforeDisconnect: Effect.Effect<void> = Effect.void
 ): Effect.fn.Return<void, never, Scope.Scope> {
   const { shutdown } = cluster.unstableHandle()
   const finish = yield* Effect.cached(shutdown.waitFor(work))
-  const remove = shutdown.join({ finish })
+  const remove = shutdown.join({ beforeDisconnect, finish })
   yield* Effect.addFinalizer(() => Effect.map(finish, remove))
 })
 

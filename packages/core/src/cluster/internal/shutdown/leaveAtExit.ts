@@ -23,10 +23,11 @@ const onExit = (code: number): void => {
   for (const leave of leavers) leave(orderlyCodes.has(Number(code)))
 }
 
-const leaveNow = (engine: Engine): void => {
+/** Returns the work that the goodbye abandons. */
+const sayGoodbye = (engine: Engine): ReadonlyArray<string> => {
   const { links, log, mailboxes, shutdown, state } = engine
   const write = links.beginLastWrite()
-  if (write === undefined) return
+  if (write === undefined) return []
   engine.abandonStep()
   for (const { finishAtExit } of shutdown.participants) finishAtExit?.()
   const abandoned = [...shutdown.participants].flatMap(({ goodbyeAtExit }) => goodbyeAtExit?.() ?? [])
@@ -38,13 +39,20 @@ const leaveNow = (engine: Engine): void => {
     engine.dispatch({ _tag: "Leave" })
   }
   const untold = write()
-  if (abandoned.length > 0) {
-    log.warn("exit abandons", `the process is exiting without waiting for ${abandoned.join(" and ")}; ${fix}`, {})
-  }
   if (untold.length > 0) {
     const text = `the process is exiting in the middle of a write, so ${untold.join(", ")} may report this node as down; ${fix}`
     log.warn("exit in a write", text, {})
   }
+  return abandoned
+}
+
+const leaveNow = (engine: Engine): void => {
+  const { log, shutdown } = engine
+  const abandoned = sayGoodbye(engine).concat(
+    [...shutdown.participants].flatMap(({ abandonedAtExit }) => abandonedAtExit?.() ?? [])
+  )
+  if (abandoned.length === 0) return
+  log.warn("exit abandons", `the process is exiting without waiting for ${abandoned.join(" and ")}; ${fix}`, {})
 }
 
 /**

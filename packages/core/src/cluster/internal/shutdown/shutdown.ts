@@ -6,7 +6,8 @@
  * 1. **Running.**
  * 2. **Stopping** begins at the first sign, which is a signal (see `signals.ts`) or `leave`. The members see it, and give their
  *    new work to other nodes. Nothing is refused yet, because an app may keep running for minutes. An Effect app closes its
- *    layers in this phase, and each of them first waits for its own work.
+ *    layers in this phase, and each of them first waits for its own work. So does a server of the app, which stops taking work, finishes
+ *    what it has accepted (see `beforeDisconnect` and `backgroundWork.ts`), and closes its connections.
  * 3. **Finishing** begins with `leave`. Handlers answer their calls, jobs stop, and readers finish (see `readerDrain.ts`). The node
  *    then sends the messages that it has accepted (see `unsent.ts`).
  * 4. **Goodbye.** Nothing can send any more, so features write their last frames, and the protocol writes LEAVE (see `leave.ts`).
@@ -32,6 +33,8 @@ type WorkKind = "calls" | "other"
 export interface Participant {
   /** Runs synchronously when the node begins to stop, or as the participant joins a node that is stopping already. */
   readonly onStopping?: () => void
+  /** Finishes the work that needs the app's own connections, because a stopping node's server is about to close those. It may run repeatedly. */
+  readonly beforeDisconnect?: Effect.Effect<void>
   /** Finishes the feature's work while the links are open. It never runs if the participant joins after `isLeaving`. */
   readonly finish?: Effect.Effect<void>
   /** The milliseconds that `finish` may take, if that is more than `drainTimeout`. */
@@ -44,6 +47,8 @@ export interface Participant {
   readonly finishAtExit?: () => void
   /** Takes the place of `goodbye` in that case. Returns the work that it abandons, such as "2 calls in progress". */
   readonly goodbyeAtExit?: () => string | void
+  /** Returns such work if it is also worth a warning on a node without links, which says no goodbye. */
+  readonly abandonedAtExit?: () => string | undefined
 }
 
 /** The part of the shutdown that features use. */
@@ -54,6 +59,8 @@ export class Shutdown {
   readonly timers: ShutdownTimers
   readonly budget: Budget
   readonly readers: ReaderDrain
+  /** Whether the process has had a signal to stop. If that signal begins the stop, this is set before any participant hears of it. */
+  hasSignal: boolean = false
   readonly #engine: Engine
   #phase: Phase = "running"
   readonly #work = { calls: new Work(), other: new Work() }
@@ -110,6 +117,14 @@ export class Shutdown {
     )
     return Effect.all(steps, { concurrency: "unbounded", discard: true })
   }
+
+  /** Finishes the work that needs the app's WebSockets. It has no time limit, and does nothing on a node that goes on running. */
+  readonly beforeDisconnect: Effect.Effect<void> = Effect.suspend(() => {
+    const steps = this.isStopping
+      ? [...this.participants].flatMap(({ beforeDisconnect }) => beforeDisconnect ?? [])
+      : []
+    return Effect.all(steps, { concurrency: "unbounded", discard: true })
+  })
 
   /** The milliseconds that work which is about to be cut off may still take. */
   timeLeft(): number {

@@ -1,0 +1,113 @@
+/**
+ * Disconnects the clients of a socket.io server, and closes it once their `disconnect` handlers have finished.
+ *
+ * socket.io drops the promises of those handlers, so they are collected as each socket emits the event. `io.close()` comes last,
+ * because it closes the adapter, through which the handlers may still want to reach the other servers.
+ */
+import type { EventEmitter } from "node:events"
+import { setTimeout as sleep } from "node:timers/promises"
+import { inspect, types } from "node:util"
+
+interface IoSocket extends EventEmitter {
+  emitReserved(event: string, ...values: Array<unknown>): boolean
+  _onclose(reason: string): void
+}
+
+interface Namespace {
+  readonly sockets: ReadonlyMap<string, IoSocket>
+  prependListener(event: "connect", listener: (socket: IoSocket) => void): unknown
+}
+
+/** The parts of socket.io's `Server` that gc uses. */
+export interface Io {
+  readonly httpServer: { close(onClosed?: () => void): unknown }
+  readonly engine: { readonly clientsCount: number; close(): unknown }
+  readonly _nsps: ReadonlyMap<string, Namespace>
+  on(event: "new_namespace", listener: (namespace: Namespace) => void): unknown
+  close(): unknown
+}
+
+type Handler = ((...values: Array<unknown>) => unknown) & { readonly listener?: unknown }
+
+/** The time between two checks of the handlers that are running, in milliseconds. */
+const checkInterval = 10
+
+/** The smallest number of promises at which those that have settled are dropped. */
+const leastKept = 64
+
+/** Asking with `then` would count as handling a rejection, and passing that on would report one that the app has handled. */
+const isPending = (promise: Promise<unknown>): boolean =>
+  /^[^{]*\{\s*<pending>/.test(inspect(promise, { colors: false, customInspect: false, depth: 0 }))
+
+export class SocketIoServer {
+  readonly #io: Io
+  /** The promises that the handlers have returned, some of which may have settled. */
+  #promises: Array<Promise<unknown>> = []
+  #maxKept = leastKept
+
+  constructor(io: Io) {
+    this.#io = io
+    for (const namespace of io._nsps.values()) this.#followNamespace(namespace)
+    io.on("new_namespace", (namespace) => this.#followNamespace(namespace))
+  }
+
+  get hasClients(): boolean {
+    return this.#io.engine.clientsCount > 0
+  }
+
+  /** Call it once the HTTP server has stopped listening. */
+  async close(): Promise<void> {
+    const { _nsps: namespaces, engine, httpServer } = this.#io
+    // These are the steps of `io.close()` that concern the clients.
+    for (const { sockets } of namespaces.values()) sockets.forEach((socket) => socket._onclose("server shutting down"))
+    engine.close()
+    await this.#awaitHandlers()
+    // An HTTP server that is closed twice also emits `close` twice.
+    const close = httpServer.close.bind(httpServer)
+    httpServer.close = (onClosed) => onClosed?.()
+    try {
+      await this.#io.close()
+    } finally {
+      httpServer.close = close
+    }
+    // A client may have connected in the meantime, on a connection that was still open.
+    await this.#awaitHandlers()
+  }
+
+  async #awaitHandlers(): Promise<void> {
+    while (this.#promises.length > 0) {
+      if (isPending(this.#promises.at(-1) as Promise<unknown>)) await sleep(checkInterval, undefined, { ref: false })
+      else this.#promises.length--
+    }
+  }
+
+  #followNamespace(namespace: Namespace): void {
+    namespace.sockets.forEach(this.#followSocket)
+    namespace.prependListener("connect", this.#followSocket)
+  }
+
+  readonly #followSocket = (socket: IoSocket): void => {
+    const emit = socket.emitReserved.bind(socket)
+    socket.emitReserved = (event, ...values) => {
+      if (event === "disconnecting" || event === "disconnect") {
+        const handlers = socket.rawListeners(event) as Array<Handler>
+        socket.removeAllListeners(event)
+        for (const handler of handlers) socket.on(event, this.#followHandler(socket, handler))
+      }
+      return emit(event, ...values)
+    }
+  }
+
+  /** Wraps a handler in the way that `once` does, so that `off` still finds it. */
+  #followHandler(socket: IoSocket, handler: Handler): Handler {
+    const followed = (...values: Array<unknown>): unknown => {
+      const result = handler.apply(socket, values)
+      if (types.isPromise(result) && this.#promises.push(result) >= this.#maxKept) {
+        this.#promises = this.#promises.filter(isPending)
+        this.#maxKept = Math.max(2 * this.#promises.length, leastKept)
+      }
+      return result
+    }
+    return Object.assign(followed, { listener: handler.listener ?? handler })
+  }
+}
