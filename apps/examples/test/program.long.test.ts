@@ -135,7 +135,7 @@ describe("Program.run", () => {
     })
   )
 
-  it.live.each(["SIGHUP", "SIGUSR2"] as const)("runs its finalizers on %s, even with a node of @gc/node", (signal) =>
+  it.live("runs its finalizers on SIGHUP, even with a node of @gc/node", () =>
     Effect.gen(function* () {
       const program = yield* run(`
         import { join } from "@gc/node"
@@ -144,30 +144,26 @@ describe("Program.run", () => {
         Program.run(Effect.addFinalizer(() => leave).pipe(Effect.andThen(say("ready")), Effect.andThen(Effect.never)))
       `)
       yield* program.said("ready")
-      program.child.signal(signal)
+      program.child.signal("SIGHUP")
       const { code, stdout } = yield* program.ended
       assert.deepStrictEqual([code, stdout], [0, "ready\nleft\n"])
     })
   )
 
-  it.live("isn't needed for a node to leave on SIGUSR2, even with signal-exit", () =>
+  it.live("isn't needed for a node to stop on SIGUSR2, and the hooks of signal-exit still run", () =>
     Effect.gen(function* () {
       const program = yield* run(`
         import { join } from "@gc/node"
         import { createRequire } from "node:module"
-        createRequire(import.meta.resolve("@gc/node"))("signal-exit").onExit(() => {})
+        createRequire(import.meta.resolve("@gc/node"))("signal-exit").onExit(() => console.log("exits"))
         process.on("SIGTERM", () => {})
         setInterval(() => {}, 1_000)
         const cluster = await join(${JSON.stringify(alone)}, { log: () => {}, signals: false })
-        cluster.serve("slow", async () => {
-          process.kill(process.pid, "SIGUSR2")
-          await new Promise((resolve) => setTimeout(resolve, 200))
-          console.log("finished")
-        })
-        await cluster.call("slow")
+        cluster.draining.addEventListener("abort", () => console.log("draining"))
+        process.kill(process.pid, "SIGUSR2")
       `)
-      const { signal, stdout } = yield* program.ended
-      assert.deepStrictEqual([signal, stdout], ["SIGUSR2", "finished\n"])
+      const { code, stdout } = yield* program.ended
+      assert.deepStrictEqual([code, stdout], [0, "draining\nexits\n"])
     })
   )
 

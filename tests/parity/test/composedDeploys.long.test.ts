@@ -16,9 +16,9 @@ const ways = [
   { api: "effect", way: "Program.run", signal: "SIGTERM", forms: ["handler"] },
   { api: "node", way: "own handler", signal: "SIGTERM", forms: ["loop", "listener"] },
   { api: "effect", way: "runMain", signal: "SIGTERM", forms: ["handler"] },
-  { api: "node", way: "gc", signal: "SIGUSR2", forms: ["loop", "listener"] },
+  { api: "node", way: "gc", signal: "SIGHUP", forms: ["loop", "listener"] },
   { api: "effect", way: "ManagedRuntime", signal: "SIGTERM", forms: ["handler"] },
-  { api: "effect", way: "Program.run", signal: "SIGUSR2", forms: ["handler"] }
+  { api: "effect", way: "Program.run", signal: "SIGHUP", forms: ["handler"] }
 ] as const
 
 /** It is long enough for a busy machine, and so long that a node which waits it out fails the test. */
@@ -98,9 +98,7 @@ describe("a deploy of an app whose pieces depend on each other", () => {
           return signal ?? code
         })
       )
-      const failures = outcomes.filter(
-        (outcome) => ![0, 130, "SIGTERM", "SIGUSR2"].includes(outcome as string | number)
-      )
+      const failures = outcomes.filter((outcome) => ![0, 130, "SIGTERM", "SIGHUP"].includes(outcome as string | number))
       expect({ plan, failures }).toEqual({ plan, failures: [] })
 
       // The other nodes carry on, and take over the schedule.

@@ -11,11 +11,11 @@ import * as Layer from "effect/Layer"
 import * as Option from "effect/Option"
 import * as Runtime from "effect/Runtime"
 import type * as Scope from "effect/Scope"
-import { constants } from "node:os"
 import * as Field from "../options/Field.ts"
 import { optional } from "../options/internal/codeFields.ts"
 import { fallbackCount, handlerCount } from "../os/internal/signalListeners.ts"
 import * as LocalMachine from "../os/internal/localMachine.ts"
+import { type Signal, signals, stopOnce, stopSignals } from "../os/internal/stopSignals.ts"
 import { isError } from "../safeguards/internal/foreign.ts"
 import { expectOptions } from "./internal/options/optionInvalid.ts"
 import { stopNodes } from "./internal/shutdown/signals.ts"
@@ -28,33 +28,24 @@ const described = Field.struct({
   )
 })
 
-/** The milliseconds within which a second signal is ignored: npm repeats the Ctrl-C that the terminal also sends. */
-const signalEcho = 500
-
 /** The milliseconds for which open handles may delay the end of the process. */
 const exitDelay = 1_000
 
 const runMain = Runtime.makeRunMain(({ fiber, teardown }) => {
-  let signalledAt: number | undefined
-  const onSignal = (signal: NodeJS.Signals): void => {
-    if (signalledAt !== undefined && performance.now() - signalledAt > signalEcho) {
-      process.exit(128 + constants.signals[signal])
-    }
-    if (signalledAt !== undefined) return
-    signalledAt = performance.now()
+  let isSignalled = false
+  const stop = stopOnce(() => {
+    isSignalled = true
     Effect.runFork(stopNodes()).addObserver(() => fiber.interruptUnsafe())
+  })
+  const unlessHandled = (signal: Signal): void =>
+    handlerCount(signal) - fallbackCount(signal) > 1 ? void process.off(signal, unlessHandled) : stop(signal)
+  for (const signal of stopSignals) {
+    if (signals[signal] === "stop") process.on(signal, stop)
+    else process.prependListener(signal, unlessHandled)
   }
-  // An app with its own listener may want to reload its configuration or write a report instead.
-  for (const signal of ["SIGHUP", "SIGUSR2"] as const) {
-    const unlessHandled = (): void =>
-      handlerCount(signal) - fallbackCount(signal) > 1 ? void process.off(signal, unlessHandled) : onSignal(signal)
-    process.prependListener(signal, unlessHandled)
-  }
-  // Only Windows has SIGBREAK, which is Ctrl-Break.
-  for (const signal of ["SIGBREAK", "SIGINT", "SIGTERM"] as const) process.on(signal, () => onSignal(signal))
   fiber.addObserver((exit) =>
     teardown(exit, (code) => {
-      process.exitCode = signalledAt !== undefined && Exit.hasInterrupts(exit) ? 0 : code
+      process.exitCode = isSignalled && Exit.hasInterrupts(exit) ? 0 : code
       // Force an exit only if open handles keep the process alive. Node normally exits by itself once all output is
       // written.
       setTimeout(() => process.exit(), exitDelay).unref()
@@ -108,10 +99,12 @@ interface MissingLayers<Services> extends Effect.Effect<unknown, unknown, unknow
  * **Details**
  *
  * - SIGINT (Ctrl-C) and SIGTERM interrupt the effect, so that your node leaves the cluster, and the process then exits
- *   with code 0. So do SIGHUP and SIGUSR2, which nodemon restarts with, unless your app has its own handler for them. This also works when the process is PID 1
+ *   with code 0. So does SIGHUP, unless your app has its own handler for it. This also works when the process is PID 1
  *   in a container. On Windows, Ctrl-Break (SIGBREAK) acts like Ctrl-C.
  * - Before that, the fibers that read a channel or a subscription get up to `drainTimeout` to finish their messages.
  * - A second signal exits immediately. The exit code is then 128 plus the number of the signal.
+ * - SIGUSR2, which nodemon restarts with, ends the process immediately and runs no finalizers, unless your app has its own
+ *   handler for it. The other members still see your node leave.
  * - If the effect fails, for example because a port is in use, the error's message is logged and the process exits with
  *   code 1.
  * - The process keeps running if it can't write to stdout, for example because the disk is full or a pipe was closed.
