@@ -1,4 +1,4 @@
-import { frameCost, initialWindow, maxExtra, maxLinkExtra } from "./sendWindow.ts"
+import { frameCost, initialWindow, maxExtra, maxLinkExtra, worthSending } from "./sendWindow.ts"
 import type { MessageRun } from "./messageRun.ts"
 import { type FrameMemory, hasOwnMemory, maxInHeap, maxPacked, Pieces, Slab } from "./messageMemory.ts"
 
@@ -244,6 +244,11 @@ export class ReceiveWindow {
   /** Whether everything that has arrived is read. */
   get isDrained(): boolean {
     return this.#size === 0 && this.#held === 0
+  }
+
+  /** Whether the sender has so little credit left that it may have to wait. */
+  get isExhausted(): boolean {
+    return this.#outstanding < worthSending + frameCost
   }
 
   /** Gives the growth of this window back to the link's budget. Call it when another channel takes over the number. */

@@ -6,7 +6,8 @@ import {
   defaultMaxMessageSize,
   frameCost,
   initialWindow,
-  maxLinkExtra
+  maxLinkExtra,
+  worthSending
 } from "../../../src/protocol/channel/sendWindow.ts"
 import { concat } from "../../../src/protocol/wire/bytes.ts"
 import { withPrefix } from "../../../src/protocol/wire/frames.ts"
@@ -57,6 +58,14 @@ describe("the receiving half of a channel", () => {
     expect(window.credit()).toBe(piece.length + frameCost)
     window.receive(Uint8Array.of(1), 0, 1, true)
     expect(window.receive(Uint8Array.of(2), 0, 1, false)).toEqual(Uint8Array.of(1, 2))
+  })
+
+  it("is exhausted once the sender lacks the credit for the smallest piece", () => {
+    const window = receiver()
+    window.accept({ count: 1, cost: initialWindow - worthSending - frameCost, end: 0 })
+    expect(window.isExhausted).toBe(false)
+    window.accept({ count: 1, cost: 1, end: 0 })
+    expect(window.isExhausted).toBe(true)
   })
 
   it("accepts a run of messages until it has to grant credit, and counts it like single ones", () => {

@@ -51,9 +51,14 @@ export class LentQueue {
     return this.#messages.length - this.#at
   }
 
+  /** The credit of the unread messages. */
+  get runs(): ReadonlyArray<Run> {
+    return this.#runs.slice(this.#run)
+  }
+
   /** Drops the unread messages. */
   drop(): void {
-    for (const run of this.#runs.slice(this.#run)) {
+    for (const run of this.runs) {
       this.#read += run.cost
       run.cost = 0
       this.#release(run)

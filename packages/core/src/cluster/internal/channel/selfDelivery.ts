@@ -37,6 +37,10 @@ class Window implements CreditSource {
     return this.#held < initialWindow && this.waiting === undefined
   }
 
+  get isHeldUp(): boolean {
+    return !this.hasRoom
+  }
+
   deliver(cost: number, deliver: Deliver): void {
     this.#held += cost
     deliver(this)
