@@ -32,6 +32,8 @@ export interface Settings {
   readonly background: BackgroundWork
   /** Finishes the work that gc's features are doing over the app's connections. */
   readonly beforeDisconnect: Effect.Effect<void>
+  /** Tells the node that work has not finished in time. */
+  readonly onCutOff: () => void
   readonly runner: Runner
 }
 
@@ -114,6 +116,7 @@ export class ClosingServer {
     const { isEmpty } = this.#connections
     const lost = this.#connections.cutOff()
     if (lost > 0) {
+      this.#settings.onCutOff()
       this.#warn(
         `cut off ${lost} HTTP ${lost === 1 ? "request" : "requests"} that did not finish within closeTimeout; raise that option of ` +
           "closeOnShutdown(), end endless responses when cluster.draining aborts, and pass a socket.io server instead of its HTTP server"

@@ -36,6 +36,7 @@ export class ClusterServers {
       draining: this.#insight.draining,
       background: this.background,
       beforeDisconnect: this.#cluster.unstableHandle().shutdown.beforeDisconnect,
+      onCutOff: () => this.#cluster.unstableHandle().shutdown.noteCutOff(),
       runner: this.#runner
     })
     this.#servers.set(server as object, closing)

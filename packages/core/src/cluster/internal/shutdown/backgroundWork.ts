@@ -83,6 +83,7 @@ export class BackgroundWork {
       `stopped waiting for ${this.#describe()} that did not finish in time; raise drainTimeout, or the closeTimeout of ` +
       "closeOnShutdown(), and add as much to your platform's grace period"
     this.#node.log.warn("background work", text, {})
+    this.#node.shutdown.noteCutOff()
     this.#tasks.clear()
     this.#idle.openUnsafe()
   }

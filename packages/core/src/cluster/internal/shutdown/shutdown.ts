@@ -63,6 +63,7 @@ export class Shutdown {
   hasSignal: boolean = false
   readonly #engine: Engine
   #phase: Phase = "running"
+  #hasCutOff = false
   readonly #work = { calls: new Work(), other: new Work() }
 
   constructor(engine: Engine) {
@@ -136,6 +137,18 @@ export class Shutdown {
     return this.timeLeft() > this.budget.least
   }
 
+  /** Records that the node has stopped waiting for work of the app. */
+  noteCutOff(): void {
+    this.#hasCutOff = true
+  }
+
+  /** Whether work of the app may end in the middle. Ask this at the goodbye. */
+  get hasCutOffWork(): boolean {
+    return (
+      this.#hasCutOff || !this.hasTimeLeft || this.participants.values().some(({ isWorking }) => isWorking?.() === true)
+    )
+  }
+
   /** Runs a wait for work of the app. Readers that are finishing keep taking messages meanwhile, because that work may need them. */
   asWork(wait: Effect.Effect<void>, kind: WorkKind = "other"): Effect.Effect<void> {
     const count = (change: 1 | -1): Effect.Effect<void> =>
@@ -201,7 +214,7 @@ export class Shutdown {
 
   /** Waits for an effect for at most the time that is left. */
   #within(effect: Effect.Effect<unknown>): Effect.Effect<void> {
-    const timeout = this.timers.sleep(this.timeLeft())
+    const timeout = Effect.map(this.timers.sleep(this.timeLeft()), () => this.noteCutOff())
     return Effect.raceFirst(Effect.interruptible(Effect.asVoid(effect)), timeout)
   }
 }
