@@ -11,9 +11,7 @@ const setup = async (limits = {}) => {
   const net = await simulate(["a", "b"])
   const database = { version: 1 }
   const options = { lookup: vi.fn<() => Promise<number>>(async () => database.version), ...limits }
-  const [a, b] = await net.run(
-    Promise.all([net.nodes.a.cache("prices", options), net.nodes.b.cache("prices", options)])
-  )
+  const [a, b] = await Promise.all([net.nodes.a.cache("prices", options), net.nodes.b.cache("prices", options)])
   const readBoth = async (key = "tea") => {
     await net.advance(100)
     return Promise.all([a.get(key), b.get(key)])

@@ -1,5 +1,6 @@
 import type { Service } from "@gc/core/Cluster"
 import { withoutContext } from "@gc/core/unstable/Safeguards"
+import * as Context from "effect/Context"
 import type { Cache, CacheOptions } from "../Cache.ts"
 import { GcError } from "../GcError.ts"
 import type { openCache } from "./clusterCache.ts"
@@ -11,6 +12,13 @@ let loaded: typeof openCache | undefined
 /** Loads the code of caches, which apps without one therefore never pay for. */
 export const loadCaches = async (): Promise<typeof openCache> =>
   (loaded ??= (await import("./clusterCache.ts")).openCache)
+
+type AwaitOpening = <A>(opening: Promise<A>) => Promise<A>
+
+/** Waits for a cache to open, which takes a moment. A test cluster replaces this, so that its virtual time passes meanwhile. */
+export const AwaitOpening: Context.Reference<AwaitOpening> = Context.Reference<AwaitOpening>("@gc/node/AwaitOpening", {
+  defaultValue: () => (opening) => opening
+})
 
 interface Opened {
   readonly options: CacheOptions<unknown>
@@ -35,7 +43,8 @@ export class ClusterCaches {
     if (this.#runner.ended) return rejectUnlessEnding(left())
     const opened = this.#opened.get(name)
     if (opened === undefined) {
-      const cache = withoutContext(open<unknown>, name, options, this.#cluster, this.#runner)
+      const awaitOpening = Context.get(this.#runner.context, AwaitOpening)
+      const cache = awaitOpening(withoutContext(open<unknown>, name, options, this.#cluster, this.#runner))
       this.#opened.set(name, { options, cache })
       cache.catch(() => this.#opened.delete(name))
       return cache
