@@ -12,18 +12,23 @@ import type { Cost } from "./measure.ts"
 const run = promisify(execFile)
 const unit = "ns of CPU"
 
-const rivalsOfHits = [
-  {
-    to: "bentocache",
-    bound: 1 / 2,
-    likeForLike: "both are in memory and share their values; only gc checks that they are current"
-  },
-  {
-    to: "redis-get",
-    bound: 1 / 25,
-    likeForLike: "one GET at a time over loopback, with the server's CPU time and without parsing"
-  }
-]
+const bentocache = {
+  to: "bentocache",
+  likeForLike: "both are in memory and copy their values; only gc checks that they are current"
+}
+
+const redisGet = {
+  to: "redis-get",
+  likeForLike: "one GET at a time over loopback, with the server's CPU time and JSON.parse"
+}
+
+const rivalsOf = (hit: string) =>
+  hit.includes("records")
+    ? [{ ...bentocache, bound: 3 / 4 }]
+    : [
+        { ...bentocache, bound: 1 / 2 },
+        { ...redisGet, bound: 1 / 25 }
+      ]
 
 const writes = [
   { what: "a write", bound: 1.2 },
@@ -51,7 +56,7 @@ export const cache: RunSection = async ({ progress, published, quick, rounds, si
   const hits = new Set(samples.measurements.map(({ what }) => what).filter((what) => what.startsWith("a hit")))
   const ofHits = [...hits].flatMap((what) =>
     ["gc-cache", "gc-node-cache"].flatMap((of) =>
-      rivalsOfHits.flatMap(({ bound, likeForLike, to }) =>
+      rivalsOf(what).flatMap(({ bound, likeForLike, to }) =>
         ratioOf(samples.of(of, what, unit), samples.of(to, what, unit), { what, likeForLike, target: atMost(bound) })
       )
     )

@@ -13,7 +13,7 @@ import * as Layer from "effect/Layer"
 import * as References from "effect/References"
 import { createClient } from "redis"
 import { awaited, type Batch, measure, shared, tcp } from "./measure.ts"
-import { allKeys, capacity, evictedKeys, oneKey, valueOf, zipfKeys } from "./workloads.ts"
+import { allKeys, capacity, evictedKeys, oneKey, recordKeys, valueOf, zipfKeys } from "./workloads.ts"
 
 const turns = Number(process.argv[2])
 const redisUrl = process.argv[3]
@@ -34,12 +34,12 @@ const openRivals = async (url: string) => {
     await load("bentocache"),
     await load("bentocache/drivers/memory")
   ]
-  // Without `serialize`, it shares its values as gc does, which is its fastest form.
-  const stores = { bench: bentostore().useL1Layer(memoryDriver({ maxItems: capacity, serialize: false })) }
+  // By default, it gives each reader its own copy, as gc does.
+  const stores = { bench: bentostore().useL1Layer(memoryDriver({ maxItems: capacity })) }
   const bento = new BentoCache({ default: "bench", stores })
   const client = await createClient({ url }).connect()
-  await client.mSet(allKeys.map((key): [string, string] => [key, JSON.stringify(valueOf(key))]))
-  const fromRedis = awaited((key) => client.get(key))
+  await client.mSet([...allKeys, ...recordKeys].map((key): [string, string] => [key, JSON.stringify(valueOf(key))]))
+  const fromRedis = awaited(async (key) => JSON.parse((await client.get(key)) as string))
   const subjects: Record<string, Batch> = {
     bentocache: awaited((key) => bento.getOrSet({ key, factory: () => valueOf(key), ttl: "1h" })),
     "redis-get": (some) => fromRedis(some.slice(0, readsOfRedis)).then(() => readsOfRedis)
@@ -75,6 +75,7 @@ const program = Effect.gen(function* () {
       ...(await hits("a hit, all keys alike", allKeys)),
       ...(await hits("a hit, Zipf", zipfKeys)),
       ...(await hits("a hit, one key", oneKey)),
+      ...(await hits("a hit on 110 records", recordKeys)),
       ...(await measure("a miss", evictedKeys, Math.min(turns, 5), own))
     ]
     await rivals?.close()
