@@ -116,7 +116,7 @@ export const mistakes = [
   ],
   [
     named("cache"),
-    "Pass a whole transaction to `change`, unless it is one of `effect/sql`. Inside any other, nodes can cache the old row again before the commit."
+    "Pass a whole transaction to `change`, unless it is one of `effect/sql`. Inside any other, nodes can serve the old row for a few more seconds."
   ],
   [named("cache"), "Put the tenant into the key, because a lookup doesn't get the services of its reader."],
   [

@@ -147,9 +147,7 @@ layer(Layer.effect(Postgres, postgres()), { excludeTestServices: true, timeout: 
           // A first write can cause a gap, which would clear the caches whatever became of its key.
           for (const writer of [...servers, ...servers, ...servers]) {
             const version = yield* writer.ask({ order: "write", key: "user/0" })
-            yield* until(`all servers read version ${version}`, () =>
-              Effect.map(readAll, (versions) => versions.flat().every((each) => each === version))
-            )
+            assert.deepStrictEqual((yield* readAll).flat(), [version, version, version, version])
           }
         }),
       300_000

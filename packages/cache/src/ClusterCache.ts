@@ -8,18 +8,21 @@
  *
  * - Once `change`, `invalidate` or `invalidateAll` has returned, no member answers a later read with the old value. The writer
  *   waits until the members with a cache have forgotten the keys. A read that began earlier may still get the old value.
- * - A member that doesn't answer delays a write by at most a fifth more than `suspectAfter`, which is less than 4 seconds by default. It
- *   never fails the write. That includes a member that has just crashed, because it could as well be alive behind a firewall.
- * - A node that can't be sure that it has heard of every write looks up every read. That happens while any member doesn't answer,
- *   after a pause of its own, until its discovery has answered, and for a round trip after a minute without reads. It also
+ * - A member that doesn't answer delays a write until all members have declared it down, and for less than 11 seconds with the
+ *   default detector. It never fails the write.
+ * - A node that can't be sure that it has heard of every write looks up every read. That happens while it can't reach a member that
+ *   others still reach, until its discovery has answered, and for a round trip after a long pause or a minute without reads. It also
  *   happens while two nodes with a cache are connected to a third that has one, but not to each other.
  * - A node runs one lookup at a time for a key. If that takes more than 3 seconds, a later reader starts another.
- * - Readers get a frozen copy of the plain objects and arrays in a value. Instances of classes are shared as they are.
- * - A node clears its caches whenever a member joins, leaves or goes down, and after a lost message or a pause.
+ * - Each reader gets its own copy of the plain objects, arrays and dates in a value. Other instances of classes are shared, and
+ *   so is any part that the lookup has frozen at every depth. If the copies take milliseconds, the node logs a warning.
+ * - A node clears its caches when a member goes down, when the next one joins, and after a lost message or a long pause. It also does
+ *   so when a member leaves that has ever used `invalidate` or `invalidateAll`, has cut off work, or is exiting without a shutdown.
+ * - A write may be part of a transaction that commits later. Unless that is one of `effect/sql`, all nodes forget its keys again after
+ *   about 1 and 5 seconds.
  * - A write that has failed or was cancelled can still commit later, and so can that of a member which has gone. The values that
  *   may be affected are therefore only kept for a second at first, and for twice as long after each further lookup.
- * - A node that leaves waits up to `drainTimeout` for the changes in progress. If one takes longer, the node
- *   logs a warning, because it can no longer tell the others. Once it has left, it looks up every read.
+ * - A node that leaves waits up to `drainTimeout` for the changes in progress. Once it has left, it looks up every read.
  * - If a lookup hasn't finished after `maxAge`, or after 30 seconds if that is longer, its readers fail with an error, which is a
  *   defect in Effect.
  * - Invalidating a key of more than about 32 KiB clears the whole cache of the other nodes.
@@ -28,10 +31,11 @@
  *
  * In these cases, a node can serve an old value for up to `maxAge`:
  *
- * - Something has written to your database without telling the cache. That includes a write that commits after all the nodes
- *   that knew of it have stopped.
- * - The network has split, and the node and the writer don't count each other as members. That ends when they are connected again,
- *   or when the node sees the writer's replacement join.
+ * - Something has written to your database without telling the cache. That includes a write that commits more than 5 seconds after
+ *   `change` has returned, or after all the nodes that knew of it have stopped.
+ * - The network has split: the writer, and every member that it reaches, has lost the node, which kept running. That ends when the
+ *   node hears from the writer again, or when the next member joins it. Two nodes that have never had a link count as split, unless
+ *   both are connected to a third with a cache.
  *
  * @since 0.5.0
  */
@@ -68,8 +72,8 @@ export interface ClusterCache<Key extends string, A, E = never> {
   readonly name: string
   /**
    * Returns the cached value of a key, or looks it up. Concurrent reads share one lookup, which is only interrupted once all
-   * of them are. An interrupted read doesn't wait for the lookup's finalizers. A failure isn't cached. The plain objects and
-   * arrays in the value are frozen.
+   * of them are. An interrupted read doesn't wait for the lookup's finalizers. A failure isn't cached. Each read returns its own
+   * copy of the plain objects, arrays and dates in the value, unless the lookup has frozen them.
    */
   readonly get: (key: Key) => Effect.Effect<A, E>
   /**
@@ -78,7 +82,7 @@ export interface ClusterCache<Key extends string, A, E = never> {
    * `withTransaction` waits for that. After your node has left, this fails with `NotConnected` instead of writing.
    */
   readonly change: <X, E2, R>(keys: Keys<Key>, write: Effect.Effect<X, E2, R>) => Effect.Effect<X, E2 | ChannelError, R>
-  /** Makes every node forget keys after a write that has already happened. Otherwise, it behaves like `change`. */
+  /** Makes every node forget keys after a write that has already happened. Unlike `change`, it makes the others clear their caches when your node leaves. */
   readonly invalidate: (keys: Keys<Key>) => Effect.Effect<void, ChannelError>
   /** Makes every node forget all keys of this cache. Otherwise, it behaves like `invalidate`. */
   readonly invalidateAll: Effect.Effect<void, ChannelError>

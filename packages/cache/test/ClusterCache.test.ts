@@ -1,9 +1,11 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as ClusterCache from "@gc/cache"
 import type { Options as ClusterOptions } from "@gc/core/Cluster"
+import { beforeLeaving } from "@gc/core/unstable/Node"
 import { TestNodes } from "@gc/testkit"
 import {
   Cause,
+  Clock,
   Context,
   type Duration,
   Effect,
@@ -151,14 +153,27 @@ describe("get", () => {
     })
   )
 
-  it.effect("returns a frozen copy, so that neither a reader nor the lookup can change it", () =>
+  it.effect("gives each reader its own copy, which neither another reader nor the lookup can change", () =>
     Effect.gen(function* () {
       const row = { price: { cents: 100 } }
-      const { a } = yield* setup({ lookup: () => Effect.succeed(row) })
-      const first = (yield* a.get("tea")) as typeof row
-      assert.throws(() => (first.price.cents = 50), TypeError)
+      const { a, run } = yield* setup({ lookup: () => Effect.delay(Effect.succeed(row), 10) })
+      const discount = Effect.map(a.get("tea"), (value) => ((value as typeof row).price.cents -= 10))
+      assert.deepStrictEqual(yield* run(Effect.all([discount, discount], { concurrency: 2 })), [90, 90])
       row.price.cents = 1
-      assert.deepStrictEqual(yield* a.get("tea"), { price: { cents: 100 } })
+      assert.deepStrictEqual(yield* Effect.all([discount, discount]), [90, 90])
+    })
+  )
+
+  it.effect("warns once about slow copies, and shares a value that the lookup has frozen", () =>
+    Effect.gen(function* () {
+      const texts = Object.fromEntries(Array.from({ length: 50_000 }, (_, index) => [`text ${index}`, "Tea"]))
+      const frozen = Object.freeze({ ...texts })
+      const { a, warnings } = yield* setup({ lookup: (key) => Effect.succeed(key === "frozen" ? frozen : texts) })
+      for (const value of yield* Effect.replicateEffect(a.get("frozen"), 8)) assert.strictEqual(value, frozen)
+      assert.deepStrictEqual(warnings, [])
+      yield* Effect.replicateEffect(a.get("plain"), 8, { discard: true })
+      assert.lengthOf(warnings, 1)
+      assert.match(warnings.join(), /own copy of a value with 50000 fields.*Object\.freeze/)
     })
   )
 
@@ -260,6 +275,32 @@ describe("change", () => {
     })
   )
 
+  it.effect("looks up each changed key twice more, and no other, at 1,000 writes a second", () =>
+    Effect.gen(function* () {
+      const lookups = new Map<string, Array<number>>()
+      const lookup: Lookup = (key) =>
+        Effect.map(Clock.currentTimeMillis, (now) => lookups.getOrInsert(key, []).push(now))
+      const { a, b, run } = yield* setup({ lookup })
+      const watched = ["tea", "7/milk", "70/milk", ...Array.from({ length: 200 }, (_, index) => `steady/${index}`)]
+      yield* Effect.forEach(watched, b.get)
+      yield* run(a.change(["tea", { prefix: "7/" }], Effect.void))
+      const changedAt = yield* Clock.currentTimeMillis
+      for (let step = 0; step < 100; step++) {
+        yield* Effect.forEach(watched, b.get)
+        for (let index = 0; index < 100; index++) yield* start(a.change(`order/${step}/${index}`, Effect.void))
+        yield* pass()
+      }
+      const again = watched.flatMap((key) => {
+        const seconds = lookups.get(key)!.map((at) => Math.round((at - changedAt) / 1_000))
+        return seconds.length > 1 ? [[key, seconds.slice(1)]] : []
+      })
+      assert.deepStrictEqual(again, [
+        ["tea", [0, 1, 5]],
+        ["7/milk", [0, 1, 5]]
+      ])
+    })
+  )
+
   it.effect("reaches the other nodes with an empty, an ill-formed and an oversized key", () =>
     Effect.gen(function* () {
       const { a, b, run, write } = yield* setup({}, { maxMessageSize: 4_096 })
@@ -295,6 +336,20 @@ describe("invalidate and invalidateAll", () => {
     })
   )
 
+  it.effect("apply a prefix to a lookup that is under way, and to values that are only read after many more", () =>
+    Effect.gen(function* () {
+      const { a, database, run, write } = yield* setup()
+      yield* Effect.forEach(["7/milk", "8/milk"], a.get)
+      database.delay = 500
+      const early = yield* start(a.get("7/tea"))
+      database.delay = 0
+      yield* Effect.andThen(write, run(a.invalidate({ prefix: "7/" })))
+      assert.strictEqual(yield* run(Fiber.join(early)), 1)
+      yield* run(a.invalidate(Array.from({ length: 100 }, (_, index) => ({ prefix: `9${index}/` }))))
+      assert.deepStrictEqual(yield* Effect.forEach(["7/tea", "7/milk", "8/milk"], a.get), [2, 2, 1])
+    })
+  )
+
   it.effect("keep the other keys when their own fill many frames", () =>
     Effect.gen(function* () {
       const { a, b, run, write } = yield* setup()
@@ -307,28 +362,31 @@ describe("invalidate and invalidateAll", () => {
 })
 
 describe("a member that doesn't answer", () => {
-  it.effect("delays a write by less than 4 seconds, which its caller can cut short", () =>
+  it.effect("delays a write until it is down, which its caller can cut short", () =>
     Effect.gen(function* () {
       const { a, network, write } = yield* setup()
       yield* network.pause("b")
       const changing = yield* start(a.change("tea", write))
       const impatient = yield* start(Effect.timeoutOption(a.change("tea", write), "1 second"))
-      yield* pass("3 seconds")
+      yield* pass("5 seconds")
       assert.deepStrictEqual([changing.pollUnsafe(), impatient.pollUnsafe()], [undefined, Exit.succeed(Option.none())])
-      yield* pass("1 second")
+      yield* pass("2 seconds")
       assert.deepStrictEqual(changing.pollUnsafe(), Exit.succeed(2))
     })
   )
 
-  it.effect("has stopped using its values when a write returns, even if the writer has declared it down early", () =>
-    Effect.gen(function* () {
-      const { a, b, network, nodes, run, write } = yield* setup()
-      yield* b.get("tea")
-      yield* Effect.andThen(network.blackhole(["a", "b"]), nodes.a.cluster.disconnect(nodes.b.cluster.self.name))
-      yield* run(a.change("tea", write))
-      assert.lengthOf(yield* nodes.b.cluster.members, 2)
-      assert.strictEqual(yield* b.get("tea"), 2)
-    })
+  it.effect(
+    "has stopped using its values when a write returns, if the writer has declared it down, but a member without a cache reaches it",
+    () =>
+      Effect.gen(function* () {
+        const { a, b, network, nodes, run, start: startNode, write } = yield* setup()
+        yield* run((yield* startNode("worker")).cluster.awaitMembers(3))
+        yield* b.get("tea")
+        yield* Effect.andThen(network.blackhole(["a", "b"]), nodes.a.cluster.disconnect(nodes.b.cluster.self.name))
+        yield* run(a.change("tea", write))
+        assert.lengthOf(yield* nodes.a.cluster.members, 2)
+        assert.strictEqual(yield* b.get("tea"), 2)
+      })
   )
 
   it.effect("delays no write after it has left", () =>
@@ -346,7 +404,7 @@ describe("a member that doesn't answer", () => {
       const { a, database, network, open, run, start: startNode, warnings, write } = yield* setup()
       yield* open(yield* startNode("c"))
       yield* network.blackhole(["a", "b"])
-      yield* pass("15 seconds")
+      yield* pass("16 seconds")
       const changing = yield* start(a.change("tea", write))
       yield* pass()
       assert.deepStrictEqual(changing.pollUnsafe(), Exit.succeed(2))
@@ -440,16 +498,36 @@ describe("a node that leaves", () => {
     })
   )
 
-  it.effect("warns about a change that outlasts drainTimeout, and still returns its result", () =>
+  it.effect("returns the result of a change that outlasts drainTimeout, which the others then see", () =>
     Effect.gen(function* () {
-      const { a, logger, nodes, run, warnings, write } = yield* setup()
+      const { a, b, logger, nodes, run, warnings, write } = yield* setup({ maxAge: "1 hour" })
       const changing = yield* start(Effect.provide(a.change("tea", Effect.delay(write, "1 minute")), logger))
       yield* run(nodes.a.cluster.leave)
       assert.isUndefined(changing.pollUnsafe())
-      yield* pass("1 minute")
-      assert.strictEqual(yield* Fiber.join(changing), 2)
-      assert.match(warnings.join(), /may serve an old value of the cache prices/)
+      yield* Effect.replicateEffect(Effect.andThen(b.get("tea"), pass("10 seconds")), 12)
+      assert.deepStrictEqual([yield* Fiber.join(changing), yield* b.get("tea"), warnings], [2, 2, []])
     })
+  )
+
+  it.effect.each([
+    ["has only used change", 1],
+    ["has used invalidate", 2],
+    ["has used invalidateAll", 2],
+    ["has cut off work", 2]
+  ] as const)(
+    "only lets the others keep their values if no write can have escaped them, which is tried with one that %s",
+    ([how, version]) =>
+      Effect.gen(function* () {
+        const { a, b, nodes, run, write } = yield* setup()
+        if (how === "has used invalidate") yield* run(a.invalidate("milk"))
+        if (how === "has used invalidateAll") yield* run(a.invalidateAll)
+        if (how === "has cut off work")
+          yield* nodes.a.build(Layer.effectDiscard(beforeLeaving(nodes.a.cluster, Effect.never)))
+        yield* Effect.andThen(run(a.change("milk", Effect.void)), pass("7 seconds"))
+        // The stop comes between this write and its invalidation.
+        yield* Effect.all([b.get("tea"), write, nodes.a.stop, pass()])
+        assert.strictEqual(yield* b.get("tea"), version)
+      })
   )
 
   it.effect("looks up every key afterwards, and refuses to write", () =>

@@ -30,24 +30,25 @@ export type CacheKeys<Key extends string = string> =
  * The part of a named cache that is on your node. Its keys are strings, and any other key is rejected with `OptionInvalid`.
  *
  * Once a write has returned, no member answers a later read with the old value. The exceptions are a write that doesn't tell the cache,
- * and the two sides of a split after they have declared each other down.
+ * and a split in which the writer, and every member that it reaches, has lost a reader that kept running.
  */
 export interface Cache<T, Key extends string = string> {
   /** The name of the cache. */
   readonly name: string
   /**
    * Returns the cached value of a key, or looks it up. Concurrent reads share one lookup. If that throws, they all reject with its
-   * error, which isn't cached. The plain objects and arrays in the value are frozen. Once your node has left, nothing is
-   * cached any more.
+   * error, which isn't cached. Each read returns its own copy of the plain objects, arrays and dates in the value,
+   * unless the lookup has frozen them at every depth. Once your node has left, nothing is cached any more.
    */
   get(key: Key): Promise<T>
   /**
    * Runs a write, and then waits until every node has forgotten the keys, even if the write throws. It returns the write's result. A
-   * member that doesn't answer delays it by at most 4 seconds with the default detector. If you use a transaction, commit it inside the
-   * write. After your node has left, this rejects with `Left` instead of writing.
+   * member that doesn't answer delays it by at most 11 seconds with the default detector. If you use a transaction, commit it inside the
+   * write, or the old value can be served for up to 5 seconds more.
+   * After your node has left, this rejects with `Left` instead of writing.
    */
   change<R>(keys: CacheKeys<Key>, write: () => R | PromiseLike<R>): Promise<R>
-  /** Makes every node forget keys after a write that has already committed. Otherwise, it behaves like `change()`. */
+  /** Makes every node forget keys after a write that has already committed. Unlike `change()`, it makes the others clear their caches when your node leaves. */
   invalidate(keys: CacheKeys<Key>): Promise<void>
   /** Makes every node forget all keys of this cache. Otherwise, it behaves like `invalidate()`. */
   invalidateAll(): Promise<void>

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto"
 import type { Invalidation } from "./keys.ts"
 
 /** An invalidation of the cache with a name. */
-type Item = readonly [name: string, key: string, isPrefix: boolean, isInDoubt: boolean]
+type Item = readonly [name: string, key: string, isPrefix: boolean, isInDoubt: boolean, needsRecheck?: boolean]
 
 interface Numbered {
   readonly number: number
@@ -20,6 +20,8 @@ export interface Request extends Numbered {
   readonly items: ReadonlyArray<Item>
   /** The IDs of the receiver's peers that a write of the sender has not reached. */
   readonly missed: string
+  /** Whether the sender is leaving, and all its writes have ended. */
+  readonly hasFinished: boolean
 }
 
 /** Acknowledges a request, and grants a lease. */
@@ -31,6 +33,8 @@ export interface Answer extends Numbered {
   readonly lease: number
   /** The sender's roster, which is empty if it has the digest of the request. */
   readonly roster: string
+  /** The pause of the receiver after which the sender may stop waiting for it, in milliseconds. */
+  readonly toleratedPause: number
 }
 
 /** A node's ID is the start of its instance. A list of IDs has no separators. */
@@ -45,7 +49,7 @@ export const idsIn = (list: string): ReadonlyArray<string> => list.match(idPatte
 export const digestOf = (roster: string): string => createHash("sha256").update(roster).digest("base64").slice(0, 11)
 
 /** An upper bound on the size of a frame without its items and IDs, in bytes. */
-export const headBytes = 100
+export const headBytes = 128
 
 /** Encodes the items of a write, once for all receivers, as lists of at most `room` bytes. A key that doesn't fit stands for all keys. */
 export const encodeItems = (
@@ -55,10 +59,10 @@ export const encodeItems = (
   const lists: Array<Array<string>> = []
   let left = 0
   for (const [name, invalidations] of writes) {
-    for (const { isInDoubt, isPrefix, key } of invalidations) {
-      const whole = key.length < room ? JSON.stringify([name, key, isPrefix, isInDoubt]) : undefined
+    for (const { isInDoubt, isPrefix, key, needsRecheck } of invalidations) {
+      const whole = key.length < room ? JSON.stringify([name, key, isPrefix, isInDoubt, needsRecheck]) : undefined
       const fits = whole !== undefined && Buffer.byteLength(whole) < room
-      const text = fits ? whole : JSON.stringify([name, "", true, isInDoubt])
+      const text = fits ? whole : JSON.stringify([name, "", true, isInDoubt, needsRecheck])
       const bytes = Buffer.byteLength(text) + 1
       if (bytes > left) {
         lists.push([])
@@ -73,10 +77,10 @@ export const encodeItems = (
 
 /** `items` comes from `encodeItems`. */
 export const encodeRequest = (request: Omit<Request, "items"> & { readonly items: string }): string =>
-  `[0,${request.number},${request.after},${request.at},"${request.digest}",[${request.items}],${JSON.stringify(request.missed)}]`
+  `[0,${request.number},${request.after},${request.at},"${request.digest}",[${request.items}],${JSON.stringify(request.missed)},${request.hasFinished}]`
 
-export const encodeAnswer = ({ after, at, lease, number, request, roster }: Answer): string =>
-  JSON.stringify([1, number, after, at, request, lease, roster])
+export const encodeAnswer = ({ after, at, lease, number, request, roster, toleratedPause }: Answer): string =>
+  JSON.stringify([1, number, after, at, request, lease, roster, toleratedPause])
 
 const isNumber = (value: unknown): value is number => Number.isFinite(value)
 
@@ -95,11 +99,13 @@ const parse = (text: string): unknown => {
 export const decodeFrame = (text: string): Request | Answer | undefined => {
   const frame = parse(text)
   if (!Array.isArray(frame)) return undefined
-  const [kind, number, after, at, fifth, sixth, ids] = frame as Array<unknown>
+  const [kind, number, after, at, fifth, sixth, ids, eighth] = frame as Array<unknown>
   if (!isNumber(number) || !isNumber(after) || !isNumber(at) || typeof ids !== "string") return undefined
   if (kind === 0 && typeof fifth === "string" && Array.isArray(sixth) && sixth.every(isItem))
-    return { number, after, at, digest: fifth, items: sixth, missed: ids }
+    return { number, after, at, digest: fifth, items: sixth, missed: ids, hasFinished: eighth === true }
+  // A node of the previous release names no pause, because it always waits for its lease.
+  const toleratedPause = isNumber(eighth) ? eighth : Infinity
   if (kind === 1 && isNumber(fifth) && isNumber(sixth))
-    return { number, after, at, request: fifth, lease: sixth, roster: ids }
+    return { number, after, at, request: fifth, lease: sixth, roster: ids, toleratedPause }
   return undefined
 }

@@ -10,11 +10,19 @@ export interface Invalidation {
   readonly isPrefix: boolean
   /** Whether a write may still commit. See `doubts.ts`. */
   readonly isInDoubt: boolean
+  /** Whether the write may be part of a transaction that gc can't see. See `rechecks.ts`. */
+  readonly needsRecheck: boolean
 }
 
-export const all: Invalidation = { key: "", isPrefix: true, isInDoubt: false }
+export const all: Invalidation = { key: "", isPrefix: true, isInDoubt: false, needsRecheck: false }
 
-export const inDoubt = (invalidation: Invalidation): Invalidation => ({ ...invalidation, isInDoubt: true })
+export const inDoubt = (invalidation: Invalidation): Invalidation => ({
+  ...invalidation,
+  isInDoubt: true,
+  needsRecheck: false
+})
+
+export const committed = (invalidation: Invalidation): Invalidation => ({ ...invalidation, needsRecheck: false })
 
 export const allInDoubt: Invalidation = inDoubt(all)
 
@@ -26,7 +34,7 @@ export const readKeys = (keys: unknown): Array<Invalidation> | OptionInvalid => 
     const key = isPrefix ? peek(given, "prefix") : given
     if (typeof key !== "string")
       return invalidKey(given, 'a string, a prefix such as { prefix: "tenant-7/" }, or a list of them')
-    invalidations.push({ key, isPrefix, isInDoubt: false })
+    invalidations.push({ key, isPrefix, isInDoubt: false, needsRecheck: true })
   }
   return invalidations
 }

@@ -1,6 +1,6 @@
 /** The values of one cache on one node. This file knows nothing about the other nodes. */
 import type { NodeHandle } from "@gc/core/unstable/Features"
-import { frozenCopy, withoutContext } from "@gc/core/unstable/Safeguards"
+import { copyOf, sizeOfCopy, type Snapshot, snapshotOf, withoutContext } from "@gc/core/unstable/Safeguards"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -10,9 +10,17 @@ import type { Counts } from "./cacheMetrics.ts"
 import { Doubts } from "./doubts.ts"
 import { all, type Invalidation } from "./keys.ts"
 import { type Host, Lookups } from "./lookups.ts"
+import { type Checked, Prefixes } from "./prefixes.ts"
+import { Rechecks } from "./rechecks.ts"
 
 /** The shortest time after which a lookup counts as hanging, in milliseconds. */
 const minPatience = 30_000
+
+/** Only the copies of values with this many fields and items are timed. */
+const minTimedSize = 1_000
+
+/** A cache gets a warning once this many copies of one value in a row have each taken `slowCopy` milliseconds. */
+const [slowCopiesInARow, slowCopy] = [5, 1]
 
 interface Parts<A, E, R> {
   readonly name: string
@@ -25,23 +33,32 @@ interface Parts<A, E, R> {
   readonly services: Context.Context<R>
   /** Whether a read at this time of the wall clock may use what the node has. */
   readonly isTrusted: (wall: number) => boolean
-  readonly resumedAt: Host<A, E>["resumedAt"]
+  readonly resumedAt: Host<Snapshot<A>, E>["resumedAt"]
   readonly counts: Counts
 }
 
-interface Entry<A> {
-  readonly value: Exit.Exit<A>
+interface Entry<A> extends Checked {
+  readonly value: Snapshot<A>
   readonly expiresAt: number
+  slowCopies: number
+}
+
+/** A key that is being looked up. */
+interface Pending<A, E> extends Checked {
+  readonly lookups: Lookups<Snapshot<A>, E>
+  /** The services of its last reader. A lookup only takes its span, to continue its trace. */
+  context: Context.Context<never>
 }
 
 export class LocalCache<A, E, R> {
   readonly #parts: Parts<A, E, R>
   readonly #values: LRUCache<string, Entry<A>>
-  readonly #lookups = new Map<string, Lookups<A, E>>()
+  readonly #pending = new Map<string, Pending<A, E>>()
   readonly #doubts = new Doubts()
-  /** The services of the last reader that is waiting for each key. A lookup only takes its span, to continue its trace. */
-  readonly #readerContexts = new Map<string, Context.Context<never>>()
+  readonly #prefixes = new Prefixes()
+  readonly #rechecks = new Rechecks()
   #isStopped = false
+  #hasWarned = false
 
   constructor(parts: Parts<A, E, R>) {
     this.#parts = parts
@@ -53,22 +70,60 @@ export class LocalCache<A, E, R> {
     return Effect.suspend(() => {
       const wall = this.#parts.handle.clock.currentTimeMillisUnsafe()
       const entry = this.#isTrusted(wall) ? this.#values.get(key) : undefined
-      if (entry === undefined || wall >= entry.expiresAt) return this.#miss(key)
+      if (entry === undefined || wall >= entry.expiresAt || this.#dropIfAffected(key, entry)) return this.#miss(key)
       this.#parts.counts.hits++
-      return entry.value
+      return Exit.succeed(sizeOfCopy(entry.value) < minTimedSize ? copyOf(entry.value) : this.#timedCopy(entry))
     })
   }
 
+  #timedCopy(entry: Entry<A>): A {
+    const startedAt = performance.now()
+    const copy = copyOf(entry.value)
+    const took = performance.now() - startedAt
+    entry.slowCopies = took < slowCopy ? 0 : entry.slowCopies + 1
+    if (entry.slowCopies < slowCopiesInARow || this.#hasWarned) return copy
+    this.#hasWarned = true
+    const { handle, name } = this.#parts
+    const text = `a read of the cache ${name} takes ${took.toFixed(1)} ms, because each reader gets its own copy of a value with ${sizeOfCopy(entry.value)} fields; if no reader changes that value, let the lookup freeze it and all objects in it with Object.freeze, and it will be shared`
+    handle.log.warn(`cache copies ${name}`, text, { cache: name })
+    return copy
+  }
+
   /** Forgets values, including those that are still being looked up. */
-  forget({ isInDoubt, isPrefix, key }: Invalidation): void {
-    if (isInDoubt) this.#doubts.cast(isPrefix ? null : key, this.#parts.handle.clock.currentTimeMillisUnsafe())
+  forget(invalidation: Invalidation): void {
+    const { isInDoubt, isPrefix, key, needsRecheck } = invalidation
+    const { clock, now } = this.#parts.handle
+    const isUnchecked = needsRecheck && !this.#rechecks.add(invalidation, now())
+    if (isInDoubt || isUnchecked) this.#doubts.cast(isPrefix ? null : key, clock.currentTimeMillisUnsafe())
     if (!isPrefix) {
       this.#values.delete(key)
-      return this.#lookups.get(key)?.invalidate()
+      return this.#pending.get(key)?.lookups.invalidate()
     }
     if (key === "") this.#values.clear()
-    for (const each of Array.from(this.#values.keys())) if (each.startsWith(key)) this.#values.delete(each)
-    for (const [each, lookups] of this.#lookups) if (each.startsWith(key)) lookups.invalidate()
+    this.#prefixes.add(key)
+    if (this.#prefixes.size > this.#values.size + this.#pending.size) this.#sweep()
+  }
+
+  /** Forgets the keys again whose writes may have committed by now. */
+  recheck(): void {
+    for (const invalidation of this.#rechecks.takeDue(this.#parts.handle.now())) this.forget(invalidation)
+  }
+
+  #dropIfAffected(key: string, entry: Entry<A>): boolean {
+    return this.#prefixes.affect(key, entry) && this.#values.delete(key)
+  }
+
+  /** Applies the prefixes to the lookups of a key. That has to happen before a reader joins them, or one of them ends. */
+  #catchUp(key: string): void {
+    const pending = this.#pending.get(key)
+    if (pending !== undefined && this.#prefixes.affect(key, pending)) pending.lookups.invalidate()
+  }
+
+  /** Applies all prefixes. There are more of them than keys by then, so each has cost at most one visit. */
+  #sweep(): void {
+    for (const [key, entry] of Array.from(this.#values)) this.#dropIfAffected(key, entry)
+    for (const key of this.#pending.keys()) this.#catchUp(key)
+    this.#prefixes.clear()
   }
 
   /** Forgets all values, and keeps no more. */
@@ -86,10 +141,15 @@ export class LocalCache<A, E, R> {
     return Effect.withFiber(({ context }) =>
       Effect.callback<A, E>((resume) => {
         const isTrusted = this.#isTrusted(this.#parts.handle.clock.currentTimeMillisUnsafe())
-        const lookups = this.#lookups.get(key) ?? new Lookups(key, this.#host)
-        this.#lookups.set(key, lookups)
-        this.#readerContexts.set(key, context)
-        return Effect.sync(lookups.read(isTrusted, resume))
+        this.#catchUp(key)
+        const pending = this.#pending.get(key) ?? {
+          lookups: new Lookups(key, this.#host),
+          checked: this.#prefixes.last,
+          context
+        }
+        this.#pending.set(key, pending)
+        pending.context = context
+        return Effect.sync(pending.lookups.read(isTrusted, (exit) => resume(Exit.map(exit, copyOf<A>))))
       })
     )
   }
@@ -106,12 +166,12 @@ export class LocalCache<A, E, R> {
     return () => void (isOver || timer.interruptUnsafe())
   }
 
-  readonly #start: Host<A, E>["start"] = (key, onExit) => {
+  readonly #start: Host<Snapshot<A>, E>["start"] = (key, onExit) => {
     const { counts, handle, lookup, maxAge, name, services } = this.#parts
     const startedAt = handle.now()
-    const span = Context.getOrUndefined(this.#readerContexts.get(key) ?? Context.empty(), Tracer.ParentSpan)
+    const span = Context.getOrUndefined(this.#pending.get(key)?.context ?? Context.empty(), Tracer.ParentSpan)
     const run = Effect.runForkWith(span === undefined ? services : Context.add(services, Tracer.ParentSpan, span))
-    const value = Effect.map(Effect.scoped(Effect.suspend(() => lookup(key))), frozenCopy)
+    const value = Effect.map(Effect.scoped(Effect.suspend(() => lookup(key))), snapshotOf<A>)
     const fiber = withoutContext(() => run(value))
     const patience = Math.max(maxAge, minPatience)
     const giveUp = (): void => {
@@ -124,13 +184,14 @@ export class LocalCache<A, E, R> {
       cancelTimer?.()
       counts[Exit.isSuccess(exit) ? "lookups" : "failedLookups"]++
       counts.lookupTime += handle.now() - startedAt
+      this.#catchUp(key)
       onExit(exit)
     })
     // The readers may hold what the lookup is waiting for, so they never wait for its interruption to finish.
     return () => fiber.interruptUnsafe()
   }
 
-  readonly #host: Host<A, E> = {
+  readonly #host: Host<Snapshot<A>, E> = {
     now: () => this.#parts.handle.now(),
     resumedAt: () => this.#parts.resumedAt(),
     after: this.#after,
@@ -139,12 +200,9 @@ export class LocalCache<A, E, R> {
       if (this.#isStopped) return
       const wall = this.#parts.handle.clock.currentTimeMillisUnsafe()
       const maxAge = Math.min(this.#parts.maxAge, this.#doubts.maxAgeOf(key, wall))
-      this.#values.set(key, { value: Exit.succeed(value), expiresAt: wall + maxAge })
+      this.#values.set(key, { value, expiresAt: wall + maxAge, checked: this.#prefixes.last, slowCopies: 0 })
     },
-    onIdle: (key) => {
-      this.#lookups.delete(key)
-      this.#readerContexts.delete(key)
-    },
+    onIdle: (key) => void this.#pending.delete(key),
     onStuck: () => {
       const { handle, name } = this.#parts
       const text = `a lookup of the cache ${name} is slow or stuck, so a later reader has started another one for its key`

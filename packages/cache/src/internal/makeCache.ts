@@ -16,7 +16,7 @@ import type * as Scope from "effect/Scope"
 import type { ClusterCache, Options } from "../ClusterCache.ts"
 import { CacheMetrics } from "./cacheMetrics.ts"
 import { cacheNodeOf } from "./cacheNode.ts"
-import { inDoubt, type Invalidation, readKeys } from "./keys.ts"
+import { committed, inDoubt, type Invalidation, readKeys } from "./keys.ts"
 import { LocalCache } from "./localCache.ts"
 import { invalidKey, readLimits } from "./options.ts"
 
@@ -45,9 +45,12 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
   let writes = 0
   let isClosed = false
 
-  const open = Effect.sync(() =>
-    node.open({ name, forget: (invalidation) => local.forget(invalidation), onTick: () => metrics.report() })
-  )
+  const onTick = (): void => {
+    local.recheck()
+    metrics.report()
+  }
+
+  const open = Effect.sync(() => node.open({ name, forget: (invalidation) => local.forget(invalidation), onTick }))
   yield* Effect.acquireRelease(open, (close) =>
     Effect.sync(() => {
       isClosed = true
@@ -61,43 +64,41 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
 
   const beginWrite = (): void => {
     writes++
+    node.writes++
     idle.closeUnsafe()
   }
 
   const endWrite = (): void => {
+    node.writes--
     if (--writes === 0) idle.openUnsafe()
   }
 
   const beginUnlessClosed: Effect.Effect<void, ChannelError> = Effect.suspend(() => {
-    if (!isClosed && handle.isRunning()) return Effect.sync(beginWrite)
+    if (!isClosed && !node.hasEnded && handle.isRunning()) return Effect.sync(beginWrite)
     const detail = `cannot change the cache ${name}, because it is closed or this node has left the cluster; finish your writes before you leave`
     return Effect.fail(new ChannelError({ channel: cacheChannel, node: "", reason: new NotConnected({ detail }) }))
   })
-
-  // The write is over, so an error would only make its caller believe that it had failed.
-  const warnUntold = Effect.logWarning(
-    `the other nodes may serve an old value of the cache ${name} until its maxAge, because this node left the cluster during a change; finish your writes before you leave, or raise drainTimeout`
-  )
 
   const invalidateNow: Invalidate<Invalidation> = (invalidations) =>
     Effect.suspend(() => {
       const startedAt = handle.now()
       const ended = Deferred.makeUnsafe<void>()
-      const hasLeft = !handle.isRunning()
       beginWrite()
       node.invalidate(name, invalidations, () => {
         counts.writes++
         counts.waitTime += handle.now() - startedAt
-        Deferred.doneUnsafe(ended, hasLeft || handle.isRunning() ? Effect.void : warnUntold)
+        Deferred.doneUnsafe(ended, Effect.void)
         endWrite()
       })
-      return Effect.as(hasLeft ? warnUntold : Effect.void, Deferred.await(ended))
+      return Effect.succeed(Deferred.await(ended))
     })
 
-  const invalidate = afterCommit(invalidateNow, inDoubt, (work) => {
+  const forkWrite = (work: Effect.Effect<void>): void => {
     beginWrite()
     handle.fork(work).addObserver(endWrite)
-  })
+  }
+
+  const invalidate = afterCommit(invalidateNow, inDoubt, forkWrite, committed)
 
   /** An interruption only ends the wait for the other nodes, which still forget the keys. */
   const change = <X, E2, R2>(keys: unknown, write: Effect.Effect<X, E2, R2>): Effect.Effect<X, E2 | ChannelError, R2> =>
@@ -114,11 +115,17 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
       })
     )
 
+  const afterWrite = (keys: unknown): Effect.Effect<void, ChannelError> =>
+    change(
+      keys,
+      Effect.sync(() => void (node.hasInvalidated = true))
+    )
+
   return {
     name,
     get: (key) => (typeof key === "string" ? local.get(key) : Effect.die(invalidKey(key))),
     change,
-    invalidate: (keys) => change(keys, Effect.void),
-    invalidateAll: change({ prefix: "" }, Effect.void)
+    invalidate: afterWrite,
+    invalidateAll: afterWrite({ prefix: "" })
   }
 })

@@ -9,14 +9,14 @@ import { Replica } from "../protocol/replica.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import type { Readers } from "./readers.ts"
 import { Mismatch } from "../../safeguards/internal/jsonValues.ts"
-import type { ValueCodec } from "./valueCodec.ts"
+import type { Kept, ValueCodec } from "./valueCodec.ts"
 import type { View } from "./view.ts"
 
 /** The other components of a presence that `Participants` uses. */
 interface Parts<A> {
   readonly name: string
   readonly view: View<A>
-  readonly readers: Readers<A | Mismatch>
+  readonly readers: Readers<Kept<A>>
   readonly codec: ValueCodec<A>
   readonly log: NodeHandle["log"]
   /** Counts a message that was discarded in whole or in part. */
@@ -26,7 +26,7 @@ interface Parts<A> {
 /** The other members that have opened a presence, and their entries. */
 export class Participants<A> {
   readonly #parts: Parts<A>
-  readonly #replicas = new Map<string, Replica<A | Mismatch>>()
+  readonly #replicas = new Map<string, Replica<Kept<A>>>()
   /** The reachable members that have opened the presence, but whose entries haven't arrived yet. */
   readonly #awaited = new Set<string>()
   readonly #hasArrived = Latch.makeUnsafe()

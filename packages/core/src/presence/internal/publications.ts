@@ -8,8 +8,7 @@ import { type Entries, isKey, maxEntryLength, maxKeyLength, maxMapBytes, type Va
 import { groupAndKeyOf, type GroupName, idOf } from "../protocol/groups.ts"
 import { WaitingRoom } from "../protocol/waitingRoom.ts"
 import { show } from "../../options/internal/optionValues.ts"
-import type { Mismatch } from "../../safeguards/internal/jsonValues.ts"
-import type { ValueCodec } from "./valueCodec.ts"
+import type { Kept, ValueCodec } from "./valueCodec.ts"
 
 /**
  * One `publish` call that is still in effect. Those for the same entry form a linked list, ordered by their last write.
@@ -17,7 +16,7 @@ import type { ValueCodec } from "./valueCodec.ts"
 export interface Written<A> {
   readonly id: string
   /** The value that was written last, or `undefined` once the publication has ended. */
-  value: Value<A> | undefined
+  value: Value<Kept<A>> | undefined
   older: Written<A> | undefined
   newer: Written<A> | undefined
 }
@@ -31,12 +30,12 @@ const failWith = (error: PresenceError | undefined): Effect.Effect<void, Presenc
  */
 export class Publications<A> {
   readonly #name: string
-  readonly #room: WaitingRoom<A | Mismatch>
+  readonly #room: WaitingRoom<Kept<A>>
   readonly #codec: ValueCodec<A>
   readonly #handle: NodeHandle
   readonly #newest = new Map<string, Written<A>>()
 
-  constructor(name: string, entries: Entries<A | Mismatch>, codec: ValueCodec<A>, handle: NodeHandle) {
+  constructor(name: string, entries: Entries<Kept<A>>, codec: ValueCodec<A>, handle: NodeHandle) {
     this.#name = name
     this.#room = new WaitingRoom(entries, maxMapBytes)
     this.#codec = codec
@@ -114,7 +113,7 @@ export class Publications<A> {
     this.#newest.set(written.id, written)
   }
 
-  #set(id: string, value: Value<A> | undefined): void {
+  #set(id: string, value: Value<Kept<A>> | undefined): void {
     if (!this.#room.set(id, value)) this.#warnOfWaiting()
     else if (!this.#room.isEmpty) this.#room.admit()
   }

@@ -1,20 +1,22 @@
 import type * as Schema from "effect/Schema"
 import { maxEntryLength, maxMessageBytes, measureEntry, type Value } from "../protocol/entries.ts"
 import { Oversize } from "../../safeguards/internal/foreign.ts"
-import { frozenCopy } from "../../safeguards/internal/frozenCopy.ts"
 import { jsonValues, Mismatch } from "../../safeguards/internal/jsonValues.ts"
+import { type Snapshot, snapshotOf } from "../../safeguards/internal/snapshots.ts"
+
+/** What a node keeps of a value. Each reader gets a copy of it. */
+export type Kept<A> = Snapshot<A | Mismatch>
 
 /** Converts the values of a presence from and to JSON. */
 export interface ValueCodec<A> {
   /** Returns a value as all members will read it, or the reason why the entry is invalid. */
-  readonly encode: (id: string, value: A) => Value<A> | string
-  readonly decode: (parsed: unknown) => A | Mismatch
+  readonly encode: (id: string, value: A) => Value<Kept<A>> | string
+  readonly decode: (parsed: unknown) => Kept<A>
 }
 
 export const valueCodec = <A, I>(schema: Schema.Codec<A, I>): ValueCodec<A> => {
   const values = jsonValues(schema)
-  // All readers on a node get the same value.
-  const decode = (parsed: unknown): A | Mismatch => frozenCopy(values.decode(parsed))
+  const decode = (parsed: unknown): Kept<A> => snapshotOf<A | Mismatch>(values.decode(parsed))
   const refuse = ({ detail }: Mismatch) => `the value does not match the schema: ${detail}`
   return {
     decode,

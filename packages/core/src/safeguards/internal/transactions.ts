@@ -63,12 +63,13 @@ export type Invalidate<A> = (invalidations: ReadonlyArray<A>) => Effect.Effect<E
 
 /**
  * Makes `invalidate` wait for the commit if it runs inside a transaction. `inDoubt` marks an invalidation whose write may still
- * commit, and `fork` runs the wait for a commit that may never be reported.
+ * commit, and `fork` runs the wait for a commit that may never be reported. `committed` marks one whose commit has been reported.
  */
 export const afterCommit = <A>(
   invalidate: Invalidate<A>,
   inDoubt: (invalidation: A) => A,
-  fork: (work: Effect.Effect<void>) => void
+  fork: (work: Effect.Effect<void>) => void,
+  committed: (invalidation: A) => A = (invalidation) => invalidation
 ): Invalidate<A> => {
   /** The invalidations of each open level, which share one round trip. */
   const deferred = new WeakMap<Level, Array<A>>()
@@ -86,7 +87,7 @@ export const afterCommit = <A>(
     })
     const onCommit = Effect.gen(function* () {
       deferred.delete(level)
-      const forgotten = yield* invalidate(invalidations)
+      const forgotten = yield* invalidate(invalidations.map(committed))
       yield* invalidated.open
       // The write may belong to a transaction of another client, which encloses this one.
       const enclosing = yield* CurrentTransaction

@@ -1,0 +1,104 @@
+import { Effect, Random } from "effect"
+import { describe, expect, it } from "vitest"
+import { copyOf, sizeOfCopy, snapshotOf } from "../../../src/safeguards/internal/snapshots.ts"
+
+const copy = <A>(value: A): A => copyOf<A>(snapshotOf(value))
+
+/** The objects in a value, in the order of a walk, each as often as a field refers to it. */
+const objectsIn = (value: object): Array<object> => {
+  const [seen, all] = [new Set([value]), [value]]
+  for (const part of seen) {
+    for (const child of Object.values(part) as Array<unknown>) {
+      if (typeof child !== "object" || child === null) continue
+      all.push(child)
+      seen.add(child)
+    }
+  }
+  return all
+}
+
+/** Generates objects, arrays and dates that refer to each other at random, and freezes some of them. */
+const generate = Effect.gen(function* () {
+  const makers = [() => ({}), () => [], () => Object.create(null), () => new Date(7)]
+  const parts: Array<Record<string | number, unknown>> = [{}]
+  for (let count = yield* Random.nextIntBetween(0, 12); count > 0; count--)
+    parts.push(makers[yield* Random.nextIntBetween(0, 3)]!())
+  for (const part of parts.filter((each) => !(each instanceof Date))) {
+    for (let index = 0, count = yield* Random.nextIntBetween(0, 3); index < count; index++)
+      part[Array.isArray(part) ? index : `f${index}`] = parts[yield* Random.nextIntBetween(0, parts.length)] ?? index
+    if (yield* Random.nextBoolean) Object.freeze(part)
+  }
+  return parts[0] as object
+})
+
+describe("a snapshot", () => {
+  it("gives copies of the same shape, which only share what is frozen at every depth", () => {
+    for (let seed = 0; seed < 2_000; seed++) {
+      const original = Effect.runSync(Random.withSeed(generate, seed))
+      const snapshot = snapshotOf(original)
+      const [first, second] = [copyOf<object>(snapshot), copyOf<object>(snapshot)]
+      expect(first, `seed ${seed}`).toEqual(original)
+      const [ones, others, originals] = [objectsIn(first), objectsIn(second), objectsIn(original)]
+      expect(ones.map(Object.getPrototypeOf)).toEqual(originals.map(Object.getPrototypeOf))
+      const shared = ones.filter(
+        (part) => !(part instanceof Date) && (others.includes(part) || originals.includes(part))
+      )
+      expect(ones.filter(Object.isFrozen), `seed ${seed}`).toEqual(shared)
+      expect(shared.flatMap(objectsIn).every((part) => part instanceof Date || Object.isFrozen(part))).toBe(true)
+    }
+  })
+
+  it("isn't affected by changes to the original or to a copy", () => {
+    const original = { rows: [{ tags: ["tea"], at: new Date(7) }] }
+    const snapshot = snapshotOf(original)
+    for (const { rows } of [original, copyOf<typeof original>(snapshot)]) {
+      rows[0]!.tags.push("milk")
+      rows[0]!.at.setTime(8)
+    }
+    expect(copyOf(snapshot)).toStrictEqual({ rows: [{ tags: ["tea"], at: new Date(7) }] })
+  })
+
+  it("shares instances of classes and proxies", () => {
+    const revoked = Proxy.revocable({}, {})
+    revoked.revoke()
+    const kept = [
+      new Map(),
+      Buffer.from("tea"),
+      new (class extends Array {})(),
+      new (class extends Date {})(),
+      revoked.proxy
+    ]
+    expect(copy(kept).every((each, index) => each === kept[index] && copy(each) === each)).toBe(true)
+  })
+
+  it("shares a frozen value or part, and counts only what it copies", () => {
+    const texts = Object.freeze({ menu: Object.freeze({ open: "Open" }), at: new Date(7) })
+    expect(copy(texts)).toBe(texts)
+    expect(copy({ texts }).texts).toBe(texts)
+    expect([texts, { texts }, { a: [1, 2] }, 7].map((value) => sizeOfCopy(snapshotOf(value)))).toEqual([0, 1, 4, 0])
+  })
+
+  it("handles any depth, also of frozen objects around one that isn't", () => {
+    for (const seal of [(part: object) => part, Object.freeze]) {
+      const deep = Array.from({ length: 50_000 }).reduce<object>((inner) => seal({ inner }), {})
+      const parts = objectsIn(copy(deep))
+      expect([parts.length, parts.some(Object.isFrozen)]).toEqual([50_001, false])
+    }
+  })
+
+  it("keeps holes, further fields of an array, getters, hidden fields and a key named __proto__", () => {
+    expect(Object.keys(copy(Object.assign([1], { length: 2, count: 1 })))).toEqual(["0", "count"])
+    let reads = 0
+    const lazy = copy({
+      get count() {
+        return ++reads
+      }
+    })
+    expect([reads, lazy.count, lazy.count]).toEqual([0, 1, 2])
+    const user = Object.defineProperty({ name: "Ada", hash: "x" }, "toJSON", { value: () => ({ name: "Ada" }) })
+    expect(JSON.stringify(copy(user))).toBe('{"name":"Ada"}')
+    const json = '{"__proto__":{"isAdmin":true},"toString":1}'
+    const parsed = copy(JSON.parse(json))
+    expect([JSON.stringify(parsed), parsed.isAdmin]).toEqual([json, undefined])
+  })
+})
