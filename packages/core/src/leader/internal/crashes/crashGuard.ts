@@ -10,9 +10,9 @@
  * that turns out to be alive is taken off the count again, and the count is cleared when a run has ended, or a job has run for long
  * enough. During a quarantine, the other candidates line up behind the youngest, which makes the next attempt.
  *
- * `protocol/quarantine.ts` has the times, and `protocol/deploys.ts` tells deploys from crashes. The guard of `@gc/effect-cluster`
- * shares both. `Tally` keeps the count, and `storedDeaths.ts` carries it through a restart of all candidates. This file owns the
- * report in the metadata, and the wait.
+ * The `protocol` folder makes the decisions. `quarantine.ts` has the times, and `deploys.ts` tells deploys from crashes. The guard of
+ * `@gc/effect-cluster` shares both. `Tally` keeps the count, `Conduct` decides what this node reports, and `Admission` when the work
+ * starts. This file publishes the report and does the waiting, and `storedDeaths.ts` carries the count through a restart of all candidates.
  */
 import * as Cause from "effect/Cause"
 import * as Clock from "effect/Clock"
@@ -25,25 +25,17 @@ import { Cluster, type Service } from "../../../cluster/Cluster.ts"
 import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
 import type { Member } from "../../../nodes/Member.ts"
 import { isStopping } from "../../../protocol/wire/ownKeys.ts"
-import { rankWhileStopping } from "../../protocol/election.ts"
 import { jobPrefix, readEntry } from "../../protocol/jobMetadata.ts"
 import { isGone } from "../jobEvents.ts"
 import { jobsOn } from "../nodeJobs.ts"
 import { type Publish, publisher } from "../publisher.ts"
-import {
-  deathsPrefix,
-  endOfQuarantine,
-  readReport,
-  released,
-  type Report,
-  type Sighting,
-  Tally,
-  writeReport
-} from "./protocol/deaths.ts"
-import { Departures, type Process, youngestOf } from "./protocol/deploys.ts"
-import { type Deaths, healthyAfter, lastWaitsUntil } from "./protocol/quarantine.ts"
+import { Admission, type Decision, type Rival } from "./protocol/admission.ts"
+import { Conduct, type Uncaught } from "./protocol/conduct.ts"
+import { deathsPrefix, readReport, type Sighting, Tally, writeReport } from "./protocol/deaths.ts"
+import type { Process } from "./protocol/deploys.ts"
+import { healthyAfter } from "./protocol/quarantine.ts"
 import { logEarlyAttempt, reportQuarantine } from "./reportQuarantine.ts"
-import { type Uncaught, watchUncaught } from "./uncaught.ts"
+import { watchUncaught } from "./uncaught.ts"
 
 const stateOf = (event: ClusterEvent): Sighting["state"] => {
   if (event._tag === "Down" && event.reason !== "disconnected") return "lost"
@@ -56,22 +48,13 @@ export class CrashGuard {
   readonly #cluster: Service
   readonly #clock: Clock.Clock
   readonly #publish: Publish
-  readonly #departures: Departures
+  readonly #conduct = new Conduct(this.tally)
+  readonly #admission: Admission
   readonly #recentUncaught: () => Uncaught | undefined
   /** Opens at each event that concerns the job, and is then replaced by a new latch. */
   #changed = Latch.makeUnsafe()
-  #leads = false
-  /** Whether any work uses this guard. A leader that only answers `isSelf` has nothing to report. */
-  #hasWork = false
-  /** The number of attempts in progress. Several jobs can share one leader. */
-  #attempts = 0
   /** Whether the other candidates have been sent everything that they need to count the death of this node. */
   #isAnnounced = false
-  /** The last uncaught exception that isn't held against the work, or that has been counted. */
-  #excused: Uncaught | undefined
-  #hasConfessed = false
-  /** Whether the process is stopping for another reason than a crash. */
-  #isStopping = false
   /** How many jobs or runs are waiting for the end of their quarantine. */
   #waiting = 0
   /** Is called when work begins to wait. */
@@ -91,7 +74,9 @@ export class CrashGuard {
     this.#cluster = cluster
     this.#clock = clock
     this.#publish = publisher(cluster, deathsPrefix + name, scope)
-    this.#departures = new Departures(self)
+    const tallies = (): ReadonlyArray<Tally> =>
+      [this, ...jobsOn(cluster.unstableHandle()).guards].map(({ tally }) => tally)
+    this.#admission = new Admission(name, self, this.tally, tallies)
     this.#recentUncaught = recentUncaught
   }
 
@@ -116,10 +101,10 @@ export class CrashGuard {
     const entry = readEntry(member.metadata[jobPrefix + this.#name])
     const report = readReport(member.metadata[deathsPrefix + this.#name])
     const sighting = { instance: member.instance, state: stateOf(event), runs: entry?.runs === true, report }
-    this.tally.onSighting(sighting, this.#leads, now)
+    this.tally.onSighting(sighting, this.#conduct.leads, now)
     const isOrderly = event._tag === "Left" || isStopping(member.metadata)
-    if (isGone(event)) this.#departures.onGone({ process: member, at: now, isOrderly })
-    else if (entry !== undefined) this.#departures.onCandidate(member)
+    if (isGone(event)) this.#admission.departures.onGone({ process: member, at: now, isOrderly })
+    else if (entry !== undefined) this.#admission.departures.onCandidate(member)
     const waiting = this.#changed
     this.#changed = Latch.makeUnsafe()
     waiting.openUnsafe()
@@ -128,53 +113,45 @@ export class CrashGuard {
   /** Updates the report. It has to be there for as long as this node's entry says that it leads. */
   onRole(leads: boolean): Effect.Effect<void> {
     return Effect.suspend(() => {
-      if (leads !== this.#leads) this.#isAnnounced = false
-      this.#leads = leads
+      if (leads !== this.#conduct.leads) this.#isAnnounced = false
+      this.#conduct.leads = leads
       return this.report
     })
   }
 
   /** Call this when the process is told to stop. Its death then doesn't count, unless an uncaught exception has come first. */
   onStopping(): void {
-    if (this.#recentUncaught() !== undefined) return
-    this.#isStopping = true
+    if (!this.#conduct.onStopping(this.#recentUncaught())) return
     this.#cluster.unstableHandle().fork(Effect.andThen(this.report, this.onOrderlyStop))
   }
 
   /** Call this if the process exits without leaving, because its work is never told to stop then. */
   onExit(): void {
-    if (this.#attempts === 0) return
-    this.#isStopping = true
-    this.#cluster.unstableHandle().fork(Effect.andThen(this.#confess, this.report))
+    if (!this.#conduct.isWorking) return
+    this.#conduct.onExit(this.#recentUncaught(), this.#now())
+    this.#cluster.unstableHandle().fork(this.report)
   }
 
-  /** Runs just before the candidate's entry goes. If this process has counted its own death, the quarantine only begins now. */
+  /** Runs just before the candidate's entry goes. */
   readonly beforeEnd: Effect.Effect<void> = Effect.suspend(() => {
-    if (!this.#hasConfessed) return this.#recentUncaught() === undefined ? this.onOrderlyStop : Effect.void
-    this.#hasConfessed = false
-    this.tally.moveTo(this.#now())
-    return Effect.andThen(this.report, this.#announce)
+    const ending = this.#conduct.onEnd(this.#recentUncaught(), this.#now())
+    if (ending === "crashed") return Effect.andThen(this.report, this.#announce)
+    return ending === "orderly" ? this.onOrderlyStop : Effect.void
   })
 
   /** Says that work will use this guard. */
   expectWork(): void {
-    this.#hasWork = true
+    this.#conduct.hasWork = true
   }
 
   /** Whether the death of this process would count. */
   get isBusy(): boolean {
-    return this.#attempts > 0 && !this.#isStopping
-  }
-
-  #currentReport(): Report | undefined {
-    if (!this.#leads || !this.#hasWork) return undefined
-    // Without a report, the others would assume that this leader was busy.
-    return this.#isStopping ? { ...this.tally.deaths, isBusy: false } : this.tally.report(this.isBusy)
+    return this.#conduct.isBusy
   }
 
   /** Brings the report in the metadata up to date. */
   readonly report: Effect.Effect<void> = Effect.suspend(() => {
-    const report = this.#currentReport()
+    const { report } = this.#conduct
     if (report !== undefined) this.#isAnnounced = false
     const warn = Effect.sync(() => {
       if (report?.count === 0) return
@@ -182,16 +159,6 @@ export class CrashGuard {
       this.#cluster.unstableHandle().log.warn("no room for deaths", text, {})
     })
     return this.#publish(report && writeReport(report)).pipe(Effect.catch(() => warn))
-  })
-
-  /** Counts the death of this process, if it is stopping its work after an uncaught exception. */
-  readonly #confess: Effect.Effect<void> = Effect.suspend(() => {
-    const uncaught = this.#recentUncaught()
-    if (uncaught === undefined || uncaught === this.#excused) return Effect.void
-    this.#excused = uncaught
-    this.#hasConfessed = true
-    this.tally.raise({ count: this.tally.deaths.count + 1, at: this.#now() })
-    return this.report
   })
 
   /** Waits until the work may start, and returns whether it had to wait. */
@@ -210,29 +177,13 @@ export class CrashGuard {
     })
   }
 
-  /**
-   * Lets the youngest candidate take over work that is in quarantine. If this node, which has been a candidate `since` that time, is
-   * ahead of the youngest, this returns a time that puts it behind. It then has to give up the lead too.
-   */
+  /** Returns a time that puts this node behind the youngest candidate, if it has to make way. It then has to give up the lead too. */
   placeBehindYoungest(members: ReadonlyArray<Member>, since: number): Effect.Effect<number | undefined> {
-    return Effect.gen({ self: this }, function* () {
-      const now = this.#now()
-      // A candidate learns the count, and how far a schedule has got, from a leader that is waiting. Nobody makes way before that.
-      const isWaiting = this.#leads && this.#waiting > 0 && this.#attempts === 0
-      const waiting = isWaiting ? [this.tally.deaths] : this.tally.waitingLeaders
-      if (!waiting.some((deaths) => endOfQuarantine(this.#name, deaths) > now)) return undefined
-      const others = this.#candidatesIn(members)
-      const youngest = youngestOf(
-        this.#cluster.self,
-        others.filter(({ state }) => state === "alive")
-      )
-      const entry = readEntry(youngest?.metadata[jobPrefix + this.#name])
-      // The entry of a leader or of a stopping node can have a rank instead of a time.
-      if (entry === undefined || entry.runs || entry.since === rankWhileStopping || entry.since < since)
-        return undefined
-      // The youngest may not have seen the deploy.
-      if (this.#leads && this.#earlyAttemptAt(others) < Infinity) yield* this.#release()
-      return Math.max(now, entry.since + 1)
+    return Effect.suspend(() => {
+      const { isWorking, leads } = this.#conduct
+      const asLeader = this.#waiting > 0 && !isWorking ? "waiting" : "leader"
+      const place = this.#admission.makeWay(leads ? asLeader : "follower", since, this.#rivalsIn(members), this.#now())
+      return place === undefined ? Effect.undefined : this.#carryOut(place)
     })
   }
 
@@ -242,7 +193,7 @@ export class CrashGuard {
    */
   attempt<A, E, R>(work: Effect.Effect<A, E, R>, onStop: Effect.Effect<void> = Effect.void): Effect.Effect<A, E, R> {
     const begin = Effect.suspend(() => {
-      if (this.#attempts++ === 0) this.#excused = this.#recentUncaught()
+      this.#conduct.onAttempt(this.#recentUncaught())
       return Effect.andThen(
         this.report,
         Effect.forkChild(Effect.andThen(this.#announce, work), { uninterruptible: false })
@@ -251,11 +202,9 @@ export class CrashGuard {
     return Effect.acquireUseRelease(begin, Fiber.join, (fiber) =>
       Effect.gen({ self: this }, function* () {
         const isCutShort = fiber.pollUnsafe() === undefined
-        // Work that has ended by itself has survived any uncaught exception.
-        if (!isCutShort) this.#excused = this.#recentUncaught()
         fiber.interruptUnsafe()
-        this.#attempts--
-        yield* Effect.all([this.#confess, this.report, this.#announce, onStop], { discard: true })
+        this.#conduct.onAttemptEnd(isCutShort, this.#recentUncaught(), this.#now())
+        yield* Effect.all([this.report, this.#announce, onStop], { discard: true })
         const exit = yield* Fiber.await(fiber)
         if (isCutShort && Exit.isFailure(exit) && !Cause.hasInterruptsOnly(exit.cause)) yield* exit
       })
@@ -275,52 +224,26 @@ export class CrashGuard {
     return this.#clock.currentTimeMillisUnsafe()
   }
 
-  #candidatesIn(members: ReadonlyArray<Member>): ReadonlyArray<Member> {
-    return members.filter(({ metadata, self }) => !self && readEntry(metadata[jobPrefix + this.#name]) !== undefined)
+  #rivalsIn(members: ReadonlyArray<Member>): ReadonlyArray<Rival> {
+    return members.flatMap(({ appVersion, generation, instance, metadata, self, state }) => {
+      const entry = self ? undefined : readEntry(metadata[jobPrefix + this.#name])
+      return entry === undefined ? [] : { ...entry, appVersion, generation, instance, isAlive: state === "alive" }
+    })
   }
 
-  /** Returns the deaths during each job of this node. */
-  #allDeaths(): ReadonlyArray<Deaths> {
-    return [this, ...jobsOn(this.#cluster.unstableHandle()).guards].map(({ tally }) => tally.deaths)
-  }
-
-  #earlyAttemptAt(others: ReadonlyArray<Member>): number {
-    return this.#departures.earlyAttemptAt(Math.max(...this.#allDeaths().map(({ at }) => at)), others)
-  }
-
-  /** While other work is crashing the servers, the last one also holds back work that hasn't ended a process yet. */
-  #lastWaitsUntil(): number {
-    const { backAt, latest } = this.#departures
-    if (latest === undefined) return lastWaitsUntil(this.tally.deaths, backAt)
-    const now = this.#now()
-    return Math.max(
-      ...this.#allDeaths().map((deaths) => (deaths.at > now ? -Infinity : lastWaitsUntil(deaths, backAt)))
-    )
-  }
-
-  /** Ends the quarantine after a deploy. */
-  #release(): Effect.Effect<void> {
-    this.tally.moveTo(released)
+  /** Tells the log and the other candidates if a decision has ended the quarantine, and returns its time. */
+  #carryOut({ at, hasReleased }: Decision): Effect.Effect<number> {
+    if (!hasReleased) return Effect.succeed(at)
     logEarlyAttempt(this.#cluster, this.#name)
-    return this.report
+    return Effect.as(this.report, at)
   }
 
   /** Returns when the work may start. */
   #waitsUntil(): Effect.Effect<number> {
-    const { tally } = this
-    if (tally.deaths.count === 0 && this.#lastWaitsUntil() <= this.#now()) return Effect.succeed(-Infinity)
-    return Effect.gen({ self: this }, function* () {
-      const others = this.#candidatesIn(yield* this.#cluster.members)
-      const now = this.#now()
-      // A death that lies in the future comes from a wrong clock.
-      tally.moveTo(Math.min(tally.deaths.at, now))
-      const earlyAt = this.#earlyAttemptAt(others)
-      const lastUntil = others.length > 0 ? -Infinity : this.#lastWaitsUntil()
-      // The quarantine stays while this node waits for another, because that one may bring the fix.
-      const isReleased = Math.max(earlyAt, lastUntil) <= now
-      if (isReleased && endOfQuarantine(this.#name, tally.deaths) > now) yield* this.#release()
-      return Math.max(Math.min(endOfQuarantine(this.#name, tally.deaths), earlyAt), lastUntil)
-    })
+    if (this.#admission.isFree(this.#now())) return Effect.succeed(-Infinity)
+    return Effect.flatMap(this.#cluster.members, (members) =>
+      this.#carryOut(this.#admission.start(this.#rivalsIn(members), this.#now()))
+    )
   }
 
   /** Waits until a time, unless an event moves the end of the wait. */

@@ -2,14 +2,10 @@
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type { Service } from "../../../cluster/Cluster.ts"
+import type { Uncaught } from "./protocol/conduct.ts"
 
 /** A process that stops within this many milliseconds after an uncaught exception counts as having crashed. */
 const crashWindow = 30_000
-
-/** An uncaught exception, with its time in milliseconds since 1970. */
-export interface Uncaught {
-  readonly at: number
-}
 
 /** All nodes of a process share one listener, because Node.js warns of more than ten. */
 const watchers = new Set<() => void>()
