@@ -244,6 +244,26 @@ describe("a deploy of a fix to two servers that are slow to start", () => {
   )
 })
 
+describe("a kill after a deploy has released the work", () => {
+  it.effect.each(["message", "singleton"] as const)("only holds a repaired %s for the shortest quarantine", (kind) =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, crashes, deploy, hosts, kill, now, pass, state, ticks } = yield* withWork(kind, 3)
+        yield* begin
+        while (crashes.length < 4) yield* pass(1)
+        yield* pass(40)
+        state.mode = "lasts"
+        for (const host of hosts) yield* Effect.andThen(deploy(host), pass(5))
+        yield* pass(20)
+        yield* kill(ticks.at(-1)!.host)
+        const killedAt = now()
+        yield* pass(45)
+        assert.isAbove(ticks.at(-1)!.at, killedAt)
+      })
+    )
+  )
+})
+
 describe("the count of deaths", () => {
   it.effect("is cleared for a singleton that has run for long enough", () =>
     test(
@@ -321,7 +341,7 @@ describe("in a random deploy", { timeout: 300_000 }, () => {
     worlds(
       hasFix
         ? "of a fix, quarantined work starts"
-        : "without a fix, quarantined work gets an attempt, and then a longer quarantine",
+        : "without a fix, quarantined work gets an attempt, and then the shortest quarantine",
       Effect.fnUntraced(function* (kind, { pick }, log) {
         const { begin, crashes, deploy, fixed, hosts, pass, redeploy, state } = yield* withWork(
           kind,
@@ -347,8 +367,8 @@ describe("in a random deploy", { timeout: 300_000 }, () => {
         yield* pass(10)
         assert.strictEqual(state.isDone, hasFix)
         yield* pass(100)
-        assert.oneOf(crashes.length - before, hasFix ? [0] : [1, 2])
-        assert.strictEqual(hasDied(5), !hasFix)
+        assert.oneOf(crashes.length - before, hasFix ? [0] : [2, 3])
+        assert.isFalse(hasDied(5))
         const most = hosts.length - Math.min(...crashes.map(({ left }) => left))
         if (hosts.length > 1) assert.isBelow(most, hosts.length)
         return `${before} crashes before the deploy, at most ${most} of ${hosts.length} servers down at once`

@@ -96,7 +96,8 @@ const withCulprits = Effect.fnUntraced(function* (seed: number, delays = [1, 4])
       fuse,
       /** When the work began on a process with the bug, and on one with the fix. */
       attempts: [] as Array<number>,
-      successes: [] as Array<number>
+      successes: [] as Array<number>,
+      hostsOfSuccesses: [] as Array<string>
     }))
   )
   let now = (): number => 0
@@ -104,9 +105,10 @@ const withCulprits = Effect.fnUntraced(function* (seed: number, delays = [1, 4])
   const loneAttempts: Array<number> = []
   const app = ({ crash, host }: Process) => {
     const hasFix = fixed.has(host)
-    const layers = culprits.map(({ attempts, fuse, kind, name, successes }) => {
+    const layers = culprits.map(({ attempts, fuse, hostsOfSuccesses, kind, name, successes }) => {
       const work = Effect.suspend(() => {
         void (hasFix ? successes : attempts).push(now())
+        if (hasFix) hostsOfSuccesses.push(host)
         if (!hasFix && servers.up.size === 1) loneAttempts.push(now())
         return hasFix ? Effect.sleep(1_000) : Effect.andThen(Effect.sleep(fuse), crash)
       })
@@ -187,16 +189,38 @@ describe("crashing work", { timeout: 300_000 }, () => {
   )
 
   worlds(
-    "gets an early attempt after a deploy without the fix, and then a longer quarantine",
+    "waits at most 45 seconds if its server is killed after the fix",
+    Effect.fnUntraced(function* (seed) {
+      const { culprits, deploy, servers } = yield* withCulprits(seed)
+      yield* deploy(true)
+      yield* servers.pass(yield* pick([1, 50, 200]))
+      const { successes, hostsOfSuccesses } = culprits[0]!
+      const killedAt = servers.now()
+      yield* servers.end(hostsOfSuccesses.at(-1)!, "kill")
+      yield* servers.pass(50)
+      const wait = ((successes.find((at) => at > killedAt) ?? Infinity) - killedAt) / 1_000
+      assert.isAtMost(wait, 45)
+      return `waited ${Math.ceil(wait)} s`
+    })
+  )
+
+  worlds(
+    "gets an early attempt after a deploy without the fix, and then the shortest quarantine",
     Effect.fnUntraced(function* (seed) {
       const { checkServers, culprits, deploy, servers } = yield* withCulprits(seed)
-      const { beganAt } = yield* deploy(false)
+      const { beganAt, endedAt } = yield* deploy(false)
       yield* servers.pass(200)
+      // A deploy can stop the other of two servers while the attempt is in progress. The count then begins again without the dead.
+      const isDuringStop = (at: number) => at <= endedAt && at > endedAt - 4_005
+      if (servers.fewest() === 0 && culprits.some(({ attempts }) => attempts.some(isDuringStop))) {
+        assert.match(servers.linesAbout("is quarantined").at(-1) ?? "", /because [34] processes/)
+        return "the deploy stopped the only other server during the attempt"
+      }
       for (const { attempts, name } of culprits) {
         const { length } = attempts.filter((at) => at > beganAt)
         // If the attempt comes before the last step, that step can replace the only server that is older than its crash.
-        assert.oneOf(length, [1, 2], JSON.stringify({ beganAt, culprits }))
-        assert.include(servers.linesAbout(name).at(-1), `because ${4 + length} processes`)
+        assert.oneOf(length, [3, 4], JSON.stringify({ beganAt, culprits }))
+        assert.match(servers.linesAbout(name).at(-1) ?? "", /because [34] processes/)
       }
       return checkServers()
     })

@@ -38,7 +38,7 @@ import { innermost } from "../checks/innermost.ts"
 import { makeWarning } from "../checks/warning.ts"
 import { type Correction, type Incoming, withRespond, withSetups } from "../corrections/correction.ts"
 import { formatRunnerAddress } from "../runners/runnerAddress.ts"
-import { deleteRow, releaseRow, saveNotice, saveRow, withoutQuarantine } from "./deathTable.ts"
+import { deleteRow, isReleased, releaseRow, saveNotice, saveRow, withoutQuarantine } from "./deathTable.ts"
 import { makeSuspects, type Suspect } from "./suspects.ts"
 
 /** Milliseconds between two checks whether a quarantine can end early. */
@@ -142,7 +142,7 @@ export const crashingWork: Correction = (node) => {
     const attempt = Scope.forkUnsafe(scope)
     suspect.phase = "running"
     yield* Scope.addFinalizer(attempt, end)
-    const deaths = countAtStake(row.deaths, suspects.isVeteran(row))
+    const deaths = countAtStake(row.deaths, suspects.isVeteran(row), isReleased(row, yield* Clock.currentTimeMillis))
     yield* tolerate(saveRow(sql, { ...row, deaths, runner: self }), "start")
     const cancel = handle.shutdown.onStopping(() => {
       if (crashedAt() === undefined) handle.fork(tolerate(releaseRow(sql, row, self), "start"))

@@ -84,6 +84,9 @@ export const latestNotice = (rows: ReadonlyArray<DeathRow>): number =>
 /** Returns a row whose quarantine is over, with the same count. */
 export const withoutQuarantine = (row: DeathRow, now: number): DeathRow => ({ ...row, diedAt: now - releaseTime })
 
+/** Whether a row's last death has been moved back, or is that old anyway. This leaves room for the differences between clocks. */
+export const isReleased = ({ diedAt }: DeathRow, now: number): boolean => now - diedAt > releaseTime / 2
+
 /** Ends the quarantine of all work that is waiting. */
 export const endQuarantines = (sql: SqlClient, now: number): Effect.Effect<unknown, SqlError> => {
   const diedAt = Math.floor(now - releaseTime)

@@ -88,6 +88,6 @@ export class Conduct {
     if (uncaught === undefined || uncaught === this.#excused || this.#state === "stopping") return
     this.#excused = uncaught
     this.#state = "crashing"
-    this.#tally.raise({ count: this.#tally.deaths.count + 1, at: now })
+    this.#tally.onOwnDeath(now)
   }
 }

@@ -113,6 +113,13 @@ export class Tally {
     this.#isAssumed = false
   }
 
+  /** Counts the death of this process. That is a crash for certain, so a veteran's counts too. */
+  onOwnDeath(now: number): void {
+    const { at, count } = this.#deaths
+    this.#deaths = { count: countAtStake(count, false, at === released) + 1, at: now }
+    this.#isAssumed = false
+  }
+
   /** Moves the last death to another time. */
   moveTo(at: number): void {
     this.#deaths = { ...this.#deaths, at }
@@ -133,7 +140,7 @@ export class Tally {
   report(isBusy: boolean): Report | undefined {
     const { at, count } = this.#deaths
     if (count === 0 || this.#isAssumed) return undefined
-    return { count: isBusy ? countAtStake(count, this.#isVeteran) : count, at, isBusy }
+    return { count: isBusy ? countAtStake(count, this.#isVeteran, at === released) : count, at, isBusy }
   }
 
   /** Notes that the work is due on this node, which makes an assumed death final. */

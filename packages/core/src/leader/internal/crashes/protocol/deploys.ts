@@ -5,7 +5,8 @@
  * Only the death of a process that is younger than the first death therefore makes a quarantine longer (`countAtStake`).
  *
  * A deploy may also bring the fix. Once only processes are left that have started since the last death, and the latest one to go
- * was stopped on purpose, the work gets an early attempt (`Departures`). The count stays, in case that crashes too.
+ * was stopped on purpose, the work gets an early attempt (`Departures`). If that process dies too, the quarantines begin again with
+ * the shortest, because it may only have been killed.
  */
 import { healthyAfter, lastWait, restartTime } from "./quarantine.ts"
 
@@ -15,8 +16,14 @@ const doubtTime = 10_000
 /**
  * Returns the count that a process leaves behind while it does the work, to which its death adds one. A **veteran** is a process that
  * has known the work without any deaths. Its death starts the first quarantine or repeats the last one.
+ *
+ * Work that a deploy has **released** keeps its count while it waits, so that the last server is still protected from it.
  */
-export const countAtStake = (count: number, isVeteran: boolean): number => (isVeteran && count >= 2 ? count - 1 : count)
+export const countAtStake = (count: number, isVeteran: boolean, isReleased: boolean): number => {
+  if (count < 2) return count
+  if (isReleased) return 1
+  return isVeteran ? count - 1 : count
+}
 
 /** A process that can do the work. */
 export interface Process {

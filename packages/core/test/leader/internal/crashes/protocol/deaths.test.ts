@@ -160,6 +160,22 @@ describe("a tally", () => {
     expect([tally.report(true), tally.report(false)]).toEqual([busy(count), waiting(3)])
   })
 
+  it("puts one death at stake after a release, but keeps the count while the work waits", () => {
+    const tally = after(waiting(4, released), lost)
+    expect([tally.report(true), tally.report(false)]).toEqual([busy(1, released), waiting(4, released)])
+  })
+
+  it.each([
+    ["an assumed death", undefined, 2],
+    ["three deaths", waiting(3), 4],
+    ["a release", waiting(4, released), 2]
+  ])("counts the death of its own process after %s, even on a veteran", (_, report, count) => {
+    const tally = new Tally()
+    tally.clear()
+    after(report, lost, tally).onOwnDeath(200)
+    expect(tally.report(false)).toEqual(waiting(count, 200))
+  })
+
   it("knows which leaders are waiting", () => {
     const tally = new Tally()
     for (const [index, report] of [undefined, busy(2), waiting(3)].entries())

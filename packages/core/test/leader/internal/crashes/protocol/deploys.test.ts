@@ -14,8 +14,12 @@ const started = (generation: number, appVersion?: string): Process => ({
 
 describe("countAtStake", () => {
   it("lets the death of a veteran start the first quarantine, but make none longer", () => {
-    expect([0, 1, 2, 4].map((count) => countAtStake(count, true) + 1)).toEqual([1, 2, 2, 4])
-    expect([0, 1, 2, 4].map((count) => countAtStake(count, false) + 1)).toEqual([1, 2, 3, 5])
+    expect([0, 1, 2, 4].map((count) => countAtStake(count, true, false) + 1)).toEqual([1, 2, 2, 4])
+    expect([0, 1, 2, 4].map((count) => countAtStake(count, false, false) + 1)).toEqual([1, 2, 3, 5])
+  })
+
+  it.each([true, false])("lets a death after a release start the first quarantine (on a veteran: %s)", (isVeteran) => {
+    expect([0, 1, 2, 4].map((count) => countAtStake(count, isVeteran, true) + 1)).toEqual([1, 2, 2, 2])
   })
 })
 
