@@ -29,6 +29,8 @@ const faults = [
   "child's schema",
   "first line",
   "line after a new activity",
+  "line after a new activity in the middle",
+  "new activity",
   "middle",
   "line before the wait",
   "line after the wait",
@@ -46,10 +48,13 @@ describe("a paid order", () => {
     const body = Effect.gen(function* () {
       if (fault === "first line") yield* bug
       if (fault === "line after a new activity") yield* Effect.andThen(step("Check"), bug)
+      if (fault === "new activity") yield* step("Check", typo)
       yield* Workflow.withCompensation(Activity.make({ name: "Reserve", execute: note("reserved") }), () =>
         note("released")
       )
       if (fault === "middle") yield* bug
+      if (fault === "line after a new activity in the middle")
+        yield* Effect.all([step("Check", step("Inner")), step("Screen"), bug])
       yield* Workflow.withCompensation(
         Activity.make({
           name: "Pay",
@@ -84,6 +89,10 @@ describe("a paid order", () => {
         assert.isTrue(Option.isNone(yield* order.poll))
         assert.match(log.join("\n"), /^Workflow\/Order "1" is waiting, because .*; roll back/m)
         yield* order.end("stop")
+        // A rolling deploy moves the order to another faulty server.
+        yield* order.restart(versionOf(events, fault))
+        assert.isTrue(Option.isNone(yield* order.poll))
+        yield* order.end("stop")
         yield* order.restart(versionOf(events))
         assert.strictEqual(yield* order.status, "succeeded")
         assert.deepStrictEqual(events, ["reserved", "paid", "shipped"])
@@ -107,23 +116,121 @@ describe("a paid order", () => {
     )
   )
 
-  it.effect.each(["activity's schema", "middle"] as const)(
+  it.effect.each(["activity's schema", "middle", "line after a new activity", "new activity"] as const)(
     "is refunded after the rollback if it was cancelled during a fault in the %s",
     (fault) =>
       withLog(
-        Effect.fnUntraced(function* () {
+        Effect.fnUntraced(function* (log) {
           const events: Array<string> = []
           const order = yield* startOrder(versionOf(events))
           yield* order.end("stop")
           yield* order.restart(versionOf(events, fault))
+          if (fault.includes("new")) yield* order.pack()
           yield* order.cancel
           assert.strictEqual(yield* order.status, "open")
+          assert.match(
+            log.join("\n"),
+            /interrupt also takes such a version, because this one doesn't get past the \w+ (Pay|Reserve)/
+          )
           yield* order.end("stop")
           yield* order.restart(versionOf(events))
           assert.strictEqual(yield* order.status, "cancelled")
           assert.deepStrictEqual(events, ["reserved", "paid", "refunded", "released"])
         })
       )
+  )
+})
+
+describe("an order that is held for its own data", () => {
+  const Label = Workflow.make("Label", { payload: {}, idempotencyKey: () => "" })
+  const label = WorkflowEngine.use((engine) => engine.execute(Label, { executionId: "label", payload: {} }))
+  const badDate = Effect.sync(() => void new Date("31.12.2027").toISOString())
+  const appOf = (events: Array<string>, rest: Body = Effect.andThen(packed, badDate), refund: Body = Effect.void) => {
+    const note = (event: string) => Effect.sync(() => void events.push(event))
+    const body = Effect.all([
+      Workflow.withCompensation(step("Reserve", step("Inner")), () => note("released")),
+      Workflow.withCompensation(step("Pay"), () => step("Refund", Effect.andThen(note("refunded"), refund))),
+      rest
+    ])
+    return Order.toLayer(() => Effect.asVoid(body))
+  }
+
+  it.effect.each(["while it is held", "after a move", "after a kill", "while no runner is up"] as const)(
+    "names both ways out, and is refunded if it is cancelled %s",
+    (when) =>
+      withLog(
+        Effect.fnUntraced(function* (log) {
+          const events: Array<string> = []
+          const order = yield* startOrder(appOf(events))
+          yield* order.pack()
+          assert.match(log[0]!, /RangeError|Invalid time value/)
+          assert.match(log[0]!, /roll back or deploy .*, or cancel it with interrupt, which runs its compensations$/)
+          if (when !== "while it is held") yield* order.end(when === "after a kill" ? "kill" : "stop")
+          if (when === "while no runner is up") yield* order.cancel
+          if (when !== "while it is held") yield* order.restart(appOf(events))
+          if (when !== "while no runner is up") {
+            assert.deepStrictEqual([yield* order.status, events], ["open", []])
+            yield* order.cancel
+          }
+          assert.deepStrictEqual([yield* order.status, events], ["cancelled", ["refunded", "released"]])
+          assert.notMatch(log.join("\n"), /ended with a defect|No healthy runners/)
+        })
+      )
+  )
+
+  it.effect("fails if its refund does", () =>
+    withLog(
+      Effect.fnUntraced(function* (log) {
+        const order = yield* startOrder(appOf([], undefined, bug))
+        yield* Effect.andThen(order.pack(), order.cancel)
+        assert.strictEqual(yield* order.status, "failed")
+        assert.include(log.at(-1), "has ended with a defect")
+      })
+    )
+  )
+
+  it.effect("cancels the child that it was waiting for", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const events: Array<string> = []
+        const rest = Effect.all([label, Effect.all([packed, step("Check", Effect.sleep(1_000)), badDate])], {
+          concurrency: 2,
+          discard: true
+        })
+        const child = Effect.andThen(
+          Workflow.withCompensation(step("Print"), () => Effect.sync(() => void events.push("shredded"))),
+          packed
+        )
+        const order = yield* startOrder(
+          Layer.merge(
+            appOf(events, rest),
+            Label.toLayer(() => child)
+          )
+        )
+        yield* Effect.andThen(order.pack(), order.cancel)
+        assert.strictEqual(yield* order.status, "cancelled")
+        assert.sameMembers(events, ["shredded", "refunded", "released"])
+      })
+    )
+  )
+
+  it.effect("isn't cancelled by a version that stops before the compensation of a child", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const events: Array<string> = []
+        const undone = Workflow.withCompensation(label, () => Effect.sync(() => void events.push("shredded")))
+        const versionOf = (first: Body) =>
+          Layer.merge(
+            appOf(events, Effect.all([first, Effect.asVoid(undone), packed], { discard: true })),
+            Label.toLayer(() => Effect.void)
+          )
+        const order = yield* startOrder(versionOf(Effect.void))
+        yield* Effect.all([order.end("stop"), order.restart(versionOf(typo)), order.cancel])
+        assert.deepStrictEqual([yield* order.status, events], ["open", []])
+        yield* Effect.all([order.end("stop"), order.restart(versionOf(Effect.void))])
+        assert.deepStrictEqual([yield* order.status, events], ["cancelled", ["shredded", "refunded", "released"]])
+      })
+    )
   )
 })
 
@@ -182,6 +289,39 @@ describe("an exception is final", () => {
         assert.strictEqual(yield* order.status, "failed")
         assert.deepStrictEqual(log, [`Workflow/Order "1" has ended with a defect, and won't be tried again:`])
         assert.include(causes.join(), "no such country")
+      })
+    )
+  )
+
+  const slow = Effect.interruptible(Effect.sleep("25 seconds"))
+  const race = DurableDeferred.raceAll({
+    name: "Quote",
+    success: Schema.Void,
+    error: Schema.Never,
+    effects: [step("Ask"), step("Guess", Effect.sleep("1 second"))]
+  })
+  const chain = (name: string, length: number) =>
+    Effect.forEach(Array.from({ length }), (_, index) => step(`${name}/${index}`, Effect.sleep(10)))
+  const replays: Record<string, Effect.Effect<unknown, never, Effect.Services<Body>>> = {
+    "an activity inside another": Effect.all([step("Pay", step("Inner")), step("Ship", slow), bug]),
+    "the activities of a finished race": Effect.all([race, step("Ship", slow), bug]),
+    "an activity inside the one that throws": step("Ship", Effect.all([step("Inner"), slow, bug], { discard: true })),
+    "the steps beside an activity that throws": Effect.all(
+      [
+        Effect.andThen(chain("Pack", 20), slow),
+        Effect.all([Effect.sleep(1_000), step("Ship", Effect.andThen(slow, bug))])
+      ],
+      { concurrency: 2 }
+    )
+  }
+
+  it.effect.each(Object.entries(replays))("in a replay after a kill, which may skip %s", ([, body]) =>
+    withLog(
+      Effect.fnUntraced(function* (log) {
+        const app = () => Order.toLayer(() => Effect.asVoid(body))
+        const order = yield* startOrder(app())
+        yield* Effect.all([order.end("kill"), order.restart(app()), order.pack()])
+        assert.strictEqual(yield* order.status, "failed", log.join())
       })
     )
   )

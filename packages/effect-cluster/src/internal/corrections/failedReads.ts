@@ -23,10 +23,9 @@ import type { SqlClient } from "effect/sql/SqlClient"
 import { insist, warnOfWait } from "../checks/insist.ts"
 import type { Warn } from "../checks/warning.ts"
 import type { Correction } from "./correction.ts"
-import { abandon, type Engine, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
+import { abandon, type Engine, interruptSignal, isClosed, withEngine, withRuns } from "./workflowRuns.ts"
 
-/** The key of the message that cancels a workflow, and how often the engine tries to read it. */
-const signal = "Workflow/InterruptSignal"
+/** How often the engine tries to read the message that cancels a workflow. */
 const maxAttempts = 4
 
 /** One run's lookups of its cancellation and of other executions. Each takes several statements if it finds a request. */
@@ -105,7 +104,7 @@ export const failedReads: Correction = ({ sql, warn }) => {
               Effect.sync(() => Option.isSome(id) && lookup.executions.add(id.value))
             )
           }
-          if (key.id !== signal) return read
+          if (key.id !== interruptSignal) return read
           return Effect.tap(orNothing(lookup, read, Option.none()), (id) =>
             Effect.sync(() => (lookup.requestId = Option.getOrUndefined(id)))
           )

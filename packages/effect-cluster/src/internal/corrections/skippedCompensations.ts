@@ -25,7 +25,9 @@ import type { Warn } from "../checks/warning.ts"
 import type { Correction, Sharding, Storage } from "./correction.ts"
 import {
   abandon,
+  cancelled,
   type Engine,
+  interruptSignal,
   isClosed,
   onCancellation,
   postponeCancellation,
@@ -34,9 +36,6 @@ import {
   withRuns,
   withWorkflowSetups
 } from "./workflowRuns.ts"
-
-/** The name of the deferred that cancels a workflow. */
-const signal = "Workflow/InterruptSignal"
 
 const IsInSetup = Context.Reference<boolean>("@gc/effect-cluster/IsInWorkflowSetup", { defaultValue: () => false })
 
@@ -81,7 +80,7 @@ const messagesOf = (storage: Storage, address: EntityAddress, handlers: Scope.Sc
     insist(read, isOpen, warn).pipe(Effect.catch(() => abandon))
   const find = (tag: string, id: string) => orAbandon(storage.requestIdForPrimaryKey({ address, tag, id }))
   return {
-    isCancelled: Effect.suspend(() => Effect.map(find("deferred", signal), Option.isSome)),
+    isCancelled: Effect.suspend(() => Effect.map(find("deferred", interruptSignal), Option.isSome)),
     hasBegun: Effect.fnUntraced(function* (name, attempt) {
       const request = yield* find("activity", `${name}/${attempt}`)
       if (Option.isNone(request)) return false
@@ -138,7 +137,8 @@ export const skippedCompensations: Correction = ({ context, warn }) => {
       Effect.map(Effect.provideService(setup, IsInSetup, true), (handlers) => {
         const { deferred } = handlers as { readonly deferred: DeferredHandler }
         const watched: DeferredHandler = (request, ...more) => {
-          if (request.payload.name !== signal) answered.add(scope)
+          if (request.payload.name === interruptSignal) cancelled.add(scope)
+          else answered.add(scope)
           return deferred(request, ...more)
         }
         return { ...handlers, deferred: watched }

@@ -27,6 +27,12 @@ interface RunRequest {
 /** The interruption by which Effect leaves a run to its next owner. */
 export const abandon: Effect.Effect<never> = Effect.failCause(Cause.annotate(Cause.interrupt(), Abandon.annotation))
 
+/** The name of the deferred that cancels a workflow. */
+export const interruptSignal = "Workflow/InterruptSignal"
+
+/** The handlers of the executions to which that deferred has been delivered. `skippedCompensations.ts` adds them. */
+export const cancelled: WeakSet<Scope.Scope> = new WeakSet()
+
 export const isClosed = (scope: Scope.Scope): boolean => scope.state._tag === "Closed"
 
 /** Whether the workflow engine has made this entity. */
