@@ -16,7 +16,7 @@ import * as Activity from "effect/workflow/Activity"
 import * as Workflow from "effect/workflow/Workflow"
 import { WorkflowEngine } from "effect/workflow/WorkflowEngine"
 import { diceOf } from "./endings/situation.ts"
-import { type App, type Ending, supervised } from "./support/supervised.ts"
+import { type App, type Ending, rejection, supervised } from "./support/supervised.ts"
 import { withLog } from "./support/virtualNodes.ts"
 
 const Importer = Entity.make("Importer", [Rpc.make("Ask"), Rpc.make("Import").annotate(Persisted, true)])
@@ -133,17 +133,23 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
     )
   )
 
-  it.effect.each([1, 3])("is quarantined if each of %i servers stops cleanly after its uncaught exception", (servers) =>
-    test(
-      Effect.fnUntraced(function* (log) {
-        const { begin, crashes, gaps, pass } = yield* withWork(kind, servers, "stops")
-        yield* begin
-        yield* pass(65)
-        assert.lengthOf(crashes, 3)
-        assert.isAbove(gaps()[1]!, 30)
-        assert.include(log.join("\n"), `the ${names[kind]} is quarantined for`)
-      })
-    )
+  it.effect.each([
+    { servers: 1, ending: "stops" },
+    { servers: 3, ending: "stops" },
+    { servers: 1, ending: "rejects" }
+  ] as const)(
+    "is quarantined if each of $servers servers leaves cleanly after its error ($ending)",
+    ({ ending, servers }) =>
+      test(
+        Effect.fnUntraced(function* (log) {
+          const { begin, crashes, gaps, pass } = yield* withWork(kind, servers, ending)
+          yield* begin
+          yield* pass(65)
+          assert.lengthOf(crashes, 3)
+          assert.isAbove(gaps()[1]!, 30)
+          assert.include(log.join("\n"), `the ${names[kind]} is quarantined for`)
+        })
+      )
   )
 
   it.effect.each([
@@ -166,6 +172,20 @@ describe.each(kinds)("crashing work of the kind %s", (kind) => {
         if (!isUncaught) yield* Effect.andThen(kill(ticks.at(-1)!.host), pass(4))
         yield* killAfterSignal
         assert.deepEqual<unknown>(yield* counts, expected)
+      })
+    )
+  )
+
+  it.effect("gets no death from a rejection that its server survives while its shards move", () =>
+    test(
+      Effect.fnUntraced(function* () {
+        const { begin, deploy, hosts, pass, run, sql, state } = yield* withWork(kind, 2)
+        state.mode = "lasts"
+        yield* begin
+        const replacing = yield* Effect.forkChild(deploy(hosts[0]!, 10))
+        // The rejection comes while the only server has all shards.
+        yield* Effect.all([Effect.sleep(5_000), rejection, Fiber.join(replacing), pass(10)])
+        assert.isEmpty(yield* run(sql`SELECT id FROM cluster_deaths`))
       })
     )
   )

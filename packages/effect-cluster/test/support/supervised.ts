@@ -29,8 +29,15 @@ interface Server {
   readonly awake: Latch.Latch
 }
 
-/** How a crash ends its process: at once, or with an uncaught exception, which the app handles by stopping cleanly. */
-export type Ending = "dies" | "stops"
+/** How a crash ends its process: at once, or with an uncaught exception or a rejection, which the app handles by stopping cleanly. */
+export type Ending = "dies" | "stops" | "rejects"
+
+/** A rejection for which the app has a listener. */
+export const rejection = Effect.sync(() => {
+  // vitest leaves a rejection alone if there is another listener.
+  process.once("unhandledRejection", () => {})
+  process.emit("unhandledRejection", new Error("a bug"), Promise.resolve())
+})
 
 export const supervised = Effect.fnUntraced(function* (count: number, app: App, ending: Ending = "dies") {
   yield* TestClock.setTime(Date.UTC(2030, 0))
@@ -63,10 +70,11 @@ export const supervised = Effect.fnUntraced(function* (count: number, app: App, 
 
   /** Makes a server stop after an uncaught exception. The other servers see that exception too, because they share this process. */
   const throwUncaught = (host: string, { node }: Server) =>
-    Effect.sync(() => {
+    Effect.suspend(() => {
       servers.delete(host)
       stopping.set(host, node)
-      process.emit("uncaughtExceptionMonitor", new Error("a bug"), "uncaughtException")
+      if (ending === "rejects") return rejection
+      return Effect.sync(() => process.emit("uncaughtExceptionMonitor", new Error("a bug"), "uncaughtException"))
     })
 
   const launch = Effect.fnUntraced(function* (host: string, node: TestNodes.TestNode) {

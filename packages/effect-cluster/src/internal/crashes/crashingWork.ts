@@ -9,7 +9,7 @@
  * their singletons, the entities whose messages that runner had claimed, and the first setups that are asked for (`suspects.ts`).
  * Before a suspect starts, its row in `deathTable.ts` names this runner. Whoever finds the row of a runner that has gone counts one more
  * death. A move keeps the count and the quarantine, but adds nothing, and a runner takes its name off the rows when it is told to stop.
- * A runner that gives up its shards just after an uncaught exception leaves a notice of its own death instead.
+ * A runner that gives up its shards just after an uncaught error leaves a notice of its own death instead.
  *
  * The count belongs to the entity, and the quarantine comes before its setup. That covers the setup itself and every kind of handler, keeps the
  * row out of a handler's transaction, and adds nothing to a call. The count is cleared when the entity's oldest claimed message has been
@@ -76,10 +76,17 @@ export const crashingWork: Correction = (node) => {
       Effect.asVoid
     )
 
+  /** Like `crashedAt`, for the loss of a shard. That is only a move unless this runner is shutting down. */
+  const crashedBeforeLoss = Effect.suspend(() =>
+    crashedAt() === undefined
+      ? Effect.undefined
+      : withSharding(({ isShutdown }) => Effect.map(isShutdown, (isOver) => crashedAt(!isOver)))
+  )
+
   let notice: { readonly at: number; readonly save: Effect.Effect<void> } | undefined
-  /** Leaves one notice after an uncaught exception. Every release waits for it, because the next owner only looks once. */
+  /** Leaves one notice after an uncaught error. Every release waits for it, because the next owner only looks once. */
   const confess = Effect.gen(function* () {
-    const at = crashedAt()
+    const at = yield* crashedBeforeLoss
     if (at === undefined) return
     if (notice?.at !== at) notice = { at, save: yield* Effect.cached(tolerate(saveNotice(sql, self, at), "end")) }
     yield* notice.save
@@ -133,10 +140,11 @@ export const crashingWork: Correction = (node) => {
     const { cleared, row } = suspect
     const end = Effect.gen(function* () {
       suspect.phase = "waiting"
+      const isHere = yield* isOwner(suspect)
       // The row keeps naming this runner, so the next owner counts its death.
-      if (crashedAt() !== undefined && !cleared.isOpen()) return
+      if ((isHere ? crashedAt() : yield* crashedBeforeLoss) !== undefined && !cleared.isOpen()) return
       // Work that ends for any reason but a move has left its process alive.
-      if (yield* isOwner(suspect)) cleared.openUnsafe()
+      if (isHere) cleared.openUnsafe()
       yield* tolerate((cleared.isOpen() ? deleteRow : releaseRow)(sql, row, self), "end")
     })
     const attempt = Scope.forkUnsafe(scope)

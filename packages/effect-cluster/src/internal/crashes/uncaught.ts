@@ -1,4 +1,4 @@
-/** Tells a process that stops after an uncaught exception from one that a deploy stops, on that node and on the others. */
+/** Tells a process that stops after an uncaught error from one that a deploy stops, on that node and on the others. */
 import { Cluster } from "@gc/core/Cluster"
 import type { Member } from "@gc/core/Member"
 import * as Features from "@gc/core/unstable/Features"
@@ -6,15 +6,18 @@ import { ownKeys, ownValue } from "@gc/core/unstable/Node"
 import * as Effect from "effect/Effect"
 import * as Scope from "effect/Scope"
 
-/** Returns when this process had an uncaught exception, in milliseconds since 1970, or `undefined` unless that counts as a crash. */
-export type CrashedAt = () => number | undefined
+/**
+ * Returns when this process had an uncaught error, in milliseconds since 1970, or `undefined` unless that counts as a crash. Pass `true` if
+ * you ask because a shard is moving.
+ */
+export type CrashedAt = (isMove?: boolean) => number | undefined
 
-/** Whether a member has begun to stop, and not because of an uncaught exception. */
+/** Whether a member has begun to stop, and not because of an uncaught error. */
 export const isToldToStop = ({ metadata }: Member): boolean =>
   ownValue(metadata, ownKeys.stopping) !== undefined && ownValue(metadata, ownKeys.deaths) === undefined
 
 /**
- * Watches for uncaught exceptions until the scope closes, by the same rules as the guard of jobs. A node that begins to stop after one
+ * Watches for uncaught errors until the scope closes, by the same rules as the guard of jobs. A node that begins to stop after one
  * may exit before it reaches the database, so it publishes a report of deaths without the name of a job.
  */
 export const watchCrashes: Effect.Effect<CrashedAt, never, Cluster | Scope.Scope> = Effect.gen(function* () {
@@ -29,5 +32,5 @@ export const watchCrashes: Effect.Effect<CrashedAt, never, Cluster | Scope.Scope
     handle.fork(Effect.ignore(Scope.provide(report, scope), { log: "Warn" }))
   })
   yield* Effect.addFinalizer(() => Effect.sync(cancel))
-  return () => recent()?.at
+  return (isMove) => recent(isMove)?.at
 })

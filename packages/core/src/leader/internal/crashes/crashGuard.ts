@@ -30,12 +30,12 @@ import { isGone } from "../jobEvents.ts"
 import { jobsOn } from "../nodeJobs.ts"
 import { type Publish, publisher } from "../publisher.ts"
 import { Admission, type Decision, type Rival } from "./protocol/admission.ts"
-import { Conduct, type Uncaught } from "./protocol/conduct.ts"
+import { Conduct } from "./protocol/conduct.ts"
 import { deathsPrefix, readReport, type Sighting, Tally, writeReport } from "./protocol/deaths.ts"
 import type { Process } from "./protocol/deploys.ts"
 import { healthyAfter } from "./protocol/quarantine.ts"
 import { logEarlyAttempt, reportQuarantine } from "./reportQuarantine.ts"
-import { watchUncaught } from "./uncaught.ts"
+import { type RecentUncaught, watchUncaught } from "./uncaught.ts"
 
 const stateOf = (event: ClusterEvent): Sighting["state"] => {
   if (event._tag === "Down" && event.reason !== "disconnected") return "lost"
@@ -50,7 +50,7 @@ export class CrashGuard {
   readonly #publish: Publish
   readonly #conduct = new Conduct(this.tally)
   readonly #admission: Admission
-  readonly #recentUncaught: () => Uncaught | undefined
+  readonly #recentUncaught: RecentUncaught
   /** Opens at each event that concerns the job, and is then replaced by a new latch. */
   #changed = Latch.makeUnsafe()
   /** Whether the other candidates have been sent everything that they need to count the death of this node. */
@@ -67,7 +67,7 @@ export class CrashGuard {
     cluster: Service,
     clock: Clock.Clock,
     scope: Scope.Scope,
-    recentUncaught: () => Uncaught | undefined,
+    recentUncaught: RecentUncaught,
     self: Process
   ) {
     this.#name = name
@@ -119,7 +119,7 @@ export class CrashGuard {
     })
   }
 
-  /** Call this when the process is told to stop. Its death then doesn't count, unless an uncaught exception has come first. */
+  /** Call this when the process is told to stop. Its death then doesn't count, unless an uncaught error has come first. */
   onStopping(): void {
     if (!this.#conduct.onStopping(this.#recentUncaught())) return
     this.#cluster.unstableHandle().fork(Effect.andThen(this.report, this.onOrderlyStop))
@@ -203,7 +203,7 @@ export class CrashGuard {
       Effect.gen({ self: this }, function* () {
         const isCutShort = fiber.pollUnsafe() === undefined
         fiber.interruptUnsafe()
-        this.#conduct.onAttemptEnd(isCutShort, this.#recentUncaught(), this.#now())
+        this.#conduct.onAttemptEnd(isCutShort, this.#recentUncaught(!this.#conduct.leads), this.#now())
         yield* Effect.all([this.report, this.#announce, onStop], { discard: true })
         const exit = yield* Fiber.await(fiber)
         if (isCutShort && Exit.isFailure(exit) && !Cause.hasInterruptsOnly(exit.cause)) yield* exit

@@ -1,11 +1,12 @@
-/** Notices uncaught exceptions, because many apps handle one by leaving the cluster, which looks just like a deploy. */
+/** Notices uncaught exceptions and unhandled rejections. `protocol/uncaughtErrors.ts` decides which of them count as crashes. */
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import type { Service } from "../../../cluster/Cluster.ts"
-import type { Uncaught } from "./protocol/conduct.ts"
+import { watchRejections } from "../../../os/internal/unhandledRejections.ts"
+import { type Uncaught, UncaughtErrors } from "./protocol/uncaughtErrors.ts"
 
-/** A process that stops within this many milliseconds after an uncaught exception counts as having crashed. */
-const crashWindow = 30_000
+/** Returns the last uncaught error, if that counts as a crash. Pass `true` if you ask because work is moving to another node. */
+export type RecentUncaught = (isMove?: boolean) => Uncaught | undefined
 
 /** All nodes of a process share one listener, because Node.js warns of more than ten. */
 const watchers = new Set<() => void>()
@@ -14,23 +15,22 @@ const onUncaught = (): void => {
   for (const watcher of watchers) watcher()
 }
 
-/**
- * Watches for uncaught exceptions until the scope closes, which doesn't change how the process handles them. The result returns the
- * last one, if that was recent. An exception in a process that is already stopping isn't the reason for its end, and is ignored.
- */
-export const watchUncaught = (cluster: Service): Effect.Effect<() => Uncaught | undefined, never, Scope.Scope> =>
+/** Watches for uncaught errors until the scope closes, which doesn't change how the process handles them. */
+export const watchUncaught = (cluster: Service): Effect.Effect<RecentUncaught, never, Scope.Scope> =>
   Effect.gen(function* () {
-    const handle = cluster.unstableHandle()
-    const now = (): number => handle.clock.currentTimeMillisUnsafe()
-    let last: Uncaught | undefined
-    const watcher = (): void => {
-      if (!handle.shutdown.isStopping) last = { at: now() }
-    }
+    const { clock, shutdown } = cluster.unstableHandle()
+    const now = (): number => clock.currentTimeMillisUnsafe()
+    const errors = new UncaughtErrors()
+    const watcher = (): void => errors.onException(now())
     if (watchers.add(watcher).size === 1) process.on("uncaughtExceptionMonitor", onUncaught)
+    const ignoreRejections = watchRejections(() => errors.onRejection(now()))
+    const ignoreStop = shutdown.onStopping(() => errors.onStopping(shutdown.hasSignal, now()))
     yield* Effect.addFinalizer(() =>
       Effect.sync(() => {
         if (watchers.delete(watcher) && watchers.size === 0) process.off("uncaughtExceptionMonitor", onUncaught)
+        ignoreRejections()
+        ignoreStop()
       })
     )
-    return () => (last !== undefined && now() - last.at <= crashWindow ? last : undefined)
+    return (isMove = false) => errors.recent(isMove, now())
   }).pipe(Effect.uninterruptible)

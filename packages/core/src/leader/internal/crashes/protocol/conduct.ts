@@ -1,10 +1,6 @@
 /** Decides what a candidate says about its own work, and whether its own end counts as a death. `../crashGuard.ts` explains the rule. */
 import type { Report, Tally } from "./deaths.ts"
-
-/** An uncaught error, with its time in milliseconds since 1970. */
-export interface Uncaught {
-  readonly at: number
-}
+import type { Uncaught } from "./uncaughtErrors.ts"
 
 /**
  * What this process knows about its own end:
@@ -18,7 +14,7 @@ type State = "running" | "crashing" | "stopping"
 /** How a candidate ends. It is `unclear` after an uncaught error that isn't held against the work. */
 export type Ending = "crashed" | "orderly" | "unclear"
 
-/** One candidate's part in a job. Wherever a method accepts `uncaught`, that is the latest uncaught error, if it was recent. */
+/** One candidate's part in a job. Wherever a method accepts `uncaught`, that is the latest uncaught error, if that counts as a crash. */
 export class Conduct {
   readonly #tally: Tally
   #state: State = "running"
