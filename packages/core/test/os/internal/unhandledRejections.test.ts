@@ -11,7 +11,7 @@ const run = (program: string, copies: number) => {
     const handler = () => console.log("handled among", process.listenerCount(event))
     const stops = []
     for (let copy = 0; copy < ${copies}; copy++)
-      stops.push((await import("${source}?" + copy)).watchRejections(() => console.error("seen")))
+      stops.push((await import("${source.href}?" + copy)).watchRejections(() => console.error("seen")))
     ${program}`
   const { status, stderr, stdout } = spawnSync(process.execPath, ["--input-type=module", "-e", code], {
     encoding: "utf8"

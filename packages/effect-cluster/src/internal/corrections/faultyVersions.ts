@@ -193,7 +193,7 @@ export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
   )
 
   const read = <A, E>(replay: Replay, query: Effect.Effect<A, E>): Effect.Effect<A> =>
-    Effect.catch(insist(query, Effect.sync(replay.isHere), warn), () => abandon)
+    insist(query, Effect.sync(replay.isHere), warn).pipe(Effect.catch(() => abandon))
 
   const requestsOf = (
     replay: Replay,

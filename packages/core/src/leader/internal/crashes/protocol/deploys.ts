@@ -39,7 +39,7 @@ export interface Process {
  */
 export const youngestOf = <P extends Process>(self: Process, others: ReadonlyArray<P>): P | undefined => {
   const isYounger = (one: Process, other: Process): boolean =>
-    one.generation === other.generation ? one.instance > other.instance : one.generation > other.generation
+    one.generation > other.generation || (one.generation === other.generation && one.instance > other.instance)
   return others.reduce<P | undefined>((best, each) => (isYounger(each, best ?? self) ? each : best), undefined)
 }
 

@@ -19,7 +19,9 @@ export interface Uncaught {
 
 export class UncaughtErrors {
   #exception: Uncaught | undefined
-  #rejection: Uncaught | "none" | "survived" = "none"
+  /** The first rejection, unless the app has survived it. */
+  #rejection: Uncaught | undefined
+  #hasHadRejection = false
   /** An error in a process that is already stopping isn't the reason for its end. */
   #isStopping = false
 
@@ -28,19 +30,20 @@ export class UncaughtErrors {
   }
 
   onRejection(now: number): void {
-    if (!this.#isStopping && this.#rejection === "none") this.#rejection = { at: now }
+    if (!this.#isStopping && !this.#hasHadRejection) this.#rejection = { at: now }
+    this.#hasHadRejection = true
   }
 
   onStopping(hasSignal: boolean, now: number): void {
     this.#isStopping = true
     const rejection = this.#rejection
-    if (hasSignal && typeof rejection === "object" && now - rejection.at > ownSignalTime) this.#rejection = "survived"
+    if (hasSignal && rejection !== undefined && now - rejection.at > ownSignalTime) this.#rejection = undefined
   }
 
   /** Returns the latest error that counts. `isMove` says that the work may only be going to another node, while this one goes on. */
   recent(isMove: boolean, now: number): Uncaught | undefined {
     const [exception, rejection] = [this.#exception, this.#rejection]
-    const counts = typeof rejection === "object" && (this.#isStopping || !isMove)
+    const counts = rejection !== undefined && (this.#isStopping || !isMove)
     const last = counts && rejection.at > (exception?.at ?? -Infinity) ? rejection : exception
     return last !== undefined && now - last.at <= crashWindow ? last : undefined
   }

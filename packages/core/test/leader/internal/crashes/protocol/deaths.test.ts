@@ -160,6 +160,13 @@ describe("a tally", () => {
     expect([tally.report(true), tally.report(false)]).toEqual([busy(count), waiting(3)])
   })
 
+  it("doesn't become a veteran by learning when the next run is due", () => {
+    const tally = new Tally()
+    tally.onNextRun(5)
+    tally.raise({ count: 3, at: 10 })
+    expect(tally.report(true)).toEqual(busy(3))
+  })
+
   it("puts one death at stake after a release, but keeps the count while the work waits", () => {
     const tally = after(waiting(4, released), lost)
     expect([tally.report(true), tally.report(false)]).toEqual([busy(1, released), waiting(4, released)])

@@ -35,3 +35,9 @@ describe("lastWaitsUntil", () => {
     expect(lastWaitsUntil({ count: 2, at: 10 }, -Infinity)).toBe(5_010)
   })
 })
+
+describe("the length of a quarantine", () => {
+  it("is the same to the millisecond in every release", () => {
+    expect([1, 2, 3].map((deaths) => quarantineOf("export", deaths))).toEqual([0, 36161, 128130])
+  })
+})
