@@ -214,6 +214,31 @@ describe("an order that is held for its own data", () => {
     )
   )
 
+  it.effect("can be cancelled although a child that an activity has started ends during the hold", () =>
+    withLog(
+      Effect.fnUntraced(function* () {
+        const start = WorkflowEngine.use((engine) =>
+          engine.execute(Label, { executionId: "label", payload: {}, discard: true })
+        )
+        const rest = Effect.all([step("Start", Effect.asVoid(start)), packed, badDate], { discard: true })
+        const app = () =>
+          Layer.merge(
+            appOf([], rest),
+            Label.toLayer(() => packed)
+          )
+        const order = yield* startOrder(app())
+        yield* Effect.all([
+          order.pack(),
+          order.pack("Label", "label"),
+          order.end("stop"),
+          order.restart(app()),
+          order.cancel
+        ])
+        assert.strictEqual(yield* order.status, "cancelled")
+      })
+    )
+  )
+
   it.effect("isn't cancelled by a version that stops before the compensation of a child", () =>
     withLog(
       Effect.fnUntraced(function* () {

@@ -242,6 +242,19 @@ export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
     }
   }
 
+  /** Gives the record of a child that the run hasn't reached the ID of that child's start, which shows what it was inside. */
+  const atItsStart = Effect.fnUntraced(function* (replay: Replay, request: PartialRequestEncoded) {
+    if (request.tag !== "resume") return request
+    const { childExecutionId, childWorkflowName } = request.payload as Payload
+    if (replay.reached.has(childKey(childWorkflowName, childExecutionId))) return request
+    const [start] = yield* requestsOf(
+      replay,
+      addressOf(replay, `Workflow/${childWorkflowName}`, childExecutionId),
+      "run"
+    )
+    return { ...request, requestId: (start ?? request).requestId }
+  })
+
   const checkEnd = Effect.fnUntraced(function* (replay: Replay, exit: Exit.Exit<unknown, unknown>) {
     if (replay.wasHeld) return yield* abandon
     if (Exit.isSuccess(exit) || !Cause.hasDies(exit.cause)) return
@@ -257,7 +270,8 @@ export const faultyVersions: Correction = ({ context, withSharding, warn }) => {
     const activities = earlier.flatMap(({ requestId, tag }) =>
       tag === "activity" ? Snowflake.Snowflake(requestId) : []
     )
-    const steps = stepsOf(earlier, yield* read(replay, storage.repliesForUnfiltered(activities)))
+    const results = yield* read(replay, storage.repliesForUnfiltered(activities))
+    const steps = stepsOf(yield* Effect.forEach(earlier, (request) => atItsStart(replay, request)), results)
     const missed = missedOutside(steps, replay.reached) ?? (thrown && missedNewest(steps, replay.reached))
     if (missed === undefined && !languageErrors.some((type) => thrown?.defect instanceof type)) return
     const { defect } = thrown ?? defects[0]!
