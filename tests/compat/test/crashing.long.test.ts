@@ -17,9 +17,11 @@ describe.each(["job", "singleton"])("a %s that crashes a cluster of both release
       const shared = yield* folder
       /** The servers that are up, with their addresses. */
       const servers = new Map<Started, string>()
+      const ofLastRelease = new Set<Started>()
       const startServer = Effect.fnUntraced(function* (build: Build) {
         const server = yield* startProgram(build, "support/crashing.ts", kind, shared, ...servers.values())
         servers.set(server, (yield* server.matched(/^ready (\S+)$/m))[1]!)
+        if (build === old) ofLastRelease.add(server)
         void server.child.ended.then(() => servers.delete(server))
         return server
       })
@@ -33,9 +35,8 @@ describe.each(["job", "singleton"])("a %s that crashes a cluster of both release
       const survivor = yield* anySays(heldBack)
 
       // A server of the other release joins, and gets the work when the survivor has gone.
-      const isOld = survivor.child.lines.some((line) => line.includes("is paused for"))
       for (const server of servers.keys()) if (server !== survivor) yield* server.ended
-      const successor = yield* startServer(isOld ? current : old)
+      const successor = yield* startServer(ofLastRelease.has(survivor) ? current : old)
       yield* Effect.promise(() => survivor.child.kill())
       yield* successor.said(heldBack)
       assert.notInclude(successor.child.lines, "working")
