@@ -74,16 +74,28 @@ describe("the schema of an answer", () => {
       { data: { a: [1] }, more: {} }
     ]
   ])("that %s", (_, schema, result, expected) => {
-    it("decides what a caller without it gets", async () => {
+    it("decides what is sent to a caller with another schema", async () => {
       const { a, b, net } = await start()
       b.serve(procedure("get", { input: z.unknown(), output: schema }), () => result as never)
       b.serve(procedure("list", { input: z.unknown(), yields: schema }), async function* () {
         yield* [result, result] as Array<never>
       })
-      expect(await net.run(a.call("get"))).toEqual(expected)
-      expect(await net.run(all(a.stream("get")))).toEqual([expected])
-      expect(await net.run(all(a.stream("list")))).toEqual([expected, expected])
+      const [Get, List] = [procedure("get", { output: z.unknown() }), procedure("list", { yields: z.unknown() })]
+      expect(await net.run(a.call(Get))).toEqual(expected)
+      expect(await net.run(all(a.stream(Get)))).toEqual([expected])
+      expect(await net.run(all(a.stream(List)))).toEqual([expected, expected])
     })
+  })
+
+  it.each([
+    ["immediately", (id: number) => id || undefined],
+    ["later", async (id: number) => id || undefined]
+  ])("gives a caller by name null for an item whose result is undefined %s", async (_, transform) => {
+    const { a, b, net } = await start()
+    b.serve(procedure("list", { yields: z.int().transform(transform) }), async function* () {
+      yield* [1, 0, 2]
+    })
+    expect(await net.run(all(a.stream("list")))).toEqual([1, null, 2])
   })
 
   it.each([

@@ -1,6 +1,8 @@
+import { seeds, sized } from "@gc/harness/size"
 import { procedure, type StandardSchema } from "@gc/node"
 import { testCluster } from "@gc/node/testing"
 import { scope, type } from "arktype"
+import * as OldSchema from "effect-4.1/Schema"
 import * as Schema from "effect/Schema"
 import * as fc from "fast-check"
 import Joi from "joi"
@@ -10,32 +12,102 @@ import * as yup from "yup"
 import * as z from "zod"
 import * as mini from "zod/mini"
 import { libraries } from "../src/outputs/libraries.ts"
-import { cases } from "../src/outputs/models.ts"
+import { cases, marksOf, type Tree, trees } from "../src/outputs/models.ts"
 
-/** Returns a function that serves an answer, and resolves to what a caller without the schema gets. */
+/** A schema with which a caller sees what has travelled. */
+const asItIs = z.unknown()
+
+/** Returns a function that serves an answer, and resolves to what is sent to a caller with a schema, or to one by name. */
 const start = async () => {
   const net = await testCluster(["a", "b"])
   onTestFinished(() => net.close())
   const { a, b } = net.nodes
-  return async (output: StandardSchema<unknown>, answer: unknown): Promise<unknown> => {
+  return async (output: StandardSchema<unknown>, answer: unknown, isByName = false): Promise<unknown> => {
     const server = b.serve(procedure("get", { input: z.unknown(), output }), () => answer as never)
     try {
-      return await net.run(a.call("get"))
+      return await net.run(isByName ? a.call("get") : a.call(procedure("get", { output: asItIs })))
     } finally {
       await net.run(server.close())
     }
   }
 }
 
-describe("the answer of a procedure", () => {
-  it.each(Object.entries(libraries))("has exactly the fields that a generated schema of %s lists", async (_, build) => {
-    const wireOf = await start()
-    const property = fc.asyncProperty(cases, async ([model, { listed, whole }]) => {
-      expect(await wireOf(build(model), whole)).toEqual(listed)
-    })
-    await fc.assert(property, { seed: 1, numRuns: 100, endOnFailure: true, includeErrorInReport: true })
-  })
+const resultOf = async (schema: StandardSchema<unknown>, value: unknown): Promise<unknown> => {
+  const checked = await schema["~standard"].validate(structuredClone(value))
+  expect(checked.issues).toBeUndefined()
+  return JSON.parse(JSON.stringify(checked.value))
+}
 
+/** With an older Effect, `serve` may reject a union without a tag. Resolves to whether it has. */
+const isRejected = (library: string, sending: Promise<unknown>): Promise<boolean> =>
+  sending.then(
+    () => false,
+    (error) =>
+      library.startsWith("Effect 4") && error.code === "OptionInvalid" && error.message.includes("upgrade Effect")
+  )
+
+const runs = (brief: number) => ({ numRuns: sized(brief, 10 * brief), endOnFailure: true, includeErrorInReport: true })
+
+describe.each(Object.entries(libraries))("a generated output schema of %s", (library, { build, tree }) => {
+  it.each(seeds(1))(
+    "sends exactly the listed fields, and its result to a caller by name, with seed %i",
+    async (seed) => {
+      const wireOf = await start()
+      const property = fc.asyncProperty(cases, async ([model, { listed, whole }]) => {
+        const schema = build(model)
+        const sending = wireOf(schema, whole)
+        if (JSON.stringify(model).includes('"either"') && (await isRejected(library, sending))) return
+        expect(await sending).toEqual(listed)
+        const byName = await wireOf(schema, whole, true)
+        expect(byName).toEqual(await resultOf(schema, listed))
+        expect(JSON.stringify(byName)).not.toMatch(/secret|removed/)
+      })
+      await fc.assert(property, { seed, ...runs(100) })
+    }
+  )
+
+  it.each(["literal", "enum", "check", "presence"] as const)(
+    "visits each value of a tree only a few times, if the members differ by %s",
+    async (difference) => {
+      const wireOf = await start()
+      let checks = 0
+      const schema = tree(difference, () => (checks++, true))
+      const property = fc.asyncProperty(trees, async (root) => {
+        const visits = new Map<Tree, number>()
+        // Like the models of an ORM, each node returns new objects whenever it is read.
+        const wholeOf = (node: Tree) => ({
+          ...marksOf(difference, node.isFirst),
+          text: "tea",
+          private: node.isFirst ? "listed" : "secret",
+          get children() {
+            visits.set(node, (visits.get(node) ?? 0) + 1)
+            return node.children.map(wholeOf)
+          }
+        })
+        const listedOf = ({ children, isFirst }: Tree) => ({
+          ...marksOf(difference, isFirst),
+          ...(isFirst && { private: "listed" }),
+          text: "tea",
+          children: children.map(listedOf)
+        })
+        checks = 0
+        await resultOf(schema, listedOf(root))
+        const ownChecks = checks
+        checks = 0
+        const sending = wireOf(schema, wholeOf(root))
+        if (/check|presence/.test(difference) && (await isRejected(library, sending))) return
+        expect(await sending).toEqual(listedOf(root))
+        // Only an asynchronous check tells these members apart, so the answer is copied again for each level.
+        const isRepeated = library.includes("asynchronous") && difference === "check"
+        expect(Math.max(...visits.values())).toBeLessThanOrEqual(isRepeated ? 6 * 13 : 6)
+        expect(checks).toBeLessThanOrEqual((isRepeated ? 13 : 1) * (ownChecks + 3 * visits.size))
+      })
+      await fc.assert(property, { seed: seeds(1)[0], ...runs(8) })
+    }
+  )
+})
+
+describe("the answer of a procedure", () => {
   const row = { id: 1, hash: "secret", next: { id: 2, hash: "secret" } }
   const chain = { id: 1, next: { id: 2 } }
   const zodChain: z.ZodType = z.object({ id: z.int(), next: z.lazy(() => zodChain).optional() })
@@ -61,6 +133,14 @@ describe("the answer of a procedure", () => {
     ["a recursive schema of ArkType", scope({ link: { id: "number", "next?": "link" } }).export().link, chain],
     ["a recursive schema of Effect", Schema.toStandardSchemaV1(effectChain), chain],
     ["a recursive schema of Joi", Joi.object({ id: Joi.number(), next: Joi.link("#link") }).id("link"), chain],
+    ["a relative link of Joi", joiId.keys({ next: Joi.link("..") }), chain],
+    ["a relative link of Joi in a list", joiId.keys({ next: Joi.array().items(Joi.link("...")).single() }), chain],
+    ["a link of Joi to its root", joiId.keys({ next: Joi.link("/") }), chain],
+    ["a link of Joi to a field", Joi.object({ id: Joi.number(), other: joiId, next: Joi.link("/other") }), chain],
+    ["a single item of Joi", joiId.keys({ next: Joi.array().items(joiId).single() }), chain],
+    ["an extension of Joi", Joi.extend({ type: "user", base: joiId }).user(), { id: 1 }],
+    ["a loose record", z.looseRecord(z.string().regex(/^other/), id), row],
+    ["a loose record whose key matches", z.looseRecord(z.literal("next"), id), { ...row, next: { id: 2 } }],
     ["zod/mini", mini.object({ id: mini.int() }), { id: 1 }],
     ["a class of Effect", Schema.toStandardSchemaV1(User), { id: 1 }],
     ["an intersection", id.and(z.object({ next: id })), chain],
@@ -97,9 +177,15 @@ describe("the answer of a procedure", () => {
 
   it.each<[string, StandardSchema<unknown>]>([
     ["preprocess of zod", z.preprocess((value) => value, id)],
-    ["a loose object with a transformation", id.loose().transform((user) => ({ ...user, hash: undefined }))],
+    ["preprocess behind a lazy schema", z.object({ next: z.lazy(() => z.preprocess((value) => value, id)) })],
+    ["a schema of zod inside ArkType", type({ next: id })],
+    ["a link of Joi that leads nowhere", joiId.keys({ next: Joi.link("#missing") })],
+    ["an unknown type of valibot", v.object({ next: { ...v.any(), type: "model" } })],
+    [
+      "a union of classes of an older Effect",
+      OldSchema.toStandardSchemaV1(OldSchema.Union([OldSchema.instanceOf(Error), OldSchema.Struct({})]))
+    ],
     ["a transformation of valibot before its object", v.pipe(v.unknown(), v.transform(Object), v.object({}))],
-    ["a transformation of any object of ArkType", type("object").pipe((user) => ({ ...user, hash: undefined }))],
     [
       "a condition of Joi that strips",
       joiId.keys({ hash: Joi.string().when("id", { is: 2, otherwise: Joi.any().strip() }) })
@@ -142,8 +228,140 @@ describe("the answer of a procedure", () => {
     expect(await (await start())(schema, [row, row, row])).toEqual([chain, row, { id: 1 }])
   })
 
-  it("fails if a transformation would get an object whose fields aren't listed", async () => {
-    const schema = z.any().transform((user) => user.id)
-    await expect((await start())(schema, row)).rejects.toMatchObject({ code: "unsendable" })
+  it("has the listed getters beside a toJSON, but no field of its own that toJSON hides", async () => {
+    class Document {
+      hash = "secret"
+      get id() {
+        return 1
+      }
+      get token() {
+        return "secret"
+      }
+      toJSON() {
+        return { name: "tea" }
+      }
+    }
+    const schema = id.extend({ name: z.string(), hash: z.string().optional() })
+    const wireOf = await start()
+    for (const output of [schema, z.union([z.object({ error: z.string() }), schema])])
+      expect(await wireOf(output, new Document())).toEqual({ id: 1, name: "tea" })
+  })
+
+  it("has the fields of each item in a tuple of an older JSON Schema", async () => {
+    const item = { type: "object", properties: { id: { type: "number" } } }
+    const input = () => ({ type: "array", items: [item, true], additionalItems: item })
+    const schema = {
+      "~standard": { version: 1, vendor: "app", validate: (value) => ({ value }), jsonSchema: { input } }
+    }
+    expect(await (await start())(schema, [row, row, row])).toEqual([{ id: 1 }, row, { id: 1 }])
+  })
+
+  const orEmpty = (value) => value ?? {}
+  const freeForm = z.record(z.string(), z.unknown())
+
+  it.each<[string, StandardSchema<unknown>]>([
+    ["an unknown value of zod", z.unknown().transform(orEmpty)],
+    ["a custom value of zod", z.custom().transform(orEmpty)],
+    ["a record of zod", freeForm.nullable().transform(orEmpty)],
+    ["a loose object of zod", id.loose().nullable().transform(orEmpty)],
+    ["preprocess of zod", z.preprocess(orEmpty, freeForm)],
+    ["JSON of zod", z.preprocess(orEmpty, z.json())],
+    ["valibot", v.pipe(v.unknown(), v.transform(orEmpty))],
+    ["ArkType", type("unknown").pipe(orEmpty)],
+    ["yup", yup.object().transform(orEmpty)]
+  ])("has all of a free-form value with a default, in %s", async (_, schema) => {
+    const wireOf = await start()
+    expect([await wireOf(schema, row), await wireOf(schema, row, true)]).toEqual([row, row])
+    expect(await wireOf(schema, null, true)).toEqual({})
+  })
+})
+
+describe("a value that no member of a union accepts", () => {
+  const staff = z.object({ id: z.int(), department: z.string(), phone: z.string() })
+  const customer = z.object({ id: z.int(), nickname: z.string().optional() })
+  const invalid = { id: 1, nickname: null, phone: "secret" }
+  const phoneOnly = z.object({ phone: z.string() })
+
+  it.each<[string, StandardSchema<unknown>]>([
+    ["zod", z.union([staff, customer])],
+    ["zod, after the other member", z.union([customer, staff])],
+    ["zod, if a field is invalid deep down", z.union([phoneOnly.extend({ tags: z.array(z.int()) }), customer])],
+    [
+      "Effect",
+      Schema.toStandardSchemaV1(
+        Schema.Union([
+          Schema.Struct({ department: Schema.String, phone: Schema.String }),
+          Schema.Struct({ id: Schema.Int, nickname: Schema.optionalKey(Schema.String) }),
+          Schema.Struct({ tags: Schema.Array(Schema.Int), phone: Schema.String })
+        ])
+      )
+    ]
+  ])("isn't sent with the fields of a guessed member of %s", async (_, schema) => {
+    await expect((await start())(schema, { ...invalid, tags: ["text"] })).rejects.toMatchObject({ code: "unsendable" })
+  })
+
+  it("gets the fallback of the union, without any of its fields", async () => {
+    const [schema, wireOf] = [z.union([staff, customer]).catch({ id: 0 }), await start()]
+    expect([await wireOf(schema, invalid), await wireOf(schema, invalid, true)]).toEqual([{}, { id: 0 }])
+  })
+})
+
+describe("a caller without the output schema", () => {
+  const Row = z.object({ id: z.int(), hash: z.string() })
+  const row = { id: 1, hash: "secret" }
+  const User = Row.transform(({ id }) => ({ id: id + 1 }))
+
+  it.each<[string, StandardSchema<unknown>, unknown]>([
+    ["a pipe", Row.pipe(z.object({ id: z.int() })), { id: 1 }],
+    ["a Map", Row.transform(({ id }) => new Map([["id", id]])), { id: 1 }],
+    ["a Map with other keys", Row.transform(({ id }) => new Map([[id, new Set([BigInt(id)])]])), [[1, ["1"]]]],
+    [
+      "a Date and a method",
+      Row.transform(({ id }) => ({ at: new Date(id), id: () => id })),
+      { at: new Date(1).toJSON() }
+    ],
+    ["nothing", Row.transform(() => undefined), undefined]
+  ])("gets the result of a schema that ends in %s", async (_, schema, expected) => {
+    expect(await (await start())(schema, row, true)).toEqual(expected)
+  })
+
+  it.each([/tea/, Buffer.from("tea"), Number.NaN])(
+    "is told to use the procedure if the result is %s",
+    async (result) => {
+      await expect(
+        (await start())(
+          Row.transform(() => ({ result })),
+          row,
+          true
+        )
+      ).rejects.toMatchObject({
+        code: "unsendable",
+        message: expect.stringContaining("call it with its procedure")
+      })
+    }
+  )
+
+  it("gets the result from every kind of call, while a caller with the schema transforms it only once", async () => {
+    const net = await testCluster(["a", "b", "c"])
+    onTestFinished(() => net.close())
+    const { a, b, c } = net.nodes
+    const [Get, List] = [procedure("get", { output: User }), procedure("list", { yields: User })]
+    b.serve(Get, () => row)
+    b.serve(List, async function* () {
+      yield row
+    })
+    const open = (node, options?) => net.run(node.registry("users", options))
+    const [untyped, holder, typed] = [await open(a), await open(b, { output: User }), await open(c, { output: User })]
+    holder.hold("key", () => row)
+    const answers = [
+      ...["get", { name: "get" }, Get].flatMap((named) => [
+        () => a.call(named),
+        () => a.call(named, undefined, { headers: { tenant: "shop" } }),
+        async () => (await a.callAll(named))[0].value
+      ]),
+      ...["list", List].map((named) => async () => (await Array.fromAsync(a.stream(named)))[0]),
+      ...[untyped, typed].map((registry) => () => registry.call("key"))
+    ]
+    for (const answer of answers) expect(await net.run(answer())).toEqual({ id: 2 })
   })
 })

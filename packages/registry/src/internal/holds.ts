@@ -9,7 +9,7 @@ import { type Head, refusal } from "./wire.ts"
 export type HoldEnd = "released" | "replaced" | "closed"
 
 /** Runs a call. The handlers have to start in the order of these calls. `input` is only valid until it returns. */
-export type Accept = (call: Served, input: Uint8Array, id: string) => void
+export type Accept = (call: Served, input: Uint8Array, id: string, wantsResult: boolean) => void
 
 /** The latest call of one caller that has started on a hold. */
 interface Started {
@@ -56,7 +56,7 @@ export class Hold {
     })
   }
 
-  receive(call: Served, [, session, number, after]: Head, input: Uint8Array, isGone: IsGone): void {
+  receive(call: Served, [, session, number, after, wantsResult]: Head, input: Uint8Array, isGone: IsGone): void {
     if (this.#retiring !== undefined) return refuse(call, refusal.ended)
     const started = this.#startedOf(call.from, session, isGone)
     if (started.number < after) return refuse(call, refusal.early)
@@ -66,7 +66,7 @@ export class Hold {
       if (running.delete(call) && running.size === 0) this.#running = undefined
       this.#endIfRetired()
     }
-    this.#accept(call, input, `${session}-${number}`)
+    this.#accept(call, input, `${session}-${number}`, wantsResult === true)
   }
 
   #startedOf(node: string, session: string, isGone: IsGone): Started {

@@ -33,6 +33,7 @@ export interface Request {
   /** The input, as JSON. */
   readonly body: string
   readonly isRepeatable: boolean
+  readonly wantsResult?: boolean
   /** Handles an answer in the format of procedures. The body is only valid until it returns. */
   onAnswer(first: number, body: Uint8Array, node: string): unknown
   onProblem(problem: Problem): void
@@ -235,7 +236,7 @@ export class Lines {
       }
       const { calls, name, session } = this.#parts
       const after = index === 0 ? 0 : (tickets[index - 1] as Ticket).number
-      const head = writeHead(line.key, session, ticket.number, after)
+      const head = writeHead(line.key, session, ticket.number, after, ticket.request.wantsResult)
       ticket.attempt = new Attempt(name, holder, head + ticket.request.body, ticket, this)
       this.#sent++
       calls.start(ticket.attempt)

@@ -11,7 +11,9 @@ export type Head = readonly [
   /** Counts the calls of the session, from 1. */
   number: number,
   /** The number of a call that has to start first, or 0. */
-  after: number
+  after: number,
+  /** Whether the caller has no schema for the answer, and so wants the result of the holder's schema. */
+  wantsResult?: boolean | undefined
 ]
 
 /** The first bytes of the answers which say that the handler hasn't run. */
@@ -22,8 +24,8 @@ export const refusal = {
   early: 3
 } as const
 
-export const writeHead = (...[key, session, number, after]: Head): string =>
-  `[${JSON.stringify(key)},"${session}",${number},${after}]\n`
+export const writeHead = (...[key, session, number, after, wantsResult]: Head): string =>
+  `[${JSON.stringify(key)},"${session}",${number},${after}${wantsResult ? ",true" : ""}]\n`
 
 export const writeTime = (time: number): string => `${time}\n`
 

@@ -3,11 +3,15 @@ import * as fc from "fast-check"
 
 export type Fields = Readonly<Record<string, Model>>
 
-/** `renamed` is an object with a transformation. The members of a `tagged` union differ in a literal, and those of an `either` in a check. */
+/**
+ * `renamed` is an object with a transformation. `removing` is one that also lists the field `gone`, which its transformation removes.
+ * The members of a `tagged` union differ in a literal, and those of an `either` in a check.
+ */
 export type Model =
   | { readonly kind: "text" | "number" | "unknown" | "default" | "parsed" }
   | { readonly kind: "array" | "record" | "optional" | "nullable"; readonly of: Model }
   | { readonly kind: "object" | "renamed"; readonly fields: Fields }
+  | { readonly kind: "removing"; readonly fields: Fields; readonly isOptional: boolean }
   | { readonly kind: "tagged" | "either"; readonly first: Fields; readonly second: Fields }
 
 export interface Answer {
@@ -29,6 +33,7 @@ const { inner } = fc.letrec<{ field: Model; inner: Model; fields: Fields }>((tie
     fc.record({ kind: fc.constantFrom("text", "number", "unknown", "parsed") }),
     fc.record({ kind: fc.constantFrom("array", "record"), of: tie("inner") }),
     fc.record({ kind: fc.constantFrom("object", "renamed"), fields: tie("fields") }),
+    fc.record({ kind: fc.constant("removing"), fields: tie("fields"), isOptional: fc.boolean() }),
     fc.record({ kind: fc.constantFrom("tagged", "either"), first: tie("fields"), second: tie("fields") })
   )
 }))
@@ -84,6 +89,8 @@ const answerOf = (model: Model): fc.Arbitrary<Answer> => {
       return fc.dictionary(fc.constantFrom("x", "y"), answerOf(model.of)).map(objectOf)
     case "tagged":
       return fc.oneof(fieldsOf(model.first, { tag: "first" }), fieldsOf(model.second, { tag: "second" }))
+    case "removing":
+      return fieldsOf(model.fields, { gone: "removed" })
     case "either":
       return fc.oneof(fieldsOf(model.first, { rank: 1 }), fieldsOf(model.second, { rank: -1 }))
     default:
@@ -94,3 +101,30 @@ const answerOf = (model: Model): fc.Arbitrary<Answer> => {
 export const cases: fc.Arbitrary<readonly [Model, Answer]> = inner
   .filter((model) => "of" in model || "fields" in model || "first" in model)
   .chain((model) => fc.tuple(fc.constant(model), answerOf(model)))
+
+/** What tells the two members of a recursive union apart. With `presence`, each requires a field that the other doesn't list. */
+export type Difference = "literal" | "enum" | "check" | "presence"
+
+/** A node has a `text`, and its `children`. Only the first member lists `private`. */
+export interface Tree {
+  readonly isFirst: boolean
+  readonly children: ReadonlyArray<Tree>
+}
+
+const leaves = fc.array(fc.record({ isFirst: fc.boolean(), children: fc.constant([]) }), { maxLength: 2 })
+
+/** Deep and narrow trees, in which work that is repeated at each level shows most. */
+export const trees: fc.Arbitrary<Tree> = fc
+  .array(fc.tuple(fc.boolean(), leaves), { minLength: 1, maxLength: 12, size: "max" })
+  .map((levels) =>
+    levels.reduce<Tree>((below, [isFirst, others]) => ({ isFirst, children: [below, ...others] }), {
+      isFirst: false,
+      children: []
+    })
+  )
+
+/** Returns the fields that say which member a node is. */
+export const marksOf = (difference: Difference, isFirst: boolean): object => {
+  if (difference === "check" || (difference === "presence" && !isFirst)) return { rank: isFirst ? 1 : -1 }
+  return { tag: isFirst ? "first" : "second" }
+}

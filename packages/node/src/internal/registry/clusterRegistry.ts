@@ -103,14 +103,14 @@ export class ClusterRegistry implements Registry {
     const input = this.#schemas.input && inOrder(this.#schemas.input)
     const name = engine.fullName
     const onError = this.#onError
-    return (call, body, id) => {
+    return (call, body, id, wantsResult) => {
       const handle = (message: unknown, context: CallContext): unknown => {
         const withId = context as CallContext & { id: string }
         withId.id = id
         return handler(message, withId)
       }
       const handling = { name, handle, input, output, yields: undefined, tracing: undefined, maxMessageSize, onError }
-      handlerOf(handling)(call, body)
+      handlerOf(handling)(call, body, wantsResult)
     }
   }
 

@@ -30,6 +30,10 @@ export class KeyCall extends PendingCall {
     this.#key = key
   }
 
+  get wantsResult(): boolean {
+    return this.schema === undefined
+  }
+
   onProblem(problem: Problem): void {
     this.release()
     this.fail(this.#errorOf(problem), problem.node)

@@ -2,17 +2,19 @@
 import type { StandardSchema } from "../../Cluster.ts"
 import {
   array,
+  isOpen,
   lazy,
   object,
   oneOf,
-  opaque,
   open,
   piped,
   reader,
   scalar,
   type Shape,
   transformed,
-  union
+  union,
+  unknownType,
+  Unlisted
 } from "./shape.ts"
 
 interface Sequence {
@@ -75,9 +77,13 @@ const readSequence = (sequence: Sequence, read: Read): Shape => {
 
 const readStructure = ({ index = [], optional = [], required = [], sequence }: Structure, read: Read): Shape => {
   if (sequence !== undefined) return readSequence(sequence.inner, read)
+  const nodes = new Map([...required, ...optional].map(({ key, value }) => [String(key), value]))
   return object(
-    [...required, ...optional].map(({ key, value }) => [String(key), read(value)] as const),
-    index.map(({ signature, value }) => ({ shape: read(value), matches: (name) => signature.allows(name) }))
+    Array.from(nodes, ([name, node]) => [name, read(node)] as const),
+    index.map(({ signature, value }) => ({ shape: read(value), matches: (name) => signature.allows(name) })),
+    false,
+    (name, part) =>
+      part === undefined ? required.every(({ key }) => key !== name) : nodes.get(name)?.allows(part) === true
   )
 }
 
@@ -86,8 +92,11 @@ const readMorph = ({ inner }: ArkNode, read: Read): Shape => {
   let shape = inner.in ? read(inner.in) : open
   let hasFunction = false
   for (const step of inner.morphs) {
-    hasFunction ||= !("inner" in step)
-    shape = (hasFunction ? transformed : piped)(shape, "inner" in step ? read(step) : undefined)
+    if ("inner" in step) shape = (hasFunction ? transformed : piped)(shape, read(step))
+    // ArkType wraps the schema of another library in a function, whose source is the only trace of that schema.
+    else if (isOpen(shape) && String(step).includes("~standard"))
+      throw new Unlisted("it contains a schema of another library; write that part with ArkType too")
+    else hasFunction = true
   }
   return shape
 }
@@ -113,6 +122,6 @@ export const readArkType: Read = reader<ArkNode>((node, read) => {
     case "proto":
       return inner.proto === Array ? anyArray : inner.proto === Object ? anyObject : scalar
     default:
-      return opaque
+      throw unknownType(node.kind)
   }
 })

@@ -2,8 +2,22 @@
 import * as Schema from "effect/Schema"
 import type * as SchemaAST from "effect/SchemaAST"
 import type { StandardSchema } from "../../Cluster.ts"
-import { fits } from "./fits.ts"
-import { array, isOpen, lazy, object, oneOf, open, reader, type Shape, transformed, union } from "./shape.ts"
+import { validateNow } from "../codecs.ts"
+import { admitsByShapes, fits } from "./fits.ts"
+import {
+  array,
+  isOpen,
+  lazy,
+  object,
+  oneOf,
+  open,
+  reader,
+  type Shape,
+  some,
+  transformed,
+  union,
+  Unlisted
+} from "./shape.ts"
 
 type Read = (ast: SchemaAST.AST) => Shape
 
@@ -41,15 +55,53 @@ const readObject = ({ indexSignatures, propertySignatures }: SchemaAST.Objects, 
     return key.checks === undefined ? { shape } : { shape, matches: (name: string) => fits(read(key), name) }
   })
   const required = propertySignatures.filter(({ type }) => !encodedOf(type).context?.isOptional)
-  return {
-    ...object(fields, others),
-    test: (value) => required.every(({ name }) => Object.hasOwn(Object(value), name))
-  }
+  return object(
+    fields,
+    others,
+    false,
+    admitsByShapes(
+      fields,
+      required.map(({ name }) => String(name))
+    )
+  )
 }
 
 /** Only a member's own schema can run its declarations, its transformations and the checks that follow those. */
 const schemaOf = (member: SchemaAST.AST): StandardSchema<unknown> =>
   Schema.toStandardSchemaV1(Schema.make<Schema.Codec<unknown>>(member))
+
+/**
+ * Whether gc's copy of Effect can run a tree of the app's copy. They have to agree on how to mark a missing value, which older
+ * versions keep to themselves.
+ */
+const canRun = (ast: SchemaAST.AST): boolean => {
+  const probe = Schema.Struct({ missing: Schema.optionalKey(Schema.make<Schema.Codec<unknown>>(ast)) })
+  const checked = validateNow(Schema.toStandardSchemaV1(probe), {})
+  return "value" in checked && !("missing" in checked.value)
+}
+
+const isLiteral = (ast: SchemaAST.AST): boolean =>
+  ast._tag === "Literal" || (ast._tag === "Union" && ast.types.every(isLiteral))
+
+const hasTag = (given: SchemaAST.AST): boolean => {
+  const ast = encodedOf(given)
+  if (ast._tag === "Union") return ast.types.every(hasTag)
+  return (
+    ast._tag === "Objects" &&
+    ast.propertySignatures.some(({ type }) => isLiteral(encodedOf(type)) && !encodedOf(type).context?.isOptional)
+  )
+}
+
+const readUnion = (ast: SchemaAST.Union, read: Read): Shape => {
+  if (canRun(ast)) return union(ast.types.map((type) => ({ schema: schemaOf(type), shape: read(type) })))
+  // Its shape can't say whether a transformed member accepts a value, or leaves it to the next one.
+  const rivals = ast.types.filter((type) => some(read(type), ({ kind }) => kind !== "scalar"))
+  if (rivals.slice(0, -1).some((type) => isTransformed(type) && !hasTag(type)))
+    throw new Unlisted(
+      "gc can't tell the members of its union apart with your version of Effect; upgrade Effect, or give each member a literal field such as _tag"
+    )
+  return union(ast.types.map((type) => ({ shape: read(type) })))
+}
 
 const readType = (ast: SchemaAST.AST, read: Read): Shape => {
   switch (ast._tag) {
@@ -66,7 +118,7 @@ const readType = (ast: SchemaAST.AST, read: Read): Shape => {
       return { ...array(ast.elements.map(read), rest, last), test: (value) => Object(value).length >= least }
     }
     case "Union":
-      return union(ast.types.map((type) => ({ schema: schemaOf(type), shape: read(type) })))
+      return readUnion(ast, read)
     case "Suspend":
       return lazy(() => read(ast.thunk()))
     case "Literal":
@@ -82,9 +134,9 @@ const readType = (ast: SchemaAST.AST, read: Read): Shape => {
   }
 }
 
-/** Whether a type or one of its parts is transformed, in which case its checks expect other values than those that travel. */
+/** Whether a type or one of its parts is transformed or declared, in which case its checks expect other values than those that travel. */
 const isTransformed = (ast: SchemaAST.AST): boolean => {
-  if (ast.encoding !== undefined || ast._tag === "Suspend") return true
+  if (ast.encoding !== undefined || ast._tag === "Suspend" || ast._tag === "Declaration") return true
   if (ast._tag === "Union") return ast.types.some(isTransformed)
   if (ast._tag === "Arrays") return [...ast.elements, ...ast.rest].some(isTransformed)
   if (ast._tag !== "Objects") return false
@@ -94,9 +146,7 @@ const isTransformed = (ast: SchemaAST.AST): boolean => {
 export const readEffect: Read = reader<SchemaAST.AST>((ast, read) => {
   if (ast.encoding !== undefined) {
     const input = read(encodedOf(ast))
-    if (!isOpen(input)) return input
-    const result = readType(ast, read)
-    return isOpen(result) ? input : transformed(input, result)
+    return isOpen(input) ? transformed(input, readType(ast, read)) : input
   }
   const shape = readType(ast, read)
   const { checks } = ast

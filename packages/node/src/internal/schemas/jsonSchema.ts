@@ -1,6 +1,6 @@
 /** Reads the Standard JSON Schema of a schema's input, for the libraries that have no reader of their own. */
 import { peek } from "@gc/core/unstable/Safeguards"
-import { isObject } from "./fits.ts"
+import { admitsByShapes, isObject } from "./fits.ts"
 import {
   array,
   fieldsOf,
@@ -29,7 +29,9 @@ export interface JsonSchema {
   readonly additionalProperties?: Part
   readonly required?: ReadonlyArray<string>
   readonly prefixItems?: ReadonlyArray<Part>
-  readonly items?: Part
+  /** A list of items is how older drafts describe a tuple, together with `additionalItems`. */
+  readonly items?: Part | ReadonlyArray<Part>
+  readonly additionalItems?: Part
   readonly anyOf?: ReadonlyArray<Part>
   readonly oneOf?: ReadonlyArray<Part>
   readonly allOf?: ReadonlyArray<Part>
@@ -78,12 +80,18 @@ const readObject = (schema: JsonSchema, read: Read): Shape => {
   })
   // A type that names no field at all stands for any object.
   const { additionalProperties = fields.length + others.length === 0 } = schema
-  return object(fields, additionalProperties === false ? others : [...others, { shape: read(additionalProperties) }])
+  if (additionalProperties !== false) others.push({ shape: read(additionalProperties) })
+  return object(fields, others, false, admitsByShapes(fields, schema.required ?? []))
 }
+
+const readArray = ({ additionalItems = true, items = true, prefixItems = [] }: JsonSchema, read: Read): Shape =>
+  Array.isArray(items)
+    ? array(items.map(read), read(additionalItems))
+    : array(prefixItems.map(read), read(items as Part))
 
 const readType = (type: string, schema: JsonSchema, read: Read): Shape => {
   if (type === "object") return readObject(schema, read)
-  return type === "array" ? array(schema.prefixItems?.map(read) ?? [], read(schema.items ?? true)) : scalar
+  return type === "array" ? readArray(schema, read) : scalar
 }
 
 const anyOf = (shapes: ReadonlyArray<Shape>): Shape => {
@@ -112,7 +120,7 @@ export const readJsonSchema = (root: JsonSchema): Shape => {
       ...(schema.allOf ?? []).map(read).filter(({ kind }) => kind !== "open")
     ]
     // Beside other parts, a bare type doesn't stand for any object or array.
-    if (types.length > 0 && (parts.length === 0 || schema.properties || schema.items))
+    if (types.length > 0 && (parts.length === 0 || schema.properties || schema.items || schema.prefixItems))
       parts.push(anyOf(types.map((type) => readType(type, schema, read))))
     const shape = parts.length > 1 ? intersection(parts) : (parts[0] ?? open)
     const test = testOf(schema)

@@ -2,20 +2,21 @@
 import { lossOf } from "@gc/core/unstable/Safeguards"
 import type { StandardSchema } from "../../Cluster.ts"
 import { tooLarge } from "../codecs.ts"
-import { type Fields, fits, isObject, mayFit } from "./fits.ts"
+import { type Fields, fits, isObject, isScalar, mayAccept, mayFit } from "./fits.ts"
+import { withGetters } from "./getters.ts"
 import {
-  array,
   type ArrayShape,
   fieldOf,
+  type Member,
   type ObjectShape,
   open,
   type Shape,
   type UnionShape,
-  unlistedInput
+  Unlisted
 } from "./shape.ts"
 
-/** Says whether the schema of a union's member accepts a copy. */
-export type Judge = (schema: StandardSchema<unknown>, copy: unknown) => boolean
+/** Says whether the schema of a union's member accepts a copy, or `undefined` if it throws, as one that refers to its parent does. */
+export type Judge = (schema: StandardSchema<unknown>, copy: unknown) => boolean | undefined
 
 /** The depth from which an open part may be circular, and is left to the check of all messages. */
 const maxOpenDepth = 200
@@ -28,12 +29,13 @@ const setField = (copy: Fields, name: string, value: unknown): void => {
   else Object.defineProperty(copy, name, { value, enumerable: true, writable: true, configurable: true })
 }
 
-/** Adds the parts of one copy of a value to another. */
+/** Combines two copies of a value, without changing them. */
 const merge = (one: unknown, other: unknown): unknown => {
   if (one === other || !isObject(one) || !isObject(other)) return one
+  const both = (Array.isArray(one) ? [...one] : { ...one }) as Fields
   for (const [name, part] of Object.entries(other))
-    setField(one, name, Object.hasOwn(one, name) ? merge(one[name], part) : part)
-  return one
+    setField(both, name, Object.hasOwn(one, name) ? merge(one[name], part) : part)
+  return both
 }
 
 const isBoxed = (value: object): boolean =>
@@ -53,9 +55,24 @@ interface Candidate {
   readonly wasTooStrict: boolean
 }
 
+/**
+ * A position in an answer that is copied for several shapes. Each shape is only copied once there, or the work would double with each
+ * level of a tree. The value can't serve as the key, because a getter or a `toJSON` returns a new one each time.
+ */
+class Place {
+  readonly candidates = new Map<Shape, Candidate>()
+  readonly #parts = new Map<string | number, Place>()
+
+  at(key: string | number): Place {
+    return this.#parts.getOrInsertComputed(key, () => new Place())
+  }
+}
+
 export class ListedCopy {
   /** Whether the copy only consists of JSON values. Any other part is left as it is, for the check of all messages to judge. */
   isJson = true
+  /** Whether no member of some union has accepted its value, so that the copy has the fields of a guessed one. It must not be sent. */
+  hasGuessed = false
   /** A lower bound of the size of the JSON, which ends the work on a huge value. */
   #bytes = 0
   #isDeep = false
@@ -63,19 +80,21 @@ export class ListedCopy {
   #strictDrops = 0
   readonly #limit: number
   readonly #judge: Judge
+  readonly #mayGuess: boolean
 
-  constructor(limit: number, judge: Judge) {
+  constructor(limit: number, judge: Judge, mayGuess: boolean) {
     this.#limit = limit
     this.#judge = judge
+    this.#mayGuess = mayGuess
   }
 
   /** Returns the copy of a value, or `undefined` if JSON leaves it out. */
-  visit(given: unknown, shape: Shape, key: string | number, depth: number): unknown {
+  visit(given: unknown, shape: Shape, key: string | number, depth: number, parent?: Place): unknown {
     if (typeof given === "string") {
       this.#bytes += given.length
       return given
     }
-    if (typeof given === "boolean" || Number.isFinite(given) || given === null || given === undefined) return given
+    if (isScalar(given)) return given
     const { toJSON } = given as { readonly toJSON?: unknown }
     const hasToJson = typeof toJSON === "function"
     if (hasToJson && lossOf(given, true) !== undefined) return this.#leave(given)
@@ -83,7 +102,8 @@ export class ListedCopy {
     if (!isObject(value)) return hasToJson ? this.visit(value, shape, key, depth) : this.#leave(given)
     if (!isOrdinary(value)) return this.#leave(given)
     if (shape.kind === "open" && (this.#isDeep ||= depth > maxOpenDepth)) return this.#leave(given)
-    return this.#visitParts(value, shape, depth + 1)
+    const fields = hasToJson ? withGetters(value, given as object, shape) : value
+    return this.#visitParts(fields, shape, depth + 1, parent?.at(key))
   }
 
   #leave(given: unknown): unknown {
@@ -95,43 +115,44 @@ export class ListedCopy {
     if ((this.#bytes += bytes) > this.#limit) throw tooLarge(this.#bytes, this.#limit)
   }
 
-  #visitParts(value: Fields, shape: Shape, depth: number): unknown {
+  #visitParts(value: Fields, shape: Shape, depth: number, place?: Place): unknown {
     const isArray = Array.isArray(value)
     switch (shape.kind) {
       case "object":
-        return isArray ? [] : this.#visitFields(value, shape, depth)
+        return isArray ? [] : this.#visitFields(value, shape, depth, place)
       case "array":
-        return isArray ? this.#visitItems(value, shape, depth) : {}
+        return isArray ? this.#visitItems(value, shape, depth, place) : {}
       case "open":
-        return isArray ? this.#visitItems(value, undefined, depth) : this.#visitFields(value, undefined, depth)
+        return isArray
+          ? this.#visitItems(value, undefined, depth, place)
+          : this.#visitFields(value, undefined, depth, place)
       case "union":
-        return this.#visitUnion(value, shape, depth)
-      case "intersection":
-        return this.#merged(shape.parts.map((part) => this.#candidate(value, part, depth)))
+        return this.#visitUnion(value, shape, depth, place)
+      case "intersection": {
+        const shared = place ?? new Place()
+        return this.#merged(shape.parts.map((part) => this.#candidate(value, part, depth, shared)))
+      }
       case "lazy":
-        return this.#visitParts(value, shape.resolve(value), depth)
-      case "opaque":
-        if (!isArray) throw unlistedInput()
-        return this.#visitItems(value, array([], shape), depth)
+        return this.#visitParts(value, shape.resolve(value), depth, place)
       default:
         // The schema usually rejects this, but one with a fallback doesn't.
         return isArray ? [] : {}
     }
   }
 
-  #visitItems(items: ReadonlyArray<unknown>, shape: ArrayShape | undefined, depth: number): unknown {
+  #visitItems(items: ReadonlyArray<unknown>, shape: ArrayShape | undefined, depth: number, place?: Place): unknown {
     const { length } = items
     const copy: Array<unknown> = []
     for (let index = 0; index < length; index++) {
       const item = shape === undefined ? open : shape.itemAt(index, length)
       if (item === undefined) break
-      copy.push(this.visit(items[index], item, index, depth) ?? null)
+      copy.push(this.visit(items[index], item, index, depth, place) ?? null)
       this.#count(1)
     }
     return copy
   }
 
-  #visitFields(fields: Fields, shape: ObjectShape | undefined, depth: number): unknown {
+  #visitFields(fields: Fields, shape: ObjectShape | undefined, depth: number, place?: Place): unknown {
     const copy: Fields = {}
     for (const name in fields) {
       if (!hasOwnProperty.call(fields, name)) continue
@@ -143,21 +164,21 @@ export class ListedCopy {
       const given = fields[name]
       // The result of a `toJSON` often still has that method, which isn't content.
       if (typeof given === "function" && name === "toJSON") continue
-      const part = this.visit(given, field, name, depth)
+      const part = this.visit(given, field, name, depth, place)
       if (part === undefined) continue
       setField(copy, name, part)
       this.#count(name.length + 3)
     }
-    if (shape !== undefined && fields.constructor !== Object) this.#visitGetters(fields, shape, copy, depth)
+    if (shape !== undefined && fields.constructor !== Object) this.#visitGetters(fields, shape, copy, depth, place)
     return copy
   }
 
   /** Adds the listed fields that an instance inherits, as from the getters of its class. JSON would leave them out. */
-  #visitGetters(instance: Fields, shape: ObjectShape, copy: Fields, depth: number): void {
+  #visitGetters(instance: Fields, shape: ObjectShape, copy: Fields, depth: number, place?: Place): void {
     for (const [name, field] of shape.fields) {
       if (hasOwnProperty.call(instance, name) || name in Object.prototype) continue
       const given = instance[name]
-      const part = typeof given === "function" ? undefined : this.visit(given, field, name, depth)
+      const part = typeof given === "function" ? undefined : this.visit(given, field, name, depth, place)
       if (part === undefined) continue
       copy[name] = part
       this.#count(name.length + 3)
@@ -165,13 +186,15 @@ export class ListedCopy {
   }
 
   /** Copies a value without counting it yet. */
-  #candidate(value: Fields, shape: Shape, depth: number): Candidate {
-    const [bytes, drops] = [this.#bytes, this.#strictDrops]
-    const copy = this.#visitParts(value, shape, depth)
-    const candidate = { copy, bytes: this.#bytes - bytes, wasTooStrict: this.#strictDrops > drops }
-    this.#bytes = bytes
-    this.#strictDrops = drops
-    return candidate
+  #candidate(value: Fields, shape: Shape, depth: number, place: Place): Candidate {
+    return place.candidates.getOrInsertComputed(shape, () => {
+      const [bytes, drops] = [this.#bytes, this.#strictDrops]
+      const copy = this.#visitParts(value, shape, depth, place)
+      const candidate = { copy, bytes: this.#bytes - bytes, wasTooStrict: this.#strictDrops > drops }
+      this.#bytes = bytes
+      this.#strictDrops = drops
+      return candidate
+    })
   }
 
   #merged(candidates: ReadonlyArray<Candidate>): unknown {
@@ -180,20 +203,38 @@ export class ListedCopy {
     return candidates.length === 0 ? {} : candidates.map(({ copy }) => copy).reduce(merge)
   }
 
-  #visitUnion(value: Fields, { isOrdered, members }: UnionShape, depth: number): unknown {
-    const possible = members.filter(({ shape }) => mayFit(shape, value))
-    // If no member accepts the value, the schema reports that. A fallback in the member can still accept it.
-    const first = possible[0] ?? members.find(({ shape }) => shape.kind !== "scalar")
-    if (first === undefined) return Array.isArray(value) ? [] : {}
-    if (possible.length === 1) return this.#visitParts(value, first.shape, depth)
+  #visitUnion(value: Fields, { isOrdered, members, tags }: UnionShape, depth: number, place?: Place): unknown {
+    const tagged = members.filter(({ shape }) => mayFit(shape, value, tags))
+    if (tagged.length === 1) return this.#visitParts(value, (tagged[0] as Member).shape, depth, place)
+    place ??= new Place()
+    const possible = tagged.filter(({ shape }) => mayAccept(shape, value))
     const accepted: Array<Candidate> = []
-    for (const { schema, shape } of possible.length === 0 ? members : possible) {
-      const candidate = this.#candidate(value, shape, depth)
-      if (!(schema === undefined ? fits(shape, candidate.copy) : this.#judge(schema, candidate.copy))) continue
+    // A member that has been ruled out can still accept the value, if it has a fallback.
+    for (const member of possible.length === 0 ? members : possible) {
+      const candidate = this.#candidate(value, member.shape, depth, place)
+      const rivals = (): ReadonlyArray<Member> =>
+        tagged.filter((other) => other !== member && mayAccept(other.shape, candidate.copy as Fields))
+      // If no other member can accept the value or its copy, the whole schema is this member's judge.
+      const isAlone = possible.length === 1 && rivals().length === 0
+      if (!isAlone && !this.#accepts(member, candidate.copy, rivals)) continue
       if (isOrdered && !candidate.wasTooStrict) return this.#merged([candidate])
       accepted.push(candidate)
     }
-    if (accepted.length === 0) return this.#visitParts(value, first.shape, depth)
-    return this.#merged(isOrdered ? accepted.toSorted((one, other) => other.bytes - one.bytes).slice(0, 1) : accepted)
+    if (accepted.length > 0)
+      return this.#merged(isOrdered ? accepted.toSorted((one, other) => other.bytes - one.bytes).slice(0, 1) : accepted)
+    const nearest = possible[0] ?? tagged[0] ?? members.find(({ shape }) => shape.kind !== "scalar")
+    if (nearest === undefined) return Array.isArray(value) ? [] : {}
+    // A value without any content, which no member accepts either, makes the schema fail or use its fallback.
+    if (!this.#mayGuess) return [{}, []].find((empty) => !members.some((each) => this.#accepts(each, empty))) ?? [[]]
+    this.hasGuessed = true
+    return this.#merged([this.#candidate(value, nearest.shape, depth, place)])
+  }
+
+  /** A member without a verdict is left to the whole schema, unless that might pass its fields off as those of a rival. */
+  #accepts({ schema, shape }: Member, copy: unknown, rivals?: () => ReadonlyArray<Member>): boolean {
+    const verdict = schema === undefined ? fits(shape, copy) : this.#judge(schema, copy)
+    if (verdict === undefined && rivals?.().some((rival) => rival.shape.kind !== "object" || !rival.shape.isStrict))
+      throw new Unlisted("a member of its union throws when it runs on its own; give each member a literal field")
+    return verdict ?? true
   }
 }

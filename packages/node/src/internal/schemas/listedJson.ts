@@ -2,15 +2,17 @@
 import { muteStreams, textOf, tooDeep } from "@gc/core/unstable/Safeguards"
 import type { StandardSchema } from "../../Cluster.ts"
 import { type Decoded, isTooLarge, payloadOf, validate } from "../codecs.ts"
-import { ListedCopy } from "./listedCopy.ts"
+import { type Judge, ListedCopy } from "./listedCopy.ts"
+import { resultJson } from "./resultJson.ts"
 import { Unlisted } from "./shape.ts"
 import { shapeOf } from "./shapeOf.ts"
 
 /** The number of times that an answer is copied again, which limits how deeply asynchronous unions can be nested. */
 const maxRounds = 32
 
-/** A member that throws on its own, such as one that refers to its parent, is left to the whole schema. */
-const isAccepted = (checked: Decoded<unknown>): boolean => "value" in checked || checked.thrown !== undefined
+type Verdict = ReturnType<Judge>
+
+const verdictOf = (checked: Decoded<unknown>): Verdict => "value" in checked || (checked.thrown ? undefined : false)
 
 /** The copy for a member that doesn't apply may contain a bigint. */
 const keyOf = (copy: unknown): string =>
@@ -19,24 +21,18 @@ const keyOf = (copy: unknown): string =>
 /** The verdicts of the members of unions. If one is asynchronous, the answer is copied again once that verdict is known. */
 class Verdicts {
   readonly pending: Array<Promise<unknown>> = []
-  #awaited: Map<object, Map<string, boolean>> | undefined
+  #awaited: Map<object, Map<string, Verdict>> | undefined
 
-  of(schema: StandardSchema<unknown>, copy: unknown): boolean {
-    const known = this.#awaited?.get(schema)?.get(keyOf(copy))
-    if (known !== undefined) return known
+  of(schema: StandardSchema<unknown>, copy: unknown): Verdict {
+    const known = this.#awaited?.get(schema)
+    if (known?.has(keyOf(copy))) return known.get(keyOf(copy))
     const checked = validate(schema, copy)
-    if (!(checked instanceof Promise)) return isAccepted(checked)
+    if (!(checked instanceof Promise)) return verdictOf(checked)
     const json = keyOf(copy)
-    const byJson = (this.#awaited ??= new Map()).get(schema) ?? new Map<string, boolean>()
-    this.#awaited.set(schema, byJson.set(json, false))
-    this.pending.push(checked.then((result) => byJson.set(json, isAccepted(result))))
+    const byJson = (this.#awaited ??= new Map()).getOrInsert(schema, new Map()).set(json, false)
+    this.pending.push(checked.then((result) => byJson.set(json, verdictOf(result))))
     return false
   }
-}
-
-const ifMatching = (checked: Decoded<unknown>, json: string): string => {
-  if ("value" in checked) return json
-  throw new Error(`it does not match the procedure's schema: ${checked.why}`)
 }
 
 const refusalOf = (error: unknown): unknown => {
@@ -46,31 +42,54 @@ const refusalOf = (error: unknown): unknown => {
   return new Error(tooDeep(error) ?? textOf(error))
 }
 
-const write = (
-  result: unknown,
-  schema: StandardSchema<unknown>,
-  limit: number,
-  verdicts: Verdicts,
-  round: number
-): string | Promise<string> => {
-  const listed = new ListedCopy(limit, (member, part) => verdicts.of(member, part))
+/** An answer that is being written. */
+interface Writing {
+  readonly answer: unknown
+  readonly schema: StandardSchema<unknown>
+  readonly limit: number
+  readonly wantsResult: boolean
+  readonly verdicts: Verdicts
+}
+
+/**
+ * If no member of a union accepts a value, the first copy has the fields of the nearest one, so that the schema can say what is wrong.
+ * Should the schema accept that copy, the answer is written again without `mayGuess`.
+ */
+const write = (writing: Writing, round: number, mayGuess: boolean): string | Promise<string> => {
+  const { answer, limit, schema, verdicts } = writing
+  const listed = new ListedCopy(limit, (member, part) => verdicts.of(member, part), mayGuess)
   let copy: unknown
   try {
-    copy = listed.visit(result, shapeOf(schema), "", 0)
+    copy = listed.visit(answer, shapeOf(schema), "", 0)
   } catch (error) {
-    muteStreams(result)
+    muteStreams(answer)
     throw refusalOf(error)
   }
   if (verdicts.pending.length > 0) {
     if (round === maxRounds) throw new Error("its asynchronous unions are nested too deeply")
-    return Promise.all(verdicts.pending.splice(0)).then(() => write(result, schema, limit, verdicts, round + 1))
+    return Promise.all(verdicts.pending.splice(0)).then(() => write(writing, round + 1, mayGuess))
   }
   // The JSON is written first, because some schemas modify their input.
-  const json = listed.isJson ? (JSON.stringify(copy) ?? "") : payloadOf(copy, limit)
+  const json = !listed.isJson ? payloadOf(copy, limit) : writing.wantsResult ? "" : (JSON.stringify(copy) ?? "")
+  const finish = (checked: Decoded<unknown>): string | Promise<string> => {
+    if ("why" in checked)
+      throw new Error(
+        `it does not match the procedure's schema: ${mayGuess ? checked.why : "no member of a union accepts its value"}`
+      )
+    if (listed.hasGuessed) return write(writing, 0, false)
+    return writing.wantsResult ? resultJson(checked.value, limit) : json
+  }
   const checked = validate(schema, listed.isJson ? copy : JSON.parse(json))
-  return checked instanceof Promise ? checked.then((each) => ifMatching(each, json)) : ifMatching(checked, json)
+  return checked instanceof Promise ? checked.then(finish) : finish(checked)
 }
 
-/** Returns the JSON of a result or an item. It throws or rejects if the listed fields can't be sent, or don't match the schema. */
-export const listedJson = (result: unknown, schema: StandardSchema<unknown>, limit: number): string | Promise<string> =>
-  write(result, schema, limit, new Verdicts(), 0)
+/**
+ * Returns the JSON of the listed fields of an answer or an item, or with `wantsResult` that of what the schema makes of them. It throws or
+ * rejects if they can't be sent, or don't match the schema.
+ */
+export const listedJson = (
+  answer: unknown,
+  schema: StandardSchema<unknown>,
+  limit: number,
+  wantsResult: boolean
+): string | Promise<string> => write({ answer, schema, limit, wantsResult, verdicts: new Verdicts() }, 0, true)

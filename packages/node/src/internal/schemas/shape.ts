@@ -1,9 +1,10 @@
 /**
  * Says which fields a schema lists, in a form that doesn't depend on its library.
  *
- * A server only sends the listed fields of an answer. The caller applies the schema again, so what travels is the schema's input, and
- * not its result. A Standard Schema can only validate, and some libraries pass unlisted fields on. We therefore read each schema's
- * definition once, into a `Shape`. There is one reader for each library, and `shapeOf.ts` chooses among them.
+ * A server only sends the listed fields of an answer. A caller with the schema applies it again, so what travels is the schema's input.
+ * Only a caller that says that it has no schema gets the result. A Standard Schema can only validate, and some libraries pass unlisted
+ * fields on. We therefore read each schema's definition once, into a `Shape`. There is one reader for each library, and `shapeOf.ts`
+ * chooses among them.
  *
  * `listedJson.ts` then copies the listed parts of an answer, and the schema validates that copy. A shape never decides whether an answer
  * is valid. If a reader can't tell which fields a schema needs, it throws `Unlisted`, so that nothing is leaked or lost in silence.
@@ -17,9 +18,9 @@ interface Checked {
   readonly test?: (value: unknown) => boolean
 }
 
-/** An `open` shape lists everything, and a `scalar` has no parts. An `opaque` shape may need fields, but doesn't say which. */
+/** An `open` shape lists everything, and a `scalar` has no parts. */
 interface Leaf extends Checked {
-  readonly kind: "open" | "scalar" | "opaque"
+  readonly kind: "open" | "scalar"
 }
 
 export interface ObjectShape extends Checked {
@@ -29,7 +30,11 @@ export interface ObjectShape extends Checked {
   readonly others: ReadonlyArray<Others>
   /** Whether the schema rejects the fields that it doesn't list. */
   readonly isStrict: boolean
+  readonly admits?: Admits | undefined
 }
+
+/** Whether a listed field may have this scalar value, or may be missing. It helps to choose among the members of a union. */
+export type Admits = (name: string, part: unknown) => boolean
 
 export interface Others {
   readonly shape: Shape
@@ -48,6 +53,8 @@ export interface UnionShape extends Checked {
   readonly members: ReadonlyArray<Member>
   /** Whether only the first member that accepts a value applies. Otherwise they all do. */
   readonly isOrdered: boolean
+  /** The fields that all objects among the members list, and whose value at least one of them can test. */
+  readonly tags: ReadonlyArray<string>
 }
 
 export interface Member {
@@ -73,8 +80,6 @@ export const open: Shape = { kind: "open" }
 
 export const scalar: Shape = { kind: "scalar" }
 
-export const opaque: Shape = { kind: "opaque" }
-
 export const oneOf = (values: ReadonlyArray<unknown>): Shape => ({
   kind: "scalar",
   test: (value) => values.includes(value)
@@ -86,8 +91,9 @@ export const widened = (shape: Shape): Shape => (shape.kind === "scalar" ? scala
 export const object = (
   fields: Iterable<readonly [string, Shape]>,
   others: ReadonlyArray<Others> = [],
-  isStrict = false
-): ObjectShape => ({ kind: "object", fields: new Map(fields), others, isStrict })
+  isStrict = false,
+  admits?: Admits
+): ObjectShape => ({ kind: "object", fields: new Map(fields), others, isStrict, admits })
 
 /** Reads the schemas of an object's fields. */
 export const fieldsOf = <Node>(
@@ -115,10 +121,24 @@ export const array = (
       : (index, length) => first[index] ?? last[index - length + last.length] ?? rest
 })
 
+const alternativesOf = (shape: Shape): ReadonlyArray<Shape> =>
+  shape.kind === "union" ? shape.members.flatMap((member) => alternativesOf(member.shape)) : [shape]
+
+const tagsOf = (members: ReadonlyArray<Member>): ReadonlyArray<string> => {
+  const all = members
+    .flatMap(({ shape }) => alternativesOf(shape))
+    .filter(({ kind }) => kind !== "scalar" && kind !== "array")
+    .map((shape) => (shape.kind === "object" ? shape.fields : undefined))
+  return [...(all[0]?.keys() ?? [])].filter(
+    (name) => all.every((fields) => fields?.has(name)) && all.some((fields) => fields?.get(name)?.test)
+  )
+}
+
 export const union = (members: ReadonlyArray<Member>, isOrdered = true): Shape => ({
   kind: "union",
   members,
-  isOrdered
+  isOrdered,
+  tags: tagsOf(members)
 })
 
 export const intersection = (parts: ReadonlyArray<Shape>): Shape => ({ kind: "intersection", parts })
@@ -126,7 +146,7 @@ export const intersection = (parts: ReadonlyArray<Shape>): Shape => ({ kind: "in
 export const lazy = (resolve: (value: unknown) => Shape): Shape => ({ kind: "lazy", resolve })
 
 /** Whether a shape, or one of its alternatives, passes a test. */
-const some = (shape: Shape, test: (shape: Shape) => boolean): boolean => {
+export const some = (shape: Shape, test: (shape: Shape) => boolean): boolean => {
   if (shape.kind === "union") return shape.members.some((member) => some(member.shape, test))
   return shape.kind === "intersection" ? shape.parts.some((part) => some(part, test)) : test(shape)
 }
@@ -137,22 +157,63 @@ const isLoose = (shape: Shape): boolean =>
 /** Whether a shape accepts objects with any fields. */
 export const isOpen = (shape: Shape): boolean => some(shape, (each) => each.kind === "open" || isLoose(each))
 
-const hasFields = (shape: Shape): boolean =>
-  some(shape, (each) =>
-    each.kind === "array" ? each.items.some(hasFields) : each.kind === "object" || each.kind === "lazy"
+const partsOf = (shape: Shape): ReadonlyArray<Shape> => {
+  switch (shape.kind) {
+    case "object":
+      return [...shape.fields.values(), ...shape.others.map((others) => others.shape)]
+    case "array":
+      return shape.items
+    case "union":
+      return shape.members.map((member) => member.shape)
+    case "intersection":
+      return shape.parts
+    case "lazy":
+      try {
+        return [shape.resolve({})]
+      } catch (error) {
+        if (error instanceof Unlisted) throw error
+        // The app's function needs a real value, or refers to a schema that isn't defined yet. It may list any fields.
+        return [object([])]
+      }
+    default:
+      return []
+  }
+}
+
+/** The number of shapes that `within` visits. A recursive schema can create new ones without end. */
+const maxVisited = 10_000
+
+/** Returns a shape and all its parts. It reads the lazy ones, and throws if their fields can't be known. */
+export const within = (root: Shape): ReadonlySet<Shape> => {
+  const shapes = new Set([root])
+  for (const shape of shapes) if (shapes.size < maxVisited) for (const part of partsOf(shape)) shapes.add(part)
+  return shapes
+}
+
+/** Whether a shape leaves out some fields at any depth, unlike that of free-form JSON. */
+const dropsFields = (root: Shape): boolean => {
+  const shapes = within(root)
+  return (
+    shapes.size >= maxVisited ||
+    shapes.values().some((shape) => shape.kind === "object" && shape.others.every(({ matches }) => matches))
   )
+}
 
 export const unlistedInput = (): Unlisted =>
   new Unlisted(
     "it transforms an object without listing the fields of that object first; list the fields that your handler returns, and transform them afterwards"
   )
 
-/** Returns the shape of a schema that passes its `input` to a function of the app, and perhaps the result to another schema. */
-export const transformed = (input: Shape, result: Shape = scalar): Shape => {
-  if (some(input, isLoose)) throw unlistedInput()
-  if (!some(input, ({ kind }) => kind === "open" || kind === "opaque")) return input
-  if (hasFields(result)) throw unlistedInput()
-  return opaque
+export const unknownType = (type: string): Unlisted =>
+  new Unlisted(`it contains the unknown type "${type}"; describe that value with the library's own types`)
+
+/**
+ * Returns the shape of a schema that passes its `input` to a function of the app, and perhaps the result to another schema. If only
+ * that schema lists fields, they needn't be those that the function reads.
+ */
+export const transformed = (input: Shape, result: Shape = open): Shape => {
+  if (isOpen(input) && dropsFields(result)) throw unlistedInput()
+  return input
 }
 
 /** Returns the shape of a schema that passes its result straight to a second one, which may list what the first has left open. */
@@ -163,7 +224,8 @@ export const piped = (first: Shape, second: Shape | undefined): Shape => {
     return array([], piped(first.items[0] ?? open, second.items[0]))
   if (first.kind !== "object" || second.kind !== "object") return transformed(first, second)
   const fields = Array.from(first.fields, ([name, shape]) => [name, piped(shape, fieldOf(second, name))] as const)
-  return isLoose(first) ? object([...second.fields, ...fields], second.others) : object(fields, first.others)
+  const [listed, { others }] = isLoose(first) ? [[...second.fields, ...fields], second] : [fields, first]
+  return object(listed, others, false, first.admits)
 }
 
 /** The number of schemas that are read in one go. A recursive schema can create new ones without end, so the rest wait for a value. */

@@ -7,7 +7,7 @@ import { type ArkNode, readArkType } from "./arkType.ts"
 import { readEffect } from "./effect.ts"
 import { type Joi, readJoi } from "./joi.ts"
 import { type JsonSchema, readJsonSchema } from "./jsonSchema.ts"
-import { type Shape, Unlisted } from "./shape.ts"
+import { type Shape, Unlisted, within } from "./shape.ts"
 import { readValibot, type Valibot } from "./valibot.ts"
 import { readYup, type Yup } from "./yup.ts"
 import { readZod3, readZod4, type Zod3, type Zod4 } from "./zod.ts"
@@ -42,7 +42,7 @@ export const shapeOf = (schema: StandardSchema<unknown>): Shape => known.getOrIn
 /** Throws `OptionInvalid` unless a server can tell which fields of its answers a schema lists. `what` names the schema. */
 export const expectListed = (schema: StandardSchema<unknown> | undefined, what: string): void => {
   try {
-    if (schema !== undefined) shapeOf(schema)
+    if (schema !== undefined) within(shapeOf(schema))
   } catch (error) {
     const why = error instanceof Unlisted ? error.message : `describing it threw ${textOf(error)}`
     throw new GcError("OptionInvalid", `cannot tell which fields ${what} allows the server to send, because ${why}`)

@@ -1,5 +1,6 @@
 /** Reads the schemas of valibot, which are plain objects. */
 import type { StandardSchema } from "../../Cluster.ts"
+import { admitsBySchemas } from "./fits.ts"
 import {
   array,
   fieldsOf,
@@ -7,7 +8,6 @@ import {
   lazy,
   object,
   oneOf,
-  opaque,
   open,
   piped,
   reader,
@@ -15,6 +15,7 @@ import {
   type Shape,
   transformed,
   union,
+  unknownType,
   Unlisted,
   widened
 } from "./shape.ts"
@@ -38,17 +39,14 @@ export interface Valibot extends StandardSchema<unknown> {
 type Read = (schema: Valibot) => Shape
 
 const scalars =
-  /^(string|number|boolean|bigint|symbol|null|undefined|void|never|nan|date|enum|picklist|blob|file|instance|map|set)$/
+  /^(string|number|boolean|bigint|symbol|null|undefined|void|never|nan|date|enum|picklist|blob|file|instance|map|set|function|promise)$/
 
 const readPipe = ([first, ...steps]: NonNullable<Valibot["pipe"]>, read: Read): Shape => {
   let shape = read(first)
   let hasFunction = false
   for (const step of steps) {
     if (step.kind === "schema") shape = (hasFunction ? transformed : piped)(shape, read(step))
-    else if (step.type === "transform" || step.type === "raw_transform") {
-      hasFunction = true
-      shape = transformed(shape)
-    }
+    else hasFunction ||= step.type === "transform" || step.type === "raw_transform"
   }
   return shape
 }
@@ -81,8 +79,10 @@ export const readValibot: Read = reader<Valibot>((schema, read) => {
     case "object":
     case "loose_object":
     case "strict_object":
-    case "object_with_rest":
-      return object(fieldsOf(schema.entries, read), rest ? [{ shape: rest }] : [], type === "strict_object")
+    case "object_with_rest": {
+      const admits = admitsBySchemas(schema.entries, (field) => field.type === "exact_optional")
+      return object(fieldsOf(schema.entries, read), rest ? [{ shape: rest }] : [], type === "strict_object", admits)
+    }
     case "record":
       return object([], [{ shape: read(schema.value) }])
     case "array":
@@ -103,6 +103,7 @@ export const readValibot: Read = reader<Valibot>((schema, read) => {
     case "lazy":
       return readLazy(schema, read)
     default:
-      return scalars.test(type) ? scalar : opaque
+      if (scalars.test(type)) return scalar
+      throw unknownType(type)
   }
 })

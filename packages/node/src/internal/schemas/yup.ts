@@ -26,10 +26,10 @@ const objectOf = (fields: Yup["fields"], read: Read): Shape =>
   object(fieldsOf(fields, read).filter(([name]) => fields[name]?.spec?.strip !== true))
 
 const readObject = (schema: Yup, read: Read): Shape => {
-  // `from()` and `camelCase()` are transformations too, and run before the fields are looked at.
-  if (schema.transforms.length > 0) throw unlistedInput()
   const fields = Object.entries(schema.fields)
   if (fields.length === 0 && schema.spec?.noUnknown !== true) return object([], [{ shape: open }])
+  // `from()` and `camelCase()` are transformations too, and run before the fields are looked at.
+  if (schema.transforms.length > 0) throw unlistedInput()
   if (!fields.some(([, field]) => isConditional(field))) return objectOf(schema.fields, read)
   return lazy((value) => {
     // A condition sees the other fields after their defaults and conversions.

@@ -1,5 +1,6 @@
 /** Reads the definitions of zod 4, zod/mini and zod 3. The JSON Schema of zod would hide `preprocess` and `pipe`. */
 import type { StandardSchema } from "../../Cluster.ts"
+import { admitsBySchemas, mayPass } from "./fits.ts"
 import {
   array,
   fieldsOf,
@@ -7,7 +8,6 @@ import {
   lazy,
   object,
   oneOf,
-  opaque,
   open,
   piped,
   reader,
@@ -15,6 +15,7 @@ import {
   type Shape,
   transformed,
   union,
+  unknownType,
   widened
 } from "./shape.ts"
 
@@ -35,13 +36,15 @@ interface Definition<Node> {
 
 export interface Zod4 extends StandardSchema<unknown> {
   readonly _zod: {
-    readonly innerType: Zod4
+    readonly optin?: string
     readonly def: Definition<Zod4> & {
       readonly type: string
       readonly shape: Readonly<Record<string, Zod4>>
       readonly element: Zod4
       readonly values: ReadonlyArray<unknown>
       readonly transform?: unknown
+      readonly keyType: Zod4
+      readonly mode?: string
     }
   }
 }
@@ -59,7 +62,7 @@ export interface Zod3 extends StandardSchema<unknown> {
 }
 
 const scalars =
-  /^(string|number|int|boolean|bigint|symbol|null|undefined|void|never|nan|date|(native)?enum|template_literal|file|map|set)$/
+  /^(string|number|int|boolean|bigint|symbol|null|undefined|void|never|nan|date|(native)?enum|template_literal|file|map|set|function|promise)$/
 
 /** Reads the types that both versions define alike. */
 const readShared = <Node extends StandardSchema<unknown>>(
@@ -71,6 +74,7 @@ const readShared = <Node extends StandardSchema<unknown>>(
     case "any":
     case "unknown":
     case "custom":
+    case "transform":
       return open
     case "record":
       return object([], [{ shape: read(definition.valueType) }])
@@ -79,28 +83,38 @@ const readShared = <Node extends StandardSchema<unknown>>(
     case "union":
     case "discriminatedunion":
       return union(definition.options.map((schema) => ({ schema, shape: read(schema) })))
+    case "lazy": {
+      let inner: Node | undefined
+      return lazy(() => read((inner ??= definition.getter())))
+    }
     case "intersection":
       return intersection([read(definition.left), read(definition.right)])
     default:
       if (definition.innerType !== undefined) return widened(read(definition.innerType))
-      return scalars.test(type) ? scalar : opaque
+      if (scalars.test(type)) return scalar
+      throw unknownType(type)
   }
 }
 
-export const readZod4: (schema: Zod4) => Shape = reader<Zod4>(({ _zod: internals }, read) => {
-  const { def } = internals
+export const readZod4: (schema: Zod4) => Shape = reader<Zod4>(({ _zod: { def } }, read) => {
   switch (def.type) {
     case "object": {
       const isStrict = def.catchall?._zod.def.type === "never"
       const others = def.catchall === undefined || isStrict ? [] : [{ shape: read(def.catchall) }]
-      return object(fieldsOf(def.shape, read), others, isStrict)
+      const admits = admitsBySchemas(def.shape, (field) => field._zod.optin !== undefined)
+      return object(fieldsOf(def.shape, read), others, isStrict, admits)
     }
     case "array":
       return array([], read(def.element))
     case "literal":
       return oneOf(def.values)
-    case "lazy":
-      return lazy(() => read(internals.innerType))
+    case "record": {
+      if (def.mode !== "loose") return readShared(def.type, def, read)
+      // A loose record passes the fields on whose names don't match. zod also tries a name as a number.
+      const matches = (name: string): boolean =>
+        mayPass(def.keyType, name) || (/^-?\d+(\.\d+)?$/.test(name) && mayPass(def.keyType, Number(name)))
+      return object([], [{ shape: read(def.valueType), matches }, { shape: open }])
+    }
     case "pipe": {
       const types = [def.in, def.out].map((side) => side._zod.def.type)
       const hasFunction = def.transform !== undefined || types.includes("transform") || types[0] === "pipe"
@@ -117,7 +131,13 @@ export const readZod3: (schema: Zod3) => Shape = reader<Zod3>(({ _def: def }, re
     case "object": {
       const catchall = def.catchall?._def.typeName === "ZodNever" ? undefined : def.catchall
       const shape = catchall ? read(catchall) : def.unknownKeys === "passthrough" ? open : undefined
-      return object(fieldsOf(def.shape(), read), shape ? [{ shape }] : [], def.unknownKeys === "strict")
+      const fields = def.shape()
+      return object(
+        fieldsOf(fields, read),
+        shape ? [{ shape }] : [],
+        def.unknownKeys === "strict",
+        admitsBySchemas(fields)
+      )
     }
     case "array":
       return array([], read(def.type))
@@ -125,13 +145,8 @@ export const readZod3: (schema: Zod3) => Shape = reader<Zod3>(({ _def: def }, re
       return read(def.type)
     case "literal":
       return oneOf([def.value])
-    case "lazy": {
-      let inner: Zod3 | undefined
-      return lazy(() => read((inner ??= def.getter())))
-    }
     case "effects":
-      if (def.effect.type === "refinement") return read(def.schema)
-      return def.effect.type === "preprocess" ? transformed(open, read(def.schema)) : transformed(read(def.schema))
+      return def.effect.type === "preprocess" ? transformed(open, read(def.schema)) : read(def.schema)
     case "pipeline":
       return (def.in._def.typeName === "ZodEffects" ? transformed : piped)(read(def.in), read(def.out))
     default:
