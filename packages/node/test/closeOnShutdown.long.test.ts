@@ -1,5 +1,7 @@
 import * as CoreCluster from "@gc/core/Cluster"
 import * as Static from "@gc/discovery-static"
+import { needsIpv6 } from "@gc/harness/ipv6"
+import { seeds } from "@gc/harness/size"
 import type { CloseOptions, HttpServer } from "@gc/node"
 import { make } from "@gc/node/effect"
 import * as Ws from "@gc/transport-ws"
@@ -10,12 +12,14 @@ import * as Redacted from "effect/Redacted"
 import { once } from "node:events"
 import { readFileSync } from "node:fs"
 import * as http from "node:http"
+import * as http2 from "node:http2"
 import * as https from "node:https"
 import { type AddressInfo, connect } from "node:net"
-import { text } from "node:stream/consumers"
+import { buffer, text } from "node:stream/consumers"
+import { setTimeout as sleep } from "node:timers/promises"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { WebSocket, WebSocketServer } from "ws"
-import { joinPair, joinTest, settings } from "./support/nodes.ts"
+import { failureOf, joinPair, joinTest, settings } from "./support/nodes.ts"
 
 const pem = (name: string) => readFileSync(new URL(`../../../tests/transports/test/fixtures/${name}`, import.meta.url))
 
@@ -124,9 +128,10 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
       socket.on("close", () => (clearInterval(timer), order.push("disconnected")))
     })
     a.on("leaving", () => order.push("leaving"))
-    await once(new WebSocket(`${scheme}://127.0.0.1:${port}`, { rejectUnauthorized: false }), "open")
-    await a.leave()
-    expect([order, a.warnings]).toEqual([["disconnected", "leaving"], []])
+    const client = new WebSocket(`${scheme}://127.0.0.1:${port}`, { rejectUnauthorized: false })
+    await once(client, "open")
+    const [[code]] = await Promise.all([once(client, "close"), a.leave()])
+    expect([code, order, a.warnings]).toEqual([1001, ["disconnected", "leaving"], []])
   })
 
   it("cuts off what is left after closeTimeout, and only warns of requests that won't be repeated", async () => {
@@ -137,6 +142,71 @@ describe.each(Object.entries(kinds))("closeOnShutdown with a server of node:%s",
     await a.leave()
     expect(await Promise.all(held.map(({ answer }) => answer))).toEqual(["ECONNRESET", "ECONNRESET"])
     expect(a.warnings).toEqual([expect.stringContaining("cut off 1 HTTP request that did not finish")])
+  })
+})
+
+describe("closeOnShutdown with an upgrade that the app answers itself", () => {
+  const accept = (protocol: string) =>
+    `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${protocol}\r\n\r\n`
+  const goingAway = Buffer.from([0x88, 2, 0x03, 0xe9])
+
+  /** Writes `before`, stops the server and writes `after`. Returns all that the client receives. */
+  const receivedOf = async (before: ReadonlyArray<Buffer | string>, after: ReadonlyArray<Buffer | string> = []) => {
+    const a = await joinTest(settings("a"))
+    const server = http.createServer()
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const client = connect(await listen(server), "127.0.0.1")
+    client.write("GET / HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n")
+    const [, socket] = await once(server, "upgrade")
+    for (const chunk of before) socket.resume().write(chunk)
+    const leaving = a.leave()
+    await expect.poll(() => server.listening).toBe(false)
+    // This pause is a part of the situation: gc wants to close the connection before the rest is written.
+    await sleep(30)
+    for (const chunk of after) socket.write(chunk)
+    return (await Promise.all([buffer(client), leaving]))[0]
+  }
+
+  const frameOf = (size: number): Buffer => {
+    const header = Buffer.alloc(size < 126 ? 2 : size < 65_536 ? 4 : 10)
+    header.set([0x82, size < 126 ? size : size < 65_536 ? 126 : 127])
+    if (size >= 126) header.writeUIntBE(size, header.length - (size < 65_536 ? 2 : 4), size < 65_536 ? 2 : 4)
+    return Buffer.concat([header, Buffer.alloc(size, 0x88)])
+  }
+
+  it.for(seeds(20, 300))(
+    "writes the close frame between two frames, however those are split, with seed %i",
+    async (seed) => {
+      let state = seed * 7_919
+      const below = (limit: number): number => (state = (state * 48_271) % 2_147_483_647) % limit
+      const sizes = Array.from({ length: 4 }, () => [0, 1, 125, 126, 65_535, 65_536][below(6)] as number)
+      const parts = [Buffer.from(accept("WebSocket")), ...sizes.map(frameOf)]
+      const ends = parts.map((_, index) => Buffer.concat(parts.slice(0, index + 1)).length)
+      const all = Buffer.concat(parts)
+      // Most cuts are near the start of a frame, where its header is.
+      const cutOf = () => Math.min((ends[below(4)] as number) + below(14) - 3, all.length)
+      const cuts = [0, ...Array.from({ length: 5 }, cutOf).toSorted((x, y) => x - y), all.length]
+      const chunks = cuts.slice(1).map((end, index) => all.subarray(cuts[index], end))
+      const stop = 1 + below(5)
+      const received = await receivedOf(chunks.slice(0, stop), chunks.slice(stop))
+      const length = received.length - goingAway.length
+      expect(ends.filter((end) => end >= (cuts[stop] as number))).toContain(length)
+      expect(received.equals(Buffer.concat([all.subarray(0, length), goingAway]))).toBe(true)
+    }
+  )
+
+  it("counts the bytes of a payload that is written as a string", async () => {
+    const chunks = [accept("websocket"), Buffer.from([0x81, 6]), "€", "€"]
+    const received = await receivedOf(chunks.slice(0, 3), chunks.slice(3))
+    expect(received).toEqual(Buffer.concat([...chunks.map((chunk) => Buffer.from(chunk)), goingAway]))
+  })
+
+  it.each([
+    ["another protocol", [accept("tcp")]],
+    ["a refused WebSocket", ["HTTP/1.1 426 Upgrade Required\r\nUpgrade: websocket\r\n\r\n"]],
+    ["a WebSocket that the app has closed", [accept("websocket"), Buffer.from([0x88, 0])]]
+  ])("adds nothing to %s", async (_, chunks) => {
+    expect(await receivedOf(chunks)).toEqual(Buffer.concat(chunks.map((chunk) => Buffer.from(chunk))))
   })
 })
 
@@ -159,6 +229,85 @@ describe("closeOnShutdown", () => {
     await once(server.close(), "close")
     await a.leave()
     expect(a.warnings).toEqual([])
+  })
+
+  it("keeps the holds of a registry for the requests in progress if it has no WebSockets", async () => {
+    const a = await joinTest(settings("a"))
+    const runs = await a.registry<null, string>("runs")
+    runs.hold("first", () => "stopped")
+    const server = http.createServer()
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const answer = fetch(`http://127.0.0.1:${await listen(server)}`).then((response) => response.text())
+    const [, response] = await once(server, "request")
+    const leaving = a.leave()
+    await expect.poll(() => server.listening).toBe(false)
+    response.end(await runs.call("first", null))
+    expect(await answer).toBe("stopped")
+    await leaving
+  })
+
+  it("keeps a WebSocket open for the background work in progress, but not for later work", async () => {
+    const a = await joinTest(settings("a"))
+    const server = http.createServer()
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const accepted = once(new WebSocketServer({ server, perMessageDeflate: true }), "connection")
+    const client = new WebSocket(`ws://127.0.0.1:${await listen(server)}`)
+    const [[socket], work] = [await accepted, Promise.withResolvers<string>()]
+    a.waitUntil(work.promise.then((result) => socket.send(result)))
+    const leaving = a.leave()
+    await expect.poll(() => server.listening).toBe(false)
+    a.waitUntil(once(client, "close"))
+    work.resolve("x".repeat(5_000_000))
+    const [[message], [code]] = await Promise.all([once(client, "message"), once(client, "close"), leaving])
+    expect([message.length, code, a.warnings]).toEqual([5_000_000, 1001, []])
+  })
+
+  it("warns when it closes a WebSocket whose command has outlasted closeTimeout", async () => {
+    const a = await joinTest(settings("a"))
+    const devices = await a.registry("devices")
+    const server = http.createServer()
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: 100 })
+    new WebSocketServer({ server }).on("connection", (socket) => {
+      const held = devices.hold("lock", () => (socket.send("open"), once(socket, "message")))
+      socket.on("close", () => held.end())
+    })
+    const client = new WebSocket(`ws://127.0.0.1:${await listen(server)}`)
+    const failure = failureOf(devices.call("lock", null))
+    await once(client, "message")
+    await a.leave()
+    expect((await failure).code).toBe("stopped")
+    expect(a.warnings).toEqual([expect.stringContaining("commands of a registry did not finish within closeTimeout")])
+  })
+
+  it("cuts off a stream of HTTP/2 after closeTimeout, with a warning", async () => {
+    const a = await joinTest(settings("a"))
+    const server = http2.createServer(() => {})
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: 100 })
+    await once(server.listen(0, "127.0.0.1"), "listening")
+    const session = http2.connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`).on("error", () => {})
+    const stream = session.request().on("error", () => {})
+    await once(server, "request")
+    await Promise.all([a.leave(), new Promise((resolve) => stream.resume().on("close", resolve))])
+    expect(a.warnings).toEqual([expect.stringContaining("cut off 1 HTTP request that did not finish")])
+  })
+
+  it("also drains the server on the other address of localhost, as Fastify has one", async (context) => {
+    needsIpv6(context)
+    const a = await joinTest(settings("a"))
+    const [server, twin, other] = [http.createServer(), http.createServer(), http.createServer()]
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    const port = await listen(server)
+    await once(twin.listen(port, "::1"), "listening")
+    const unrelated = connect(await listen(other), "127.0.0.1")
+    await once(other, "connection")
+    const answer = fetch(`http://[::1]:${port}`)
+    const [, response] = await once(twin, "request")
+    const leaving = a.leave()
+    await expect.poll(() => twin.listening).toBe(false)
+    response.end("late")
+    expect([await (await answer).text(), (await answer).headers.get("connection")]).toEqual(["late", "close"])
+    await leaving
+    expect([other.listening, unrelated.destroyed]).toEqual([true, false])
   })
 
   it("keeps the links of an Effect app's node that shares the server's port", async () => {

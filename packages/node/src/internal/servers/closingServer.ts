@@ -73,11 +73,13 @@ export class ClosingServer {
   }
 
   async #close(): Promise<void> {
-    const { background, closeTimeout, drainDelay, draining } = this.#settings
+    const { background, beforeDisconnect, closeTimeout, drainDelay, draining } = this.#settings
     if (!draining.aborted) await once(draining, "abort")
     this.#connections.stopReuse()
     if (this.#http.listening) await sleep(Math.min(drainDelay, maxDelay))
     this.#deadline = performance.now() + closeTimeout
+    // Such a client couldn't answer its command once the server has stopped listening.
+    if (this.#io?.hasPollingClients === true) await this.#wait(beforeDisconnect)
     this.#connections.stopListening()
 
     // Without such connections, the holds of registries can stay for the requests in progress, until the node leaves.
@@ -93,15 +95,22 @@ export class ClosingServer {
   }
 
   async #finishWork(): Promise<void> {
-    const { background, beforeDisconnect, runner } = this.#settings
-    const [commands, tasks] = [runner.fork(beforeDisconnect), runner.fork(background.awaitCurrent)]
-    // The first check comes later, so that the app can close the connections of the holds that have just ended.
-    await nextTurn()
-    await this.#until(() => commands.pollUnsafe() !== undefined && tasks.pollUnsafe() !== undefined)
-    if (commands.pollUnsafe() !== undefined) return
+    const { background, beforeDisconnect } = this.#settings
+    const [hasAnswers] = await Promise.all([this.#wait(beforeDisconnect), this.#wait(background.awaitCurrent)])
+    if (hasAnswers) return
     this.#warn(
       "closing the WebSockets although commands of a registry did not finish within closeTimeout; raise that option of closeOnShutdown()"
     )
+  }
+
+  /** Waits for an effect, or until the deadline. Returns whether it has ended. */
+  async #wait(effect: Effect.Effect<void>): Promise<boolean> {
+    const fiber = this.#settings.runner.fork(effect)
+    const hasEnded = (): boolean => fiber.pollUnsafe() !== undefined
+    // The app gets a turn to close the connections of the holds that have just ended.
+    await nextTurn()
+    await this.#until(hasEnded)
+    return hasEnded()
   }
 
   /** Waits for a condition, or until the deadline. */

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from "node:timers/promises"
 import { inspect, types } from "node:util"
 
 interface IoSocket extends EventEmitter {
+  readonly conn: { readonly transport: { readonly name: string } }
   emitReserved(event: string, ...values: Array<unknown>): boolean
   _onclose(reason: string): void
 }
@@ -53,6 +54,12 @@ export class SocketIoServer {
 
   get hasClients(): boolean {
     return this.#io.engine.clientsCount > 0
+  }
+
+  /** Whether a client uses long polling, and so needs a new connection for everything that it sends. */
+  get hasPollingClients(): boolean {
+    const sockets = this.#io._nsps.values().flatMap((namespace) => namespace.sockets.values())
+    return sockets.some(({ conn }) => conn.transport.name === "polling")
   }
 
   /** Call it once the HTTP server has stopped listening. */

@@ -1,7 +1,10 @@
 /**
  * Closes a WebSocket of the app with the code 1001, whichever library serves it (RFC 6455, sections 5.2 and 5.5.1).
  *
- * It follows what the app writes to a connection that has asked for an upgrade. The response shows whether that has become a
+ * A WebSocket of the `ws` package is asked to close itself, because it may still be compressing messages, and on Bun it writes past
+ * its socket.
+ *
+ * For all others, this follows what the app writes to a connection that has asked for an upgrade. The response shows whether that has become a
  * WebSocket, and the headers of the frames show where each one ends. The close frame is only written between two frames, which
  * matters for a proxy, because that writes them in pieces.
  */
@@ -24,6 +27,12 @@ const bodySize = (header: ReadonlyArray<number>): number | undefined => {
   if (header.length < 2 + extension) return undefined
   const payload = extension === 0 ? length : header.slice(2).reduce((sum, byte) => sum * 256 + byte)
   return payload + (second >= 0x80 ? 4 : 0)
+}
+
+/** Returns the WebSocket that `ws` has made of a socket, if it has. */
+const wsOf = (socket: Socket): { close(code: number): void } | undefined => {
+  const key = Object.getOwnPropertySymbols(socket).find(({ description }) => description === "websocket")
+  return key && Reflect.get(socket, key)
 }
 
 type Write = (chunk: string | Uint8Array, ...rest: Array<unknown>) => boolean
@@ -54,7 +63,17 @@ export class WebSocketCloser {
 
   /** Writes the close frame and ends the connection, as soon as that is a WebSocket between two frames. */
   close(): void {
+    const ws = wsOf(this.#socket)
+    if (ws !== undefined) {
+      // On Bun, no write has shown that. Ending the socket there would drop what `ws` hasn't sent yet.
+      if (this.#state === "response") this.#state = "open"
+      return ws.close(1001)
+    }
     this.#isClosing = true
+    this.#closeIfDue()
+  }
+
+  #closeIfDue(): void {
     if (!this.#isDue || !this.#socket.writable) return
     this.#state = "closed"
     this.#write(goingAway)
@@ -75,7 +94,7 @@ export class WebSocketCloser {
       return true
     }
     const hasRoom = this.#write(this.#follow(chunk, rest[0]), ...rest)
-    if (this.#isClosing) this.close()
+    this.#closeIfDue()
     return hasRoom
   }
 

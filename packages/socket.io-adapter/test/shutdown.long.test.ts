@@ -1,0 +1,137 @@
+import { Child, node } from "@gc/harness/Child"
+import { type CloseOptions, type Cluster, join, type LogEntry } from "@gc/node"
+import { createAdapter } from "@gc/socket.io-adapter"
+import { once } from "node:events"
+import { createServer } from "node:http"
+import type { AddressInfo } from "node:net"
+import { setTimeout as sleep } from "node:timers/promises"
+import { Server } from "socket.io"
+import { Server as Oldest } from "socket.io-oldest"
+import { describe, expect, it, onTestFinished } from "vitest"
+import { connect } from "./support/servers.ts"
+
+describe.each([
+  ["the newest", Server],
+  ["the oldest", Oldest as unknown as typeof Server]
+])("closeOnShutdown with %s socket.io", (_, Io) => {
+  const start = async (options: CloseOptions = {}, peer?: Cluster, drainTimeout = "1 hour") => {
+    const warnings: Array<string> = []
+    const log = ({ level, message }: LogEntry) =>
+      void (level === "warn" && !message.startsWith("the event loop") && warnings.push(message))
+    const cluster = await join(
+      {
+        cluster: "tests",
+        cookie: `hex:${"5a".repeat(32)}`,
+        drainTimeout,
+        transport: { tcp: { host: "127.0.0.1", port: 0 } },
+        discovery: { static: { nodes: peer?.self.addresses ?? [] } }
+      },
+      { environment: false, log, signals: false }
+    )
+    onTestFinished(() => cluster.leave())
+    const http = createServer()
+    const io = new Io(http, { adapter: createAdapter(cluster) })
+    cluster.closeOnShutdown(io, { drainDelay: 0, closeTimeout: "1 hour", ...options })
+    await once(http.listen(0, "127.0.0.1"), "listening")
+    return { cluster, http, io, port: (http.address() as AddressInfo).port, warnings }
+  }
+
+  it("waits for the handlers of every namespace, which can still reach the clients of other servers", async () => {
+    const other = await start()
+    const { cluster, http, io, port, warnings } = await start({}, other.cluster)
+    const listener = await connect(other.port)
+    await expect.poll(async () => (await io.fetchSockets()).length).toBe(1)
+    let closes = 0
+    http.on("close", () => closes++)
+    for (const namespace of [io.sockets, io.of("/fixed"), io.of(/^\/room-\d$/)]) {
+      namespace.on("connection", (socket) => {
+        const report = (event: string) => async (reason: string) => {
+          await sleep(100)
+          io.emit("offline", `${socket.nsp.name} ${event}: ${reason}`)
+        }
+        socket.on("disconnecting", report("disconnecting")).once("disconnect", report("disconnect"))
+      })
+    }
+    const names = ["/", "/fixed", "/room-1"]
+    await Promise.all(names.map((name, index) => connect(port, name, index === 1 ? "polling" : "websocket")))
+    await cluster.leave()
+    await listener.hears(6)
+    expect(listener.heard.map(([, line]) => line as string).toSorted()).toEqual(
+      names.flatMap((name) => [
+        `${name} disconnect: server shutting down`,
+        `${name} disconnecting: server shutting down`
+      ])
+    )
+    expect([closes, warnings]).toEqual([1, []])
+  })
+
+  it("waits for a handler that began before the shutdown, among many that have ended", async () => {
+    const { cluster, io, port } = await start()
+    const gate = Promise.withResolvers<void>()
+    let isSaved = false
+    io.on("connection", (socket) => {
+      socket.on("disconnect", () => gate.promise.then(() => sleep(100)).then(() => (isSaved = true)))
+      socket.setMaxListeners(0)
+      for (let count = 0; count < 200; count++) socket.on("disconnect", async () => {})
+    })
+    await connect(port)
+    io.local.disconnectSockets(true)
+    const leaving = cluster.leave()
+    gate.resolve()
+    await leaving
+    expect(isSaved).toBe(true)
+  })
+
+  it("leaves off, listeners and this as they are", async () => {
+    const { cluster, io, port } = await start()
+    const seen: Array<unknown> = []
+    io.on("connection", (socket) => {
+      const [early, late] = [() => seen.push("early"), () => seen.push("late")]
+      const kept = function (this: unknown) {
+        seen.push(this === socket, socket.listeners("disconnect").includes(kept))
+      }
+      socket.on("disconnect", early).once("disconnect", late).on("disconnect", kept).off("disconnect", early)
+      socket.on("disconnecting", () => void socket.off("disconnect", late))
+    })
+    await connect(port)
+    await cluster.leave()
+    expect(seen).toEqual([true, true])
+  })
+
+  it.each(["websocket", "polling"])("lets a client with the transport %s answer its command", async (transport) => {
+    const { cluster, io, port, warnings } = await start()
+    const printers = await cluster.registry("printers")
+    io.on("connection", (socket) => {
+      const held = printers.hold("first", () => socket.emitWithAck("print"))
+      socket.on("disconnect", () => held.end())
+    })
+    const { socket } = await connect(port, "/", transport)
+    const asked = new Promise<(answer: string) => void>((resolve) => socket.on("print", resolve))
+    const result = printers.call("first", null)
+    const answer = await asked
+    const leaving = cluster.leave()
+    await sleep(100)
+    answer("printed")
+    expect([await result, await leaving, warnings]).toEqual(["printed", undefined, []])
+  })
+
+  it("warns of a handler that doesn't end in time", async () => {
+    const { cluster, io, port, warnings } = await start({ closeTimeout: 100 }, undefined, "100ms")
+    const gate = Promise.withResolvers<void>()
+    onTestFinished(() => gate.resolve())
+    io.on("connection", (socket) => socket.on("disconnect", () => gate.promise))
+    await connect(port)
+    await cluster.leave()
+    expect(warnings).toEqual([
+      expect.stringContaining("of socket.io's disconnect handlers that did not finish in time")
+    ])
+  })
+})
+
+it("a disconnect handler's rejection is only reported if the app hasn't handled it", async () => {
+  const child = new Child(node(new URL("support/rejecting.mjs", import.meta.url)))
+  onTestFinished(async () => void (await child.kill()))
+  await connect(Number((await child.matched(/^port (\d+)\n/m))[1]))
+  await child.stop("SIGTERM", 30_000)
+  expect(child.lines.slice(1).toSorted()).toEqual(["caught handled", "unhandled forgotten"])
+})
