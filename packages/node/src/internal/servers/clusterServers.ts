@@ -19,7 +19,10 @@ export class ClusterServers {
   readonly #servers = new Map<object, ClosingServer>()
 
   constructor(cluster: Service, runner: Runner, insight: ClusterInsight) {
-    this.background = new BackgroundWork(cluster.unstableHandle())
+    this.background = new BackgroundWork(
+      cluster.unstableHandle().shutdown,
+      (text) => void runner.fork(Effect.logWarning(text))
+    )
     this.#cluster = cluster
     this.#runner = runner
     this.#insight = insight

@@ -8,7 +8,7 @@
 import * as Effect from "effect/Effect"
 import * as Fiber from "effect/Fiber"
 import * as Latch from "effect/Latch"
-import type { NodeHandle } from "../nodeHandle.ts"
+import type { FeatureShutdown } from "./shutdown.ts"
 
 interface Task {
   /** What the log calls it, such as "waitUntil()". */
@@ -16,10 +16,9 @@ interface Task {
   readonly ended: Latch.Latch
 }
 
-type Node = Pick<NodeHandle, "log" | "shutdown">
-
 export class BackgroundWork {
-  readonly #node: Node
+  readonly #shutdown: FeatureShutdown
+  readonly #warn: (text: string) => void
   readonly #tasks = new Set<Task>()
   /** It is open while there are no tasks. */
   readonly #idle = Latch.makeUnsafe(true)
@@ -28,10 +27,13 @@ export class BackgroundWork {
   #laterWait: Fiber.Fiber<void> | undefined
   /** Removes the participant. It is `undefined` once nothing waits any more. */
   #remove: (() => void) | undefined
+  #hasWarnedLate = false
 
-  constructor(node: Node) {
-    this.#node = node
-    this.#remove = node.shutdown.join({
+  /** `warn` has to work after the node has left, which the node's own log doesn't. */
+  constructor(shutdown: FeatureShutdown, warn: (text: string) => void) {
+    this.#shutdown = shutdown
+    this.#warn = warn
+    this.#remove = shutdown.join({
       isWorking: () => this.isWorking,
       finish: this.finishAlongside(Effect.void),
       goodbye: Effect.sync(() => this.close()),
@@ -47,13 +49,14 @@ export class BackgroundWork {
   begin(source: string): () => void {
     if (this.#remove === undefined) {
       const text = `cannot wait for a task of ${source}, because this node has left; start such work before the node leaves`
-      this.#node.log.warn("late background work", text, {})
+      if (!this.#hasWarnedLate) this.#warn(text)
+      this.#hasWarnedLate = true
       return () => {}
     }
     const task: Task = { source, ended: Latch.makeUnsafe() }
     this.#tasks.add(task)
     // A handler that is finishing may start the first task. Without the condition, a chain of tasks could delay the goodbye for ever.
-    if (this.#idle.closeUnsafe() && this.#node.shutdown.hasTimeLeft) this.#laterWait = this.#fork?.(this.#wait)
+    if (this.#idle.closeUnsafe() && this.#shutdown.hasTimeLeft) this.#laterWait = this.#fork?.(this.#wait)
     return () => {
       if (this.#tasks.delete(task) && !this.isWorking) this.#idle.openUnsafe()
       task.ended.openUnsafe()
@@ -82,15 +85,15 @@ export class BackgroundWork {
     const text =
       `stopped waiting for ${this.#describe()} that did not finish in time; raise drainTimeout, or the closeTimeout of ` +
       "closeOnShutdown(), and add as much to your platform's grace period"
-    this.#node.log.warn("background work", text, {})
-    this.#node.shutdown.noteCutOff()
+    this.#warn(text)
+    this.#shutdown.noteCutOff()
     this.#tasks.clear()
     this.#idle.openUnsafe()
   }
 
   readonly #wait: Effect.Effect<void> = Effect.suspend(() => {
     if (!this.isWorking) return Effect.void
-    const { shutdown } = this.#node
+    const shutdown = this.#shutdown
     const timeout = shutdown.timers.sleep(shutdown.timeLeft())
     return shutdown.asWork(Effect.raceFirst(Effect.interruptible(this.#idle.await), timeout))
   })
