@@ -40,6 +40,8 @@ const load = <Exports>(page: string, name: keyof Exports & string, edit = (code:
     return import(file.href) as Promise<Exports>
   })
 
+const withoutDelay = (code: string) => code.replace("closeOnShutdown(io)", "closeOnShutdown(io, { drainDelay: 0 })")
+
 /** Builds a server on the node b and a service on a. `call` runs an effect with that service, and `lines` is what it has logged. */
 const connect = Effect.fnUntraced(function* (server: App, service: Service) {
   const { nodes, run } = yield* TestNodes.make(["a", "b"])
@@ -157,9 +159,22 @@ describe("the servers of the recipes for Effect", () => {
     })
   )
 
+  it.live("finish background work before its layer closes, and log its failures", () =>
+    Effect.gen(function* () {
+      type Exports = { Background: Service<{ run: (work: Work) => Work<unknown> }> }
+      const { Background } = yield* load<Exports>("guides/effect-app.md", "Background")
+      const lines: Array<string> = []
+      const works = [Effect.fail("the disk is full"), Effect.delay(Effect.log("exported"), 50)]
+      const start = Effect.flatMap(Background, ({ run }) => Effect.forEach(works, run))
+      yield* Effect.provide(start, Layer.provideMerge(Background.layer, logTo(lines))) as Work<unknown>
+      assert.lengthOf(lines, 2)
+      assert.include(lines[1], "exported")
+    })
+  )
+
   it.live("open a socket.io server, and close it with the node", () =>
     Effect.gen(function* () {
-      const { Sockets } = yield* load<{ Sockets: Service<Server> }>("guides/websockets.md", "Sockets")
+      const { Sockets } = yield* load<{ Sockets: Service<Server> }>("guides/websockets.md", "Sockets", withoutDelay)
       const { nodes } = yield* TestNodes.make(["a"])
       const settings = ConfigProvider.layer(ConfigProvider.fromUnknown({ PORT: yield* Effect.promise(freePort) }))
       const io = Context.get(yield* nodes.a.build(Layer.provide(Sockets.layer, settings)), Sockets)
@@ -174,7 +189,7 @@ describe("the servers of the recipes for Effect", () => {
     Effect.gen(function* () {
       const [addition = ""] = codeOf("docs/guides/websockets.md", "typescript")
       const { Sockets } = yield* load<{ Sockets: Service<Server> }>("guides/websockets.md", "Sockets", (code) =>
-        code.replace('yield* Config.Port("PORT")', "0").replace("return io", `${addition}return io`)
+        withoutDelay(code).replace('yield* Config.Port("PORT")', "0").replace("return io", `${addition}return io`)
       )
       const { nodes } = yield* TestNodes.make(["a"])
       const { port } = Context.get(yield* nodes.a.build(Sockets.layer), Sockets).httpServer.address() as AddressInfo
@@ -230,13 +245,13 @@ describe("an app that shares its HTTP server with gc, and has accepted a link", 
     assert.deepStrictEqual(warnings, [])
   })
 
-  it.live("stops without a warning with the guide's finalizer for socket.io", () =>
+  it.live("stops without a warning with the guide's server of socket.io", () =>
     Effect.gen(function* () {
       type Exports = { Sockets: Service; shared: HttpServer }
       const { shared, Sockets } = yield* load<Exports>(
         "guides/websockets.md",
         "Sockets",
-        (code) => `${code.replace("createServer()", "shared")}\nexport const shared = createServer()`
+        (code) => `${withoutDelay(code).replace("createServer()", "shared")}\nexport const shared = createServer()`
       )
       yield* assertQuietStop(shared, (PORT) =>
         Layer.provide(Sockets.layer, ConfigProvider.layer(ConfigProvider.fromUnknown({ PORT })))
