@@ -81,13 +81,13 @@ describe("waitUntil", () => {
     const { a, after, b, leave, net } = await start()
     const seen: Array<string> = []
     b.on("left", () => seen.push("left")).on("down", () => seen.push("down"))
-    const next = () => {
+    const startTask = () => {
       const work = after(0.3)
       a.waitUntil(work)
       // The next task begins just after gc has seen this one end.
-      void work.then(() => sleep(0)).then(() => seen.length === 0 && next())
+      void work.then(() => sleep(0)).then(() => seen.length === 0 && startTask())
     }
-    next()
+    startTask()
     expect(await leave()).toBeLessThan(21.5)
     await net.advance("1 second")
     expect(seen).toEqual(["left"])

@@ -24,6 +24,8 @@ const ways = [
 /** It is long enough for a busy machine, and so long that a node which waits it out fails the test. */
 const drainTimeout = 40_000
 
+const isReleased = process.env["TEST_RELEASED"] === "1"
+
 const planOf = (seed: number) => {
   let state = seed * 7_919
   const below = (limit: number): number => (state = (state * 48_271) % 2_147_483_647) % limit
@@ -41,7 +43,10 @@ const planOf = (seed: number) => {
     const { forms, ...way } = ways[(seed + 2 * index + below(2) * index) % ways.length] as (typeof ways)[number]
     return { ...way, name: `web${index}`, form: forms[below(forms.length)], delay: below(1_200) }
   })
-  return { pieces, pace, processes, stopped: 1 + (seed % 3), pause: below(2) * below(150) }
+  const pause = below(2) * below(150)
+  // The last release has no `waitUntil`.
+  pieces.push(...some(isReleased ? ["devices"] : ["devices", "background"]))
+  return { pieces, pace, processes, stopped: 1 + (seed % 3), pause }
 }
 
 type Plan = ReturnType<typeof planOf>
@@ -49,7 +54,7 @@ type Plan = ReturnType<typeof planOf>
 const launch = ({ pace, pieces }: Plan, own: Plan["processes"][number], peers: ReadonlyArray<string>): Child => {
   const settings = JSON.stringify({ ...own, pace, pieces, drainTimeout, seeds: peers })
   const command = node(new URL("composed/main.mjs", import.meta.url), settings)
-  const child = new Child(process.env["TEST_RELEASED"] === "1" ? asReleased(command) : command, {
+  const child = new Child(isReleased ? asReleased(command) : command, {
     name: own.name,
     env: { GC_COOKIE: cookie }
   })

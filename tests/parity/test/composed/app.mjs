@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises"
  * A handler returns the line that says that it has finished, which is only printed if nothing has cut it off.
  */
 export const appOf = ({ name, pace, pieces }, gc, say) => {
-  const app = { channels: {}, subscriptions: {}, procedures: {}, jobs: {}, schedules: {}, loads: [] }
+  const app = { channels: {}, subscriptions: {}, procedures: {}, jobs: {}, schedules: {}, holds: {}, loads: [] }
   const has = (piece) => pieces.includes(piece)
   let count = 0
   const nextId = () => `${name}-${count++}`
@@ -75,6 +75,28 @@ export const appOf = ({ name, pace, pieces }, gc, say) => {
       return ["done", "news", `${id}>${name}`]
     }
     app.loads.push([100, () => gc.publish("news", nextId())])
+  }
+
+  if (has("devices")) {
+    app.holds[`${name}@127.0.0.1`] = async (id) => (
+      say("begun", "command", id),
+      await work(pace.call),
+      ["done", "command", id]
+    )
+    // A command that its holder's stop overtakes finds no other holder, but then it hasn't begun either.
+    const onError = (error) => error.mayHaveRun === false || Promise.reject(error)
+    app.loads.push([pace.call / 2, () => void gc.commandAny(nextId()).catch(onError)])
+  }
+
+  if (has("background")) {
+    const run = async (id) => (say("begun", "task", id), await work(pace.call), ["done", "task", id])
+    // The second task begins during the shutdown if the first is running when that begins.
+    const first = async () => {
+      const line = await run(nextId())
+      gc.waitUntil(() => run(nextId()))
+      return line
+    }
+    app.loads.push([pace.call, () => gc.waitUntil(first)])
   }
 
   if (has("job")) {

@@ -1,15 +1,18 @@
-// Runs the app with the Effect API. Each piece is a layer, and all of them close side by side.
+// Runs the app with the Effect API. Each piece is a layer, and all of them close side by side, after the background work.
 import { runMain } from "@effect/platform-node/NodeRuntime"
 import { Channel, Cluster, Leader, Program, Topics } from "@gc/core"
 import * as Static from "@gc/discovery-static"
+import * as Registry from "@gc/registry"
 import * as Procedures from "@gc/rpc/Procedures"
 import * as Tcp from "@gc/transport-tcp"
-import { Effect, Layer, ManagedRuntime, Schema, Stream } from "effect"
+import { Effect, FiberSet, Layer, ManagedRuntime, Schema, Stream } from "effect"
 import { Rpc, RpcGroup } from "effect/rpc"
 import { setTimeout as sleep } from "node:timers/promises"
 import { appOf, choose } from "./app.mjs"
 
 class Events extends Topics.Service()("Events", { name: "events", schema: Schema.String }) {}
+
+class Devices extends Registry.Service()("Devices", { name: "devices", input: Schema.String, output: Schema.String }) {}
 
 const groupOf = (names) =>
   RpcGroup.make(...names.map((name) => Rpc.make(name, { payload: Schema.String, success: Schema.String })))
@@ -20,7 +23,13 @@ export const start = async (settings, options, say, onReady) => {
   const { seeds, way } = settings
   let run
   let members
+  let runTask
   const calls = new Set()
+  const awaited = (effect) => {
+    const call = run(effect)
+    calls.add(call)
+    return call.finally(() => calls.delete(call))
+  }
   const gc = {
     isStopping: () => Effect.runSync(members)[0].state === "stopping",
     send: (channel, node, id) => run(services[channel].use(({ send }) => send(node, id))),
@@ -33,11 +42,10 @@ export const start = async (settings, options, say, onReady) => {
       ),
     broadcast: (channel, id) => run(services[channel].use(({ broadcast }) => broadcast(id))),
     publish: (topic, message) => run(Events.use(({ publish }) => publish(topic, message))),
-    call: (name, id) => {
-      const call = run(Calls.use(({ any }) => any[name](id)).pipe(Effect.timeout(10_000)))
-      calls.add(call)
-      return call.finally(() => calls.delete(call))
-    },
+    call: (name, id) => awaited(Calls.use(({ any }) => any[name](id)).pipe(Effect.timeout(10_000))),
+    commandAny: (id) =>
+      awaited(Devices.use(({ call }) => call(choose(Effect.runSync(members)), id, { timeout: 10_000 }))),
+    waitUntil: (work) => void runTask(reported(work)),
     follow: (topic, begin, isLast) =>
       run(
         Effect.scoped(
@@ -73,6 +81,19 @@ export const start = async (settings, options, say, onReady) => {
     })
     return Layer.provide(Procedures.layerServer(group), handlers)
   }
+  const holdOf = ([key, handle]) => {
+    const handler = (id) =>
+      Effect.as(
+        reported(() => handle(id)),
+        "ok"
+      )
+    return Layer.effectDiscard(Devices.use(({ hold }) => hold(key, handler)))
+  }
+  const background = Effect.gen(function* () {
+    const tasks = yield* FiberSet.make()
+    runTask = yield* FiberSet.runtime(tasks)()
+    yield* Effect.addFinalizer(() => FiberSet.awaitEmpty(tasks))
+  })
   const jobOf = ([name, begin]) =>
     Leader.layer(name, Effect.acquireRelease(Effect.sync(begin), reported), { settle: 200 })
   const scheduleOf = ([name, handle]) =>
@@ -94,16 +115,19 @@ export const start = async (settings, options, say, onReady) => {
     Static.layer(seeds),
     Tcp.layer({ host: "127.0.0.1", port: 0 })
   ])
-  const AppLive = Layer.mergeAll(
+  const WorkLive = Layer.mergeAll(
     Layer.empty,
     ...Object.entries(app.channels).map(readerOf),
     ...Object.entries(app.subscriptions).map(([topic, handle]) => Events.layerHandler(topic, each(handle))),
     ...Object.entries(app.procedures).map(serverOf),
+    ...Object.entries(app.holds).map(holdOf),
     ...Object.entries(app.jobs).map(jobOf),
     ...Object.entries(app.schedules).map(scheduleOf)
-  ).pipe(
+  )
+  const AppLive = Layer.effectDiscard(background).pipe(
+    Layer.provide(WorkLive),
     Layer.provide([Layer.effectDiscard(watching), Layer.effectDiscard(awaitingCalls)]),
-    Layer.provide([Events.layer, Calls.layer, ...Object.values(services).map(({ layer }) => layer)]),
+    Layer.provide([Events.layer, Calls.layer, Devices.layer, ...Object.values(services).map(({ layer }) => layer)]),
     Layer.provideMerge(ClusterLive)
   )
   const main = Cluster.Cluster.useSync((cluster) => {

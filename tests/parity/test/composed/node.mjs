@@ -9,6 +9,7 @@ export const start = async (settings, options, say, onReady) => {
   const tcp = { host: "127.0.0.1", port: 0 }
   const cluster = await join({ ...options, transport: { tcp }, discovery: { static: { nodes: seeds } } })
   const topics = cluster.topics("events")
+  const devices = await cluster.registry("devices")
   const gc = {
     isStopping: () => cluster.draining.aborted,
     send: (channel, node, id) => cluster.channel(channel).send(node, id),
@@ -16,6 +17,8 @@ export const start = async (settings, options, say, onReady) => {
     broadcast: (channel, id) => cluster.channel(channel).broadcast(id),
     publish: async (topic, message) => void topics.publish(topic, message),
     call: (name, id) => cluster.call(name, id),
+    commandAny: (id) => devices.call(choose(cluster.members), id, { timeout: 10_000 }),
+    waitUntil: (work) => cluster.waitUntil(work().then(report)),
     follow: async (topic, begin, isLast) => {
       const events = await topics.subscribe(topic)
       const read = async () => {
@@ -37,6 +40,13 @@ export const start = async (settings, options, say, onReady) => {
   for (const [topic, handle] of Object.entries(app.subscriptions)) void read(await topics.subscribe(topic), handle)
   for (const [name, handle] of Object.entries(app.procedures)) {
     cluster.serve(name, async (id) => (report(await handle(id)), "ok"))
+  }
+  for (const [key, handle] of Object.entries(app.holds)) {
+    devices.hold(key, async (id, { signal }) => {
+      const line = await handle(id)
+      if (!signal.aborted) report(line)
+      return "ok"
+    })
   }
   for (const [name, begin] of Object.entries(app.jobs)) {
     void cluster.leader(name, { settle: 200 }).run(async ({ signal }) => {
