@@ -18,8 +18,7 @@ const kinds: Record<string, Take> = {
   "a presence": (name) => Presence.make(name, Schema.String),
   "a job": (name) => Leader.make(name),
   "a schedule": (name) =>
-    Layer.build(Leader.layerSchedule(name, { cron: "0 * * * *", lastRun: Effect.undefined }, () => Effect.void)),
-  "topics with different options": (name, index) => Topics.make(name, Schema.String, { sparse: index === 0 })
+    Layer.build(Leader.layerSchedule(name, { cron: "0 * * * *", lastRun: Effect.undefined }, () => Effect.void))
 }
 
 describe("two fibers that take one name at the same time", () => {

@@ -57,22 +57,18 @@ describe("the benchmark's sections about fan-out", () => {
 })
 
 describe("the benchmark's section about rarely used topics", () => {
-  it(
-    "counts few writes for a sparse set among nodes that share processes",
-    { timeout: 120_000 },
-    async ({ signal }) => {
-      const context = { published: false, quick: true, rounds: 1, progress: () => {}, signal }
-      const { measurements } = await rareTopics({
-        ...context,
-        subjects: ["gc-topics-sparse"],
-        nodes: [11],
-        rates: [500]
-      })
-      const writes = measurements.find(({ unit }) => unit === fanOutUnits.writes)?.samples[0]
-      expect(writes).toBeGreaterThan(0)
-      expect(writes).toBeLessThan(7)
-    }
-  )
+  it("counts few writes for a message among nodes that share processes", { timeout: 120_000 }, async ({ signal }) => {
+    const context = { published: false, quick: true, rounds: 1, progress: () => {}, signal }
+    const { measurements } = await rareTopics({
+      ...context,
+      subjects: ["gc-topics"],
+      nodes: [11],
+      rates: [500]
+    })
+    const writes = measurements.find(({ unit }) => unit === fanOutUnits.writes)?.samples[0]
+    expect(writes).toBeGreaterThan(0)
+    expect(writes).toBeLessThan(7)
+  })
 })
 
 describe("the benchmark's other sections in which all nodes publish", () => {

@@ -25,13 +25,11 @@ const members = async (a: Cluster, b: Cluster): Promise<void> => {
 }
 
 const topics = async (a: Cluster, b: Cluster): Promise<void> => {
-  for (const sparse of [false, true]) {
-    const subscription = await a.topics<string>(`chat-${sparse}`, { sparse }).subscribe("lobby")
-    const arrived = once(subscription, "message")
-    b.topics<string>(`chat-${sparse}`, { sparse }).publish("lobby", "hello")
-    const [{ from, message }] = await arrived
-    assert.deepEqual([from, message], [b.self.name, "hello"])
-  }
+  const subscription = await a.topics<string>("chat").subscribe("lobby")
+  const arrived = once(subscription, "message")
+  b.topics<string>("chat").publish("lobby", "hello")
+  const [{ from, message }] = await arrived
+  assert.deepEqual([from, message], [b.self.name, "hello"])
 }
 
 const channels = async (a: Cluster, b: Cluster): Promise<void> => {

@@ -14,16 +14,11 @@ import { flood, requests, type Trial } from "./trials.ts"
 
 type Traffic = Omit<Shape, "nodes">
 
-/** Apart from the sparse set, any other subject takes part only if `--contestants` names it. */
+/** Any other subject takes part only if `--contestants` names it. */
 const usualSubjects = ["gc-topics", "redis", "nats", "bare-tls"]
 
 /** Whether a subject can have this traffic. */
-const takesPart = (
-  { isSparse, measures, name }: Subject,
-  { allPublish, users }: Traffic,
-  context: RunContext
-): boolean => {
-  if (isSparse) return users !== undefined
+const takesPart = ({ measures, name }: Subject, { allPublish }: Traffic, context: RunContext): boolean => {
   return (
     measures.includes(allPublish ? "members" : "messages") &&
     (context.subjects !== undefined || usualSubjects.includes(name))

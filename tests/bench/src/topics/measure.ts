@@ -18,10 +18,7 @@ interface Plan {
 }
 
 /** The subjects that can be measured here. It reports the others. */
-export const available = (
-  context: RunContext,
-  all = subjects.filter(({ isSparse }) => !isSparse)
-): ReadonlyArray<Subject> =>
+export const available = (context: RunContext, all = subjects): ReadonlyArray<Subject> =>
   chosenOf(all, context, ({ name }) => name.startsWith("gc-"))
     .filter(({ rival }) => context.published || !rival)
     .filter((subject) => {

@@ -28,7 +28,7 @@ export const questions: RunSection = async (context) => {
   const samples = new Samples("questions")
   const chosen = available(
     context,
-    subjects.filter(({ isSparse, measures }) => !isSparse && measures.includes("members"))
+    subjects.filter(({ measures }) => measures.includes("members"))
   )
   for (const nodes of context.nodes ?? [3, 10]) {
     const shape = { nodes, allPublish: true }

@@ -9,8 +9,6 @@ export interface Subject extends Built {
   /** "members" are nodes that both publish and subscribe. */
   readonly measures: ReadonlyArray<"messages" | "calls" | "members">
   readonly broker?: Broker
-  /** Whether it takes part only in `rare-topics`, and only with this build. */
-  readonly isSparse?: true
   /** Whether the benchmark has to install its client. Tests run without it. */
   readonly rival?: true
 }
@@ -22,13 +20,6 @@ export const subjects: ReadonlyArray<Subject> = [
     about: "topics of @gc/node",
     client: "gc-topics",
     measures: ["messages", "members"]
-  },
-  {
-    name: "gc-topics-sparse",
-    about: "the same in a sparse set, only for rare-topics",
-    client: "gc-sparse",
-    measures: ["members"],
-    isSparse: true
   },
   {
     name: "gc-topics-schema",

@@ -107,6 +107,4 @@ export const settings = {
 
 export const tcp = { host: "127.0.0.1", port: 0 }
 
-export const isSparse = (topic: string): boolean => topic === "y"
-
 export const failure = (code: string, mayHaveRun = true): Error => Object.assign(new Error(code), { code, mayHaveRun })

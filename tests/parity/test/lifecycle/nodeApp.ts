@@ -2,7 +2,7 @@ import { type Cluster, join, type Message } from "@gc/node"
 import type { EventEmitter } from "node:events"
 import { setImmediate as turn } from "node:timers/promises"
 import type { App, Calling, Joining, Numbered, OnMessage, Reading, Request, Thing } from "./app.ts"
-import { everySecond, failure, isSparse, leaderOptions, settings, tcp } from "./app.ts"
+import { everySecond, failure, leaderOptions, settings, tcp } from "./app.ts"
 
 const done = Promise.resolve()
 
@@ -92,8 +92,7 @@ export const appOf = (cluster: Cluster, leave: App["leave"]): App => ({
   },
   subscribe: (topic, reading, onMessage) => {
     const controller = new AbortController()
-    const subscribe = async () =>
-      cluster.topics<Numbered>(topic, { sparse: isSparse(topic) }).subscribe(topic, { signal: controller.signal })
+    const subscribe = async () => cluster.topics<Numbered>(topic).subscribe(topic, { signal: controller.signal })
     const ready = subscribe().then((subscription) => {
       if (reading !== "loop") subscription.on("gap", ({ from }) => void onMessage(from, "gap", false))
       return read(subscription, reading, "off", onMessage)
@@ -101,7 +100,7 @@ export const appOf = (cluster: Cluster, leave: App["leave"]): App => ({
     const ended = ready.then((reader) => reader.ended)
     return { ready, ended, close: async () => controller.abort(failure("cancelled")) }
   },
-  publish: async (topic, message) => cluster.topics(topic, { sparse: isSparse(topic) }).publish(topic, message),
+  publish: async (topic, message) => cluster.topics(topic).publish(topic, message),
   serve: (name, isStream, handle) => {
     async function* items(request: Request, { signal }) {
       for (let item = 0; item < request.items; item++) yield item

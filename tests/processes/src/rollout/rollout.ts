@@ -41,7 +41,7 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, wiring: Wirin
   const turns = (["old", "new", "old"] as const).flatMap((build) => slots.map((slot) => ({ build, slot })))
   /** The process of each turn, as far as they have been started. */
   const children: Array<Child> = []
-  const sparseIds = new Set<string>()
+  const checkingIds = new Set<string>()
   yield* Effect.addFinalizer(() => Effect.promise(() => Promise.all(children.map((child) => child.kill()))))
   const apiOf = (slot: Slot): Api => apis[slots.indexOf(slot) % apis.length] as Api
 
@@ -51,9 +51,21 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, wiring: Wirin
     const { build, slot } = turn
     const [id, api] = [`n${slots.indexOf(slot) + 1}.${children.length + 1}`, apiOf(slot)]
     const seed = hasSeed ? peerOf(slots[0] as Slot) : undefined
-    const isSparse = build === "new" && slots.indexOf(slot) % 3 !== 2
-    if (isSparse) sparseIds.add(id)
-    const role: Role = { ...slot, id, api, isSparse, nodes, seed, history, store: storeOf(api), database }
+    const isOfTwoInThree = slots.indexOf(slot) % 3 !== 2
+    const [checksFilters, isSparse] = [build === "new" && isOfTwoInThree, build !== "new" && isOfTwoInThree]
+    if (checksFilters) checkingIds.add(id)
+    const role: Role = {
+      ...slot,
+      id,
+      api,
+      checksFilters,
+      isSparse,
+      nodes,
+      seed,
+      history,
+      store: storeOf(api),
+      database
+    }
     // The bundles are new in each run, so a shared cache would only grow.
     const env = { NODE_COMPILE_CACHE: join(home, "cache") }
     const command = [...slot.prefix, ...node(...noOptimiser, programs[build], JSON.stringify(role))]
@@ -115,10 +127,10 @@ export const rollOut = Effect.fnUntraced(function* (nodes: number, wiring: Wirin
   /** Waits until the builds have exchanged every kind of traffic that needs no node to leave. */
   const awaitMixed = awaitAll(() => checker.tooLittle.filter((each) => !/handovers|moved|leaving/.test(each)))
 
-  /** Waits until the filters of every sparse node have held back messages. */
+  /** Waits until the filters of every node that checks them have held back messages. */
   const awaitFilters = awaitAll(() =>
     checker.live
-      .filter(({ hasFiltered, id }) => sparseIds.has(id) && !hasFiltered)
+      .filter(({ hasFiltered, id }) => checkingIds.has(id) && !hasFiltered)
       .map(({ id }) => `${id} still gets messages that it doesn't want`)
   )
 

@@ -33,7 +33,7 @@ const topics = cluster.topics("news")
 const subscription = await topics.subscribe("today")
 subscription.on("message", ({ from, message }) => message === from && heard.topics.add(from))
 subscription.on("gap", ({ from }) => say(`gap ${from}`))
-const users = cluster.topics("users", { sparse: true })
+const users = cluster.topics("users")
 cluster.serve("notify", (user) => users.publish(user, self))
 cluster.serve("greet", (name) => `${self} greets ${String(name)}`)
 cluster.serve("count", async function* (to) {
@@ -63,11 +63,11 @@ const fromAll = (senders) => until(() => others.every((name) => senders.has(name
 await until(() => others.every((name) => online.get(name).length === 1))
 say("works: presence")
 
-/** Both nodes have to compute the same hash, or the publisher skips the message without a gap. */
-const hearInSparseSet = async (node) => {
+/** Both nodes have to compute the same hash, or the publisher withholds the message for ever. */
+const hearThroughFilters = async (node) => {
   const notify = (user) => cluster.call("notify", user, { node, timeout: 60_000 })
-  // An unwanted message makes this node send its filters.
-  await notify("nobody")
+  // Unwanted messages make this node send its filters.
+  for (let count = 0; count < 10; count++) await notify(`nobody/${count}`)
   for (let attempt = 0, messages = 0; messages < 3; attempt++) {
     const user = `grüße/${self}/${node}/${attempt}`
     const events = await users.subscribe(user)
@@ -87,7 +87,7 @@ const features = {
   topics: () => {
     // A subscriber may get a gap in place of any single message, so this node keeps publishing.
     setInterval(() => topics.publish("today", self), 100).unref()
-    return Promise.all([fromAll(heard.topics), ...others.map(hearInSparseSet)])
+    return Promise.all([fromAll(heard.topics), ...others.map(hearThroughFilters)])
   },
   calls: async () => {
     for (const node of others) {

@@ -14,7 +14,6 @@ const rival = async (name: string): Promise<Client> =>
 
 const clients = {
   "gc-topics": async () => (await import("./gcNode.ts")).topicsWith({}),
-  "gc-sparse": async () => (await import("./gcNode.ts")).topicsWith({ sparse: true }),
   "gc-schema": async () =>
     (await import("./gcNode.ts")).topicsWith({ schema: (await import("./schema.ts")).standardSchema }),
   "gc-effect": async () => (await import("./gcEffect.ts")).topics,

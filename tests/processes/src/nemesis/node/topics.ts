@@ -9,14 +9,11 @@ import { by, delivered, write, writeDelivered } from "./self.ts"
 
 const names = ["red", "green", "blue"]
 
-/** The time between two rounds of messages, in milliseconds. A topic without a subscription is muted after two rounds. */
+/** The time between two rounds of messages, in milliseconds. */
 const publishInterval = 3_000
 
 /** The longest time for which a node keeps its changing subscription, in milliseconds. */
 const maxStay = 12_000
-
-/** Two nodes in three open the set as sparse, so each publisher has both filters and mutes. */
-const isSparse = Number.parseInt(by.slice(1)) % 3 !== 0
 
 let subscriptions = 0
 
@@ -46,7 +43,7 @@ const follow = Effect.fnUntraced(function* (topics: Topics.Topics<Uint8Array>) {
 })
 
 export const useTopics = Effect.gen(function* () {
-  const topics = yield* Topics.bytes("numbers", { sparse: isSparse })
+  const topics = yield* Topics.bytes("numbers")
   // One subscription lasts as long as the process, so that it has to account for every message.
   yield* Effect.forkScoped(Effect.scoped(Effect.andThen(follow(topics), Effect.never)))
   const stay = Effect.flatMap(Random.nextIntBetween(0, maxStay), (millis) => Effect.sleep(millis))

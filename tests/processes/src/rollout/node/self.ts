@@ -77,7 +77,7 @@ interface Traffic {
   readonly publish: (topic: string, message: Numbered) => unknown
   readonly broadcast: Readonly<Record<Medium, (message: Numbered) => unknown>>
   readonly announce: (n: number) => unknown
-  /** Reads `gc_topic_messages_total`. Only sparse nodes call it. */
+  /** Reads `gc_topic_messages_total`. Only the nodes that check their filters call it. */
   readonly countMessages: (outcome: "received" | "unwanted") => number
   /** Stops any further traffic that only this API has, and waits for its last answers. */
   readonly stopRest?: () => Promise<unknown>
@@ -90,7 +90,7 @@ const callsPerUpdate = 24
 let atLastUnwanted = { received: 0, unwanted: 0 }
 
 /**
- * Sparse nodes precede each message with one to a new topic, which no mute can stop. If more messages than there are nodes arrive
+ * Some nodes precede each message with one to a new topic. If more messages than there are nodes arrive
  * without an unwanted one, filters must therefore have held those back.
  */
 const checkFilters = (received: number, unwanted: number): void => {
@@ -118,7 +118,7 @@ export const startTraffic = ({
         await announce(n)
       }
       if (n % 2 === 1) {
-        if (role.isSparse) {
+        if (role.checksFilters) {
           checkFilters(countMessages("received"), countMessages("unwanted"))
           await publish(`${role.id}/${n}`, { by: role.id, n })
         }

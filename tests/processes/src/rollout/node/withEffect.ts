@@ -66,7 +66,8 @@ const program = Effect.gen(function* () {
     ...(_tag === "Set" && { n: value })
   }))
 
-  const topics = yield* Topics.make("numbers", Numbered, { sparse: role.isSparse })
+  const options = (role.isSparse ? [{ sparse: true }] : []) as []
+  const topics = yield* Topics.make("numbers", Numbered, ...options)
   const events = yield* topics.subscribe(ownTopic)
   record({ is: "subscribed", topic: ownTopic })
   yield* recordAll(events, (event) =>

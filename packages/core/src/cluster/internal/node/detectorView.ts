@@ -1,6 +1,5 @@
 import { confirmedAt } from "../../../protocol/node/detector/roundTrips.ts"
 import { isLostToAll, isSurveyed } from "../../../protocol/node/detector/surveys.ts"
-import { capabilities } from "../../../protocol/wire/identity.ts"
 import type { Member } from "../../../nodes/Member.ts"
 import type { Engine } from "./engine.ts"
 
@@ -17,8 +16,6 @@ export interface DetectorView {
    * later call returns their answer.
    */
   readonly isLostToAll: (node: string, since: number) => boolean | undefined
-  /** Whether a member has the capability `longLeases`. It is `undefined` while the member has no link. */
-  readonly hasLongLeases: (node: string) => boolean | undefined
 }
 
 export const detectorViewOf = (engine: Engine): DetectorView => {
@@ -31,10 +28,6 @@ export const detectorViewOf = (engine: Engine): DetectorView => {
     isLostToAll: (name, since) => {
       if (!isSurveyed(state, name, since)) engine.dispatch({ _tag: "Survey", name, since })
       return isLostToAll(state, name, since)
-    },
-    hasLongLeases: (name) => {
-      const link = state.current.get(name)
-      return link && (link.peer.capabilities & capabilities.longLeases) !== 0n
     }
   }
 }

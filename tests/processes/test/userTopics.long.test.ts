@@ -4,10 +4,10 @@ import { assert, it, onTestFinished } from "vitest"
 
 const { messages, nodes } = sized({ nodes: 3, messages: 15_000 }, { nodes: 10, messages: 1_000_000 })
 
-const program = new URL("programs/sparseTopics.ts", import.meta.url)
+const program = new URL("programs/userTopics.ts", import.meta.url)
 
 it(
-  `a sparse set delivers ${messages} messages in order or reports a gap, among ${nodes} nodes`,
+  `a topic for each user delivers ${messages} messages in order and without a gap, among ${nodes} nodes`,
   { timeout: 600_000 },
   async () => {
     const children: Array<Child> = []
@@ -31,16 +31,11 @@ it(
       for (const key of Object.keys(totals) as Array<keyof typeof totals>) totals[key] += counts[key]
     }
     assert.isAtLeast(totals.published, messages)
-    assert.isBelow(totals.gaps, totals.received / 10)
+    assert.strictEqual(totals.gaps, 0)
 
     const [subscriber, hung] = children as [Child, Child]
     hung.signal("SIGSTOP")
     subscriber.type("next")
-    const [, longest] = await subscriber.matched(/^longest (\d+)\n/m)
-    process.stdout.write(
-      `Sparse topics: ${JSON.stringify(totals)}; the longest subscribe beside a hung member took ${longest} ms\n`
-    )
-    // Only a node that has sent filters waits at all, so this shows that the run has used them.
-    assert.isAtLeast(Number(longest), 200)
+    assert.strictEqual((await subscriber.matched(/^waited (\w+)\n/m))[1], "false")
   }
 )

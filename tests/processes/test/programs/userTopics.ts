@@ -1,5 +1,5 @@
 /**
- * A node that publishes to random topics while it keeps subscribing and unsubscribing: `node sparseTopics.ts NAME NODES MESSAGES [SEED]`.
+ * A node that publishes to random topics while it keeps subscribing and unsubscribing: `node userTopics.ts NAME NODES MESSAGES [SEED]`.
  * Each line on stdin starts its next step. Each message says when the one before it was published, by the clock that all processes
  * share, so a subscription can tell whether it had a right to that one. The process fails at the first broken guarantee.
  */
@@ -24,7 +24,7 @@ const cluster = await join({
   discovery: { static: { nodes } }
 })
 type Message = readonly [topic: string, n: number, previousAt: number]
-const users = cluster.topics<Message>("users", { sparse: true })
+const users = cluster.topics<Message>("users")
 const topics = Array.from({ length: 100 }, (_, user) => ({ topic: `user/${user}`, n: 0, at: 0 }))
 const counts = { published: 0, received: 0, subscriptions: 0, gaps: 0 }
 cluster.serve("ping", () => true)
@@ -80,10 +80,10 @@ publishing.isOver = true
 await published
 await finishStep(`counts ${JSON.stringify(counts)}`)
 
-let longest = 0
-for (let user = 0; user < 20; user++) {
-  const start = now()
-  await users.subscribe(`late/${user}`)
-  longest = Math.max(longest, now() - start)
-}
-await finishStep(`longest ${Math.round(longest / 1_000)}`)
+// A wait for any member would need a turn of the event loop.
+const subscribing = Promise.all(Array.from({ length: 20 }, (_, user) => users.subscribe(`late/${user}`)))
+const hasWaited = await Promise.race([
+  subscribing.then(() => false),
+  new Promise((resolve) => setImmediate(resolve, true))
+])
+await finishStep(`waited ${String(hasWaited)}`)
