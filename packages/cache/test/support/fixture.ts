@@ -13,7 +13,8 @@ export const keys = ["drinks/tea", "drinks/milk", "cake"]
 const steadyKey = "bread"
 
 /** The longest times of a lookup, a commit and the wait of a write, and the time after which a late commit has to show, in milliseconds. */
-export const [slowestLookup, slowestCommit, longestWait, settling] = [1_000, 2_000, 11_000, 8_000]
+const slowestLookup = 1_000
+export const [slowestCommit, longestWait, settling] = [2_000, 11_000, 8_000]
 
 export const between = (low: number, high: number) => Random.nextIntBetween(low, high)
 export const oneOf = <const A>(some: ReadonlyArray<A>) =>
