@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Channel, Cluster, Leader, Presence, Topics } from "@gc/core"
+import { Channel, Cluster, Leader, Presence } from "@gc/core"
 import * as ClusterRpc from "@gc/rpc"
 import * as Procedures from "@gc/rpc/Procedures"
 import { TestNodes } from "@gc/testkit"
