@@ -19,7 +19,7 @@
  * - A node clears its caches when a member goes down, when the next one joins, and after a lost message or a long pause. It also does
  *   so when a member leaves that has ever used `invalidate` or `invalidateAll`, has cut off work, or is exiting without a shutdown.
  * - A write may be part of a transaction that commits later. Unless that is one of `effect/sql`, all nodes forget its keys again after
- *   about 1 and 5 seconds.
+ *   about 1 and 5 seconds. `invalidateAll` only takes effect once.
  * - A write that has failed or was cancelled can still commit later, and so can that of a member which has gone. The values that
  *   may be affected are therefore only kept for a second at first, and for twice as long after each further lookup.
  * - A node that leaves waits up to `drainTimeout` for the changes in progress. Once it has left, it looks up every read.
@@ -32,7 +32,8 @@
  * In these cases, a node can serve an old value for up to `maxAge`:
  *
  * - Something has written to your database without telling the cache. That includes a write that commits more than 5 seconds after
- *   `change` has returned, or after all the nodes that knew of it have stopped.
+ *   `change` has returned, or after all the nodes that knew of it have stopped. It also includes one whose node stops
+ *   before it gets to call `invalidate` for the first time.
  * - The network has split: the writer, and every member that it reaches, has lost the node, which kept running. That ends when the
  *   node hears from the writer again, or when the next member joins it. Two nodes that have never had a link count as split, unless
  *   both are connected to a third with a cache.

@@ -325,6 +325,15 @@ describe("invalidate and invalidateAll", () => {
     })
   )
 
+  it.effect("load everything only once after invalidateAll", () =>
+    Effect.gen(function* () {
+      const { a, b, database, run } = yield* setup()
+      yield* run(a.invalidateAll)
+      yield* Effect.replicateEffect(Effect.andThen(b.get("tea"), pass("1 second")), 8)
+      assert.strictEqual(database.lookups, 1)
+    })
+  )
+
   it.effect("take several keys and prefixes", () =>
     Effect.gen(function* () {
       const { a, b, run, write } = yield* setup()

@@ -34,7 +34,8 @@ export const readKeys = (keys: unknown): Array<Invalidation> | OptionInvalid => 
     const key = isPrefix ? peek(given, "prefix") : given
     if (typeof key !== "string")
       return invalidKey(given, 'a string, a prefix such as { prefix: "tenant-7/" }, or a list of them')
-    invalidations.push({ key, isPrefix, isInDoubt: false, needsRecheck: true })
+    // Forgetting everything twice more would load the whole cache three times.
+    invalidations.push({ key, isPrefix, isInDoubt: false, needsRecheck: !isPrefix || key !== "" })
   }
   return invalidations
 }
