@@ -11,6 +11,7 @@ import type * as Layer from "effect/Layer";
 import type * as Option from "effect/Option";
 import type * as Schema from "effect/Schema";
 import type * as Scope from "effect/Scope";
+import type * as Stream from "effect/Stream";
 import type { RegistryError } from "./RegistryError.ts";
 export * from "./RegistryError.ts";
 export interface CallContext {
@@ -19,29 +20,36 @@ export interface CallContext {
 }
 export interface Hold {
     readonly ended: Effect.Effect<"released" | "replaced" | "closed">;
+    readonly close: Effect.Effect<void>;
+}
+export interface HoldOptions {
+    readonly keepOnShutdown?: boolean | undefined;
 }
 export interface CallOptions {
     readonly timeout?: Duration.Input | undefined;
     readonly repeatable?: boolean | undefined;
+    readonly wait?: boolean | undefined;
 }
-export interface Registry<In = unknown, Out = unknown, E = never> {
+export interface Registry<In = unknown, Out = unknown, E = never, Item = unknown> {
     readonly name: string;
-    readonly hold: <R = never>(key: string, handler: (input: In, context: CallContext) => Effect.Effect<Out, E, R>) => Effect.Effect<Hold, RegistryError, Scope.Scope | R>;
+    readonly hold: <R = never>(key: string, handler: (input: In, context: CallContext) => Effect.Effect<Out, E, R> | Stream.Stream<Item, E, R>, options?: HoldOptions) => Effect.Effect<Hold, RegistryError, Scope.Scope | R>;
     readonly call: (key: string, input: In, options?: CallOptions) => Effect.Effect<Out, E | RegistryError>;
+    readonly stream: (key: string, input: In, options?: CallOptions) => Stream.Stream<Item, E | RegistryError>;
     readonly holderOf: (key: string) => Effect.Effect<Option.Option<NodeName>, RegistryError>;
 }
-export interface Options<In, Out, E> {
+export interface Options<In, Out, E, Item = unknown> {
     readonly input?: Schema.Codec<In, unknown> | undefined;
     readonly output?: Schema.Codec<Out, unknown> | undefined;
+    readonly yields?: Schema.Codec<Item, unknown> | undefined;
     readonly error?: Schema.Codec<E, unknown> | undefined;
 }
-export declare const make: <In = unknown, Out = unknown, E = never>(name: string, options?: Options<In, Out, E>) => Effect.Effect<Registry<In, Out, E>, ChannelError | OptionInvalid, Cluster | Scope.Scope>;
-export interface ServiceClass<Self, Id extends string, In, Out, E> extends Context.ServiceClass<Self, Id, Registry<In, Out, E>> {
+export declare const make: <In = unknown, Out = unknown, E = never, Item = unknown>(name: string, options?: Options<In, Out, E, Item>) => Effect.Effect<Registry<In, Out, E, Item>, ChannelError | OptionInvalid, Cluster | Scope.Scope>;
+export interface ServiceClass<Self, Id extends string, In, Out, E, Item = unknown> extends Context.ServiceClass<Self, Id, Registry<In, Out, E, Item>> {
     readonly layer: Layer.Layer<Self, ChannelError | OptionInvalid, Cluster>;
 }
-export declare const Service: <Self>() => <const Id extends string, In = unknown, Out = unknown, E = never>(id: Id, options: {
+export declare const Service: <Self>() => <const Id extends string, In = unknown, Out = unknown, E = never, Item = unknown>(id: Id, options: {
     readonly name: string;
-} & Options<In, Out, E>) => ServiceClass<Self, Id, In, Out, E>;
+} & Options<In, Out, E, Item>) => ServiceClass<Self, Id, In, Out, E, Item>;
 
 // ---- @gc/registry: RegistryError
 import * as Schema from "effect/Schema";

@@ -2,11 +2,21 @@
 import type { TypedSchema } from "./Procedure.ts"
 
 /** The options for `registry()`. The schemas work like those of a procedure. */
-export interface RegistryOptions<I extends TypedSchema = TypedSchema, O extends TypedSchema = TypedSchema> {
+export interface RegistryOptions<
+  I extends TypedSchema = TypedSchema,
+  O extends TypedSchema = TypedSchema,
+  Y extends TypedSchema = TypedSchema
+> {
   /** The schema of a call's input, which the holder checks. Default: any JSON value. */
   readonly input?: I | undefined
   /** The schema of an answer, which both sides check. Default: any JSON value. */
   readonly output?: O | undefined
+  /**
+   * The schema of an item of a stream, which both sides check. Default: any JSON value.
+   *
+   * @since 0.7.0
+   */
+  readonly yields?: Y | undefined
 }
 
 /** What the handler of a key knows about its call. */
@@ -28,10 +38,24 @@ export interface Hold extends Disposable {
   readonly signal: AbortSignal
   /** Ends the hold, and cancels the calls that are running on it. It has no effect on a newer hold of the same key. */
   end(): void
+  /**
+   * Gives up the key, and ends the hold once its running calls and streams have finished. A handler can therefore close its own hold
+   * and still answer. `signal` aborts when they have finished.
+   *
+   * @since 0.7.0
+   */
+  close(): void
 }
 
 /** The options for `hold()`. */
 export interface HoldOptions {
+  /**
+   * Whether the hold stands for work that finishes on your node. If so, a shutdown waits for the hold to end for as long as it waits
+   * for `waitUntil()`, and the key stays reachable meanwhile. Default: `false`.
+   *
+   * @since 0.7.0
+   */
+  readonly keepOnShutdown?: boolean | undefined
   /** Ends the hold when it aborts. Default: none. */
   readonly signal?: AbortSignal | undefined
 }
@@ -48,6 +72,13 @@ export interface RegistryCallOptions {
    * twice with the same ID, but only once after a holder has gone down. Default: `false`.
    */
   readonly repeatable?: boolean | undefined
+  /**
+   * Whether to wait for a holder if nobody holds the key. With `false`, gc asks the members instead, and fails with `notHeld` as soon
+   * as all of them have answered. Default: `true`.
+   *
+   * @since 0.7.0
+   */
+  readonly wait?: boolean | undefined
   /** Lets you cancel the call. When the signal aborts, the promise rejects with its reason. Default: none. */
   readonly signal?: AbortSignal | undefined
 }
@@ -55,18 +86,23 @@ export interface RegistryCallOptions {
 /**
  * The keys of all members that have opened a registry with this name. A key is a string of 1 to 256 characters, and any other is
  * rejected with `OptionInvalid`. Callers send an `In` and get an `Out`, while a handler gets a `Received` and returns a `Returned`.
+ * For a stream, the handler yields a `Yielded`, and the reader gets an `Item`.
  * [The guide](https://github.com/gc-cluster/gc/blob/main/docs/guides/registry.md) explains the guarantees.
  */
-export interface Registry<In = unknown, Out = unknown, Received = In, Returned = Out> {
+export interface Registry<In = unknown, Out = unknown, Received = In, Returned = Out, Item = unknown, Yielded = Item> {
   /** The name of the registry. */
   readonly name: string
   /**
-   * Holds a key until you end the hold or a newer one takes over, and answers its calls with the handler. Throws `RegistryFull` if
-   * your node has no room for the key. If your node is leaving or has left, the hold ends immediately.
+   * Holds a key until you end the hold or a newer one takes over, and answers its calls and streams with the handler. Throws `RegistryFull` if
+   * your node has no room for the key. If your node is leaving or has left, the hold ends immediately, unless it has
+   * `keepOnShutdown` and the node is still waiting for such holds.
    */
   hold(
     key: string,
-    handler: (input: Received, context: RegistryContext) => Returned | PromiseLike<Returned>,
+    handler: (
+      input: Received,
+      context: RegistryContext
+    ) => Returned | AsyncIterable<Yielded> | PromiseLike<Returned | AsyncIterable<Yielded>>,
     options?: HoldOptions
   ): Hold
   /**
@@ -74,6 +110,13 @@ export interface Registry<In = unknown, Out = unknown, Received = In, Returned =
    * `CallError`. Its code is `notHeld` if nobody holds the key when the time is up, and `stopped` if the hold ended during the call.
    */
   call(key: string, input: In, options?: RegistryCallOptions): Promise<Out>
+  /**
+   * Yields the items of the async iterable that the holder of a key returns. It works like `cluster.stream`, and fails like `call`.
+   * If the hold ends in the middle, your loop gets the error `stopped` instead of the items of another holder.
+   *
+   * @since 0.7.0
+   */
+  stream(key: string, input: In, options?: RegistryCallOptions): AsyncGenerator<Item, void, undefined>
   /** Returns the name of the node that holds a key as far as your node knows, or `undefined` if there is none. */
   holderOf(key: string): string | undefined
 }

@@ -11,8 +11,13 @@
  * - A call waits for a holder until its timeout. It runs at most once, unless it is repeatable.
  * - The calls of one node to one key start in the order in which you have made them, also when the key moves. A call doesn't wait
  *   for the answers to the earlier ones, unless 32 of them are running, or they are still on a previous holder.
+ * - With `wait: false`, a call or stream finds every hold that had begun on a member before it and hasn't ended, and otherwise fails
+ *   with `NotHeld` within two round trips. If a member doesn't answer, it waits until that member is down, or times out.
+ * - A stream delivers its items in order and at its reader's pace, and ends with an error rather than a gap. After its first item, it
+ *   never moves to another holder. Streams have no order among themselves or with calls, and never hold up a call.
  * - A node that is stopping keeps its holds. When it leaves, each of them refuses new calls, which wait for the next holder, and
  *   ends once its running calls have finished. The node also waits for its own open calls. All this has to fit into `drainTimeout`.
+ *   The streams of such a hold fail with `stopped`. A hold with `keepOnShutdown` instead accepts calls and streams until you end it.
  * - The tools show the keys as the presence `registry.NAME`, and the calls as a procedure with that name.
  *
  * **Gotchas**
@@ -37,6 +42,7 @@ import type * as Layer from "effect/Layer"
 import type * as Option from "effect/Option"
 import type * as Schema from "effect/Schema"
 import type * as Scope from "effect/Scope"
+import type * as Stream from "effect/Stream"
 import { makeRegistry } from "./internal/makeRegistry.ts"
 import type { RegistryError } from "./RegistryError.ts"
 
@@ -64,9 +70,31 @@ export interface CallContext {
 export interface Hold {
   /**
    * Waits until the hold has ended, and says why. It is `"replaced"` if a newer hold has taken over, `"closed"` if the registry
-   * has closed or your node is leaving, and `"released"` if the hold's own scope has closed.
+   * has closed or your node is leaving, and `"released"` if you have closed the hold or its scope.
    */
   readonly ended: Effect.Effect<"released" | "replaced" | "closed">
+  /**
+   * Gives up the key, and ends the hold once its running calls and streams have finished. It doesn't wait for them, so a handler
+   * can close its own hold. Wait for `ended` before you close the hold's scope, which would cancel them.
+   *
+   * @since 0.7.0
+   */
+  readonly close: Effect.Effect<void>
+}
+
+/**
+ * The options of a hold.
+ *
+ * @category models
+ * @since 0.7.0
+ */
+export interface HoldOptions {
+  // holdOptions of "./internal/options.ts", written by "npm run generate"
+  /**
+   * Whether the hold stands for work that finishes on your node. If so, a shutdown waits for the hold to end, within
+   * `drainTimeout`, and the key stays reachable meanwhile. Default: `false`.
+   */
+  readonly keepOnShutdown?: boolean | undefined
 }
 
 /**
@@ -86,6 +114,11 @@ export interface CallOptions {
    * it up to twice with the same ID, but only once after a holder has gone down. Default: `false`.
    */
   readonly repeatable?: boolean | undefined
+  /**
+   * Whether to wait for a holder if nobody holds the key. With `false`, gc asks the members instead, and fails with
+   * `NotHeld` as soon as all of them have answered. Default: `true`.
+   */
+  readonly wait?: boolean | undefined
 }
 
 /**
@@ -95,17 +128,18 @@ export interface CallOptions {
  * @category models
  * @since 0.6.0
  */
-export interface Registry<In = unknown, Out = unknown, E = never> {
+export interface Registry<In = unknown, Out = unknown, E = never, Item = unknown> {
   /** The name of the registry. */
   readonly name: string
   /**
-   * Holds a key until the scope closes or a newer hold takes over, and answers its calls with the handler. The handler is
+   * Holds a key until the scope closes or a newer hold takes over, and answers its calls and streams with the handler. The handler is
    * interrupted when its caller gives up or the hold ends. If the scope closes while your node is stopping, it first waits for
    * the running calls. Fails with `RegistryFull` if your node has no room for the key.
    */
   readonly hold: <R = never>(
     key: string,
-    handler: (input: In, context: CallContext) => Effect.Effect<Out, E, R>
+    handler: (input: In, context: CallContext) => Effect.Effect<Out, E, R> | Stream.Stream<Item, E, R>,
+    options?: HoldOptions
   ) => Effect.Effect<Hold, RegistryError, Scope.Scope | R>
   /**
    * Calls the holder of a key, and waits for one if there is none. Fails with `NotHeld` if nobody holds the key when the time is
@@ -113,6 +147,13 @@ export interface Registry<In = unknown, Out = unknown, E = never> {
    * the schema, is a defect.
    */
   readonly call: (key: string, input: In, options?: CallOptions) => Effect.Effect<Out, E | RegistryError>
+  /**
+   * Reads the stream that the holder of a key returns, and fails like `call`. `timeout` limits each wait for an item, and
+   * `repeatable` only applies until the first item. If the handler returns an effect, its result is the only item.
+   *
+   * @since 0.7.0
+   */
+  readonly stream: (key: string, input: In, options?: CallOptions) => Stream.Stream<Item, E | RegistryError>
   /** Returns the node that holds a key, as far as your node knows. It never waits. */
   readonly holderOf: (key: string) => Effect.Effect<Option.Option<NodeName>, RegistryError>
 }
@@ -123,11 +164,17 @@ export interface Registry<In = unknown, Out = unknown, E = never> {
  * @category models
  * @since 0.6.0
  */
-export interface Options<In, Out, E> {
+export interface Options<In, Out, E, Item = unknown> {
   /** The schema of a call's input. Default: any JSON value. */
   readonly input?: Schema.Codec<In, unknown> | undefined
   /** The schema of an answer. Default: any JSON value. */
   readonly output?: Schema.Codec<Out, unknown> | undefined
+  /**
+   * The schema of an item of a stream. Default: any JSON value.
+   *
+   * @since 0.7.0
+   */
+  readonly yields?: Schema.Codec<Item, unknown> | undefined
   /** The schema of the errors with which a handler can fail. Default: none. */
   readonly error?: Schema.Codec<E, unknown> | undefined
 }
@@ -149,12 +196,12 @@ export interface Options<In, Out, E> {
  * @category constructors
  * @since 0.6.0
  */
-export const make = <In = unknown, Out = unknown, E = never>(
+export const make = <In = unknown, Out = unknown, E = never, Item = unknown>(
   name: string,
-  options?: Options<In, Out, E>
-): Effect.Effect<Registry<In, Out, E>, ChannelError | OptionInvalid, Cluster | Scope.Scope> =>
+  options?: Options<In, Out, E, Item>
+): Effect.Effect<Registry<In, Out, E, Item>, ChannelError | OptionInvalid, Cluster | Scope.Scope> =>
   makeRegistry(name, options) as Effect.Effect<
-    Registry<In, Out, E>,
+    Registry<In, Out, E, Item>,
     ChannelError | OptionInvalid,
     Cluster | Scope.Scope
   >
@@ -165,10 +212,10 @@ export const make = <In = unknown, Out = unknown, E = never>(
  * @category models
  * @since 0.6.0
  */
-export interface ServiceClass<Self, Id extends string, In, Out, E> extends Context.ServiceClass<
+export interface ServiceClass<Self, Id extends string, In, Out, E, Item = unknown> extends Context.ServiceClass<
   Self,
   Id,
-  Registry<In, Out, E>
+  Registry<In, Out, E, Item>
 > {
   /** Opens the registry, after waiting up to 3 seconds for the other nodes, and waits for their keys. */
   readonly layer: Layer.Layer<Self, ChannelError | OptionInvalid, Cluster>
@@ -195,13 +242,13 @@ export interface ServiceClass<Self, Id extends string, In, Out, E> extends Conte
  */
 export const Service =
   <Self>() =>
-  <const Id extends string, In = unknown, Out = unknown, E = never>(
+  <const Id extends string, In = unknown, Out = unknown, E = never, Item = unknown>(
     id: Id,
-    options: { readonly name: string } & Options<In, Out, E>
-  ): ServiceClass<Self, Id, In, Out, E> => {
+    options: { readonly name: string } & Options<In, Out, E, Item>
+  ): ServiceClass<Self, Id, In, Out, E, Item> => {
     expectUnwrapped(options, "options")
     const { name, ...schemas } = options
-    return serviceClass<Self, Id, Registry<In, Out, E>, ChannelError | OptionInvalid, Cluster | Scope.Scope>(
+    return serviceClass<Self, Id, Registry<In, Out, E, Item>, ChannelError | OptionInvalid, Cluster | Scope.Scope>(
       id,
       make(name, schemas)
     )

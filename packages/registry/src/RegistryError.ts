@@ -35,7 +35,7 @@ export class RegistryFull extends TaggedError<RegistryFull>("@gc/registry/Regist
 }
 
 /**
- * Nobody held the key when the call timed out.
+ * Nobody held the key when the call timed out, or when a call with `wait: false` asked the members.
  *
  * @category errors
  * @since 0.6.0

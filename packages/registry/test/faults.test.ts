@@ -1,9 +1,9 @@
-/** Runs three nodes whose clocks are hours apart through generated connections, calls and faults. */
+/** Runs three nodes whose clocks are hours apart through generated connections, calls, streams and faults. */
 import { assert, describe, it } from "@effect/vitest"
 import { Cluster } from "@gc/core/Cluster"
 import * as Registry from "@gc/registry"
 import { TestNodes } from "@gc/testkit"
-import { Effect, Exit, Option, Random, References, Schema, Scope } from "effect"
+import { Effect, Exit, Option, Random, References, Schema, Scope, Stream } from "effect"
 import { TestClock } from "effect/testing"
 import { openOn, withClock } from "./support/registries.ts"
 
@@ -30,6 +30,17 @@ interface Command {
   outcome?: "answered" | "mayHaveRun" | "notRun"
 }
 
+/** A stream, or a call that doesn't wait for a holder. */
+interface Visit {
+  readonly server: object
+  readonly items: Array<readonly [connection: number, index: number]>
+  hasEnded: boolean
+}
+
+/** The inputs of a stream and of such a call. Those of commands aren't negative. */
+const [follow, peek] = [-1, -2]
+const streamLength = 8
+
 const runFaults = Effect.fnUntraced(function* (seed: number) {
   const { network, nodes, start } = yield* TestNodes.make(hosts, {
     network: { seed, latency: "5 millis", jitter: "20 millis" },
@@ -38,6 +49,7 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
   const scope = yield* Effect.scope
   const connections: Array<Connection> = []
   const commands: Array<Command> = []
+  const visits: Array<Visit> = []
   const starts: Array<number> = []
   const problems: Array<string> = []
   const story: Array<string> = []
@@ -45,7 +57,11 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
   const open = Effect.fnUntraced(function* (node: TestNodes.TestNode, host: string) {
     const offset = (yield* between(0, 5)) * hour
     story.push(`${host} is ${offset / hour} hours ahead`)
-    const making = Registry.make("devices", { input: Schema.Int, output: Schema.Int })
+    const making = Registry.make("devices", {
+      input: Schema.Int,
+      output: Schema.Int,
+      yields: Schema.Tuple([Schema.Int, Schema.Int])
+    })
     const cluster = withClock(node.cluster, () => offset)
     const { services, value } = yield* openOn(node, Effect.provideService(making, Cluster, cluster))
     // This fiber stands still once its node has been killed, because it runs on that node's clock.
@@ -55,6 +71,7 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
   })
   const servers = new Map<string, Effect.Success<ReturnType<typeof open>>>()
   for (const host of hosts) servers.set(host, yield* open(nodes[host], host))
+  const stopping = new Set<object>()
   const isLive = ({ server }: { readonly server: object }) => [...servers.values()].some((each) => each === server)
 
   const connect = Effect.fnUntraced(function* (host: string, key: string) {
@@ -67,7 +84,14 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
     connections.push(connection)
     story.push(`${key} connects to ${host}`)
     const delay = yield* oneOf([0, 0, 30, 500])
+    const own = connections.length
     const handler = (number: number, { id }: Registry.CallContext) => {
+      if (number === peek) return Effect.succeed(own)
+      if (number === follow) {
+        return Stream.mapEffect(Stream.range(0, streamLength - 1), (index) =>
+          Effect.as(Effect.sleep(delay), [own, index] as const)
+        )
+      }
       if (commands[number]!.ids.push(id) === 1) starts.push(number)
       return delay === 0 ? Effect.succeed(number) : Effect.as(Effect.sleep(delay), number)
     }
@@ -78,6 +102,46 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
       if (isNewest && connection.endedBy === "replaced") problems.push(`the newest hold of ${key} has lost`)
     })
     yield* server.fork(holding)
+  })
+
+  const read = Effect.fnUntraced(function* (host: string, key: string) {
+    const server = servers.get(host)!
+    const visit: Visit = { server, items: [], hasEnded: false }
+    visits.push(visit)
+    const options = { wait: yield* Random.nextBoolean, repeatable: yield* Random.nextBoolean, timeout: 5_000 }
+    const reading = Stream.runForEach(server.registry.stream(key, follow, options), (item) =>
+      Effect.sync(() => visit.items.push(item))
+    )
+    const onExit = (exit: Exit.Exit<void, unknown>) => {
+      visit.hasEnded = true
+      if (Exit.hasDies(exit)) problems.push(`a stream from ${key} has died`)
+      if (Exit.isSuccess(exit) && visit.items.length !== streamLength) problems.push(`a stream from ${key} ended early`)
+    }
+    yield* server.fork(Effect.map(Effect.exit(reading), onExit))
+  })
+
+  let sessions = 0
+  /** Calls a key that has been held in this very instant, or never. Only a verdict on its holder may hide it. */
+  const lookUp = Effect.fnUntraced(function* (host: string, holderHost: string) {
+    const [server, holder, key] = [servers.get(host)!, servers.get(holderHost)!, `session-${sessions++}`]
+    const isHeld = yield* Random.nextBoolean
+    if (isHeld) yield* holder.fork(Scope.provide(holder.registry.hold(key, Effect.succeed), scope))
+    const visit: Visit = { server, items: [], hasEnded: false }
+    visits.push(visit)
+    const isMember = Effect.map(server.node.cluster.members, (all) =>
+      all.some(({ name }) => name === holder.node.cluster.self.name)
+    )
+    const calling = Effect.gen(function* () {
+      const wasMember = yield* isMember
+      const found = server.registry.call(key, peek, { wait: false, timeout: 20_000 })
+      const outcome = yield* Effect.match(found, { onSuccess: () => "found", onFailure: ({ reason }) => reason._tag })
+      visit.hasEnded = true
+      const isMissed = isHeld && outcome === "NotHeld" && isLive({ server: holder }) && !stopping.has(holder)
+      if (isMissed && wasMember && (yield* isMember)) problems.push(`${host} has missed ${key} on ${holderHost}`)
+      if (!isHeld && outcome !== "NotHeld" && !stopping.has(server))
+        problems.push(`${host} got ${outcome} for the unknown ${key}`)
+    })
+    yield* server.fork(calling)
   })
 
   const call = Effect.fnUntraced(function* (host: string, key: string) {
@@ -102,6 +166,8 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
     for (const millis of [0, 10, 20, 40, 130, 0]) {
       yield* call(host, key)
       yield* call(yield* oneOf(hosts), yield* oneOf(keys))
+      if (millis === 10) yield* read(yield* oneOf(hosts), yield* oneOf(keys))
+      if (millis === 40) yield* lookUp(yield* oneOf(hosts), yield* oneOf(hosts))
       yield* TestClock.adjust(millis)
     }
   })
@@ -137,6 +203,7 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
       yield* Effect.repeat(move, { times: 2 })
       yield* heal
     } else {
+      stopping.add(servers.get(host)!)
       yield* servers.get(host)!.node[fault]
       servers.set(host, yield* open(yield* start(host), host))
       yield* heal
@@ -171,6 +238,13 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
     if (new Set(ids).size > 1) problems.push(`call ${number} has changed its ID`)
     if (outcome === undefined && isLive(command)) problems.push(`call ${number} never ended`)
   }
+  for (const visit of visits) {
+    const { hasEnded, items } = visit
+    if (!hasEnded && isLive(visit)) problems.push("a stream or a lookup never ended")
+    if (items.some(([from, index], at) => from !== items[0]![0] || index !== at))
+      problems.push(`a stream has the items ${items.join(" ")}`)
+  }
+  if (!visits.some(({ items }) => items.length === streamLength)) problems.push("no stream was complete")
   const ids = starts.map((number) => commands[number]!.ids[0])
   if (new Set(ids).size < ids.length) problems.push("two calls share an ID")
   const latest = new Map<string, number>()
@@ -185,7 +259,7 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
 
 describe("a registry, once the faults have stopped", () => {
   it.effect.each(Array.from({ length: 20 }, (_, seed) => seed))(
-    "has the newest holder for each key, and has run no call twice or out of order (seed %i)",
+    "has the newest holder for each key, has run no call twice or out of order, and has missed no hold or item (seed %i)",
     (seed) => runFaults(seed).pipe(Random.withSeed(seed), Effect.provideService(References.MinimumLogLevel, "None")),
     30_000
   )

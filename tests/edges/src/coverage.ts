@@ -55,7 +55,8 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
   "node/Registry": {
     "the key of a registry": "Registry.holderOf",
     "the handler of a key": "Registry.hold",
-    "the input of a call to a key": "Registry.call"
+    "the input of a call to a key": "Registry.call",
+    "the input of a stream from a key": "Registry.stream"
   },
   "node/Topics": {
     "a message of topics": "Topics.publish",
@@ -143,7 +144,8 @@ export const tried: Readonly<Record<string, Readonly<Record<string, string>>>> =
     "the options of Registry": "make Service",
     "the key of Registry": "Registry.holderOf",
     "the handler of Registry": "Registry.hold",
-    "the input of Registry": "Registry.call"
+    "the input of Registry": "Registry.call",
+    "the input of a stream of Registry": "Registry.stream"
   },
   "rpc/ClusterRpc": {
     "a handler of ClusterRpc": "layerServer ServiceClass.layerServer",

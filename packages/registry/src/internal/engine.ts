@@ -12,6 +12,11 @@
  * unless that one has started on the same hold. It therefore can't overtake a request that a broken link has lost, or that is on
  * its way to a previous holder.
  *
+ * **Streams** are calls whose answers come in parts, as those of procedures do. They have no place in that order, and are never sent
+ * again after their first item. A call that doesn't wait for a holder asks the members before it fails (see `lookups.ts`).
+ *
+ * **In a shutdown,** a hold retires, unless it is **kept**. A kept hold is background work, and the node keeps serving for it.
+ *
  * A call is only sent again if it has certainly not run, or is repeatable. `Holds` owns this node's holds, and `Lines` its
  * calls. Both deal in bytes and callbacks, and each API adds its schemas and timeouts.
  */
@@ -20,7 +25,7 @@ import { Cluster, OptionInvalid } from "@gc/core/Cluster"
 import type { Entry } from "@gc/core/Presence"
 import { type Calls, callsOf, outcome, prefix, type Served } from "@gc/core/unstable/Calls"
 import { openPresence } from "@gc/core/unstable/Features"
-import { beforeLeaving, startWaitingCalls } from "@gc/core/unstable/Node"
+import { BackgroundWork, beforeLeaving, startWaitingCalls } from "@gc/core/unstable/Node"
 import { clip } from "@gc/core/unstable/Safeguards"
 import * as Effect from "effect/Effect"
 import * as Schema from "effect/Schema"
@@ -29,15 +34,17 @@ import { holderAmong, Holders } from "./holders.ts"
 import { type Accept, type Hold, type HoldEnd, Holds } from "./holds.ts"
 import { Lines } from "./lines.ts"
 import { SharedClock, shareTime } from "./sharedClock.ts"
-import { readLine } from "./wire.ts"
+import { type Head, type Lookup, readLine } from "./wire.ts"
 
 export interface Engine {
   /** The name of the registry's presence and of its procedure, under which the tools show it. */
   readonly fullName: string
   readonly calls: Calls
-  readonly lines: Pick<Lines, "cancel" | "start">
+  readonly lines: Pick<Lines, "cancel" | "confirm" | "start">
   /** Holds a valid key. Returns `undefined` if there is no room for it. `onEnd` may run before this returns. */
-  readonly hold: (key: string, accept: Accept, onEnd: (why: HoldEnd) => void) => Hold | undefined
+  readonly hold: (key: string, isKept: boolean, accept: Accept, onEnd: (why: HoldEnd) => void) => Hold | undefined
+  /** Gives up the key of a hold, which ends once its calls and streams have finished. */
+  readonly closeHold: (key: string, hold: Hold) => void
   readonly holderOf: (key: string) => Entry<number> | undefined
 }
 
@@ -48,15 +55,16 @@ const invalidName = (name: unknown): OptionInvalid =>
     expected: 'a string of 1 to 46 letters, digits, "_", "." or "-"; put whatever varies into the key'
   })
 
-/** Opens a registry until the scope closes, and waits for the keys of the other members. */
+/** Opens a registry until the scope closes, and waits for the keys of the other members. Kept holds become tasks of `shared`, if it is given. */
 export const openEngine = Effect.fnUntraced(function* (
-  name: string
+  name: string,
+  shared?: BackgroundWork
 ): Effect.fn.Return<Engine, ChannelError | OptionInvalid, Cluster | Scope.Scope> {
   if (typeof name !== "string" || !/^[\w.-]{1,46}$/.test(name)) return yield* invalidName(name)
   const fullName = `registry.${name}`
   const served = prefix + fullName
   const cluster = yield* Cluster
-  const { count, fork, nonce, now } = cluster.unstableHandle()
+  const { count, fork, log, nonce, now, shutdown } = cluster.unstableHandle()
   const calls = yield* callsOf(cluster)
   const { opened, publications, view } = yield* openPresence(fullName, Schema.Int)
 
@@ -76,12 +84,13 @@ export const openEngine = Effect.fnUntraced(function* (
     const end = body.indexOf(0x0a)
     const line = end < 0 ? undefined : readLine(body, end)
     if (line === undefined) return call.refuse("unreadable", `${fullName} is a registry, which you call with a key`)
-    if (typeof line !== "number") return holds.receive(call, line, body.subarray(end + 1))
-    clock.hear(line)
+    if (Array.isArray(line)) return holds.receive(call, line as Head, body.subarray(end + 1))
+    if (typeof line === "number") clock.hear(line)
     call.outcome = "uncounted"
-    call.answer(outcome.value, "")
+    call.answer(outcome.value, typeof line === "number" ? "" : JSON.stringify(holds.find(line as Lookup)))
   }
-  yield* calls.serve(served, onRequest)
+  const kept = holds.awaitKept((wait) => shutdown.waitFor(wait))
+  yield* calls.serve(served, onRequest, { beforeLeaving: kept })
   yield* shareTime(clock, calls, served)
 
   const close = (): void => {
@@ -106,22 +115,32 @@ export const openEngine = Effect.fnUntraced(function* (
     isScheduled = true
   })
   yield* Effect.addFinalizer(() => Effect.sync(close))
+  const background =
+    shared ?? new BackgroundWork(shutdown, (text) => log.warn(`kept ${fullName}`, text, { registry: name }))
+  if (shared === undefined) yield* Effect.addFinalizer(() => Effect.sync(() => background.close()))
 
   const retire = Effect.suspend(() => holds.retire())
   // The holds end first, so that their connections move, and this node's own calls find them there.
   const finish = Effect.suspend(() => {
     startWaitingCalls(cluster)
-    const first = Effect.all([retire, lines.finished], { concurrency: "unbounded", discard: true })
+    const first = Effect.all([retire, kept, lines.finished], { concurrency: "unbounded", discard: true })
     // As with other calls, those that the app has made in the meantime get one more wait.
     return Effect.andThen(first, lines.finished)
   })
   yield* beforeLeaving(cluster, finish, retire)
   yield* opened
 
-  const hold: Engine["hold"] = (key, accept, onEnd) => {
+  const hold: Engine["hold"] = (key, isKept, accept, onEnd) => {
     // `readChanges` may not have run since this entry arrived.
     clock.hear(holderOf(key)?.value ?? 0)
-    return holds.add(key, clock.next(), accept, onEnd)
+    let endTask: (() => void) | undefined
+    const held = holds.add(key, clock.next(), isKept, accept, (why) => {
+      endTask?.()
+      onEnd(why)
+    })
+    if (isKept && held !== undefined && held.endedBy === undefined)
+      endTask = background.begin(`keepOnShutdown in the registry ${name}`)
+    return held
   }
-  return { fullName, calls, lines, hold, holderOf }
+  return { fullName, calls, lines, hold, closeHold: (key, held) => holds.closeHold(key, held), holderOf }
 })

@@ -2,12 +2,13 @@
 import {
   answerOverhead,
   type Codec,
-  decode,
+  decodeRequest,
   describeFailure,
   describeInput,
   outcome,
   reasonOf,
   type Served,
+  unexpectedStream,
   type WireError,
   writeError,
   writeWithin
@@ -26,12 +27,15 @@ import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
 import type * as Fiber from "effect/Fiber"
 import type * as Schema from "effect/Schema"
+import * as Stream from "effect/Stream"
 import type { CallContext } from "../Registry.ts"
 import type { Accept } from "./holds.ts"
+import { sendItems } from "./sendItems.ts"
 
 export interface Codecs {
   readonly input: Codec
   readonly output: Codec
+  readonly yields: Codec
   readonly error: Codec
 }
 
@@ -39,7 +43,10 @@ export interface Handling {
   readonly name: string
   readonly codecs: Codecs
   readonly maxMessageSize: number
-  readonly handler: (input: never, context: CallContext) => Effect.Effect<unknown, unknown>
+  readonly handler: (
+    input: never,
+    context: CallContext
+  ) => Effect.Effect<unknown, unknown> | Stream.Stream<unknown, unknown>
   /** Starts a fiber with the services of the holder. */
   readonly run: <A, E>(effect: Effect.Effect<A, E>) => Fiber.Fiber<A, E>
 }
@@ -61,7 +68,8 @@ const sendExit = (
 ): Effect.Effect<void, unknown> => {
   const { codecs, maxMessageSize, name } = handling
   if (Exit.isSuccess(exit)) {
-    const answered = Effect.map(codecs.output.encode(exit.value), (json) =>
+    if (call.isStream && exit.value === undefined) return Effect.sync(() => call.answer(outcome.value, ""))
+    const answered = Effect.map((call.isStream ? codecs.yields : codecs.output).encode(exit.value), (json) =>
       call.answer(outcome.value, writeWithin(json, maxMessageSize))
     )
     return Effect.onError(answered, () => Effect.sync(() => releaseStreams(exit.value)))
@@ -88,7 +96,13 @@ const answer = (handling: Handling, { call, id }: Arrival, input: Exit.Exit<unkn
     if (!Cause.hasDies(input.cause) || tooDeep(Cause.squash(input.cause)) !== undefined) return rejected
     return Effect.andThen(logCause(`the input schema of ${handling.name} failed`, input.cause), rejected)
   }
-  const handled = Effect.suspend(() => handling.handler(input.value as never, { id, from: call.from }))
+  const handled = Effect.suspend((): Effect.Effect<unknown, unknown> => {
+    const result = handling.handler(input.value as never, { id, from: call.from })
+    if (!Stream.isStream(result)) return result as Effect.Effect<unknown, unknown>
+    if (call.isStream) return sendItems(call, result, handling.codecs.yields, handling.maxMessageSize)
+    call.refuse("unsendable", unexpectedStream)
+    return Effect.interrupt
+  })
   return Effect.flatMap(Effect.exit(handled), (exit) => sendExit(handling, call, exit))
 }
 
@@ -115,9 +129,9 @@ export const acceptWith = (handling: Handling): Accept => {
     }
   }
   return (call, body, id) => {
-    const json = decode(body)
-    if ("why" in json) return call.refuse("unreadable", json.why)
-    const decoding = handling.run(handling.codecs.input.decode(json.value))
+    const request = decodeRequest(body)
+    if (typeof request === "string") return call.refuse("unreadable", request)
+    const decoding = handling.run(handling.codecs.input.decode(request.message))
     arrivals.push({ call, id, decoding })
     call.onCancel = () => decoding.interruptUnsafe()
     decoding.addObserver(startReady)

@@ -3,7 +3,8 @@ import { PresenceError } from "@gc/core/Presence"
 import type { Served } from "@gc/core/unstable/Calls"
 import type { OpenPresence } from "@gc/core/unstable/Features"
 import * as Effect from "effect/Effect"
-import { type Head, refusal } from "./wire.ts"
+import * as Latch from "effect/Latch"
+import { type Found, type Head, type Lookup, refusal } from "./wire.ts"
 
 /** Why a hold has ended: by its owner, by a newer hold, or because its registry has closed or its node is leaving. */
 export type HoldEnd = "released" | "replaced" | "closed"
@@ -23,17 +24,26 @@ const none: ReadonlyArray<Started> = []
 export class Hold {
   /** Why the hold has ended, once it has. */
   endedBy: HoldEnd | undefined
+  readonly rank: number
+  /** Whether the app has asked a shutdown to wait for this hold. */
+  readonly isKept: boolean
   readonly #accept: Accept
   readonly #onEnd: (why: HoldEnd) => void
   /** A node has many holds with few callers each, and an array needs less memory than a map. */
   #started: ReadonlyArray<Started> = none
   #running: Set<Served> | undefined
   /** It is set while the hold refuses new calls, and ends after those that are running. */
-  #retiring: { readonly why: HoldEnd; readonly waiters: Array<() => void> } | undefined
+  #retiring: { readonly why: HoldEnd; readonly waiters: Array<() => void>; awaitsStreams: boolean } | undefined
 
-  constructor(accept: Accept, onEnd: (why: HoldEnd) => void) {
+  constructor(rank: number, isKept: boolean, accept: Accept, onEnd: (why: HoldEnd) => void) {
+    this.rank = rank
+    this.isKept = isKept
     this.#accept = accept
     this.#onEnd = onEnd
+  }
+
+  get isAccepting(): boolean {
+    return this.#retiring === undefined
   }
 
   /** Ends the hold, and cancels its calls. */
@@ -45,9 +55,17 @@ export class Hold {
     for (const resume of this.#retiring?.waiters ?? []) resume()
   }
 
-  /** Refuses new calls from now on, and ends the hold after the others. The returned effect waits for that. */
+  /** Refuses new calls and streams from now on, and ends the hold after the others. */
+  close(): void {
+    this.#retiring ??= { why: "released", waiters: [], awaitsStreams: true }
+    this.#endIfRetired()
+  }
+
+  /** Like `close`, but doesn't wait for streams, which may never end. The returned effect waits until the hold has ended. */
   retire(why: HoldEnd): Effect.Effect<void> {
-    const { waiters } = (this.#retiring ??= { why, waiters: [] })
+    this.#retiring ??= { why, waiters: [], awaitsStreams: false }
+    this.#retiring.awaitsStreams = false
+    const { waiters } = this.#retiring
     this.#endIfRetired()
     if (this.endedBy !== undefined) return Effect.void
     return Effect.callback((resume) => {
@@ -56,11 +74,19 @@ export class Hold {
     })
   }
 
-  receive(call: Served, [, session, number, after, wantsResult]: Head, input: Uint8Array, isGone: IsGone): void {
-    if (this.#retiring !== undefined) return refuse(call, refusal.ended)
-    const started = this.#startedOf(call.from, session, isGone)
-    if (started.number < after) return refuse(call, refusal.early)
-    started.number = Math.max(started.number, number)
+  receive(
+    call: Served,
+    [, session, number, after, wantsResult, isStream]: Head,
+    input: Uint8Array,
+    isGone: IsGone
+  ): void {
+    if (!this.isAccepting) return refuse(call, refusal.ended)
+    if (isStream === true) call.isStream = true
+    else {
+      const started = this.#startedOf(call.from, session, isGone)
+      if (started.number < after) return refuse(call, refusal.early)
+      started.number = Math.max(started.number, number)
+    }
     const running = (this.#running ??= new Set()).add(call)
     call.onEnded = () => {
       if (running.delete(call) && running.size === 0) this.#running = undefined
@@ -77,10 +103,14 @@ export class Hold {
   }
 
   #endIfRetired(): void {
-    if (this.#retiring !== undefined && this.#running === undefined) this.end(this.#retiring.why)
+    if (this.#retiring === undefined) return
+    const { awaitsStreams, why } = this.#retiring
+    if (this.#running?.values().some(({ isStream }) => awaitsStreams || !isStream) !== true) this.end(why)
   }
 }
 
+type Publications = OpenPresence<number>["publications"]
+type Written = Parameters<Publications["end"]>[0]
 type IsGone = (node: string) => boolean
 
 const refuse = (call: Served, why: number): void => {
@@ -90,21 +120,28 @@ const refuse = (call: Served, why: number): void => {
 
 export class Holds {
   readonly #holds = new Map<string, Hold>()
-  readonly #publications: OpenPresence<number>["publications"]
+  /** The entries of the holds that haven't ended. A closed hold stays here without one while its calls finish. */
+  readonly #entries = new Map<Hold, Written | undefined>()
+  readonly #publications: Publications
   readonly #isGone: IsGone
-  #isClosed = false
+  /** The number of holds that a shutdown waits for. The latch is open while there are none. */
+  #kept = 0
+  readonly #noneKept = Latch.makeUnsafe(true)
+  /** Which new holds are accepted. */
+  #accepts: "all" | "kept" | "none" = "all"
 
-  constructor(publications: OpenPresence<number>["publications"], isGone: IsGone) {
+  constructor(publications: Publications, isGone: IsGone) {
     this.#publications = publications
     this.#isGone = isGone
   }
 
   /** Holds a valid key. Returns `undefined` if there is no room for it. */
-  add(key: string, rank: number, accept: Accept, onEnd: (why: HoldEnd) => void): Hold | undefined {
-    const entry = this.#isClosed ? undefined : this.#publications.begin(undefined, key, rank)
+  add(key: string, rank: number, isKept: boolean, accept: Accept, onEnd: (why: HoldEnd) => void): Hold | undefined {
+    const isInTime = this.#accepts === "all" || (this.#accepts === "kept" && isKept)
+    const entry = isInTime ? this.#publications.begin(undefined, key, rank) : undefined
     // A connection can arrive while its node is leaving. It has to move on like the others, which is no error.
     if (entry === undefined || entry instanceof PresenceError) {
-      const late = new Hold(accept, onEnd)
+      const late = new Hold(rank, isKept, accept, onEnd)
       late.end("closed")
       return late
     }
@@ -112,15 +149,41 @@ export class Holds {
       this.#publications.end(entry)
       return undefined
     }
-    const hold: Hold = new Hold(accept, (why) => {
-      if (this.#holds.get(key) === hold) this.#holds.delete(key)
-      this.#publications.end(entry)
+    const hold: Hold = new Hold(rank, isKept, accept, (why) => {
+      this.#giveUp(key, hold)
+      this.#entries.delete(hold)
       onEnd(why)
+      if (isKept && --this.#kept === 0) this.#noneKept.openUnsafe()
     })
+    if (isKept && this.#kept++ === 0) this.#noneKept.closeUnsafe()
     const older = this.#holds.get(key)
     this.#holds.set(key, hold)
+    this.#entries.set(hold, entry)
     older?.end("replaced")
     return hold
+  }
+
+  /** Gives up a hold's key immediately, so that a newer hold doesn't cancel the calls and streams that are still finishing. */
+  closeHold(key: string, hold: Hold): void {
+    this.#giveUp(key, hold)
+    hold.close()
+  }
+
+  #giveUp(key: string, hold: Hold): void {
+    const entry = this.#entries.get(hold)
+    if (entry === undefined) return
+    if (this.#holds.get(key) === hold) this.#holds.delete(key)
+    this.#entries.set(hold, undefined)
+    this.#publications.end(entry)
+  }
+
+  find({ keys }: Lookup): ReadonlyArray<Found> {
+    const found: Array<Found> = []
+    keys.forEach((key, index) => {
+      const hold = this.#holds.get(key)
+      if (hold?.isAccepting === true) found.push([index, hold.rank])
+    })
+    return found
   }
 
   get(key: string): Hold | undefined {
@@ -133,17 +196,25 @@ export class Holds {
     else hold.receive(call, head, input, this.#isGone)
   }
 
-  /** Ends each hold as soon as its calls have finished. The returned effect waits for all of them. */
+  /** Ends each hold that isn't kept as soon as its calls have finished. The returned effect waits for all of them. */
   retire(): Effect.Effect<void> {
-    this.#isClosed = true
+    if (this.#accepts === "all") this.#accepts = "kept"
+    const ordinary = [...this.#entries.keys()].filter(({ isKept }) => !isKept)
     return Effect.all(
-      Array.from(this.#holds.values(), (hold) => hold.retire("closed")),
+      ordinary.map((hold) => hold.retire("closed")),
       { discard: true }
     )
   }
 
+  /** Waits until no kept hold is left, and accepts no holds from then on. `within` limits the wait. */
+  awaitKept(within: (wait: Effect.Effect<void>) => Effect.Effect<void>): Effect.Effect<void> {
+    return Effect.suspend(() =>
+      Effect.map(this.#kept === 0 ? Effect.void : within(this.#noneKept.await), () => void (this.#accepts = "none"))
+    )
+  }
+
   close(): void {
-    this.#isClosed = true
-    for (const hold of this.#holds.values()) hold.end("closed")
+    this.#accepts = "none"
+    for (const hold of this.#entries.keys()) hold.end("closed")
   }
 }

@@ -1,13 +1,25 @@
-/** The caller's side of a registry. The open calls to each key form a line, in the order in which the app has made them. */
+/**
+ * The caller's side of a registry. The open calls to each key form a line, in the order in which the app has made them. The streams
+ * from a key form a second line, in which none waits for another, so that they never hold up a call.
+ */
 import type { Entry } from "@gc/core/Presence"
-import { Call, type Calls, type Failure, type FailureReason, mayHaveRun } from "@gc/core/unstable/Calls"
+import { Call, type Calls, type Failure, type FailureReason, maxCalls, mayHaveRun } from "@gc/core/unstable/Calls"
 import * as Effect from "effect/Effect"
+import { holderAmong } from "./holders.ts"
+import { Lookups } from "./lookups.ts"
 import { refusal, writeHead } from "./wire.ts"
 
 /** How many calls to one key are under way at a time. A slow key therefore can't use up the calls that a member accepts. */
 const maxSent = 32
 
-/** How many calls to one key can be open, and how many calls to all keys can be waiting to be sent. */
+/**
+ * A stream waits once its member has this many of our calls in progress, and a call to a key at the second number. Streams thus leave
+ * room for those calls, and both leave room for ordinary calls, which would fail instead of waiting.
+ */
+const maxCallsForStream = maxCalls / 2
+const maxCallsForCall = (3 * maxCalls) / 4
+
+/** How many calls or streams of one key can be open, and how many calls to all keys can be waiting to be sent. */
 const maxLine = 1_024
 const maxWaiting = 65_536
 
@@ -28,12 +40,16 @@ export interface Problem {
   readonly isPermanent?: boolean | undefined
 }
 
-/** A call of the app. Unless it is cancelled, exactly one of its two methods is called, once. */
+/** A call of the app. Unless it is cancelled, either `onAnswer` or `onProblem` is called, once. */
 export interface Request {
   /** The input, as JSON. */
   readonly body: string
   readonly isRepeatable: boolean
+  /** Whether it waits for a holder if nobody holds the key. */
+  readonly waits: boolean
   readonly wantsResult?: boolean
+  /** Only a stream has this method, which handles a batch of items. The next batch follows once you `confirm` it. */
+  onItems?(body: Uint8Array, node: string): void
   /** Handles an answer in the format of procedures. The body is only valid until it returns. */
   onAnswer(first: number, body: Uint8Array, node: string): unknown
   onProblem(problem: Problem): void
@@ -58,7 +74,10 @@ type Holder = Entry<number>
 
 interface Line {
   readonly key: string
+  readonly isForStreams: boolean
   readonly tickets: Array<Ticket>
+  /** A hold that a lookup has found. Its entry may not be in the presence yet. */
+  found: Holder | undefined
   /** The latest hold that is known to accept no calls. Its entry may still be in the presence. */
   ended: Holder | undefined
   /** The hold with which there has just been a setback. */
@@ -67,6 +86,9 @@ interface Line {
 }
 
 const isSame = (a: Holder, b: Holder | undefined): boolean => a.value === b?.value && a.node === b.node
+
+/** Whether a call is waiting to be sent, and fails if nobody holds its key. */
+const needsLookup = ({ attempt, request }: Ticket): boolean => attempt === undefined && !request.waits
 
 /** One try to deliver a call to one hold. */
 class Attempt extends Call {
@@ -78,9 +100,14 @@ class Attempt extends Call {
     super(name, holder.node, body, false)
     // It is normal for an attempt to fail while a key moves.
     this.isCounted = false
+    this.maxCalls = ticket.line.isForStreams ? maxCallsForStream : maxCallsForCall
     this.holder = holder
     this.#ticket = ticket
     this.#lines = lines
+  }
+
+  override onPart(body: Uint8Array): void {
+    this.#ticket.request.onItems?.(body, this.node)
   }
 
   onAnswer(first: number, body: Uint8Array): boolean {
@@ -108,6 +135,8 @@ const closed = { node: "", detail: "the registry has closed, or this node has le
 export class Lines {
   readonly #parts: Parts
   readonly #lines = new Map<string, Line>()
+  readonly #streamLines = new Map<string, Line>()
+  readonly #lookups: Lookups<Line>
   readonly #paused = new Set<Line>()
   #lastNumber = 0
   #open = 0
@@ -117,22 +146,54 @@ export class Lines {
 
   constructor(parts: Parts) {
     this.#parts = parts
+    this.#lookups = new Lookups({
+      calls: parts.calls,
+      name: parts.name,
+      onFound: (line, holder) => {
+        line.found = line.found === undefined ? holder : holderAmong([line.found, holder])
+        this.#advance(line)
+      },
+      onRound: () => {
+        const last = this.#lastNumber
+        return (missing, found) => {
+          for (const line of missing) this.#failMisses(line, last)
+          for (const line of found) this.#advance(line)
+        }
+      }
+    })
   }
 
   /** Starts a call to a valid key. If it fails immediately, `onProblem` runs before this returns. */
   start(key: string, request: Request): Ticket {
-    let line = this.#lines.get(key)
+    const isForStreams = request.onItems !== undefined
+    const lines = isForStreams ? this.#streamLines : this.#lines
+    let line = lines.get(key)
     if (line === undefined) {
-      line = { key, tickets: [], ended: undefined, paused: undefined, isAdvancing: false }
-      this.#lines.set(key, line)
+      line = {
+        key,
+        isForStreams,
+        tickets: [],
+        found: undefined,
+        ended: undefined,
+        paused: undefined,
+        isAdvancing: false
+      }
+      lines.set(key, line)
     }
     const number = ++this.#lastNumber
     const ticket: Ticket = { request, line, number, attempt: undefined, runs: 0, setback: undefined, isOpen: true }
     line.tickets.push(ticket)
     this.#open++
     if (this.#isClosed) this.#fail(ticket, { reason: "notSent", ...closed })
+    else if (line.tickets.length > maxLine)
+      this.#refuse(
+        ticket,
+        `this node already has ${maxLine} open ${isForStreams ? "streams from" : "calls to"} that key`
+      )
     else this.#advance(line)
-    if (ticket.isOpen && ticket.attempt === undefined) this.#limitWaiting(ticket)
+    if (ticket.isOpen && ticket.attempt === undefined && this.#open - this.#sent > maxWaiting) {
+      this.#refuse(ticket, `${maxWaiting} calls are already waiting for their keys`)
+    }
     return ticket
   }
 
@@ -146,29 +207,41 @@ export class Lines {
       this.#remove(ticket)
       this.#advance(line)
     }
-    const code = holder === undefined ? "notHeld" : "timeout"
-    return { code, node: holder?.node ?? "", mayHaveRun: isOnNode || ticket.runs > 0 }
+    const problem = { node: holder?.node ?? "", mayHaveRun: isOnNode || ticket.runs > 0 }
+    if (holder !== undefined) return { ...problem, code: "timeout" }
+    // Without the answers of all members, we don't know that nobody holds the key.
+    return ticket.request.waits
+      ? { ...problem, code: "notHeld" }
+      : { ...problem, code: "timeout", detail: this.#lookups.describe() }
+  }
+
+  /** Asks for the next batch of a stream. */
+  confirm({ attempt }: Ticket): void {
+    if (attempt !== undefined) this.#parts.calls.sendMore(attempt, "")
   }
 
   /** Sends the calls that are waiting for a key, whose holder may have changed. */
   onChange(key: string): void {
     const line = this.#lines.get(key)
     if (line !== undefined) this.#advance(line)
+    const streams = this.#streamLines.get(key)
+    if (streams !== undefined) this.#advance(streams)
   }
 
-  /** Waits for the calls that are open now. Later ones don't count, so that a loop of calls can't hold up a leaving node. */
+  /** Waits for the calls that are open now. Streams and later calls don't count, because they could hold up a leaving node for ever. */
   readonly finished: Effect.Effect<void> = Effect.callback((resume) => {
     const last = this.#lastNumber
-    let open = this.#open
+    let open = this.#lines.values().reduce((sum, { tickets }) => sum + tickets.length, 0)
     if (open === 0) return resume(Effect.void)
-    this.#onTicketEnd = ({ number }) => {
-      if (number <= last && --open === 0) resume(Effect.void)
+    this.#onTicketEnd = ({ line, number }) => {
+      if (!line.isForStreams && number <= last && --open === 0) resume(Effect.void)
     }
   })
 
   close(): void {
     this.#isClosed = true
-    for (const ticket of [...this.#lines.values()].flatMap(({ tickets }) => tickets)) {
+    this.#lookups.close()
+    for (const ticket of [...this.#lines.values(), ...this.#streamLines.values()].flatMap(({ tickets }) => tickets)) {
       const node = ticket.attempt?.node ?? ""
       if (!ticket.isOpen) continue
       this.#withdraw(ticket)
@@ -179,8 +252,10 @@ export class Lines {
   onAnswer(ticket: Ticket, holder: Holder, first: number, body: Uint8Array): void {
     const { line } = ticket
     this.#endAttempt(ticket)
-    if (first === refusal.ended) line.ended = holder
-    else if (first === refusal.early) this.#pause(line, holder)
+    if (first === refusal.ended) {
+      line.ended = holder
+      if (isSame(holder, line.found)) line.found = undefined
+    } else if (first === refusal.early) this.#pause(line, holder)
     else {
       this.#remove(ticket)
       ticket.request.onAnswer(first, body, holder.node)
@@ -190,9 +265,11 @@ export class Lines {
 
   onFailure(ticket: Ticket, holder: Holder, failure: Failure): void {
     const { isPermanent, reason } = failure
+    const hasItems = (ticket.attempt?.parts ?? 0) > 0
     this.#endAttempt(ticket)
+    if (isSame(holder, ticket.line.found)) ticket.line.found = undefined
     // A call for which its member is too busy waits, so that many slow keys don't make the calls to the others fail.
-    let isFinal = isPermanent === true || reason === "unsendable" || reason === "unreadable"
+    let isFinal = hasItems || isPermanent === true || reason === "unsendable" || reason === "unreadable"
     if (mayHaveRun(reason)) {
       isFinal ||= !ticket.request.isRepeatable || ticket.setback?.reason === "down" || ticket.runs >= maxRepeats
       ticket.runs++
@@ -205,7 +282,23 @@ export class Lines {
 
   #holderOf(line: Line): Holder | undefined {
     const holder = this.#parts.holderOf(line.key)
-    return holder === undefined || isSame(holder, line.ended) ? undefined : holder
+    const listed = holder === undefined || isSame(holder, line.ended) ? undefined : holder
+    const { found } = line
+    if (found === undefined || isSame(found, line.ended)) return listed
+    return listed === undefined ? found : holderAmong([listed, found])
+  }
+
+  /** Fails the calls up to the number `last` that don't wait for a holder, because a round that began after them has found none. */
+  #failMisses(line: Line, last: number): void {
+    if (this.#holderOf(line) !== undefined) return
+    for (const ticket of line.tickets.filter((each) => each.number <= last && needsLookup(each))) {
+      if (!ticket.isOpen) continue
+      if (ticket.setback !== undefined) this.#fail(ticket, ticket.setback)
+      else {
+        this.#remove(ticket)
+        ticket.request.onProblem({ code: "notHeld", node: "", mayHaveRun: false })
+      }
+    }
   }
 
   /** Sends calls until none may go. A call that fails as it is sent comes back here, and must not start a second loop. */
@@ -215,6 +308,7 @@ export class Lines {
     try {
       const holder = this.#holderOf(line)
       if (holder !== undefined) while (this.#sendNext(line, holder));
+      else if (line.tickets.some(needsLookup)) this.#lookups.add(line)
     } finally {
       line.isAdvancing = false
     }
@@ -223,20 +317,21 @@ export class Lines {
   /** Sends the first waiting call of a line, if all calls before it are under way to the same hold. */
   #sendNext(line: Line, holder: Holder): boolean {
     if (isSame(holder, line.paused)) return false
-    const { tickets } = line
-    for (let index = 0; index < tickets.length && index < maxSent; index++) {
+    const { isForStreams, tickets } = line
+    for (let index = 0; index < tickets.length && (isForStreams || index < maxSent); index++) {
       const ticket = tickets[index] as Ticket
       const { attempt } = ticket
       if (attempt !== undefined) {
-        if (isSame(holder, attempt.holder)) continue
+        if (isSame(holder, attempt.holder) || (isForStreams && attempt.node !== "")) continue
         // The newer hold would refuse the later calls as early, until the older one has answered or refused this call.
         if (attempt.node !== "") return false
         // It is only waiting for a link to the older holder.
         this.#withdraw(ticket)
       }
+      if (isForStreams && !this.#canStream(ticket, holder)) return !ticket.isOpen
       const { calls, name, session } = this.#parts
-      const after = index === 0 ? 0 : (tickets[index - 1] as Ticket).number
-      const head = writeHead(line.key, session, ticket.number, after, ticket.request.wantsResult)
+      const after = index === 0 || isForStreams ? 0 : (tickets[index - 1] as Ticket).number
+      const head = writeHead(line.key, session, ticket.number, after, ticket.request.wantsResult, isForStreams)
       ticket.attempt = new Attempt(name, holder, head + ticket.request.body, ticket, this)
       this.#sent++
       calls.start(ticket.attempt)
@@ -245,10 +340,23 @@ export class Lines {
     return false
   }
 
-  #limitWaiting(ticket: Ticket): void {
-    const refuse = (detail: string): void => this.#fail(ticket, { reason: "busy", node: "", detail })
-    if (ticket.line.tickets.length > maxLine) refuse(`this node already has ${maxLine} open calls to that key`)
-    else if (this.#open - this.#sent > maxWaiting) refuse(`${maxWaiting} calls are already waiting for their keys`)
+  /** Whether a holder understands streams. If it doesn't, the stream fails, and if there is no link to tell by, it waits. */
+  #canStream(ticket: Ticket, holder: Holder): boolean {
+    const { node } = holder
+    const { hasCapability, self } = this.#parts.calls.handle
+    const canStream = node === self.name || hasCapability(node, "keyStreams")
+    if (canStream === undefined) {
+      ticket.line.found = undefined
+      this.#pause(ticket.line, holder)
+    } else if (!canStream) {
+      const detail = `${node} runs an older release of gc, which can't stream from a key; upgrade that node`
+      this.#fail(ticket, { reason: "notSent", node, detail })
+    }
+    return canStream === true
+  }
+
+  #refuse(ticket: Ticket, detail: string): void {
+    this.#fail(ticket, { reason: "busy", node: "", detail })
   }
 
   #pause(line: Line, holder: Holder): void {
@@ -288,12 +396,16 @@ export class Lines {
   }
 
   #remove(ticket: Ticket): void {
-    const { key, tickets } = ticket.line
+    const { isForStreams, key, tickets } = ticket.line
     ticket.isOpen = false
     this.#open--
     if (tickets[0] === ticket) tickets.shift()
     else tickets.splice(tickets.indexOf(ticket), 1)
-    if (tickets.length === 0) this.#lines.delete(key)
+    if (tickets.length === 0) {
+      const lines = isForStreams ? this.#streamLines : this.#lines
+      lines.delete(key)
+      this.#lookups.delete(ticket.line)
+    }
     this.#onTicketEnd?.(ticket)
   }
 }

@@ -5,30 +5,38 @@ import type * as Field from "@gc/core/Field"
 import {
   type Codec,
   codecOf,
+  decode,
   decodeAnswer,
   discardAnswer,
+  encodeHead,
   failWith,
   outcome,
   prefix,
-  reasonOf
+  reasonOf,
+  unreadablePart
 } from "@gc/core/unstable/Calls"
 import { jsonWithin, Oversize } from "@gc/core/unstable/Safeguards"
+import type * as Cause from "effect/Cause"
 import * as Deferred from "effect/Deferred"
-import type * as Duration from "effect/Duration"
 import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
 import * as Option from "effect/Option"
+import * as Queue from "effect/Queue"
 import * as Result from "effect/Result"
 import * as Schema from "effect/Schema"
 import type * as Scope from "effect/Scope"
-import type { CallOptions, Registry } from "../Registry.ts"
+import * as Stream from "effect/Stream"
+import type { CallOptions, HoldOptions, Registry } from "../Registry.ts"
 import { KeyInvalid, NoAnswer, NotHeld, RegistryError, RegistryFull } from "../RegistryError.ts"
 import { openEngine } from "./engine.ts"
 import { acceptWith, type Codecs, type Handling } from "./handling.ts"
 import type { Hold, HoldEnd } from "./holds.ts"
 import { keyProblem } from "./keys.ts"
 import type { Problem, Ticket } from "./lines.ts"
-import { callOptions, schemas } from "./options.ts"
+import { callOptions, holdOptions, schemas } from "./options.ts"
 import { fullText, problemText } from "./texts.ts"
+
+type Items = Stream.Stream<unknown, unknown>
 
 const plainJson: Codec = { encode: Effect.succeed, decode: Effect.succeed }
 
@@ -38,11 +46,12 @@ const read = <F extends Field.Fields>(options: Field.Struct<F>, given: unknown) 
 export const makeRegistry = Effect.fnUntraced(function* (
   name: string,
   options: unknown
-): Effect.fn.Return<Registry<unknown, unknown, unknown>, ChannelError | OptionInvalid, Cluster | Scope.Scope> {
-  const { error, input, output } = yield* read(schemas, options)
+): Effect.fn.Return<Registry<unknown, unknown, unknown, unknown>, ChannelError | OptionInvalid, Cluster | Scope.Scope> {
+  const { error, input, output, yields } = yield* read(schemas, options)
   const codecs: Codecs = {
     input: input === undefined ? plainJson : codecOf(input),
     output: output === undefined ? plainJson : codecOf(output),
+    yields: yields === undefined ? plainJson : codecOf(yields),
     error: codecOf(error ?? Schema.Never)
   }
   const { count, shutdown } = (yield* Cluster).unstableHandle()
@@ -73,72 +82,147 @@ export const makeRegistry = Effect.fnUntraced(function* (
     return hold.endedBy === undefined ? Effect.ensuring(shutdown.waitFor(retired), end) : Effect.void
   }
 
-  const hold = Effect.fnUntraced(function* (key: string, handler: Handling["handler"]) {
+  const hold = Effect.fnUntraced(function* (
+    key: string,
+    handler: Handling["handler"],
+    settings: HoldOptions | undefined
+  ) {
+    const isKept = settings !== undefined && (yield* Effect.orDie(read(holdOptions, settings))).keepOnShutdown
     const run = Effect.runForkWith(yield* Effect.context<never>())
     const accept = acceptWith({ name: fullName, codecs, maxMessageSize, handler, run })
     const ended = Deferred.makeUnsafe<HoldEnd>()
     const begin = Effect.suspend(() => {
-      const held = engine.hold(key, accept, (why) => Deferred.doneUnsafe(ended, Effect.succeed(why)))
+      const held = engine.hold(key, isKept, accept, (why) => Deferred.doneUnsafe(ended, Effect.succeed(why)))
       if (held !== undefined) return Effect.succeed(held)
       const reason = new RegistryFull({ detail: fullText(name) })
       return Effect.fail(new RegistryError({ registry: name, mayHaveRun: false, reason }))
     })
-    yield* Effect.acquireRelease(begin, release)
+    const held = yield* Effect.acquireRelease(begin, release)
     // The engine is in the middle of a change when a hold ends, so the app continues in a later task.
-    return { ended: Effect.tap(Deferred.await(ended), Effect.yieldNow) }
+    return {
+      ended: Effect.tap(Deferred.await(ended), Effect.yieldNow),
+      close: Effect.sync(() => engine.closeHold(key, held))
+    }
   })
 
+  const unreadable = (key: string, node: string, detail: string): Effect.Effect<never, RegistryError> => {
+    discardAnswer(calls, prefix + fullName, node)
+    return fail(key, { code: "unreadable", node, mayHaveRun: true, detail })
+  }
+
+  const decodeWith = (codec: Codec, key: string, node: string, json: unknown): Effect.Effect<unknown, RegistryError> =>
+    Effect.catchCause(codec.decode(json), (cause) =>
+      unreadable(key, node, `it does not match the schema: ${reasonOf(cause)}`)
+    )
+
+  /** Returns the JSON value of an answer, or fails with its error. */
   const readAnswer = (key: string, first: number, body: Uint8Array, node: string): Effect.Effect<unknown, unknown> => {
-    const discard = (): void => discardAnswer(calls, prefix + fullName, node)
-    const unreadable = (detail: string) => {
-      discard()
-      return fail(key, { code: "unreadable", node, mayHaveRun: true, detail })
-    }
     const answer = decodeAnswer(first, body)
-    if ("why" in answer) return unreadable(answer.why)
-    if (first === outcome.error) return failWith(codecs.error, answer.value, { node, call: fullName }, discard)
-    return Effect.catchCause(codecs.output.decode(answer.value), (cause) =>
-      unreadable(`it does not match the schema: ${reasonOf(cause)}`)
+    if ("why" in answer) return unreadable(key, node, answer.why)
+    if (first === outcome.value) return Effect.succeed(answer.value)
+    return failWith(codecs.error, answer.value, { node, call: fullName }, () =>
+      discardAnswer(calls, prefix + fullName, node)
     )
   }
 
-  const send = (key: string, json: unknown, isRepeatable: boolean, timeout: Duration.Duration) => {
-    const body = jsonWithin(json, maxMessageSize) ?? ""
-    if (body instanceof Oversize)
-      return fail(key, { code: "notSent", node: "", mayHaveRun: false, detail: body.detail })
+  const cancel = (ticket: Ticket): Effect.Effect<void> =>
+    Effect.sync(() => void (ticket.isOpen && lines.cancel(ticket)))
+
+  const timeOut = (ticket: Ticket, hasAnswer: boolean): Effect.Effect<never, RegistryError> => {
+    count("calls_timeout")
+    const problem = lines.cancel(ticket)
+    return fail(ticket.line.key, { ...problem, mayHaveRun: problem.mayHaveRun || hasAnswer })
+  }
+
+  const defaults = yield* read(callOptions, undefined)
+  type Send<A, R> = (key: string, body: string, settings: typeof defaults) => Effect.Effect<A, unknown, R>
+
+  const request = <A, R>(send: Send<A, R>, key: string, given: unknown, settings: CallOptions | undefined) =>
+    Effect.flatMap(
+      settings === undefined ? Effect.succeed(defaults) : Effect.orDie(read(callOptions, settings)),
+      (checked) =>
+        Effect.flatMap(Effect.orDie(codecs.input.encode(given)), (json): Effect.Effect<A, unknown, R> => {
+          const body = jsonWithin(json, maxMessageSize) ?? ""
+          if (!(body instanceof Oversize)) return send(key, body, checked)
+          return fail(key, { code: "notSent", node: "", mayHaveRun: false, detail: body.detail })
+        })
+    )
+
+  const sendCall: Send<unknown, never> = (key, body, { repeatable, timeout, wait }) => {
     const result = Deferred.makeUnsafe<unknown, unknown>()
     const start = Effect.sync(() =>
       lines.start(key, {
         body,
-        isRepeatable,
-        onAnswer: (first, bytes, node) => Deferred.doneUnsafe(result, readAnswer(key, first, bytes, node)),
+        isRepeatable: repeatable,
+        waits: wait,
+        onAnswer: (first, bytes, node) => {
+          const answer = readAnswer(key, first, bytes, node)
+          Deferred.doneUnsafe(
+            result,
+            Effect.flatMap(answer, (json) => decodeWith(codecs.output, key, node, json))
+          )
+        },
         onProblem: (problem) => Deferred.doneUnsafe(result, fail(key, problem))
       })
     )
-    const onTimeout = (ticket: Ticket) => {
-      count("calls_timeout")
-      const problem = lines.cancel(ticket)
-      return fail(key, { ...problem, mayHaveRun: problem.mayHaveRun || Deferred.isDoneUnsafe(result) })
-    }
-    return Effect.acquireUseRelease(
-      start,
-      (ticket) => Effect.timeoutOrElse(Deferred.await(result), { duration: timeout, orElse: () => onTimeout(ticket) }),
-      (ticket) => Effect.sync(() => void (ticket.isOpen && lines.cancel(ticket)))
+    const answered = (ticket: Ticket) =>
+      Effect.timeoutOrElse(Deferred.await(result), {
+        duration: timeout,
+        orElse: () => timeOut(ticket, Deferred.isDoneUnsafe(result))
+      })
+    return Effect.acquireUseRelease(start, answered, cancel)
+  }
+
+  /** If an item is invalid, the reader still gets those before it. */
+  const decodeItems = (key: string, node: string, items: ReadonlyArray<unknown>): Items => {
+    const values: Array<unknown> = []
+    const decodeItem = (item: unknown) =>
+      Effect.map(decodeWith(codecs.yields, key, node, item), (value) => values.push(value))
+    return Stream.unwrap(
+      Effect.map(Effect.exit(Effect.forEach(items, decodeItem, { discard: true })), (exit) =>
+        Stream.concat(Stream.fromArray(values), Exit.isSuccess(exit) ? Stream.empty : Stream.failCause(exit.cause))
+      )
     )
   }
 
-  const defaults = yield* read(callOptions, undefined)
-  const call = (key: string, given: unknown, settings: CallOptions | undefined) =>
-    Effect.flatMap(
-      settings === undefined ? Effect.succeed(defaults) : Effect.orDie(read(callOptions, settings)),
-      ({ repeatable, timeout }) =>
-        Effect.flatMap(Effect.orDie(codecs.input.encode(given)), (json) => send(key, json, repeatable, timeout))
+  const sendStream: Send<Items, Scope.Scope> = Effect.fnUntraced(function* (key, body, { repeatable, timeout, wait }) {
+    const batches = yield* Queue.unbounded<Items, Cause.Done>()
+    const endWith = (last: Items): void => {
+      Queue.offerUnsafe(batches, last)
+      Queue.endUnsafe(batches)
+    }
+    const start = Effect.sync(() =>
+      lines.start(key, {
+        body: encodeHead({ stream: true }) + body,
+        isRepeatable: repeatable,
+        waits: wait,
+        onItems: (bytes, node) => {
+          const part = decode(bytes)
+          if ("value" in part && Array.isArray(part.value) && Queue.sizeUnsafe(batches) === 0) {
+            Queue.offerUnsafe(batches, decodeItems(key, node, part.value))
+          } else endWith(Stream.fromEffect(unreadable(key, node, unreadablePart)))
+        },
+        onAnswer: (first, bytes, node) => {
+          // A handler that returns a plain value has a stream of one item.
+          const itemsOf = (json: unknown) => decodeItems(key, node, json === undefined ? [] : [json])
+          endWith(Stream.unwrap(Effect.map(readAnswer(key, first, bytes, node), itemsOf)))
+        },
+        onProblem: (problem) => endWith(Stream.fromEffect(fail(key, problem)))
+      })
     )
+    const ticket = yield* Effect.acquireRelease(start, cancel)
+    const next = Queue.take(batches).pipe(
+      Effect.timeoutOrElse({ duration: timeout, orElse: () => timeOut(ticket, !ticket.isOpen) }),
+      Effect.tap(() => Effect.sync(() => lines.confirm(ticket)))
+    )
+    return Stream.flatten(Stream.fromEffectRepeat(next))
+  })
 
   return {
     name,
-    hold: (key, handler) => withKey(key, () => hold(key, handler as never)),
-    call: (key, given, settings) => withKey(key, () => call(key, given, settings)),
+    hold: (key, handler, settings) => withKey(key, () => hold(key, handler as never, settings)),
+    call: (key, given, settings) => withKey(key, () => request(sendCall, key, given, settings)),
+    stream: (key, given, settings) => Stream.unwrap(withKey(key, () => request(sendStream, key, given, settings))),
     holderOf: (key) => withKey(key, () => Effect.succeed(Option.fromUndefinedOr(engine.holderOf(key)?.node)))
   }
 })

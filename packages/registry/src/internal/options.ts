@@ -14,6 +14,7 @@ const schema = (description: string) =>
 export const schemas = Field.struct({
   input: schema("The schema of a call's input."),
   output: schema("The schema of an answer."),
+  yields: schema("The schema of an item of a stream."),
   error: schema("The schema of the errors with which a handler can fail.")
 })
 
@@ -30,6 +31,24 @@ export const callOptions = Field.struct({
   repeatable: Field.flag({
     description:
       "Whether it is safe for the call to run more than once. If so, and its hold ends or its answer is lost, gc repeats it up to twice with the same ID, but only once after a holder has gone down.",
+    default: false
+  }),
+  wait: Field.flag({
+    description:
+      "Whether to wait for a holder if nobody holds the key. With `false`, gc asks the members instead, and fails with `NotHeld` as soon as all of them have answered.",
+    default: true
+  })
+})
+
+/**
+ * The options of a hold, from which the comments of `Registry.HoldOptions` are generated too.
+ *
+ * @public
+ */
+export const holdOptions = Field.struct({
+  keepOnShutdown: Field.flag({
+    description:
+      "Whether the hold stands for work that finishes on your node. If so, a shutdown waits for the hold to end, within `drainTimeout`, and the key stays reachable meanwhile.",
     default: false
   })
 })

@@ -1,10 +1,12 @@
 /** The sentences of the errors, which are the same in both APIs. */
+import { unexpectedStream } from "@gc/core/unstable/Calls"
 import { printable } from "@gc/core/unstable/Safeguards"
 import type { Problem } from "./lines.ts"
 
 const reasons: { readonly [Code in Problem["code"]]: (node: string) => string } = {
-  notHeld: () => "nobody held the key when the call timed out",
-  timeout: (node) => `${node} did not answer in time`,
+  notHeld: () => "nobody held the key",
+  timeout: (node) =>
+    node === "" ? "not every member said in time whether it holds the key" : `${node} did not answer in time`,
   notSent: () => "it cannot be sent",
   notServed: (node) => `${node} has closed the registry`,
   busy: () => "it cannot be queued",
@@ -20,7 +22,7 @@ const reasons: { readonly [Code in Problem["code"]]: (node: string) => string } 
 /** Says why a call got no answer. */
 export const problemText = (registry: string, key: string, { code, detail, mayHaveRun, node }: Problem): string =>
   `a call to ${printable(JSON.stringify(key))} in the registry ${registry} failed, because ${reasons[code](node)}` +
-  `${detail ? `: ${detail}` : ""}${mayHaveRun ? "; the handler may have run" : ""}`
+  `${detail ? `: ${detail === unexpectedStream ? "it is a stream; read it with stream()" : detail}` : ""}${mayHaveRun ? "; the handler may have run" : ""}`
 
 export const fullText = (registry: string): string =>
   `cannot hold another key in the registry ${registry}, because this node's keys have reached the limit of 16 MiB; use shorter keys or more nodes`

@@ -1,6 +1,6 @@
 /**
- * What the nodes of a registry send each other, as calls to one name. A request starts with a line of JSON, which is either
- * a `Head` or the sender's time. After a head follows the input, and the answers are those of procedures or a `refusal`.
+ * What the nodes of a registry send each other, as calls to one name. A request starts with a line of JSON, which is a
+ * `Head`, a `Lookup` or the sender's time. After a head follows the input, and the answers are those of procedures or a `refusal`.
  */
 import { decode } from "@gc/core/unstable/Calls"
 
@@ -13,8 +13,18 @@ export type Head = readonly [
   /** The number of a call that has to start first, or 0. */
   after: number,
   /** Whether the caller has no schema for the answer, and so wants the result of the holder's schema. */
-  wantsResult?: boolean | undefined
+  wantsResult?: boolean | undefined,
+  /** Whether the caller wants a stream, which has no place in the order of the calls. */
+  isStream?: boolean | undefined
 ]
+
+/** Asks which of some keys a node holds. The answer is an array of `Found`. */
+export interface Lookup {
+  readonly keys: ReadonlyArray<string>
+}
+
+/** A hold that accepts calls: the index of its key in the lookup, and its rank. */
+export type Found = readonly [index: number, rank: number]
 
 /** The first bytes of the answers which say that the handler hasn't run. */
 export const refusal = {
@@ -24,19 +34,32 @@ export const refusal = {
   early: 3
 } as const
 
-export const writeHead = (...[key, session, number, after, wantsResult]: Head): string =>
-  `[${JSON.stringify(key)},"${session}",${number},${after}${wantsResult ? ",true" : ""}]\n`
+export const writeHead = (...[key, session, number, after, wantsResult, isStream]: Head): string => {
+  const flags = isStream ? `,${wantsResult === true},true` : wantsResult ? ",true" : ""
+  return `[${JSON.stringify(key)},"${session}",${number},${after}${flags}]\n`
+}
+
+export const writeLookup = (lookup: Lookup): string => `${JSON.stringify(lookup)}\n`
+
+/** Reads the answer to a lookup. Returns `undefined` if it is invalid. */
+export const readFound = (body: Uint8Array): ReadonlyArray<Found> | undefined => {
+  const answer = decode(body)
+  if ("why" in answer || !Array.isArray(answer.value)) return undefined
+  const isFound = (each: unknown): boolean =>
+    Array.isArray(each) && each.length === 2 && each.every(Number.isSafeInteger)
+  return answer.value.every(isFound) ? answer.value : undefined
+}
 
 export const writeTime = (time: number): string => `${time}\n`
 
 /** Reads the first line of a request, which ends before the byte at `end`. Returns `undefined` if it is invalid. */
-export const readLine = (body: Uint8Array, end: number): Head | number | undefined => {
+export const readLine = (body: Uint8Array, end: number): Head | Lookup | number | undefined => {
   const line = decode(body.subarray(0, end))
   if ("why" in line) return undefined
   const { value } = line
   if (Number.isSafeInteger(value)) return value as number
+  if (!Array.isArray(value)) return Array.isArray(Object(value).keys) ? (value as Lookup) : undefined
   const isHead =
-    Array.isArray(value) &&
     typeof value[0] === "string" &&
     typeof value[1] === "string" &&
     /^[\da-f]{1,32}$/.test(value[1]) &&

@@ -14,6 +14,11 @@ export const openOn = <A, E>(node: TestNodes.TestNode, open: Effect.Effect<A, E,
 /** The same node, for features that are to see a clock which is `offset` milliseconds ahead. */
 export const withClock = (cluster: Service, offset: () => number): Service => {
   const handle = cluster.unstableHandle()
-  const skewed = { ...handle, now: () => handle.now() + offset() }
+  const skewed = {
+    ...handle,
+    now: () => handle.now() + offset(),
+    hasConfirmed: (node: string, since: number) => handle.hasConfirmed(node, since - offset()),
+    isJoining: (since: number) => handle.isJoining(since - offset())
+  }
   return { ...cluster, unstableHandle: () => skewed }
 }

@@ -368,6 +368,11 @@ export const effectPlaces: Places<EffectScene> = {
       Effect.all([hold("key", () => Effect.void), call("key", input)])
     )
   ),
+  "the input of a stream of Registry": step((input) =>
+    Effect.flatMap(Registry.make("keys"), ({ hold, stream }) =>
+      Effect.all([hold("key", () => Stream.make(1, 2)), Stream.runDrain(stream("key", input))])
+    )
+  ),
   "the handler of Registry": repeated(async (scene, handler) => {
     const { call, hold } = await scene.open("a", Registry.make<unknown, unknown, unknown>("handlers"))
     await scene.open("a", hold("key", handler))

@@ -351,9 +351,11 @@ export const nodePlaces: Places<NodeScene> = {
     (await a.cache("keys", { lookup: ignore })).change("key", write)
   ),
   "the name of a registry": argument(({ a }, name) => a.registry(name)),
-  ...options("registry", ["input", "output"], ({ a, uses }, given) => a.registry(`other${uses}`, given)),
-  ...options("hold", ["signal"], async ({ a }, given) => (await a.registry("keys")).hold("key", ignore, given).end()),
-  ...options("a call to a key", ["timeout", "repeatable", "signal"], async ({ a }, given) => {
+  ...options("registry", ["input", "output", "yields"], ({ a, uses }, given) => a.registry(`other${uses}`, given)),
+  ...options("hold", ["keepOnShutdown", "signal"], async ({ a }, given) =>
+    (await a.registry("keys")).hold("key", ignore, given).end()
+  ),
+  ...options("a call to a key", ["timeout", "repeatable", "wait", "signal"], async ({ a }, given) => {
     const registry = await a.registry("keys")
     registry.hold("key", ignore)
     await registry.call("key", 1, given)
@@ -368,6 +370,11 @@ export const nodePlaces: Places<NodeScene> = {
     const [caller, holder] = await Promise.all([a.registry("keys"), b.registry("keys")])
     holder.hold("key", ignore)
     await caller.call("key", input)
+  }),
+  "the input of a stream from a key": argument(async ({ a, b }, input) => {
+    const [caller, holder] = await Promise.all([a.registry("keys"), b.registry("keys")])
+    holder.hold("key", () => ReadableStream.from([1, 2]))
+    await Array.fromAsync(caller.stream("key", input, { wait: false }))
   }),
   "the handler of a key": {
     callback: async (scene, actor) => {

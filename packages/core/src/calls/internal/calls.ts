@@ -68,13 +68,16 @@ export interface Calls {
    * Serves a name until the scope closes. The name is published as a key in this node's metadata, so that callers can
    * find it, or in a list that they request if the metadata is full. A node can serve 16,000 names. The body that the handler receives is only valid until the handler returns.
    *
-   * Set `awaitsStreams` to `false` if closing shouldn't wait for calls that have already sent a part of their answer.
+   * Set `awaitsStreams` to `false` if closing shouldn't wait for calls that have already sent a part of their answer. A
+   * leaving node keeps serving the name until `beforeLeaving` has ended, which needs a time limit of its own.
    */
   readonly serve: (
     name: string,
     handler: (call: Served, body: Uint8Array) => void,
-    options?: { readonly awaitsStreams?: boolean }
+    options?: { readonly awaitsStreams?: boolean; readonly beforeLeaving?: Effect.Effect<void> }
   ) => Effect.Effect<Serving, ChannelError, Scope.Scope>
+  /** Returns the names of all members that are neither down nor have left, including this node. */
+  readonly members: () => ReadonlyArray<string>
   /** Returns the members that currently serve a name, in sorted order. */
   readonly serversOf: (name: string) => ReadonlyArray<NodeName>
   /** Returns some of the names with a prefix that members serve, for the hints in error messages. */

@@ -66,6 +66,10 @@ export class Members {
     return this.#members.get(node)
   }
 
+  get names(): ReadonlyArray<string> {
+    return [...this.#members.keys()]
+  }
+
   /** Returns the members that are known to read the replies to calls, because they serve a name themselves. */
   get withCalls(): ReadonlyArray<MemberView> {
     return [...this.#members.values()].filter(hasCalls)

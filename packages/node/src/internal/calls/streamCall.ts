@@ -49,7 +49,7 @@ export class StreamCall extends PendingCall {
         const items = this.#unread
         if (items === undefined) return void (await end)
         this.#unread = undefined
-        this.caller.calls.sendMore(this, "")
+        this.confirm()
         for (const item of items) {
           this.settings.signal?.throwIfAborted()
           yield this.schema === undefined ? item : this.#checked(this.schema, item)
@@ -66,10 +66,52 @@ export class StreamCall extends PendingCall {
     }
   }
 
+  /** Asks for the next batch. */
+  protected confirm(): void {
+    this.caller.calls.sendMore(this, "")
+  }
+
   async #checked(schema: NonNullable<PendingCall["schema"]>, item: unknown): Promise<unknown> {
     const checking = validate(schema, item)
     const checked = checking instanceof Promise ? await this.awaitCheck(checking, this.#server) : checking
     if ("why" in checked) throw this.mismatch(this.#server, checked)
     return checked.value
   }
+}
+
+interface Holder {
+  call?: StreamCall
+}
+
+/**
+ * Ends a streaming call when the app's iterator is garbage-collected. The call would otherwise
+ * count as in progress for ever.
+ */
+const dropped = new FinalizationRegistry<Holder>(({ call }) => call?.abandon())
+
+type MakeCall = (settle: (result: unknown) => void) => StreamCall
+
+async function* readItems(makeCall: MakeCall, holder: Holder): AsyncGenerator<unknown, void, undefined> {
+  const { promise: end, resolve: settle } = Promise.withResolvers<unknown>()
+  holder.call = makeCall(settle)
+  yield* holder.call.items(end)
+}
+
+/** Returns the iterator for the app. Its call is only made when the app asks for the first item. */
+export const itemsOf = (makeCall: MakeCall): AsyncGenerator<unknown, void, undefined> => {
+  const holder: Holder = {}
+  const items = readItems(makeCall, holder)
+  dropped.register(items, holder)
+  // A generator's own `return` and `throw` wait for a pending `next`, which a quiet stream may never settle.
+  const end = items.return.bind(items)
+  const fail = items.throw.bind(items)
+  items.return = (value) => {
+    holder.call?.abandon()
+    return end(value)
+  }
+  items.throw = (error) => {
+    holder.call?.abandon()
+    return fail(error)
+  }
+  return items
 }

@@ -1,5 +1,6 @@
 import { Cluster, type Service } from "@gc/core/Cluster"
 import { prefix } from "@gc/core/unstable/Calls"
+import type { BackgroundWork } from "@gc/core/unstable/Node"
 import { openEngine } from "@gc/registry/unstable/Engine"
 import * as Context from "effect/Context"
 import * as Effect from "effect/Effect"
@@ -21,23 +22,27 @@ export class ClusterRegistries {
   readonly #opened = new Map<string, Schemas & { readonly registry: Promise<Registry> }>()
   readonly #cluster: Service
   readonly #runner: Runner
+  readonly #background: BackgroundWork
   readonly #onError: Handling["onError"]
 
-  constructor(cluster: Service, runner: Runner, onError: Handling["onError"]) {
+  constructor(cluster: Service, runner: Runner, background: BackgroundWork, onError: Handling["onError"]) {
     this.#cluster = cluster
     this.#runner = runner
+    this.#background = background
     this.#onError = onError
   }
 
   async open(name: string, options: RegistryOptions | undefined): Promise<Registry> {
     const schemas = readOptions(registryOptions, options)
-    expectListed(schemas.output, `the "output" of the registry "${name}"`)
+    for (const part of ["output", "yields"] as const)
+      expectListed(schemas[part], `the "${part}" of the registry "${name}"`)
     // A hold wraps this schema, which hides its parts from `validate`.
     if (schemas.input?.["~standard"].vendor === "zod") guardZod(schemas.input)
     if (this.#runner.ended) return rejectUnlessEnding(left())
     const opened = this.#opened.get(name) ?? { ...schemas, registry: this.#start(name, schemas) }
     this.#opened.set(name, opened)
-    if (opened.input === schemas.input && opened.output === schemas.output) return opened.registry
+    if (opened.input === schemas.input && opened.output === schemas.output && opened.yields === schemas.yields)
+      return opened.registry
     const text = `the registry ${name} is already open with different schemas; open it once and keep the object, or use another name`
     throw new GcError("ChannelUnavailable", text)
   }
@@ -48,7 +53,7 @@ export class ClusterRegistries {
     const close = Scope.close(scope, Exit.void)
     const forget = runner.lifetime.onEnd(() => runner.fork(close))
     try {
-      const opening = Effect.provideService(openEngine(name), Cluster, this.#cluster)
+      const opening = Effect.provideService(openEngine(name, this.#background), Cluster, this.#cluster)
       const engine = await runner.run(Scope.provide(opening, scope))
       const timers = Context.get(runner.context, CallTimers)
       const caller = { calls: engine.calls, timers, engine, registry: name, served: prefix + engine.fullName }

@@ -5,19 +5,21 @@ import type { CallContext, StandardSchema } from "../../Cluster.ts"
 import { GcError } from "../../GcError.ts"
 import type { Hold, HoldOptions, Registry, RegistryCallOptions, RegistryContext } from "../../Registry.ts"
 import { handlerOf, type Handling } from "../calls/callHandler.ts"
-import { type Settings, settingsOf } from "../calls/callSettings.ts"
+import { settingsOf } from "../calls/callSettings.ts"
 import { isPromise } from "../calls/outcomes.ts"
+import { itemsOf } from "../calls/streamCall.ts"
 import { isTooLarge, payloadOf } from "../codecs.ts"
-import { expectFunction, expectKnown, readOptions, subscribeOptions } from "../options.ts"
+import { expectFunction, expectKnown, holdOptions, readOptions, keyCallOptions } from "../options.ts"
 import { left } from "../runner.ts"
-import { KeyCall, type KeyCaller } from "./keyCall.ts"
+import { KeyCall, type KeyCaller, type KeySettings, KeyStream } from "./keyCall.ts"
 
 export interface Schemas {
   readonly input: StandardSchema<unknown> | undefined
   readonly output: StandardSchema<unknown> | undefined
+  readonly yields: StandardSchema<unknown> | undefined
 }
 
-const callOptions: ReadonlyArray<string> = ["timeout", "repeatable", "signal"]
+const callOptions: ReadonlyArray<string> = ["timeout", "repeatable", "wait", "signal"]
 
 const ignore = (): void => {}
 
@@ -44,7 +46,7 @@ export class ClusterRegistry implements Registry {
   readonly #caller: KeyCaller
   readonly #schemas: Schemas
   readonly #onError: Handling["onError"]
-  readonly #defaults: Settings = settingsOf({})
+  readonly #defaults: KeySettings = { ...settingsOf({}), waits: true }
 
   constructor(caller: KeyCaller, schemas: Schemas, onError: Handling["onError"]) {
     this.name = caller.registry
@@ -56,7 +58,7 @@ export class ClusterRegistry implements Registry {
   hold(key: string, handler: (input: unknown, context: RegistryContext) => unknown, options?: HoldOptions): Hold {
     this.#expectKey(key)
     expectFunction("the handler of a key", handler)
-    const given = options === undefined ? undefined : readOptions(subscribeOptions, options).signal
+    const { keepOnShutdown = false, signal: given } = options === undefined ? {} : readOptions(holdOptions, options)
     // Node warns if one signal has more than ten listeners.
     const stop = given && AbortSignal.any([given])
     const controller = new AbortController()
@@ -73,11 +75,12 @@ export class ClusterRegistry implements Registry {
     }
     // A connection that has already closed must not take the key from a live one.
     const isOver = stop?.aborted === true
-    const held = isOver ? undefined : this.#caller.engine.hold(key, this.#acceptWith(handler), onEnd)
+    const held = isOver ? undefined : this.#caller.engine.hold(key, keepOnShutdown, this.#acceptWith(handler), onEnd)
     if (isOver) onEnd("released")
     else if (held === undefined) throw new GcError("RegistryFull", fullText(this.name))
     else if (held.endedBy === undefined) stop?.addEventListener("abort", end)
-    return { signal: controller.signal, end, [Symbol.dispose]: end }
+    const close = (): void => held && this.#caller.engine.closeHold(key, held)
+    return { signal: controller.signal, end, close, [Symbol.dispose]: end }
   }
 
   call(key: string, input: unknown, options?: RegistryCallOptions): Promise<unknown> {
@@ -91,6 +94,17 @@ export class ClusterRegistry implements Registry {
     })
   }
 
+  stream(key: string, input: unknown, options?: RegistryCallOptions): AsyncGenerator<unknown, void, undefined> {
+    return itemsOf((settle) => {
+      this.#expectKey(key)
+      const settings = options === undefined ? this.#defaults : this.#settingsOf(options)
+      settings.signal?.throwIfAborted()
+      const call = new KeyStream(this.#caller, key, this.#encode(input), settings, settle)
+      call.schema = this.#schemas.yields
+      return call
+    })
+  }
+
   holderOf(key: string): string | undefined {
     this.#expectKey(key)
     return this.#caller.engine.holderOf(key)?.node
@@ -99,7 +113,6 @@ export class ClusterRegistry implements Registry {
   #acceptWith(handler: (input: unknown, context: RegistryContext) => unknown): Accept {
     const { calls, engine } = this.#caller
     const { maxMessageSize } = calls
-    const { output } = this.#schemas
     const input = this.#schemas.input && inOrder(this.#schemas.input)
     const name = engine.fullName
     const onError = this.#onError
@@ -109,17 +122,24 @@ export class ClusterRegistry implements Registry {
         withId.id = id
         return handler(message, withId)
       }
+      // Unlike a procedure, a key has both answers and items, so neither schema stands in for the other.
+      const output = this.#schemas[call.isStream ? "yields" : "output"]
       const handling = { name, handle, input, output, yields: undefined, tracing: undefined, maxMessageSize, onError }
       handlerOf(handling)(call, body, wantsResult)
     }
   }
 
-  #settingsOf(options: RegistryCallOptions): Settings {
+  #settingsOf(options: RegistryCallOptions): KeySettings {
     // `settingsOf` rejects values such as a buffer, whose keys would take long to list.
-    if (typeof options === "object" && options !== null && !(Symbol.iterator in options) && !("then" in options)) {
-      for (const name in options) if (!callOptions.includes(name)) expectKnown(options, callOptions)
+    if (typeof options !== "object" || options === null || Symbol.iterator in options || "then" in options) {
+      return { ...settingsOf(options), waits: true }
     }
-    return settingsOf(options)
+    for (const name in options) if (!callOptions.includes(name)) expectKnown(options, callOptions)
+    const { repeatable, signal, timeout, wait = true } = options
+    const waits = typeof wait === "boolean" ? wait : readOptions(keyCallOptions, { wait }).wait
+    const settings = settingsOf({ repeatable, signal, timeout })
+    // Spreading the settings would take longer than reading them.
+    return Object.assign(settings, { waits })
   }
 
   /** Returns the error for an input that is too large, so that its call fails with `notSent`. */

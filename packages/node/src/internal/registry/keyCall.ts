@@ -1,7 +1,9 @@
+import { encodeHead } from "@gc/core/unstable/Calls"
 import { type Engine, type Problem, problemText, type Ticket } from "@gc/registry/unstable/Engine"
 import { CallError, type CallErrorCode, type GcError } from "../../GcError.ts"
 import type { Settings } from "../calls/callSettings.ts"
 import { type Caller, PendingCall } from "../calls/pendingCall.ts"
+import { StreamCall } from "../calls/streamCall.ts"
 
 /** What all calls to the keys of one registry share. */
 export interface KeyCaller extends Caller {
@@ -11,9 +13,36 @@ export interface KeyCaller extends Caller {
   readonly served: string
 }
 
+export interface KeySettings extends Settings {
+  readonly waits: boolean
+}
+
+const errorOf = ({ registry }: KeyCaller, key: string, problem: Problem): CallError => {
+  const { code, isPermanent, mayHaveRun, node } = problem
+  return new CallError(code, problemText(registry, key, problem), node, mayHaveRun, isPermanent)
+}
+
+/** A miss is an ordinary outcome that strangers can cause, and its stack would cost more than the rest of its call. */
+const missOf = (caller: KeyCaller, key: string, problem: Problem): CallError => {
+  const limit = Error.stackTraceLimit
+  Reflect.set(Error, "stackTraceLimit", 0)
+  const error = errorOf(caller, key, problem)
+  Reflect.set(Error, "stackTraceLimit", limit)
+  return error
+}
+
+/** Puts a call or a stream into its line, unless its input is too large. */
+const start = ({ engine }: KeyCaller, key: string, call: KeyCall | KeyStream): Ticket | undefined => {
+  const detail = call.tooLarge
+  if (detail === undefined) return engine.lines.start(key, call)
+  call.onProblem({ code: "notSent", node: "", mayHaveRun: false, detail, isPermanent: true })
+  return undefined
+}
+
 /** A call that goes through the line of its key instead of straight to a member. */
 export class KeyCall extends PendingCall {
   declare protected readonly caller: KeyCaller
+  readonly waits: boolean
   readonly #key: string
   #ticket: Ticket | undefined
   /** The state in which the call was cancelled. */
@@ -23,10 +52,11 @@ export class KeyCall extends PendingCall {
     caller: KeyCaller,
     key: string,
     body: string | GcError,
-    settings: Settings,
+    settings: KeySettings,
     resolve: (result: unknown) => void
   ) {
     super(caller, caller.served, body, settings, resolve)
+    this.waits = settings.waits
     this.#key = key
   }
 
@@ -36,13 +66,12 @@ export class KeyCall extends PendingCall {
 
   onProblem(problem: Problem): void {
     this.release()
-    this.fail(this.#errorOf(problem), problem.node)
+    if (problem.code === "notHeld") this.reject(missOf(this.caller, this.#key, problem))
+    else this.fail(errorOf(this.caller, this.#key, problem), problem.node)
   }
 
   protected override send(): void {
-    const detail = this.tooLarge
-    if (detail === undefined) this.#ticket = this.caller.engine.lines.start(this.#key, this)
-    else this.onProblem({ code: "notSent", node: "", mayHaveRun: false, detail, isPermanent: true })
+    this.#ticket = start(this.caller, this.#key, this)
   }
 
   protected override cancel(isOverdue: boolean): void {
@@ -51,11 +80,66 @@ export class KeyCall extends PendingCall {
   }
 
   protected override errorOf(code: CallErrorCode, node: string, mayHaveRun: boolean, detail?: string): CallError {
-    return this.#errorOf(this.#cancelled ?? { code, node, mayHaveRun, detail })
+    return errorOf(this.caller, this.#key, this.#cancelled ?? { code, node, mayHaveRun, detail })
+  }
+}
+
+/** The same for a stream. Its `node` is set from its first item until it ends. */
+export class KeyStream extends StreamCall {
+  declare protected readonly caller: KeyCaller
+  readonly waits: boolean
+  readonly #key: string
+  #ticket: Ticket | undefined
+  #cancelled: Problem | undefined
+
+  constructor(
+    caller: KeyCaller,
+    key: string,
+    body: string | GcError,
+    settings: KeySettings,
+    resolve: (result: unknown) => void
+  ) {
+    super(caller, caller.served, body, settings, resolve)
+    this.body = encodeHead({ stream: true }) + this.body
+    this.waits = settings.waits
+    this.#key = key
   }
 
-  #errorOf(problem: Problem): CallError {
-    const { code, isPermanent, mayHaveRun, node } = problem
-    return new CallError(code, problemText(this.caller.registry, this.#key, problem), node, mayHaveRun, isPermanent)
+  get wantsResult(): boolean {
+    return this.schema === undefined
+  }
+
+  onItems(body: Uint8Array, node: string): void {
+    this.node = node
+    this.onPart(body)
+  }
+
+  onProblem(problem: Problem): void {
+    this.release()
+    if (problem.code === "notHeld") this.reject(missOf(this.caller, this.#key, problem))
+    else this.fail(errorOf(this.caller, this.#key, problem), problem.node)
+  }
+
+  protected override send(): void {
+    this.#ticket = start(this.caller, this.#key, this)
+  }
+
+  protected override confirm(): void {
+    if (this.#ticket !== undefined) this.caller.engine.lines.confirm(this.#ticket)
+  }
+
+  protected override cancel(isOverdue: boolean): void {
+    super.cancel(isOverdue)
+    if (this.#ticket?.isOpen === true) this.#cancelled = this.caller.engine.lines.cancel(this.#ticket)
+  }
+
+  protected override release(): void {
+    super.release()
+    this.node = ""
+  }
+
+  protected override errorOf(code: CallErrorCode, node: string, mayHaveRun: boolean, detail?: string): CallError {
+    const cancelled = code === "timeout" ? this.#cancelled : undefined
+    return errorOf(this.caller, this.#key, cancelled ?? { code, node, mayHaveRun, detail })
   }
 }

@@ -1,0 +1,29 @@
+import { Child, node } from "@gc/harness/Child"
+import { asReleased, unpackReleased } from "@gc/harness/lastRelease"
+import { expect, it, onTestFinished, vi } from "vitest"
+import { joinTest, settings } from "./support/nodes.ts"
+
+it("a registry calls the last release, but neither streams from it nor takes its silence for a miss", async () => {
+  await unpackReleased()
+  const a = await joinTest(settings("a"))
+  const [devices, other] = [await a.registry("devices"), await a.registry("other")]
+  devices.hold("door", (command) => command)
+  const program = new URL("programs/releasedRegistry.mjs", import.meta.url)
+  const child = new Child(asReleased(node(program, settings("a").cookie as string, ...a.self.addresses)))
+  onTestFinished(() => void child.kill())
+  await vi.waitUntil(() => devices.holderOf("lamp"), { timeout: 120_000 })
+
+  expect(await devices.call("lamp", "on", { wait: false })).toBe("on")
+  const older = expect.stringContaining("older release")
+  await expect(devices.stream("lamp", "on").next()).rejects.toMatchObject({ code: "notSent", message: older })
+  await expect(devices.call("fan", "on", { wait: false, timeout: 500 })).rejects.toMatchObject({
+    code: "timeout",
+    message: older
+  })
+  await expect(other.call("fan", "on", { wait: false })).rejects.toMatchObject({ code: "notHeld" })
+  expect(child.stderr).toBe("")
+
+  const miss = expect(devices.call("fan", "on", { wait: false })).rejects.toMatchObject({ code: "notHeld" })
+  child.signal("SIGTERM")
+  await miss
+})

@@ -1,0 +1,217 @@
+/**
+ * Finds out whether anybody holds a key, for the calls that don't wait for a holder.
+ *
+ * The presence can't tell, because the entry of a new hold may still be on its way. A **round** therefore asks the members
+ * themselves. One round is under way at a time, and all keys that are missed meanwhile share the next one.
+ *
+ * A round ends once every member has answered or is gone. A member that hasn't opened the registry answers with a confirmation,
+ * which shows that it hasn't just done so. A member of the previous release that has opened it can't answer at all. While a round
+ * waits for such a member or a silent one, new holds are still found through the presence.
+ */
+import type { NodeName } from "@gc/core/NodeName"
+import type { Entry } from "@gc/core/Presence"
+import { Call, type Calls, type Failure } from "@gc/core/unstable/Calls"
+import { soon } from "@gc/core/unstable/Features"
+import * as Effect from "effect/Effect"
+import type * as Fiber from "effect/Fiber"
+import { type Found, readFound, writeLookup } from "./wire.ts"
+
+/** The longest time between two checks of a round, in milliseconds. The first ones follow each other more quickly. */
+const maxDelay = 100
+
+/** Upper bounds on the bytes that a character takes in JSON, and on those that a key adds to a lookup or its answer. */
+const bytesPerCharacter = 6
+const bytesPerKey = 32
+
+/** An upper bound on the rest of a lookup's frame, in bytes. */
+const overhead = 256
+
+interface Keyed {
+  readonly key: string
+}
+
+interface Parts<A> {
+  readonly calls: Calls
+  /** The name that the nodes of the registry serve. */
+  readonly name: string
+  /** Called as a round begins. Returns the function that gets the subjects which nobody holds, and all others, when it ends. */
+  readonly onRound: () => (missing: ReadonlyArray<A>, found: ReadonlySet<A>) => void
+  readonly onFound: (subject: A, holder: Entry<number>) => void
+}
+
+/** The subjects that fit into one request. */
+interface Batch<A> {
+  readonly subjects: ReadonlyArray<A>
+  readonly body: string
+  /** The members that have been asked, and whether they have answered. */
+  readonly asked: Map<string, boolean>
+}
+
+interface Round<A> {
+  readonly batches: ReadonlyArray<Batch<A>>
+  /** The earliest time of a confirmation that counts. */
+  readonly since: number
+  readonly found: Set<A>
+  readonly onEnd: ReturnType<Parts<A>["onRound"]>
+  timer: Fiber.Fiber<void> | undefined
+}
+
+class LookupCall extends Call {
+  /** It gets `undefined` if the member has to be asked again. */
+  readonly #onEnd: (found: ReadonlyArray<Found> | undefined) => void
+
+  constructor(name: string, node: string, body: string, onEnd: (found: ReadonlyArray<Found> | undefined) => void) {
+    super(name, node, body, false)
+    this.isCounted = false
+    this.#onEnd = onEnd
+  }
+
+  onAnswer(_first: number, body: Uint8Array): boolean {
+    this.#onEnd(readFound(body))
+    return true
+  }
+
+  onFailure({ reason }: Failure): void {
+    this.#onEnd(reason === "notServed" ? [] : undefined)
+  }
+}
+
+const batchesOf = <A extends Keyed>(all: Iterable<A>, maxBytes: number): ReadonlyArray<Batch<A>> => {
+  const groups: Array<Array<A>> = []
+  let room = 0
+  for (const subject of all) {
+    const bytes = bytesPerCharacter * subject.key.length + bytesPerKey
+    if (bytes > room) {
+      groups.push([])
+      room = maxBytes
+    }
+    room -= bytes
+    groups.at(-1)?.push(subject)
+  }
+  return groups.map((subjects) => ({
+    subjects,
+    body: writeLookup({ keys: subjects.map(({ key }) => key) }),
+    asked: new Map()
+  }))
+}
+
+export class Lookups<A extends Keyed> {
+  readonly #parts: Parts<A>
+  readonly #next = new Set<A>()
+  #round: Round<A> | undefined
+  #isScheduled = false
+
+  constructor(parts: Parts<A>) {
+    this.#parts = parts
+  }
+
+  /** Includes a subject in the next round. */
+  add(subject: A): void {
+    this.#next.add(subject)
+    this.#schedule()
+  }
+
+  delete(subject: A): void {
+    this.#next.delete(subject)
+  }
+
+  /** Says which members the current round is waiting for. */
+  describe(): string | undefined {
+    const round = this.#round
+    const awaited = round === undefined ? [] : this.#others.filter((node) => !this.#hasAnswered(round, node))
+    const { hasCapability } = this.#parts.calls.handle
+    const names = awaited.map((node) =>
+      hasCapability(node, "keyStreams") === false ? `${node}, which runs an older release of gc` : node
+    )
+    return names.length === 0 ? undefined : `waiting for ${names.slice(0, 3).join(" and ")}`
+  }
+
+  close(): void {
+    this.#round?.timer?.interruptUnsafe()
+    this.#round = undefined
+    this.#next.clear()
+  }
+
+  get #others(): ReadonlyArray<string> {
+    const { handle, members } = this.#parts.calls
+    return members().filter((node) => node !== handle.self.name)
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled || this.#round !== undefined) return
+    this.#isScheduled = true
+    soon(() => this.#begin())
+  }
+
+  #begin(): void {
+    this.#isScheduled = false
+    if (this.#next.size === 0) return
+    const { calls, onRound } = this.#parts
+    const batches = batchesOf(this.#next, calls.maxMessageSize - overhead)
+    this.#next.clear()
+    // A confirmation from this very millisecond may be older than the round.
+    const since = calls.handle.now() + 1
+    this.#round = { batches, since, found: new Set(), onEnd: onRound(), timer: undefined }
+    this.#poll(this.#round, 1)
+  }
+
+  /** Asks the members that haven't been asked, and repeats that, because neither a confirmation nor a new link causes an event. */
+  #poll(round: Round<A>, delay: number): void {
+    for (const node of this.#others) this.#ask(round, node)
+    this.#endIfAnswered(round)
+    if (this.#round !== round) return
+    const again = Effect.map(Effect.sleep(delay), () => this.#poll(round, Math.min(1.5 * delay, maxDelay)))
+    round.timer = this.#parts.calls.handle.fork(again)
+  }
+
+  #ask(round: Round<A>, node: string): void {
+    const { calls, name } = this.#parts
+    const { hasConfirmed, hasCapability, now } = calls.handle
+    if (this.#hasAnswered(round, node)) return
+    if (calls.serversOf(name).includes(node as NodeName)) {
+      if (hasCapability(node, "keyStreams") !== true) return
+      for (const batch of round.batches) if (!batch.asked.has(node)) this.#send(round, batch, node)
+    } else if (
+      now() >= round.since &&
+      hasConfirmed(node, round.since) &&
+      !calls.awaitedLists().includes(node as NodeName)
+    ) {
+      for (const { asked } of round.batches) asked.set(node, true)
+    }
+  }
+
+  #send(round: Round<A>, { asked, body, subjects }: Batch<A>, node: string): void {
+    const { calls, name, onFound } = this.#parts
+    const onEnd = (found: ReadonlyArray<Found> | undefined): void => {
+      if (found === undefined) return void asked.delete(node)
+      for (const [index, value] of found) {
+        const subject = subjects[index]
+        if (subject === undefined) continue
+        round.found.add(subject)
+        onFound(subject, { key: subject.key, node: node as NodeName, value })
+      }
+      asked.set(node, true)
+      this.#endIfAnswered(round)
+    }
+    asked.set(node, false)
+    calls.start(new LookupCall(name, node, body, onEnd))
+  }
+
+  #hasAnswered({ batches }: Round<A>, node: string): boolean {
+    return batches.every(({ asked }) => asked.get(node) === true)
+  }
+
+  #endIfAnswered(round: Round<A>): void {
+    if (this.#round !== round || !this.#others.every((node) => this.#hasAnswered(round, node))) return
+    // A node that is still meeting the members doesn't know whom else to ask.
+    if (this.#parts.calls.handle.isJoining(round.since)) return
+    const { batches, found, onEnd, timer } = round
+    this.#round = undefined
+    timer?.interruptUnsafe()
+    onEnd(
+      batches.flatMap(({ subjects }) => subjects.filter((subject) => !found.has(subject))),
+      found
+    )
+    this.#schedule()
+  }
+}
