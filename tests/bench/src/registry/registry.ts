@@ -1,4 +1,4 @@
-/** Compares the calls to a registry with calls to a known node and with NATS, and its holds among few and many keys. */
+/** Compares the calls to a registry with calls to a known node and with NATS, its holds among few and many keys, and its streams and misses with procedures. */
 import { freePort } from "@gc/harness/ports"
 import { execFile } from "node:child_process"
 import { fileURLToPath } from "node:url"
@@ -12,11 +12,14 @@ import { nats, obstacleTo } from "../topics/brokers.ts"
 
 const run = promisify(execFile)
 const program = fileURLToPath(new URL("program.ts", import.meta.url))
+const streams = fileURLToPath(new URL("streams.ts", import.meta.url))
 const unit = "ns of CPU"
 
 const comparisons = [
   { to: "gc-node-call", bound: 1.15, likeForLike: "only the registry has to find the node, and keep the order" },
   { to: "nats", bound: 0.6, likeForLike: "NATS includes its server, and doesn't encrypt" },
+  { to: "gc-node-stream", bound: 1.1, likeForLike: "like for like: the same items from a procedure" },
+  { to: "gc-node-call-all", bound: 0.1, likeForLike: "10,000 misses at a time share their round trips" },
   { to: "gc-registry-few", bound: 1, likeForLike: "like for like: the same holds among 1,000 keys" }
 ]
 
@@ -33,7 +36,9 @@ export const registry: RunSection = async ({ progress, published, quick, rounds,
       const sizes = quick ? ["3", "5000"] : ["15", "100000"]
       const broker = server === undefined ? [] : [`${port}`, `${server.pid}`]
       const { stdout } = await run(process.execPath, [...hooks, program, ...sizes, ...broker], { signal })
-      for (const { nanos, subject, what } of JSON.parse(stdout) as Array<Cost>) samples.add(subject, what, unit, nanos)
+      const streamed = await run(process.execPath, [...hooks, streams, quick ? "1" : "9"], { signal })
+      const costs = [stdout, streamed.stdout].flatMap((json) => JSON.parse(json) as Array<Cost>)
+      for (const { nanos, subject, what } of costs) samples.add(subject, what, unit, nanos)
     } finally {
       await server?.kill()
     }
