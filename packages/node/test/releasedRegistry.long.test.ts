@@ -23,7 +23,7 @@ it("a registry calls the last release, but neither streams from it nor takes its
   await expect(other.call("fan", "on", { wait: false })).rejects.toMatchObject({ code: "notHeld" })
   expect(child.stderr).toBe("")
 
-  const miss = expect(devices.call("fan", "on", { wait: false })).rejects.toMatchObject({ code: "notHeld" })
+  const miss = devices.call("fan", "on", { wait: false })
   child.signal("SIGTERM")
-  await miss
+  await expect(miss).rejects.toMatchObject({ code: "notHeld" })
 })
