@@ -226,10 +226,13 @@ const runFaults = Effect.fnUntraced(function* (seed: number) {
       if (servers.get(found.slice("node@".length)) !== all.at(-1)?.server)
         problems.push(`${host} finds ${key} on ${found}`)
       const command = yield* call(host, key)
+      yield* read(host, key)
       yield* TestClock.adjust("1 second")
       if (command.ids.length !== 1) problems.push(`${host} can't call ${key}`)
     }
   }
+
+  yield* TestClock.adjust("5 seconds")
 
   for (const [number, command] of commands.entries()) {
     const { ids, isRepeatable, outcome } = command
