@@ -3,7 +3,7 @@
  * from a key form a second line, in which none waits for another, so that they never hold up a call.
  */
 import type { Entry } from "@gc/core/Presence"
-import { Call, type Calls, type Failure, type FailureReason, maxCalls, mayHaveRun } from "@gc/core/unstable/Calls"
+import { Call, type Calls, type Failure, type FailureReason, mayHaveRun } from "@gc/core/unstable/Calls"
 import * as Effect from "effect/Effect"
 import { holderAmong } from "./holders.ts"
 import { Lookups } from "./lookups.ts"
@@ -14,10 +14,10 @@ const maxSent = 32
 
 /**
  * A stream waits once its member has this many of our calls in progress, and a call to a key at the second number. Streams thus leave
- * room for those calls, and both leave room for ordinary calls, which would fail instead of waiting.
+ * room for those calls, and both leave room for ordinary calls, which would fail at `maxCalls` instead of waiting.
  */
-const maxCallsForStream = maxCalls / 2
-const maxCallsForCall = (3 * maxCalls) / 4
+const maxCallsForStream = 2_048
+const maxCallsForCall = 3_072
 
 /** How many calls or streams of one key can be open, and how many calls to all keys can be waiting to be sent. */
 const maxLine = 1_024
