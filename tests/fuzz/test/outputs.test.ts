@@ -11,6 +11,7 @@ import { describe, expect, it, onTestFinished } from "vitest"
 import * as yup from "yup"
 import * as z from "zod"
 import * as mini from "zod/mini"
+import * as z3 from "zod/v3"
 import { libraries } from "../src/outputs/libraries.ts"
 import { cases, marksOf, type Tree, trees } from "../src/outputs/models.ts"
 
@@ -177,6 +178,7 @@ describe("the answer of a procedure", () => {
 
   it.each<[string, StandardSchema<unknown>]>([
     ["preprocess of zod", z.preprocess((value) => value, id)],
+    ["a transformation of a loose object", id.loose().transform((each) => ({ id: each.id }))],
     ["preprocess behind a lazy schema", z.object({ next: z.lazy(() => z.preprocess((value) => value, id)) })],
     ["a schema of zod inside ArkType", type({ next: id })],
     ["a link of Joi that leads nowhere", joiId.keys({ next: Joi.link("#missing") })],
@@ -228,7 +230,7 @@ describe("the answer of a procedure", () => {
     expect(await (await start())(schema, [row, row, row])).toEqual([chain, row, { id: 1 }])
   })
 
-  it("has the listed getters beside a toJSON, but no field of its own that toJSON hides", async () => {
+  it("has the required getters beside a toJSON, but no field of its own that toJSON hides", async () => {
     class Document {
       hash = "secret"
       get id() {
@@ -243,8 +245,53 @@ describe("the answer of a procedure", () => {
     }
     const schema = id.extend({ name: z.string(), hash: z.string().optional() })
     const wireOf = await start()
-    for (const output of [schema, z.union([z.object({ error: z.string() }), schema])])
-      expect(await wireOf(output, new Document())).toEqual({ id: 1, name: "tea" })
+    const outputs = [
+      schema.nullable(),
+      schema.extend({ token: z.string().optional() }),
+      v.object({ id: v.number(), name: v.string(), token: v.optional(v.string()) }),
+      type({ id: "number", name: "string", "token?": "string" }),
+      joiId.keys({ id: Joi.number().required(), name: Joi.string(), token: Joi.string() }),
+      yup.object({ id: yup.number().required(), name: yup.string(), token: yup.string() })
+    ]
+    for (const output of outputs) expect(await wireOf(output, new Document())).toEqual({ id: 1, name: "tea" })
+  })
+
+  describe("with a toJSON that hides getters", () => {
+    class Account {
+      get id() {
+        return 1
+      }
+      get email() {
+        return "secret"
+      }
+      get deletedAt() {
+        return null
+      }
+      get domain() {
+        throw new Error("this account has no domain")
+      }
+      toJSON() {
+        return { name: "tea" }
+      }
+    }
+    const Public = z.object({ name: z.string() })
+    const Full = Public.extend({ email: z.string() })
+    const text = z.string().optional()
+
+    it.each<[string, z.ZodType]>([
+      ["optional fields", Public.extend({ email: text, deletedAt: text, domain: text })],
+      ["a default", Public.extend({ email: z.string().default("hidden") })],
+      ["a fallback", Full.catch({ name: "", email: "" })],
+      ["a union", z.union([Full, Public])]
+    ])("has none of them for %s", async (_, schema) => {
+      expect(await (await start())(schema, new Account())).toEqual({ name: "tea" })
+    })
+
+    it("doesn't choose a member by them, even if another field needs a getter", async () => {
+      const schema = z.object({ id, user: z.union([z.object({ user: Full }), z.object({ user: Public })]) })
+      const answer = { id: new Account(), user: { user: new Account() } }
+      expect(await (await start())(schema, answer)).toEqual({ id: { id: 1 }, user: { user: { name: "tea" } } })
+    })
   })
 
   it("has the fields of each item in a tuple of an older JSON Schema", async () => {
@@ -263,7 +310,7 @@ describe("the answer of a procedure", () => {
     ["an unknown value of zod", z.unknown().transform(orEmpty)],
     ["a custom value of zod", z.custom().transform(orEmpty)],
     ["a record of zod", freeForm.nullable().transform(orEmpty)],
-    ["a loose object of zod", id.loose().nullable().transform(orEmpty)],
+    ["a loose object of zod", z.looseObject({}).nullable().transform(orEmpty)],
     ["preprocess of zod", z.preprocess(orEmpty, freeForm)],
     ["JSON of zod", z.preprocess(orEmpty, z.json())],
     ["valibot", v.pipe(v.unknown(), v.transform(orEmpty))],
@@ -273,6 +320,36 @@ describe("the answer of a procedure", () => {
     const wireOf = await start()
     expect([await wireOf(schema, row), await wireOf(schema, row, true)]).toEqual([row, row])
     expect(await wireOf(schema, null, true)).toEqual({})
+  })
+
+  it("has a free-form value that gains fields, and that the schema moves", async () => {
+    const settings = z.any().transform((each) => ({ theme: "dark", ...each }))
+    const schema = z.object({ settings }).transform((each) => new Map([["all", [each.settings]]]))
+    expect(await (await start())(schema, { settings: row })).toEqual({ settings: row })
+  })
+
+  const onlyId = (each) => ({ id: each.id })
+
+  it.each<[string, StandardSchema<unknown>]>([
+    ["any of zod", z.any().transform(onlyId)],
+    ["a custom value of zod", z.custom().transform(onlyId)],
+    ["a record of zod", freeForm.nullable().transform(onlyId)],
+    ["a bare transformation of zod", z.transform(onlyId)],
+    ["a pipe of zod", z.any().transform(onlyId).optional().pipe(z.any())],
+    ["an intersection of zod", id.and(z.any().transform(onlyId))],
+    ["a function that deletes the field", z.any().transform((each) => (delete each.hash, each))],
+    ["a function that masks the field", z.any().transform((each) => ({ ...each, hash: "***" }))],
+    ["zod 3", z3.any().transform(onlyId)],
+    ["valibot", v.pipe(v.unknown(), v.transform(onlyId))],
+    ["ArkType", type("unknown").pipe(onlyId)],
+    ["yup", yup.object().transform(onlyId)]
+  ])("only goes to a caller by name if it loses an unlisted field in %s", async (_, schema) => {
+    const [wireOf, user] = [await start(), { id: 1, hash: "secret" }]
+    await expect(wireOf(schema, user)).rejects.toMatchObject({
+      code: "unsendable",
+      message: expect.stringContaining("removes or changes fields that it doesn't list")
+    })
+    expect(JSON.stringify(await wireOf(schema, user, true))).not.toContain("secret")
   })
 })
 

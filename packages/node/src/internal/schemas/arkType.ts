@@ -96,7 +96,10 @@ const readMorph = ({ inner }: ArkNode, read: Read): Shape => {
     // ArkType wraps the schema of another library in a function, whose source is the only trace of that schema.
     else if (isOpen(shape) && String(step).includes("~standard"))
       throw new Unlisted("it contains a schema of another library; write that part with ArkType too")
-    else hasFunction = true
+    else {
+      hasFunction = true
+      shape = transformed(shape)
+    }
   }
   return shape
 }

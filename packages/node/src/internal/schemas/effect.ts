@@ -146,7 +146,9 @@ const isTransformed = (ast: SchemaAST.AST): boolean => {
 export const readEffect: Read = reader<SchemaAST.AST>((ast, read) => {
   if (ast.encoding !== undefined) {
     const input = read(encodedOf(ast))
-    return isOpen(input) ? transformed(input, readType(ast, read)) : input
+    if (!isOpen(input)) return input
+    const result = readType(ast, read)
+    return isOpen(result) ? input : transformed(input, result)
   }
   const shape = readType(ast, read)
   const { checks } = ast

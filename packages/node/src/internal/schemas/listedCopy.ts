@@ -3,7 +3,6 @@ import { lossOf } from "@gc/core/unstable/Safeguards"
 import type { StandardSchema } from "../../Cluster.ts"
 import { tooLarge } from "../codecs.ts"
 import { type Fields, fits, isObject, isScalar, mayAccept, mayFit } from "./fits.ts"
-import { withGetters } from "./getters.ts"
 import {
   type ArrayShape,
   fieldOf,
@@ -29,12 +28,13 @@ const setField = (copy: Fields, name: string, value: unknown): void => {
   else Object.defineProperty(copy, name, { value, enumerable: true, writable: true, configurable: true })
 }
 
-/** Combines two copies of a value, without changing them. */
-const merge = (one: unknown, other: unknown): unknown => {
+/** Combines two copies of a value, without changing them. The combination is added to `marked` if one of them is in it. */
+const merge = (one: unknown, other: unknown, marked?: Set<unknown>): unknown => {
   if (one === other || !isObject(one) || !isObject(other)) return one
   const both = (Array.isArray(one) ? [...one] : { ...one }) as Fields
   for (const [name, part] of Object.entries(other))
-    setField(both, name, Object.hasOwn(one, name) ? merge(one[name], part) : part)
+    setField(both, name, Object.hasOwn(one, name) ? merge(one[name], part, marked) : part)
+  if (marked?.has(one) || marked?.has(other)) marked.add(both)
   return both
 }
 
@@ -73,6 +73,12 @@ export class ListedCopy {
   isJson = true
   /** Whether no member of some union has accepted its value, so that the copy has the fields of a guessed one. It must not be sent. */
   hasGuessed = false
+  /** Whether a `toJSON` has returned an object, which may lack a getter that the schema requires. */
+  hasUsedToJson = false
+  /** The parts of the copy that the schema transforms without listing their fields. */
+  freeForm: Set<unknown> | undefined
+  /** The instance behind each result of a `toJSON`. It is only set while their getters may be read. */
+  #instances: Map<Fields, Fields> | undefined
   /** A lower bound of the size of the JSON, which ends the work on a huge value. */
   #bytes = 0
   #isDeep = false
@@ -82,7 +88,8 @@ export class ListedCopy {
   readonly #judge: Judge
   readonly #mayGuess: boolean
 
-  constructor(limit: number, judge: Judge, mayGuess: boolean) {
+  constructor(limit: number, judge: Judge, mayGuess: boolean, readsGetters: boolean) {
+    if (readsGetters) this.#instances = new Map()
     this.#limit = limit
     this.#judge = judge
     this.#mayGuess = mayGuess
@@ -102,8 +109,11 @@ export class ListedCopy {
     if (!isObject(value)) return hasToJson ? this.visit(value, shape, key, depth) : this.#leave(given)
     if (!isOrdinary(value)) return this.#leave(given)
     if (shape.kind === "open" && (this.#isDeep ||= depth > maxOpenDepth)) return this.#leave(given)
-    const fields = hasToJson ? withGetters(value, given as object, shape) : value
-    return this.#visitParts(fields, shape, depth + 1, parent?.at(key))
+    if (hasToJson) {
+      this.hasUsedToJson = true
+      this.#instances?.set(value, given as Fields)
+    }
+    return this.#visitParts(value, shape, depth + 1, parent?.at(key))
   }
 
   #leave(given: unknown): unknown {
@@ -116,6 +126,12 @@ export class ListedCopy {
   }
 
   #visitParts(value: Fields, shape: Shape, depth: number, place?: Place): unknown {
+    const copy = this.#visitKind(value, shape, depth, place)
+    if (shape.isFreeForm === true) (this.freeForm ??= new Set()).add(copy)
+    return copy
+  }
+
+  #visitKind(value: Fields, shape: Shape, depth: number, place?: Place): unknown {
     const isArray = Array.isArray(value)
     switch (shape.kind) {
       case "object":
@@ -169,13 +185,21 @@ export class ListedCopy {
       setField(copy, name, part)
       this.#count(name.length + 3)
     }
-    if (shape !== undefined && fields.constructor !== Object) this.#visitGetters(fields, shape, copy, depth, place)
+    if (shape === undefined) return copy
+    if (fields.constructor !== Object) this.#visitGetters(fields, shape.fields, copy, depth, place)
+    const instance = this.#instances?.get(fields)
+    if (instance !== undefined) {
+      const lacking = shape.fields
+        .entries()
+        .filter(([name]) => !(name in fields) && shape.admits?.(name, undefined) === false)
+      this.#visitGetters(instance, lacking, copy, depth, place)
+    }
     return copy
   }
 
   /** Adds the listed fields that an instance inherits, as from the getters of its class. JSON would leave them out. */
-  #visitGetters(instance: Fields, shape: ObjectShape, copy: Fields, depth: number, place?: Place): void {
-    for (const [name, field] of shape.fields) {
+  #visitGetters(instance: Fields, listed: Iterable<[string, Shape]>, copy: Fields, depth: number, place?: Place): void {
+    for (const [name, field] of listed) {
       if (hasOwnProperty.call(instance, name) || name in Object.prototype) continue
       const given = instance[name]
       const part = typeof given === "function" ? undefined : this.visit(given, field, name, depth, place)
@@ -200,14 +224,32 @@ export class ListedCopy {
   #merged(candidates: ReadonlyArray<Candidate>): unknown {
     this.#count(Math.max(0, ...candidates.map(({ bytes }) => bytes)))
     if (candidates.some(({ wasTooStrict }) => wasTooStrict)) this.#strictDrops++
-    return candidates.length === 0 ? {} : candidates.map(({ copy }) => copy).reduce(merge)
+    return candidates.length === 0
+      ? {}
+      : candidates.map(({ copy }) => copy).reduce((one, other) => merge(one, other, this.freeForm))
   }
 
-  #visitUnion(value: Fields, { isOrdered, members, tags }: UnionShape, depth: number, place?: Place): unknown {
-    const tagged = members.filter(({ shape }) => mayFit(shape, value, tags))
+  #visitUnion(value: Fields, union: UnionShape, depth: number, place?: Place): unknown {
+    const tagged = union.members.filter(({ shape }) => mayFit(shape, value, union.tags))
     if (tagged.length === 1) return this.#visitParts(value, (tagged[0] as Member).shape, depth, place)
-    place ??= new Place()
     const possible = tagged.filter(({ shape }) => mayAccept(shape, value))
+    const instances = this.#instances
+    // A field that a `toJSON` hides must not decide which member applies.
+    if (possible.length !== 1) this.#instances = undefined
+    const copy = this.#choose(value, union, tagged, possible, depth, place ?? new Place())
+    this.#instances = instances
+    return copy
+  }
+
+  /** Returns the copy for the members that accept a value. Its tags fit the `tagged` ones, and its other scalars the `possible` ones too. */
+  #choose(
+    value: Fields,
+    { isOrdered, members }: UnionShape,
+    tagged: ReadonlyArray<Member>,
+    possible: ReadonlyArray<Member>,
+    depth: number,
+    place: Place
+  ): unknown {
     const accepted: Array<Candidate> = []
     // A member that has been ruled out can still accept the value, if it has a fallback.
     for (const member of possible.length === 0 ? members : possible) {

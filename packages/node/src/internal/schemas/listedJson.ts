@@ -2,6 +2,7 @@
 import { muteStreams, textOf, tooDeep } from "@gc/core/unstable/Safeguards"
 import type { StandardSchema } from "../../Cluster.ts"
 import { type Decoded, isTooLarge, payloadOf, validate } from "../codecs.ts"
+import { countFields, expectKept } from "./freeForm.ts"
 import { type Judge, ListedCopy } from "./listedCopy.ts"
 import { resultJson } from "./resultJson.ts"
 import { Unlisted } from "./shape.ts"
@@ -48,6 +49,8 @@ interface Writing {
   readonly schema: StandardSchema<unknown>
   readonly limit: number
   readonly wantsResult: boolean
+  /** Whether a required field may come from a getter that a `toJSON` leaves out. That is only tried if the answer fails without it. */
+  readonly readsGetters: boolean
   readonly verdicts: Verdicts
 }
 
@@ -56,8 +59,8 @@ interface Writing {
  * Should the schema accept that copy, the answer is written again without `mayGuess`.
  */
 const write = (writing: Writing, round: number, mayGuess: boolean): string | Promise<string> => {
-  const { answer, limit, schema, verdicts } = writing
-  const listed = new ListedCopy(limit, (member, part) => verdicts.of(member, part), mayGuess)
+  const { answer, limit, readsGetters, schema, verdicts } = writing
+  const listed = new ListedCopy(limit, (member, part) => verdicts.of(member, part), mayGuess, readsGetters)
   let copy: unknown
   try {
     copy = listed.visit(answer, shapeOf(schema), "", 0)
@@ -71,12 +74,16 @@ const write = (writing: Writing, round: number, mayGuess: boolean): string | Pro
   }
   // The JSON is written first, because some schemas modify their input.
   const json = !listed.isJson ? payloadOf(copy, limit) : writing.wantsResult ? "" : (JSON.stringify(copy) ?? "")
+  const counts = listed.freeForm && !writing.wantsResult ? countFields(copy, listed.freeForm) : undefined
   const finish = (checked: Decoded<unknown>): string | Promise<string> => {
+    if ("why" in checked && listed.hasUsedToJson && !readsGetters)
+      return write({ ...writing, readsGetters: true }, 0, true)
     if ("why" in checked)
       throw new Error(
         `it does not match the procedure's schema: ${mayGuess ? checked.why : "no member of a union accepts its value"}`
       )
     if (listed.hasGuessed) return write(writing, 0, false)
+    if (counts !== undefined) expectKept(counts, checked.value)
     return writing.wantsResult ? resultJson(checked.value, limit) : json
   }
   const checked = validate(schema, listed.isJson ? copy : JSON.parse(json))
@@ -92,4 +99,5 @@ export const listedJson = (
   schema: StandardSchema<unknown>,
   limit: number,
   wantsResult: boolean
-): string | Promise<string> => write({ answer, schema, limit, wantsResult, verdicts: new Verdicts() }, 0, true)
+): string | Promise<string> =>
+  write({ answer, schema, limit, wantsResult, readsGetters: false, verdicts: new Verdicts() }, 0, true)

@@ -16,6 +16,8 @@ export type Shape = Leaf | ObjectShape | ArrayShape | UnionShape | IntersectionS
 interface Checked {
   /** Tests the value itself, without its parts. It helps to choose among the members of a union. */
   readonly test?: (value: unknown) => boolean
+  /** Whether a function of the app transforms the value, although its fields aren't listed (see `freeForm.ts`). */
+  readonly isFreeForm?: boolean
 }
 
 /** An `open` shape lists everything, and a `scalar` has no parts. */
@@ -33,7 +35,7 @@ export interface ObjectShape extends Checked {
   readonly admits?: Admits | undefined
 }
 
-/** Whether a listed field may have this scalar value, or may be missing. It helps to choose among the members of a union. */
+/** Whether a listed field may have this scalar value, or may be missing. It helps to choose among the members of a union, and tells which fields are required. */
 export type Admits = (name: string, part: unknown) => boolean
 
 export interface Others {
@@ -209,16 +211,20 @@ export const unknownType = (type: string): Unlisted =>
 
 /**
  * Returns the shape of a schema that passes its `input` to a function of the app, and perhaps the result to another schema. If only
- * that schema lists fields, they needn't be those that the function reads.
+ * that schema lists fields, they needn't be those that the function reads. A loose object with some listed fields is usually a whole
+ * row, which is better rejected now than after each call.
  */
 export const transformed = (input: Shape, result: Shape = open): Shape => {
-  if (isOpen(input) && dropsFields(result)) throw unlistedInput()
-  return input
+  if (!isOpen(input)) return input
+  const isRow = some(input, (each) => each.kind === "object" && each.fields.size > 0 && isLoose(each))
+  if (isRow || dropsFields(result)) throw unlistedInput()
+  return { ...input, isFreeForm: true }
 }
 
 /** Returns the shape of a schema that passes its result straight to a second one, which may list what the first has left open. */
 export const piped = (first: Shape, second: Shape | undefined): Shape => {
   if (second === undefined) return first
+  if (first.isFreeForm === true) return transformed(first, second)
   if (first.kind === "open") return second
   if (first.kind === "array" && second.kind === "array" && first.items.length === 1 && second.items.length === 1)
     return array([], piped(first.items[0] ?? open, second.items[0]))

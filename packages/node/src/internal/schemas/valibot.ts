@@ -46,7 +46,10 @@ const readPipe = ([first, ...steps]: NonNullable<Valibot["pipe"]>, read: Read): 
   let hasFunction = false
   for (const step of steps) {
     if (step.kind === "schema") shape = (hasFunction ? transformed : piped)(shape, read(step))
-    else hasFunction ||= step.type === "transform" || step.type === "raw_transform"
+    else if (step.type === "transform" || step.type === "raw_transform") {
+      hasFunction = true
+      shape = transformed(shape)
+    }
   }
   return shape
 }

@@ -1,10 +1,16 @@
 /** Reads the schemas of yup. */
-import { array, fieldsOf, lazy, object, open, reader, scalar, type Shape, unlistedInput } from "./shape.ts"
+import { array, fieldsOf, lazy, object, open, reader, scalar, type Shape, transformed, unlistedInput } from "./shape.ts"
 
 /** A schema, a lazy schema or a reference. Each type only has some of these parts. */
 export interface Yup {
   readonly type?: string
-  readonly spec?: { readonly strip?: boolean; readonly noUnknown?: boolean; readonly types?: ReadonlyArray<Yup> }
+  readonly spec?: {
+    readonly strip?: boolean
+    readonly noUnknown?: boolean
+    readonly optional?: boolean
+    readonly default?: unknown
+    readonly types?: ReadonlyArray<Yup>
+  }
   readonly conditions?: ReadonlyArray<unknown>
   readonly transforms: ReadonlyArray<unknown>
   readonly fields: Readonly<Record<string, Yup>>
@@ -23,11 +29,20 @@ const castScalar = (field: Yup, value: unknown): unknown =>
     : field.cast(value, { assert: false })
 
 const objectOf = (fields: Yup["fields"], read: Read): Shape =>
-  object(fieldsOf(fields, read).filter(([name]) => fields[name]?.spec?.strip !== true))
+  object(
+    fieldsOf(fields, read).filter(([name]) => fields[name]?.spec?.strip !== true),
+    [],
+    false,
+    (name, part) =>
+      part !== undefined || fields[name]?.spec?.optional !== false || fields[name].spec.default !== undefined
+  )
 
 const readObject = (schema: Yup, read: Read): Shape => {
   const fields = Object.entries(schema.fields)
-  if (fields.length === 0 && schema.spec?.noUnknown !== true) return object([], [{ shape: open }])
+  if (fields.length === 0 && schema.spec?.noUnknown !== true) {
+    const anyObject = object([], [{ shape: open }])
+    return schema.transforms.length > 0 ? transformed(anyObject) : anyObject
+  }
   // `from()` and `camelCase()` are transformations too, and run before the fields are looked at.
   if (schema.transforms.length > 0) throw unlistedInput()
   if (!fields.some(([, field]) => isConditional(field))) return objectOf(schema.fields, read)

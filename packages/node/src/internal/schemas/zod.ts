@@ -74,8 +74,9 @@ const readShared = <Node extends StandardSchema<unknown>>(
     case "any":
     case "unknown":
     case "custom":
-    case "transform":
       return open
+    case "transform":
+      return transformed(open)
     case "record":
       return object([], [{ shape: read(definition.valueType) }])
     case "tuple":
@@ -146,7 +147,8 @@ export const readZod3: (schema: Zod3) => Shape = reader<Zod3>(({ _def: def }, re
     case "literal":
       return oneOf([def.value])
     case "effects":
-      return def.effect.type === "preprocess" ? transformed(open, read(def.schema)) : read(def.schema)
+      if (def.effect.type === "refinement") return read(def.schema)
+      return def.effect.type === "preprocess" ? transformed(open, read(def.schema)) : transformed(read(def.schema))
     case "pipeline":
       return (def.in._def.typeName === "ZodEffects" ? transformed : piped)(read(def.in), read(def.out))
     default:
