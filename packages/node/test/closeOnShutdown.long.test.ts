@@ -1,14 +1,17 @@
 import * as CoreCluster from "@gc/core/Cluster"
+import * as Readiness from "@gc/core/Readiness"
 import * as Static from "@gc/discovery-static"
 import { needsIpv6 } from "@gc/harness/ipv6"
 import { seeds } from "@gc/harness/size"
-import type { CloseOptions, HttpServer } from "@gc/node"
+import type { CloseOptions, Cluster, HttpServer } from "@gc/node"
 import { make } from "@gc/node/effect"
 import * as Ws from "@gc/transport-ws"
 import * as Effect from "effect/Effect"
+import * as Exit from "effect/Exit"
 import * as Layer from "effect/Layer"
 import * as ManagedRuntime from "effect/ManagedRuntime"
 import * as Redacted from "effect/Redacted"
+import * as Scope from "effect/Scope"
 import { once } from "node:events"
 import { readFileSync } from "node:fs"
 import * as http from "node:http"
@@ -244,6 +247,51 @@ describe("closeOnShutdown", () => {
     response.end(await runs.call("first", null))
     expect(await answer).toBe("stopped")
     await leaving
+  })
+
+  /** Opens a WebSocket and a request, stops, and lets the request call a key of its own node a little later. */
+  const callDuringStop = async (
+    cluster: Cluster,
+    server: http.Server,
+    stop: () => Promise<unknown>
+  ): Promise<string> => {
+    const carts = await cluster.registry<null, string>("carts")
+    carts.hold("first", () => "saved")
+    const sockets = new WebSocketServer({ server })
+    const port = await listen(server)
+    await once(new WebSocket(`ws://127.0.0.1:${port}`), "open")
+    const answer = fetch(`http://127.0.0.1:${port}`).then((response) => response.text())
+    const [, response] = await once(server, "request")
+    const stopping = stop()
+    // This pause is a part of the situation: the holds could end in the meantime.
+    await sleep(100)
+    response.end(await carts.call("first", null).catch(({ code }) => code))
+    await stopping
+    for (const socket of sockets.clients) socket.close()
+    return answer
+  }
+
+  it("keeps the holds of a registry for the requests in progress beside a WebSocket", async () => {
+    const [a, server] = [await joinTest(settings("a")), http.createServer()]
+    a.closeOnShutdown(server, { drainDelay: 0, closeTimeout: "1 hour" })
+    expect(await callDuringStop(a, server, () => a.leave())).toBe("saved")
+  })
+
+  it("has a counterpart in Readiness.around, which keeps those holds too", async () => {
+    const cookie = Redacted.make(`hex:${"5a".repeat(32)}`)
+    const node = Layer.provide(
+      CoreCluster.layer({ cluster: "tests", node: "a@127.0.0.1", cookie, drainTimeout: "1 hour" }),
+      [Static.layer([]), Ws.layer({ host: "127.0.0.1", port: 0, security: "plain" })]
+    )
+    const program = Effect.gen(function* () {
+      const cluster = yield* make
+      const scope = yield* Scope.make()
+      yield* Layer.buildWithScope(Readiness.around(Layer.empty, { drainDelay: 0 }), scope)
+      const { shutdown } = (yield* CoreCluster.Cluster).unstableHandle()
+      const stop = () => (shutdown.begin(), Effect.runPromise(Scope.close(scope, Exit.void)))
+      return yield* Effect.promise(() => callDuringStop(cluster, http.createServer(), stop))
+    })
+    expect(await Effect.runPromise(Effect.provide(Effect.scoped(program), node))).toBe("saved")
   })
 
   it("keeps a WebSocket open for the background work in progress, but not for later work", async () => {

@@ -1,34 +1,40 @@
 import { Child, node } from "@gc/harness/Child"
 import { type CloseOptions, type Cluster, join, type LogEntry } from "@gc/node"
 import { createAdapter } from "@gc/socket.io-adapter"
-import { once } from "node:events"
+import { type EventEmitter, once } from "node:events"
 import { createServer } from "node:http"
 import type { AddressInfo } from "node:net"
 import { setTimeout as sleep } from "node:timers/promises"
 import { Server } from "socket.io"
+import version2 from "socket.io-2"
 import { Server as Oldest } from "socket.io-oldest"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { connect } from "./support/servers.ts"
+
+const joinOne = async (warnings: Array<string>, peer?: Cluster): Promise<Cluster> => {
+  const log = ({ level, message }: LogEntry) =>
+    void (level === "warn" && !message.startsWith("the event loop") && warnings.push(message))
+  const cluster = await join(
+    {
+      cluster: "tests",
+      cookie: `hex:${"5a".repeat(32)}`,
+      drainTimeout: "1 hour",
+      transport: { tcp: { host: "127.0.0.1", port: 0 } },
+      discovery: { static: { nodes: peer?.self.addresses ?? [] } }
+    },
+    { environment: false, log, signals: false }
+  )
+  onTestFinished(() => cluster.leave())
+  return cluster
+}
 
 describe.each([
   ["the newest", Server],
   ["the oldest", Oldest as unknown as typeof Server]
 ])("closeOnShutdown with %s socket.io", (_, Io) => {
-  const start = async (options: CloseOptions = {}, peer?: Cluster, drainTimeout = "1 hour") => {
+  const start = async (options: CloseOptions = {}, peer?: Cluster) => {
     const warnings: Array<string> = []
-    const log = ({ level, message }: LogEntry) =>
-      void (level === "warn" && !message.startsWith("the event loop") && warnings.push(message))
-    const cluster = await join(
-      {
-        cluster: "tests",
-        cookie: `hex:${"5a".repeat(32)}`,
-        drainTimeout,
-        transport: { tcp: { host: "127.0.0.1", port: 0 } },
-        discovery: { static: { nodes: peer?.self.addresses ?? [] } }
-      },
-      { environment: false, log, signals: false }
-    )
-    onTestFinished(() => cluster.leave())
+    const cluster = await joinOne(warnings, peer)
     const http = createServer()
     const io = new Io(http, { adapter: createAdapter(cluster) })
     cluster.closeOnShutdown(io, { drainDelay: 0, closeTimeout: "1 hour", ...options })
@@ -115,17 +121,47 @@ describe.each([
     expect([await result, await leaving, warnings]).toEqual(["printed", undefined, []])
   })
 
-  it("warns of a handler that doesn't end in time", async () => {
-    const { cluster, io, port, warnings } = await start({ closeTimeout: 100 }, undefined, "100ms")
+  it("takes no other request while it keeps listening for the answer of a polling client", async () => {
+    const { cluster, io, port, warnings } = await start()
+    const printers = await cluster.registry("printers")
+    io.on("connection", (socket) => void printers.hold("first", () => socket.emitWithAck("print")))
+    const { socket } = await connect(port, "/", "polling")
+    const asked = new Promise<(answer: string) => void>((resolve) => socket.on("print", resolve))
+    const result = printers.call("first", null)
+    const answer = await asked
+    const leaving = cluster.leave()
+    await sleep(100)
+    const { status } = await fetch(`http://127.0.0.1:${port}/orders`).finally(() => answer("printed"))
+    expect([status, await result, await leaving, warnings]).toEqual([503, "printed", undefined, []])
+  })
+
+  it("warns of a handler that doesn't end within closeTimeout, and waits no longer", async () => {
+    const { cluster, io, port, warnings } = await start({ closeTimeout: 100 })
     const gate = Promise.withResolvers<void>()
     onTestFinished(() => gate.resolve())
     io.on("connection", (socket) => socket.on("disconnect", () => gate.promise))
     await connect(port)
     await cluster.leave()
     expect(warnings).toEqual([
-      expect.stringContaining("of socket.io's disconnect handlers that did not finish in time")
+      expect.stringContaining("socket.io's disconnect handlers that did not finish within closeTimeout")
     ])
   })
+})
+
+it("closeOnShutdown closes a server of socket.io 2", async () => {
+  const warnings: Array<string> = []
+  const cluster = await joinOne(warnings)
+  const http = createServer()
+  const io = version2(http)
+  cluster.closeOnShutdown(io, { drainDelay: 0, closeTimeout: "1 hour" })
+  await once(http.listen(0, "127.0.0.1"), "listening")
+  const connected = new Promise<EventEmitter>((resolve) => io.on("connection", resolve))
+  const client = new WebSocket(
+    `ws://127.0.0.1:${(http.address() as AddressInfo).port}/socket.io/?EIO=3&transport=websocket`
+  )
+  const socket = await connected
+  await Promise.all([once(socket, "disconnect"), once(client, "close"), cluster.leave()])
+  expect([http.listening, warnings]).toEqual([false, []])
 })
 
 it("a disconnect handler's rejection is only reported if the app hasn't handled it", async () => {

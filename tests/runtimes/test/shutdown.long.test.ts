@@ -92,7 +92,8 @@ describe("a shutdown", () => {
     await child.said("draining")
     await sleep(overrun)
     if (hasDevice) await finish("command")
-    await vi.waitUntil(() => isRefused(port), patience)
+    // Effect's server only closes after the holds have ended, and those first wait for the requests.
+    if (kind !== "effect") await vi.waitUntil(() => isRefused(port), patience)
     await Promise.all([finish("request"), finish("stream")])
     upload.body.end("last")
     const results = {
@@ -102,6 +103,7 @@ describe("a shutdown", () => {
       upload: await upload.response.then(text),
       download: (await buffer(download)).length
     }
+    await vi.waitUntil(() => isRefused(port), patience)
     for (const name of ["background", "saved", ...(hasDevice ? ["offline"] : [])]) await finish(name)
     const { code, signal, stderr, stdout } = await child.endWithin(patience.timeout)
     await vi.waitUntil(() => ends.length > 0, patience)

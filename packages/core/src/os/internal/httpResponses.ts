@@ -20,6 +20,20 @@ const channel = "http.server.request.start"
 /** The property in which a server of Bun keeps its native part. */
 const bunServer = Symbol.for("::bunternal::")
 
+/** The parts of a request that show its purpose. */
+interface RequestHead {
+  readonly method?: string | undefined
+  readonly url?: string | undefined
+  readonly headers: { readonly accept?: string | undefined }
+}
+
+/** Whether a request is from an `EventSource`, which reconnects by itself and so loses nothing. */
+export const isEventStream = ({ headers, method }: RequestHead): boolean =>
+  method === "GET" && headers.accept === "text/event-stream"
+
+/** Whether a request belongs to the long polling of a socket.io client. */
+export const isPolling = ({ url = "" }: RequestHead): boolean => /[?&]EIO=\d/.test(url)
+
 /** Runs `close` without letting it destroy these sockets. */
 const sparing = (sockets: ReadonlyArray<Socket>, close: () => void): void => {
   for (const socket of sockets) socket.destroy = () => socket
@@ -49,6 +63,11 @@ export class HttpResponses {
   constructor(follows: (start: RequestStart) => boolean) {
     this.#follows = follows
     subscribe(channel, this.#onRequest)
+  }
+
+  /** Whether a request is in progress, apart from those that only wait for events, and so never finish by themselves. */
+  get hasWork(): boolean {
+    return this.#open.values().some(({ response: { req } }) => !isEventStream(req) && !isPolling(req))
   }
 
   /** Adds `Connection: close` to every response that hasn't sent its headers yet, now and from now on. */

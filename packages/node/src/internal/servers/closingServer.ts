@@ -3,7 +3,8 @@
  *
  * 1. **Stop taking work.** When the node begins to drain, the server carries on for `drainDelay`, and then stops listening.
  * 2. **Finish the work.** Requests finish by themselves. WebSockets stay open for the commands of registries, and for the background
- *    work that is running now. Later work doesn't count here, because a busy WebSocket would never run out of it.
+ *    work that is running now. Later work doesn't count here, because a busy WebSocket would never run out of it. To finish their
+ *    commands, the holds of registries have to end. Requests may still call them, and so get the first half of the time.
  * 3. **Close the connections** (see `serverConnections.ts`).
  * 4. **Finish what that has started,** and the rest of the background work.
  *
@@ -23,6 +24,9 @@ import { type Io, SocketIoServer } from "./socketIoServer.ts"
 
 /** The time between two checks of a closing server, in milliseconds. */
 const checkInterval = 10
+
+/** The milliseconds that socket.io's `disconnect` handlers get if earlier work has used up `closeTimeout`. */
+const leastForHandlers = 1_000
 
 export interface Settings {
   /** In milliseconds, like `closeTimeout`. */
@@ -45,7 +49,7 @@ export interface Servers {
 
 /** Returns the servers in what the app has passed, or throws. */
 export const serversOf = (given: unknown): Servers => {
-  const io = "_nsps" in Object(given) ? (given as Io) : undefined
+  const io = "engine" in Object(given) && "httpServer" in Object(given) ? (given as Io) : undefined
   const http = Object(io === undefined ? given : io.httpServer) as Server
   if ("closeAllConnections" in http || "updateSettings" in (http as object)) return { http, io }
   const text =
@@ -73,20 +77,23 @@ export class ClosingServer {
   }
 
   async #close(): Promise<void> {
-    const { background, beforeDisconnect, closeTimeout, drainDelay, draining } = this.#settings
+    const { background, closeTimeout, drainDelay, draining } = this.#settings
     if (!draining.aborted) await once(draining, "abort")
     this.#connections.stopReuse()
     if (this.#http.listening) await sleep(Math.min(drainDelay, maxDelay))
     this.#deadline = performance.now() + closeTimeout
     // Such a client couldn't answer its command once the server has stopped listening.
-    if (this.#io?.hasPollingClients === true) await this.#wait(beforeDisconnect)
+    if (this.#io?.hasPollingClients === true) {
+      this.#connections.admitOnlyPolling()
+      await this.#finishCommands()
+    }
     this.#connections.stopListening()
 
     // Without such connections, the holds of registries can stay for the requests in progress, until the node leaves.
     if (this.#connections.hasUpgraded || this.#io?.hasClients === true) await this.#finishWork()
 
     this.#connections.closeUpgraded()
-    void this.#io?.close().catch(this.#onFailure).finally(background.begin("socket.io's disconnect handlers"))
+    if (this.#io !== undefined) void this.#closeIo(this.#io)
 
     await this.#until(() => this.#connections.isEmpty && !background.isWorking)
     await this.#cutOff()
@@ -95,12 +102,37 @@ export class ClosingServer {
   }
 
   async #finishWork(): Promise<void> {
-    const { background, beforeDisconnect } = this.#settings
-    const [hasAnswers] = await Promise.all([this.#wait(beforeDisconnect), this.#wait(background.awaitCurrent)])
+    const { background } = this.#settings
+    const [hasAnswers] = await Promise.all([this.#finishCommands(), this.#wait(background.awaitCurrent)])
     if (hasAnswers) return
     this.#warn(
       "closing the WebSockets although commands of a registry did not finish within closeTimeout; raise that option of closeOnShutdown()"
     )
+  }
+
+  /** Ends the holds of registries, once the requests have had their turn. Returns whether the commands have finished. */
+  async #finishCommands(): Promise<boolean> {
+    const { beforeDisconnect, closeTimeout } = this.#settings
+    await this.#until(() => !this.#connections.hasRequests || performance.now() >= this.#deadline - closeTimeout / 2)
+    return this.#wait(beforeDisconnect)
+  }
+
+  /** Counts the `disconnect` handlers as background work, but only until the deadline, because some wait for their user to return. */
+  async #closeIo(io: SocketIoServer): Promise<void> {
+    const { background, closeTimeout, onCutOff } = this.#settings
+    const end = background.begin("socket.io's disconnect handlers")
+    const timeLeft = Math.max(this.#deadline - performance.now(), Math.min(closeTimeout, leastForHandlers))
+    const giveUp = (): void => {
+      onCutOff()
+      this.#warn(
+        "stopped waiting for socket.io's disconnect handlers that did not finish within closeTimeout; raise that option of closeOnShutdown()"
+      )
+      end()
+    }
+    const timer = setTimeout(giveUp, Math.min(timeLeft, maxDelay)).unref()
+    await io.close().catch(this.#onFailure)
+    clearTimeout(timer)
+    end()
   }
 
   /** Waits for an effect, or until the deadline. Returns whether it has ended. */

@@ -6,8 +6,16 @@
  * - HTTP/2 gets GOAWAY, and closes by itself after its streams.
  * - A WebSocket gets a close frame. Any other upgraded connection is ended like an idle one, but no earlier than the WebSockets.
  */
-import { HttpResponses, HttpUpgrades, linkSockets, onAccepted, type RequestStart } from "@gc/core/unstable/Machine"
-import type { IncomingHttpHeaders, Server, ServerResponse } from "node:http"
+import {
+  HttpResponses,
+  HttpUpgrades,
+  isEventStream,
+  isPolling,
+  linkSockets,
+  onAccepted,
+  type RequestStart
+} from "@gc/core/unstable/Machine"
+import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from "node:http"
 import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2"
 import type { AddressInfo, Socket } from "node:net"
 import type { TLSSocket } from "node:tls"
@@ -26,10 +34,6 @@ interface Connection {
   /** It is set once the client has asked for an upgrade. */
   closer: WebSocketCloser | undefined
 }
-
-/** Whether a request is from an `EventSource`, which reconnects by itself and so loses nothing. */
-const isEventStream = (method: unknown, { accept }: IncomingHttpHeaders): boolean =>
-  method === "GET" && accept === "text/event-stream"
 
 const isHttps = (server: Server): boolean => "setSecureContext" in server
 
@@ -70,6 +74,11 @@ export class ServerConnections {
     return this.#upgrades.hasAny
   }
 
+  /** Whether a request is in progress that will finish by itself. */
+  get hasRequests(): boolean {
+    return this.#responses.hasWork || this.#streams.size > 0
+  }
+
   /** Whether the app has no connections left. A server that carries links of gc can't close until the node has left. */
   get isEmpty(): boolean {
     if (this.#connections.size > 0) return this.#connections.keys().every((socket) => linkSockets.has(socket))
@@ -79,6 +88,19 @@ export class ServerConnections {
   /** Makes the responses tell their clients not to reuse their connections. */
   stopReuse(): void {
     this.#responses.stopReuse()
+  }
+
+  /** Answers new requests with 503 until the server stops listening, unless they belong to the long polling of socket.io. */
+  admitOnlyPolling(): void {
+    for (const server of this.#servers) {
+      const emit = server.emit.bind(server) as (event: string | symbol, ...values: Array<unknown>) => boolean
+      server.emit = (event: string | symbol, ...values: Array<unknown>): boolean => {
+        const [request, response] = values as [IncomingMessage, ServerResponse]
+        if (event !== "request" || this.#hasStoppedListening || isPolling(request)) return emit(event, ...values)
+        response.writeHead(503).end()
+        return true
+      }
+    }
   }
 
   stopListening(): void {
@@ -107,7 +129,7 @@ export class ServerConnections {
   cutOff(): number {
     const remaining = [...this.#connections].filter(([socket]) => !linkSockets.has(socket))
     const requests = remaining.flatMap(([, { response }]) => response?.req ?? [])
-    const lost = requests.filter(({ headers, method }) => !isEventStream(method, headers)).length + this.#streams.size
+    const lost = requests.filter((request) => !isEventStream(request)).length + this.#streams.size
     for (const [socket] of remaining) socket.destroy()
     for (const session of this.#sessions) session.destroy()
     // A server of HTTP/2 lacks this method.
@@ -185,7 +207,7 @@ export class ServerConnections {
     if (stream.session === undefined) return
     // The first session of a twin begins before that server is known.
     this.#onSession(stream.session as ServerHttp2Session)
-    if (!isEventStream(headers[":method"], headers)) this.#streams.add(stream)
+    if (!isEventStream({ headers, method: String(headers[":method"]) })) this.#streams.add(stream)
     stream.once("close", () => this.#streams.delete(stream))
   }
 }

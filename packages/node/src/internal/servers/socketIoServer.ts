@@ -42,13 +42,16 @@ const isPending = (promise: Promise<unknown>): boolean =>
 
 export class SocketIoServer {
   readonly #io: Io
+  /** The namespaces whose sockets are followed. Before version 4, socket.io has other internals, and is only closed. */
+  readonly #namespaces: Io["_nsps"]
   /** The promises that the handlers have returned, some of which may have settled. */
   #promises: Array<Promise<unknown>> = []
   #maxKept = leastKept
 
   constructor(io: Io) {
     this.#io = io
-    for (const namespace of io._nsps.values()) this.#followNamespace(namespace)
+    this.#namespaces = "emitReserved" in io ? io._nsps : new Map()
+    for (const namespace of this.#namespaces.values()) this.#followNamespace(namespace)
     io.on("new_namespace", (namespace) => this.#followNamespace(namespace))
   }
 
@@ -58,15 +61,16 @@ export class SocketIoServer {
 
   /** Whether a client uses long polling, and so needs a new connection for everything that it sends. */
   get hasPollingClients(): boolean {
-    const sockets = this.#io._nsps.values().flatMap((namespace) => namespace.sockets.values())
+    const sockets = this.#namespaces.values().flatMap((namespace) => namespace.sockets.values())
     return sockets.some(({ conn }) => conn.transport.name === "polling")
   }
 
   /** Call it once the HTTP server has stopped listening. */
   async close(): Promise<void> {
-    const { _nsps: namespaces, engine, httpServer } = this.#io
+    const { engine, httpServer } = this.#io
     // These are the steps of `io.close()` that concern the clients.
-    for (const { sockets } of namespaces.values()) sockets.forEach((socket) => socket._onclose("server shutting down"))
+    for (const { sockets } of this.#namespaces.values())
+      sockets.forEach((socket) => socket._onclose("server shutting down"))
     engine.close()
     await this.#awaitHandlers()
     // An HTTP server that is closed twice also emits `close` twice.
