@@ -78,6 +78,7 @@ export class Withholder {
     this.#answered = read
     this.#withheld.onAnswer(read)
     if (lists.length > 0) this.#apply(lists)
+    if (this.#withheld.isLarge) this.#ask()
   }
 
   #apply(lists: ReadonlyArray<FingerprintList>): void {
@@ -103,13 +104,14 @@ export class Withholder {
   #release(groups: ReadonlySet<number>): void {
     const { now, queue } = this.#outlet
     const wanted = this.#withheld.takeWanted(this.#filters, groups)
-    // A queue that overflows would give every subscription a gap. Each message has two records, and may need two frames.
+    // A queue that overflows would give every subscription a gap, so the oldest messages give way. Each message has two records, and may need two frames.
     const sizes = wanted.map(({ record }) => record.length + ageLength + 4 * itemCost)
-    const fits = queue.hasRoomFor(sizes)
-    if (!fits) this.#withheld.lose(wanted)
+    let first = 0
+    while (first < sizes.length && !queue.hasRoomFor(sizes.slice(first))) first = Math.ceil((first + sizes.length) / 2)
+    this.#withheld.lose(wanted.slice(0, first))
     this.#report(groups)
     const time = now()
-    for (const message of fits ? wanted : []) {
+    for (const message of wanted.slice(first)) {
       this.#add(encodeAge(time - message.at))
       this.#add(Buffer.from(message.record, "latin1"))
       this.#balance.add(groupOf(message.place), -this.#framesFor(message))
@@ -120,7 +122,8 @@ export class Withholder {
     const losses = this.#withheld.takeLosses(this.#filters, groups)
     // A report causes its gap before the messages of its frame, so it can't join a frame that has some.
     if (losses.length > 0) this.#outlet.queue.begin()
-    for (const [group, fingerprints] of losses) this.#add(encodeFingerprints("lost", group, fingerprints))
+    for (const { at, fingerprints, group } of losses)
+      this.#add(encodeFingerprints("lost", group, fingerprints, this.#outlet.now() - at))
   }
 
   /** Drops the filters, because the peer may have changed them in a frame that was lost. */

@@ -44,6 +44,7 @@ const framesOf = (traffic: Traffic, seed = 1, allowsFilters = true): number => {
       self,
       now: () => now,
       after,
+      nextTurn: soon,
       send,
       later: (_: string, action: () => void) => soon(action),
       hurry() {}

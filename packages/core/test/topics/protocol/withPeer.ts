@@ -21,6 +21,7 @@ export const withPeer = (own: Partial<Limits> = {}) => {
       self: "a",
       now: () => clock.now,
       after: (millis, action) => void timers.push([millis, action]),
+      nextTurn: (action) => void tasks.push(action),
       send,
       later: (_node, action) => void tasks.push(action),
       hurry: (node) => void hurried.push(node)

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { fingerprintOf, groupOf, placeOfTopic } from "../../../src/topics/protocol/filters.ts"
+import { Filters, fingerprintOf, groupOf, placeOfTopic } from "../../../src/topics/protocol/filters.ts"
 import { encodeAge, encodeFingerprints, type Frame, goodbye } from "../../../src/topics/protocol/frames.ts"
 import { filterBytes, type Limits } from "../../../src/topics/protocol/limits.ts"
 import { message, withPeer } from "./withPeer.ts"
@@ -7,15 +7,17 @@ import { message, withPeer } from "./withPeer.ts"
 // The topics x, 96jaf, 2w and ke are in one group, and the first two have the same fingerprint.
 const groupFor = (topic: string) => groupOf(placeOfTopic(topic))
 const printOf = (...topics: Array<string>) => topics.map((topic) => fingerprintOf(placeOfTopic(topic))).join("")
-const list = (kind: "only" | "more" | "lost" | "costly", topic: string, fingerprints: string | undefined) => ({
+const list = (kind: "only" | "more" | "lost" | "costly", topic: string, fingerprints: string | undefined, age = 0) => ({
+  age,
   kind,
   group: groupFor(topic),
   fingerprints
 })
-const encode = (...given: Parameters<typeof list>) => encodeFingerprints(given[0], groupFor(given[1]), given[2])
+const encode = (...given: Parameters<typeof list>) =>
+  encodeFingerprints(given[0], groupFor(given[1]), given[2], given[3])
 const nothingLike = (topic: string) => encode("only", topic, "")
 const more = (topic: string) => encode("more", topic, printOf(topic))
-const everyFilter = { kind: "costly", group: 0, fingerprints: undefined } as const
+const everyFilter = { kind: "costly", group: 0, fingerprints: undefined, age: 0 } as const
 
 const messagesOf = (frames: ReadonlyArray<Frame>) => frames.flatMap(({ messages }) => messages)
 const payloadsOf = (frames: ReadonlyArray<Frame>) => messagesOf(frames).map(({ payload }) => payload)
@@ -108,7 +110,7 @@ describe("a publisher with a peer's filters", () => {
     receive([more("y")])
     assert.isEmpty(flush())
     receive([more("x")])
-    assert.deepStrictEqual(listsOf(flush()), [list("lost", "x", undefined)])
+    assert.deepStrictEqual(listsOf(flush()), [list("lost", "x", undefined, 50_000)])
     receive([more("2w")], { read })
     assert.notInclude(
       listsOf(flush()).map(({ kind }) => kind),
@@ -116,18 +118,69 @@ describe("a publisher with a peer's filters", () => {
     )
   })
 
-  it("reports what would fill more than half of the queue, instead of causing a hole", () => {
-    const { exchange, flush, publish, receive } = filtered({ queueBytes: 10_000 })
-    for (let count = 0; count < 4; count++) publish("x", "m".repeat(1_100))
+  it("reports the oldest messages if all would fill more than half of the queue, instead of causing a hole", () => {
+    const { clock, exchange, flush, publish, receive } = filtered({ queueBytes: 10_000 })
+    for (const digit of "1234") {
+      publish("x", digit.repeat(1_100))
+      clock.now += 10
+    }
     flush()
     receive([more("x")])
     const frames = flush()
-    assert.deepStrictEqual([listsOf(frames), messagesOf(frames)], [[list("lost", "x", printOf("x"))], []])
-    assert.strictEqual(exchange.counts.dropped, 0)
+    assert.deepStrictEqual(listsOf(frames), [list("lost", "x", printOf("x"), 30)])
+    assert.deepStrictEqual([payloadsOf(frames).map(([digit]) => digit), exchange.counts.dropped], [["3", "4"], 0])
+  })
+
+  it("reports a message for which the queue has no room at all", () => {
+    const { flush, publish, receive } = filtered({ queueBytes: 10_000 })
+    publish("x", "m".repeat(5_000))
+    receive([more("x")])
+    assert.deepStrictEqual(listsOf(flush()), [list("lost", "x", printOf("x"))])
+  })
+
+  it("asks again after a burst, until nothing is lost or large any more", () => {
+    const { flush, publish, receive } = filtered({ queueBytes: 10_000 })
+    for (let count = 0; count < 400; count++) publish("x")
+    const answer = () => {
+      const questions = flush().filter(({ isQuestion }) => isQuestion)
+      for (const { number } of questions) receive([], { read: number })
+      return questions.length
+    }
+    assert.deepStrictEqual([answer(), answer(), answer()], [1, 1, 0])
+  })
+
+  it("doesn't count the messages that it has sent after all towards a question", () => {
+    const { flush, publish, receive } = filtered({ queueBytes: 10_000 })
+    for (const topic of ["x", "2w"]) {
+      for (let count = 0; count < 4; count++) publish(topic, "m".repeat(500))
+      receive([more(topic)])
+      assert.isFalse(flush().some(({ isQuestion }) => isQuestion))
+    }
+  })
+
+  it.for(["withheld", "unwanted here"])("makes a loop wait for a turn although its messages are %s", (how) => {
+    const { exchange, flush, publish } = filtered({ highWater: 1_000 })
+    if (how === "unwanted here") {
+      exchange.onGone("b")
+      exchange.onPeer("a", 7)
+    }
+    // Each message counts 64 + 36 bytes.
+    const burst = (count: number) => Array.from({ length: count }, () => publish("x", "m".repeat(29)))
+    for (let turn = 0; turn < 20; turn++)
+      assert.deepStrictEqual([burst(1), (flush(), exchange.hasRoom)], [[true], true])
+    burst(6)
+    flush()
+    assert.strictEqual(burst(12).indexOf(false), 10)
+    let isResumed = false
+    exchange.drain(() => (isResumed = true))
+    assert.deepStrictEqual([exchange.hasRoom, isResumed], [false, false])
+    flush()
+    assert.deepStrictEqual([exchange.hasRoom, isResumed], [true, true])
   })
 
   it.for([
-    [1_000_000, 5],
+    [100_000, 21],
+    [1_000_000, 4],
     [3_000_000, 4],
     [1, 4_096]
   ] as const)("asks once for an acknowledgement when it keeps messages of %i bytes, after %i", ([bytes, count]) => {
@@ -193,6 +246,7 @@ describe("a publisher's account of the filters", () => {
       ],
       2
     ],
+    ["a turn before one whose frame is sent", [["x"], ["other"]], 3],
     ["another group", [["y"], ["y"]], 2],
     ["many turns", Array.from({ length: 40 }, () => ["x"]), 17]
   ] as const)("lets a group's filter cost a little more than it has saved in %s", ([, turns, count]) => {
@@ -219,6 +273,20 @@ describe("a publisher's account of the filters", () => {
         announcementsUntilAdvice(fixture, (n) => `${round}${n}`),
         [9, everyFilter]
       )
+  })
+
+  it("starts the account of each group again with the whole, and doesn't charge a withdrawal", () => {
+    const fixture = filtered()
+    for (let turn = 0; turn < 3; turn++) (fixture.publish("x"), fixture.flush())
+    assert.deepStrictEqual(
+      announcementsUntilAdvice(fixture, (n) => `a${n}`),
+      [11, everyFilter]
+    )
+    fixture.receive([encode("only", "x", undefined)], { read: 1e6 })
+    assert.deepStrictEqual(
+      announcementsUntilAdvice(fixture, () => "2w"),
+      [2, list("costly", "x", "")]
+    )
   })
 
   it("counts the questions of a publisher that seldom publishes", () => {
@@ -377,6 +445,21 @@ describe("a subscriber", () => {
     assert.deepStrictEqual(gaps, [...affected])
   })
 
+  it.for([
+    [111, ["ready", "gap b"]],
+    [112, ["ready"]]
+  ] as const)("gets no gap for lost messages that are older than the subscription (%i ms)", ([age, expected]) => {
+    const fixture = greeted()
+    sendUnwanted(fixture, times(4, "x"))
+    fixture.subscribe("x")
+    fixture.clock.now = 100
+    fixture.receive([encode("lost", "x", undefined, age)])
+    assert.deepStrictEqual(
+      [fixture.events, listsOf(fixture.flush()).map(({ kind }) => kind)],
+      [[...expected], ["more"]]
+    )
+  })
+
   it("gets no gap from a report while it is waiting for the greeting", () => {
     const { events, exchange, receive, subscribe } = withPeer()
     exchange.allowFilters("b")
@@ -400,4 +483,42 @@ it("a node answers the filters and questions of the previous release, but neithe
   subscribe("x")
   exchange.onGone("b")
   assert.deepStrictEqual(events, ["ready", "gap b"])
+})
+
+it("a topic has the group and the fingerprint that the protocol page shows", () => {
+  const places = ["x", "96jaf", "user/42", "grüße", "€𝄞"].map((topic) => placeOfTopic(topic).toString(16))
+  assert.deepStrictEqual(places, ["4ad537", "4ad537", "627206", "65b693", "8f60ab"])
+})
+
+describe("the filters of a peer", () => {
+  it("charge the budget for their fingerprints, and pass everything if they don't fit", () => {
+    const budget = { bytes: 110 }
+    const filters = new Filters(budget, 2)
+    const after = (change: () => void) => (change(), [budget.bytes, filters.rejects(placeOfTopic("y"))])
+    const group = groupFor("y")
+    assert.deepStrictEqual(
+      [
+        after(() => filters.widen(group, "a")),
+        after(() => filters.set(group, "")),
+        after(() => filters.widen(group, "a")),
+        after(() => filters.widen(group, "a")),
+        after(() => filters.widen(group, "b")),
+        after(() => filters.widen(group, "c")),
+        after(() => (filters.set(255, "a"), filters.set(group, "a"))),
+        after(() => ((budget.bytes = 8), filters.set(group, ""))),
+        after(() => filters.clear())
+      ],
+      [
+        [110, false],
+        [102, true],
+        [20, true],
+        [20, true],
+        [18, true],
+        [110, false],
+        [20, false],
+        [0, true],
+        [98, false]
+      ]
+    )
+  })
 })
