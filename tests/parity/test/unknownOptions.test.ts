@@ -72,8 +72,6 @@ const withEffect = {
   "Channel.Service": (wrong) => Channel.Service()("News", wrong(named)),
   "Presence.Service": (wrong) => Presence.Service()("News", wrong(named)),
   "Topics.Service": (wrong) => Topics.Service()("News", wrong(named)),
-  "Topics.make": (wrong) => Topics.make("news", Schema.String, wrong({})),
-  "Topics.bytes": (wrong) => Topics.bytes("news", wrong({})),
   "Leader.make": (wrong) => Leader.make("job", wrong({})),
   "Leader.layerSchedule": (wrong) => Layer.build(Leader.layerSchedule("job", wrong({ cron }), () => Effect.void)),
   "ClusterRpc.Service": (wrong) => ClusterRpc.Service()("Api", wrong({ name: "api", group })),
