@@ -42,11 +42,12 @@ const filtered = (own: Partial<Limits> = {}) => {
 describe("a publisher with a peer's filters", () => {
   it("sends a withheld message with its age when the peer subscribes, unless it has acknowledged a later frame", () => {
     const { clock, flush, publish, receive } = filtered()
+    clock.now = 100
     publish("x", "old")
     publish("other")
     const read = flush().at(-1)!.number
     for (const topic of ["x", "2w", "y"]) publish(topic, "new")
-    clock.now = 7
+    clock.now = 107
     assert.isEmpty(flush())
     receive([more("x")], { read })
     const frames = flush()
@@ -54,6 +55,13 @@ describe("a publisher with a peer's filters", () => {
     assert.strictEqual(frames[0]!.read, 2)
     receive([encode("more", "x", undefined)], { read })
     assert.deepStrictEqual(payloadsOf(flush()), ["new"])
+  })
+
+  it("adds an announced topic to those that the filter has", () => {
+    const { flush, publish, receive } = filtered()
+    receive([more("x"), more("2w")])
+    for (const topic of ["x", "2w", "ke"]) publish(topic, topic)
+    assert.deepStrictEqual(payloadsOf(flush()), ["x", "2w"])
   })
 
   it("sends everything that it has withheld after a hole, and frees the memory of the filters", () => {
@@ -103,7 +111,7 @@ describe("a publisher with a peer's filters", () => {
 
   it("reports a whole group if it has lost too many of its topics, until the peer has acknowledged a later frame", () => {
     const { fireTimer, flush, publish, receive } = filtered({ maxLost: 1 })
-    for (const topic of ["x", "2w", "ke"]) publish(topic)
+    for (const topic of ["x", "2w", "x"]) publish(topic)
     fireTimer()
     fireTimer()
     const read = flush().at(-1)!.number
@@ -131,11 +139,27 @@ describe("a publisher with a peer's filters", () => {
     assert.deepStrictEqual([payloadsOf(frames).map(([digit]) => digit), exchange.counts.dropped], [["3", "4"], 0])
   })
 
+  it("asks about lost messages, which only the acknowledgement of a later frame settles", () => {
+    const { flush, last, publish, receive } = filtered({ queueBytes: 10_000 })
+    publish("x", "m".repeat(20_000))
+    assert.isTrue(flush()[0]!.isQuestion)
+    receive([more("x")], { read: last })
+    assert.deepStrictEqual(listsOf(flush())[0], list("lost", "x", printOf("x")))
+  })
+
   it("reports a message for which the queue has no room at all", () => {
     const { flush, publish, receive } = filtered({ queueBytes: 10_000 })
     publish("x", "m".repeat(5_000))
     receive([more("x")])
     assert.deepStrictEqual(listsOf(flush()), [list("lost", "x", printOf("x"))])
+  })
+
+  it("keeps the newer half when it runs out of room", () => {
+    const { flush, publish, receive } = filtered({ queueBytes: 10_000 })
+    for (const topic of ["y", "y", "y", "x", "2w"]) publish(topic, "m".repeat(2_000))
+    flush()
+    receive([more("x")])
+    assert.lengthOf(messagesOf(flush()), 1)
   })
 
   it("asks again after a burst, until nothing is lost or large any more", () => {
@@ -147,6 +171,17 @@ describe("a publisher with a peer's filters", () => {
       return questions.length
     }
     assert.deepStrictEqual([answer(), answer(), answer()], [1, 1, 0])
+  })
+
+  it("lets large messages raise its limits only while it keeps any", () => {
+    const { flush, publish, receive } = filtered()
+    const asksAfter = (...sizes: Array<number>) => {
+      for (const bytes of sizes) publish("x", "m".repeat(bytes))
+      return flush().some(({ isQuestion }) => isQuestion)
+    }
+    assert.isFalse(asksAfter(3_000_000, 1, 1, 1))
+    receive([], { read: 1e6 })
+    assert.isTrue(asksAfter(600_000, 600_000, 600_000, 600_000))
   })
 
   it("doesn't count the messages that it has sent after all towards a question", () => {
@@ -246,7 +281,9 @@ describe("a publisher's account of the filters", () => {
       ],
       2
     ],
+    ["many turns whose frames are sent", Array.from({ length: 20 }, () => ["other", "other"]), 2],
     ["a turn before one whose frame is sent", [["x"], ["other"]], 3],
+    ["a turn that began with another group, and was sent anyway", [["y", "x", "other"]], 2],
     ["another group", [["y"], ["y"]], 2],
     ["many turns", Array.from({ length: 40 }, () => ["x"]), 17]
   ] as const)("lets a group's filter cost a little more than it has saved in %s", ([, turns, count]) => {
@@ -277,7 +314,10 @@ describe("a publisher's account of the filters", () => {
 
   it("starts the account of each group again with the whole, and doesn't charge a withdrawal", () => {
     const fixture = filtered()
-    for (let turn = 0; turn < 3; turn++) (fixture.publish("x"), fixture.flush())
+    for (let turn = 0; turn < 3; turn++) {
+      fixture.publish("x")
+      fixture.flush()
+    }
     assert.deepStrictEqual(
       announcementsUntilAdvice(fixture, (n) => `a${n}`),
       [11, everyFilter]
@@ -285,6 +325,25 @@ describe("a publisher's account of the filters", () => {
     fixture.receive([encode("only", "x", undefined)], { read: 1e6 })
     assert.deepStrictEqual(
       announcementsUntilAdvice(fixture, () => "2w"),
+      [2, list("costly", "x", "")]
+    )
+  })
+
+  it("counts its advice about a group against the whole, and gives that group a new allowance", () => {
+    const fixture = greeted()
+    const rounds = Array.from({ length: 3 }, () => announcementsUntilAdvice(fixture, () => "x"))
+    const ofGroup = [2, list("costly", "x", "")]
+    assert.deepStrictEqual(rounds, [ofGroup, ofGroup, [1, everyFilter]])
+  })
+
+  it("takes back what a message has saved if it has to send it after all", () => {
+    const fixture = filtered({ frameBytes: 100 })
+    for (let turn = 0; turn < 3; turn++) {
+      fixture.publish("x", "m".repeat(50))
+      fixture.flush()
+    }
+    assert.deepStrictEqual(
+      announcementsUntilAdvice(fixture, () => "x"),
       [2, list("costly", "x", "")]
     )
   })
@@ -390,6 +449,31 @@ describe("a subscriber", () => {
     assert.isEmpty(sendUnwanted(fixture, times(7, "y")))
     fixture.subscribe("x")
     assert.lengthOf(sendUnwanted(fixture, ["y"]), 1)
+  })
+
+  it("lets only the group wait longer whose filter was costly, and after all filters, only those", () => {
+    const fixture = greeted()
+    sendUnwanted(fixture, times(8))
+    for (const [advice, topic] of [
+      [undefined, "x"],
+      ["", "y"]
+    ] as const) {
+      fixture.receive([encode("costly", "x", advice)])
+      fixture.flush()
+      assert.lengthOf(sendUnwanted(fixture, times(4, topic)), 1)
+    }
+    fixture.receive([encode("costly", "x", undefined)])
+    fixture.flush()
+    assert.lengthOf(sendUnwanted(fixture, times(8, "y")), 1)
+  })
+
+  it("counts again from the frame that acknowledges a filter, which may be full", () => {
+    const fixture = greeted({ maxFingerprints: 1 })
+    fixture.subscribe("2w")
+    for (let count = 0; count < 4; count++) fixture.receive([message("x")])
+    const read = fixture.flush().at(-1)!.number
+    for (let count = 0; count < 4; count++) fixture.receive([message("x")], { read })
+    assert.deepStrictEqual(listsOf(fixture.flush()), [list("only", "x", printOf("2w"))])
   })
 
   it("withdraws one filter or all of them", () => {
