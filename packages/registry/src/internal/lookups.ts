@@ -19,6 +19,9 @@ import { type Found, readFound, writeLookup } from "./wire.ts"
 /** The longest time between two checks of a round, in milliseconds. The first ones follow each other more quickly. */
 const maxDelay = 100
 
+/** How long a new link may take to list its members, in milliseconds. In a cluster of two, it never does. */
+const listTimeout = 2_000
+
 /** Upper bounds on the bytes that a character takes in JSON, and on those that a key adds to a lookup or its answer. */
 const bytesPerCharacter = 6
 const bytesPerKey = 32
@@ -204,7 +207,8 @@ export class Lookups<A extends Keyed> {
   #endIfAnswered(round: Round<A>): void {
     if (this.#round !== round || !this.#others.every((node) => this.#hasAnswered(round, node))) return
     // A node that is still meeting the members doesn't know whom else to ask.
-    if (this.#parts.calls.handle.isJoining(round.since)) return
+    const { isJoining, now } = this.#parts.calls.handle
+    if (isJoining(Math.max(round.since, now() - listTimeout))) return
     const { batches, found, onEnd, timer } = round
     this.#round = undefined
     timer?.interruptUnsafe()
