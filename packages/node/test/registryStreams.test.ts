@@ -73,6 +73,15 @@ describe("a stream from a key", () => {
     expect(await net.run(net.nodes.b.call("login"))).toBe("welcome")
     expect(open).toBe(3_072)
   })
+
+  it("isn't held up by ordinary streams to its node, and neither is a call to a key", async () => {
+    const { a, b, net } = await setUp()
+    net.nodes.a.serve("news", quiet)
+    a.hold("run", (input) => (input === "stop" ? "stopped" : quiet()))
+    await net.run(Promise.all(Array.from({ length: 3_200 }, () => net.nodes.b.stream("news").next())))
+    expect((await net.run(b.stream("run", null).next())).value).toBe("first")
+    expect(await net.run(b.call("run", "stop"))).toBe("stopped")
+  })
 })
 
 describe("a call with wait: false", () => {
@@ -85,6 +94,18 @@ describe("a call with wait: false", () => {
       return b.call("new", null, { wait: false })
     })
     expect(await net.run(late)).toBe("c")
+  })
+
+  it("still reports misses after the only link of two nodes has been replaced during one", async () => {
+    const net = await simulate(["a", "b"])
+    const [, b] = await net.run(Promise.all([net.nodes.a.registry("runs"), net.nodes.b.registry("runs")]))
+    net.freeze("a")
+    const first = failureOf(b.call("unknown", null, { wait: false }))
+    await net.advance(100)
+    net.cut("a", "b")
+    net.resume("a")
+    expect(await net.run(first)).toMatchObject({ code: "notHeld" })
+    expect(await net.run(failureOf(b.call("unknown", null, { wait: false })))).toMatchObject({ code: "notHeld" })
   })
 
   it("fails quickly for many unknown keys", async () => {

@@ -13,7 +13,7 @@ import { refusal, writeHead } from "./wire.ts"
 const maxSent = 32
 
 /**
- * A stream waits once its member has this many of our calls in progress, and a call to a key at the second number. Streams thus leave
+ * A stream waits once its member has this many of our calls and streams to keys in progress, and a call to a key at the second number. Streams thus leave
  * room for those calls, and both leave room for ordinary calls, which would fail at `maxCalls` instead of waiting.
  */
 const maxCallsForStream = 2_048
