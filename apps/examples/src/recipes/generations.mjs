@@ -59,12 +59,12 @@ async function generate(id) {
 
 async function* tokensOf(id, after, signal) {
   try {
-    yield* runs.stream(id, { after }, { wait: false, signal })
+    const options = { wait: false, signal }
+    if (!select.get(id)) return yield* runs.stream(id, { after }, options)
   } catch (error) {
-    const row = error.code === "notHeld" && select.get(id)
-    if (!row) throw error
-    yield* JSON.parse(row.tokens).slice(after)
+    if (error.code !== "notHeld" || !select.get(id)) throw error
   }
+  yield* JSON.parse(select.get(id).tokens).slice(after)
 }
 
 const app = express()
