@@ -156,10 +156,7 @@ const metrics = async (a: Cluster): Promise<void> => {
   }
   await until("the number of members", () => valueOf("gc_members") === 2)
   await until("the failed calls", () => valueOf("gc_calls_total", { name: "call.price", outcome: "failed" }) === 2)
-  await until(
-    "the message",
-    () => valueOf("gc_topic_messages_total", { name: "chat-false", outcome: "received" }) === 1
-  )
+  await until("the message", () => valueOf("gc_topic_messages_total", { name: "chat", outcome: "received" }) === 1)
   await until("the event", () => valueOf("gc_events_total", { event: "events_Up" }) !== undefined)
   assert.match(a.metrics(), /^gc_links\{.*\} 1$/m)
 }

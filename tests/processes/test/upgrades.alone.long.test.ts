@@ -11,7 +11,8 @@ describe("a cluster of released nodes and nodes of this commit", () => {
   it.live("is upgraded node by node without a lost link, broadcast or false event", () =>
     Effect.gen(function* () {
       const { fleet, lost, old } = yield* upgradeAll(4, () => {})
-      assertHistories(old, /^Up Left$/)
+      // The update says that the node is stopping.
+      assertHistories(old, /^Up Updated Left$/)
       assertHistories(pairs(fleet.joined, fleet.live), /^(Up)?$/)
       assert.strictEqual(lost, 0)
     })
