@@ -7,7 +7,7 @@ const cluster = await join({
   discovery: { epmd: {} }
 })
 const logs = await cluster.registry("logs")
-const [own, other] = process.argv.slice(2)
+const [own = "red", other = own] = process.argv.slice(2)
 
 logs.hold(own, async function* (count, { signal }) {
   for (let line = 1; line <= count; line++) {

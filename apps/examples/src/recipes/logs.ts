@@ -10,7 +10,7 @@ class Logs extends Registry.Service<Logs>()("app/Logs", {
   yields: Schema.String
 }) {}
 
-const [own = "", other = ""] = process.argv.slice(2)
+const [own = "red", other = own] = process.argv.slice(2)
 
 const program = Effect.gen(function* () {
   const logs = yield* Logs
