@@ -15,4 +15,8 @@ logs.hold(own, async function* (count, { signal }) {
   }
 })
 
-for await (const line of logs.stream(other, 3)) console.log(line)
+async function follow(key) {
+  for await (const line of logs.stream(key, 3)) console.log(line)
+}
+
+await follow(other)
