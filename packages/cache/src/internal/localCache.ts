@@ -142,12 +142,11 @@ export class LocalCache<A, E, R> {
       Effect.callback<A, E>((resume) => {
         const isTrusted = this.#isTrusted(this.#parts.handle.clock.currentTimeMillisUnsafe())
         this.#catchUp(key)
-        const pending = this.#pending.get(key) ?? {
+        const pending = this.#pending.getOrInsertComputed(key, () => ({
           lookups: new Lookups(key, this.#host),
           checked: this.#prefixes.last,
           context
-        }
-        this.#pending.set(key, pending)
+        }))
         pending.context = context
         return Effect.sync(pending.lookups.read(isTrusted, (exit) => resume(Exit.map(exit, copyOf<A>))))
       })

@@ -77,7 +77,7 @@ export const openEngine = Effect.fnUntraced(function* (
   }
   const clock = new SharedClock(now)
   const holds = new Holds(publications, (node) => calls.instanceOf(node) === undefined)
-  const session = Buffer.from(nonce().subarray(0, 8)).toString("hex")
+  const session = nonce().subarray(0, 8).toHex()
   const lines = new Lines({ calls, name: served, session, holderOf, fork, count })
 
   const onRequest = (call: Served, body: Uint8Array): void => {

@@ -87,13 +87,10 @@ export const makePaths = (seed: string | number, defaults: Quality): Paths => {
   return {
     get: (from, to) => {
       const key = pathKey(from, to)
-      let path = paths.get(key)
-      if (path === undefined) {
+      return paths.getOrInsertComputed(key, () => {
         const isOpen = () => !dropped.has(key) && (groups === undefined || groups.get(from) === groups.get(to))
-        path = makePath(from, to, seededRandom(`${seed} ${key}`), () => qualityOf(key), isOpen)
-        paths.set(key, path)
-      }
-      return path
+        return makePath(from, to, seededRandom(`${seed} ${key}`), () => qualityOf(key), isOpen)
+      })
     },
     setDefault: (quality) => {
       Object.assign(defaults, quality)

@@ -457,9 +457,8 @@ export class Overview {
     for (const [source, peers] of this.#listed) {
       for (const peer of peers) {
         const key = this.#nodeOf(peer) ?? nameOrAddress(peer)
-        const by = sources.get(key) ?? []
+        const by = sources.getOrInsert(key, [])
         if (!by.includes(source)) by.push(source)
-        sources.set(key, by)
       }
     }
     return sources

@@ -35,8 +35,11 @@ export class Reports {
 
   /** Returns the report of a node that has just sent something. */
   heardFrom(name: string): Report {
-    const report = this.#reports.get(name) ?? { members: new Map(), dropped: new Map(), isSynced: false }
-    this.#reports.set(name, report)
+    const report = this.#reports.getOrInsertComputed(name, () => ({
+      members: new Map(),
+      dropped: new Map(),
+      isSynced: false
+    }))
     this.#silent.delete(name)
     this.#errors.delete(name)
     return report

@@ -30,12 +30,9 @@ export const listedBy = (seen: ReadonlyArray<Seen>): ReadonlyArray<Listed> => {
   for (const { peers = [], source } of seen) {
     for (const peer of peers) {
       const key = peer.address === undefined ? `name ${peer.name}` : addressKey(peer.address)
-      const known = all.get(key)
-      if (known === undefined) all.set(key, { peer, sources: [source] })
-      else {
-        if (known.peer.name === undefined) known.peer = peer
-        if (!known.sources.includes(source)) known.sources.push(source)
-      }
+      const known = all.getOrInsert(key, { peer, sources: [] })
+      if (known.peer.name === undefined) known.peer = peer
+      if (!known.sources.includes(source)) known.sources.push(source)
     }
   }
   return [...all.values()]

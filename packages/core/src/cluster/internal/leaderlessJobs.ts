@@ -139,8 +139,10 @@ export class LeaderlessJobs {
   #offer(name: string, member: Node, now: number): void {
     this.#withdrawn.delete(name)
     this.#lost.delete(name)
-    const job = this.#offered.get(name) ?? { candidates: new Map<string, boolean>(), leaderlessSince: undefined }
-    this.#offered.set(name, job)
+    const job = this.#offered.getOrInsertComputed(name, () => ({
+      candidates: new Map<string, boolean>(),
+      leaderlessSince: undefined
+    }))
     job.candidates.set(member.name, member.metadata[ownKeys.job.key + name]?.endsWith("runs") === true)
     noteLeader(job, now)
   }

@@ -27,6 +27,8 @@ const firstWhere = (low: number, high: number, holds: (time: number) => boolean)
 /**
  * Turns a schedule of wall-clock times into one of real times. The result doesn't depend on when it is asked, so a new
  * leader finds the same next run as the old one.
+ *
+ * Temporal could list the changes of a zone, but some builds of Node.js 26 lack it, such as that of conda-forge.
  */
 export const inZone = (nextOnWall: Next, zone: string, { runsIfSkipped, runsOnce }: AtChanges): Next => {
   const timeZone = Option.getOrThrow(DateTime.zoneFromString(zone))

@@ -12,10 +12,7 @@ export const participantsByName = (
   for (const member of members.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
     for (const [key, value] of Object.entries(member.metadata)) {
       if (!key.startsWith(prefix) || read(value) === undefined) continue
-      const name = key.slice(prefix.length)
-      const group = groups.get(name) ?? []
-      group.push(member)
-      groups.set(name, group)
+      groups.getOrInsert(key.slice(prefix.length), []).push(member)
     }
   }
   return [...groups].toSorted(([one], [other]) => (one < other ? -1 : 1))

@@ -1,4 +1,4 @@
-import { isWellFormed, putU32 } from "../wire/bytes.ts"
+import { putU32 } from "../wire/bytes.ts"
 import { giveMemory, maxShared, takeMemory } from "./sentMemory.ts"
 import { maxObjects } from "./valueReader.ts"
 
@@ -119,7 +119,7 @@ export class ValueWriter {
       this.#at += length
       return true
     }
-    if (!isWellFormed(value)) return false
+    if (!value.isWellFormed()) return false
     // A long string may not have fitted completely.
     const bytes = length <= 1_024 ? written : Buffer.byteLength(value)
     const isInPlace = written === bytes && varintLength(bytes * 2) === head

@@ -1,5 +1,5 @@
 import { createHash, hkdfSync, scrypt } from "node:crypto"
-import { concat, fromHex, isWellFormed, type Parsed, parsed, refused, toHex, utf8 } from "../wire/bytes.ts"
+import { concat, type Parsed, parsed, refused, utf8 } from "../wire/bytes.ts"
 
 /** The keys of a cluster, 32 bytes each (GC/1 section 2.1). */
 export interface Keys {
@@ -36,12 +36,12 @@ const scryptOptions = { N: 32_768, r: 8, p: 1, maxmem: 64 * 1024 * 1024 }
  */
 export const parseCookie = (text: string): Parsed<Cookie> => {
   if (text.startsWith("hex:")) {
-    const bytes = fromHex(text.slice(4))
-    return bytes?.length === keyLength
-      ? parsed({ _tag: "Raw", bytes })
+    const digits = text.slice(4)
+    return /^[0-9a-f]{64}$/i.test(digits)
+      ? parsed({ _tag: "Raw", bytes: Uint8Array.fromHex(digits) })
       : refused('a cookie that starts with "hex:" must continue with exactly 64 hexadecimal digits')
   }
-  if (!isWellFormed(text)) return refused("a cookie must be well-formed Unicode")
+  if (!text.isWellFormed()) return refused("a cookie must be well-formed Unicode")
   const passphrase = text.normalize("NFC")
   const length = Array.from(passphrase).length
   return length < minPassphraseLength
@@ -102,4 +102,4 @@ export const clusterTag = (cluster: string): Uint8Array => {
 }
 
 /** The PSK identity of TLS: `gc1:` + hex(clusterTag) + `:` + label (GC/1 section 3). */
-export const pskIdentity = (cluster: string, label: string): string => `gc1:${toHex(clusterTag(cluster))}:${label}`
+export const pskIdentity = (cluster: string, label: string): string => `gc1:${clusterTag(cluster).toHex()}:${label}`

@@ -1,5 +1,5 @@
 import { createHash, createHmac, createSecretKey, type KeyObject } from "node:crypto"
-import { constantTimeEqual, toHex } from "../wire/bytes.ts"
+import { constantTimeEqual } from "../wire/bytes.ts"
 import type { RejectCode } from "./decisions.ts"
 import { type Frame, updateWithFrame } from "../wire/frames.ts"
 import { encodeHandshakeFrame, macLength, type Mode } from "./handshakeFrames.ts"
@@ -85,13 +85,7 @@ const secrets = new WeakMap<Uint8Array, KeyObject>()
  * The `KeyObject` of a key. `createHmac` would create one from the bytes each time, which takes twice as long as the
  * MAC.
  */
-const cachedKeyObject = (key: Uint8Array): KeyObject => {
-  const known = secrets.get(key)
-  if (known !== undefined) return known
-  const secret = createSecretKey(key)
-  secrets.set(key, secret)
-  return secret
-}
+const cachedKeyObject = (key: Uint8Array): KeyObject => secrets.getOrInsertComputed(key, () => createSecretKey(key))
 
 const mac = (key: Uint8Array, purpose: MacPurpose, transcript: Uint8Array, frame: Frame): Uint8Array =>
   updateWithFrame(
@@ -116,7 +110,7 @@ export const isSealed = (key: Uint8Array, purpose: MacPurpose, transcript: Uint8
  * same on both sides.
  */
 export const connectionId = (keys: Keys, transcript: Uint8Array): string =>
-  toHex(hkdf(keys.root, transcript, "gch1 conn-id", 16))
+  hkdf(keys.root, transcript, "gch1 conn-id", 16).toHex()
 
 /** Ends a handshake without a REJECT to the peer. */
 export const failed = (code: RejectCode, reason: string): Failed => ({ _tag: "Failed", code, reason })

@@ -103,26 +103,14 @@ interface Origin {
  */
 const origins = new WeakMap<Unproven, Origin>()
 
-const originOf = (connection: Unproven): Origin => {
-  const known = origins.get(connection)
-  if (known !== undefined) return known
-  const host = connection.host ?? ""
-  const origin = { site: siteOf(host), network: networkOf(host) }
-  origins.set(connection, origin)
-  return origin
-}
+const originOf = (connection: Unproven): Origin =>
+  origins.getOrInsertComputed(connection, ({ host = "" }) => ({ site: siteOf(host), network: networkOf(host) }))
 
 /**
  * Groups connections by site or by network, and returns those in the largest group, or in all groups that tie for it.
  */
 const largestGroup = <U extends Unproven>(waiting: ReadonlyArray<U>, by: keyof Origin): ReadonlyArray<U> => {
-  const groups = new Map<string, Array<U>>()
-  for (const each of waiting) {
-    const group = originOf(each)[by]
-    const same = groups.get(group)
-    if (same === undefined) groups.set(group, [each])
-    else same.push(each)
-  }
+  const groups = Map.groupBy(waiting, (each) => originOf(each)[by])
   const most = Math.max(...[...groups.values()].map((same) => same.length))
   return [...groups.values()].filter((same) => same.length === most).flat()
 }

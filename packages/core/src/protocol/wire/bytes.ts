@@ -44,9 +44,6 @@ const utf8Decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true })
 /** Encodes a string in UTF-8. */
 export const utf8 = (text: string): Uint8Array => encoder.encode(text)
 
-/** Whether a string has no lone surrogates. Only then do its UTF-8 bytes decode to the same string. */
-export const isWellFormed = (text: string): boolean => !/\p{Surrogate}/u.test(text)
-
 /**
  * New memory that the caller must fill completely. Filling a large buffer with zeros first would take as long as a
  * copy.
@@ -67,22 +64,12 @@ export const concat = (...parts: ReadonlyArray<Uint8Array>): Uint8Array => {
   return joined
 }
 
-const bufferOf = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-
-/** Two lower-case hexadecimal digits for each byte. */
-export const toHex = (bytes: Uint8Array): string => bufferOf(bytes).toString("hex")
-
 /** One character for each byte. */
-export const latin1 = (bytes: Uint8Array): string => bufferOf(bytes).toString("latin1")
+export const latin1 = (bytes: Uint8Array): string =>
+  Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1")
 
 /** The length of a string in UTF-8, in bytes. */
 export const utf8Length = (text: string): number => Buffer.byteLength(text)
-
-/** Decodes an even number of hexadecimal digits of either case. Returns `undefined` for any other string. */
-export const fromHex = (text: string): Uint8Array | undefined => {
-  if (text.length % 2 !== 0 || !/^[0-9a-fA-F]*$/.test(text)) return undefined
-  return new Uint8Array(Buffer.from(text, "hex"))
-}
 
 /** Writes an unsigned integer of 32 bits. Throws a `RangeError` for any other value. */
 export const putU32 = (bytes: Uint8Array, at: number, value: number): void => {

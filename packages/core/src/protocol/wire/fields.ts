@@ -1,4 +1,4 @@
-import { ByteReader, ByteWriter, fromHex, MalformedError, type Parsed, parsing, toHex, utf8 } from "./bytes.ts"
+import { ByteReader, ByteWriter, MalformedError, type Parsed, parsing, utf8 } from "./bytes.ts"
 
 /** The encoding of one value on the wire. */
 export interface Field<A> {
@@ -82,15 +82,15 @@ export const rest: Field<Uint8Array> = {
 
 /** The bytes of a fixed number of hexadecimal digits. Throws a `RangeError` for any other string. */
 export const hexBytes = (digits: string, length: number): Uint8Array => {
-  const value = fromHex(digits)
-  if (value?.length !== length) throw new RangeError(`expected ${2 * length} hexadecimal digits`)
-  return value
+  if (digits.length !== 2 * length || !/^[0-9a-f]*$/i.test(digits))
+    throw new RangeError(`expected ${2 * length} hexadecimal digits`)
+  return Uint8Array.fromHex(digits)
 }
 
 /** A fixed number of bytes, as lower-case hexadecimal digits. */
 export const hex = (length: number): Field<string> => ({
   write: (writer, value) => writer.bytes(hexBytes(value, length)),
-  read: (reader) => toHex(reader.bytes(length))
+  read: (reader) => reader.bytes(length).toHex()
 })
 
 /** The length limits of a string in bytes, and its name in errors. */

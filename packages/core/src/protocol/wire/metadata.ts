@@ -1,4 +1,4 @@
-import { type ByteReader, ByteWriter, isWellFormed, MalformedError, utf8Length } from "./bytes.ts"
+import { type ByteReader, ByteWriter, MalformedError, utf8Length } from "./bytes.ts"
 import type { Field } from "./fields.ts"
 
 /**
@@ -38,7 +38,7 @@ export const metadataProblem = (metadata: Metadata): string | undefined => {
     const value = metadata[key]
     if (!keySyntax.test(key))
       return `the metadata key ${JSON.stringify(key)} must consist of 1 to 64 letters, digits, "_", "." or "-"`
-    if (typeof value !== "string" || !isWellFormed(value))
+    if (typeof value !== "string" || !value.isWellFormed())
       return `the metadata value for "${key}" must be a well-formed string`
     length += 3 + key.length + utf8Length(value)
   }

@@ -1,4 +1,4 @@
-import { isWellFormed, type Parsed, parsed, refused, utf8 } from "./bytes.ts"
+import { type Parsed, parsed, refused, utf8 } from "./bytes.ts"
 import { bracketed, parseHost, relative, unbracketed } from "./hosts.ts"
 import { hideCredentials } from "./credentials.ts"
 
@@ -66,7 +66,7 @@ export const hostOf = (name: string): string => unbracketed(name.slice(name.last
  * Parses a cluster name (GC/1 section 1): 1 to 64 bytes of UTF-8 without NUL. The result is in Unicode normal form C.
  */
 export const parseClusterName = (text: string): Parsed<string> => {
-  if (!isWellFormed(text)) return refused("a cluster name must be well-formed Unicode")
+  if (!text.isWellFormed()) return refused("a cluster name must be well-formed Unicode")
   const cluster = text.normalize("NFC")
   const length = utf8(cluster).length
   if (length === 0) return refused("the cluster name is empty")

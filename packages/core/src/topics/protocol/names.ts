@@ -1,5 +1,5 @@
 import { topicsPrefix } from "../../protocol/wire/ownChannels.ts"
-import { isWellFormed, utf8Length } from "../../protocol/wire/bytes.ts"
+import { utf8Length } from "../../protocol/wire/bytes.ts"
 import { ownKeys } from "../../protocol/wire/ownKeys.ts"
 
 /**
@@ -14,7 +14,7 @@ export const maxTopicBytes = 255
 export const isTopicsName = (name: unknown): name is string => typeof name === "string" && /^[\w.-]{1,55}$/.test(name)
 
 export const isTopic = (topic: unknown): topic is string =>
-  typeof topic === "string" && topic !== "" && utf8Length(topic) <= maxTopicBytes && isWellFormed(topic)
+  typeof topic === "string" && topic !== "" && utf8Length(topic) <= maxTopicBytes && topic.isWellFormed()
 
 /** Returns the channel that carries the frames of the topics with this name. */
 export const channelOf = (name: string): string => topicsPrefix + name

@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest"
 import { Call, type FailureReason, mayHaveRun } from "../../../src/calls/protocol/call.ts"
 import { readReply, writeCancel, writeMore, writeQuery, writeRequest } from "../../../src/calls/protocol/format.ts"
 import { type Body, incarnationOf, isLater, nameOf, write } from "../../../src/calls/protocol/frames.ts"
-import { fromHex, toHex } from "../../../src/protocol/wire/bytes.ts"
 
 const incarnation = "0102030405060708"
 const self = incarnationOf(`${incarnation}ffffffffffffffff`)
@@ -23,8 +22,8 @@ const read = (hex: string) => {
   const note =
     (name: string) =>
     (...values: ReadonlyArray<unknown>) =>
-      void seen.push(name, ...values.map((value) => (value instanceof Uint8Array ? toHex(value) : value)))
-  const problem = readReply(self, fromHex(hex)!, {
+      void seen.push(name, ...values.map((value) => (value instanceof Uint8Array ? value.toHex() : value)))
+  const problem = readReply(self, Uint8Array.fromHex(hex), {
     onAnswer: note("answer"),
     onPart: note("part"),
     onRefusal: note("refusal"),
@@ -56,23 +55,23 @@ describe("a frame that a caller sends", () => {
   it.for<Body>(["ä!", Uint8Array.of(0xc3, 0xa4, 0x21), [Uint8Array.of(0xc3), Uint8Array.of(0xa4, 0x21)]])(
     "contains the header, the name and the payload %j",
     (body) => {
-      expect(toHex(writeRequest(self, callOf(body)))).toBe(frame("00", "026162c3a421"))
-      expect(toHex(writeMore(self, callOf(), body))).toBe(frame("01", "c3a421"))
+      expect(writeRequest(self, callOf(body)).toHex()).toBe(frame("00", "026162c3a421"))
+      expect(writeMore(self, callOf(), body).toHex()).toBe(frame("01", "c3a421"))
     }
   )
 
   it("contains the payload that the call has for the chosen member", () => {
     const call = Object.assign(callOf("other"), { node: "b", bodyFor: (node: string) => node })
-    expect(toHex(writeRequest(self, call))).toBe(frame("00", "02616262"))
+    expect(writeRequest(self, call).toHex()).toBe(frame("00", "02616262"))
   })
 
   it("consists of only the header if it cancels a call", () => {
-    expect(toHex(writeCancel(self, callOf("payload")))).toBe(frame("02"))
+    expect(writeCancel(self, callOf("payload")).toHex()).toBe(frame("02"))
   })
 
   it("lists each call's number and count of further payloads if it queries open calls", () => {
     const calls = [1, 2].map((number) => Object.assign(callOf(), { number, more: number + 4 }))
-    expect(toHex(writeQuery(self, calls, 7))).toBe(frame("03", "00000001000000050000000200000006"))
+    expect(writeQuery(self, calls, 7).toHex()).toBe(frame("03", "00000001000000050000000200000006"))
   })
 
   it.for(["ab", "a", "abc", "ax", "xb", ""])("is decoded with its real name if the decoder's guess is %j", (likely) => {
@@ -81,7 +80,7 @@ describe("a frame that a caller sends", () => {
   })
 
   it.for(["", "02", "0261"])("is decoded without a name if it is cut off after %j", (body) => {
-    expect(nameOf(fromHex(frame("00", body))!, "ab")).toBeUndefined()
+    expect(nameOf(Uint8Array.fromHex(frame("00", body)), "ab")).toBeUndefined()
   })
 })
 
@@ -97,7 +96,7 @@ describe("a frame that a server sends", () => {
   })
 
   it("has the given leading byte between its header and its payload", () => {
-    expect(toHex(write(0, incarnationOf(incarnation), 7, 1, "!"))).toBe(frame("00", "0121"))
+    expect(write(0, incarnationOf(incarnation), 7, 1, "!").toHex()).toBe(frame("00", "0121"))
   })
 
   it("says for each queried call how many parts were sent, or that it ended or never arrived", () => {

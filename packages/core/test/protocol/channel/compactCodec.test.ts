@@ -1,5 +1,5 @@
 import { assert, describe, it } from "vitest"
-import { concat, fromHex, MalformedError, toHex } from "../../../src/protocol/wire/bytes.ts"
+import { concat, MalformedError } from "../../../src/protocol/wire/bytes.ts"
 import { compactCodec, isCompact } from "../../../src/protocol/channel/compactCodec.ts"
 import { type Layout, layoutNumber, layoutText } from "../../../src/protocol/channel/layouts.ts"
 import { property, type Random } from "../random.ts"
@@ -79,14 +79,14 @@ const malformed: ReadonlyArray<readonly [what: string, layout: Layout, hex: stri
 ]
 
 const messageOf = (layout: Layout, hex: string): Uint8Array =>
-  fromHex(`01${layoutNumber(layout).toString(16).padStart(8, "0")}${hex}`) ?? assert.fail("no hex")
+  Uint8Array.fromHex(`01${layoutNumber(layout).toString(16).padStart(8, "0")}${hex}`)
 
 describe("a message in the compact binary format", () => {
   it.for(examples)("is encoded to the expected bytes and back for the type %s: %o", ([text, layout, value, hex]) => {
     assert.strictEqual(layoutText(layout), text)
     const codec = compactCodec(layout)
     const message = codec.encode(value) ?? assert.fail("it has none")
-    assert.strictEqual(toHex(message), toHex(messageOf(layout, hex)))
+    assert.strictEqual(message.toHex(), messageOf(layout, hex).toHex())
     assert.deepStrictEqual(codec.decode(message), value)
   })
 

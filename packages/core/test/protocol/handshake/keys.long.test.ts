@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { toHex } from "../../../src/protocol/wire/bytes.ts"
 import {
   clusterTag,
   type Cookie,
@@ -54,12 +53,12 @@ describe("the keys that are derived from a cookie", () => {
   it.for(handshakeVectors)("equal those of the vector: $what", async (vector) => {
     const keys = deriveKeys(await deriveRoot(cookie(vector.cookie), vector.cluster))
     const derived = {
-      K_root: toHex(keys.root),
-      K_i: toHex(keys.initiator),
-      K_r: toHex(keys.responder),
-      K_ready: toHex(keys.ready),
-      K_psk: toHex(keys.psk),
-      K_udp: toHex(keys.udp),
+      K_root: keys.root.toHex(),
+      K_i: keys.initiator.toHex(),
+      K_r: keys.responder.toHex(),
+      K_ready: keys.ready.toHex(),
+      K_psk: keys.psk.toHex(),
+      K_udp: keys.udp.toHex(),
       pskIdentity: pskIdentity(vector.cluster, vector.label)
     }
     for (const [key, value] of Object.entries(derived)) assert.strictEqual(value, vector.expect[key], key)
@@ -71,18 +70,18 @@ describe("the keys that are derived from a cookie", () => {
     const roots = await Promise.all(
       ["NFC", "NFD"].map((form) => deriveRoot(cookie(text.normalize(form)), vector?.cluster ?? ""))
     )
-    for (const root of roots) assert.strictEqual(toHex(root), vector?.expect["K_root"])
+    for (const root of roots) assert.strictEqual(root.toHex(), vector?.expect["K_root"])
   })
 
   it("differ between clusters with the same cookie", async () => {
     const raw = cookie(`hex:${"00".repeat(32)}`)
-    assert.notStrictEqual(toHex(await deriveRoot(raw, "orders")), toHex(await deriveRoot(raw, "billing")))
-    assert.notStrictEqual(toHex(clusterTag("orders")), toHex(clusterTag("billing")))
+    assert.notStrictEqual((await deriveRoot(raw, "orders")).toHex(), (await deriveRoot(raw, "billing")).toHex())
+    assert.notStrictEqual(clusterTag("orders").toHex(), clusterTag("billing").toHex())
   })
 
   it("are derived from a TLS exporter as from a cookie, and only from 32 bytes", () => {
     const root = new Uint8Array(32).fill(7)
-    assert.strictEqual(toHex(deriveKeys(root).ready), toHex(deriveKey(root, "gch1 ready")))
+    assert.strictEqual(deriveKeys(root).ready.toHex(), deriveKey(root, "gch1 ready").toHex())
     assert.throws(() => deriveKeys(new Uint8Array(31)))
   })
 })

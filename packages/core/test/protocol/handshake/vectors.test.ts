@@ -1,5 +1,4 @@
 import { assert, describe, it } from "@effect/vitest"
-import { fromHex, toHex } from "../../../src/protocol/wire/bytes.ts"
 import type { Decision } from "../../../src/protocol/handshake/decisions.ts"
 import { withPrefix } from "../../../src/protocol/wire/frames.ts"
 import { type HandshakeConfig, hashNext } from "../../../src/protocol/handshake/transcript.ts"
@@ -9,11 +8,7 @@ import { deriveKeys, deriveRoot, parseCookie } from "../../../src/protocol/hands
 import { type HandshakeVector, handshakeVectors, rejectVectors, type VectorNode } from "../../vectors/gch1.ts"
 import { messages, runPair, zeros } from "./handshakePair.ts"
 
-const bytes = (hex: string | undefined): Uint8Array => {
-  const value = fromHex(hex ?? "?")
-  if (value === undefined) throw new Error(`not hexadecimal: ${hex}`)
-  return value
-}
+const bytes = (hex: string | undefined): Uint8Array => Uint8Array.fromHex(hex ?? "?")
 
 const identityOf = (node: VectorNode, cluster: string): Identity => ({
   name: node.name,
@@ -61,7 +56,7 @@ describe("the test vectors of the handshake", () => {
     const { frames } = await replay(vector)
     for (const message of messages) {
       const frame = frames.get(message)
-      assert.strictEqual(frame && toHex(withPrefix(frame)), vector.expect[message], message)
+      assert.strictEqual(frame && withPrefix(frame).toHex(), vector.expect[message], message)
     }
   })
 
@@ -72,11 +67,11 @@ describe("the test vectors of the handshake", () => {
     if (ready !== undefined) assert.strictEqual(ready.connectionId(), vector.expect["connectionId"])
     const [auth, welcome] = [frames.get("AUTH"), frames.get("WELCOME")]
     const authenticating = responder.find((step) => step._tag === "Send")
-    assert.strictEqual(toHex(authenticating?.state.th2 ?? zeros), vector.expect["TH2"])
+    assert.strictEqual((authenticating?.state.th2 ?? zeros).toHex(), vector.expect["TH2"])
     if (auth === undefined || welcome === undefined) throw new Error("the handshake ended early")
     const th3 = hashNext(bytes(vector.expect["TH2"]), auth)
-    assert.strictEqual(toHex(th3), vector.expect["TH3"])
-    assert.strictEqual(toHex(hashNext(th3, welcome)), vector.expect["TH4"])
+    assert.strictEqual(th3.toHex(), vector.expect["TH3"])
+    assert.strictEqual(hashNext(th3, welcome).toHex(), vector.expect["TH4"])
   })
 
   it.for(handshakeVectors)("$what: decode to the same identities", (vector) => {
@@ -93,7 +88,7 @@ describe("the test vectors of the handshake", () => {
       const wire = bytes(vector.expect[message])
       const record = wire.subarray(7, 7 + new DataView(wire.buffer).getUint16(5))
       assert.deepStrictEqual(decodeIdentity(record), { ok: true, value: identity })
-      assert.strictEqual(toHex(encodeIdentity(identity)), toHex(record))
+      assert.strictEqual(encodeIdentity(identity).toHex(), record.toHex())
     }
   })
 
@@ -120,7 +115,7 @@ describe("the test vectors of the handshake", () => {
   it.for(rejectVectors)("$what: equal the encoded REJECT frame, which decodes again", (vector) => {
     const reject = { _tag: "Reject", code: 2, retryAfterMs: 250 } as const
     const frame = encodeHandshakeFrame(reject)
-    assert.strictEqual(toHex(withPrefix(frame)), vector.expect.REJECT)
+    assert.strictEqual(withPrefix(frame).toHex(), vector.expect.REJECT)
     assert.deepStrictEqual(decodeHandshakeFrame("Reject", frame), { ok: true, value: reject })
   })
 })

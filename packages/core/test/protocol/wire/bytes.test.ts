@@ -5,11 +5,8 @@ import {
   ByteWriter,
   concat,
   constantTimeEqual,
-  fromHex,
   isBytes,
-  isWellFormed,
   parsing,
-  toHex,
   utf8
 } from "../../../src/protocol/wire/bytes.ts"
 import { hexBytes } from "../../../src/protocol/wire/fields.ts"
@@ -18,7 +15,7 @@ describe("the codecs of bytes", () => {
   it("write and read big-endian integers and bytes", () => {
     const writer = new ByteWriter(1).u8(0xab).u16(0x0102).u32(0xfffefdfc).u64(0x0102030405060708n)
     const bytes = writer.bytes8(utf8("ab")).bytes16(utf8("ü")).finish()
-    assert.strictEqual(toHex(bytes), "ab0102fffefdfc0102030405060708026162" + "0002c3bc")
+    assert.strictEqual(bytes.toHex(), "ab0102fffefdfc0102030405060708026162" + "0002c3bc")
     const reader = new ByteReader(bytes)
     assert.strictEqual(reader.u8(), 0xab)
     assert.strictEqual(reader.u16(), 0x0102)
@@ -77,23 +74,11 @@ describe("the codecs of bytes", () => {
     assert.strictEqual(writer.length, 0)
   })
 
-  it("read only hexadecimal digits, of either case", () => {
-    assert.deepStrictEqual(fromHex("00fFA0"), Uint8Array.of(0, 255, 160))
-    assert.deepStrictEqual(fromHex(""), new Uint8Array(0))
-    for (const text of ["0", "0g", " 0", "0x", "-1"]) assert.isUndefined(fromHex(text))
-  })
-
   it("join and compare arrays", () => {
     assert.deepStrictEqual(concat(Uint8Array.of(1), new Uint8Array(0), Uint8Array.of(2, 3)), Uint8Array.of(1, 2, 3))
     assert.isTrue(constantTimeEqual(Uint8Array.of(1, 2), Uint8Array.of(1, 2)))
     assert.isFalse(constantTimeEqual(Uint8Array.of(1, 2), Uint8Array.of(1, 3)))
     assert.isFalse(constantTimeEqual(Uint8Array.of(1, 2), Uint8Array.of(1)))
-  })
-
-  it("recognize lone surrogates", () => {
-    assert.isTrue(isWellFormed("a😀"))
-    assert.isFalse(isWellFormed("a\ud83d"))
-    assert.isFalse(isWellFormed("\ude00a"))
   })
 })
 
@@ -105,6 +90,11 @@ describe("isBytes", () => {
 })
 
 describe("a hexadecimal field", () => {
+  it("reads only hexadecimal digits, of either case", () => {
+    assert.deepStrictEqual(hexBytes("00fFA0", 3), Uint8Array.of(0, 255, 160))
+    for (const text of ["0", "0g", " 0", "0x", "-1"]) assert.throws(() => hexBytes(text, 1), RangeError)
+  })
+
   it("rejects a value of the wrong length, and says how many digits it needs", () => {
     assert.throws(() => hexBytes("abcd", 16), /\b32\b/)
   })

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { concat, toHex } from "../../../src/protocol/wire/bytes.ts"
+import { concat } from "../../../src/protocol/wire/bytes.ts"
 import {
   type Frame,
   lengthPrefix,
@@ -125,10 +125,13 @@ describe("the frame decoder", () => {
       const got: Array<string> = []
       for (const chunk of split(random, concat(...frames.map(withPrefix)))) {
         decoder.push(chunk)
-        if (random.bool()) got.push(...drain(decoder).map(toHex))
+        if (random.bool()) got.push(...drain(decoder).map((bytes) => bytes.toHex()))
       }
-      got.push(...drain(decoder).map(toHex))
-      assert.deepStrictEqual(got, frames.map(toHex))
+      got.push(...drain(decoder).map((bytes) => bytes.toHex()))
+      assert.deepStrictEqual(
+        got,
+        frames.map((bytes) => bytes.toHex())
+      )
       assert.strictEqual(decoder.buffered, 0)
     })
   })

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { ByteWriter, concat, toHex, utf8 } from "../../../src/protocol/wire/bytes.ts"
+import { ByteWriter, concat, utf8 } from "../../../src/protocol/wire/bytes.ts"
 import { decodeIdentity, encodeIdentity, type Identity, recordFields } from "../../../src/protocol/wire/identity.ts"
 import { alice } from "../handshake/handshakePair.ts"
 import { property, type Random } from "../random.ts"
@@ -136,7 +136,7 @@ describe("the record of an identity", () => {
     const needed = encodeIdentity({ ...full, addresses: [] }).length
     for (let length = 0; length < bytes.length; length++) {
       const result = decodeIdentity(bytes.subarray(0, length))
-      if (result.ok) assert.strictEqual(toHex(encodeIdentity(result.value)), toHex(bytes.subarray(0, length)))
+      if (result.ok) assert.strictEqual(encodeIdentity(result.value).toHex(), bytes.subarray(0, length).toHex())
       else if (length < needed) assert.isNotEmpty(result.reason)
     }
   })

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { concat, fromHex, toHex, utf8 } from "../../../src/protocol/wire/bytes.ts"
+import { concat, utf8 } from "../../../src/protocol/wire/bytes.ts"
 import { type Frame, frameType, maxLinkFrame, maxPayload } from "../../../src/protocol/wire/frames.ts"
 import {
   allChannels,
@@ -85,14 +85,14 @@ const malformed: ReadonlyArray<readonly [what: string, hex: string]> = [
   ["less metadata than announced", "100000000000010161"]
 ]
 
-const decoded = (hex: string) => decodeLinkFrame(fromHex(hex) ?? new Uint8Array(0))
+const decoded = (hex: string) => decodeLinkFrame(Uint8Array.fromHex(hex))
 
 const text = (random: Random, alphabet: string, max: number) =>
   Array.from({ length: 1 + random.int(max - 1) }, () => random.pick(Array.from(alphabet))).join("")
 
 const randomFrame = (random: Random): LinkFrame => {
   const u32 = () => random.int(0xffff_ffff)
-  const hex = () => toHex(random.bytes(16))
+  const hex = () => random.bytes(16).toHex()
   const metadata: Record<string, string> = Object.create(null)
   for (const key of random.list(6, () => text(random, "abcXYZ019_.-", 64))) metadata[key] = text(random, "aä€😀 ", 40)
   metadata[random.pick(["__proto__", "constructor", "toString", "10"])] = "x"
@@ -125,7 +125,7 @@ const randomFrame = (random: Random): LinkFrame => {
 
 describe("a link frame", () => {
   it.for(examples)("%s is encoded and decoded", ([hex, frame]) => {
-    assert.strictEqual(toHex(encodeLinkFrame(frame)), hex)
+    assert.strictEqual(encodeLinkFrame(frame).toHex(), hex)
     assert.deepStrictEqual(decoded(hex), { ok: true, value: frame })
   })
 

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { ByteReader, parsing, toHex } from "../../../src/protocol/wire/bytes.ts"
+import { ByteReader, parsing } from "../../../src/protocol/wire/bytes.ts"
 import {
   encodeMetadata,
   type Metadata,
@@ -13,9 +13,9 @@ const decode = (bytes: Uint8Array) => parsing(() => readMetadata(new ByteReader(
 
 describe("metadata", () => {
   it("is encoded as a count, then keys and values in the order of the keys", () => {
-    assert.strictEqual(toHex(encodeMetadata({ b: "ü", a: "1" })), "0002" + "0161" + "000131" + "0162" + "0002c3bc")
-    assert.strictEqual(toHex(encodeMetadata({ a: "1", b: "ü" })), toHex(encodeMetadata({ b: "ü", a: "1" })))
-    assert.strictEqual(toHex(encodeMetadata(noMetadata)), "0000")
+    assert.strictEqual(encodeMetadata({ b: "ü", a: "1" }).toHex(), "0002" + "0161" + "000131" + "0162" + "0002c3bc")
+    assert.strictEqual(encodeMetadata({ a: "1", b: "ü" }).toHex(), encodeMetadata({ b: "ü", a: "1" }).toHex())
+    assert.strictEqual(encodeMetadata(noMetadata).toHex(), "0000")
   })
 
   it("may have the key __proto__", () => {

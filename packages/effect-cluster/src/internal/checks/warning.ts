@@ -28,8 +28,7 @@ export const makeReporter = (
     for (const key of beganAt.keys()) if (problems[key] === undefined) beganAt.delete(key)
     for (const [key, text] of Object.entries(problems)) {
       if (text === undefined) continue
-      const since = beganAt.get(key) ?? now
-      beganAt.set(key, since)
+      const since = beganAt.getOrInsert(key, now)
       if (since + delay <= now) yield* warn(key, text)
     }
   })

@@ -38,8 +38,11 @@ export const deadReaders: Correction = (node) => {
   const respondTo = ({ envelope, respond }: IncomingRequest): IncomingRequest["respond"] => {
     const reader = envelope.headers[header]
     if (reader === undefined) return respond
-    const stream = streams.get(envelope.requestId) ?? { address: envelope.address, reader, missingSince: undefined }
-    streams.set(envelope.requestId, stream)
+    const stream = streams.getOrInsert(envelope.requestId, {
+      address: envelope.address,
+      reader,
+      missingSince: undefined
+    })
     return (item) => {
       if (item.reply._tag === "Chunk") stream.missingSince = undefined
       else streams.delete(envelope.requestId)

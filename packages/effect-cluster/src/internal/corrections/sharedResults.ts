@@ -94,8 +94,7 @@ const makeInvalidLog = (): ((target: Target, error: MalformedMessage) => Effect.
   const reporters = new Map<string, ReturnType<typeof makeReporter>>()
   return ({ address: { entityId, entityType }, tag }, error) => {
     const key = `${entityType} ${tag}`
-    const report = reporters.get(key) ?? makeReporter(0, Effect.logError)
-    reporters.set(key, report)
+    const report = reporters.getOrInsertComputed(key, () => makeReporter(0, Effect.logError))
     return report({
       text:
         `the result of ${tag} from ${entityType} ${JSON.stringify(entityId)} doesn't match its schema, so its caller gets a defect ` +

@@ -39,8 +39,7 @@ export class ClusterRegistries {
     // A hold wraps this schema, which hides its parts from `validate`.
     if (schemas.input?.["~standard"].vendor === "zod") guardZod(schemas.input)
     if (this.#runner.ended) return rejectUnlessEnding(left())
-    const opened = this.#opened.get(name) ?? { ...schemas, registry: this.#start(name, schemas) }
-    this.#opened.set(name, opened)
+    const opened = this.#opened.getOrInsertComputed(name, () => ({ ...schemas, registry: this.#start(name, schemas) }))
     if (opened.input === schemas.input && opened.output === schemas.output && opened.yields === schemas.yields)
       return opened.registry
     const text = `the registry ${name} is already open with different schemas; open it once and keep the object, or use another name`

@@ -115,16 +115,8 @@ export const describe = (schema: Schema.Constraint): Description => {
   const keyRules = new Map<string, (key: string) => boolean>()
   let hasFieldIds = false
 
-  const intern = (type: Type): number => {
-    const text = JSON.stringify(type)
-    if (!byText.has(text)) byText.set(text, types.push(type) - 1)
-    return byText.get(text) as number
-  }
-  const add = (ast: SchemaAST.AST): number => {
-    const index = byAst.get(ast) ?? intern(typeOf(ast))
-    byAst.set(ast, index)
-    return index
-  }
+  const intern = (type: Type): number => byText.getOrInsertComputed(JSON.stringify(type), () => types.push(type) - 1)
+  const add = (ast: SchemaAST.AST): number => byAst.getOrInsertComputed(ast, () => intern(typeOf(ast)))
   const addSlot = (ast: SchemaAST.AST): number => {
     hasFieldIds ||= setting(ast.context, "fieldId") !== undefined
     return SchemaAST.isOptional(ast) ? intern(["optional", [add(ast)]]) : add(ast)

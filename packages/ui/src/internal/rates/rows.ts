@@ -312,11 +312,7 @@ export const regroup = <Row>(
   nodes: ReadonlyArray<ReadonlyMap<string, Row>>
 ): ReadonlyMap<string, ReadonlyArray<Row>> => {
   const groups = new Map<string, Array<Row>>()
-  for (const [name, row] of nodes.flatMap((rows) => [...rows])) {
-    const group = groups.get(name)
-    if (group === undefined) groups.set(name, [row])
-    else group.push(row)
-  }
+  for (const [name, row] of nodes.flatMap((rows) => [...rows])) groups.getOrInsert(name, []).push(row)
   return new Map([...groups].toSorted(([one], [other]) => (one < other ? -1 : 1)))
 }
 

@@ -70,9 +70,5 @@ const encodedForAll = new WeakMap<LinkFrame, Uint8Array>()
 /** Encodes a frame. The same META or PEERS object is sent over every link, so its bytes are cached. */
 const encodedFrame = (frame: LinkFrame): Uint8Array => {
   if (frame._tag !== "Meta" && frame._tag !== "Peers" && frame._tag !== "MorePeers") return encodeLinkFrame(frame)
-  const known = encodedForAll.get(frame)
-  if (known !== undefined) return known
-  const bytes = encodeLinkFrame(frame)
-  encodedForAll.set(frame, bytes)
-  return bytes
+  return encodedForAll.getOrInsertComputed(frame, encodeLinkFrame)
 }

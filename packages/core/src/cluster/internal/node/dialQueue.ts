@@ -76,8 +76,7 @@ export const inTurn = <A, E, R>(
   const { clock, transport } = engine.parts
   const run = Effect.flatMap(Effect.yieldNow, dial)
   if (transport.protocols.includes("memory")) return run
-  const queue = byClock.get(clock) ?? new DialQueue(clock)
-  byClock.set(clock, queue)
+  const queue = byClock.getOrInsertComputed(clock, () => new DialQueue(clock))
   const turn: Turn = { node: engine, target, isUrgent: () => isUrgent(engine.state, id) }
   const started = Effect.callback<void>((resume) => {
     turn.start = () => resume(Effect.void)

@@ -87,11 +87,7 @@ export class MemberLog {
       // Keep an entry whose summary is not logged yet.
       if (skipped === 0) this.#minutes.delete(each)
     }
-    const known = this.#minutes.get(name)
-    if (known !== undefined) return known
-    const minute = { ends: now + minuteMillis, lines: 0, skipped: 0, last: "" }
-    this.#minutes.set(name, minute)
-    return minute
+    return this.#minutes.getOrInsert(name, { ends: now + minuteMillis, lines: 0, skipped: 0, last: "" })
   }
 
   #sumUp(name: string, minute: Minute): Effect.Effect<void> {

@@ -95,9 +95,11 @@ export class RateLimitedLog {
       if (endsAt > now) break
       this.#minutes.delete(each)
     }
-    const minute = this.#minutes.get(kind) ?? { endsAt: now + limits.logInterval, count: 0, demotedAt: new Map() }
-    this.#minutes.set(kind, minute)
-    return minute
+    return this.#minutes.getOrInsertComputed(kind, () => ({
+      endsAt: now + limits.logInterval,
+      count: 0,
+      demotedAt: new Map()
+    }))
   }
 
   /** Escapes the fields, because they can contain user input, which most loggers print as it is. */
