@@ -479,20 +479,29 @@ describe("the metrics", () => {
       const counts = Object.fromEntries(
         series.map(({ attributes, id, state }) => [
           `${id} ${attributes?.["outcome"] ?? ""}`.trim(),
-          (state as { count: number }).count
+          "value" in state ? state.value : (state as { count: number }).count
         ])
       )
       assert.deepStrictEqual(counts, {
+        gc_cache_waiting_writes: 0,
         "gc_cache_reads_total hit": 2,
         "gc_cache_reads_total miss": 1,
         "gc_cache_lookups_total ok": 1,
         "gc_cache_lookups_total failed": 0,
+        "gc_cache_lookups_total cancelled": 0,
         gc_cache_lookup_seconds_total: 0.25,
         gc_cache_writes_total: 1,
         gc_cache_write_wait_seconds_total: 0.002
       })
       const reported = nodes.a.cluster.unstableHandle().counters.caches.get("prices")
-      assert.deepStrictEqual(reported, { name: "prices", hits: 2, misses: 1 })
+      assert.deepStrictEqual(reported, {
+        name: "prices",
+        hits: 2,
+        misses: 1,
+        lookups: 1,
+        failedLookups: 0,
+        waitingWrites: 0
+      })
     }).pipe(Effect.provideService(Metric.MetricRegistry, new Map()))
   )
 })

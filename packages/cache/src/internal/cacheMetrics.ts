@@ -1,5 +1,5 @@
 /** The metrics of one cache. Updating them costs more than a hit, so the cache only counts, and reports about once a second. */
-import { counter } from "@gc/core/NodeMetric"
+import { counter, gauge } from "@gc/core/NodeMetric"
 import type { NodeHandle } from "@gc/core/unstable/Features"
 
 const reads = counter({
@@ -10,8 +10,8 @@ const reads = counter({
 const lookups = counter({
   name: "gc_cache_lookups_total",
   description:
-    'Lookups that have ended, by the attributes "name" and "outcome": ok, or failed if one has failed or was cancelled',
-  values: { outcome: ["ok", "failed"] }
+    'Lookups that have ended, by the attributes "name" and "outcome": ok, failed, or cancelled if no reader was waiting for one any more',
+  values: { outcome: ["ok", "failed", "cancelled"] }
 })
 const lookupSeconds = counter({
   name: "gc_cache_lookup_seconds_total",
@@ -25,15 +25,37 @@ const waitSeconds = counter({
   name: "gc_cache_write_wait_seconds_total",
   description: 'The time that those writes have waited for the other nodes, by the attribute "name"'
 })
+const waitingWrites = gauge({
+  name: "gc_cache_waiting_writes",
+  description: 'The writes that are waiting for the other nodes at present, by the attribute "name"'
+})
 
 /** The times are in milliseconds. */
 export type Counts = Record<
-  "hits" | "misses" | "lookups" | "failedLookups" | "lookupTime" | "writes" | "waitTime",
+  | "hits"
+  | "misses"
+  | "lookups"
+  | "failedLookups"
+  | "cancelledLookups"
+  | "lookupTime"
+  | "writes"
+  | "waitingWrites"
+  | "waitTime",
   number
 >
 
 export class CacheMetrics {
-  readonly counts: Counts = { hits: 0, misses: 0, lookups: 0, failedLookups: 0, lookupTime: 0, writes: 0, waitTime: 0 }
+  readonly counts: Counts = {
+    hits: 0,
+    misses: 0,
+    lookups: 0,
+    failedLookups: 0,
+    cancelledLookups: 0,
+    lookupTime: 0,
+    writes: 0,
+    waitingWrites: 0,
+    waitTime: 0
+  }
   readonly #handle: NodeHandle
   readonly #name: string
   #reported: Counts | undefined
@@ -59,10 +81,22 @@ export class CacheMetrics {
     reads.add(context, since("misses"), { name, outcome: "miss" })
     lookups.add(context, since("lookups"), { name, outcome: "ok" })
     lookups.add(context, since("failedLookups"), { name, outcome: "failed" })
+    lookups.add(context, since("cancelledLookups"), { name, outcome: "cancelled" })
     lookupSeconds.add(context, since("lookupTime") / 1_000, { name })
     writes.add(context, since("writes"), { name })
     waitSeconds.add(context, since("waitTime") / 1_000, { name })
-    const { hits = 0, misses = 0 } = counters.caches.get(name) ?? {}
-    counters.caches.set(name, { name, hits: hits + since("hits"), misses: misses + since("misses") })
+    // A node can open a cache several times under one name, and observers get the sum.
+    const row = counters.caches.get(name)
+    const total = (key: Exclude<keyof NonNullable<typeof row>, "name">): number =>
+      Math.max(0, (row?.[key] ?? 0) + since(key))
+    waitingWrites.set(context, total("waitingWrites"), { name })
+    counters.caches.set(name, {
+      name,
+      hits: total("hits"),
+      misses: total("misses"),
+      lookups: total("lookups"),
+      failedLookups: total("failedLookups"),
+      waitingWrites: total("waitingWrites")
+    })
   }
 }

@@ -173,6 +173,7 @@ export class LocalCache<A, E, R> {
     const value = Effect.map(Effect.scoped(Effect.suspend(() => lookup(key))), snapshotOf<A>)
     const fiber = withoutContext(() => run(value))
     const patience = Math.max(maxAge, minPatience)
+    let isCancelled = false
     const giveUp = (): void => {
       const text = `a lookup of the cache ${name} has not finished after ${patience / 1_000} s; check that it doesn't wait for this cache, or for a database connection that its reader holds, and raise maxAge if it needs that long`
       onExit(Exit.die(new Error(text)))
@@ -181,13 +182,16 @@ export class LocalCache<A, E, R> {
     const cancelTimer = fiber.pollUnsafe() === undefined ? this.#after(patience, giveUp) : undefined
     fiber.addObserver((exit) => {
       cancelTimer?.()
-      counts[Exit.isSuccess(exit) ? "lookups" : "failedLookups"]++
+      counts[Exit.isSuccess(exit) ? "lookups" : isCancelled ? "cancelledLookups" : "failedLookups"]++
       counts.lookupTime += handle.now() - startedAt
       this.#catchUp(key)
       onExit(exit)
     })
     // The readers may hold what the lookup is waiting for, so they never wait for its interruption to finish.
-    return () => fiber.interruptUnsafe()
+    return () => {
+      isCancelled = true
+      fiber.interruptUnsafe()
+    }
   }
 
   readonly #host: Host<Snapshot<A>, E> = {

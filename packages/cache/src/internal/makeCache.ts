@@ -84,7 +84,9 @@ export const makeCache = Effect.fnUntraced(function* <Key extends string, A, E, 
       const startedAt = handle.now()
       const ended = Deferred.makeUnsafe<void>()
       beginWrite()
+      counts.waitingWrites++
       node.invalidate(name, invalidations, () => {
+        counts.waitingWrites--
         counts.writes++
         counts.waitTime += handle.now() - startedAt
         Deferred.doneUnsafe(ended, Effect.void)

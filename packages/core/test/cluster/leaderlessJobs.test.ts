@@ -86,6 +86,7 @@ describe("a job whose last candidate has gone", () => {
   it.each([
     ["another kind of name", "left", "web-4@b", 5_000, "2"],
     ["a similar name and the same version, after a crash", "down", "worker-2@b", 5_000, "1"],
+    ["a similar name, minutes before", "left", "worker-2@b", -2 * minute, "2"],
     ["a similar name, long before", "left", "worker-2@b", -11 * minute, "2"],
     ["a similar name, long afterwards", "left", "worker-2@b", 11 * minute, "2"]
   ] as const)("stays if a node without it starts with %s", (_, how, name, delay, appVersion) => {
@@ -125,6 +126,38 @@ describe("a job whose last candidate has gone", () => {
     jobs.onMember(busy, end)
     jobs.onGone(busy.name, "down", end)
     assert.lengthOf(jobs.current(end), 64)
+  })
+})
+
+describe("a job whose last candidate had a generated name", () => {
+  const generated = (digit: number, generation: number, more: object = {}) =>
+    node(`node-${String(digit).repeat(8)}@a`, generation, more)
+  const web = generated(2, end - 90_000)
+
+  const afterLoss = (how: "down" | "left") => {
+    const jobs = new LeaderlessJobs()
+    const candidate = generated(1, 0, { appVersion: "1", metadata: worker.metadata })
+    for (const each of [candidate, web]) jobs.onMember(each, end - 1)
+    jobs.onGone(candidate.name, how, end)
+    jobs.onMember(generated(3, end + 5_000, { appVersion: "2" }), end + 5_000)
+    return { jobs, overdueAt: (time: number) => jobs.current(time).map(({ isOverdue }) => isOverdue) }
+  }
+
+  it.each(["down", "left"] as const)("stays beside younger nodes and other versions, once that node is %s", (how) => {
+    assert.deepStrictEqual(afterLoss(how).overdueAt(end + 30 * minute), [true])
+  })
+
+  it("goes a minute after all nodes that ran beside it have been replaced, unless it has crashed", () => {
+    const seen = (["left", "down"] as const).map((how) => {
+      const { jobs, overdueAt } = afterLoss(how)
+      jobs.onMember(generated(4, end + 2 * minute), end + 2 * minute)
+      jobs.onGone(web.name, "left", end + 2 * minute)
+      return [end + 3 * minute - 1, end + 3 * minute].map(overdueAt)
+    })
+    assert.deepStrictEqual(seen, [
+      [[false], []],
+      [[true], [true]]
+    ])
   })
 })
 

@@ -197,8 +197,8 @@ export class Lines {
     return ticket
   }
 
-  /** Abandons a call and cancels its handler. Returns the problem to report if the cause is its timeout. */
-  cancel(ticket: Ticket): Problem {
+  /** Abandons a call and cancels its handler. Returns the problem to report if the cause is its timeout, which `isOverdue` says. */
+  cancel(ticket: Ticket, isOverdue = false): Problem {
     const { attempt, line } = ticket
     const isOnNode = attempt !== undefined && attempt.node !== ""
     const holder = isOnNode ? attempt.holder : this.#holderOf(line)
@@ -210,9 +210,9 @@ export class Lines {
     const problem = { node: holder?.node ?? "", mayHaveRun: isOnNode || ticket.runs > 0 }
     if (holder !== undefined) return { ...problem, code: "timeout" }
     // Without the answers of all members, we don't know that nobody holds the key.
-    return ticket.request.waits
-      ? { ...problem, code: "notHeld" }
-      : { ...problem, code: "timeout", detail: this.#lookups.describe() }
+    if (!ticket.request.waits) return { ...problem, code: "timeout", detail: this.#lookups.describe() }
+    if (isOverdue) this.#parts.calls.countNotHeld(this.#parts.name)
+    return { ...problem, code: "notHeld" }
   }
 
   /** Asks for the next batch of a stream. */
@@ -296,6 +296,7 @@ export class Lines {
       if (ticket.setback !== undefined) this.#fail(ticket, ticket.setback)
       else {
         this.#remove(ticket)
+        this.#parts.calls.countNotHeld(this.#parts.name)
         ticket.request.onProblem({ code: "notHeld", node: "", mayHaveRun: false })
       }
     }

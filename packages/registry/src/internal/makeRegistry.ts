@@ -130,7 +130,7 @@ export const makeRegistry = Effect.fnUntraced(function* (
 
   const timeOut = (ticket: Ticket, hasAnswer: boolean): Effect.Effect<never, RegistryError> => {
     count("calls_timeout")
-    const problem = lines.cancel(ticket)
+    const problem = lines.cancel(ticket, true)
     return fail(ticket.line.key, { ...problem, mayHaveRun: problem.mayHaveRun || hasAnswer })
   }
 

@@ -1,5 +1,6 @@
 import { assert, describe, it } from "@effect/vitest"
 import * as Leader from "@gc/core/Leader"
+import * as Observer from "@gc/core/Observer"
 import * as Effect from "effect/Effect"
 import * as References from "effect/References"
 import { scheduling } from "../support/schedules.ts"
@@ -115,5 +116,58 @@ describe("the metric of failing jobs", () => {
       yield* pass(2 * 60)
       assert.deepStrictEqual(yield* hostsOf(failed), [])
     }).pipe(Effect.provideService(References.MinimumLogLevel, "None"))
+  )
+})
+
+describe("a schedule whose last run has failed", () => {
+  const failing = Effect.fnUntraced(function* (hosts: ReadonlyArray<"a" | "b" | "c">) {
+    const made = yield* world
+    let isBroken = true
+    const run = () => Effect.suspend(() => (isBroken ? Effect.fail("the database is down") : Effect.void))
+    const define = (host: "a" | "b" | "c") => made.schedule(host, "report", { cron: "*/10 * * * *" }, run)
+    for (const host of hosts) yield* Effect.andThen(define(host), made.pass(2))
+    yield* made.pass(11 * 60)
+    const failure = Effect.map(made.nodes.b.cluster.members, (members) => Observer.jobsOf(members)[0]?.failure?.node)
+    return { ...made, define, failure, repair: () => void (isBroken = false) }
+  })
+  const quietly = Effect.provideService(References.MinimumLogLevel, "None")
+
+  it.effect.each(["kill", "stop"] as const)("is failing after a %s of its leader, until a run succeeds", (how) =>
+    Effect.gen(function* () {
+      const { failure, hostsOf, nodes, pass, repair } = yield* failing(["a", "b", "c"])
+      yield* nodes.a[how]
+      repair()
+      yield* pass(60)
+      assert.include(yield* hostsOf(failed), "b")
+      assert.strictEqual(yield* failure, "node@a")
+      yield* pass(10 * 60)
+      assert.notInclude(yield* hostsOf(failed), "b")
+      assert.isUndefined(yield* failure)
+    }).pipe(quietly)
+  )
+
+  it.effect.each(["kill", "stop"] as const)("is failing after a %s and a restart of its only candidate", (how) =>
+    Effect.gen(function* () {
+      const { define, failure, hostsOf, nodes, pass, restart } = yield* failing(["c"])
+      yield* nodes.c[how]
+      yield* pass(30)
+      yield* restart("c")
+      yield* define("c")
+      yield* pass(120)
+      assert.include(yield* hostsOf(failed), "c")
+      assert.strictEqual(yield* failure, "node@c")
+    }).pipe(quietly)
+  )
+
+  it.effect("is forgotten once a deploy has removed it", () =>
+    Effect.gen(function* () {
+      const { define, failure, nodes, pass, restart } = yield* failing(["c"])
+      yield* nodes.c.stop
+      yield* restart("c")
+      yield* pass(70)
+      yield* define("c")
+      yield* pass(10)
+      assert.isUndefined(yield* failure)
+    }).pipe(quietly)
   )
 })

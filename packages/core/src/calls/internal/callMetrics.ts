@@ -8,6 +8,10 @@ const calls = counter({
   description: 'Calls, by the attributes "name" and "outcome": answered, failed, cancelled or unserved',
   values: { outcome: outcomes }
 })
+const notHeld = counter({
+  name: "gc_calls_not_held_total",
+  description: 'Calls and streams that this node made to a key of a registry that nobody held, by the attribute "name"'
+})
 const seconds = counter({
   name: "gc_call_seconds_total",
   description: 'Seconds that handlers took until their answer or its first part, by the attribute "name"'
@@ -43,6 +47,7 @@ export class Tally {
   failed = 0
   cancelled = 0
   unserved = 0
+  notHeld = 0
   running = 0
   /** The total time that the handlers have taken, in milliseconds. */
   time = 0
@@ -70,7 +75,17 @@ export class CallMetrics {
       Array.from(this.#rows, ([name, { now }]) => {
         const { answered, cancelled, failed, running, unserved } = now
         const time = Math.round(now.time * 1_000) / 1_000
-        return { name, isServed: isServed(name), answered, failed, cancelled, unserved, running, time }
+        return {
+          name,
+          isServed: isServed(name),
+          answered,
+          failed,
+          cancelled,
+          unserved,
+          running,
+          time,
+          ...(now.notHeld > 0 && { notHeld: now.notHeld })
+        }
       })
   }
 
@@ -107,6 +122,8 @@ export class CallMetrics {
         reported[outcome] = now[outcome]
         if (outcome !== "answered") this.#logFailure(name, outcome, now)
       }
+      if (now.notHeld > reported.notHeld) notHeld.add(context, now.notHeld - reported.notHeld, { name })
+      reported.notHeld = now.notHeld
       if (now.time === reported.time) continue
       seconds.add(context, (now.time - reported.time) / 1_000, { name })
       reported.time = now.time

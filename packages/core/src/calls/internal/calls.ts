@@ -76,6 +76,8 @@ export interface Calls {
     handler: (call: Served, body: Uint8Array) => void,
     options?: { readonly awaitsStreams?: boolean; readonly beforeLeaving?: Effect.Effect<void> }
   ) => Effect.Effect<Serving, ChannelError, Scope.Scope>
+  /** Counts a call to a key that nobody holds. That is no failure, because the holder may simply be offline. */
+  readonly countNotHeld: (name: string) => void
   /** Returns the names of all members that are neither down nor have left, including this node. */
   readonly members: () => ReadonlyArray<string>
   /** Returns the members that currently serve a name, in sorted order. */

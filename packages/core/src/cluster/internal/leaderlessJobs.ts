@@ -8,16 +8,18 @@
  * Nodes that start later can't have seen the loss, so the oldest member lists the lost jobs in its metadata, and all others adopt them.
  *
  * A deploy that removes a job looks like a loss too, and nothing announces it. The job is forgotten once a **successor** of the last
- * candidate has been up for a minute without becoming a candidate. If none comes, it is forgotten after an hour, or after a day if the
- * candidate has crashed. Where the evidence is unclear, the job stays, because a false alarm is better than a false all-clear.
+ * candidate has been up for a minute without becoming a candidate. A generated name doesn't say which node that is, so the job of such
+ * a candidate only goes if it has left gracefully, and all nodes that ran beside it have been replaced too. Otherwise, the job is
+ * forgotten after an hour, or after a day if the candidate has crashed. Where the evidence is unclear, the job stays, because
+ * a false alarm is better than a false all-clear.
  *
  * Times are in milliseconds since 1970.
  */
 import type { Member } from "../../nodes/Member.ts"
-import { keysOfKind, ownKeys, ownValue } from "../../protocol/wire/ownKeys.ts"
+import { keysOfKind, ownKeys } from "../../protocol/wire/ownKeys.ts"
 import { remember } from "../../protocol/wire/remember.ts"
 import type { LeaderlessJob } from "./events/reportTypes.ts"
-import { type Lost, readLostJobs, writeLostJobs } from "./lostJobs.ts"
+import { type Lost, readLostJobs } from "./lostJobs.ts"
 
 /** How long a node may take to become a candidate, and a job to start or move. */
 const startTime = 60_000
@@ -25,8 +27,11 @@ const startTime = 60_000
 /** The longest time from a withdrawal until the node's departure, if the two belong together. */
 const leavingTime = 60_000
 
-/** The longest time between a candidate's departure and the start of a successor with another name, in either order. */
+/** The longest time from a candidate's departure until the start of a successor with another name. */
 const deployTime = 600_000
+
+/** The longest time for which such a successor runs beside the candidate, if a deploy starts new nodes before it stops old ones. */
+const overlapTime = 60_000
 
 /** How long a lost job is remembered, depending on how its last candidate has gone. */
 const lifetimes = { left: 3_600_000, down: 86_400_000 }
@@ -55,13 +60,27 @@ const jobsOf = ({ metadata }: Node): ReadonlyArray<string> =>
 /** Returns the first word of a node's name, which usually says what kind of node it is, as in `worker-2@10.0.0.7`. */
 const kindOf = ({ name }: Lost["candidate"]): string => name.replace(/[^a-z].*/is, "")
 
+const hasGeneratedName = ({ name }: Lost["candidate"]): boolean => /^node-[\da-f]{8}@/.test(name)
+
 /** Whether a node has probably been started to replace the last candidate. After a crash, the timing alone doesn't show that. */
 const isSuccessor = (node: Node, { candidate, how, since }: Lost): boolean => {
   if (node.name === candidate.name) return node.generation !== candidate.generation
-  const isInSameDeploy = Math.abs(node.generation - since) <= deployTime
+  const isInSameDeploy = node.generation >= since - overlapTime && node.generation <= since + deployTime
   const isLater = node.generation >= candidate.generation + startTime
   const isPlanned = how === "left" || node.appVersion !== candidate.appVersion
-  return kindOf(node) === kindOf(candidate) && isInSameDeploy && isLater && isPlanned
+  return !hasGeneratedName(node) && kindOf(node) === kindOf(candidate) && isInSameDeploy && isLater && isPlanned
+}
+
+/** Returns the time at which the last candidate seems to have been replaced, or `undefined` if it hasn't been. */
+const replacedAt = (members: ReadonlyArray<Node>, lost: Lost): number | undefined => {
+  if (!hasGeneratedName(lost.candidate)) {
+    const starts = members.filter((member) => isSuccessor(member, lost)).map(({ generation }) => generation)
+    return starts.length > 0 ? Math.min(...starts) : undefined
+  }
+  const starts = members.map(({ generation }) => generation)
+  const areAllNew = starts.length > 0 && Math.min(...starts) >= lost.since
+  // Any of the new nodes may be the one that brings the job back.
+  return lost.how === "left" && areAllNew ? Math.max(...starts) : undefined
 }
 
 /**
@@ -87,8 +106,7 @@ export class LeaderlessJobs {
         if (!jobs.has(job)) this.#withdraw(job, member, now)
       }
       for (const job of jobs) this.#offer(job, member, now)
-      const listed = ownValue(member.metadata, ownKeys.lostJobs)
-      if (listed !== undefined && listed !== before?.metadata[ownKeys.lostJobs.key]) this.#adopt(listed)
+      if (member.metadata[ownKeys.lostJobs.key] !== before?.metadata[ownKeys.lostJobs.key]) this.#adopt(member)
     }
     if (member.state === "stopping") this.#loseJobsOf(member, "left", now)
   }
@@ -107,13 +125,13 @@ export class LeaderlessJobs {
     const jobs: Array<LeaderlessJob> = []
     for (const [name, lost] of this.#lost) {
       const { candidate, how, since } = lost
-      const successors = [...this.#members.values()].filter((member) => isSuccessor(member, lost))
-      const isRemoved = successors.some(({ generation }) => now - generation >= startTime)
+      const replaced = replacedAt([...this.#members.values()], lost)
+      const isRemoved = replaced !== undefined && now - replaced >= startTime
       if (isRemoved || now - since >= lifetimes[how]) {
         this.#lost.delete(name)
         continue
       }
-      const isOverdue = successors.length === 0 && (how === "down" || now - since >= startTime)
+      const isOverdue = replaced === undefined && (how === "down" || now - since >= startTime)
       jobs.push({ name, since, isOverdue, lastCandidate: candidate.name })
     }
     for (const [name, { leaderlessSince: since }] of this.#offered) {
@@ -122,16 +140,28 @@ export class LeaderlessJobs {
     return jobs.toSorted((one, other) => Number(other.isOverdue) - Number(one.isOverdue))
   }
 
-  /** Returns the value that a member has to publish, as of the last call of `current`. Only the oldest member has one. */
-  entryOf(name: string): string | undefined {
-    const self = this.#members.get(name)
-    if (self === undefined || this.#lost.size === 0) return undefined
-    const isOldest = [...this.#members.values()].every(({ generation }) => generation >= self.generation)
-    return isOldest ? writeLostJobs(this.#lost) : undefined
+  /** The jobs that have lost their last candidate, as of the last call of `current`. */
+  get lost(): ReadonlyMap<string, Lost> {
+    return this.#lost
   }
 
-  #adopt(listed: string): void {
-    for (const [name, lost] of readLostJobs(listed)) {
+  isOldest(name: string): boolean {
+    const start = this.#members.get(name)?.generation
+    return start !== undefined && this.#members.values().every(({ generation }) => generation >= start)
+  }
+
+  leadersOf(job: string): ReadonlyArray<string> {
+    return [...(this.#offered.get(job)?.candidates ?? [])].flatMap(([name, runs]) => (runs ? [name] : []))
+  }
+
+  /** Whether a job has candidates or is lost, or may yet turn out to be lost. */
+  mayExist(job: string, now: number): boolean {
+    const withdrawnAt = this.#withdrawn.get(job)?.since ?? -Infinity
+    return this.#offered.has(job) || this.#lost.has(job) || now - withdrawnAt <= leavingTime
+  }
+
+  #adopt({ metadata }: Node): void {
+    for (const [name, lost] of readLostJobs(metadata)) {
       if (!this.#offered.has(name) && !this.#lost.has(name)) remember(this.#lost, name, lost, maxJobs)
     }
   }

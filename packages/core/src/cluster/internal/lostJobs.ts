@@ -1,5 +1,6 @@
-/** The jobs that have lost their last candidate, and the metadata entry in which the oldest member passes them on. */
+/** The metadata entry in which members pass on the jobs that have lost their last candidate, and the schedules whose last run has failed. */
 import type { Member } from "../../nodes/Member.ts"
+import { ownKeys, ownValue } from "../../protocol/wire/ownKeys.ts"
 
 /** A job whose last candidate has gone. `since` is in milliseconds since 1970. */
 export interface Lost {
@@ -8,12 +9,20 @@ export interface Lost {
   readonly candidate: { readonly name: string } & Pick<Member, "appVersion" | "generation">
 }
 
+/** The last run of a schedule, which has failed on `node`. The times are in milliseconds since 1970. */
+export interface FailedRun {
+  readonly at: number
+  readonly due: number
+  readonly node: string
+  readonly appVersion: string | undefined
+}
+
 type Row = readonly [
   job: string,
-  since: number,
-  how: Lost["how"],
+  at: number,
+  what: Lost["how"] | "failed",
   node: string,
-  generation: number,
+  generationOrDue: number,
   appVersion: string | null
 ]
 
@@ -21,36 +30,55 @@ type Row = readonly [
 const maxLength = 600
 
 /** Returns the value of the entry, which leaves out the jobs that don't fit, or `undefined` if it would be empty. */
-export const writeLostJobs = (jobs: ReadonlyMap<string, Lost>): string | undefined => {
+export const writeEntry = (
+  lost: ReadonlyMap<string, Lost>,
+  failed: ReadonlyMap<string, FailedRun>
+): string | undefined => {
   const rows: Array<Row> = []
-  for (const [job, { candidate, how, since }] of jobs) {
-    rows.push([job, since, how, candidate.name, candidate.generation, candidate.appVersion ?? null])
+  const add = (row: Row): void => {
+    rows.push(row)
     if (JSON.stringify(rows).length > maxLength) rows.pop()
   }
+  for (const [job, { candidate, how, since }] of lost)
+    add([job, since, how, candidate.name, candidate.generation, candidate.appVersion ?? null])
+  for (const [job, { appVersion, at, due, node }] of failed) add([job, at, "failed", node, due, appVersion ?? null])
   return rows.length === 0 ? undefined : JSON.stringify(rows)
 }
+
+const isTime = (value: unknown): boolean =>
+  Number.isSafeInteger(value) && (value as number) >= 0 && !Number.isNaN(new Date(value as number).getTime())
 
 const isRow = (row: unknown): row is Row =>
   Array.isArray(row) &&
   typeof row[0] === "string" &&
-  Number.isSafeInteger(row[1]) &&
-  (row[2] === "down" || row[2] === "left") &&
+  isTime(row[1]) &&
+  ["down", "left", "failed"].includes(row[2]) &&
   typeof row[3] === "string" &&
-  Number.isSafeInteger(row[4]) &&
+  isTime(row[4]) &&
   (row[5] === null || typeof row[5] === "string")
 
-/** Reads a value that begins with a bracket. One that isn't valid belongs to the app, and has no jobs. */
-export const readLostJobs = (value: string): ReadonlyArray<readonly [string, Lost]> => {
-  let rows: ReadonlyArray<unknown>
+/** An entry that isn't valid belongs to the app, and has no rows. */
+const rowsOf = (metadata: Member["metadata"]): ReadonlyArray<Row> => {
+  const value = ownValue(metadata, ownKeys.lostJobs)
   try {
-    rows = JSON.parse(value) as ReadonlyArray<unknown>
+    return value === undefined ? [] : (JSON.parse(value) as ReadonlyArray<unknown>).filter(isRow)
   } catch {
     return []
   }
-  return rows
-    .filter(isRow)
-    .map(([job, since, how, name, generation, appVersion]) => [
-      job,
-      { since, how, candidate: { name, generation, appVersion: appVersion ?? undefined } }
-    ])
 }
+
+export const readLostJobs = (metadata: Member["metadata"]): ReadonlyMap<string, Lost> =>
+  new Map(
+    rowsOf(metadata).flatMap(([job, since, how, name, generation, appVersion]) =>
+      how === "failed"
+        ? []
+        : [[job, { since, how, candidate: { name, generation, appVersion: appVersion ?? undefined } }]]
+    )
+  )
+
+export const readFailedRuns = (metadata: Member["metadata"]): ReadonlyMap<string, FailedRun> =>
+  new Map(
+    rowsOf(metadata).flatMap(([job, at, what, node, due, appVersion]) =>
+      what === "failed" ? [[job, { at, due, node, appVersion: appVersion ?? undefined }]] : []
+    )
+  )

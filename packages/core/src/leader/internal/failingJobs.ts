@@ -12,7 +12,7 @@ const metric = "gc_job_failed_timestamp_seconds"
 const failedAt = gauge({
   name: "gc_job_failed_timestamp_seconds",
   description:
-    'The time of the last error of a job or schedule, by the attribute "name"; the series only exists for a minute after a job has failed, or until a schedule has a successful run or another leader'
+    'The time of the last error of a job or schedule, by the attribute "name"; the series only exists for a minute after a job has failed, or until a schedule has a successful run or a leader with another appVersion; it moves to the next leader'
 })
 
 /** The maximum number of jobs that a node shows as failing. */
@@ -36,14 +36,18 @@ export const clearFailure = (handle: NodeHandle, name: string): void => {
   forget(handle, name)
 }
 
-/** Shows a job as failing for this many milliseconds, in place of any earlier time. */
-export const reportFailure = (handle: NodeHandle, name: string, millis: number): void => {
+/** Shows a job as failing for this many milliseconds, in place of any earlier time. `at` is the time of the error. */
+export const reportFailure = (
+  handle: NodeHandle,
+  name: string,
+  millis: number,
+  at: number = Math.floor(handle.clock.currentTimeMillisUnsafe())
+): void => {
   const jobs = jobsOn(handle).failing
   handle.counters.jobFailures = () => Array.from(jobs, ([job, { at }]) => ({ name: job, at }))
   clearFailure(handle, name)
   const [oldest] = jobs.keys()
   if (oldest !== undefined && jobs.size >= maxFailing) clearFailure(handle, oldest)
-  const at = Math.floor(handle.clock.currentTimeMillisUnsafe())
   const failure: Failure = { at }
   jobs.set(name, failure)
   handle.setFailing(name, millis)

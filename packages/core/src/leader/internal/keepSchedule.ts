@@ -2,6 +2,7 @@ import * as Cause from "effect/Cause"
 import * as Effect from "effect/Effect"
 import type * as Scope from "effect/Scope"
 import { Cluster } from "../../cluster/Cluster.ts"
+import { failedSchedulesOn } from "../../cluster/internal/failedSchedules.ts"
 import { OptionInvalid } from "../../errors/ClusterError.ts"
 import type { LastRun, ScheduleOptions, Store } from "../Leader.ts"
 import { isolated, logFailure, untilSuccess } from "../../safeguards/internal/background.ts"
@@ -75,16 +76,22 @@ export const keepSchedule = <A, E, R, R2 = never>(
       const iso = due.toISOString()
       const succeed = (): void => {
         clearFailure(handle, name)
+        failedSchedulesOn(handle).onSuccess(name)
         memory.onSuccess?.(time)
         onSuccess()
+      }
+      const fail = (): void => {
+        const at = Math.floor(handle.clock.currentTimeMillisUnsafe())
+        reportFailure(handle, name, Infinity, at)
+        // A run that fails while its node is stopping has probably lost something that it needs, which the next leader has.
+        if (!handle.shutdown.isStopping)
+          failedSchedulesOn(handle).onFailure(name, { at, due: time, node: handle.self.name })
       }
       return logFailure(`the scheduled run of ${name} that was due at ${iso} failed`, () =>
         isolated(Effect.suspend(() => run(due, succeed))).pipe(
           Effect.scoped,
           Effect.withSpan(name, { root: true, attributes: { "gc.due": iso } }, { captureStackTrace: false }),
-          Effect.onError((cause) =>
-            Effect.sync(() => Cause.hasInterruptsOnly(cause) || reportFailure(handle, name, Infinity))
-          ),
+          Effect.onError((cause) => Effect.sync(() => Cause.hasInterruptsOnly(cause) || fail())),
           Effect.map(succeed)
         )
       )

@@ -1,7 +1,8 @@
 /** What operators see of a schedule: its metrics, and the report that the leader gives to observers. */
 import type * as Clock from "effect/Clock"
 import { counter, gauge } from "../../metrics/NodeMetric.ts"
-import { clearFailure } from "./failingJobs.ts"
+import { failedSchedulesOn } from "../../cluster/internal/failedSchedules.ts"
+import { clearFailure, reportFailure } from "./failingJobs.ts"
 import { encodeSchedules, type ScheduleReport, schedulesQuestion } from "./scheduleReports.ts"
 import type { NodeHandle } from "../../cluster/internal/nodeHandle.ts"
 import { jobsOn } from "./nodeJobs.ts"
@@ -26,7 +27,7 @@ export class Progress {
   #phase: Pick<ScheduleReport, "next" | "since" | "state"> = { state: "reading", since: 0 }
   #unknownSince: number | undefined
   #stored: number | undefined
-  /** The last run that ended on this node, and whether its result has been counted. */
+  /** The last run that ended on this node or failed on the previous leader, and whether its result has been counted. */
   #ended: { readonly due: number; isCounted: boolean } | undefined
   /** Whether another leader may have done runs that this node can't know of. */
   #isOutdated = false
@@ -67,12 +68,23 @@ export class Progress {
     this.#count()
   }
 
+  /** Notes that this node has become the leader. If the last run has failed on another node, the schedule is still failing. */
+  onTermStarted(): void {
+    const { name } = this.#about
+    const failure = failedSchedulesOn(this.#handle).onTermStarted(name)
+    if (failure === undefined) return
+    reportFailure(this.#handle, name, Infinity, failure.at)
+    this.#ended = { due: failure.due, isCounted: true }
+    this.#isOutdated = false
+  }
+
   /** Notes that this node has stopped being the leader. With storage, it will find the runs of other leaders there. */
   onTermEnded(hasStorage: boolean): void {
     this.#isOutdated = !hasStorage
     this.#unknownSince = undefined
     this.#setDue(0)
     clearFailure(this.#handle, this.#about.name)
+    failedSchedulesOn(this.#handle).onTermEnded(this.#about.name)
     jobsOn(this.#handle).led.delete(this)
   }
 

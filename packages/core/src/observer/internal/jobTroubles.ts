@@ -1,3 +1,4 @@
+import { readFailedRuns } from "../../cluster/internal/lostJobs.ts"
 import type { Member } from "../../nodes/Member.ts"
 import type { JobReport, JobStatus } from "../Observer.ts"
 import { readJobs } from "./participants.ts"
@@ -23,6 +24,11 @@ export const withTroubles = (
       const isLatest = job.failure === undefined || (at ?? 0) > (job.failure.at ?? 0)
       if (isLatest) jobs.set(name, { ...job, failure: { node, ...(at !== undefined && { at }) } })
     }
+  }
+  // The metadata also has the failure while a schedule is moving, and names the node on which the run has failed.
+  for (const [name, { at, node }] of members.flatMap(({ metadata }) => [...readFailedRuns(metadata)])) {
+    const job = jobs.get(name)
+    if (job !== undefined && at >= (job.failure?.at ?? 0)) jobs.set(name, { ...job, failure: { node, at } })
   }
   return [...jobs.values()].toSorted((one, other) => (one.name < other.name ? -1 : 1))
 }

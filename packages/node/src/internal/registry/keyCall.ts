@@ -76,7 +76,7 @@ export class KeyCall extends PendingCall {
 
   protected override cancel(isOverdue: boolean): void {
     super.cancel(isOverdue)
-    this.#cancelled = this.#ticket && this.caller.engine.lines.cancel(this.#ticket)
+    this.#cancelled = this.#ticket && this.caller.engine.lines.cancel(this.#ticket, isOverdue)
   }
 
   protected override errorOf(code: CallErrorCode, node: string, mayHaveRun: boolean, detail?: string): CallError {
@@ -130,7 +130,7 @@ export class KeyStream extends StreamCall {
 
   protected override cancel(isOverdue: boolean): void {
     super.cancel(isOverdue)
-    if (this.#ticket?.isOpen === true) this.#cancelled = this.caller.engine.lines.cancel(this.#ticket)
+    if (this.#ticket?.isOpen === true) this.#cancelled = this.caller.engine.lines.cancel(this.#ticket, isOverdue)
   }
 
   protected override release(): void {

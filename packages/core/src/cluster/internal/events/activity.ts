@@ -83,7 +83,11 @@ const leaderlessFields = [
 ]
 const isLeaderless: Check = (row) => pick(row, leaderlessFields) !== undefined
 
-const cacheFields = [...each("name", isText), ...each("hits misses", isAmount)]
+const cacheFields = [
+  ...each("name", isText),
+  ...each("hits misses", isAmount),
+  ...each("lookups failedLookups waitingWrites", optional(isAmount))
+]
 const isCache: Check = (row) => pick(row, cacheFields) !== undefined
 
 const nodeFields = [
@@ -103,7 +107,8 @@ const nodeFields = [
 const callFields = [
   ...each("name", isText),
   ...each("isServed", (value) => typeof value === "boolean"),
-  ...each("answered failed cancelled unserved running time", isAmount)
+  ...each("answered failed cancelled unserved running time", isAmount),
+  ...each("notHeld", optional(isAmount))
 ]
 const topicFields = [
   ...each("name", isText),

@@ -18,6 +18,12 @@ export interface CallCounts {
   readonly cancelled: number
   /** Calls that this node made, and that reached no handler. */
   readonly unserved: number
+  /**
+   * Calls that this node made to a key of a registry that nobody held. It is missing if there were none.
+   *
+   * @since 0.7.0
+   */
+  readonly notHeld?: number
   /** The number of calls in progress. */
   readonly running: number
   /** The milliseconds that handlers took until their answer, or until the first item of a stream. Beyond 1,000 calls a second, it is estimated from a sample. */
@@ -101,8 +107,17 @@ export interface Activity {
   readonly calls: ReadonlyArray<CallCounts>
   /** Only the first 129 sets of topics are listed. */
   readonly topics: ReadonlyArray<TopicCounts>
-  /** The reads of each cache, as `gc_cache_reads_total` counts them. It is missing if the node has opened no cache. */
-  readonly caches?: ReadonlyArray<{ readonly name: string; readonly hits: number; readonly misses: number }>
+  /** What each cache has done, as the `gc_cache_*` metrics count it. It is missing if the node has opened no cache. */
+  readonly caches?: ReadonlyArray<{
+    readonly name: string
+    readonly hits: number
+    readonly misses: number
+    /** The lookups that have returned a value. Nodes of 0.6.0 leave out this count and the following ones. */
+    readonly lookups?: number
+    readonly failedLookups?: number
+    /** The writes that are waiting for other nodes to forget their keys. */
+    readonly waitingWrites?: number
+  }>
   /**
    * All other messages that the node has discarded, by the `messages_*` event of `gc_events_total` that counts them.
    * `channel` is that of the latest one.

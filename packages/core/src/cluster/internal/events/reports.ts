@@ -95,6 +95,7 @@ const decodePeer = (value: unknown): ReadonlyArray<PeerStatus> => {
       ...(nextTryAt !== undefined && { nextTryAt }),
       ...(heldBecause !== undefined && { heldBecause }),
       ...(value["isReplaced"] === true && { isReplaced: true }),
+      ...(value["isMissed"] === true && { isMissed: true }),
       ...((ended === "down" || ended === "left") && { ended })
     }
   ]

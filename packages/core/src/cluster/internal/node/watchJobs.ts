@@ -1,4 +1,4 @@
-/** Shows the jobs that nobody runs in a node's metrics, in its reports to observers, and to the members that start later. */
+/** Shows the jobs that nobody runs in a node's metrics and reports, and passes them and the failed schedules on to later members. */
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
 import * as ScopedRef from "effect/ScopedRef"
@@ -8,7 +8,9 @@ import { gauge } from "../../../metrics/NodeMetric.ts"
 import type { ClusterEvent } from "../../../nodes/ClusterEvent.ts"
 import { ownKeys } from "../../../protocol/wire/ownKeys.ts"
 import type { LeaderlessJob } from "../events/reportTypes.ts"
+import { failedSchedulesOn } from "../failedSchedules.ts"
 import { LeaderlessJobs } from "../leaderlessJobs.ts"
+import { writeEntry } from "../lostJobs.ts"
 import type { NodeHandle } from "../nodeHandle.ts"
 import type { Service } from "../service.ts"
 
@@ -29,18 +31,24 @@ const isWorthShowing = ({ isOverdue, lastCandidate }: LeaderlessJob): boolean =>
 
 /** Follows the jobs of all members, until the events end. */
 export const watchJobs = (
-  { clock, context, counters }: Pick<NodeHandle, "clock" | "context" | "counters">,
+  handle: NodeHandle,
   { annotate, events, self }: Pick<Service, "annotate" | "events" | "self">
 ): Effect.Effect<void> => {
+  const { clock, context, counters } = handle
   const jobs = new LeaderlessJobs()
+  const failures = failedSchedulesOn(handle)
   const now = (): number => Math.floor(clock.currentTimeMillisUnsafe())
   counters.leaderlessJobs = () => jobs.current(now())
   const changed = Latch.makeUnsafe()
+  failures.onChange = () => void changed.openUnsafe()
 
   const onEvent = ({ _tag, member }: ClusterEvent): void => {
     if (_tag === "NameConflict" || _tag === "Removed") return
     if (_tag === "Down" || _tag === "Left") jobs.onGone(member.name, _tag === "Left" ? "left" : "down", now())
-    else jobs.onMember(member, now())
+    else {
+      jobs.onMember(member, now())
+      failures.onMember(member, jobs)
+    }
     changed.openUnsafe()
   }
 
@@ -55,20 +63,24 @@ export const watchJobs = (
       ? Effect.succeed(value)
       : annotate(ownKeys.lostJobs.key, value).pipe(
           Effect.catch(({ message }) =>
-            Effect.logWarning(`new members won't learn which jobs have no leader: ${message}`)
+            Effect.logWarning(`new members won't learn which jobs have no leader or are failing: ${message}`)
           ),
           Effect.as(value)
         )
   const measuring = Effect.gen(function* () {
     const published = yield* ScopedRef.make<string | undefined>(() => undefined)
     for (;;) {
-      yield* changed.await
+      changed.closeUnsafe()
       const current = jobs.current(now())
       show(new Map(current.filter(isWorthShowing).map(({ name, since }) => [name, since])))
-      const entry = jobs.entryOf(self.name)
+      const entry = writeEntry(
+        jobs.isOldest(self.name) ? jobs.lost : new Map(),
+        failures.toPublish(jobs, self.name, now())
+      )
       if (entry !== ScopedRef.getUnsafe(published)) yield* ScopedRef.set(published, publish(entry))
-      // Time alone only changes something for a job that has no leader.
-      if (current.length === 0) changed.closeUnsafe()
+      // The next leader needs a failure without delay. Otherwise, time alone only changes something for a job that has no leader.
+      if (!failures.isEmpty) yield* Effect.timeoutOption(changed.await, interval)
+      else if (current.length === 0) yield* changed.await
       else yield* Effect.sleep(interval)
     }
   })

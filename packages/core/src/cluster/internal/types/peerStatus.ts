@@ -95,6 +95,13 @@ export interface PeerStatus {
   readonly heldBecause?: string | undefined
   /** Set for a lost member if a new node has joined in its place. */
   readonly isReplaced?: boolean | undefined
+  /**
+   * Set if the peer has gone down in the last 10 minutes without being disconnected, and no new node has joined in its place. Only an
+   * observer gets it, and also sees such a peer if discovery has dropped it.
+   *
+   * @since 0.7.0
+   */
+  readonly isMissed?: boolean | undefined
   /** Set if the peer was a member until `since`, when it went down or left. Only an observer gets it. */
   readonly ended?: "down" | "left" | undefined
 }
