@@ -1,7 +1,8 @@
 import * as Latch from "effect/Latch"
-import { allChannels, type GateState } from "../../../protocol/wire/linkFrames.ts"
+import { allChannels } from "../../../protocol/wire/linkFrames.ts"
 import { channels, isAppChannel } from "../../../protocol/wire/ownChannels.ts"
 import { type AnyFiber, type Intake, isBusy } from "../channel/intakes.ts"
+import { type Facts, type Kind, type Need, needOf } from "./gateRule.ts"
 import type { Gates } from "./gates.ts"
 import { closeReaders, Pace } from "./readerRule.ts"
 
@@ -14,20 +15,17 @@ export class Drain {
   readonly ended = Latch.makeUnsafe()
   /** The fibers that wait. A reader among them doesn't count as busy, because it would be waiting for itself. */
   readonly callers = new Set<AnyFiber>()
-  /** Further work that may need the readers. Each item counts until it is first found to have ended. */
-  others: ReadonlyArray<() => boolean> = []
   /** When the drain gives up, in milliseconds. */
   deadline: number
-  /** Whether the node is leaving, so that one gate covers all channels, including those that nothing reads. */
-  readonly isLast: boolean
-  /** Whether the readers are fibers of the app, which keep running until the finalizers before theirs have ended. */
-  outlivesEnd = false
+  readonly kind: Kind
   readonly #gates: Gates
+  readonly #isStopping: () => boolean
 
-  constructor(gates: Gates, deadline: number, isLast: boolean) {
-    this.#gates = gates
+  constructor(kind: Kind, deadline: number, gates: Gates, isStopping: () => boolean) {
+    this.kind = kind
     this.deadline = deadline
-    this.isLast = isLast
+    this.#gates = gates
+    this.#isStopping = isStopping
   }
 
   add(intakes: Iterable<Intake>): void {
@@ -52,25 +50,23 @@ export class Drain {
     return hasWork
   }
 
-  /**
-   * Sets the gates, which stay open for the readers that aren't closed if `isNeeded`. Returns whether the readers have finished
-   * everything that their senders have accepted.
-   */
-  steer(isNeeded: boolean): boolean {
+  /** Sets the gates. Returns whether the readers have finished everything that their senders have accepted. */
+  steer(stage: "working" | "settling"): boolean {
+    // One gate of a leaving node covers all channels, including those that nothing reads.
     const gateOf = (intake: Intake, pace: Pace): string =>
-      this.isLast && !pace.isClosed ? allChannels : intake.channel
-    const wanted = new Map<string, GateState>()
+      this.kind === "node" && !pace.isClosed ? allChannels : intake.channel
+    const wanted = new Map<string, Need>()
     for (const [intake, pace] of this.readers) {
-      // Broadcasts have left this node out by then, so its reader would miss some without a gap if the gate opened again.
-      if (isAppChannel(intake.channel) && this.#gates.hasExpired(this, gateOf(intake, pace))) pace.isClosed = true
-      const gate = gateOf(intake, pace)
-      if (pace.isClosed) wanted.set(gate, "closed")
-      else if (!wanted.has(gate)) wanted.set(gate, isNeeded ? "open" : "paused")
+      const pausedFor = this.#gates.pausedFor(this, gateOf(intake, pace))
+      const need = needOf(stage, { ...this.#factsOf(intake.channel), isClosed: pace.isClosed, pausedFor })
+      pace.isClosed = need === "closed"
+      if (pace.isClosed || !wanted.has(gateOf(intake, pace))) wanted.set(gateOf(intake, pace), need)
     }
-    if (this.isLast && this.readers.size > 0) wanted.set(allChannels, isNeeded ? "open" : "paused")
-    for (const [gate, state] of wanted) this.#gates.set(this, gate, state)
+    if (this.kind === "node" && this.readers.size > 0)
+      wanted.set(allChannels, needOf(stage, this.#factsOf(allChannels)))
+    for (const [gate, need] of wanted) this.#gates.set(this, gate, need)
     const answered = new Set([...wanted.keys()].filter((gate) => this.#gates.isAnswered(gate)))
-    let isFinished = !isNeeded && answered.size === wanted.size
+    let isFinished = stage === "settling" && answered.size === wanted.size
     for (const [intake, pace] of this.readers) {
       const hasArrived = answered.has(gateOf(intake, pace)) && intake.isArriving !== true
       if (hasArrived && pace.isClosed) intake.hold?.(true)
@@ -80,8 +76,21 @@ export class Drain {
     return isFinished
   }
 
+  /** Sets the gates after the readers have finished. `read` lists the intakes that still have a consumer. */
+  linger(stage: "ended" | "released", read: ReadonlyArray<Intake>): void {
+    const names = new Set(read.map(({ channel }) => channel))
+    for (const channel of this.#gates.channelsOf(this)) {
+      const facts = { ...this.#factsOf(channel), isClosed: this.hasClosed(channel), isUnread: !names.has(channel) }
+      this.#gates.set(this, channel, needOf(stage, facts))
+    }
+  }
+
   /** Whether a reader of this channel is closed. */
   hasClosed(channel: string): boolean {
     return [...this.readers].some(([intake, pace]) => pace.isClosed && intake.channel === channel)
+  }
+
+  #factsOf(channel: string): Facts {
+    return { kind: this.kind, isStopping: this.#isStopping(), isAppChannel: isAppChannel(channel) }
   }
 }

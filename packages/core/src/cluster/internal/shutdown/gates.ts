@@ -1,14 +1,12 @@
 import type { GateState } from "../../../protocol/wire/linkFrames.ts"
 import type { Engine } from "../node/engine.ts"
+import { type Need, stateOf } from "./gateRule.ts"
 
 /**
  * How long a gate waits for a member that hasn't sent a message lately, in milliseconds. A suspended member would otherwise hold
  * up an idle node.
  */
 export const quietPatience = 200
-
-/** The longest time for which a stopping node pauses its senders, in milliseconds. It then refuses them, so that no broadcast waits. */
-export const longestPause = 500
 
 /** A member has sent a message lately if that has arrived within this many milliseconds. */
 const lately = 5_000
@@ -22,10 +20,7 @@ interface Gate {
   readonly waited: () => number
 }
 
-/**
- * The gates that a node has set on all of its links (GC/1 section 4.7). Each has the strictest state that one of its users needs.
- * Only a stopping node closes one. On any other, the senders wait instead, because another reader may follow.
- */
+/** The gates that a node has set on all of its links (GC/1 section 4.7), with what each of their users needs. */
 export class Gates {
   readonly #engine: Engine
   readonly #gates = new Map<string, Gate>()
@@ -39,27 +34,22 @@ export class Gates {
   }
 
   /** Sets what one user needs of a channel's gate, and announces the result on every link that doesn't know it yet. */
-  set(user: object, channel: string, state: GateState): void {
-    const { links } = this.#engine
-    const known = this.#gates.get(channel)
-    if (known === undefined && state === "open") return
-    const gate = known ?? {
-      users: new Map(),
-      setAt: this.#engine.now(),
-      waited: this.#engine.shutdownTimers.stopwatch()
-    }
-    if (state === "open") gate.users.delete(user)
-    else gate.users.set(user, state)
-    if (gate.users.size === 0) this.#gates.delete(channel)
-    else this.#gates.set(channel, gate)
-    const result = this.#stateOf(gate)
-    for (const name of links.reachableNames) links.linkTo(name)?.setGate(channel, result)
+  set(user: object, channel: string, need: Need): void {
+    const { links, shutdown, shutdownTimers } = this.#engine
+    if (need === "kept" || (need === "open" && !this.#gates.has(channel))) return
+    const create = (): Gate => ({ users: new Map(), setAt: this.#engine.now(), waited: shutdownTimers.stopwatch() })
+    const { users, waited } = this.#gates.getOrInsertComputed(channel, create)
+    if (need === "open") users.delete(user)
+    else users.set(user, need)
+    if (users.size === 0) this.#gates.delete(channel)
+    const state = stateOf([...users.values()], shutdown.isStopping, waited())
+    for (const name of links.reachableNames) links.linkTo(name)?.setGate(channel, state)
   }
 
-  /** Whether a user has paused a gate of a stopping node for so long that it has closed. */
-  hasExpired(user: object, channel: string): boolean {
+  /** Returns the milliseconds since a gate was set, if a user is pausing it, and otherwise 0. */
+  pausedFor(user: object, channel: string): number {
     const gate = this.#gates.get(channel)
-    return gate?.users.get(user) === "paused" && this.#engine.shutdown.isStopping && gate.waited() >= longestPause
+    return gate?.users.get(user) === "paused" ? gate.waited() : 0
   }
 
   /** Returns the channels whose gates a user has set. */
@@ -86,11 +76,5 @@ export class Gates {
       if (gate.waited() >= quietPatience && (isImpatient || gate.setAt - link.appHeardAt > lately)) return true
       return link.gates.isAnswered(channel)
     })
-  }
-
-  #stateOf({ users, waited }: Gate): GateState {
-    if (users.size === 0) return "open"
-    if (!this.#engine.shutdown.isStopping) return "paused"
-    return [...users.values()].includes("closed") || waited() >= longestPause ? "closed" : "paused"
   }
 }

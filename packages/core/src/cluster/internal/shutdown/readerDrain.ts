@@ -7,20 +7,19 @@
  * waits for the readers of a topic, so their gate only asks for that answer, and the subscription then holds back what arrives later.
  *
  * - `readerRule.ts` decides when a reader is *closed*. Its senders then fail, so that they can turn to another node.
- * - All other readers stay open while any work is running. Once none is, their senders are *paused* for a round trip. If that brings
- *   more work, they open again, and otherwise the readers have finished.
+ * - `gateRule.ts` decides the gates of all other readers, which are *open* while any work is running, and then *paused*.
  *
  * The readers that are stopped together share a `Drain`. An Effect app has one for the layers that close side by side, and a
  * leaving node has one for everything. This file runs the drains, and lifts their gates afterwards.
  */
 import * as Effect from "effect/Effect"
 import * as Latch from "effect/Latch"
-import { isAppChannel } from "../../../protocol/wire/ownChannels.ts"
 import { type AnyFiber, type Intake, isBusy } from "../channel/intakes.ts"
 import type { Engine } from "../node/engine.ts"
 import type { Budget } from "./budget.ts"
 import { Drain } from "./drain.ts"
-import { Gates, longestPause, quietPatience } from "./gates.ts"
+import { type Kind, longestPause } from "./gateRule.ts"
+import { Gates, quietPatience } from "./gates.ts"
 import { everything, graphOf, type LayerGraph } from "./layerGraph.ts"
 import { Poller } from "./poller.ts"
 
@@ -73,7 +72,7 @@ export class ReaderDrain {
     if (this.#gates.isEmpty) return
     for (const { channel } of this.#readBy(owner)) {
       for (const user of Array.from(this.#gates.usersOf(channel) ?? [])) {
-        if (!(user instanceof Drain) || user.isLast || !Latch.isOpen(user.ended)) continue
+        if (!(user instanceof Drain) || user.kind === "node" || !Latch.isOpen(user.ended)) continue
         this.#gates.set(user, channel, "open")
         this.#resumeOwnSenders()
       }
@@ -82,31 +81,31 @@ export class ReaderDrain {
 
   /** Lets the consumers of an owner finish, together with those of the layers that are closing beside it. */
   finishOwn(owner: object): Effect.Effect<void> {
-    return Effect.withFiber((caller) => this.#join(graphOf(caller), caller, this.#readBy(owner)))
+    return Effect.withFiber((caller) => this.#join("layers", graphOf(caller), caller, this.#readBy(owner)))
   }
 
   /** Lets the consumers without an owner finish. All other readers outlive them, and so count as other work. */
-  finishFibers(others: Drain["others"]): Effect.Effect<void> {
+  finishFibers(others: ReadonlyArray<() => boolean>): Effect.Effect<void> {
     return Effect.withFiber((caller) => {
       const intakes = new Set(this.#readBy(undefined))
       const rest = this.#read().filter((intake) => !intakes.has(intake))
-      const graph = {}
-      const ended = this.#join(graph, caller, [...intakes], [...others, ...rest.map((intake) => () => isBusy(intake))])
-      const drain = this.#drains.get(graph)
-      if (drain !== undefined) drain.outlivesEnd = true
-      return ended
+      let running = [...others, ...rest.map((intake) => () => isBusy(intake))]
+      // Each piece of work counts until it is first found to have ended.
+      const hasOthers = (): boolean => (running = running.filter((isRunning) => isRunning())).length > 0
+      return this.#join("fibers", {}, caller, [...intakes], hasOthers)
     })
   }
 
   /** Lets all readers finish, after all other work. While `isSending`, the receivers of the node's messages may still reply. */
   finishAll(caller: AnyFiber, isSending: () => boolean): Effect.Effect<void> {
     return Effect.suspend(() => {
-      const drain = this.#start(everything, (now, isWorking) => {
+      const drain = this.#start("node", everything, (now, isWorking) => {
         drain.add(this.#read())
         // A job can take longer than `drainTimeout`, and may need the readers until then.
         if (isWorking) drain.deadline = Math.max(drain.deadline, now + this.#budget.least)
         const hasWork = drain.decide(now, isWorking)
-        const isFinished = drain.steer(now < drain.deadline && (isWorking || hasWork || isSending()))
+        const isNeeded = now < drain.deadline && (isWorking || hasWork || isSending())
+        const isFinished = drain.steer(isNeeded ? "working" : "settling")
         return !isWorking && (isFinished || now >= drain.deadline + quietPatience)
       })
       drain.callers.add(caller)
@@ -149,33 +148,33 @@ export class ReaderDrain {
     lifted.openUnsafe()
   }
 
-  /** Adds readers to the drain of a graph, and waits for that. */
+  /** Adds readers to the drain of a graph, and waits for that. `hasOthers` reports further work that may need them. */
   #join(
+    kind: Kind,
     graph: LayerGraph,
     caller: AnyFiber,
     intakes: ReadonlyArray<Intake>,
-    others: Drain["others"] = []
+    hasOthers: () => boolean = () => false
   ): Effect.Effect<void> {
     if (intakes.length === 0 || Latch.isOpen(this.#engine.links.hasLeft)) return Effect.void
     const drain: Drain =
       this.#drains.get(graph) ??
-      this.#start(graph, (now, isFinishing) => {
-        drain.others = drain.others.filter((isRunning) => isRunning())
-        const isWorking = isFinishing || drain.others.length > 0
+      this.#start(kind, graph, (now, isFinishing) => {
+        const isWorking = hasOthers() || isFinishing
         const hasWork = drain.decide(now, isWorking)
         // Waiting for work that goes on afterwards costs that work none of its time.
         this.#budget.setWaiting(drain, hasWork)
-        return drain.steer(isWorking || hasWork) || now >= drain.deadline
+        return drain.steer(isWorking || hasWork ? "working" : "settling") || now >= drain.deadline
       })
     drain.add(intakes)
     drain.callers.add(caller)
-    drain.others = [...drain.others, ...others]
     return drain.ended.await
   }
 
   /** Starts a drain, which ends once `check` returns true. */
-  #start(graph: LayerGraph, check: (now: number, isWorking: boolean) => boolean): Drain {
-    const drain = new Drain(this.#gates, this.#now() + this.#budget.timeLeft(), graph === everything)
+  #start(kind: Kind, graph: LayerGraph, check: (now: number, isWorking: boolean) => boolean): Drain {
+    const deadline = this.#now() + this.#budget.timeLeft()
+    const drain = new Drain(kind, deadline, this.#gates, () => this.#engine.shutdown.isStopping)
     this.#drains.set(graph, drain)
     // Yield once, so that the layers which close beside this one can join the first check.
     const checking = Effect.andThen(
@@ -196,29 +195,18 @@ export class ReaderDrain {
     return drain
   }
 
-  /**
-   * Keeps the gates of a drain for a moment, because the node has usually begun to leave by then, and lifts them. On a stopping
-   * node, a gate is closed for as long as nothing reads its channel.
-   */
+  /** Keeps the gates of a drain for a moment, because the node has usually begun to leave by then, and lifts those that it can. */
   #linger(drain: Drain): Effect.Effect<void> {
-    const { shutdown } = this.#engine
-    const update = (isOver: boolean): boolean => {
-      const read = new Set(this.#read().map(({ channel }) => channel))
-      const isUnread = (channel: string): boolean => shutdown.isStopping && isAppChannel(channel) && !read.has(channel)
-      for (const channel of this.#gates.channelsOf(drain)) {
-        // A reader that is still running must not get later broadcasts after it has missed some.
-        const hasMissed = drain.outlivesEnd && isAppChannel(channel) && drain.hasClosed(channel)
-        if (drain.isLast ? isOver : hasMissed || isUnread(channel)) this.#gates.set(drain, channel, "closed")
-        else if (isOver) this.#gates.set(drain, channel, "open")
-      }
-      if (!isOver || drain.isLast) return false
-      if (!shutdown.isLeaving || this.isFinishing) for (const intake of drain.readers.keys()) intake.hold?.(false)
+    // The readers have stopped by the next turn of the event loop.
+    const end = Effect.map(Effect.yieldNow, () => drain.linger("ended", this.#read()))
+    const release = Effect.map(Effect.sleep(longestPause), () => {
+      drain.linger("released", this.#read())
+      if (drain.kind === "node") return false
+      if (!this.#engine.shutdown.isLeaving || this.isFinishing)
+        for (const intake of drain.readers.keys()) intake.hold?.(false)
       this.#resumeOwnSenders()
       return this.#gates.channelsOf(drain).length > 0
-    }
-    const later = Effect.map(Effect.sleep(longestPause), () => update(true))
-    // The readers have stopped by the next turn of the event loop.
-    const soon = Effect.map(Effect.yieldNow, () => update(false))
-    return Effect.asVoid(Effect.andThen(soon, Effect.repeat(later, { while: (hasGates) => hasGates })))
+    })
+    return Effect.asVoid(Effect.andThen(end, Effect.repeat(release, { while: (hasGates) => hasGates })))
   }
 }
