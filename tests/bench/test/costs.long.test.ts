@@ -16,7 +16,7 @@ describe("the benchmark's comparison with the last release", () => {
     ["schemas", schemas, 6],
     ["changed-schemas", changedSchemas, 1],
     // Unless it is published, the other build runs these sources too.
-    ["operations", (context: RunContext) => operations({ ...context, against: root }), 38]
+    ["operations", (context: RunContext) => operations({ ...context, against: root }), 40]
   ] as const
 
   it.for(all.slice(0, sized(1, all.length)))(
@@ -29,9 +29,11 @@ describe("the benchmark's comparison with the last release", () => {
   )
 
   it("only measures the operations that are named", { timeout: 60_000 }, async ({ signal }) => {
-    const { ratios } = await operations({ ...quickRun, against: root, operations: ["popular key"], signal })
+    const { ratios } = await operations({ ...quickRun, against: root, operations: ["popular key", "registry"], signal })
     expect(ratios.map(({ verdict, what }) => [what, verdict])).toStrictEqual([
       ["@gc/node: a hit on a popular key in a full cache", "undecided"],
+      ["@gc/node: a call to a registry's key", "undecided"],
+      ["@gc/node: a hold of a registry's key", "undecided"],
       ["Effect: a hit on a popular key in a full cache", "undecided"]
     ])
   })

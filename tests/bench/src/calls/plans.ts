@@ -4,6 +4,7 @@ import type { Kind as CacheKind } from "../cluster/roles/cacheTurns.ts"
 import type { Kind as EffectKind } from "../cluster/roles/costs.ts"
 import type { Kind as EntityKind } from "../cluster/roles/entityCosts.ts"
 import type { Kind as NodeKind } from "../cluster/roles/nodeCosts.ts"
+import type { Kind as RegistryKind } from "../cluster/roles/nodeRegistryCosts.ts"
 import type { Kind as NodeTypedKind } from "../cluster/roles/nodeTypedCosts.ts"
 import type { Kind as TypedKind } from "../cluster/roles/typedCosts.ts"
 import type { Kind as VersionKind } from "../cluster/roles/versionCosts.ts"
@@ -17,6 +18,7 @@ interface Kinds {
   readonly nodeCosts: NodeKind
   readonly nodeTypedCosts: NodeTypedKind
   readonly nodeCacheCosts: CacheKind
+  readonly nodeRegistryCosts: RegistryKind
 }
 
 export type Kind = Kinds[keyof Kinds]
@@ -45,6 +47,8 @@ export const labels: Readonly<Record<Kind, string>> = {
   popularHit: "a hit on a popular key in a full cache",
   miss: "a miss in a full cache",
   write: "a write of a cache",
+  keyCall: "a call to a registry's key",
+  hold: "a hold of a registry's key",
   localEntity: "a call to a local entity",
   remoteEntity: "a call to a remote entity",
   persistedEntity: "a persisted call to a remote entity",

@@ -44,6 +44,7 @@ export const groups: ReadonlyArray<Group> = [
   inTurns("@gc/node", planOf("nodeCosts", ["subscription"], turnsAfter(1))),
   inTurns("@gc/node", planOf("nodeTypedCosts", typedCalls, turnsAfter(1))),
   inTurns("@gc/node", planOf("nodeCacheCosts", cache, turnsAfter(1))),
+  inTurns("@gc/node", planOf("nodeRegistryCosts", ["keyCall", "hold"], turnsAfter(2))),
   starts("@gc/node"),
   inTurns("Effect", planOf("costs", [...messages, "topicHandler", "channelHandler"], turnsAfter(2))),
   inTurns("Effect", planOf("costs", ["subscription"], turnsAfter(2))),

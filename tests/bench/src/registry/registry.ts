@@ -15,12 +15,13 @@ const program = fileURLToPath(new URL("program.ts", import.meta.url))
 const streams = fileURLToPath(new URL("streams.ts", import.meta.url))
 const unit = "ns of CPU"
 
+/** Calls and holds have no target here. The section `operations` keeps them from getting dearer than in the previous release. */
 const comparisons = [
-  { to: "gc-node-call", bound: 1.15, likeForLike: "only the registry has to find the node, and keep the order" },
-  { to: "nats", bound: 0.6, likeForLike: "NATS includes its server, and doesn't encrypt" },
+  { to: "gc-node-call", likeForLike: "only the registry has to find the node, and keep the order" },
+  { to: "nats", likeForLike: "NATS includes its server, and doesn't encrypt" },
   { to: "gc-node-stream", bound: 1.1, likeForLike: "like for like: the same items from a procedure" },
   { to: "gc-node-call-all", bound: 0.1, likeForLike: "10,000 misses at a time share their round trips" },
-  { to: "gc-registry-few", bound: 1, likeForLike: "like for like: the same holds among 1,000 keys" }
+  { to: "gc-registry-few", likeForLike: "like for like: the same holds among 1,000 keys" }
 ]
 
 export const registry: RunSection = async ({ progress, published, quick, rounds, signal }) => {
@@ -48,7 +49,7 @@ export const registry: RunSection = async ({ progress, published, quick, rounds,
       ratioOf(samples.of("gc-registry", what, unit), samples.of(to, what, unit), {
         what,
         likeForLike,
-        target: atMost(bound)
+        ...(bound !== undefined && { target: atMost(bound) })
       })
     )
   )

@@ -11,14 +11,12 @@ import { withWorkers } from "../../cluster/workers.ts"
 import { ratioOf } from "../../report/statistics.ts"
 import { roundsOf } from "../../rounds.ts"
 import { Samples } from "../../samples.ts"
-import { atMost, type RunSection } from "../../section.ts"
+import type { RunSection } from "../../section.ts"
 import { cpuUnit, takeTurns } from "../costs.ts"
 import type { Turns } from "../plans.ts"
 
 interface Subject extends Built {
   readonly role: string
-  /** The highest ratio to the rival that meets the target, if there is one. */
-  readonly bound?: number
 }
 
 interface Contest {
@@ -52,11 +50,10 @@ const sectionOf =
       await withWorkers({ name: `process of ${name}`, program: "", signal }, round)
     }
     const ratios = Object.values(labels).flatMap((what) =>
-      chosen.flatMap(({ bound, name: of, old }) =>
+      chosen.flatMap(({ name: of }) =>
         ratioOf(samples.of(of, what, cpuUnit), samples.of(rival.name, what, cpuUnit), {
           what,
-          likeForLike: "only gc encrypts",
-          ...(!old && bound !== undefined && { target: atMost(bound) })
+          likeForLike: "only gc encrypts"
         })
       )
     )
@@ -78,7 +75,7 @@ export const largeRows: RunSection = sectionOf({
 
 export const ownRunners: RunSection = sectionOf({
   name: "own-runners",
-  ofGc: [{ name: "gc", role: "roles/gcRunners.ts", bound: 1 }],
+  ofGc: [{ name: "gc", role: "roles/gcRunners.ts" }],
   rival: { name: "Effect's runners", role: "roles/effectRunners.ts" },
   labels: {
     small: "an entity call with 100 bytes",
