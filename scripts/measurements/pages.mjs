@@ -1,29 +1,30 @@
-/** Fills the regions `<!-- bench: NAME -->` and `<!-- processes: NAME -->` of a page from the output of a run. */
+/** Fills the regions of a page, such as `<!-- bench: NAME -->`, from the output of a run. */
 import { fill } from "../reference/regions.mjs"
 import { benchRegions } from "./bench.mjs"
+import { entityRegions } from "./entities.mjs"
 import { processRegions } from "./processes.mjs"
+import { simulationRegions } from "./simulation.mjs"
+import { regionOf } from "./tables.mjs"
+
+export const performancePage = "docs/internals/performance.md"
 
 /** The pages that have such regions. */
-export const pages = [
-  "README.md",
-  "docs/internals/performance.md",
+export const pages = [performancePage, "tests/bench/README.md", "tests/processes/README.md"]
 
-  "tests/bench/README.md",
-  "tests/processes/README.md"
-]
-
-/** The present content of a region. */
-export const regionOf = (page, kind, name) =>
-  page.split(`<!-- ${kind}: ${name} -->`)[1].split(`<!-- /${kind} -->`)[0].trim()
+/** Recognises the command that has printed a run, and returns the kind of its regions with the function that writes them. */
+const regionsOf = (output) => {
+  if (output.startsWith("|")) return ["entities", entityRegions(output)]
+  if (!output.startsWith("{")) return ["bench", benchRegions(output)]
+  const run = JSON.parse(output)
+  return run.rows === undefined ? ["processes", processRegions(run)] : ["sim", simulationRegions(run.rows)]
+}
 
 /**
  * Returns the new page, and the names of the regions that were written. A region stays as it is if the run didn't measure
  * it. If the run measured only a part of it, it also stays, and `kept` says what was missing.
  */
 export const withRun = async (page, output) => {
-  const [kind, regions] = output.trimStart().startsWith("{")
-    ? ["processes", processRegions(JSON.parse(output))]
-    : ["bench", benchRegions(output)]
+  const [kind, regions] = regionsOf(output.trimStart())
   const written = []
   const kept = []
   const filled = await fill(page, {

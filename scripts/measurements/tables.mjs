@@ -1,5 +1,9 @@
 /** Reads and writes Markdown tables of figures. A table is a list of rows, the first of which contains the titles. */
 
+/** The present content of a region. */
+export const regionOf = (page, kind, name) =>
+  page.split(`<!-- ${kind}: ${name} -->`)[1].split(`<!-- /${kind} -->`)[0].trim()
+
 /** The tables in a text. */
 export const tablesIn = (text) =>
   (text.match(/^(?:\|.*\|(?:\n|$))+/gm) ?? []).map((table) =>

@@ -118,7 +118,7 @@ export const sections: ReadonlyArray<NamedSection> = [
   { name: "socket.io-many", about: "one broadcast in each turn, to 10 and 30 servers", run: socketIoMany },
   {
     name: "startup",
-    about: "the CPU time and memory that an Effect app needs to start, bundled and not",
+    about: "the CPU time and memory that an Effect app needs to start, as it is, with subpaths and bundled",
     run: startup
   },
   { name: "subscribed", about: "from the start of a process until it has subscribed, beside Redis", run: subscribed },

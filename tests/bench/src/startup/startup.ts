@@ -1,4 +1,4 @@
-/** Compares the start of an Effect app with the start of its bundle, which is built with the command from the manual. */
+/** Compares the start of an Effect app with its start if it imports subpaths, and if it is bundled with the command from the manual. */
 import { execFile } from "node:child_process"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -16,6 +16,7 @@ const run = promisify(execFile)
 
 const root = fileURLToPath(new URL("../../../../", import.meta.url))
 const source = fileURLToPath(new URL("app.ts", import.meta.url))
+const subpathSource = fileURLToPath(new URL("subpathApp.ts", import.meta.url))
 const sources = { Effect: source, "@gc/node": fileURLToPath(new URL("nodeApp.ts", import.meta.url)) }
 
 const measures = [
@@ -70,8 +71,9 @@ export const startup: RunSection = async ({ progress, published, quick, signal }
   const rounds = quick ? 1 : 7
   progress(`startup: ${rounds} new processes each`)
   try {
-    const app = published ? compiled(source, rivals) : source
-    const files = { unbundled: app, bundled: await bundle(app, cwd, signal) }
+    const programOf = (file: string): string => (published ? compiled(file, rivals) : file)
+    const app = programOf(source)
+    const files = { unbundled: app, subpaths: programOf(subpathSource), bundled: await bundle(app, cwd, signal) }
     for (const [, [name, file]] of schedule(Object.entries(files), () => rounds)) {
       const values = await start([file], cwd, signal)
       for (const [index, [what, unit]] of measures.entries()) samples.add(name, what, unit, values[index] ?? NaN)
@@ -84,7 +86,9 @@ export const startup: RunSection = async ({ progress, published, quick, signal }
     name: "startup",
     measurements: samples.measurements,
     ratios: measures.flatMap(([what, unit]) =>
-      ratioOf(samples.of("bundled", what, unit), samples.of("unbundled", what, unit), { what, likeForLike })
+      ["subpaths", "bundled"].flatMap((of) =>
+        ratioOf(samples.of(of, what, unit), samples.of("unbundled", what, unit), { what, likeForLike })
+      )
     )
   }
 }
