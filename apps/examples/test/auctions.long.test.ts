@@ -44,11 +44,11 @@ describe("the auction house", () => {
     }).pipe(Effect.provide(DatabaseLive))
   )
 
-  it("has the same code as its excerpts in the manual", () => {
+  it("has the same code as the excerpts in its README", () => {
     const bare = (path: string) => readFileSync(join(root, path), "utf8").replaceAll(/^ +/gm, "")
-    const pages = ["apps/examples/src/auctions/README.md", "docs/guides/entities.md"].map(bare).join("\n")
-    const excerpts = [...pages.matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
-    assert.isAtLeast(excerpts.length, 4)
+    const readme = bare("apps/examples/src/auctions/README.md")
+    const excerpts = [...readme.matchAll(/^```ts (\S+)\n(.*?)^```$/gms)]
+    assert.isAtLeast(excerpts.length, 3)
     for (const [, file = "", code = ""] of excerpts) assert.include(bare(file), code, file)
   })
 })

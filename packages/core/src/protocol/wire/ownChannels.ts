@@ -1,4 +1,4 @@
-/** The channels that a node reserves for its features. Apps can't open them. */
+/** The channels that carry a node's features. Apps can't open those of calls and presences. */
 
 /** The names of the two channels that carry calls. */
 export const channels = { requests: "gc/calls", replies: "gc/calls/answers" } as const
