@@ -1,5 +1,6 @@
 /** The app of `app.ts`, which imports each module by its subpath, as the page about tuning advises. */
-import { Cluster, Program } from "@gc/core"
+import * as Cluster from "@gc/core/Cluster"
+import * as Program from "@gc/core/Program"
 import * as Static from "@gc/discovery-static"
 import * as ClusterRpc from "@gc/rpc"
 import * as Tcp from "@gc/transport-tcp"
