@@ -11,7 +11,7 @@ import { itemsOf } from "../calls/streamCall.ts"
 import { isTooLarge, payloadOf } from "../codecs.ts"
 import { expectFunction, expectKnown, holdOptions, readOptions, keyCallOptions } from "../options.ts"
 import { left } from "../runner.ts"
-import { KeyCall, type KeyCaller, type KeySettings, KeyStream } from "./keyCall.ts"
+import { keyCall, type KeyCaller, type KeySettings, keyStream } from "./keyCall.ts"
 
 export interface Schemas {
   readonly input: StandardSchema<unknown> | undefined
@@ -88,7 +88,7 @@ export class ClusterRegistry implements Registry {
       this.#expectKey(key)
       const settings = options === undefined ? this.#defaults : this.#settingsOf(options)
       settings.signal?.throwIfAborted()
-      const call = new KeyCall(this.#caller, key, this.#encode(input), settings, resolve)
+      const call = keyCall(this.#caller, key, this.#encode(input), settings, resolve)
       call.schema = this.#schemas.output
       call.start()
     })
@@ -99,7 +99,7 @@ export class ClusterRegistry implements Registry {
       this.#expectKey(key)
       const settings = options === undefined ? this.#defaults : this.#settingsOf(options)
       settings.signal?.throwIfAborted()
-      const call = new KeyStream(this.#caller, key, this.#encode(input), settings, settle)
+      const call = keyStream(this.#caller, key, this.#encode(input), settings, settle)
       call.schema = this.#schemas.yields
       return call
     })

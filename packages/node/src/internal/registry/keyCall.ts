@@ -31,106 +31,63 @@ const missOf = (caller: KeyCaller, key: string, problem: Problem): CallError => 
   return error
 }
 
-/** Puts a call or a stream into its line, unless its input is too large. */
-const start = ({ engine }: KeyCaller, key: string, call: KeyCall | KeyStream): Ticket | undefined => {
-  const detail = call.tooLarge
-  if (detail === undefined) return engine.lines.start(key, call)
-  call.onProblem({ code: "notSent", node: "", mayHaveRun: false, detail, isPermanent: true })
-  return undefined
-}
+/** Makes a kind of call go through the line of its `key`, instead of straight to a member. */
+// oxlint-disable-next-line typescript/no-explicit-any -- TypeScript demands this signature of a mixin
+const throughLine = <Base extends new (...parts: Array<any>) => PendingCall>(base: Base) =>
+  class extends base {
+    declare key: string
+    declare protected readonly caller: KeyCaller
+    declare protected readonly settings: KeySettings
+    protected ticket: Ticket | undefined
+    /** The state in which the call was cancelled. */
+    protected cancelled: Problem | undefined
 
-/** A call that goes through the line of its key instead of straight to a member. */
-export class KeyCall extends PendingCall {
-  declare protected readonly caller: KeyCaller
-  readonly waits: boolean
-  readonly #key: string
-  #ticket: Ticket | undefined
-  /** The state in which the call was cancelled. */
-  #cancelled: Problem | undefined
+    get waits(): boolean {
+      return this.settings.waits
+    }
 
-  constructor(
-    caller: KeyCaller,
-    key: string,
-    body: string | GcError,
-    settings: KeySettings,
-    resolve: (result: unknown) => void
-  ) {
-    super(caller, caller.served, body, settings, resolve)
-    this.waits = settings.waits
-    this.#key = key
+    get wantsResult(): boolean {
+      return this.schema === undefined
+    }
+
+    onProblem(problem: Problem): void {
+      this.release()
+      if (problem.code === "notHeld") this.reject(missOf(this.caller, this.key, problem))
+      else this.fail(errorOf(this.caller, this.key, problem), problem.node)
+    }
+
+    protected override send(): void {
+      const detail = this.tooLarge
+      if (detail === undefined) this.ticket = this.caller.engine.lines.start(this.key, this)
+      else this.onProblem({ code: "notSent", node: "", mayHaveRun: false, detail, isPermanent: true })
+    }
   }
 
-  get wantsResult(): boolean {
-    return this.schema === undefined
-  }
-
-  onProblem(problem: Problem): void {
-    this.release()
-    if (problem.code === "notHeld") this.reject(missOf(this.caller, this.#key, problem))
-    else this.fail(errorOf(this.caller, this.#key, problem), problem.node)
-  }
-
-  protected override send(): void {
-    this.#ticket = start(this.caller, this.#key, this)
-  }
-
+class KeyCall extends throughLine(PendingCall) {
   protected override cancel(isOverdue: boolean): void {
     super.cancel(isOverdue)
-    this.#cancelled = this.#ticket && this.caller.engine.lines.cancel(this.#ticket, isOverdue)
+    this.cancelled = this.ticket && this.caller.engine.lines.cancel(this.ticket, isOverdue)
   }
 
   protected override errorOf(code: CallErrorCode, node: string, mayHaveRun: boolean, detail?: string): CallError {
-    return errorOf(this.caller, this.#key, this.#cancelled ?? { code, node, mayHaveRun, detail })
+    return errorOf(this.caller, this.key, this.cancelled ?? { code, node, mayHaveRun, detail })
   }
 }
 
-/** The same for a stream. Its `node` is set from its first item until it ends. */
-export class KeyStream extends StreamCall {
-  declare protected readonly caller: KeyCaller
-  readonly waits: boolean
-  readonly #key: string
-  #ticket: Ticket | undefined
-  #cancelled: Problem | undefined
-
-  constructor(
-    caller: KeyCaller,
-    key: string,
-    body: string | GcError,
-    settings: KeySettings,
-    resolve: (result: unknown) => void
-  ) {
-    super(caller, caller.served, body, settings, resolve)
-    this.body = encodeHead({ stream: true }) + this.body
-    this.waits = settings.waits
-    this.#key = key
-  }
-
-  get wantsResult(): boolean {
-    return this.schema === undefined
-  }
-
+/** A stream's `node` is set from its first item until it ends. */
+class KeyStream extends throughLine(StreamCall) {
   onItems(body: Uint8Array, node: string): void {
     this.node = node
     this.onPart(body)
   }
 
-  onProblem(problem: Problem): void {
-    this.release()
-    if (problem.code === "notHeld") this.reject(missOf(this.caller, this.#key, problem))
-    else this.fail(errorOf(this.caller, this.#key, problem), problem.node)
-  }
-
-  protected override send(): void {
-    this.#ticket = start(this.caller, this.#key, this)
-  }
-
   protected override confirm(): void {
-    if (this.#ticket !== undefined) this.caller.engine.lines.confirm(this.#ticket)
+    if (this.ticket !== undefined) this.caller.engine.lines.confirm(this.ticket)
   }
 
   protected override cancel(isOverdue: boolean): void {
     super.cancel(isOverdue)
-    if (this.#ticket?.isOpen === true) this.#cancelled = this.caller.engine.lines.cancel(this.#ticket, isOverdue)
+    if (this.ticket?.isOpen === true) this.cancelled = this.caller.engine.lines.cancel(this.ticket, isOverdue)
   }
 
   protected override release(): void {
@@ -139,7 +96,29 @@ export class KeyStream extends StreamCall {
   }
 
   protected override errorOf(code: CallErrorCode, node: string, mayHaveRun: boolean, detail?: string): CallError {
-    const cancelled = code === "timeout" ? this.#cancelled : undefined
-    return errorOf(this.caller, this.#key, cancelled ?? { code, node, mayHaveRun, detail })
+    const cancelled = code === "timeout" ? this.cancelled : undefined
+    return errorOf(this.caller, this.key, cancelled ?? { code, node, mayHaveRun, detail })
   }
+}
+
+/** Creates a call to a key, or a stream from it. */
+type Create<Call> = (
+  caller: KeyCaller,
+  key: string,
+  body: string | GcError,
+  settings: KeySettings,
+  resolve: (result: unknown) => void
+) => Call
+
+export const keyCall: Create<PendingCall> = (caller, key, body, settings, resolve) => {
+  const call = new KeyCall(caller, caller.served, body, settings, resolve)
+  call.key = key
+  return call
+}
+
+export const keyStream: Create<StreamCall> = (caller, key, body, settings, resolve) => {
+  const call = new KeyStream(caller, caller.served, body, settings, resolve)
+  call.key = key
+  call.body = encodeHead({ stream: true }) + call.body
+  return call
 }
