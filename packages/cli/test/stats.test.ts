@@ -106,7 +106,14 @@ describe("gcluster stats", () => {
     const members = [member("a", []), member("b", [])]
     for (const [index, each] of members.entries()) {
       for (const seconds of [10, 20]) {
-        const prices = { name: "prices", hits: 90 * seconds * index, misses: 5 * seconds + 1_000 }
+        const prices = {
+          name: "prices",
+          hits: 90 * seconds * index,
+          misses: 5 * seconds + 1_000,
+          lookups: 5 * seconds,
+          failedLookups: 0,
+          waitingWrites: 1
+        }
         history.add(each, { ...reportAt(seconds, false), caches: [prices, { name: "quiet", hits: 1, misses: 1 }] }, 0)
       }
     }
@@ -116,11 +123,21 @@ describe("gcluster stats", () => {
       0
     )
     assert.deepStrictEqual(lines.slice(4), [
-      "CACHE   NODES  READS/S  HITS %",
-      "prices  2      100      90",
-      "quiet   2      0        -"
+      "CACHE   NODES  READS/S  HITS %  FAILED LOOKUPS  WAITING WRITES",
+      "prices  2      100      90      0               2",
+      "quiet   2      0        -       ?               ?"
     ])
-    assert.deepStrictEqual(records[2], { kind: "cache", name: "prices", nodes: 2, readsPerSecond: 100, hitRate: 0.9 })
+    assert.deepStrictEqual(records[2], {
+      kind: "cache",
+      name: "prices",
+      nodes: 2,
+      readsPerSecond: 100,
+      hitRate: 0.9,
+      failedLookups: 0,
+      failing: 0,
+      waitingWrites: 2,
+      unknown: 0
+    })
   })
 
   it.effect("lists failing peers and recently lost members as missing, but no member and no peer on hold", () =>

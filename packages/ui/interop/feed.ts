@@ -39,6 +39,8 @@ export class Feed {
       response.writeHead(200, { "content-type": "application/json" })
       return void response.end(JSON.stringify(request.url?.startsWith("/links") ? links : presences))
     }
+    if (request.url?.startsWith("/key?"))
+      return void response.end(JSON.stringify({ found: [presences.chosen], searched: 2, omitted: 0 }))
     if (request.url?.startsWith("/activity")) return void response.end(JSON.stringify(breakdown))
     if (request.url !== "/events") {
       response.writeHead(200, readPage().headers)
@@ -98,6 +100,7 @@ export const figures = (size: number, busyOf: (index: number) => number, at = Da
   at,
   span: 30_000,
   isFlawless: true,
+  caches: [],
   loads: Array.from({ length: size }, (_, index) => {
     const busy = busyOf(index + 1)
     return { name: nameOf(index + 1), busy, latest: busy, memory: 100 * 1_048_576, calls: 12, failed: 0 }

@@ -254,7 +254,7 @@ describe("the page", () => {
     feed.close()
     await titled(page, "? No updates")
     await lookUp(page, "ann")
-    await says(page, "#found", "In online, “ann” cannot be looked up. The server behind this page is not responding.")
+    await says(page, "#found", "“ann” cannot be looked up. The server behind this page is not responding.")
     await choose(page, "#presence", "online")
     await says(page, "#detail", "The counts cannot be loaded.")
     await choose(page, "#nodes", "web-1")

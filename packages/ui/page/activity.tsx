@@ -1,12 +1,12 @@
-/** The cards of the calls and of the sets of topics, and their details. */
+/** The cards of the calls, the sets of topics and the caches, and their details. */
 import type { VNode } from "preact"
 import type { Breakdown, CallFigures, TopicFigures, Total } from "../src/internal/update.ts"
-import { Cell, Name, none, Trend, Unanswered } from "./parts.tsx"
+import { Cell, Clipped, Name, none, Trend, Unanswered } from "./parts.tsx"
 import { usePolled } from "./polling.ts"
 import { useShown } from "./shown.ts"
 import { Card, type Column, type Row, Table } from "./table.tsx"
 import { troubleOf } from "./troubles.ts"
-import { bytes, count, figure, millis, percent, period, withoutPrefix } from "./words.ts"
+import { bytes, count, figure, millis, percent, period, wholePercent, withoutPrefix } from "./words.ts"
 
 const Title = ({ name }: { readonly name: string }): VNode => (
   <td>
@@ -24,6 +24,7 @@ const callColumns: ReadonlyArray<Column> = [["Servers"], ["Calls/s", "trend"], [
 
 export const Calls = (): VNode => {
   const { known } = useShown()
+  const hasNotHeld = known.figures.calls.some(({ figures }) => (figures?.notHeld ?? 0) > 0)
   const rows = known.figures.calls.map(({ figures, name, nodes }): Row => {
     const isFailing = troubleOf(known.figures, name) !== undefined
     const cells = (
@@ -34,11 +35,12 @@ export const Calls = (): VNode => {
         <Cell value={figures && (figures.meanTime === undefined ? none : millis(figures.meanTime))} />
         <Cell value={figures?.running.toLocaleString("en")} />
         <Cell value={failingOf(figures)} alarm={isFailing} />
+        {hasNotHeld && <Cell value={figures?.notHeld ? figures.notHeld.toLocaleString("en") : none} />}
       </>
     )
     return { key: name, tone: isFailing ? "soft" : "", title: withoutPrefix(name), load: figures?.rate, cells }
   })
-  return <Card title="Calls" columns={callColumns} rows={rows} />
+  return <Card title="Calls" columns={hasNotHeld ? [...callColumns, ["Not held"]] : callColumns} rows={rows} />
 }
 
 const topicColumns: ReadonlyArray<Column> = [
@@ -68,8 +70,42 @@ export const Topics = (): VNode => {
   return <Card title="Topics" columns={topicColumns} rows={rows} />
 }
 
-const aboutCalls = ({ answered, cancelled, failed, unserved }: CallFigures, span: number): string => {
+const cacheColumns: ReadonlyArray<Column> = [
+  ["Nodes"],
+  ["Reads/s", "trend"],
+  ["Hits"],
+  ["Failed lookups", "wide"],
+  ["Waiting writes", "wide"]
+]
+
+export const Caches = (): VNode => {
+  const { known } = useShown()
+  const rows = known.figures.caches.map(({ figures, name, nodes }): Row => {
+    const isFailing = troubleOf(known.figures, name) !== undefined
+    const cells = (
+      <>
+        <td>
+          <span class="name">
+            <Clipped text={withoutPrefix(name)} />
+          </span>
+        </td>
+        <Cell value={String(nodes)} />
+        <Trend name={name} value={figures && figure(figures.rate)} />
+        <Cell value={figures && (figures.hitRate === undefined ? none : wholePercent(figures.hitRate))} />
+        <Cell value={figures?.failedLookups?.toLocaleString("en")} alarm={isFailing} />
+        <Cell value={figures?.waitingWrites?.toLocaleString("en")} />
+      </>
+    )
+    return { key: name, tone: isFailing ? "soft" : "", title: withoutPrefix(name), load: figures?.rate, cells }
+  })
+  return <Card title="Caches" columns={cacheColumns} rows={rows} />
+}
+
+const aboutCalls = ({ answered, cancelled, failed, notHeld = 0, unserved }: CallFigures, span: number): string => {
   const all = answered + cancelled + failed + unserved
+  const unheld = "went to a key that nobody held"
+  if (all === 0 && notHeld > 0)
+    return `In ${period(span)}, ${count(notHeld, "call")} ${unheld}, and there were no others.`
   if (all === 0) return `There were no calls in ${period(span)}.`
   // As in the row and the problem, every call without an answer has failed.
   const causes = [
@@ -80,7 +116,8 @@ const aboutCalls = ({ answered, cancelled, failed, unserved }: CallFigures, span
   const why = causes.flatMap(([number, how]) => (number === 0 ? [] : `${number.toLocaleString("en")} ${how}`))
   const outcome =
     all === answered ? "none failed" : `${(all - answered).toLocaleString("en")} failed: ${why.join(", ")}`
-  return `Of ${count(all, "call")} in ${period(span)}, ${outcome}.`
+  const others = notHeld === 0 ? "" : ` Another ${count(notHeld, "call")} ${unheld}.`
+  return `Of ${count(all, "call")} in ${period(span)}, ${outcome}.${others}`
 }
 
 const aboutTopics = ({ published, received }: TopicFigures, span: number): string =>
@@ -115,24 +152,27 @@ export const CallDetails = ({ total }: DetailsProps<CallFigures>): VNode => {
       )
       return { key: node, tone: isFailing ? "soft" : "", title: label(node), load: figures?.rate, cells }
     })
-  const callers = calls.flatMap(({ figures, node }): ReadonlyArray<Row> => {
-    if (figures === undefined || figures.unserved === 0) return []
-    const cells = (
-      <>
-        <td>
-          <Name kind="node" name={node} />
-        </td>
-        <Cell value={figures.unserved.toLocaleString("en")} />
-      </>
-    )
-    return [{ key: node, tone: "", title: label(node), load: figures.unserved, cells }]
-  })
+  const callersWith = (outcome: "unserved" | "notHeld") =>
+    calls.flatMap(({ figures, node }): ReadonlyArray<Row> => {
+      const load = figures?.[outcome] ?? 0
+      const cells = (
+        <>
+          <td>
+            <Name kind="node" name={node} />
+          </td>
+          <Cell value={load.toLocaleString("en")} />
+        </>
+      )
+      return load === 0 ? [] : [{ key: node, tone: "", title: label(node), load, cells }]
+    })
+  const [callers, unheld] = [callersWith("unserved"), callersWith("notHeld")]
   return (
     <>
       <p>{total.figures === undefined ? unreported : aboutCalls(total.figures, known.figures.span)}</p>
       <Unanswered polled={polled} what="The figures of each node" />
       {servers.length > 0 && <Table first="Server" columns={[["Calls/s"], ["Time"], ["Failing"]]} rows={servers} />}
       {callers.length > 0 && <Table first="Caller" columns={[["No server"]]} rows={callers} />}
+      {unheld.length > 0 && <Table first="Caller" columns={[["Not held"]]} rows={unheld} />}
     </>
   )
 }

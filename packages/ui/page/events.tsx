@@ -8,7 +8,9 @@ import { byName, list, when } from "./words.ts"
 /** The number of events that are shown until the reader asks for all. */
 const fewEvents = 14
 
-const texts: Readonly<Record<Exclude<Kind, "leader">, readonly [one: string, several: string, sign: Sign]>> = {
+const texts: Readonly<
+  Record<Exclude<Kind, "leader" | "failing" | "working">, readonly [one: string, several: string, sign: Sign]>
+> = {
   up: ["joined", "joined", "ok"],
   restarted: ["restarted", "restarted", "ok"],
   updated: ["changed its metadata", "changed their metadata", "none"],
@@ -20,6 +22,7 @@ const texts: Readonly<Record<Exclude<Kind, "leader">, readonly [one: string, sev
   lost: ["stopped responding to this page", "stopped responding to this page", "none"],
   regained: ["is known to be up again", "are known to be up again", "none"],
   down: ["is down", "are down", "bad"],
+  stopping: ["is stopping", "are stopping", "none"],
   left: ["left", "left", "left"],
   name_conflict: ["shares its name with another node", "share their names with other nodes", "bad"]
 }
@@ -58,6 +61,17 @@ const Event = ({ among, at, by, from, job = "", kind, nodes, why }: Happening): 
           <Foreign text={job} />
         </b>
         {from !== undefined && <Sentence parts={[" from ", { name: from }]} />}
+      </Line>
+    )
+  }
+  if (kind === "failing" || kind === "working") {
+    return (
+      <Line at={at} sign={kind === "failing" ? "soft" : "ok"} nodes={[]}>
+        {"The job "}
+        <b>
+          <Foreign text={job} />
+        </b>
+        {kind === "failing" ? " is failing" : " is no longer failing"}
       </Line>
     )
   }

@@ -248,6 +248,27 @@ const jobProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
     })
     .toSorted((a, b) => Number(b.isBad) - Number(a.isBad))
 
+/** The jobs that are failing, although the figures, which are sent less often, don't say so yet. */
+const failureProblems = ({ figures, jobs }: Known): ReadonlyArray<Problem> =>
+  [...jobs].flatMap(([name, { failure }]): ReadonlyArray<Problem> => {
+    if (failure === undefined || troubleOf(figures, `job.${name}`) !== undefined) return []
+    const what = [{ text: name }, " is failing on ", { name: failure.node }]
+    return [{ key: `failingJob ${name}`, nodes: [failure.node], isBad: false, headline: what, what }]
+  })
+
+const haveAllLeft = ({ absent, nodes }: Known): boolean => {
+  const former = [...absent.values()].filter(({ was }) => was !== "never")
+  return nodes.size === 0 && former.length > 0 && former.every(({ was }) => was === "left")
+}
+
+const emptyCluster: Problem = {
+  key: "empty",
+  nodes: [],
+  isBad: true,
+  what: ["No node is running, because all of them were stopped"],
+  remedy: ["Start the nodes again, unless you have shut the cluster down on purpose."]
+}
+
 /** The jobs that run on several nodes at once. */
 const rivalProblems = ({ jobs }: Known): ReadonlyArray<Problem> =>
   [...jobs]
@@ -293,7 +314,8 @@ const verdictOf = (
   const unknown = gone.filter(([, { was }]) => was === "unknown").length
   if (unknown > 0 && gone.every(([name]) => known.checking.includes(name))) return [`Checking ${count(total, "node")}`]
   if (names.length === 0) {
-    if (total === 0) return ["No nodes have been found yet"]
+    if (haveAllLeft(known)) return ["All nodes have left"]
+    if (total === 0) return [known.isSearching ? "Looking for nodes" : "No nodes have been found yet"]
     return [unknown > 0 ? "This page can't reach any node" : "No nodes are responding"]
   }
   if (groups.length === 2 && second.length === 1 && largest.length > 1) {
@@ -397,6 +419,7 @@ export const judge = (known: Known): Judgement => {
     known.figures.troubles.filter(({ kind, name }) => kind !== "overdue" || !silent.has(name))
   )
   const problems: ReadonlyArray<Problem> = [
+    ...(haveAllLeft(known) ? [emptyCluster] : []),
     ...(groups.length > 1 ? [splitProblem(known, { blind, broken, groups, isComplete })] : []),
     ...absences.filter(({ isBad }) => isBad),
     ...pairs,
@@ -405,6 +428,7 @@ export const judge = (known: Known): Judgement => {
     ...rivalProblems(known),
     ...jobProblems(known),
     ...troubles,
+    ...failureProblems(known),
     ...absences.filter(({ isBad }) => !isBad),
     ...unaskedProblems(known, silent)
   ]

@@ -28,6 +28,7 @@ export interface Known {
   at: number
   watchedSince: number
   isSettled: boolean
+  isSearching: boolean
   readonly nodes: Map<string, Node>
   readonly views: Map<string, View>
   readonly absent: Map<string, Absent>
@@ -47,6 +48,7 @@ export const unknown = (): Known => ({
   at: 0,
   watchedSince: 0,
   isSettled: false,
+  isSearching: false,
   nodes: new Map(),
   views: new Map(),
   absent: new Map(),
@@ -56,7 +58,7 @@ export const unknown = (): Known => ({
   happened: [],
   starts: [],
   gaps: [],
-  figures: { at: 0, span: 0, isFlawless: false, loads: [], calls: [], topics: [], troubles: [] },
+  figures: { at: 0, span: 0, isFlawless: false, loads: [], calls: [], topics: [], caches: [], troubles: [] },
   charts: new Map()
 })
 
@@ -77,8 +79,8 @@ const change = <A>(map: Map<string, A>, changes: Readonly<Record<string, A | nul
   }
 }
 
-const extendCharts = (charts: Known["charts"], { at, calls, loads, topics }: Figures): void => {
-  const totals = [...calls, ...topics].map(({ figures, name }) => ({ name, latest: figures?.latest }))
+const extendCharts = (charts: Known["charts"], { at, caches, calls, loads, topics }: Figures): void => {
+  const totals = [...calls, ...topics, ...caches].map(({ figures, name }) => ({ name, latest: figures?.latest }))
   for (const { latest, name } of [...loads, ...totals]) {
     if (latest !== undefined) charts.set(name, [...(charts.get(name) ?? []), { at, value: latest }])
   }
@@ -100,6 +102,7 @@ export const apply = (known: Known, update: Update): void => {
   known.at = update.at
   known.watchedSince = update.watchedSince ?? known.watchedSince
   known.isSettled = update.isSettled ?? known.isSettled
+  known.isSearching = update.isSearching ?? known.isSearching
   change(known.nodes, update.nodes)
   change(known.views, update.views)
   change(known.absent, update.absent)

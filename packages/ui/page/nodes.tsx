@@ -8,7 +8,7 @@ import { Cell, Clipped, Foreign, Glyph, Name, none, Trend } from "./parts.tsx"
 import { type Shown, useShown } from "./shown.ts"
 import { Card, type Column, type Row } from "./table.tsx"
 import { nodeStates, troubleOf } from "./troubles.ts"
-import { bytes, cut, duration, figure, plain, wholePercent } from "./words.ts"
+import { abbreviate, bytes, cut, duration, figure, plain, wholePercent } from "./words.ts"
 
 const loadsOf = ({ figures }: Known): ReadonlyMap<string, Load> =>
   new Map(figures.loads.map((load) => [load.name, load]))
@@ -35,7 +35,17 @@ const noteOf = ({ known }: Shown, name: string, state: string): VNode => {
   )
 }
 
-const rowOf = (shown: Shown, name: string, load: Load | undefined, hasVersions: boolean): Row => {
+/** The number of characters of a version that fit into an ordinary column, and into a long one. */
+const versionLengths = { ordinary: 8, long: 12 }
+
+/** Returns what to show for each version. Long ones are shortened to the part in which they differ. */
+const versionLabels = ({ absent, nodes }: Known): ReadonlyMap<string | undefined, string | undefined> => {
+  const versions = [...new Set([...nodes.values(), ...absent.values()].flatMap(({ version }) => version ?? []))]
+  const labels = abbreviate(versions, versionLengths.long)
+  return new Map(versions.map((version, index) => [version, labels[index]]))
+}
+
+const rowOf = (shown: Shown, name: string, load: Load | undefined, versions: ReturnType<typeof versionLabels>): Row => {
   const { judgement, known, label } = shown
   const node = known.nodes.get(name)
   const version = (node ?? known.absent.get(name))?.version
@@ -69,9 +79,9 @@ const rowOf = (shown: Shown, name: string, load: Load | undefined, hasVersions: 
           {noteOf(shown, name, state)}
         </span>
       </td>
-      {hasVersions && (
+      {versions.size > 0 && (
         <td class={version === undefined ? "none" : undefined} title={version && plain(version)}>
-          <Foreign text={version ?? none} />
+          <Foreign text={versions.get(version) ?? none} />
         </td>
       )}
       {figures}
@@ -85,12 +95,14 @@ export const Nodes = (): VNode => {
   const shown = useShown()
   const { absent, nodes } = shown.known
   const loads = loadsOf(shown.known)
-  const hasVersions = [...nodes.values(), ...absent.values()].some(({ version }) => version !== undefined)
+  const versions = versionLabels(shown.known)
+  const isLong = [...versions.values()].some((label = "") => label.length > versionLengths.ordinary)
+  const versionColumn: Column = isLong ? ["Version", "version"] : ["Version"]
   const names = [...new Set([...nodes.keys(), ...absent.keys()])]
-  const rows = names.map((name) => rowOf(shown, name, loads.get(name), hasVersions))
+  const rows = names.map((name) => rowOf(shown, name, loads.get(name), versions))
   const expected = rows.filter(({ tone }) => tone !== "gone").length
   const columns: ReadonlyArray<Column> = [
-    ...(hasVersions ? [["Version"] as const] : []),
+    ...(versions.size > 0 ? [versionColumn] : []),
     ["Event loop", "trend"],
     ["Memory"],
     ["Calls/s"],

@@ -1,7 +1,7 @@
 /** The layout of the page, with the state that belongs to the reader: the filter and the chosen details. */
 import type { VNode } from "preact"
 import { useMemo, useRef, useState } from "preact/hooks"
-import { Calls, Topics } from "./activity.tsx"
+import { Caches, Calls, Topics } from "./activity.tsx"
 import { useChoice } from "./choice.ts"
 import { Details } from "./details.tsx"
 import { Events } from "./events.tsx"
@@ -72,6 +72,7 @@ export const Page = ({ judgement, known, label, outage }: PageProps): VNode => {
             <Nodes />
             <Calls />
             <Topics />
+            <Caches />
             <Jobs />
           </div>
           <div class="column" id="side">

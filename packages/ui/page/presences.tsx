@@ -1,7 +1,7 @@
 /** The card of the presences, the lookup of a key, and the details of one presence. */
 import type { VNode } from "preact"
 import { useEffect, useState } from "preact/hooks"
-import type { Counts, Presences } from "../src/internal/update.ts"
+import type { Counts, KeySearch, Presences } from "../src/internal/update.ts"
 import { Cell, Name, Sentence, Unanswered } from "./parts.tsx"
 import { type Polled, usePolled } from "./polling.ts"
 import { useShown } from "./shown.ts"
@@ -10,9 +10,6 @@ import { byName, count, list, type Part } from "./words.ts"
 
 /** The maximum number of nodes that the answer to a lookup names. */
 const maxNamed = 20
-
-/** The maximum number of presences in which a key is looked up. Each lookup connects to a node. */
-const maxSearched = 5
 
 /** The milliseconds for which the text in the filter has to stay the same before it is looked up. */
 const typingDelay = 500
@@ -27,39 +24,46 @@ const answerOf = ({ participants }: Counts): ReadonlyArray<Part> => {
   const namesOf = (hasKey: boolean | undefined) =>
     participants.flatMap((member) => (member.hasKey === hasKey ? [member.node] : [])).toSorted(byName)
   const [holders, unknown] = [namesOf(true), namesOf(undefined)]
-  if (holders.length + unknown.length === 0) return [" is not on any node."]
   const sure = holders.length > 0 ? [" is on ", ...list(holders, maxNamed)] : []
   const unsure = unknown.length > 0 ? [sure.length > 0 ? ", and" : "", " may be on ", ...list(unknown)] : []
   return [...sure, ...unsure, "."]
 }
 
-const outcomeOf = (name: string, { answer, failure }: Polled<Presences>): ReadonlyArray<Part> => {
-  if (failure !== undefined) return [` cannot be looked up. ${failure}`]
-  if (answer === undefined) return [" is being looked up."]
-  return answer.chosen?.name === name ? answerOf(answer.chosen) : [` cannot be looked up. ${unopened}`]
+/** Builds the rest of the sentence about a key that hasn't been found. */
+const outcomeOf = ({ answer, failure }: Polled<KeySearch>): string => {
+  if (failure !== undefined) return ` cannot be looked up. ${failure}`
+  if (answer === undefined) return " is being looked up."
+  const { omitted, searched } = answer
+  if (omitted === 0) return " is not on any node."
+  return ` is in none of the first ${searched} presences. Search the other ${omitted} with gcluster presence.`
 }
 
 interface FoundProps {
-  readonly name: string
   readonly wanted: string
   /** Whether the reader may have meant something else, so that only a node that has the key is worth mentioning. */
   readonly isGuess?: boolean
 }
 
-const Found = ({ isGuess = false, name, wanted }: FoundProps): VNode | null => {
-  const polled = usePolled<Presences>("presences", { name, key: wanted })
-  const { chosen } = polled.answer ?? {}
-  if (isGuess && !(chosen?.name === name && chosen.participants.some(({ hasKey }) => hasKey))) return null
+const Found = ({ isGuess = false, wanted }: FoundProps): VNode => {
+  const polled = usePolled<KeySearch>("key", { key: wanted })
+  const key = ["“", { text: wanted }, "”"]
+  const found = (polled.failure === undefined ? (polled.answer?.found ?? []) : [])
+    .filter(({ participants }) => !isGuess || participants.some(({ hasKey }) => hasKey))
+    .map((counts) => ["In ", { text: counts.name }, ", ", ...key, ...answerOf(counts)])
+  const sentences = found.length > 0 || isGuess ? found : [[...key, outcomeOf(polled)]]
   return (
-    <p>
-      <Sentence parts={["In ", { text: name }, ", “", { text: wanted }, "”", ...outcomeOf(name, polled)]} />
-    </p>
+    <>
+      {sentences.map((parts, index) => (
+        <p key={index}>
+          <Sentence parts={parts} />
+        </p>
+      ))}
+    </>
   )
 }
 
 /** Says which nodes have the text in the filter as a key, if any do. */
 export const FilteredKey = ({ text }: { readonly text: string }): VNode => {
-  const { all = [] } = usePolled<Presences>("presences").answer ?? {}
   const [wanted, setWanted] = useState("")
   useEffect(() => {
     const timer = setTimeout(() => setWanted(text), typingDelay)
@@ -67,17 +71,15 @@ export const FilteredKey = ({ text }: { readonly text: string }): VNode => {
   }, [text])
   return (
     <div id="filtered-key" role="status">
-      {wanted === text &&
-        all.slice(0, maxSearched).map(({ name }) => <Found key={name} name={name} wanted={wanted} isGuess />)}
+      {wanted === text && <Found wanted={wanted} isGuess />}
     </div>
   )
 }
 
-const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => {
+const Lookup = (): VNode => {
   const [entered, setEntered] = useState("")
   // A space around a key has usually been pasted by accident, but it can be part of the key.
   const wanted = entered.trim()
-  const searched = wanted === "" ? [] : names.slice(0, maxSearched)
   return (
     <>
       <form
@@ -101,25 +103,16 @@ const Lookup = ({ names }: { readonly names: ReadonlyArray<string> }): VNode => 
         <p id="about-keys">Enter the exact key. Keys aren't listed, because they can be personal data.</p>
       </form>
       <div id="found" role="status">
-        {searched.map((name) => (
-          <Found key={name} name={name} wanted={wanted} />
-        ))}
-        {entered !== wanted && searched.map((name) => <Found key={name} name={name} wanted={entered} isGuess />)}
-        {wanted !== "" && names.length > maxSearched && (
-          <p class="dim">To search another presence, filter by its name.</p>
-        )}
+        {wanted !== "" && <Found wanted={wanted} />}
+        {wanted !== "" && entered !== wanted && <Found wanted={entered} isGuess />}
       </div>
     </>
   )
 }
 
 export const Presence = (): VNode => {
-  const { matches } = useShown()
   const polled = usePolled<Presences>("presences")
   const all = polled.answer?.all ?? []
-  const names = all.map(({ name }) => name)
-  // A filter that matches no presence is meant for another card.
-  const matching = names.filter((name) => matches([name]))
   const rows = all.map(({ counted, entries, members, name }): Row => {
     const cells = (
       <>
@@ -141,7 +134,7 @@ export const Presence = (): VNode => {
   return (
     <Card title="Presence" columns={[["Nodes"], ["Entries"]]} rows={rows}>
       <Unanswered polled={polled} what="These counts" />
-      <Lookup names={matching.length > 0 ? matching : names} />
+      <Lookup />
     </Card>
   )
 }

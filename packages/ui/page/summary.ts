@@ -20,7 +20,7 @@ const aboutVersions = ({ at }: Known, { names, versions }: Judgement): ReadonlyA
 }
 
 const aboutFigures = (
-  { absent, checking, figures, isSettled }: Known,
+  { absent, checking, figures, isSettled, jobs }: Known,
   { blind, isComplete, names, silent }: Judgement
 ): ReadonlyArray<Part> => {
   const measured = new Set(figures.loads.map(({ name }) => name))
@@ -31,7 +31,8 @@ const aboutFigures = (
   // Calls are counted by their servers, so the figures say nothing about those that get no response.
   if (silent.size > 0 || blind.length > 0 || [...absent.values()].some(({ was }) => was === "down"))
     return figures.calls.length === 0 ? [] : ["The figures leave out calls that failed because a node didn't respond."]
-  const isFlawless = figures.isFlawless && isComplete && checking.length === 0
+  const hasFailingJob = [...jobs.values()].some(({ failure }) => failure !== undefined)
+  const isFlawless = figures.isFlawless && !hasFailingJob && isComplete && checking.length === 0
   return isFlawless ? ["No handlers are failing, and no messages are being dropped."] : []
 }
 

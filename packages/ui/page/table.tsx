@@ -5,7 +5,7 @@ import { ShowAll } from "./parts.tsx"
 import { useShown } from "./shown.ts"
 
 /** A column after the first. On a phone, the cells of these columns go below the first, each with its title. */
-export type Column = readonly [title: string, className?: "trend" | "long"]
+export type Column = readonly [title: string, className?: "trend" | "long" | "wide" | "version"]
 
 export interface Row extends Ranked {
   /** The texts that the filter matches, besides the title. */

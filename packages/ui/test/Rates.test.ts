@@ -3,7 +3,7 @@ import type { NodeName } from "@gc/core/NodeName"
 import type { Activity, CallCounts, TopicCounts } from "@gc/core/Observer"
 import * as Rates from "../src/unstable/Rates.ts"
 
-interface Totals extends Partial<Pick<Activity, "busyTime" | "stalledTime" | "memory" | "pausedWork">> {
+interface Totals extends Partial<Pick<Activity, "busyTime" | "stalledTime" | "memory" | "pausedWork" | "caches">> {
   readonly call?: Partial<CallCounts>
   readonly topics?: Partial<TopicCounts>
 }
@@ -83,7 +83,16 @@ describe("the figures of a cluster", () => {
     const figures = measure([old], [a, { call: { isServed: false, unserved: 5 } }])
     expect(figures.nodes[0]).toEqual({ name: "old", serves: ["call.price"] })
     expect(figures.calls).toEqual([
-      { name: "call.price", servers: 1, unknown: 1, unserved: 5, unservedPerSecond: 0.5, failures: 5 }
+      {
+        name: "call.price",
+        servers: 1,
+        unknown: 1,
+        notHeld: 0,
+        notHeldPerSecond: 0,
+        unserved: 5,
+        unservedPerSecond: 0.5,
+        failures: 5
+      }
     ])
     expect(figures.topics).toEqual([{ name: "chat", nodes: 1, unknown: 1 }])
     expect(figures).toMatchObject({ unknown: 1, problems: [] })
@@ -93,6 +102,15 @@ describe("the figures of a cluster", () => {
     expect(measure([a, { call: { answered: 5 } }]).isFlawless).toBe(true)
     expect(measure([a, { call: { answered: 5 } }], [b]).isFlawless).toBe(false)
     expect(measure([a, { topics: { dropped: 1 } }]).isFlawless).toBe(false)
+  })
+
+  it("show a cache as failing by the share of its reads that fail, however few lookups they share", () => {
+    const problemsWith = (counts: object) =>
+      measure([a, { caches: [{ name: "prices", hits: 0, misses: 0, lookups: 0, failedLookups: 0, ...counts }] }])
+        .problems
+    expect(problemsWith({ misses: 1_000, failedLookups: 3 })).toMatchObject([{ kind: "failingCache", nodes: ["a"] }])
+    expect(problemsWith({ hits: 1_000, misses: 3, failedLookups: 3 })).toEqual([])
+    expect(problemsWith({ misses: 1_000, lookups: 997, failedLookups: 3 })).toEqual([])
   })
 
   it("don't have isFlawless set if a node has more sets of topics than its report has room for", () => {

@@ -521,7 +521,7 @@ describe("a job", () => {
     const { end, jobAt, overview } = withJob()
     overview.onActivity(member("b"), { ...report, failingJobs: ["outbox"], jobFailures: [{ name: "outbox", at: 7 }] })
     end()
-    assert.deepStrictEqual(jobAt(1_000), { leaders: [], candidates: [], failure: { node: "b@b", at: 7 } })
+    assert.deepStrictEqual(jobAt(1_000), { leaders: [], candidates: ["b@b"], failure: { node: "b@b", at: 7 } })
   })
 
   it("lacks a leader if its candidates haven't started it for a minute", () => {

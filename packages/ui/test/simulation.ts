@@ -1,10 +1,7 @@
 /** Real nodes on a simulated network, watched by the page's real model, with a record of what has truly happened. */
-import * as Address from "@gc/core/Address"
 import * as Leader from "@gc/core/Leader"
 import * as Observer from "@gc/core/Observer"
-import * as Peer from "@gc/core/Peer"
 import { Transport } from "@gc/core/Transport"
-import { TestDiscovery, TestNodes } from "@gc/testkit"
 import * as Clock from "effect/Clock"
 import * as Effect from "effect/Effect"
 import * as Exit from "effect/Exit"
@@ -13,19 +10,26 @@ import { apply, type Known, unknown } from "../page/known.ts"
 import { Overview } from "../src/internal/overview.ts"
 import type { Update } from "../src/internal/update.ts"
 import { watch } from "../src/internal/watch.ts"
+import { cookie, type Deployment, deploy } from "./deployment.ts"
 
 export const hosts = ["a", "b", "c", "d"] as const
 
-/** The hosts whose nodes are candidates for the job. */
-export const candidates: ReadonlyArray<string> = ["a", "b"]
+export interface Setup extends Deployment {
+  /** The hosts whose nodes are candidates for the job. */
+  readonly candidates: ReadonlyArray<string>
+}
+
+export const plain: Setup = { names: "fixed", discovery: "list", candidates: ["a", "b"] }
 
 /**
  * Something that is wrong for a while. `isolated` cuts a node off from the other nodes, and `hidden` from the page's server. The last
- * three concern only that server.
+ * four concern only that server. After `unopened`, a new server knows nothing of the past.
  */
 export interface Fault {
-  readonly kind: "killed" | "stopped" | "frozen" | "isolated" | "hidden" | "cut" | "paused" | "closed"
+  readonly kind: "killed" | "stopped" | "frozen" | "isolated" | "hidden" | "cut" | "paused" | "closed" | "unopened"
   readonly host: string
+  /** The name of the node that was running there. */
+  readonly node: string | undefined
   readonly from: number
   to: number
 }
@@ -33,24 +37,22 @@ export interface Fault {
 /** Starts the cluster and its page. `onShown` is called whenever the page changes. */
 export const simulate = Effect.fnUntraced(function* (
   seed: number,
+  { candidates, ...deployment }: Setup,
   onShown: (known: Known, faults: ReadonlyArray<Fault>) => void
 ) {
   const clock = yield* Clock.Clock
-  const { network, nodes, run, start } = yield* TestNodes.make(hosts, { network: { seed, jitter: "5 millis" } })
-  const running = new Map<string, TestNodes.TestNode>(Object.entries(nodes))
+  const { discovery, network, run, running, start } = yield* deploy(hosts, seed, deployment)
   const stand = (host: string) =>
     candidates.includes(host) ? running.get(host)!.build(Leader.layer("digest", Effect.never)) : Effect.void
   for (const host of hosts) yield* stand(host)
 
   const transport = network.transport("page")
   const onServer = Effect.provideService(Clock.Clock, network.clock("page"))
-  const observer = yield* Observer.make({ cluster: "test", cookie: `hex:${"00".repeat(32)}`, name: "page@page" }).pipe(
+  const observer = yield* Observer.make({ cluster: "test", cookie, name: "page@page" }).pipe(
     Effect.provideService(Transport, transport),
     onServer
   )
-  const peers = hosts.map((host) => Peer.fromAddress(Address.make("memory", host, 4370)))
-  const { source: discovery } = yield* TestDiscovery.make({ peers })
-  const overview = new Overview()
+  let overview = new Overview()
   const known = unknown()
   const faults: Array<Fault> = []
   const onUpdate = (update: Update): void => {
@@ -77,7 +79,7 @@ export const simulate = Effect.fnUntraced(function* (
   yield* Effect.addFinalizer(() => Effect.andThen(network.resume("page"), close))
 
   const restart = Effect.fnUntraced(function* (host: string) {
-    running.set(host, yield* start(host))
+    yield* start(host)
     yield* stand(host)
   })
   /** Changes the routes to the other nodes, apart from those that have been isolated themselves. */
@@ -94,6 +96,13 @@ export const simulate = Effect.fnUntraced(function* (
     isolated: [routes(host, network.blackhole), routes(host, network.reopen)],
     hidden: [network.blackhole([host, "page"]), network.reopen([host, "page"])],
     cut: [network.partition([["page"]]), network.partition([])],
+    unopened: [
+      close,
+      Effect.andThen(
+        Effect.sync(() => (overview = new Overview())),
+        open
+      )
+    ],
     paused: [network.pause("page"), network.resume("page")],
     closed: [close, open]
   })
@@ -106,7 +115,13 @@ export const simulate = Effect.fnUntraced(function* (
     wait: (millis: number) => run(Effect.sleep(millis)),
     /** Begins a fault, and returns the effect that ends it. */
     begin: Effect.fnUntraced(function* (kind: Fault["kind"], host = "page") {
-      const fault: Fault = { kind, host, from: clock.currentTimeMillisUnsafe(), to: Infinity }
+      const fault: Fault = {
+        kind,
+        host,
+        node: running.get(host)?.name,
+        from: clock.currentTimeMillisUnsafe(),
+        to: Infinity
+      }
       const [cause = Effect.void, repair = Effect.void] = steps(host)[kind]
       faults.push(fault)
       yield* cause

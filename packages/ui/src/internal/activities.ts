@@ -2,9 +2,9 @@ import type { Member } from "@gc/core/Member"
 import type { Activity } from "@gc/core/Observer"
 import * as Rates from "../unstable/Rates.ts"
 import { minBusyPeriod } from "./rates/problems.ts"
-import type { Breakdown, CallFigures, Figures, Part, TopicFigures, Trouble } from "./update.ts"
+import type { Breakdown, CacheFigures, CallFigures, Figures, Part, TopicFigures, Trouble } from "./update.ts"
 
-/** The maximum number of calls, of sets of topics and of problems that a page receives. */
+/** The maximum number of calls, of sets of topics, of caches and of problems that a page receives. */
 const maxRows = 500
 
 /** A point in a chart is measured over this many reports, so that it shows a change sooner than the figure beside it. */
@@ -18,6 +18,8 @@ const roundPeriod = (period: number): number => (period >= 27_000 && period < 30
 
 const topicsPrefix = "topics."
 
+const cachePrefix = "cache."
+
 /** The recent reports of a node. */
 interface Recent {
   readonly reports: ReadonlyArray<Activity>
@@ -27,7 +29,18 @@ interface Recent {
 const callFiguresOf = (row: Rates.CallRow | Rates.CallOnNode, latest?: number): CallFigures | undefined => {
   const { answered = 0, cancelled = 0, failed = 0, failing = 0, meanTime, perSecond, running = 0, unserved = 0 } = row
   if (perSecond === undefined) return undefined
-  return { answered, failed, cancelled, unserved, rate: perSecond, latest, failing, meanTime, running }
+  return {
+    answered,
+    failed,
+    cancelled,
+    unserved,
+    notHeld: row.notHeld,
+    rate: perSecond,
+    latest,
+    failing,
+    meanTime,
+    running
+  }
 }
 
 const topicFiguresOf = (row: Rates.TopicsRow | Rates.TopicsOnNode, latest?: number): TopicFigures | undefined => {
@@ -40,8 +53,14 @@ const topicFiguresOf = (row: Rates.TopicsRow | Rates.TopicsOnNode, latest?: numb
   return published === undefined ? undefined : { published, latest, received, dropped, queuedBytes }
 }
 
+const cacheFiguresOf = (row: Rates.CacheRow, latest: number | undefined): CacheFigures | undefined => {
+  const { failedLookups, hitRate, readsPerSecond: rate, waitingWrites } = row
+  return rate === undefined ? undefined : { rate, latest, hitRate, failedLookups, waitingWrites }
+}
+
 const prefixes = {
   failing: "",
+  failingCache: cachePrefix,
   failingJob: "job.",
   paused: "paused.",
   failingDiscovery: "discovery.",
@@ -139,6 +158,12 @@ export class Activities {
           return { name, nodes: row.nodes, figures: topicFiguresOf(row, latest.get(name)) }
         })
       ),
+      caches: bounded(
+        measured.caches.map((row) => {
+          const name = cachePrefix + row.name
+          return { name, nodes: row.nodes, figures: cacheFiguresOf(row, latest.get(name)) }
+        })
+      ),
       troubles: problems.map((problem) => ({
         kind: problem.kind,
         name: nameOf(problem),
@@ -166,10 +191,11 @@ export class Activities {
     for (const [instance, { receivedAt, reports }] of this.#recent) {
       for (const report of reports) history.add({ instance }, report, receivedAt)
     }
-    const { calls, nodes, topics } = history.figuresOf(members, at)
+    const { caches, calls, nodes, topics } = history.figuresOf(members, at)
     return new Map([
       ...nodes.map(({ busy, name }) => [name, busy] as const),
       ...calls.map(({ name, perSecond }) => [name, perSecond] as const),
+      ...caches.map(({ name, readsPerSecond }) => [cachePrefix + name, readsPerSecond] as const),
       ...topics.map(({ name, publishedPerSecond }) => [topicsPrefix + name, publishedPerSecond] as const)
     ])
   }

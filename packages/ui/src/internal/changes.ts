@@ -31,7 +31,7 @@ export const changes = (before: State, now: State, at: number): Update | undefin
     const found = changed(before[part], now[part])
     if (found !== undefined) parts[part] = found
   }
-  if (before.isSettled !== now.isSettled) parts["isSettled"] = now.isSettled
+  for (const part of ["isSettled", "isSearching"] as const) if (before[part] !== now[part]) parts[part] = now[part]
   for (const part of ["checking", "starts", "gaps"] as const) {
     if (!isSame(before[part], now[part])) parts[part] = now[part]
   }

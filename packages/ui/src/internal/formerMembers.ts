@@ -8,8 +8,10 @@ export interface FormerMember {
   readonly was: "down" | "left"
   readonly since: number
   readonly addresses: ReadonlyArray<Address>
-  /** Whether the members still want it back, because it has neither left nor been replaced or dropped. */
+  /** Whether the members still want it back, because it has neither left nor been replaced or disconnected. */
   readonly isMissed: boolean
+  /** The node that has called it missed, and will stop doing so once it has been replaced. Nodes of 0.6.0 don't. */
+  readonly by: string | undefined
 }
 
 /** The maximum number of former members, and of names that are ruled out. */
@@ -34,16 +36,30 @@ export class FormerMembers {
   }
 
   /** Adds the former members among the peers of a node, and returns the names of those that are new. */
-  add(peers: ReadonlyArray<PeerStatus>): ReadonlyArray<string> {
+  add(by: string, peers: ReadonlyArray<PeerStatus>): ReadonlyArray<string> {
     const added: Array<string> = []
-    for (const { addresses, ended, isReplaced, name, since, state } of peers) {
+    for (const peer of peers) {
+      const { addresses, ended, isReplaced, name, since, state } = peer
       if (this.#members.size >= maxNames) break
       if (name === undefined || ended === undefined || this.#members.has(name) || this.#ruledOut.has(name)) continue
-      const isMissed = ended === "down" && state !== "held" && isReplaced !== true
-      this.#members.set(name, { name, was: ended, since, addresses, isMissed })
+      const isMissed = peer.isMissed === true || (ended === "down" && state !== "held" && isReplaced !== true)
+      this.#members.set(name, { name, was: ended, since, addresses, isMissed, by: peer.isMissed ? by : undefined })
       added.push(name)
     }
     return added
+  }
+
+  /** Returns the former members that a node has called missed before, and no longer does. */
+  revise(by: string, peers: ReadonlyArray<PeerStatus>): ReadonlyArray<string> {
+    const missed = new Set(peers.flatMap(({ isMissed, name }) => (isMissed ? [name] : [])))
+    const over = this.all().filter((member) => member.by === by && !missed.has(member.name))
+    for (const member of over) this.#members.set(member.name, { ...member, isMissed: false, by: undefined })
+    return over.map(({ name }) => name)
+  }
+
+  /** The nodes that are missing a former member. */
+  reporters(): ReadonlyArray<string> {
+    return this.all().flatMap(({ by }) => by ?? [])
   }
 
   /** Listens to what members say about a node again. */

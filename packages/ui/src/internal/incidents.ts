@@ -1,6 +1,7 @@
 import type { Member } from "@gc/core/Member"
 import type { JobStatus } from "@gc/core/Observer"
-import type { Gap, Happening, Kind, Start } from "./update.ts"
+import type { Expires } from "./reports.ts"
+import type { Gap, Happening, Job, Kind, Start } from "./update.ts"
 
 /** A change of a node, and the nodes that reported it. */
 interface Incident {
@@ -16,6 +17,8 @@ interface Incident {
   /** Whether the server still heard from a node that was dropped, so that a later crash is another event. */
   readonly isDisputed?: boolean
   readonly handover?: Pick<Happening, "job" | "from">
+  /** Whether a job has got this leader although the previous one is still there, as it does after a failure. */
+  readonly mayBeRetry?: boolean
 }
 
 type Incarnation = Pick<Incident, "name" | "instance">
@@ -29,6 +32,9 @@ const maxReportDelay = 15_000
 /** The same change of several nodes is one line if it happens within this many milliseconds. */
 const mergeWithin = 2_000
 
+/** The longest time from the start of a job that fails immediately until a report says so, in milliseconds. */
+const failureDelay = 5_000
+
 /** The number of lines with start times. */
 const shownStarts = 5
 
@@ -37,6 +43,15 @@ const maxStarts = 1_024
 
 /** The maximum number of times without observation to keep. */
 const maxGaps = 20
+
+const ofJob = (kind: Kind, name: string, at: number): Omit<Incident, "id" | "among"> => ({
+  at,
+  kind,
+  name,
+  instance: "",
+  why: undefined,
+  reporters: new Set()
+})
 
 /**
  * The history of events in the cluster. Many nodes report the same event, and their reports are merged into one entry.
@@ -53,6 +68,8 @@ export class Incidents {
   readonly #starts = new Map<string, { readonly name: string; readonly at: number }>()
   /** Whether each job is running, and its latest sole leader, which is remembered while it has none or several. */
   #jobs: ReadonlyMap<string, { readonly isRunning: boolean; readonly latest: string | undefined }> | undefined
+  /** The jobs that an event has called failing, and since when each of them has no longer seemed to be. */
+  readonly #failing = new Map<string, number | undefined>()
 
   /** Records an event. `by` is the node that has reported it, unless the server has found out in another way. */
   add(
@@ -144,11 +161,43 @@ export class Incidents {
     if (oldest !== undefined && this.#starts.size > maxStarts) this.#starts.delete(oldest)
   }
 
+  /** Adds an event for each job that begins to fail, and for each that works again. Call it before `onJobs`. */
+  onFailures(jobs: Readonly<Record<string, Job>>, at: number, expires: Expires): void {
+    for (const [job, { failure }] of Object.entries(jobs)) {
+      if (failure === undefined) continue
+      if (!this.#failing.has(job)) this.#addFailure(job, failure, at)
+      this.#failing.set(job, undefined)
+    }
+    for (const [job, since = at] of this.#failing) {
+      const { failure, leaders = [] } = jobs[job] ?? {}
+      const [name] = leaders
+      if (failure !== undefined) continue
+      // A failure is briefly in no report when its node goes away, and says nothing new while nobody runs the job.
+      this.#failing.set(job, name === undefined && job in jobs ? undefined : since)
+      if (this.#failing.get(job) === undefined || !expires(since + failureDelay)) continue
+      this.#failing.delete(job)
+      if (name !== undefined) this.#push({ ...ofJob("working", name, since), handover: { job } })
+    }
+  }
+
+  /** The attempts that have failed before the first report looked like new leaders, so this event replaces theirs. */
+  #addFailure(job: string, failure: NonNullable<Job["failure"]>, at: number): void {
+    const isAttempt = (each: Incident) =>
+      each.mayBeRetry === true && each.handover?.job === job && at - each.at <= failureDelay
+    const [first, ...others] = this.#list.filter(isAttempt)
+    const incident = { ...ofJob("failing", failure.node, Math.min(at, failure.at ?? at)), handover: { job } }
+    if (first === undefined) return this.#push(incident)
+    this.#list = this.#list
+      .filter((each) => !others.includes(each))
+      .map((each) => (each === first ? { id: first.id, among: first.among, ...incident } : each))
+  }
+
   /**
-   * Adds an event for each job that has a new leader. While a job has several, it is still open which of them stays.
+   * Adds an event for each job that has a new leader, unless that is only another attempt of a failing job.
+   * While a job has several, it is still open which of them stays.
    * The first call only records the current leaders, and so does the first after the jobs have been unknown.
    */
-  onJobs(jobs: ReadonlyArray<JobStatus> | undefined, at: number): void {
+  onJobs(jobs: ReadonlyArray<JobStatus> | undefined, at: number, isStaying: (node: string) => boolean): void {
     if (jobs === undefined) return void (this.#jobs = undefined)
     const before = this.#jobs
     this.#jobs = new Map(
@@ -163,7 +212,8 @@ export class Incidents {
       const { isRunning = false, latest } = before.get(job) ?? {}
       if (name === undefined || leaders.length > 1 || (isRunning && name === latest)) continue
       const handover = latest === undefined || name === latest ? { job } : { job, from: latest }
-      this.#push({ at, kind: "leader", name, instance: "", why: undefined, reporters: new Set(), handover })
+      const mayBeRetry = latest === undefined || isStaying(latest)
+      if (!mayBeRetry || !this.#failing.has(job)) this.#push({ ...ofJob("leader", name, at), handover, mayBeRetry })
     }
   }
 
@@ -188,7 +238,7 @@ export class Incidents {
     const lines: Array<{ readonly first: Incident; readonly names: Array<string>; readonly sign: string }> = []
     for (const incident of this.#list) {
       const { at, handover, kind, name, reporters, why } = incident
-      const sign = JSON.stringify([kind, why, handover, [...reporters].toSorted()])
+      const sign = JSON.stringify([kind, why, handover && incident.id, [...reporters].toSorted()])
       const line = lines.findLast((each) => each.sign === sign && Math.abs(at - each.first.at) <= mergeWithin)
       if (line === undefined) lines.push({ first: incident, names: [name], sign })
       else if (!line.names.includes(name)) line.names.push(name)

@@ -24,7 +24,10 @@ import { type DetailedObstacle, causeOf, findFailedStep, obstacleOf } from "./re
 import { type Expires, type Report, Reports, settleTime } from "./reports.ts"
 import type { Absent, Kind, Node, Obstacle, State, View } from "./update.ts"
 
-/** Milliseconds for which a node that left is shown, unless a source lists it. */
+/** Milliseconds that discovery and the first handshake may take. */
+const searchTime = 10_000
+
+/** Milliseconds for which a node that left is shown, unless a source lists it or no member remains. */
 const leftFor = 10_000
 
 /** Milliseconds that a source has to notice that a node has left. Gossip, for example, lists it for another 30 seconds. */
@@ -39,6 +42,9 @@ const downFor = 600_000
  */
 const dialedFor = 7_000
 
+/** A node that has fallen silent can remain a member for this many milliseconds. */
+const silenceTime = 10_000
+
 /** The maximum number of nodes to remember, present and absent. */
 const maxNodes = 4_096
 
@@ -50,10 +56,16 @@ interface Gone {
   cause: DetailedObstacle
   /** The number of members before it, and the others that are still missing, went down. */
   readonly among?: number
+  /** When those members were counted. */
+  readonly countedAt?: number | undefined
   /** Whether the latest diagnosis has got an answer, which may be a refusal, so the server isn't cut off from the address. */
   isConfirmed?: boolean
   /** Set if the node has gone at an unknown time before `since`. */
   readonly mayBeOlder?: true
+  /** Set if the server only has a member's word for it. */
+  readonly isHearsay?: true
+  /** If its state is unknown, the last time at which it was a member. */
+  readonly seenAt?: number | undefined
 }
 
 /** A peer that should be a member and is not. */
@@ -205,8 +217,8 @@ export class Overview {
   #catchUp(by: string, { members }: Report): void {
     this.#isAfterGap = false
     if ((members.get(by)?.generation ?? Infinity) > this.#watchedSince) return
-    for (const [name, { mayBeOlder, was }] of this.#gone) {
-      if (members.has(name) || (was !== "unknown" && mayBeOlder === undefined)) continue
+    for (const [name, { isHearsay, mayBeOlder, was }] of this.#gone) {
+      if (members.has(name) || (was !== "unknown" && !mayBeOlder && !isHearsay)) continue
       this.#dropGone(name)
       this.#formerMembers.reconsider(name)
       this.#jobs.forgetMembers()
@@ -234,6 +246,11 @@ export class Overview {
       if (report.members.get(member.name)?.instance === member.instance) report.members.delete(member.name)
       return
     }
+    const isShown = this.#present.has(member.name) || this.#gone.has(member.name)
+    if (!isShown && by !== member.name && this.#isSuperseded(member)) {
+      report.members.delete(member.name)
+      return this.#forget(member.name)
+    }
     const before = this.#known.get(member.name)
     const isNew = before === undefined || before.generation < member.generation
     // A change of only gc's own metadata isn't shown as an update. It has a better event, such as that of a new
@@ -243,6 +260,9 @@ export class Overview {
     const isOld = before === undefined && member.generation < this.#watchedSince && !this.#gone.has(member.name)
     const isNews = report.isSynced && !isOld
     if (isNews && !isOwnChange) this.#addIncident(by, event, before, at)
+    const beginsToStop = member.state === "stopping" && !this.#incidents.has("stopping", member)
+    if (isNews && beginsToStop && event._tag === "Updated")
+      this.#incidents.add(undefined, "stopping", member, at, undefined)
     if (!isNews && isNew) this.#incidents.addStart(member)
     if (isNew || !report.isSynced) this.#formerMembers.ruleOut(member.name)
     if (isNew || before.instance === member.instance) this.#known.set(member.name, member)
@@ -271,6 +291,21 @@ export class Overview {
     }
   }
 
+  /**
+   * Whether a younger node answers at a member's address, and doesn't see that member. With generated names, that is all that shows
+   * a restart, and a node that was paused meanwhile still lists the old name.
+   */
+  #isSuperseded({ addresses, generation, name }: Member, startedBy = Infinity): boolean {
+    if (this.#reports.isFresh(name)) return false
+    const own = new Set(addresses.map(hostAndPort))
+    return this.#reports.fresh().some(([other, { members }]) => {
+      const place = this.#places.get(other)
+      const startedAt = members.get(other)?.generation ?? 0
+      const isYounger = startedAt > generation && startedAt <= startedBy
+      return isYounger && !members.has(name) && place !== undefined && own.has(hostAndPort(place))
+    })
+  }
+
   #addIncident(by: string, event: ClusterEvent, before: Member | undefined, at: number): void {
     const { member } = event
     const kind = kinds[event._tag]
@@ -286,7 +321,9 @@ export class Overview {
     const loss = this.#incidents.lossOf(member, at)
     if (isSame && loss !== undefined)
       return this.#incidents.add(by, loss === "down" ? "up" : "reachable", member, at, undefined)
-    const wasRunning = this.#present.has(member.name) || this.#gone.get(member.name)?.was === "unknown"
+    const was = this.#gone.get(member.name)?.was
+    const isOld = was === undefined && member.generation < this.#watchedSince
+    const wasRunning = this.#present.has(member.name) || was === "unknown" || isOld
     if (isSame && wasRunning) return
     const isFirst = !this.#incidents.has("up", member)
     const last = before?.instance !== member.instance ? before : isFirst ? this.#earlier.get(member.name) : undefined
@@ -312,9 +349,11 @@ export class Overview {
   #goneOf({ addresses, name }: Member, was: Absent["was"], since: number, reason?: DownReason): Gone {
     const cause = was === "unknown" ? unobserved : reason === undefined ? leaving : causeOf(reason)
     // If several nodes go down in turn, the return of one must not pass for the replacement of the next.
-    const sizes = Array.from(this.#gone.values(), (each) => (each.was === "down" ? (each.among ?? 0) : 0))
+    const sizes = Array.from(this.#gone.values(), (each) =>
+      each.was === "down" && !each.isHearsay ? (each.among ?? 0) : 0
+    )
     const among = Math.max(this.#present.size + Number(!this.#present.has(name)), ...sizes)
-    return { was, since, addresses: addresses.map(Address.format), cause, among }
+    return { was, since, addresses: addresses.map(Address.format), cause, among, countedAt: this.#at }
   }
 
   /** Handles the end of the link to a node. */
@@ -336,7 +375,7 @@ export class Overview {
 
   /**
    * Returns the nodes to ask why links are missing: every node that doesn't see some member, and the oldest node,
-   * which dials absent peers and remembers the most former members.
+   * which dials absent peers and remembers the most former members. Nodes that have reported a crash are asked until it is over.
    */
   witnesses(): ReadonlyArray<string> {
     const partial = new Set(this.#reports.dissenters())
@@ -347,7 +386,7 @@ export class Overview {
       .toSorted((a, b) => startOf(a) - startOf(b))
     const isNeeded = (name: string) => !this.#missedBy.has(name) || (partial.size === 0 && this.#gone.size > 0)
     if (oldest !== undefined && isNeeded(oldest)) partial.add(oldest)
-    return [...partial].filter((name) => this.#reports.isFresh(name))
+    return [...new Set([...partial, ...this.#formerMembers.reporters()])].filter((name) => this.#reports.isFresh(name))
   }
 
   /** Handles a node's report about the peers that it should be connected to. Returns whether it names new peers. */
@@ -361,14 +400,25 @@ export class Overview {
       missed.set(key, peer)
       // The members know what has become of a node while the server was cut off from them.
       const { addresses, ended: was, name, since } = peer
-      if (name !== undefined && was !== undefined && this.#gone.get(key)?.was === "unknown")
+      const gone = this.#gone.get(key)
+      // That is no news if the server has seen the node since.
+      const isNews = since >= Math.max(this.#known.get(key)?.generation ?? 0, (gone?.seenAt ?? 0) - silenceTime)
+      if (name !== undefined && was !== undefined && isNews && gone?.was === "unknown")
         this.#markFormer({ addresses, name, since, was }, this.#at ?? since)
+      if (peer.isReplaced === true) this.#onReplaced(key)
     }
     this.#missedBy.set(by, missed)
-    const added = this.#formerMembers.add(peers)
+    for (const name of this.#formerMembers.revise(by, peers)) this.#onReplaced(name)
+    const added = this.#formerMembers.add(by, peers)
     // These were taken for peers that have never joined, so they need another diagnosis.
     for (const name of added) this.#gone.delete(name)
     return added.length > 0
+  }
+
+  /** Handles a replacement that the server's own count of the members may not show, because it hasn't seen that node arrive. */
+  #onReplaced(name: string): void {
+    const gone = this.#gone.get(name)
+    if (gone?.was === "down") this.#gone.set(name, { ...gone, among: 0 })
   }
 
   /** Handles what the leaders have reported about their schedules. */
@@ -406,7 +456,8 @@ export class Overview {
     gone.isConfirmed = isConfirmed
     if (gone.was === "unknown") {
       gone.cause = cause
-      if (reason === "refused" || reason === "another_node") this.#onVacant(key, gone, peer, at)
+      // After a gap, the node that has answered instead is about to report what has happened.
+      if (reason === "refused" || (reason === "another_node" && !this.#isAfterGap)) this.#onVacant(key, gone, peer, at)
       this.#closed.delete(key)
     } else if (gone.was === "down" && reason === "refused" && peer.address !== undefined) {
       gone.cause = { ...cause, ...(gone.mayBeOlder ? vanished : causeOf("closed")) }
@@ -426,10 +477,10 @@ export class Overview {
   }
 
   /** Counts a node as gone since the time that the members remember. */
-  #markFormer({ addresses, name, since, was }: Omit<FormerMember, "isMissed">, at: number): void {
+  #markFormer({ addresses, name, since, was }: Omit<FormerMember, "isMissed" | "by">, at: number): void {
     const among = this.#present.size + this.#recentlyLost(at).length
     const cause = was === "left" ? leaving : { why: "the other nodes have declared it down." }
-    this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause, among })
+    this.#gone.set(name, { was, since, addresses: addresses.map(Address.format), cause, among, isHearsay: true })
     // What has happened before the latest time without observation is among the events already.
     if (since < (this.#incidents.gaps().at(-1)?.from ?? -Infinity)) return
     this.#incidents.add(undefined, was, this.#known.get(name) ?? { name, instance: "" }, since, undefined)
@@ -489,6 +540,7 @@ export class Overview {
   /** The present state, and the time at which it changes even if nothing is reported. */
   state(at: number): { readonly state: Omit<State, "isSettled">; readonly until: number } {
     const found = this.#reports.members()
+    for (const [name, member] of found) if (this.#isSuperseded(member)) found.delete(name)
     this.#markChanges(found, at)
     if (found.size > 0 || this.#present.size > 0) this.#informedAt = at
     this.#present = found
@@ -504,15 +556,19 @@ export class Overview {
     const nodes = record([...found].map(([name, member]) => [name, nodeOf(member)]))
     const views = this.#reports.views(found, at, expires)
     const seen = record([...views].map(([name, view]) => [name, this.#withObstacles(name, view)]))
-    this.#incidents.onJobs(found.size > 0 ? jobsOf([...found.values()]) : undefined, at)
+    // After a gap, the nodes get a moment to report that a job has a leader again.
+    const isStale = this.#isAfterGap && !expires(this.#watchedSince + settleTime)
     const jobs = record(
       this.#jobs
         .current(found, this.#reports.silent(found), (name) => this.#gone.get(name)?.was, at, expires)
-        .map(([name, job]) => {
+        .map(([name, { leaderless, ...job }]) => {
           const schedule = this.#schedules.find((each) => each.name === name && job.leaders.includes(each.leader))
-          return [name, { ...job, ...(schedule && { schedule }) }]
+          return [name, { ...job, ...(leaderless && !isStale && { leaderless }), ...(schedule && { schedule }) }]
         })
     )
+    const isStaying = (name: string) => found.has(name) && found.get(name)?.state !== "stopping"
+    this.#incidents.onFailures(jobs, at, expires)
+    this.#incidents.onJobs(found.size > 0 ? jobsOf([...found.values()]) : undefined, at, isStaying)
     const unsure = Object.values(jobs).flatMap(({ unknown = [] }) => unknown.filter((name) => found.has(name)))
     const checking = [...this.#checking(absent, expires), ...unsure]
     const happened = this.#incidents.happenings()
@@ -520,12 +576,16 @@ export class Overview {
     const mentioned = new Set([
       ...[...happened, ...starts].flatMap((line) => line.nodes),
       ...happened.map(({ from }) => from),
-      ...Object.values(jobs).flatMap(({ leaderless }) => leaderless?.lost ?? [])
+      ...Object.values(jobs).flatMap(({ failure, leaderless }) => [failure?.node, ...(leaderless?.lost ?? [])])
     ])
     const listed = new Set([...found.keys(), ...Object.keys(absent)])
     const processes = record(this.#processes.current(found, listed, (name) => mentioned.has(name)))
     const gaps = this.#incidents.gaps()
-    return { state: { nodes, views: seen, absent, checking, jobs, happened, starts, gaps, processes }, until }
+    const isSearching = found.size === 0 && !expires(this.#watchedSince + searchTime)
+    return {
+      state: { isSearching, nodes, views: seen, absent, checking, jobs, happened, starts, gaps, processes },
+      until
+    }
   }
 
   /** Returns the absent nodes whose state has only just become unknown, and records that the server has lost the others. */
@@ -576,7 +636,12 @@ export class Overview {
     const absent: Record<string, Absent> = Object.create(null)
     for (const [key, gone] of this.#gone) {
       const listedBy = sources.get(key) ?? []
-      const isOver = listedBy.length === 0 && isOutdated(gone, found.size, this.#watchedSince, expires)
+      const member = this.#known.get(key)
+      // The earlier size of the cluster is one too large if it includes both the node and its successor.
+      const isCountedTwice =
+        gone.was === "down" && member !== undefined && this.#isSuperseded(member, gone.countedAt ?? 0)
+      const size = found.size + Number(isCountedTwice)
+      const isOver = listedBy.length === 0 && isOutdated(gone, size, this.#watchedSince, expires)
       // Until a member has been asked, an address that doesn't answer may belong to a node that was a member.
       const isUnclear = gone.was === "never" && this.#missedBy.size === 0 && !expires(gone.since + settleTime)
       if (found.has(key)) this.#gone.delete(key)
@@ -599,8 +664,10 @@ export class Overview {
       // Without a member that has reported it, a node in `#known` is one whose first report is still arriving.
       if (gone === undefined && !this.#present.has(name)) continue
       const reason = this.#reports.whyDropped(name)
-      if (reason !== undefined && gone?.was !== "never") this.#markGone(member, "down", at, reason)
-      else if (gone === undefined) this.#gone.set(name, this.#goneOf(member, "unknown", at))
+      // A node that has just fallen silent may have gone on listing one that has left.
+      if (gone === undefined && this.#incidents.has("left", member)) this.#markGone(member, "left", at)
+      else if (reason !== undefined && gone?.was !== "never") this.#markGone(member, "down", at, reason)
+      else if (gone === undefined) this.#gone.set(name, { ...this.#goneOf(member, "unknown", at), seenAt: this.#at })
       const now = this.#gone.get(name)
       if (now?.was === "down" && (now !== gone || this.#present.has(name)))
         this.#incidents.addDown(member, at, now.cause.why)
@@ -651,7 +718,7 @@ export class Overview {
 const isOutdated = (gone: Gone, memberCount: number, watchedSince: number, expires: Expires): boolean => {
   const { among = Infinity, since, was } = gone
   if (was === "never") return true
-  if (was === "left") return expires(since + leftFor)
+  if (was === "left") return memberCount > 0 && expires(since + leftFor)
   if (was === "unknown" && memberCount === 0) return false
   // A crashed node has been replaced once the cluster has its earlier size again.
   return memberCount >= among || expires((memberCount > 0 ? since : Math.max(since, watchedSince)) + downFor)

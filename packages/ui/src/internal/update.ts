@@ -84,7 +84,7 @@ export interface Happening {
   readonly by: number
   /** The number of members at that time. */
   readonly among: number
-  /** The job that has a new leader, and its previous leader if that is known. */
+  /** The job that is failing, works again or has a new leader, and its previous leader if that is known. */
   readonly job?: string
   readonly from?: string
 }
@@ -114,15 +114,18 @@ export type Kind =
   | "down"
   | "lost"
   | "regained"
+  | "stopping"
   | "left"
   | "name_conflict"
   | "leader"
+  | "failing"
+  | "working"
 
 /** A job that runs on one member at a time. */
 export interface Job {
   /** The members that run it: none while it starts or moves, and several in a partition. */
   readonly leaders: ReadonlyArray<string>
-  /** The other participants. */
+  /** The other participants, including those that are waiting to try again after a failure. */
   readonly candidates: ReadonlyArray<string>
   /** The participants of which it is unknown whether they run the job. They are in neither of the other lists. */
   readonly unknown?: ReadonlyArray<string>
@@ -166,6 +169,8 @@ export interface CallFigures {
   readonly failed: number
   readonly cancelled: number
   readonly unserved: number
+  /** The calls to a key that nobody held, which are none of the four. */
+  readonly notHeld?: number | undefined
   /** The calls that were served per second, and the same rate in the last few seconds. */
   readonly rate: number
   readonly latest?: number | undefined
@@ -186,7 +191,18 @@ export interface TopicFigures {
   readonly queuedBytes: number
 }
 
-/** A call or a set of topics, named by its metadata key, such as `call.price` or `topics.chat`. */
+/** The work of one cache on all nodes. Nodes of 0.6.0 only report their reads. */
+export interface CacheFigures {
+  /** The reads per second, and the same rate in the last few seconds. */
+  readonly rate: number
+  readonly latest?: number | undefined
+  /** The share of the reads that needed no lookup, from 0 to 1. It is missing if there were none. */
+  readonly hitRate?: number | undefined
+  readonly failedLookups?: number | undefined
+  readonly waitingWrites?: number | undefined
+}
+
+/** A call, a set of topics or a cache, named by a key such as `call.price`, `topics.chat` or `cache.prices`. */
 export interface Total<Figures> {
   readonly name: string
   /** The number of nodes that serve the call, or have opened the set. */
@@ -209,11 +225,12 @@ export interface Trouble {
     | "breaking"
     | "failingDiscovery"
     | "failing"
+    | "failingCache"
     | "failingJob"
     | "paused"
     | "dropping"
     | "discarding"
-  /** The name of the node, or the key of the call, the set of topics, the job or the channel. */
+  /** The name of the node, or the key of the call, the set of topics, the cache, the job or the channel. */
   readonly name: string
   readonly since: number
   /** The nodes on which calls fail or messages are dropped. It is empty if no node stands out. */
@@ -230,12 +247,13 @@ export interface Figures {
   readonly at: number
   /** The milliseconds that the figures cover. It grows to 30 seconds after the server has begun to watch. */
   readonly span: number
-  /** Whether every member reports, no call has failed, and no message has been dropped. */
+  /** Whether every member reports, no call, lookup or job has failed, and no message has been dropped. */
   readonly isFlawless: boolean
   /** The members whose activity is known. */
   readonly loads: ReadonlyArray<Load & { readonly name: string }>
   readonly calls: ReadonlyArray<Total<CallFigures>>
   readonly topics: ReadonlyArray<Total<TopicFigures>>
+  readonly caches: ReadonlyArray<Total<CacheFigures>>
   readonly troubles: ReadonlyArray<Trouble>
 }
 
@@ -255,6 +273,8 @@ export interface Breakdown {
 export interface State {
   /** Whether the server has watched the members for long enough to know their problems. */
   readonly isSettled: boolean
+  /** Whether the server has only just begun to watch, so that it means nothing if it has found no node. */
+  readonly isSearching: boolean
   readonly nodes: Readonly<Record<string, Node>>
   readonly views: Readonly<Record<string, View>>
   /** By name, or by `host:port` if the name is unknown. */
@@ -312,6 +332,15 @@ export interface Presences {
   readonly chosen?: Counts | undefined
 }
 
+/** The answer of `./key`, which looks for a key in all presences. */
+export interface KeySearch {
+  /** The presences in which a node has the key, or may have it. */
+  readonly found: ReadonlyArray<Counts>
+  readonly searched: number
+  /** The number of presences that were left out, because there are too many. */
+  readonly omitted: number
+}
+
 type Changes<A> = Readonly<Record<string, A | null>>
 
 /** The changes since the last update. `null` removes a record. */
@@ -323,6 +352,7 @@ export interface Update {
   /** When the server began to watch the cluster. A problem that it found right away may be older. */
   readonly watchedSince?: number
   readonly isSettled?: boolean
+  readonly isSearching?: boolean
   readonly nodes?: Changes<Node>
   readonly views?: Changes<View>
   readonly absent?: Changes<Absent>

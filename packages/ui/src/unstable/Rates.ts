@@ -12,4 +12,4 @@
  */
 export { type Figures, History, maxReportAge } from "../internal/rates/history.ts"
 export { describe, type Problem } from "../internal/rates/problems.ts"
-export type { CallOnNode, CallRow, TopicsOnNode, TopicsRow } from "../internal/rates/rows.ts"
+export type { CacheRow, CallOnNode, CallRow, TopicsOnNode, TopicsRow } from "../internal/rates/rows.ts"

@@ -19,10 +19,13 @@ const listNames = (peers: ReadonlyArray<PeerStatus>): string =>
 
 /**
  * Whether a peer is a member that the node has lost in the last hour, and that wasn't replaced. Each new node that has
- * joined since a loss counts as the replacement of one member. The others share one warning, `members_lost`.
+ * joined since a loss counts as the replacement of one member. The others share one warning, `members_lost`. If discovery has
+ * dropped a member, the node only reports it for ten minutes.
  */
 export const isRecentlyLost = (peer: PeerStatus, now: number): boolean =>
-  isLost(peer) && peer.isReplaced !== true && now - peer.since < warnFor
+  isLost(peer)
+    ? peer.isReplaced !== true && now - peer.since < warnFor
+    : peer.isMissed === true && peer.state === "held"
 
 /** One finding for the members that the node has recently lost, and one for those that were probably replaced. */
 export const checkLost = (name: string, peers: ReadonlyArray<PeerStatus>, now: number): ReadonlyArray<Finding> => {

@@ -12,7 +12,7 @@ import { type Listing, listJobs, unaskedLeaders } from "../listings.ts"
 /** What `gcluster stats` shows besides the rates. */
 export interface Survey {
   readonly jobs: Pick<Listing, "records" | "lines">
-  /** The peers that aren't members, although the asked node is trying to connect to them. */
+  /** The peers that aren't members, although the asked node is trying to connect to them or has recently lost them. */
   readonly missing: ReadonlyArray<PeerStatus>
   /** The questions that got no answer. */
   readonly hints: ReadonlyArray<string>
@@ -26,10 +26,10 @@ const missingOf = (
   const present = new Set(members.flatMap(({ addresses, name }) => [name, ...addresses.map(Address.format)]))
   return peers.filter((peer) => {
     const { addresses, failure, name, state } = peer
-    if (state === "connected" || state === "held") return false
+    if (state === "connected") return false
     if (name === undefined ? addresses.some((each) => present.has(Address.format(each))) : present.has(name))
       return false
-    return isLost(peer) ? isRecentlyLost(peer, now) : failure !== undefined
+    return isLost(peer) || state === "held" ? isRecentlyLost(peer, now) : failure !== undefined
   })
 }
 

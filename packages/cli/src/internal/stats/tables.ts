@@ -41,12 +41,13 @@ const recordOf = (
   ...Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, value ?? null]))
 })
 
-const callTitles = ["CALLS/S", "FAILED/S", "CANCELLED/S", "UNSERVED/S", "MEAN MS", "RUNNING"]
+const callTitles = ["CALLS/S", "FAILED/S", "CANCELLED/S", "UNSERVED/S", "MEAN MS", "RUNNING", "NOT HELD/S"]
 
 const callCells = (row: CallRow | CallOnNode): ReadonlyArray<string> => [
   ...[row.perSecond, row.failedPerSecond, row.cancelledPerSecond, row.unservedPerSecond].map(figure),
   row.perSecond === 0 ? "-" : figure(row.meanTime),
-  String(row.running ?? "?")
+  String(row.running ?? "?"),
+  row.notHeldPerSecond ? figure(row.notHeldPerSecond) : ""
 ]
 
 const topicsTitles = ["PUBLISHED/S", "RECEIVED/S", "DROPPED/S"]
@@ -56,9 +57,9 @@ const topicsCells = (row: TopicsRow | TopicsOnNode): ReadonlyArray<string> =>
 
 type Table = readonly [titles: ReadonlyArray<string>, rows: ReadonlyArray<ReadonlyArray<string>>]
 
-/** Leaves out an empty table, and the column of versions if no node has one. */
+/** Leaves out an empty table, and a column whose cells are all empty. */
 const tableLines = ([titles, rows]: Table): ReadonlyArray<string> => {
-  const isShown = titles.map((title, column) => title !== "VERSION" || rows.some((row) => row[column] !== ""))
+  const isShown = titles.map((_, column) => rows.some((row) => row[column] !== ""))
   const shown = (cells: ReadonlyArray<string>): ReadonlyArray<string> => cells.filter((_, column) => isShown[column])
   return rows.length === 0 ? [] : tableOf(shown(titles), rows.map(shown))
 }
@@ -122,12 +123,14 @@ export const listStats = (measured: Measured, { hints, jobs, missing }: Survey, 
     [["CALL", "SERVERS", ...callTitles], calls.map((row) => [row.name, String(row.servers), ...callCells(row)])],
     [["TOPICS", "NODES", ...topicsTitles], topics.map((row) => [row.name, String(row.nodes), ...topicsCells(row)])],
     [
-      ["CACHE", "NODES", "READS/S", "HITS %"],
-      caches.map(({ hitRate, name, nodes: count, readsPerSecond }) => [
+      ["CACHE", "NODES", "READS/S", "HITS %", "FAILED LOOKUPS", "WAITING WRITES"],
+      caches.map(({ failedLookups, hitRate, name, nodes: count, readsPerSecond, waitingWrites }) => [
         name,
         String(count),
         figure(readsPerSecond),
-        readsPerSecond === 0 ? "-" : figure(scaled(hitRate, 100))
+        readsPerSecond === 0 ? "-" : figure(scaled(hitRate, 100)),
+        String(failedLookups ?? "?"),
+        String(waitingWrites ?? "?")
       ])
     ]
   ]

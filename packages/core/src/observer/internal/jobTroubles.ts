@@ -25,6 +25,14 @@ export const withTroubles = (
       if (isLatest) jobs.set(name, { ...job, failure: { node, ...(at !== undefined && { at }) } })
     }
   }
+  // A node withdraws for a while after its job has failed, and then tries again.
+  for (const [node, { failingJobs }] of reports) {
+    for (const job of failingJobs.map(jobOf)) {
+      const isListed = job.leaders.includes(node) || job.waiting.includes(node)
+      if (!isListed && job.leaderless?.lastCandidate === undefined)
+        jobs.set(job.name, { ...job, waiting: [...job.waiting, node].toSorted() })
+    }
+  }
   // The metadata also has the failure while a schedule is moving, and names the node on which the run has failed.
   for (const [name, { at, node }] of members.flatMap(({ metadata }) => [...readFailedRuns(metadata)])) {
     const job = jobs.get(name)

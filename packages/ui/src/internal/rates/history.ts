@@ -17,11 +17,11 @@ export interface Figures extends Rows {
   /** The number of members that are missing from the sums, because they haven't reported enough. */
   readonly unknown: number
   /**
-   * Duplicate names come first, then overloaded nodes, overdue reports, paused work, recurring faults, failing calls and jobs, and
+   * Duplicate names come first, then overloaded nodes, overdue reports, paused work, recurring faults, failing calls, caches and jobs, and
    * dropped messages. Within each kind, the worst comes first.
    */
   readonly problems: ReadonlyArray<Problem>
-  /** Whether every member has reported, and no call has failed and no message has been dropped. */
+  /** Whether every member has reported, no call, lookup or job has failed, and no message has been dropped. */
   readonly isFlawless: boolean
 }
 
@@ -66,7 +66,8 @@ export class History {
     const isFlawless =
       members.length > 0 &&
       unknown === 0 &&
-      problems.every(({ kind }) => kind !== "discarding" && kind !== "breaking") &&
+      problems.every(({ kind }) => !["discarding", "breaking", "failingJob", "paused"].includes(kind)) &&
+      rows.caches.every((row) => row.unknown === 0 && row.failedLookups === 0) &&
       rows.calls.every(({ failures }) => (failures ?? 0) === 0) &&
       // A report only has room for a node's first sets of topics, and the others may be losing messages.
       rows.topics.every((row) => row.unknown === 0 && row.lost === 0)

@@ -12,9 +12,12 @@
  *   the socket.io adapter. That includes an answer that its caller can't read, although the server counts the call as
  *   answered. If several channels lose messages for the same reason, all are counted under the channel of the latest.
  */
+import type { Member } from "@gc/core/Member"
+import { jobsOf } from "@gc/core/Observer"
 import { entityCalls } from "@gc/core/unstable/Calls"
 import { describeRecurring, type Recurring, recurringOf } from "./faults.ts"
 import {
+  type CacheOnNode,
   type CallOnNode,
   type CallRow,
   type NodeRow,
@@ -41,7 +44,7 @@ const maxShares = { blocked: 0.1, busy: 0.5 }
  */
 export const minBusyPeriod = 3_000
 
-/** Calls are failing if both the number and the share of failures reach these limits. */
+/** Calls, or the reads of a cache, are failing if both the number and the share of failures reach these limits. */
 const minFailures = 3
 const minFailing = 0.05
 
@@ -116,6 +119,16 @@ interface FailingJob {
   readonly nodes: ReadonlyArray<string>
 }
 
+interface FailingCache {
+  readonly kind: "failingCache"
+  readonly name: string
+  readonly period: number
+  /** The number of lookups that have failed on those nodes. */
+  readonly failures: number
+  /** The nodes that reach the limits, the worst first. */
+  readonly nodes: ReadonlyArray<string>
+}
+
 interface Paused {
   readonly kind: "paused"
   /** The kind and the name of the work, such as `job mailbox`. */
@@ -135,6 +148,7 @@ export type Problem =
   | Recurring
   | Paused
   | Failing
+  | FailingCache
   | FailingJob
   | Dropping
   | Discarding
@@ -201,9 +215,31 @@ const discardingOf = (samples: ReadonlyArray<Sample>, period: number): ReadonlyA
     return worst.slice(0, 1).map(({ cause, name }) => ({ kind: "discarding", name, period, lost, cause, nodes }))
   })
 
+const failingCacheOf = (
+  name: string,
+  rows: ReadonlyArray<CacheOnNode>,
+  period: number
+): ReadonlyArray<FailingCache> => {
+  const failing = rows.filter(
+    ({ failedLookups = 0, failedReadsPerSecond = 0, readsPerSecond = 0 }) =>
+      failedLookups >= minFailures && failedReadsPerSecond >= minFailing * readsPerSecond
+  )
+  const failures = sum(failing.map(({ failedLookups }) => failedLookups))
+  const nodes = descending(failing, ({ failedLookups }) => failedLookups).map(({ node }) => node)
+  return failures === undefined ? [] : [{ kind: "failingCache", name, period, failures, nodes }]
+}
+
 const failingJobsOf = (samples: ReadonlyArray<Sample>, period: number): ReadonlyArray<FailingJob> => {
-  const byNode = samples.map(({ last, member }) => new Map(last?.failingJobs.map((name) => [name, member.name])))
-  return Array.from(regroup(byNode), ([name, nodes]) => ({ kind: "failingJob", name, period, nodes }))
+  const reports = new Map(samples.flatMap(({ last, member }) => (last === undefined ? [] : [[member.name, last]])))
+  const members = samples.map(({ member }) => member as Member)
+  return jobsOf(members, reports).flatMap(({ failure, name }): ReadonlyArray<FailingJob> => {
+    if (failure === undefined) return []
+    const nodes: ReadonlyArray<string> = [...reports].flatMap(([node, report]) =>
+      report.failingJobs.includes(name) ? [node] : []
+    )
+    // A new leader reports the failed run of a schedule too, but the error is in the log of the previous one.
+    return [{ kind: "failingJob", name, period, nodes: nodes.includes(failure.node) ? nodes : [failure.node] }]
+  })
 }
 
 const pausedOn = ({ last, member }: Sample, period: number): ReadonlyArray<Paused> =>
@@ -218,7 +254,7 @@ const pausedOn = ({ last, member }: Sample, period: number): ReadonlyArray<Pause
 
 export const problemsOf = (
   samples: ReadonlyArray<Sample>,
-  { calls, callsByNode, nodes, topicsByNode }: Rows,
+  { cachesByNode, calls, callsByNode, nodes, topicsByNode }: Rows,
   overdue: ReadonlyMap<string, number>
 ): ReadonlyArray<Problem> => {
   const period = Math.max(0, ...nodes.map((node) => node.period ?? 0))
@@ -236,6 +272,7 @@ export const problemsOf = (
     ),
     ...recurringOf(samples, period),
     ...descending(failing, ({ failures }) => failures),
+    ...[...cachesByNode].flatMap(([name, rows]) => failingCacheOf(name, rows, period)),
     ...failingJobsOf(samples, period),
     ...descending([...dropping, ...discardingOf(samples, period)], ({ lost }) => lost)
   ]
@@ -338,6 +375,13 @@ export const describe = (problem: Problem, labelOf: (node: string) => string = (
       headline: `The ${problem.name} is quarantined on ${where}`,
       detail: `The ${problem.name} is quarantined until ${until}, because ${dead} went down while running it.`,
       fix: "Look for the cause at the end of the logs of the processes that went down. The work is tried again by itself."
+    }
+  }
+  if (problem.kind === "failingCache") {
+    return {
+      headline: `The cache ${problem.name} is failing on ${where}`,
+      detail: `The lookup of the cache ${problem.name} failed ${counted(problem.failures, "time")} on ${where} in ${period}.`,
+      fix: "Check the database or service that the lookup reads. The readers have received the error."
     }
   }
   if (problem.kind === "failingJob") {

@@ -1,6 +1,6 @@
 /** The rows of nodes, calls, topics and caches. `unstable/Rates.ts` describes their units. */
 import type { Member } from "@gc/core/Member"
-import type { Activity, CallCounts, TopicCounts } from "@gc/core/Observer"
+import type { Activity, CacheCounts, CallCounts, TopicCounts } from "@gc/core/Observer"
 import { keysOfKind, type OwnKey, ownKeys } from "@gc/core/unstable/Node"
 
 /** A number, or `undefined` if it isn't known. */
@@ -43,6 +43,9 @@ interface CallFigures {
   readonly failedPerSecond: Figure
   readonly cancelledPerSecond: Figure
   readonly unservedPerSecond: Figure
+  /** The calls to a key of a registry that nobody held. They are no failures, and are in none of the other figures. */
+  readonly notHeldPerSecond: Figure
+  readonly notHeld: Figure
   /** The mean time that a handler took, in milliseconds. It is unknown if no call has ended. */
   readonly meanTime: Figure
   readonly running: Figure
@@ -104,13 +107,29 @@ export interface TopicsOnNode extends TopicsFigures {
   readonly version: string | undefined
 }
 
-interface CacheRow {
+export interface CacheRow {
   readonly name: string
   /** The number of nodes that have reported this cache. */
   readonly nodes: number
   readonly readsPerSecond: Figure
   /** The share of the reads that needed no lookup. It is unknown if there were none. */
   readonly hitRate: Figure
+  readonly failedLookups: Figure
+  /** The share of the reads that have got the error of a lookup. It is an estimate, because reads can share a lookup. */
+  readonly failing: Figure
+  /** The writes that are waiting for other nodes at present. */
+  readonly waitingWrites: Figure
+  /** How many of the nodes are missing from `failedLookups`, because they haven't reported enough or run an older release. */
+  readonly unknown: number
+}
+
+export interface CacheOnNode {
+  readonly node: string
+  readonly hitsPerSecond: Figure
+  readonly readsPerSecond: Figure
+  readonly failedReadsPerSecond: Figure
+  readonly failedLookups: Figure
+  readonly waitingWrites: Figure
 }
 
 /** Nodes are in the order of the members. Calls, topics and caches are sorted by name. */
@@ -123,6 +142,7 @@ export interface Rows {
   readonly callsByNode: ReadonlyMap<string, ReadonlyArray<CallOnNode>>
   /** The figures of each node for a set of topics, keyed by the set's name. */
   readonly topicsByNode: ReadonlyMap<string, ReadonlyArray<TopicsOnNode>>
+  readonly cachesByNode: ReadonlyMap<string, ReadonlyArray<CacheOnNode>>
 }
 
 /** Adds up the figures that are known. */
@@ -173,7 +193,7 @@ const callsOn = (sample: Sample): ReadonlyMap<string, CallOnNode> => {
     const isServer = announced.has(name) || counts?.isServed === true
     // Skip a name that the node doesn't serve and that had no activity. Nodes keep reporting every name that they have
     // used.
-    if (!isServer && sum([0, ended, failures, counts?.running]) === 0) continue
+    if (!isServer && sum([0, ended, failures, count("notHeld"), counts?.running]) === 0) continue
     rows.set(name, {
       node: sample.member.name,
       version: sample.member.appVersion,
@@ -182,6 +202,8 @@ const callsOn = (sample: Sample): ReadonlyMap<string, CallOnNode> => {
       failedPerSecond: rate("failed"),
       cancelledPerSecond: rate("cancelled"),
       unservedPerSecond: rate("unserved"),
+      notHeldPerSecond: rate("notHeld"),
+      notHeld: count("notHeld"),
       meanTime: ratio(count("time"), ended),
       running: counts?.running,
       answered: count("answered"),
@@ -212,6 +234,8 @@ const callRowOf = (name: string, rows: ReadonlyArray<CallOnNode>): CallRow => {
     failedPerSecond: served("failedPerSecond"),
     cancelledPerSecond: served("cancelledPerSecond"),
     unservedPerSecond: total("unservedPerSecond"),
+    notHeldPerSecond: total("notHeldPerSecond"),
+    notHeld: total("notHeld"),
     meanTime: ratio(time, sum(rows.map(endedOf))),
     running: served("running"),
     answered: served("answered"),
@@ -223,12 +247,16 @@ const callRowOf = (name: string, rows: ReadonlyArray<CallOnNode>): CallRow => {
   }
 }
 
+/** Nodes of 0.6.0 open this set of topics for their caches. */
+const cacheTopics = "gc.cache"
+
 const topicsOn = (sample: Sample): ReadonlyMap<string, TopicsOnNode> => {
   const before = byName(sample.first?.topics)
   const now = byName(sample.last?.topics)
   const announced = keysOf(sample, ownKeys.topics).map((key) => key.slice(ownKeys.topics.key.length))
   const rows = new Map<string, TopicsOnNode>()
   for (const name of new Set([...announced, ...now.keys()])) {
+    if (name === cacheTopics) continue
     const counts = now.get(name)
     const { count, rate } = measure<Exclude<keyof TopicCounts, "name">>(sample, before.get(name), counts)
     rows.set(name, {
@@ -266,21 +294,39 @@ const topicsRowOf = (name: string, rows: ReadonlyArray<TopicsOnNode>): TopicsRow
   }
 }
 
-type CacheRates = Readonly<Record<"hits" | "reads", Figure>>
-
-const cachesOn = (sample: Sample): ReadonlyMap<string, CacheRates> => {
+const cachesOn = (sample: Sample): ReadonlyMap<string, CacheOnNode> => {
   const before = byName(sample.first?.caches)
   return new Map(
     sample.last?.caches?.map((counts) => {
-      const { rate } = measure<"hits" | "misses">(sample, before.get(counts.name), counts)
-      return [counts.name, { hits: rate("hits"), reads: rate("hits", "misses") }]
+      const { count, rate } = measure<Exclude<keyof CacheCounts, "name">>(sample, before.get(counts.name), counts)
+      const failedLookups = counts.failedLookups === undefined ? undefined : count("failedLookups")
+      const row: CacheOnNode = {
+        node: sample.member.name,
+        hitsPerSecond: rate("hits"),
+        readsPerSecond: rate("hits", "misses"),
+        failedReadsPerSecond:
+          failedLookups && (rate("misses") ?? 0) * (failingOf(failedLookups, count("lookups")) ?? 0),
+        failedLookups,
+        waitingWrites: counts.waitingWrites
+      }
+      return [counts.name, row]
     })
   )
 }
 
-const cacheRowOf = (name: string, rows: ReadonlyArray<CacheRates>): CacheRow => {
-  const readsPerSecond = sum(rows.map(({ reads }) => reads))
-  return { name, nodes: rows.length, readsPerSecond, hitRate: ratio(sum(rows.map(({ hits }) => hits)), readsPerSecond) }
+const cacheRowOf = (name: string, rows: ReadonlyArray<CacheOnNode>): CacheRow => {
+  const total = (key: Exclude<keyof CacheOnNode, "node">): Figure => sum(rows.map((row) => row[key]))
+  const readsPerSecond = total("readsPerSecond")
+  return {
+    name,
+    nodes: rows.length,
+    readsPerSecond,
+    hitRate: ratio(total("hitsPerSecond"), readsPerSecond),
+    failedLookups: total("failedLookups"),
+    failing: ratio(total("failedReadsPerSecond"), readsPerSecond),
+    waitingWrites: total("waitingWrites"),
+    unknown: rows.filter(({ failedLookups }) => failedLookups === undefined).length
+  }
 }
 
 const nodeRowOf = (sample: Sample, calls: ReadonlyMap<string, CallOnNode>): NodeRow => {
@@ -320,12 +366,14 @@ export const rowsOf = (samples: ReadonlyArray<Sample>): Rows => {
   const measured = samples.map((sample) => ({ sample, calls: callsOn(sample) }))
   const callsByNode = regroup(measured.map(({ calls }) => calls))
   const topicsByNode = regroup(samples.map(topicsOn))
+  const cachesByNode = regroup(samples.map(cachesOn))
   return {
     nodes: measured.map(({ calls, sample }) => nodeRowOf(sample, calls)),
     calls: Array.from(callsByNode, ([name, rows]) => callRowOf(name, rows)),
     topics: Array.from(topicsByNode, ([name, rows]) => topicsRowOf(name, rows)),
-    caches: Array.from(regroup(samples.map(cachesOn)), ([name, rows]) => cacheRowOf(name, rows)),
+    caches: Array.from(cachesByNode, ([name, rows]) => cacheRowOf(name, rows)),
     callsByNode,
-    topicsByNode
+    topicsByNode,
+    cachesByNode
   }
 }
