@@ -33,7 +33,7 @@ const maxReportDelay = 15_000
 const mergeWithin = 2_000
 
 /** The longest time from the start of a job that fails immediately until a report says so, in milliseconds. */
-const failureDelay = 5_000
+const failureDelay = 10_000
 
 /** The number of lines with start times. */
 const shownStarts = 5
