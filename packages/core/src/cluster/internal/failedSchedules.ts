@@ -15,7 +15,7 @@ import { perNode } from "./perNode.ts"
 /** The maximum number of failures that are remembered. */
 const maxFailures = 64
 
-export class FailedSchedules {
+class FailedSchedules {
   /** Called when this node has something else to publish. */
   onChange: () => void = () => {}
   readonly #failures = new Map<string, FailedRun>()
